@@ -67,7 +67,7 @@ export function fakeWorld(): World {
     autostart: true,
   };
   return {
-    format: 2,
+    format: 3,
     name: 'fake',
     now: 0,
     epoch: Date.UTC(2023, 4, 8),
@@ -193,7 +193,7 @@ export const fakeFactory: SimulationFactory = {
   tryOut: async () => {},
   parse: (saved) => {
     const world = JSON.parse(saved) as World;
-    if (world.format !== 2) throw new Error(`its format is ${String(world.format)}, this program reads 2`);
+    if (world.format !== 3) throw new Error(`its format is ${String(world.format)}, this program reads 3`);
     return world;
   },
 };

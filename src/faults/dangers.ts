@@ -1,7 +1,8 @@
 import { isAlive } from '../corosync/nodes';
 import { Kernel } from '../kernel/kernel';
 import type { AgentFinder } from '../pacemaker/executor/agent';
-import { mountTable } from '../storage/mounts';
+import { devicePath } from '../storage/devices';
+import { ioFailure, placeOf, readContent } from '../storage/io';
 import type { CorosyncState } from '../world/corosync';
 import type { Danger } from '../world/danger';
 import type { Machine } from '../world/machine';
@@ -47,21 +48,24 @@ function leavesOut({ members }: { members: readonly number[] }, { nodes }: { nod
 
 /** File systems that know nothing of other computers, mounted for writing from one medium on several machines. */
 export function mountedTwice(world: World): Found[] {
-  const places = new Map<string, Set<string>>();
-  for (const machine of Object.values(world.machines)) {
-    if (machine.mounts === undefined || !isUp(machine)) continue;
-    for (const { source, type, options } of mountTable(machine)) {
-      const disk = machine.disks?.[source.replace('/dev/', '')];
-      if (!disk || CLUSTERED.includes(type) || options.split(',').includes('ro')) continue;
-      places.set(disk.source, (places.get(disk.source) ?? new Set()).add(machine.name));
-    }
-  }
-  return [...places]
-    .filter(([, machines]) => machines.size > 1)
-    .map(([what, machines]) => ({ kind: 'mounted-twice', what, machines: [...machines].sort() }));
+  const writers = Object.values(world.machines)
+    .filter(isUp)
+    .flatMap((machine) =>
+      Object.entries(machine.volumes ?? {}).flatMap(([device, { id, coherent, failure }]) => {
+        const place = placeOf(world, machine, device);
+        // One that was fenced from the disk harms nobody.
+        if (!place || failure || ioFailure(place, 'write')) return [];
+        const noted = readContent(place, 'filesystem')?.writers ?? [];
+        return noted.includes(id) ? [{ id, noted, coherent, name: machine.name, what: devicePath(place.device) }] : [];
+      }),
+    );
+  return writers.flatMap((one): Found[] => {
+    // A copy of a mounted disk names its writer too: only those who find each other's marks share a medium.
+    const same = writers.filter((other) => one.noted.includes(other.id) && other.noted.includes(one.id));
+    if (same.length < 2 || same[0] !== one || same.every(({ coherent }) => coherent)) return [];
+    return [{ kind: 'mounted-twice', what: one.what, machines: same.map(({ name }) => name).sort() }];
+  });
 }
-
-const CLUSTERED = ['gfs2', 'ocfs2'];
 
 /** Whether what runs on a machine does anything. */
 export function isUp({ power }: Machine): boolean {

@@ -1,5 +1,5 @@
 import { lookup, removeFileIfThere } from '../machine/files';
-import { findDevice } from '../storage/disks';
+import { findDevice } from '../storage/devices';
 import { mountOf, mountTable } from '../storage/mounts';
 import { reserve, spaceLeft } from '../storage/space';
 import type { Machine } from '../world/machine';
@@ -46,7 +46,7 @@ function fill(world: World, machine: Machine, path: string): string | null {
 
 /** Where file systems of a machine were filled. */
 export function filledPlaces(machine: Machine): string[] {
-  if (!machine.crowded) return [];
+  if (!machine.crowded && !machine.volumes) return [];
   const targets = mountTable(machine).map(({ target }) => target);
   return targets.filter((target) => lookup(machine, ballastAt(target)) !== undefined);
 }

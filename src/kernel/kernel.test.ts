@@ -16,7 +16,7 @@ declare module './events' {
 
 function emptyWorld(): World {
   return {
-    format: 2,
+    format: 3,
     name: 'test',
     now: 0,
     epoch: 0,

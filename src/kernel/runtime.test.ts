@@ -20,7 +20,7 @@ const handlers: EventHandlers = {
 
 function runtime(): Runtime {
   const world: World = {
-    format: 2,
+    format: 3,
     name: 'test',
     now: 0,
     epoch: 0,

@@ -221,8 +221,52 @@ function hosts(): World {
     packages: ['libvirt-clients', 'libvirt-daemon-system', 'qemu-utils', 'virtinst'],
     time,
   });
+  for (const machine of machines) withDisks(hypervisor, machine, { vdb: 4, vdc: 2 });
   const lab = network('lab', 'br-lab', '192.168.90.1/24', 'none', null);
   return assemble('hosts', [hypervisor, ...machines], { lab }, Date.UTC(2026, 10, 22, 11, 40, 0));
+}
+
+/** Gives a guest further disks, by their sizes in GiB. */
+function withDisks(hypervisor: Machine, guest: Machine, sizes: Readonly<Record<string, number>>): void {
+  for (const [target, gib] of Object.entries(sizes)) {
+    const disk = { size: gib * 2 ** 30, source: `/srv/disks/${guest.name}-${target}.img` };
+    writeFile(hypervisor, disk.source, '', { time: IMAGE_TIME, makeParents: true }).size = disk.size;
+    guest.disks = { ...guest.disks, [target]: disk };
+  }
+}
+
+/** The machine on which resource agents were recorded (`oracle/agents/README`), and the hypervisor that holds its disks. */
+function agents(): World {
+  const time = Date.UTC(2026, 11, 18, 2, 0, 0);
+  const node = makeMachine({
+    name: 'node1',
+    distribution: 'debian-12',
+    hostname: 'node1.example.com',
+    nics: [
+      { name: 'eth0', network: null, address: 'none' },
+      { name: 'eth1', network: 'lab', address: 'none' },
+    ],
+    packages: ['network-manager'],
+    memoryMib: 2048,
+    time,
+  });
+  node.kernel = '6.1.0-58-amd64';
+  const profile =
+    '[connection]\nid=lab\ntype=ethernet\ninterface-name=eth1\n\n[ipv4]\naddress1=192.168.90.110/24\nmethod=manual\n';
+  writeFile(node, '/etc/NetworkManager/system-connections/lab.nmconnection', profile, {
+    time,
+    mode: 0o600,
+    makeParents: true,
+  });
+  writeFile(node, '/etc/hosts', '127.0.0.1 localhost\n192.168.90.110 node1.example.com node1\n', { time });
+  const hypervisor = makeMachine({ name: 'kvmhost', kind: 'hypervisor', distribution: 'debian-12', time });
+  withDisks(hypervisor, node, { sda: 2, sdb: 2, sdc: 2, sdd: 2, sde: 2 });
+  return assemble(
+    'agents',
+    [hypervisor, node],
+    { lab: network('lab', 'br-lab', null, 'none', null) },
+    time + 3_300_000,
+  );
 }
 
 /** The lab room's own command, on machines that a student types on. */
@@ -234,7 +278,7 @@ function withLabCommand(machine: Machine): Machine {
 
 function assemble(name: string, machines: Machine[], nets: Record<string, Network>, epoch: number): World {
   return {
-    format: 2,
+    format: 3,
     name,
     now: 0,
     epoch,
@@ -265,6 +309,7 @@ const makers: Record<string, () => World | Promise<World>> = {
   ready: () => booted(ready(), ['host', ...NODES]),
   qdevice: () => booted(thirdVote(), ['host', ...NODES, 'qdevice']),
   recording,
+  agents: () => booted(agents(), ['kvmhost', 'node1']),
   hosts: () => booted(hosts(), ['kvmhost', 'node1', 'node2', 'node4']),
 };
 

@@ -1,63 +1,13 @@
 import { peek } from '../kernel/plain';
-import type { Directory, Inode, RegularFile, Symlink } from '../world/file';
+import type { Directory, FileTree, Inode, RegularFile, Symlink } from '../world/file';
+import type { Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
-import type { MountedTree } from '../world/storage';
 import { byteLength, join, sliceBytes } from './bytes';
+import { FileError } from './errno';
+import { type Actor, itself, type LookupOptions, permitted, type Resolved, type WalkOptions, walk } from './walk';
 
-/** Linux error codes that file operations give, and the text `strerror` has for each. */
-export const errorText = {
-  ENOENT: 'No such file or directory',
-  EACCES: 'Permission denied',
-  EPERM: 'Operation not permitted',
-  EEXIST: 'File exists',
-  ENOTDIR: 'Not a directory',
-  EISDIR: 'Is a directory',
-  ENOTEMPTY: 'Directory not empty',
-  ELOOP: 'Too many levels of symbolic links',
-  EINVAL: 'Invalid argument',
-  EBUSY: 'Device or resource busy',
-  EROFS: 'Read-only file system',
-  ENAMETOOLONG: 'File name too long',
-  ENOSPC: 'No space left on device',
-  ENXIO: 'No such device or address',
-  EBADF: 'Bad file descriptor',
-} as const;
-
-export type FileErrorCode = keyof typeof errorText;
-
-/** A file operation failed as the kernel would make it fail: the simulated program reports it. */
-export class FileError extends Error {
-  constructor(
-    readonly code: FileErrorCode,
-    readonly path: string,
-  ) {
-    super(`${path}: ${errorText[code]}`);
-    this.name = 'FileError';
-  }
-  /** What `strerror` says. */
-  get text(): string {
-    return errorText[this.code];
-  }
-}
-
-/** Who asks. Null stands for the kernel: every permission. */
-export interface Actor {
-  readonly uid: number;
-  readonly gid: number;
-  readonly groups: readonly number[];
-}
-
-export interface LookupOptions {
-  /** Follow a symlink in the last component (default true). */
-  follow?: boolean;
-  /** Checks search permission on the way; default: no check. */
-  as?: Actor | null;
-  /** Numbers of mounts that are looked through, to the directories under them. */
-  covered?: readonly string[];
-}
-
-const SYMLINK_LIMIT = 40;
-const NAME_LIMIT = 255;
+export { errorText, FileError, type FileErrorCode } from './errno';
+export { type Actor, permitted } from './walk';
 
 /** An absolute path without `.`, `..`, or doubled slashes; relative ones start at `cwd`. Symlinks aren't looked at. */
 export function normalizePath(path: string, cwd = '/'): string {
@@ -80,89 +30,6 @@ export function baseName(path: string): string {
   return path === '/' ? '/' : path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Whether `actor` has all of `wanted` (4 read, 2 write, 1 execute/search) on an inode. */
-export function permitted(inode: Inode, actor: Actor | null, wanted: number): boolean {
-  if (actor === null) return true;
-  if (actor.uid === 0) return wanted !== 1 || inode.kind === 'directory' || (inode.mode & 0o111) !== 0;
-  const shift = actor.uid === inode.uid ? 6 : actor.gid === inode.gid || actor.groups.includes(inode.gid) ? 3 : 0;
-  return ((inode.mode >> shift) & wanted) === wanted;
-}
-
-/** Where a path leads: the real path after symlinks, and the inode there if it exists. */
-interface Resolved {
-  path: string;
-  inode: Inode | undefined;
-  parent: Directory;
-  name: string;
-}
-
-interface WalkOptions extends LookupOptions {
-  /** The answer is looked at and not changed, so no drafts are made on the way. */
-  look?: boolean;
-}
-
-function get<T extends object, K extends keyof T>(value: T, key: K): T[K] {
-  return value[key];
-}
-
-/**
- * Walks the tree. A missing last component is an answer; everything else gives its error code. It doesn't throw, as most
- * look-ups just ask whether something is there.
- */
-function walk(machine: Machine, path: string, options: WalkOptions): Resolved | FileErrorCode {
-  const part = options.look ? peek : get;
-  const actor = options.as ?? null;
-  const trailingSlash = path.length > 1 && path.endsWith('/');
-  const pending = path.split('/').filter((part) => part !== '' && part !== '.');
-  const stack: { name: string; directory: Directory }[] = [{ name: '', directory: part(machine, 'root') }];
-  let links = 0;
-  const top = () => (stack[stack.length - 1] as { directory: Directory }).directory;
-  const pathSoFar = () =>
-    stack
-      .slice(1)
-      .map((level) => `/${level.name}`)
-      .join('');
-
-  while (pending.length > 0) {
-    const name = pending.shift() as string;
-    const last = pending.length === 0;
-    if (name === '..') {
-      if (stack.length > 1) stack.pop();
-      continue;
-    }
-    if (name.length > NAME_LIMIT) return 'ENAMETOOLONG';
-    const directory = top();
-    if (!permitted(directory, actor, 1)) return 'EACCES';
-    const entries = part(directory, 'entries');
-    const inode = Object.hasOwn(entries, name) ? itself(machine, part(entries, name)) : undefined;
-    if (inode === undefined) {
-      if (!last) return 'ENOENT';
-      return { path: `${pathSoFar()}/${name}`, inode: undefined, parent: directory, name };
-    }
-    if (inode.kind === 'symlink' && (!last || trailingSlash || (options.follow ?? true))) {
-      if (++links > SYMLINK_LIMIT) return 'ELOOP';
-      if (inode.target.startsWith('/')) stack.length = 1;
-      pending.unshift(...inode.target.split('/').filter((part) => part !== '' && part !== '.'));
-      continue;
-    }
-    if (inode.kind === 'directory') {
-      stack.push({ name, directory: visible(machine, inode, options.covered) });
-      continue;
-    }
-    if (!last || trailingSlash) return 'ENOTDIR';
-    return { path: `${pathSoFar()}/${name}`, inode, parent: directory, name };
-  }
-  const level = stack[stack.length - 1] as { name: string; directory: Directory };
-  const parent =
-    stack.length > 1 ? (stack[stack.length - 2] as { directory: Directory }).directory : part(machine, 'root');
-  return { path: pathSoFar() || '/', inode: level.directory, parent, name: level.name };
-}
-
-/** The file behind a name that shares it with others. */
-function itself(machine: Machine, inode: Inode | undefined): Inode | undefined {
-  return inode?.kind === 'file' && inode.link !== undefined ? (machine.links?.[inode.link] ?? inode) : inode;
-}
-
 /** Gives a file another name on a draft. Throws FileError. */
 export function linkFile(machine: Machine, existing: string, path: string, options: ChangeOptions): void {
   const as = options.as ?? null;
@@ -171,12 +38,13 @@ export function linkFile(machine: Machine, existing: string, path: string, optio
   if (!source.inode) throw new FileError('ENOENT', existing);
   if (source.inode.kind === 'directory') throw new FileError('EPERM', existing);
   if (target.inode) throw new FileError('EEXIST', path);
+  if (source.on.tree !== target.on.tree) throw new FileError('EXDEV', path);
   if (source.inode.kind !== 'file') {
-    addEntry(target, copyInode(source.inode), path, options);
+    addEntry(target, { ...source.inode }, path, options);
     return;
   }
-  machine.links ??= {};
-  const { links } = machine;
+  source.on.tree.links ??= {};
+  const { links } = source.on.tree;
   let number = source.inode.link;
   if (number === undefined || !links[number]) {
     number = String(1 + Math.max(0, ...Object.keys(links).map(Number)));
@@ -194,66 +62,15 @@ function name(link: string, { mode, uid, gid, mtime }: RegularFile): RegularFile
 }
 
 /** Forgets the names that are about to go; a file goes with its last one. */
-function unlink(machine: Machine, inode: Inode | undefined): void {
+function unlink(tree: FileTree, inode: Inode | undefined): void {
   if (inode?.kind === 'directory') {
-    if (machine.links) for (const entry of Object.values(inode.entries)) unlink(machine, entry);
+    if (tree.links) for (const entry of Object.values(inode.entries)) unlink(tree, entry);
     return;
   }
-  const file = inode?.kind === 'file' && inode.link !== undefined ? machine.links?.[inode.link] : undefined;
+  const file = inode?.kind === 'file' && inode.link !== undefined ? tree.links?.[inode.link] : undefined;
   if (!file?.link) return;
   file.names = (file.names ?? 1) - 1;
-  if (file.names === 0) delete machine.links?.[file.link];
-}
-
-/** The tree that is seen at a directory: that of the mount on it, if any. `covered` mounts are looked through. */
-function visible(machine: Machine, directory: Directory, covered: readonly string[] = []): Directory {
-  const number = directory.mounted;
-  const mount = number === undefined || covered.includes(number) ? undefined : machine.mounts?.[number];
-  if (number === undefined || mount === undefined) return directory;
-  const root = mountedRoot(machine, number, covered);
-  return root?.mounted === undefined || root === directory
-    ? (root ?? directory)
-    : visible(machine, root, [...covered, number]);
-}
-
-function mountedRoot(machine: Machine, number: string, covered: readonly string[]): Directory | undefined {
-  const mount = machine.mounts?.[number];
-  if (mount?.kind === 'tree') return mount.root;
-  if (mount?.kind === 'device') return machine.disks?.[mount.device]?.filesystem?.root;
-  // A place that is bound onto itself, or onto a place below, shows what was there before.
-  const source = mount && lookup(machine, mount.path, { covered: [...covered, number] });
-  return source?.kind === 'directory' ? source : undefined;
-}
-
-/** A boot finds nothing mounted but what it mounts itself. What lies on disks stays there. */
-export function forgetMounts(machine: Machine): void {
-  for (const mount of Object.values(machine.mounts ?? {}).reverse()) uncover(machine, mount.target);
-  delete machine.mounts;
-}
-
-/** Takes the uppermost mount off a directory; the directory as it was, or the mount below, is seen again. */
-export function uncover(machine: Machine, path: string): void {
-  const number = coveringMount(machine, path);
-  if (number === undefined) return;
-  const directory = lookup(machine, path, { covered: [number] });
-  if (directory?.kind === 'directory' && directory.mounted === number) delete directory.mounted;
-  if (machine.mounts) delete machine.mounts[number];
-}
-
-/** Number of the uppermost mount on a directory. */
-export function coveringMount(machine: Machine, path: string): string | undefined {
-  return Object.keys(machine.mounts ?? {}).findLast((number) => machine.mounts?.[number]?.target === path);
-}
-
-/** Covers a directory with a mount. Gives its number. */
-export function cover(machine: Machine, mount: MountedTree): string {
-  machine.mounts ??= {};
-  const number = String(1 + Math.max(0, ...Object.keys(machine.mounts).map(Number)));
-  const directory = stat(machine, mount.target);
-  if (directory.kind !== 'directory') throw new FileError('ENOTDIR', mount.target);
-  directory.mounted = number;
-  machine.mounts[number] = mount;
-  return number;
+  if (file.names === 0) delete tree.links?.[file.link];
 }
 
 /** As `walk`, but throws FileError. */
@@ -285,6 +102,12 @@ export function stat(machine: Machine, path: string, options: LookupOptions = {}
 /** The path after all symlinks (the last component may be missing). Throws FileError. */
 export function realPath(machine: Machine, path: string, options: LookupOptions = {}): string {
   return resolve(machine, path, { ...options, look: true }).path;
+}
+
+/** The mounted file system that a path lies on; undefined on the one that the machine boots from. */
+export function volumeAt(machine: Machine, path: string): Volume | undefined {
+  const at = machine.volumes && walk(machine, path, {});
+  return typeof at === 'object' ? at.on.volume : undefined;
 }
 
 export function exists(machine: Machine, path: string): boolean {
@@ -346,6 +169,8 @@ const HOLE = 65536;
 export function setLength(file: RegularFile, size: number): void {
   const length = byteLength(file.content);
   delete file.size;
+  if (file.reserved !== undefined) file.reserved = Math.min(file.reserved, size);
+  if (file.extents) file.extents = file.extents.filter(({ offset }) => offset < size);
   if (size <= length) file.content = sliceBytes(file.content, 0, size);
   else if (size - length <= HOLE) file.content += '\0'.repeat(size - length);
   else file.size = size;
@@ -383,7 +208,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
     if (options.exclusive) throw new FileError('EEXIST', path);
     if (at.inode.kind === 'directory') throw new FileError('EISDIR', path);
     if (!permitted(at.inode, as, 2)) throw new FileError('EACCES', path);
-    if (at.inode.kind !== 'file') {
+    if (at.inode.kind !== 'file' || at.inode.control) {
       // Devices swallow what is written to them.
       return {
         kind: 'file',
@@ -394,9 +219,13 @@ export function writeFile(machine: Machine, path: string, content: string, optio
         mtime: options.time,
       };
     }
+    aboutToChange(at, path, options);
     at.inode.content = options.append ? join(at.inode.content, content) : content;
-    delete at.inode.size;
-    if (!options.append) delete at.inode.reserved;
+    if (!options.append) {
+      delete at.inode.size;
+      delete at.inode.reserved;
+      delete at.inode.extents;
+    } else if (at.inode.size !== undefined) at.inode.size += byteLength(content);
     delete at.inode.program;
     at.inode.mtime = options.time;
     return at.inode;
@@ -471,7 +300,7 @@ export function placeInode(machine: Machine, path: string, inode: Inode, options
 export function removeFile(machine: Machine, path: string, options: ChangeOptions): void {
   const at = removable(machine, path, options);
   if (at.inode.kind === 'directory') throw new FileError('EISDIR', path);
-  unlink(machine, at.parent.entries[at.name]);
+  unlink(at.on.tree, at.parent.entries[at.name]);
   delete at.parent.entries[at.name];
   at.parent.mtime = options.time;
 }
@@ -494,7 +323,7 @@ export function removeDirectory(
   if (at.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
   if (at.inode === machine.root) throw new FileError('EBUSY', path);
   if (!options.recursive && Object.keys(at.inode.entries).length > 0) throw new FileError('ENOTEMPTY', path);
-  unlink(machine, at.inode);
+  unlink(at.on.tree, at.inode);
   delete at.parent.entries[at.name];
   at.parent.mtime = options.time;
 }
@@ -513,25 +342,33 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
     } else if (source.inode.kind === 'directory') throw new FileError('ENOTDIR', to);
   }
   if (!permitted(target.parent, options.as ?? null, 3)) throw new FileError('EACCES', to);
-  const moved = copyInode(source.parent.entries[source.name] ?? source.inode, true);
-  if (target.inode) unlink(machine, target.parent.entries[target.name]);
+  if (
+    target.on.graft?.target === target.path ||
+    machine.mounts?.some((graft) => graft.target.startsWith(`${sourcePath}/`))
+  )
+    throw new FileError('EBUSY', from);
+  aboutToChange(target, to, options);
+  const entry = source.parent.entries[source.name] ?? source.inode;
+  const left = source.on.tree === target.on.tree ? undefined : source.on.tree;
+  const moved = copyInode(entry, left);
+  if (left) unlink(left, entry);
+  if (target.inode) unlink(target.on.tree, target.parent.entries[target.name]);
   delete source.parent.entries[source.name];
   source.parent.mtime = options.time;
   target.parent.entries[target.name] = moved;
   target.parent.mtime = options.time;
 }
 
-/** A deep copy of an inode that shares nothing with a draft. `moves`: it takes the place of the old one, name and all. */
-export function copyInode(inode: Inode, moves = false): Inode {
-  if (inode.kind === 'file' && !moves) {
-    const { link, names, ...file } = inode;
+/** A deep copy of an inode that shares nothing with a draft. `left`: the file system that it leaves, and whose hard links with it. */
+function copyInode(inode: Inode, left?: FileTree): Inode {
+  if (inode.kind === 'file' && left) {
+    const { link, names, ...file } = itself(left, inode) as RegularFile;
     return file;
   }
   if (inode.kind !== 'directory') return { ...inode };
   const entries: Record<string, Inode> = {};
-  for (const [name, entry] of Object.entries(inode.entries)) entries[name] = copyInode(entry, moves);
-  const { mounted, ...rest } = inode;
-  return { ...rest, entries };
+  for (const [name, entry] of Object.entries(inode.entries)) entries[name] = copyInode(entry, left);
+  return { ...inode, entries };
 }
 
 /** Changes mode bits on a draft. Throws FileError (EPERM unless owner or root). */
@@ -565,14 +402,14 @@ export function changeOwner(
 
 /** Sets the modification time (Unix ms) on a draft. Throws FileError. */
 export function changeTime(machine: Machine, path: string, options: ChangeOptions & { follow?: boolean }): void {
-  const inode = stat(machine, path, { as: options.as ?? null, follow: options.follow ?? true });
+  const inode = inodeToChange(machine, path, options);
   if (!permitted(inode, options.as ?? null, 2)) throw new FileError('EACCES', path);
   inode.mtime = options.time;
 }
 
 function owned(machine: Machine, path: string, options: ChangeOptions & { follow?: boolean }): Inode {
   const as = options.as ?? null;
-  const inode = stat(machine, path, { as, follow: options.follow ?? true });
+  const inode = inodeToChange(machine, path, options);
   if (as && as.uid !== 0 && as.uid !== inode.uid) throw new FileError('EPERM', path);
   return inode;
 }
@@ -582,8 +419,8 @@ function removable(machine: Machine, path: string, options: ChangeOptions): Reso
   const at = resolve(machine, path, { as, follow: false });
   if (!at.inode) throw new FileError('ENOENT', path);
   if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
-  const entry = at.parent.entries[at.name];
-  if (entry?.kind === 'directory' && entry.mounted !== undefined) throw new FileError('EBUSY', path);
+  if (at.on.graft?.target === at.path) throw new FileError('EBUSY', path);
+  aboutToChange(at, path, options);
   const sticky = (at.parent.mode & 0o1000) !== 0;
   if (sticky && as && as.uid !== 0 && as.uid !== at.inode.uid && as.uid !== at.parent.uid) {
     throw new FileError('EPERM', path);
@@ -593,6 +430,25 @@ function removable(machine: Machine, path: string, options: ChangeOptions): Reso
 
 function addEntry(at: Resolved, inode: Inode, path: string, options: ChangeOptions): void {
   if (!permitted(at.parent, options.as ?? null, 3)) throw new FileError('EACCES', path);
+  aboutToChange(at, path, options);
   at.parent.entries[at.name] = inode;
   at.parent.mtime = options.time;
+}
+
+/** The inode at a path of a draft, for who changes it in place. Throws FileError. */
+export function inodeToChange(machine: Machine, path: string, options: LookupOptions): Inode {
+  const at = resolve(machine, path, options);
+  if (!at.inode) throw new FileError('ENOENT', path);
+  aboutToChange(at, path, options);
+  return at.inode;
+}
+
+/**
+ * Refuses a program's change of a file system that can't be written, and marks any other as due on its disk. Simulated daemons write as
+ * the kernel and expect no refusal: what they write there never reaches the disk.
+ */
+function aboutToChange({ on: { graft, volume } }: Resolved, path: string, { as }: LookupOptions): void {
+  if (graft?.readOnly || volume?.failure) {
+    if (as) throw new FileError(volume?.failure ?? 'EROFS', path);
+  } else if (volume?.disk) volume.dirty = true;
 }

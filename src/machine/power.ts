@@ -12,9 +12,11 @@ import { randomHex } from '../kernel/random';
 import { addAddress, resetNetwork, setLink } from '../network/links';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { forgetMounts, lookup, readFileIfThere, removeDirectory } from './files';
+import { lookup, readFileIfThere, removeDirectory } from './files';
 import { mountKernelTrees } from './image/kernelfs';
+import { systemMounts } from './image/system-disk';
 import { kernelLog, logTo } from './log';
+import { subsystems } from './subsystem';
 import { enqueue } from './systemd/jobs';
 import { addProcess } from './systemd/processes';
 import { ensureState, isUp, realUnitName, setActive, statusName } from './systemd/state';
@@ -122,6 +124,9 @@ function dropRuntime(world: World, machine: Machine): void {
   for (const login of machine.logins) login.until ??= world.now;
   machine.corosync = null;
   machine.pacemaker = null;
+  delete machine.mounts;
+  delete machine.volumes;
+  delete machine.devices;
   delete machine.sbd;
   delete machine.qdevice;
   delete machine.qnetd;
@@ -149,6 +154,7 @@ export function requestShutdown(world: World, name: string, kind: 'reboot' | 'po
   };
   logTo(world, machine, { identifier: 'systemd-logind', unit: 'systemd-logind.service', message: wording[kind] });
   machine.jobs = [];
+  for (const each of subsystems) each.shutdown?.(world, machine);
   // Sessions end first; nothing can be started from here on.
   for (const process of Object.values(machine.processes)) if (process.session) delete machine.processes[process.pid];
   for (const unit of Object.keys(machine.units)) enqueue(world, machine, unit, 'stop');
@@ -186,6 +192,7 @@ function checkShutdown(world: World, machine: Machine): void {
     schedule(world, 50, 'machine.shutdown.check', { machine: machine.name }, { machine: machine.name, key });
     return;
   }
+  for (const each of subsystems) each.halt?.(world, machine);
   const kind = machine.shutdown ?? 'poweroff';
   const target = kind === 'reboot' ? 'System Reboot' : kind === 'halt' ? 'System Halt' : 'System Power Off';
   logTo(world, machine, { identifier: 'systemd', pid: 1, message: `Reached target ${target}.` });
@@ -243,12 +250,12 @@ function boot(world: World, name: string): void {
     );
   }
   if (machine.virtualization === 'container') bringUpInterfaces(world, machine);
+  for (const each of subsystems) each.boot?.(world, machine);
   startDefaultTarget(world, machine);
 }
 
 function remountKernelTrees(world: World, machine: Machine): void {
   const time = world.epoch + world.now;
-  forgetMounts(machine);
   for (const path of ['/dev', '/proc', '/sys', '/run']) {
     if (lookup(machine, path)) removeDirectory(machine, path, { time, recursive: true });
   }
@@ -272,8 +279,10 @@ function logBoot(world: World, machine: Machine): void {
     kernelLog(world, machine.name, `Memory: ${machine.memoryMib * 1000}K/${machine.memoryMib * 1024}K available`);
     for (const nic of machine.network.nics)
       kernelLog(world, machine.name, `virtio_net virtio0 ${nic.name}: renamed from eth`, 6);
-    kernelLog(world, machine.name, 'XFS (sda3): Mounting V5 Filesystem');
-    kernelLog(world, machine.name, 'XFS (sda3): Ending clean mount');
+    const root = systemMounts(machine)[0]?.device;
+    if (root?.signature?.type === 'xfs')
+      for (const line of ['Mounting V5 Filesystem', 'Ending clean mount'])
+        kernelLog(world, machine.name, `XFS (${root.name}): ${line}`);
   }
   const version = machine.distribution === 'debian-12' ? '252.31-1~deb12u1' : '252-2.el9';
   logTo(world, machine, { identifier: 'systemd', pid: 1, message: `systemd ${version} running in system mode` });

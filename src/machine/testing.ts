@@ -32,7 +32,7 @@ const standIns: ServiceTable = {
 /** A world of freshly installed machines that are switched off. */
 export function imageWorld(...machines: Machine[]): World {
   return {
-    format: 2,
+    format: 3,
     name: 'machine-test',
     now: 0,
     epoch: TEST_EPOCH,

@@ -6,12 +6,21 @@ import { templateOf, UnitDefinition } from './unitfile';
 /** Units that `systemd-run` makes: their files go with them. */
 export const TRANSIENT_PATH = '/run/systemd/transient';
 
+/** Units that systemd makes of other configuration, anew at each reload. */
+export const GENERATOR_PATH = '/run/systemd/generator';
+
 /** Where unit files lie, most important first. Debian names the last one without `/usr`. */
 export function unitPaths(machine: Machine): readonly string[] {
   return machine.distribution === 'debian-12' ? DEBIAN_PATHS : PATHS;
 }
 
-const OWN_PATHS = [TRANSIENT_PATH, '/etc/systemd/system', '/run/systemd/system', '/usr/local/lib/systemd/system'];
+const OWN_PATHS = [
+  TRANSIENT_PATH,
+  '/etc/systemd/system',
+  '/run/systemd/system',
+  GENERATOR_PATH,
+  '/usr/local/lib/systemd/system',
+];
 const PATHS = [...OWN_PATHS, '/usr/lib/systemd/system'];
 const DEBIAN_PATHS = [...OWN_PATHS, '/lib/systemd/system'];
 /** Where `systemctl set-property` writes: only drop-ins lie there. */

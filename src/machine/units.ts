@@ -5,6 +5,7 @@ import type { World } from '../world/world';
 import { daemonOf } from './daemon';
 import { disableLinks, type EnableResult, enableLinks } from './enablement';
 import type { ServiceEnd } from './service';
+import { subsystems } from './subsystem';
 import { exitVariables } from './systemd/commandline';
 import { dependents, graphOf } from './systemd/dependencies';
 import { forgetUnit } from './systemd/forget';
@@ -34,6 +35,8 @@ import {
 import { elapse, rearmTimers, startTimer, stopTimer } from './systemd/timers';
 import { mangleUnitName, unitType } from './unitfile';
 
+const ownActions = (unit: string) => subsystems.map(({ unitTypes }) => unitTypes?.[unitType(unit)]).find(Boolean);
+
 /** How units of each type start and stop. */
 const actions: UnitActions = {
   start(world, machine, unit) {
@@ -44,12 +47,16 @@ const actions: UnitActions = {
       return result;
     }
     ensureState(world, machine, unit);
+    const own = ownActions(unit)?.start(world, machine, unit);
+    if (own) return own;
     setActive(world, machine, unit, 'active', upSubState(unit));
     unitLog(world, machine, unit, reachedMessage(machine, unit));
     return 'done';
   },
   stop(world, machine, unit) {
     if (unitType(unit) === 'service') return stopService(world, machine, unit);
+    const own = ownActions(unit)?.stop(world, machine, unit);
+    if (own) return own;
     if (unitType(unit) === 'timer') stopTimer(world, machine, unit);
     setActive(world, machine, unit, 'inactive', 'dead');
     removeUnitProcesses(machine, unit);
@@ -124,6 +131,7 @@ export function reloadDaemon(world: World, machineName: string): void {
   const machine = machineOf(world, machineName);
   if (!isManaged(machine)) return;
   unitLog(world, machine, '', 'Reloading.');
+  for (const each of subsystems) each.reload?.(world, machine);
   for (const state of Object.values(machine.units)) {
     state.loaded = null;
     for (const command of state.commands) if (command.code !== null) command.stale = true;

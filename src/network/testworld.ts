@@ -50,7 +50,7 @@ export function testWorld(...machines: Machine[]): World {
     autostart: true,
   });
   return {
-    format: 2,
+    format: 3,
     name: 'test',
     now: 0,
     epoch: 1_700_000_000_000,

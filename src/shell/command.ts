@@ -18,6 +18,8 @@ export interface RunOptions {
   /** Account on that machine (default root). */
   readonly user?: string;
   readonly stdin?: string;
+  /** Standard input passes for a terminal. */
+  readonly isTyped?: boolean;
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
   /** Simulated ms after which the command is killed. Default: none. */
@@ -27,6 +29,10 @@ export interface RunOptions {
    * waits.
    */
   readonly drive?: boolean;
+}
+
+class TypedText extends TextFile {
+  override readonly isTerminal = true;
 }
 
 /** What `su` answers to a name that no account has. */
@@ -52,7 +58,7 @@ export async function runProgram(
     credentials: accountCredentials(machine, account),
     env: { ...loginEnvironment(account, null), ...options.env },
     cwd: options.cwd ?? account.home,
-    stdin: new TextFile(options.stdin ?? ''),
+    stdin: new (options.isTyped ? TypedText : TextFile)(options.stdin ?? ''),
     stdout,
     stderr,
   });

@@ -43,6 +43,7 @@ export type Resolution =
 
 /** The process table as those in it use it. */
 export interface Processes {
+  readonly processes: ReadonlySet<RunningProcess>;
   readonly runtime: Runtime;
   readonly completers: Completers;
   ready(): Promise<void>;

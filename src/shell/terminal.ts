@@ -2,6 +2,7 @@ import type { Machine } from '../world/machine';
 import { bash } from './bash/main';
 import { accountCredentials, findAccount, loginEnvironment } from './login';
 import type { RunningProcess } from './running';
+import { afterBoot } from './sulogin';
 import type { ProcessTable } from './table';
 import { DeviceTty, type Offer, TerminalDevice } from './tty';
 
@@ -59,7 +60,7 @@ export class TerminalSession {
     const account = findAccount(machine, user);
     if (!account) throw new Error(`machine ${machine.name} has no user ${user}`);
     const tty = new DeviceTty(this.device, path);
-    const shell = this.#table.start(['-bash'], bash, {
+    const shell = this.#table.start(['-bash'], afterBoot(bash), {
       machine: machine.name,
       credentials: accountCredentials(machine, account),
       env: loginEnvironment(account, 'xterm-256color'),

@@ -1,6 +1,7 @@
+import { schedule } from '../kernel/events';
 import type { Runtime } from '../kernel/runtime';
 import { byteLength, join, wholeCharacters } from '../machine/bytes';
-import { FileError, lookup, readFile, writeFile } from '../machine/files';
+import { FileError, inodeToChange, lookup, readFile, volumeAt, writeFile } from '../machine/files';
 import { keepWithinDisk } from '../storage/space';
 import { type Caller, OpenFile, type ReadLimit, takeLength } from './openfile';
 
@@ -73,7 +74,15 @@ export class TreeFile extends OpenFile {
     this.runtime.transact((world) => {
       const machine = world.machines[this.machineName];
       const inode = machine && lookup(machine, this.path);
+      const failure = machine && volumeAt(machine, this.path)?.failure;
+      if (failure) throw new FileError(failure, this.path);
       if (!machine || inode?.kind !== 'file') return;
+      if (inode.control) {
+        schedule(world, 0, 'kernel.told', { machine: machine.name, path: this.path, text }, { machine: machine.name });
+        return;
+      }
+      // Permissions were looked at when it was opened.
+      if (machine.mounts) inodeToChange(machine, this.path, { as: { uid: 0, gid: 0, groups: [] } });
       const time = world.epoch + world.now;
       const at = this.access.append ? inode.content.length : this.#offset;
       this.#offset = at + text.length;

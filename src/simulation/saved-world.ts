@@ -1,7 +1,8 @@
 import type { World } from '../world/world';
+import { fromFormat2 } from './format-2';
 
 /** Version of the world's shape that this program reads and writes. */
-const FORMAT = 2;
+const FORMAT = 3;
 
 /** Saved text that isn't a world of this program. The message is for the reader. */
 export class SavedWorldError extends Error {}
@@ -28,6 +29,7 @@ const MACHINE_NETWORK = { list: 'nics routes sockets', record: 'activeConnection
 const NETWORK = { text: 'name bridge' };
 const NIC = { text: 'name mac', list: 'addresses' };
 const EVENT = { number: 'time sequence', text: 'type' };
+const DEVICE = { text: 'name type', number: 'major minor size', list: 'below links', record: 'backing' };
 const PACKAGE = { text: 'name version architecture repository' };
 
 /** Reads a saved world. Throws SavedWorldError. */
@@ -40,13 +42,13 @@ export function parseWorld(text: string): World {
     throw error;
   }
   if (!isRecord(value)) throw new SavedWorldError('it holds no world');
-  if (value.format !== FORMAT)
-    throw new SavedWorldError(`its format is ${String(value.format)}, this program reads ${FORMAT}`);
+  if (value.format !== FORMAT && value.format !== 2)
+    throw new SavedWorldError(`its format is ${String(value.format)}, this program reads 2 and ${FORMAT}`);
   check(value, WORLD, 'the world');
   for (const [at, event] of (value.queue as unknown[]).entries()) check(event, EVENT, `pending event ${at}`);
   for (const [name, network] of entries(value.networks)) check(network, NETWORK, `network ${name}`);
   for (const [name, machine] of entries(value.machines)) checkMachine(machine, `machine ${name}`);
-  return value as unknown as World;
+  return value.format === 2 ? fromFormat2(value) : (value as unknown as World);
 }
 
 function checkMachine(machine: unknown, name: string): void {
@@ -56,6 +58,10 @@ function checkMachine(machine: unknown, name: string): void {
   for (const nic of network.nics as unknown[]) check(nic, NIC, `a NIC of ${name}`);
   for (const [key, installed] of entries(packages)) check(installed, PACKAGE, `package ${key} of ${name}`);
   checkTree(root, name, '/');
+  const { volumes = {}, devices = {} } = machine as Record<string, unknown>;
+  if (!isRecord(volumes) || !isRecord(devices)) throw new SavedWorldError(`the disks of ${name} are damaged`);
+  for (const [key, device] of entries(devices)) check(device, DEVICE, `device ${key} of ${name}`);
+  for (const [key, volume] of entries(volumes)) checkTree(isRecord(volume) && volume.root, `${key} of ${name}`, '/');
 }
 
 function checkTree(inode: unknown, machine: string, path: string): void {

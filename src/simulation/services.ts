@@ -6,10 +6,13 @@ import { registerDaemons } from '../machine/daemon';
 import { handlers as daemonHandlers, services as daemons } from '../machine/daemons';
 import { handlers as powerHandlers } from '../machine/power';
 import { registerServices } from '../machine/service';
+import { registerSubsystem } from '../machine/subsystem';
 import { handlers as unitHandlers } from '../machine/units';
 import { handlers as faultHandlers } from '../network/faults';
 import { registerResponders } from '../network/http';
 import type { Services } from '../programs/kit/family';
+import { registerFilesystems } from '../storage/drivers';
+import { registerBlockDrivers } from '../storage/io';
 
 type AnyHandler = EventHandler<EventType>;
 
@@ -28,6 +31,9 @@ export function joinServices(family: string, services: Services): void {
   registerDaemons(services.daemons ?? {});
   registerResponders(services.responders ?? {});
   registerAgents(services.agents ?? {});
+  registerBlockDrivers(services.blockDrivers ?? {});
+  registerFilesystems(services.filesystems ?? {});
+  if (services.subsystem) registerSubsystem(family, services.subsystem);
   reactions.push(...(services.reactions ?? []));
   for (const [type, handler] of Object.entries(services.handlers ?? {})) hear(type, family, handler as AnyHandler);
 }

@@ -15,6 +15,8 @@ export interface CommandOptions {
   /** Account that types it; default root. */
   readonly user?: string;
   readonly stdin?: string;
+  /** Standard input passes for a terminal. */
+  readonly isTyped?: boolean;
   /** Variables beside those of the account's login. */
   readonly env?: Readonly<Record<string, string>>;
   /** Simulated ms after which it is killed (status 124). */

@@ -1,13 +1,21 @@
-import { cover, coveringMount, FileError, lookup, normalizePath, realPath, uncover, writeFile } from '../machine/files';
-import { type QuantityDialect, readQuantity } from '../machine/quantity';
+import { errorText, type FileErrorCode, look, normalizePath, realPath } from '../machine/files';
+import { systemMounts } from '../machine/image/system-disk';
+import { kernelLog } from '../machine/log';
+import { walk } from '../machine/walk';
 import { connect } from '../network/reach';
 import { lookup as lookupName } from '../network/resolve';
-import type { Directory } from '../world/file';
+import type { Graft } from '../world/filesystem';
 import type { Machine } from '../world/machine';
-import type { MountedTree } from '../world/storage';
+import type { BlockDevice } from '../world/storage';
 import type { World } from '../world/world';
-import { findDevice } from './disks';
-import { type Mount, mountOf, mountTable } from './mounts';
+import { copyOfTree, isWritable, writeBack } from './cache';
+import { devicePath, findDevice, isBusy, isTag } from './devices';
+import { filesystemDriver, type Site } from './drivers';
+import { emptyDirectory } from './filesystem';
+import { ioFailure, placeOf, readContent, readSignature, writeContent } from './io';
+import { attachLoop, releaseLoop } from './loop';
+import { isReadOnly, ownOptions, shownOptions, tmpfsOptions } from './mount-options';
+import { graftAt, isUnder, type Mount, mountOf, mountsOf, mountTable, setMountTable } from './mounts';
 
 /** What is asked of mount(2), with the words of whoever asks. */
 export interface MountRequest {
@@ -27,61 +35,50 @@ export interface MountFailure {
 
 const NFS_PORT = 2049;
 
+/** Undefined: it is mounted. `blocked`: the disk doesn't answer, and the caller has to wait and ask again. */
+export type MountOutcome = MountFailure | 'blocked' | undefined;
+
 /** File systems that aren't on a device, of those that the kernel has. */
 const DEVICELESS = ['tmpfs', 'ramfs'];
-const ON_DISK = ['xfs', 'ext4', 'ext3', 'ext2'];
 
-/** Words of the command line that aren't the kernel's options. */
-const OWN_WORDS = new Set([
-  'defaults',
-  'bind',
-  'rbind',
-  'auto',
-  'noauto',
-  'user',
-  'nouser',
-  'loop',
-  '_netdev',
-  'nofail',
-  'rw',
-]);
-
-/** Sizes in mount options. */
-const kernelSize: QuantityDialect = {
-  units: { '': 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 },
-  anyCase: true,
-};
-
-const USUAL: Readonly<Record<string, string>> = {
-  xfs: 'attr2,inode64,logbufs=8,logbsize=32k,noquota',
-  ext4: '',
-  tmpfs: 'inode64',
-};
-
-/** Mounts something on a draft. Undefined: it is mounted. */
-export function mountTree(world: World, machine: Machine, request: MountRequest): MountFailure | undefined {
-  const { source, options } = request;
-  const target = request.target;
-  if (lookup(machine, target)?.kind !== 'directory') {
-    const there = lookup(machine, target) !== undefined && !options.includes('bind');
-    return refusal(target, there ? 'mount(2) system call failed: Not a directory' : 'mount point does not exist');
-  }
+/** Mounts something on a draft. */
+export function mountTree(world: World, machine: Machine, asked: MountRequest): MountOutcome {
+  const { source, type, options } = asked;
+  const point = look(machine, asked.target);
+  if (point?.kind !== 'directory')
+    return refusal(asked.target, point ? 'mount point is not a directory' : 'mount point does not exist');
+  const request = { ...asked, target: realPath(machine, asked.target) };
   if (options.includes('remount')) return remount(world, machine, request);
   if (options.includes('bind') || options.includes('rbind')) return bind(world, machine, request);
-  const { type } = request;
-  if (type !== null && DEVICELESS.includes(type)) {
-    const now = world.epoch + world.now;
-    const root: Directory = { kind: 'directory', entries: {}, mode: 0o1777, uid: 0, gid: 0, mtime: now };
-    attach(
-      world,
-      machine,
-      { source, target, type, options: shown(machine, type, options) },
-      { target, kind: 'tree', root },
-    );
-    return undefined;
-  }
-  if (/^[^/]+:/.test(source) || type?.startsWith('nfs')) return mountShare(world, machine, request);
-  return mountDevice(world, machine, request);
+  if (type !== null && DEVICELESS.includes(type)) return mountMemory(world, machine, request, type);
+  if (!isTag(source) && (/^[^/]+:/.test(source) || type?.startsWith('nfs'))) return mountShare(world, machine, request);
+  return mountSource(world, machine, request);
+}
+
+/** A failure as `mount` prints it; newer versions (Debian's) say where to look further. */
+export function mountComplaint(machine: Machine, { message, status }: MountFailure): string {
+  // The helpers of network file systems speak for themselves.
+  if (message.startsWith('mount.')) return `${message}\n`;
+  const isKernels = status === 32 && machine.distribution === 'debian-12';
+  return `mount: ${message}\n${isKernels ? '       dmesg(1) may have more information after failed mount system call.\n' : ''}`;
+}
+
+function mountMemory(
+  world: World,
+  machine: Machine,
+  { source, target, options }: MountRequest,
+  type: string,
+): undefined {
+  const id = world.sequence++;
+  const volume = `${type}:${id}`;
+  machine.volumes ??= {};
+  machine.volumes[volume] = { id, type, root: emptyDirectory(0o1777, world.epoch + world.now) };
+  attach(
+    world,
+    machine,
+    { source, target, type, options: shownOptions(machine, options, tmpfsOptions(options)) },
+    { volume, path: '/' },
+  );
 }
 
 /** No machine serves NFS yet, so that every mount of a share ends as it does where nobody answers. */
@@ -105,113 +102,219 @@ function mountShare(world: World, machine: Machine, { source, target }: MountReq
   return { message: `mount.nfs: ${texts[way.kind] ?? 'No route to host'}`, status: 32 };
 }
 
-function mountDevice(world: World, machine: Machine, request: MountRequest): MountFailure | undefined {
-  const { source, target, type, options } = request;
-  if (/^(PART)?UUID=|^LABEL=/.test(source) && !findDevice(machine, source))
-    return { message: `${target}: can't find ${source}.`, status: 1 };
+function mountSource(world: World, machine: Machine, request: MountRequest): MountOutcome {
+  const { source, target, type } = request;
   const device = findDevice(machine, source);
-  const node = lookup(machine, device ? `/dev/${device.name}` : source);
-  const named = type !== null && type !== 'auto';
-  if (named && !ON_DISK.includes(type)) return refusal(target, `unknown filesystem type '${type}'`);
+  if (isTag(source) && !device) return { message: `${target}: can't find ${source}.`, status: 1 };
+  if (type !== null && type !== 'auto' && !filesystemDriver(type))
+    return refusal(target, `unknown filesystem type '${type}'`);
+  if (device) return mountDevice(world, machine, device, request);
+  const node = look(machine, source);
   if (!node) return refusal(target, `special device ${source} does not exist`);
-  if (node.kind !== 'block') return refusal(target, `${source} is not a block device`);
-  if (!device?.filesystem || (named && type !== device.filesystem.type))
-    return refusal(
-      target,
-      `wrong fs type, bad option, bad superblock on ${source}, missing codepage or helper program, or other error`,
+  if (node.kind !== 'file') return refusal(target, `${source} is not a block device`);
+  const loop = attachLoop(world, machine, realPath(machine, source), { forMount: true });
+  const outcome = mountDevice(world, machine, loop, request);
+  releaseLoop(world, machine, loop.name);
+  return outcome;
+}
+
+function mountDevice(world: World, machine: Machine, device: BlockDevice, request: MountRequest): MountOutcome {
+  const { target, type, options } = request;
+  const source = devicePath(device);
+  const isOther = (found?: string) =>
+    type !== null && type !== 'auto' && type !== found && !(type === 'ext4' && found?.startsWith('ext'));
+  const present = mountsOf(machine, device);
+  const clash = present.find((mount) => mount.target === target || isOther(mount.type));
+  if (clash) return refusal(target, `${source} already mounted on ${clash.target}`);
+  const system = systemMounts(machine).find((each) => each.device.name === device.name);
+  const shows = system ? { volume: null, path: system.target } : { volume: device.name, path: '/' };
+  const site = { world, machine, device: device.name };
+  const [first] = present;
+  if (first) {
+    attach(
+      world,
+      machine,
+      { ...first, target, options: shownOptions(machine, options, ownOptions(first.options.split(','))) },
+      shows,
     );
-  const path = `/dev/${device.name}`;
-  const there = mountTable(machine).find((mount) => mount.source === path);
-  if (there && (there.target === target || machine.disks?.[device.name] === undefined))
-    return refusal(target, `${path} already mounted on ${there.target}`);
-  const found = device.filesystem.type;
-  const entry = { source: path, target, type: found, options: shown(machine, found, options) };
-  attach(world, machine, entry, { target, kind: 'device', device: device.name });
-  return undefined;
+    return noteWriter(site);
+  }
+  if (!system && isBusy(machine, device)) return refusal(target, `${source} already mounted or mount point busy`);
+
+  const failed = (code: FileErrorCode) => refusal(target, reasonOf(code, source));
+  const place = { world, machine, device };
+  const unreadable = ioFailure(place, 'read');
+  if (unreadable) return unreadable === 'blocked' ? unreadable : failed(unreadable);
+  const found = readSignature(place)?.type;
+  if (isOther(found)) {
+    if (type === 'xfs') kernelLog(world, machine.name, `XFS (${device.name}): Invalid superblock magic number`, 4);
+    if (type === 'ext4') kernelLog(world, machine.name, `EXT4-fs (${device.name}): VFS: Can't find ext4 filesystem`, 3);
+  }
+  if (found === undefined || isOther(found)) return failed('EINVAL');
+  const filesystem = readContent(place, 'filesystem');
+  const driver = filesystemDriver(found);
+  if (!filesystem || !driver) return refusal(target, `unknown filesystem type '${found}'`);
+  if (filesystem.size > device.size) {
+    kernelLog(world, machine.name, 'attempt to access beyond end of device');
+    kernelLog(
+      world,
+      machine.name,
+      `${device.name}: rw=4096, want=${filesystem.size / 512}, limit=${device.size / 512}`,
+    );
+    return failed(found === 'xfs' ? 'EIO' : 'EINVAL');
+  }
+  const unwritable = system || isReadOnly(options) ? undefined : writeContent(place, filesystem);
+  if (unwritable && unwritable !== 'EROFS') return unwritable === 'blocked' ? unwritable : failed(unwritable);
+  const mounted = driver.mount(site, filesystem, ownOptions(options));
+  if (typeof mounted === 'string') return failed(mounted);
+
+  if (!system) {
+    const { signature, generation, space, tree } = filesystem;
+    machine.volumes ??= {};
+    machine.volumes[device.name] = {
+      id: world.sequence++,
+      type: found,
+      ...copyOfTree(tree),
+      disk: { uuid: signature.uuid, generation, space: { ...space } },
+      ...(options.includes('sync') && { synchronous: true }),
+      ...(mounted.coherent && { coherent: true }),
+    };
+  }
+  const shown = shownOptions(machine, unwritable ? [...options, 'ro'] : options, mounted.options);
+  attach(world, machine, { source, target, type: found, options: shown }, shows);
+  return noteWriter(site);
 }
 
-function bind(world: World, machine: Machine, request: MountRequest): MountFailure | undefined {
-  const { target, options } = request;
-  const source = normalizePath(request.source);
-  if (lookup(machine, source)?.kind !== 'directory')
-    return refusal(target, `special device ${request.source} does not exist`);
-  const path = realPath(machine, source);
-  const below = mountOf(mountTable(machine), path);
-  const flags = options.includes('ro') ? (below?.options ?? 'rw').replace(/^rw\b/, 'ro') : (below?.options ?? 'rw');
-  const entry = { source: below?.source ?? 'none', target, type: below?.type ?? 'none', options: flags };
-  attach(world, machine, entry, { target, kind: 'bind', path });
-  return undefined;
+function reasonOf(code: FileErrorCode, source: string): string {
+  if (code === 'EINVAL')
+    return `wrong fs type, bad option, bad superblock on ${source}, missing codepage or helper program, or other error`;
+  return code === 'EIO' ? `can't read superblock on ${source}` : `mount(2) system call failed: ${errorText[code]}`;
 }
 
-function remount(world: World, machine: Machine, { target, options }: MountRequest): MountFailure | undefined {
+/** Marks the log on the disk as in use by this mounting, or as clean of it. The log of writers that are no more is played back. */
+function noteWriter({ world, machine, device }: Site): undefined {
+  const volume = machine.volumes?.[device];
+  const place = placeOf(world, machine, device);
+  const found = volume?.disk && readContent(place, 'filesystem');
+  if (!found || volume.failure || found.signature.uuid !== volume.disk?.uuid) return;
+  const writes = isWritable(machine, device);
+  if (writes === found.writers.includes(volume.id)) return;
+  const alive = Object.values(world.machines).flatMap(({ volumes = {} }) => Object.values(volumes).map(({ id }) => id));
+  const others = found.writers.filter((id) => id !== volume.id && alive.includes(id));
+  writeContent(place, { ...found, writers: writes ? [...others, volume.id] : others });
+}
+
+function bind(world: World, machine: Machine, { source, target, options }: MountRequest): MountOutcome {
+  const at = walk(machine, normalizePath(source), { look: true });
+  if (typeof at === 'string' || !at.inode) return refusal(target, `special device ${source} does not exist`);
+  if (at.inode.kind !== 'directory') return refusal(target, reasonOf('ENOTDIR', source));
+  const { graft } = at.on;
+  const path = graft ? normalizePath(`${graft.path}/${at.path.slice(graft.target.length)}`) : at.path;
+  const below = mountOf(mountTable(machine), at.path) ?? { source: 'none', type: 'none', options: 'rw' };
+  const flags = isReadOnly(options) ? below.options.replace(/^rw\b/, 'ro') : below.options;
+  return attach(world, machine, { ...below, target, options: flags }, { volume: graft?.volume ?? null, path });
+}
+
+function remount(world: World, machine: Machine, { target, options }: MountRequest): MountOutcome {
   const table = mountTable(machine);
   const at = table.findLastIndex((mount) => mount.target === target);
   const before = table[at];
   if (!before) return refusal(target, 'mount point not mounted or bad option');
-  const flag = options.includes('ro') ? 'ro' : options.includes('rw') ? 'rw' : before.options.slice(0, 2);
-  setMountTable(world, machine, table.with(at, { ...before, options: flag + before.options.slice(2) }));
-  return undefined;
+  const graft = graftAt(machine, target);
+  const site = { world, machine, device: graft?.volume ?? '' };
+  const volume = machine.volumes?.[site.device];
+  const words = [...before.options.split(','), ...options];
+  // The system always has files open for writing.
+  if (target === '/' && isReadOnly(words)) return refusal(target, 'mount point is busy');
+  if (writeBack(site) === 'blocked') return 'blocked';
+  if (!isReadOnly(words) && (volume?.failure || machine.devices?.[site.device]?.readOnly))
+    return refusal(target, `cannot remount ${before.source} read-write, is write-protected`);
+  const own = before.type === 'tmpfs' ? tmpfsOptions(words) : ownOptions(before.options.split(','));
+  setMountTable(
+    machine,
+    table.with(at, { ...before, options: shownOptions(machine, words, own) }),
+    world.epoch + world.now,
+  );
+  if (!isReadOnly(words)) delete graft?.readOnly;
+  else if (graft) graft.readOnly = true;
+  else machine.mounts = [{ target, volume: null, path: target, readOnly: true }, ...(machine.mounts ?? [])];
+  if (volume && options.includes('sync')) volume.synchronous = true;
+  if (options.includes('async')) delete volume?.synchronous;
+  return noteWriter(site);
 }
 
-/** Options as the kernel shows them: the flag that says whether it may be written, the caller's own, the usual ones. */
-function shown(machine: Machine, type: string, asked: readonly string[]): string {
-  const own = asked.filter((word) => word !== '' && word !== 'ro' && !OWN_WORDS.has(word));
-  const time = own.find((word) => /^(no|rel|strict)atime$/.test(word)) ?? 'relatime';
-  const label = machine.distribution === 'centos-stream-9' ? ['seclabel'] : [];
-  const rest = own
-    .filter((word) => word !== time)
-    .map((word) =>
-      word.replace(/^size=(.*)$/, (_, size) => `size=${Math.ceil((readQuantity(size, kernelSize) ?? 0) / 1024)}k`),
-    );
-  const words = [asked.includes('ro') ? 'ro' : 'rw', ...label, time, ...rest, USUAL[type] ?? ''];
-  return words.filter((word) => word !== '').join(',');
-}
-
-function attach(world: World, machine: Machine, entry: Mount, tree: MountedTree): void {
-  cover(machine, tree);
-  setMountTable(world, machine, [...mountTable(machine), entry]);
+/** Enters a mount into the kernel's table, and has its place show a directory of a volume. */
+function attach(world: World, machine: Machine, entry: Mount, shows: Pick<Graft, 'volume' | 'path'>): undefined {
+  const { target, options } = entry;
+  setMountTable(machine, [...mountTable(machine), entry], world.epoch + world.now);
+  const readOnly = isReadOnly(options.split(','));
+  // One of the system's own file systems is back in its place.
+  if (
+    shows.volume === null &&
+    shows.path === target &&
+    !readOnly &&
+    systemMounts(machine).some((own) => own.target === target)
+  )
+    return;
+  machine.mounts ??= [];
+  machine.mounts.push({ target, ...shows, ...(readOnly && { readOnly }) });
 }
 
 function refusal(target: string, reason: string): MountFailure {
   return { message: `${target}: ${reason}.`, status: 32 };
 }
 
-/** Writes the kernel's mount table. */
-function setMountTable(world: World, machine: Machine, mounts: readonly Mount[]): void {
-  const lines = mounts.map(({ source, target, type, options }) => `${source} ${target} ${type} ${options} 0 0\n`);
-  writeFile(machine, '/proc/self/mounts', lines.join(''), { time: world.epoch + world.now });
-}
-
 /** Processes that work below a place: what makes an unmounting impossible. */
 export function processesIn(machine: Machine, path: string): number[] {
   return Object.values(machine.processes)
-    .filter(({ cwd }) => cwd !== undefined && (cwd === path || cwd.startsWith(`${path}/`)))
+    .filter(({ cwd }) => cwd !== undefined && isUnder(cwd, path))
     .map(({ pid }) => pid);
 }
 
-/** Takes a mount off, on a draft. The system's own and those in use are busy. */
+/** Takes a mount off, on a draft. The system's own and those in use are busy. `blocked`: its disk doesn't answer; ask again. */
 export function unmountTree(
   world: World,
   machine: Machine,
   target: string,
   options: { lazy?: boolean } = {},
-): 'unmounted' | 'busy' | 'not-mounted' {
+): 'unmounted' | 'busy' | 'not-mounted' | 'blocked' {
   const table = mountTable(machine);
   const at = table.findLastIndex((mount) => mount.target === target);
   if (at < 0) return 'not-mounted';
-  const own = coveringMount(machine, target) !== undefined;
-  const above = table.some((mount) => mount.target.startsWith(`${target === '/' ? '' : target}/`));
-  if (!own) {
+  const graft = graftAt(machine, target);
+  const above = table.slice(graft ? at : 0).filter((mount) => mount.target !== target && isUnder(mount.target, target));
+  if (!graft) {
     // What the system runs from, and what nobody has mounted by hand, holds files.
-    const directory = lookup(machine, target);
-    if (above || directory?.kind !== 'directory' || Object.keys(directory.entries).length > 0) return 'busy';
+    const directory = look(machine, target);
+    if (above.length > 0 || directory?.kind !== 'directory' || Object.keys(directory.entries).length > 0) return 'busy';
   }
-  if (!options.lazy && (above || processesIn(machine, target).length > 0)) return 'busy';
-  try {
-    if (own) uncover(machine, target);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
+  const site = { world, machine, device: graft?.volume ?? '' };
+  const volume = machine.volumes?.[site.device];
+  const isLast = machine.mounts?.filter((each) => each.volume === site.device).length === 1;
+  if (!options.lazy) {
+    if (above.length > 0 || processesIn(machine, target).length > 0 || holdsImage(machine, target)) return 'busy';
+    const isWaiting = volume?.waiting || ioFailure(placeOf(world, machine, site.device), 'write') === 'blocked';
+    if (isLast && isWaiting && !volume?.failure) return 'blocked';
   }
-  setMountTable(world, machine, table.toSpliced(at, 1));
+  for (const mount of above.reverse()) unmountTree(world, machine, mount.target, options);
+  writeBack(site);
+  if (graft)
+    machine.mounts?.splice(
+      machine.mounts.findLastIndex((each) => each.target === target),
+      1,
+    );
+  setMountTable(machine, mountTable(machine).toSpliced(at, 1), world.epoch + world.now);
+  noteWriter(site);
+  if (volume && isLast) {
+    filesystemDriver(volume.type)?.unmount(site);
+    delete machine.volumes?.[site.device];
+    releaseLoop(world, machine, site.device);
+  }
   return 'unmounted';
+}
+
+function holdsImage(machine: Machine, target: string): boolean {
+  return Object.values(machine.devices ?? {}).some(
+    ({ backing }) => backing.driver === 'file' && backing.machine === machine.name && isUnder(backing.path, target),
+  );
 }

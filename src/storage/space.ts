@@ -1,8 +1,102 @@
-import { plain } from '../kernel/plain';
-import { FileError, writeFile } from '../machine/files';
+import { peek, plain } from '../kernel/plain';
+import { byteLength } from '../machine/bytes';
+import { FileError, look, readFileIfThere, volumeAt, writeFile } from '../machine/files';
+import type { FileTree, Inode } from '../world/file';
+import type { Space } from '../world/filesystem';
 import type { Machine } from '../world/machine';
-import { findDevice } from './disks';
-import { type Mount, mountOf, mountTable, usage } from './mounts';
+import { findDevice } from './devices';
+import { BLOCK, xfsSpace } from './filesystem';
+import { graftAt, type Mount, mountOf, mountTable, parentMount } from './mounts';
+
+/** How full a file system is: bytes and inodes. */
+export interface Usage {
+  readonly size: number;
+  readonly used: number;
+  readonly available: number;
+  readonly inodes: number;
+  readonly usedInodes: number;
+}
+
+interface Weight {
+  readonly bytes: number;
+  readonly inodes: number;
+}
+
+const sum = (weights: readonly Weight[], sign = 1, first: Weight = { bytes: 0, inodes: 0 }): Weight =>
+  weights.reduce(
+    (all, { bytes, inodes }) => ({ bytes: all.bytes + sign * bytes, inodes: all.inodes + sign * inodes }),
+    first,
+  );
+
+/** Each write asks how full its disk is. What the world had before the running transaction never changes, so it is weighed once. */
+const weighed = new WeakMap<Inode, Weight>();
+
+function weigh(inode: Inode, isSettled: boolean): Weight {
+  let weight = weighed.get(inode);
+  if (weight) return weight;
+  weight = { bytes: 0, inodes: 1 };
+  if (inode.kind === 'directory')
+    weight = sum(
+      Object.values(inode.entries).map((entry) => weigh(entry, isSettled)),
+      1,
+      weight,
+    );
+  else if (inode.kind === 'file') {
+    const held = inode.program === undefined ? byteLength(inode.content) : (inode.size ?? 0);
+    weight = { bytes: Math.ceil(Math.max(inode.reserved ?? 0, held) / BLOCK) * BLOCK, inodes: 1 };
+  }
+  if (isSettled) weighed.set(inode, weight);
+  return weight;
+}
+
+/** Bytes and inodes that the files of a file system take. */
+export function weightOf({ root, links = {} }: FileTree, isSettled = false): Weight {
+  const shared = Object.values(links).map((file) => ({ ...weigh(file, isSettled), inodes: 1 - (file.names ?? 1) }));
+  return sum(shared, 1, weigh(root, isSettled));
+}
+
+/** A tmpfs has its `size=`, else half of the memory. */
+function memorySpace(machine: Machine, options: string): Space {
+  const asked = /(?:^|,)size=(\d+)k/.exec(options)?.[1];
+  const total = /^MemTotal:\s+(\d+)/m.exec(readFileIfThere(machine, '/proc/meminfo') ?? '')?.[1];
+  const size = asked === undefined ? Math.floor((Number(total ?? 0) * 1024) / 2 / BLOCK) * BLOCK : Number(asked) * 1024;
+  return { size, used: 0, reserved: 0, inodes: Math.floor(size / BLOCK) };
+}
+
+/** How full a mounted file system is; null for those that hold nothing (proc, sysfs, cgroup2 …). */
+export function usage(given: Machine, mounts: readonly Mount[], mount: Mount, isSettled = false): Usage | null {
+  const machine = plain(given);
+  const graft = graftAt(machine, mount.target);
+  const volume = machine.volumes?.[graft?.volume ?? ''];
+  const device = volume ? undefined : findDevice(machine, mount.source);
+  const space = mount.type.endsWith('tmpfs')
+    ? memorySpace(machine, mount.options)
+    : (volume?.disk?.space ?? (device && xfsSpace(device.size)));
+  if (!space) return null;
+  const { bytes, inodes } = volume
+    ? weightOf(volume, isSettled)
+    : systemWeight(machine, mounts, graft?.path ?? mount.target, isSettled);
+  const used = space.used + bytes;
+  return {
+    size: space.size,
+    used,
+    available: space.size - space.reserved - used,
+    inodes: space.inodes,
+    usedInodes: inodes,
+  };
+}
+
+/** The file systems that a machine boots with are parts of one tree. */
+function systemWeight(machine: Machine, mounts: readonly Mount[], path: string, isSettled: boolean): Weight {
+  const own = mounts.filter(({ target }) => !graftAt(machine, target));
+  const whole = mountOf(own, path);
+  const at = ({ target }: Mount) => {
+    if (target === '/') return [weightOf(machine, isSettled)];
+    const inode = look({ ...machine, mounts: [] }, target);
+    return inode ? [weigh(inode, isSettled)] : [];
+  };
+  return sum(own.filter((other) => parentMount(own, other) === whole).flatMap(at), -1, whole && at(whole)[0]);
+}
 
 /** With less left than this, the contents that programs write may fill a disk. */
 const NARROW = 2 ** 30;
@@ -16,10 +110,10 @@ export function reserve(
 ): ReturnType<typeof writeFile> {
   const file = writeFile(machine, path, '', { ...options, append: true });
   const free = spaceLeft(machine, path) ?? Number.POSITIVE_INFINITY;
-  const more = bytes - (file.reserved ?? 0);
+  const more = bytes - Math.max(file.reserved ?? 0, byteLength(file.content));
   if (more > free) throw new FileError('ENOSPC', path);
   if (more > 0) file.reserved = bytes;
-  if (free - more < NARROW) machine.crowded = true;
+  if (free - more < NARROW && !volumeAt(machine, path)) machine.crowded = true;
   return file;
 }
 
@@ -33,20 +127,19 @@ export function spaceLeft(machine: Machine, path: string): number | null {
 
 /**
  * Asked at the end of a program's change of files: throws ENOSPC where a file system now holds more than fits on it, and more
- * than before. Only a machine on which much was set aside comes near that.
+ * than before. The system's own come near that only where much was set aside.
  */
 export function keepWithinDisk(before: Machine | undefined, draft: Machine): void {
-  if (!before || !draft.crowded) return;
-  const after = plain(draft);
-  if (after.root === before.root && after.disks === before.disks) return;
-  const mounts = mountTable(after);
-  const ofDisks = mounts.filter((mount, at) => findDevice(after, mount.source) && isFirst(mounts, mount, at));
-  for (const mount of ofDisks) {
-    const left = usage(after, mounts, mount);
-    if (!left || left.available >= 0) continue;
-    if (left.used > (usage(before, mounts, mount)?.used ?? 0)) throw new FileError('ENOSPC', mount.target);
+  if (!before || !(draft.crowded || before.volumes)) return;
+  const volumes = plain(peek(draft, 'volumes'));
+  const isSystemChanged = draft.crowded && plain(peek(draft, 'root')) !== before.root;
+  if (volumes === before.volumes && !isSystemChanged) return;
+  const mounts = mountTable(before);
+  for (const mount of mounts) {
+    const name = graftAt(before, mount.target)?.volume;
+    if (name ? !volumes?.[name] || volumes[name] === before.volumes?.[name] : !isSystemChanged) continue;
+    const then = usage(before, mounts, mount, true);
+    const now = usage(draft, mounts, mount);
+    if (then && now && now.available < 0 && now.available < then.available) throw new FileError('ENOSPC', mount.target);
   }
 }
-
-const isFirst = (mounts: readonly Mount[], mount: Mount, at: number) =>
-  mounts.findIndex((other) => other.source === mount.source) === at;

@@ -1,3 +1,5 @@
+import type { Extent } from './medium';
+
 /** What every inode has. Times are Unix milliseconds. */
 interface InodeBase {
   /** Permission bits including setuid, setgid and sticky, e.g. 0o644. */
@@ -10,8 +12,6 @@ interface InodeBase {
 export interface Directory extends InodeBase {
   kind: 'directory';
   entries: Record<string, Inode>;
-  /** Number of the mount that covers it: everybody sees that one's tree instead. */
-  mounted?: string;
 }
 
 export interface RegularFile extends InodeBase {
@@ -22,7 +22,7 @@ export interface RegularFile extends InodeBase {
   /** Bytes of the disk that were set aside for it (fallocate), whatever was written. */
   reserved?: number;
   /**
-   * Of a file with several names: its number among the machine's `links`, where the file itself stands. What else is said
+   * Of a file with several names: its number among its tree's `links`, where the file itself stands. What else is said
    * at each name doesn't count.
    */
   link?: string;
@@ -30,6 +30,10 @@ export interface RegularFile extends InodeBase {
   names?: number;
   /** Key in the program registry: what executing this file runs. Absent for scripts and data. */
   program?: string;
+  /** Of a disk image: what lies on the disk, by offset. Every device of every machine is a view of such a list. */
+  extents?: readonly Extent[];
+  /** Under /sys and /proc: what is written to it is an order to the kernel (event `kernel.told`), and isn't kept. */
+  control?: true;
 }
 
 export interface Symlink extends InodeBase {
@@ -45,3 +49,10 @@ export interface SpecialFile extends InodeBase {
 }
 
 export type Inode = Directory | RegularFile | Symlink | SpecialFile;
+
+/** The files of one file system. */
+export interface FileTree {
+  root: Directory;
+  /** Files with several names, by number. */
+  links?: Record<string, RegularFile>;
+}

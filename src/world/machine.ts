@@ -1,11 +1,13 @@
 import type { CorosyncState } from './corosync';
 import type { PendingEvent } from './event';
 import type { Directory, RegularFile } from './file';
+import type { Graft, Volume } from './filesystem';
+import type { Extent } from './medium';
 import type { MachineNetwork } from './network';
 import type { PacemakerState } from './pacemaker';
 import type { QdeviceState, QnetdState } from './qdevice';
 import type { SbdState } from './sbd';
-import type { Disk, MountedTree } from './storage';
+import type { BlockDevice, Disk } from './storage';
 import type { Millis } from './time';
 import type { JobResult, LogEntry, ProcessRecord, UnitJob, UnitState } from './unit';
 
@@ -35,12 +37,18 @@ export interface Machine {
   hostname: string;
   /** The file system tree. /run, /dev and /proc are emptied and made anew at boot. */
   root: Directory;
-  /** What is mounted besides the file systems that the machine boots from, by number. */
-  mounts?: Record<string, MountedTree>;
+  /** What is mounted besides the file systems that the machine boots from, in the order of mounting. */
+  mounts?: Graft[];
+  /** The file systems behind those mounts; of a block device by its name. */
+  volumes?: Record<string, Volume>;
   /** Files with several names, by number. */
   links?: Record<string, RegularFile>;
   /** Disks besides the system disk, by device name. */
   disks?: Record<string, Disk>;
+  /** Name and bytes of the system disk, where they aren't the image's usual ones. */
+  systemDisk?: { name: string; size: number };
+  /** The running kernel's block devices besides the system disk, by name. */
+  devices?: Record<string, BlockDevice>;
   network: MachineNetwork;
   units: Record<string, UnitState>;
   /** systemd's job queue, in the order in which the jobs were made. */
@@ -139,4 +147,6 @@ export interface MachineSnapshot {
   description: string;
   /** The machine as it was, without its own snapshots. */
   state: Omit<Machine, 'snapshots'>;
+  /** What lay on the further disks that it has for itself, by the paths of their images on the hypervisor. */
+  images?: Record<string, readonly Extent[]>;
 }

@@ -25,8 +25,3 @@ export interface SbdDisk {
   timeouts: { watchdog: number; allocate: number; loop: number; msgwait: number };
   slots: { node: string; message: string; from: string }[];
 }
-
-/** What lies on a disk that several machines see, by the image that it is. */
-export interface Medium {
-  sbd?: SbdDisk;
-}

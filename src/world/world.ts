@@ -5,7 +5,6 @@ import type { HistoryEntry } from './history';
 import type { LabProgress } from './lab';
 import type { Machine } from './machine';
 import type { Network } from './network';
-import type { Medium } from './sbd';
 import type { Millis } from './time';
 
 /**
@@ -15,8 +14,8 @@ import type { Millis } from './time';
  * kernel makes a new one from an old one; all others read it, or change the draft that a transaction hands them.
  */
 export interface World {
-  /** Version of this shape; a saved world of another version is refused. */
-  readonly format: 2;
+  /** Version of this shape; saved worlds of earlier ones are migrated. */
+  readonly format: 3;
   /** Name of the start world this one grew from, e.g. `bare` or `recording`. */
   name: string;
   now: Millis;
@@ -36,8 +35,6 @@ export interface World {
   networks: Record<string, Network>;
   /** Faults of the network in force, in the order in which they were injected. */
   faults: LinkFault[];
-  /** What lies on disks that several machines see, by the image on the hypervisor that each is. */
-  media?: Record<string, Medium>;
   watch?: Watch;
   /** Progress in the lab that is worked on; absent where there is none. */
   lab?: LabProgress;

@@ -11,7 +11,7 @@ const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 export function agentLog(call: AgentCall, level: keyof typeof PRIORITIES, text: string): void {
   const { world, machine, resource } = call;
   if (call.log) {
-    call.log(`${stamp(world.epoch + world.now)} ${level}: ${text}\n`);
+    call.log(`${call.atTerminal ? '' : `${stamp(world.epoch + world.now)} `}${level}: ${text}\n`);
     return;
   }
   logTo(world, machine, {
@@ -21,6 +21,12 @@ export function agentLog(call: AgentCall, level: keyof typeof PRIORITIES, text: 
     message: `${level}: ${text}`,
     unit: 'pacemaker.service',
   });
+}
+
+/** What an agent, or a tool that it runs, writes to the error stream: seen at once by hand, else gathered in `scratch.stderr`. */
+export function agentPrints(call: AgentCall, text: string): void {
+  if (call.log) call.log(text);
+  else call.scratch.stderr = (call.scratch.stderr ?? '') + text;
 }
 
 function stamp(time: number): string {

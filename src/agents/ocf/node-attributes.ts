@@ -1,7 +1,8 @@
 import { readFileIfThere } from '../../machine/files';
 import { setAttribute } from '../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
-import { mountOf, mountTable, usage } from '../../storage/mounts';
+import { mountOf, mountTable } from '../../storage/mounts';
+import { usage } from '../../storage/space';
 import { readState, removeState, writeState } from './state-file';
 
 const RUN_TIME = 50;

@@ -1,9 +1,17 @@
 import type { Inode } from '../../world/file';
 import type { Machine } from '../../world/machine';
+import { listPartitions, placeNode } from '../device-nodes';
 import { lookup, makeDirectory, makeSymlink, placeInode, writeFile } from '../files';
+import { systemDevices, systemMounts } from './system-disk';
+
+declare module '../../kernel/events' {
+  interface EventMap {
+    /** Something was written to a control file under /sys or /proc. */
+    'kernel.told': { machine: string; path: string; text: string };
+  }
+}
 
 const TTY_GID = 5;
-const DISK_GID = 6;
 
 function device(
   kind: 'block' | 'character',
@@ -57,19 +65,18 @@ export function mountKernelTrees(machine: Machine, time: number): void {
   ] as const) {
     makeSymlink(machine, target, `/dev/${name}`, change);
   }
-  if (machine.virtualization !== 'container') placeDisks(machine, time);
   fillProc(machine, time);
+  if (machine.virtualization !== 'container') placeDisks(machine, time);
 }
 
 /** The system disk of a virtual or bare machine. */
 function placeDisks(machine: Machine, time: number): void {
-  for (const [at, name] of ['sda', 'sda1', 'sda2', 'sda3'].entries()) {
-    placeInode(machine, `/dev/${name}`, { ...device('block', 8, at, 0o660, DISK_GID), mtime: time } as Inode, { time });
-  }
-  for (const [name, { major, minor }] of Object.entries(machine.disks ?? {})) {
-    const node = { ...device('block', major, minor, 0o660, DISK_GID), mtime: time } as Inode;
-    placeInode(machine, `/dev/${name}`, node, { time });
-  }
+  const devices = systemDevices(machine);
+  for (const each of devices) placeNode(machine, each, time);
+  listPartitions(machine, devices, time);
+  placeInode(machine, '/dev/mapper/control', { ...device('character', 10, 236, 0o600), mtime: time } as Inode, {
+    time,
+  });
   if (machine.kind === 'guest') {
     placeInode(machine, '/dev/watchdog', { ...device('character', 10, 130, 0o600), mtime: time } as Inode, { time });
   }
@@ -127,15 +134,19 @@ const MODULES: readonly (readonly [string, number, string])[] = [
   ['dm_mod', 249856, '-'],
 ];
 
+export const SWAPS_HEADING = 'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n';
+
 function fillProc(machine: Machine, time: number): void {
   const write = (path: string, content: string, mode = 0o444) =>
     writeFile(machine, path, content, { time, mode, makeParents: true });
   for (const [name, value] of SYSCTL) write(`/proc/sys/${name}`, `${value}\n`, 0o644);
+  write('/proc/sys/vm/drop_caches', '', 0o200).control = true;
+  write('/proc/swaps', SWAPS_HEADING);
   write('/proc/sys/kernel/hostname', `${machine.hostname}\n`, 0o644);
   write('/proc/sys/kernel/osrelease', `${machine.kernel}\n`);
   write(
     '/proc/cmdline',
-    `BOOT_IMAGE=(hd0,gpt2)/vmlinuz-${machine.kernel} root=/dev/sda3 ro console=tty0 console=ttyS0,115200n8 net.ifnames=0\n`,
+    `BOOT_IMAGE=(hd0,gpt2)/vmlinuz-${machine.kernel} root=/dev/${systemMounts(machine)[0]?.device.name ?? 'sda3'} ro console=tty0 console=ttyS0,115200n8 net.ifnames=0\n`,
   );
   write('/proc/filesystems', 'nodev\tsysfs\nnodev\ttmpfs\nnodev\tproc\nnodev\tcgroup2\nnodev\tdevpts\n\txfs\n\text4\n');
   write(
@@ -198,14 +209,10 @@ function cpuinfo(machine: Machine): string {
 }
 
 function mounts(machine: Machine): string {
-  const root =
-    machine.virtualization === 'container'
-      ? 'overlay / overlay rw,relatime 0 0\n'
-      : '/dev/sda3 / xfs rw,seclabel,relatime,attr2,inode64,logbufs=8,logbsize=32k,noquota 0 0\n';
-  const boot =
-    machine.virtualization === 'container'
-      ? ''
-      : '/dev/sda2 /boot xfs rw,seclabel,relatime,attr2,inode64,logbufs=8,logbsize=32k,noquota 0 0\n';
+  const disks = systemMounts(machine).map(({ device: { name, signature }, target }) => {
+    const own = signature?.type === 'xfs' ? 'attr2,inode64,logbufs=8,logbsize=32k,noquota' : 'errors=remount-ro';
+    return `/dev/${name} ${target} ${signature?.type} rw,seclabel,relatime,${own} 0 0\n`;
+  });
   // systemd gives /run a fifth of the memory; /dev/shm has the kernel's default, half of it.
   const run = Math.floor((machine.memoryMib * 1024 * 0.957) / 5 / 4) * 4;
   const text = `proc /proc proc rw,nosuid,nodev,noexec,relatime 0 0
@@ -215,7 +222,7 @@ tmpfs /dev/shm tmpfs rw,seclabel,nosuid,nodev,inode64 0 0
 devpts /dev/pts devpts rw,seclabel,nosuid,noexec,relatime,gid=5,mode=620,ptmxmode=000 0 0
 tmpfs /run tmpfs rw,seclabel,nosuid,nodev,size=${run}k,nr_inodes=819200,mode=755,inode64 0 0
 cgroup2 /sys/fs/cgroup cgroup2 rw,seclabel,nosuid,nodev,noexec,relatime,nsdelegate,memory_recursiveprot 0 0
-${root}${boot}`;
+${disks.join('') || 'overlay / overlay rw,relatime 0 0\n'}`;
   // Only SELinux labels files.
   return machine.distribution === 'debian-12' ? text.replaceAll('seclabel,', '') : text;
 }

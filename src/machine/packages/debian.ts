@@ -83,6 +83,7 @@ const ENTRIES: Readonly<Record<string, DebianEntry>> = {
   diffutils: { version: '1:3.8-4', from: ['diffutils'] },
   'util-linux': { version: '2.38.1-5+deb12u1', from: ['util-linux'] },
   procps: { version: '2:4.0.2-3', from: ['procps-ng'] },
+  lsof: { version: '4.95.0-1', from: ['lsof'] },
   psmisc: { version: '23.6-1', from: ['psmisc'] },
   hostname: { version: '3.23+nmu1', from: ['hostname'] },
   less: { version: '590-2.1~deb12u2', from: ['less'] },

@@ -1,6 +1,6 @@
 import type { Machine } from '../../world/machine';
 import { findGroup, findUser, groupsOf } from '../accounts';
-import { coveringMount, fileSize, listDirectory, lookup, readFileIfThere } from '../files';
+import { fileSize, listDirectory, lookup, readFileIfThere } from '../files';
 import { readQuantity } from '../quantity';
 import { expandSpecifiers } from '../unitfile';
 import { unitDefinition } from './state';
@@ -60,7 +60,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
   PathIsDirectory: (machine, value) => lookup(machine, value)?.kind === 'directory',
   PathIsSymbolicLink: (machine, value) => lookup(machine, value, { follow: false })?.kind === 'symlink',
   PathIsMountPoint: (machine, value) =>
-    ['/', '/proc', '/sys', '/dev', '/run'].includes(value) || coveringMount(machine, value) !== undefined,
+    ['/', '/proc', '/sys', '/dev', '/run'].includes(value) ||
+    (machine.mounts ?? []).some(({ target }) => target === value),
   PathIsReadWrite: (machine, value) => lookup(machine, value) !== undefined && !/^\/(proc|sys)\b/.test(value),
   PathIsEncrypted: () => false,
   FileNotEmpty: (machine, value) => {

@@ -2,7 +2,7 @@ import { current, isDraft } from 'mutative';
 import type { Machine } from '../../world/machine';
 import { look } from '../files';
 import { expandSpecifiers, templateOf, UnitDefinition, unitType } from '../unitfile';
-import { definitionOf, findUnitFile, linkedUnits, readUnit, TRANSIENT_PATH } from '../unitload';
+import { definitionOf, findUnitFile, GENERATOR_PATH, linkedUnits, readUnit, TRANSIENT_PATH } from '../unitload';
 
 /** Kinds of dependency that a unit file names. */
 export type DependencyKind =
@@ -66,7 +66,8 @@ export class UnitGraph {
       const pulled = (['Requires', 'Wants', 'Requisite', 'BindsTo'] as const).flatMap((other) =>
         this.dependencies(machine, unit, other),
       );
-      return pulled.filter((name) => !before.has(name));
+      // A mount orders itself before its target, unless that needn't wait for it (`nofail`).
+      return pulled.filter((name) => !before.has(name) && !/\.(mount|swap)$/.test(name));
     }
     if (!definition.flag('Unit', 'DefaultDependencies', true)) return [];
     if (kind === 'Conflicts')
@@ -94,7 +95,7 @@ function links(machine: Machine, unit: string, suffix: 'wants' | 'requires'): st
   return [...linkedUnits(machine, unit, suffix), ...ofTemplate];
 }
 
-/** Graphs by the vendor's unit directory, with the other two directories they hold for. */
+/** Graphs by the vendor's unit directory, with the other directories they hold for. */
 const graphs = new WeakMap<object, { others: readonly unknown[]; hostname: string; graph: UnitGraph }>();
 
 /** An object that stays the same as long as what it stands for isn't changed, draft or not. */
@@ -104,7 +105,7 @@ function identity(value: object | undefined): object | undefined {
 
 /** The dependency graph of a machine's unit files as they are now. */
 export function graphOf(machine: Machine): UnitGraph {
-  const others = ['/etc/systemd/system', '/run/systemd/system', TRANSIENT_PATH].map((path) =>
+  const others = ['/etc/systemd/system', '/run/systemd/system', GENERATOR_PATH, TRANSIENT_PATH].map((path) =>
     identity(look(machine, path)),
   );
   const vendor = identity(look(machine, '/usr/lib/systemd/system'));

@@ -38,6 +38,8 @@ export interface AgentCall {
   scratch: Record<string, string>;
   /** Takes the lines that the agent logs, where it is run by hand. Absent: they go to the journal. */
   log?: (line: string) => void;
+  /** It is run by hand with a terminal as its input: its lines carry no time. */
+  atTerminal?: boolean;
   /** For fence agents: the event that tells who called when an asynchronous one is through. */
   ready?: AgentReady;
 }
@@ -54,7 +56,7 @@ export interface AgentResult {
   reason?: string;
   /** What it wrote to its error stream; default: the exit reason as agents write it. */
   output?: string;
-  /** What a fence agent printed: its list, its metadata. */
+  /** What it printed: a fence agent's list or metadata, the output of the tools that a resource agent runs. */
   stdout?: string;
   /** How the execution ended (`op-status`), where the agent didn't end by itself. Default: done. */
   status?: number;

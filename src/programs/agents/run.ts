@@ -9,6 +9,7 @@ function parametersOf(env: Readonly<Record<string, string>>): Record<string, str
   const parameters: Record<string, string> = {};
   for (const [name, value] of Object.entries(env))
     if (name.startsWith('OCF_RESKEY_')) parameters[name.slice('OCF_RESKEY_'.length)] = value;
+  if (env.OCF_CHECK_LEVEL) parameters.OCF_CHECK_LEVEL = env.OCF_CHECK_LEVEL;
   return parameters;
 }
 
@@ -44,6 +45,7 @@ export const ocfAgent: Program = async (process) => {
         parameters,
         scratch,
         log,
+        atTerminal: process.stdin.isTerminal,
       }),
     );
   const wait = call((each) => agent.begin(each));
@@ -51,11 +53,14 @@ export const ocfAgent: Program = async (process) => {
   for (;;) {
     const result = call((each) => agent.finish(each));
     if ('again' in result) {
+      if (said !== '') await process.stderr.write(said);
+      said = '';
       await process.sleep(result.again);
       continue;
     }
     const reason = result.reason ? `ocf-exit-reason:${result.reason}\n` : '';
     const output = said + (result.output ?? reason);
+    if (result.stdout) await process.stdout.write(result.stdout);
     if (output !== '') await process.stderr.write(output);
     return result.rc;
   }

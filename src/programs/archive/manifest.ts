@@ -1,6 +1,6 @@
 import { type Manifest, together } from '../kit/family';
 
-/** What packs and copies files byte by byte. */
+/** What packs files. */
 export const manifest: Manifest = {
-  programs: together('dd fallocate gunzip gzip tar zcat', async () => (await import('./programs')).programs),
+  programs: together('gunzip gzip tar zcat', async () => (await import('./programs')).programs),
 };

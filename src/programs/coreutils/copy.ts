@@ -16,6 +16,7 @@ import {
   writeFile,
 } from '../../machine/files';
 import type { Process, Program } from '../../shell/process';
+import { reserve } from '../../storage/space';
 import type { Inode } from '../../world/file';
 import { type Given, optionList } from '../kit/options';
 import { programName } from '../kit/program';
@@ -204,6 +205,8 @@ function copyFile(
     mode: inode.mode & 0o777 & ~(keep ? 0 : 0o022),
   });
   if (inode.size !== undefined) written.size = inode.size;
+  if (inode.extents) written.extents = inode.extents;
+  if (inode.reserved !== undefined) reserve(machine, destination, inode.reserved, changing(process));
   if (inode.program !== undefined) written.program = inode.program;
   if (!keep) return;
   written.mtime = inode.mtime;

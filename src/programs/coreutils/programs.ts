@@ -32,7 +32,7 @@ import { chgrp, chmod, chown } from './ownership';
 import { paste } from './paste';
 import { pr } from './pr';
 import { seq } from './seq';
-import { logname, sync, users } from './sessions';
+import { logname, users } from './sessions';
 import { sort } from './sort';
 import { comm, join } from './sorted';
 import { split } from './split';
@@ -83,7 +83,6 @@ export const programs: ProgramTable = {
   seq,
   sort,
   stat: statProgram,
-  sync,
   tac,
   tail: live(tail, (argv) => argv.some((word) => /^(-[a-z0-9]*[fF]|--follow)/.test(word))),
   tee,

@@ -1,5 +1,4 @@
 import type { Program } from '../../shell/process';
-import { optionList } from '../kit/options';
 import { withOptions } from '../options';
 import { complain } from './common';
 
@@ -29,7 +28,3 @@ export const logname: Program = (process) =>
     await process.stdout.write(`${login.user}\n`);
     return 0;
   });
-
-/** sync: what is written here is on the disk at once. */
-export const sync: Program = (process) =>
-  withOptions(process, optionList('-d, --data', 'filesystem: -f, --file-system'), async () => 0);

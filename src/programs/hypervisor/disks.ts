@@ -4,7 +4,7 @@ import { mountTable } from '../../storage/mounts';
 import type { World } from '../../world/world';
 import { Failure, type VirshCommand } from './command';
 import { diskPath, domains, findDomain } from './domains';
-import { readImage, writeImage } from './images';
+import { readImage } from './images';
 
 const ATTACH = 'Failed to attach disk';
 
@@ -39,13 +39,7 @@ const attachDisk: VirshCommand = async (process, args) => {
     const inode = lookup(host, source);
     const size = image?.size ?? (inode?.kind === 'file' ? (inode.size ?? inode.content.length) : 0);
     const guest = world.machines[machine.name];
-    if (guest)
-      plugDisk(
-        guest,
-        target,
-        { size, source, filesystem: image?.filesystem ?? null, ...(shared ? { shared } : {}) },
-        world.epoch + world.now,
-      );
+    if (guest) plugDisk(world, guest, target, { size, source, ...(shared ? { shared } : {}) });
   });
   return 'Disk attached successfully\n\n';
 };
@@ -59,14 +53,9 @@ const detachDisk: VirshCommand = async (process, args) => {
   const [name] = found;
   if (mountTable(machine).some((mount) => mount.source === `/dev/${name}`))
     throw new Failure('Failed to detach disk', `internal error: unable to detach disk '${name}': it is in use`);
-  process.transact((world, host) => {
+  process.transact((world) => {
     const guest = world.machines[machine.name];
-    const disk = guest?.disks?.[name];
-    if (!guest || !disk) return;
-    const time = world.epoch + world.now;
-    const { size, source, filesystem } = disk;
-    writeImage(host, source, { template: '', size, rootPassword: null, hostname: null, filesystem }, time);
-    unplugDisk(guest, name, time);
+    if (guest) unplugDisk(world, guest, name);
   });
   return 'Disk detached successfully\n\n';
 };

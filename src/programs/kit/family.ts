@@ -4,9 +4,12 @@ import type { Reaction } from '../../kernel/kernel';
 import type { DaemonBehaviour } from '../../machine/daemon';
 import type { Package } from '../../machine/packages/package';
 import type { ServiceTable } from '../../machine/service';
+import type { Subsystem } from '../../machine/subsystem';
 import type { ResponderTable } from '../../network/http';
 import type { CompletionTable } from '../../shell/completion';
 import type { ProgramTable } from '../../shell/process';
+import type { FilesystemTable } from '../../storage/drivers';
+import type { BlockDriverTable } from '../../storage/io';
 
 /**
  * What a family of programs brings into the simulation. A family is a folder beside this one whose `manifest.ts` exports
@@ -42,6 +45,9 @@ export interface Services {
   /** Who answers HTTP requests, by the name of the listening process. */
   readonly responders?: ResponderTable;
   readonly agents?: AgentTable;
+  readonly blockDrivers?: BlockDriverTable;
+  readonly filesystems?: FilesystemTable;
+  readonly subsystem?: Subsystem;
   /** What follows at once from changes that others make. */
   readonly reactions?: readonly Reaction[];
 }

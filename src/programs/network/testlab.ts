@@ -55,7 +55,7 @@ export function labWorld(options: LabOptions = {}): World {
   }
   for (const machine of machines) machine.power = 'running';
   return {
-    format: 2,
+    format: 3,
     name: 'network-test',
     now: 0,
     epoch: EPOCH,

@@ -2,7 +2,7 @@ import type { Process, Program } from '../../shell/process';
 import type { SbdDisk } from '../../world/sbd';
 import { getopt } from '../kit/dialects';
 import { type Given, letters, readOptions, WrongCall } from '../kit/options';
-import { allocate, createDisk, DEFAULT_TIMEOUTS, isReadable, MESSAGES, readDisk, SLOTS, slotOf } from './disk';
+import { createDisk, DEFAULT_TIMEOUTS, isReadable, MESSAGES, readDisk, SLOTS, slotOf, writeSlot } from './disk';
 import { readConfig } from './settings';
 import { USAGE } from './usage';
 import { queryWatchdogs, testWatchdog } from './watchdog';
@@ -33,8 +33,7 @@ async function create(process: Process, call: Call, devices: readonly string[]):
   };
   return each(devices, async (device) => {
     await process.stdout.write(`Initializing device ${device}\n`);
-    if (!isReadable(process.machine, device)) return false;
-    process.transact((world, machine) => createDisk(world, machine, device, timeouts));
+    if (!process.transact((world, machine) => createDisk(world, machine, device, timeouts))) return false;
     const { uuid } = readDisk(process.world, process.machine, device) as SbdDisk;
     await process.stdout.write(
       `Creating version 2.1 header on device 3 (uuid: ${uuid})\nInitializing ${SLOTS} slots on device 3\n` +
@@ -49,7 +48,7 @@ async function list(process: Process, devices: readonly string[]): Promise<numbe
   return each(devices, async (device) => {
     const disk = readDisk(process.world, process.machine, device);
     if (!disk) {
-      const readable = isReadable(process.machine, device);
+      const readable = isReadable(process.world, process.machine, device);
       await process.stderr.write(
         readable ? `== Slots on disk ${device} NOT dumped\n` : `== disk ${device} unreadable!\n`,
       );
@@ -66,7 +65,7 @@ async function dump(process: Process, devices: readonly string[]): Promise<numbe
     await process.stdout.write(`==Dumping header on disk ${device}\n`);
     const disk = readDisk(process.world, process.machine, device);
     if (!disk) {
-      const readable = isReadable(process.machine, device);
+      const readable = isReadable(process.world, process.machine, device);
       await process.stderr.write(
         readable ? `==Header on disk ${device} NOT dumped\n` : `== disk ${device} unreadable!\n`,
       );
@@ -98,10 +97,7 @@ async function allocateSlot(process: Process, devices: readonly string[], node: 
     if (!before || node === undefined) return false;
     if (!slotOf(before, node)) {
       await process.stdout.write(`slot ${before.slots.length} is unused - trying to own\n`);
-      process.transact((world, machine) => {
-        const disk = readDisk(world, machine, device);
-        if (disk) allocate(disk, node);
-      });
+      if (!process.transact((world, machine) => writeSlot(world, machine, device, node))) return false;
       await process.sleep(1000 * before.timeouts.allocate);
     }
     await process.stdout.write(`Slot for ${node} has been allocated on ${device}.\n`);
@@ -116,14 +112,9 @@ async function message(process: Process, devices: readonly string[], words: read
   if (node === undefined || !MESSAGES.includes(text)) throw new Failed();
   const reached = devices.filter((device) => {
     const disk = readDisk(process.world, process.machine, device);
-    return disk !== undefined && slotOf(disk, node) !== undefined;
-  });
-  process.transact((world, machine) => {
-    for (const device of reached) {
-      const disk = readDisk(world, machine, device);
-      const slot = disk && slotOf(disk, node);
-      if (slot) Object.assign(slot, { message: text, from: text === 'clear' ? '' : machine.hostname });
-    }
+    return (
+      disk && slotOf(disk, node) && process.transact((world, machine) => writeSlot(world, machine, device, node, text))
+    );
   });
   const waits = reached.map((device) => readDisk(process.world, process.machine, device)?.timeouts.msgwait ?? 0);
   if (text !== 'exit') await process.sleep(1000 * Math.max(0, ...waits));

@@ -1,4 +1,7 @@
 import { randomUuid } from '../../kernel/random';
+import { findDevice } from '../../storage/devices';
+import { ioFailure, type Place, readContent, writeContent } from '../../storage/io';
+import { probe } from '../../storage/udev';
 import type { Machine } from '../../world/machine';
 import type { SbdDisk } from '../../world/sbd';
 import type { World } from '../../world/world';
@@ -7,39 +10,36 @@ export const SLOTS = 255;
 export const MESSAGES: readonly string[] = ['test', 'reset', 'off', 'crashdump', 'clear', 'exit'];
 export const DEFAULT_TIMEOUTS: SbdDisk['timeouts'] = { watchdog: 5, allocate: 2, loop: 1, msgwait: 10 };
 
-/** The image that a block device of a machine is; undefined: there is no such device. */
-function imageOf(machine: Machine, device: string): string | undefined {
-  return machine.disks?.[device.replace(/^\/dev\//, '')]?.source;
+function placeAt(world: World, machine: Machine, path: string): Place | undefined {
+  const device = findDevice(machine, path);
+  return device && { world, machine, device };
 }
 
 /** What `sbd create` left on a device; undefined: nothing, or the device is gone. */
 export function readDisk(world: World, machine: Machine, device: string): SbdDisk | undefined {
-  const image = imageOf(machine, device);
-  return image === undefined ? undefined : world.media?.[image]?.sbd;
+  return readContent(placeAt(world, machine, device), 'sbd');
 }
 
-export const isReadable = (machine: Machine, device: string): boolean => imageOf(machine, device) !== undefined;
+export const isReadable = (world: World, machine: Machine, device: string): boolean =>
+  !ioFailure(placeAt(world, machine, device), 'read');
 
-/** Writes a new header and empty slots over whatever was there. */
-export function createDisk(world: World, machine: Machine, device: string, timeouts: SbdDisk['timeouts']): void {
-  const image = imageOf(machine, device);
-  if (image === undefined) throw new Error(`${device} isn't a disk of ${machine.name}`);
-  world.media ??= {};
-  world.media[image] = {
-    ...world.media[image],
-    sbd: { uuid: randomUuid(world), timeouts: { ...timeouts }, slots: [] },
-  };
-  for (const other of Object.values(world.machines))
-    for (const disk of Object.values(other.disks ?? {})) if (disk.source === image) disk.filesystem = null;
+/** Writes a new header and empty slots over whatever was there. False: the disk doesn't take it. */
+export function createDisk(world: World, machine: Machine, device: string, timeouts: SbdDisk['timeouts']): boolean {
+  const place = placeAt(world, machine, device);
+  if (!place || writeContent(place, { kind: 'sbd', uuid: randomUuid(world), timeouts: { ...timeouts }, slots: [] }))
+    return false;
+  probe(world, machine, place.device.name);
+  return true;
 }
 
-/** A node's slot, which it gets when it has none. Undefined: all are taken. */
-export function allocate(disk: SbdDisk, node: string): SbdDisk['slots'][number] | undefined {
+/** Puts a message into a node's slot, which it gets when it has none. False: all are taken, or the disk doesn't take it. */
+export function writeSlot(world: World, machine: Machine, device: string, node: string, message = 'clear'): boolean {
+  const disk = readDisk(world, machine, device);
+  if (!disk) return false;
   const present = slotOf(disk, node);
-  if (present) return present;
-  if (disk.slots.length >= SLOTS) return undefined;
-  disk.slots.push({ node, message: 'clear', from: '' });
-  return slotOf(disk, node);
+  const slot = { node: present?.node ?? node, message, from: message === 'clear' ? '' : machine.hostname };
+  const slots = present ? disk.slots.with(disk.slots.indexOf(present), slot) : [...disk.slots, slot];
+  return slots.length <= SLOTS && !writeContent(placeAt(world, machine, device), { ...disk, kind: 'sbd', slots });
 }
 
 /** Names of nodes are the same in small and big letters. */

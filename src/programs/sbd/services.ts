@@ -8,7 +8,7 @@ import type { Machine } from '../../world/machine';
 import type { SbdState } from '../../world/sbd';
 import type { World } from '../../world/world';
 import type { Services } from '../kit/family';
-import { allocate, isReadable, readDisk, slotOf } from './disk';
+import { isReadable, readDisk, slotOf, writeSlot } from './disk';
 import { clusterHealth, type Health, pacemakerHealth } from './health';
 import { type SbdSettings, sbdSettings } from './settings';
 
@@ -61,10 +61,7 @@ const sbd: ServiceBehaviour = {
       return fail('open_any_device: No devices were available at start-up within 120 seconds.');
     if (settings.cleanOnly && findMessage(world, machine, settings))
       return fail('servant_md: Found fencing message - aborting start-up. Manual intervention required!');
-    for (const header of headers) {
-      const slot = header && allocate(header, node);
-      if (slot) Object.assign(slot, { message: 'clear', from: '' });
-    }
+    for (const device of disks) writeSlot(world, machine, device, node);
     const timeouts = headers[0]?.timeouts;
     machine.sbd = {
       pid,
@@ -90,9 +87,7 @@ const sbd: ServiceBehaviour = {
     if (how.kind === 'signal') later(world, machine.name, 'sbd.expired', state.watchdogMs);
     else {
       for (const device of state.disks) {
-        const disk = readDisk(world, machine, device);
-        const slot = disk && slotOf(disk, state.node);
-        if (slot) Object.assign(slot, { message: 'clear', from: '' });
+        writeSlot(world, machine, device, state.node);
       }
     }
     delete machine.sbd;
@@ -121,8 +116,7 @@ function readSlots(world: World, machine: Watched): boolean {
     const { message, from } = found;
     say(world, machine, 4, `servant_md: Received command ${message} from ${from} on disk ${device}`);
     if (message === 'test' || message === 'exit') {
-      const slot = slotOf(disk, machine.sbd.node);
-      if (slot) Object.assign(slot, { message: 'clear', from: '' });
+      writeSlot(world, machine, device, machine.sbd.node);
       if (message === 'test') continue;
       serviceExited(world, machine.name, UNIT, { kind: 'exited', status: 0 });
       return false;
@@ -162,7 +156,7 @@ function loop(world: World, name: string): void {
   if (!readSlots(world, watched)) return;
   const { disks } = watched.sbd;
   const readable = disks.filter((device) =>
-    hear(world, watched, device, isReadable(machine, device) ? 'healthy' : 'silent'),
+    hear(world, watched, device, isReadable(world, machine, device) ? 'healthy' : 'silent'),
   );
   const pacemaker = hear(world, watched, 'pcmk', pacemakerHealth(world, watched));
   const cluster = hear(world, watched, 'cluster', clusterHealth(machine));

@@ -1,7 +1,8 @@
 import { FileError, normalizePath, realPath, stat } from '../../machine/files';
 import type { Process, Program } from '../../shell/process';
-import { findDevice } from '../../storage/disks';
-import { type Mount, mountOf, mountTable, type Usage, usage } from '../../storage/mounts';
+import { findDevice } from '../../storage/devices';
+import { type Mount, mountOf, mountsOf, mountTable } from '../../storage/mounts';
+import { type Usage, usage } from '../../storage/space';
 import { type Given, optionList } from '../kit/options';
 import { gnuBinary, gnuDecimal, showSize } from '../kit/size';
 import { type Column, table } from '../kit/table';
@@ -56,7 +57,8 @@ async function chosen(process: Process, options: Given): Promise<{ lines: Line[]
   const lines: Line[] = [];
   let status = 0;
   for (const operand of options.operands) {
-    const device = mounts.find((mount) => mount.source === operand && findDevice(process.machine, operand));
+    const named = findDevice(process.machine, normalizePath(operand, process.cwd));
+    const device = named && mountsOf(process.machine, named)[0];
     try {
       const as = process.credentials;
       stat(process.machine, normalizePath(operand, process.cwd), { as });

@@ -1,9 +1,27 @@
-import { type Manifest, together } from '../kit/family';
+import type { Manifest } from '../kit/family';
 
-/** Programs that show disks and file systems. */
+/** Programs that show block devices, mount what is on them, and copy them. */
 export const manifest: Manifest = {
-  programs: together(
-    'blkid df findmnt lsblk mkfs mkfs.ext4 mkfs.xfs mount swapon umount',
-    async () => (await import('./programs')).programs,
-  ),
+  packages: () => import('./packages'),
+  programs: {
+    blkid: { load: async () => (await import('./blkid')).blkid },
+    blockdev: { load: async () => (await import('./blockdev')).blockdev },
+    dd: { load: async () => (await import('./dd')).dd },
+    df: { load: async () => (await import('./df')).df },
+    fallocate: { load: async () => (await import('./fallocate')).fallocate },
+    findmnt: { load: async () => (await import('./findmnt')).findmnt },
+    losetup: { load: async () => (await import('./losetup')).losetup },
+    lsblk: { load: async () => (await import('./lsblk')).lsblk },
+    lsof: { load: async () => (await import('./lsof')).lsof },
+    mkfs: { load: async () => (await import('./mkfs')).mkfs },
+    'mkfs.ext4': { load: async () => (await import('./mkfs')).mkfsExt4 },
+    'mkfs.xfs': { load: async () => (await import('./mkfs')).mkfsXfs },
+    mount: { load: async () => (await import('./mount')).mount },
+    mountpoint: { load: async () => (await import('./findmnt')).mountpoint },
+    swapoff: { load: async () => (await import('./swapon')).swapoff },
+    swapon: { load: async () => (await import('./swapon')).swapon },
+    sync: { load: async () => (await import('./mount')).sync },
+    udevadm: { load: async () => (await import('./udevadm')).udevadm },
+    umount: { load: async () => (await import('./mount')).umount },
+  },
 };

@@ -1,11 +1,13 @@
 import { randomHex } from '../../kernel/random';
 import { lookup } from '../../machine/files';
 import type { Process, Program } from '../../shell/process';
-import { type BlockDevice, findDevice } from '../../storage/disks';
-import { mountTable } from '../../storage/mounts';
-import type { Directory } from '../../world/file';
-import type { Filesystem } from '../../world/storage';
+import { findDevice, isBusy } from '../../storage/devices';
+import { blankFilesystem, xfsSpace } from '../../storage/filesystem';
+import { readSignature, writeContent } from '../../storage/io';
+import { probe } from '../../storage/udev';
+import type { BlockDevice } from '../../world/storage';
 import { withOptions } from '../options';
+import { at } from './access';
 
 /** A disk that a file system can be made on; a text: why not. */
 function target(process: Process, path: string): BlockDevice | string {
@@ -14,28 +16,22 @@ function target(process: Process, path: string): BlockDevice | string {
   return device;
 }
 
-function isMounted(process: Process, device: BlockDevice): boolean {
-  return mountTable(process.machine).some((mount) => mount.source === `/dev/${device.name}`);
-}
-
 /** Writes an empty file system on a disk. Gives its UUID. */
-function format(process: Process, device: BlockDevice, type: Filesystem['type'], label: string | null): string {
+function format(process: Process, device: BlockDevice, type: string, label: string | null): string {
   return process.transact((world, machine) => {
     const hex = randomHex(world, 32);
     const uuid = `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20)}`;
     const time = world.epoch + world.now;
-    const root: Directory = { kind: 'directory', entries: {}, mode: 0o755, uid: 0, gid: 0, mtime: time };
-    if (type === 'ext4')
-      root.entries['lost+found'] = { kind: 'directory', entries: {}, mode: 0o700, uid: 0, gid: 0, mtime: time };
-    const disk = machine.disks?.[device.name];
-    if (disk) disk.filesystem = { type, uuid, label, root };
+    const { size } = device;
+    const own = type === 'xfs' ? { blockSize: 512 } : { blockSize: BLOCK, version: '1.0' };
+    const signature = { type, uuid, ...own, ...(label && { label }) };
+    writeContent(
+      { world, machine, device },
+      blankFilesystem({ signature, size, space: xfsSpace(size), superblock: {} }, time),
+    );
+    probe(world, machine, device.name);
     return uuid;
   });
-}
-
-/** The system disk's file systems are always mounted; its bare parts aren't for this. */
-function isBusy(process: Process, device: BlockDevice): boolean {
-  return isMounted(process, device) || process.machine.disks?.[device.name] === undefined;
 }
 
 const XFS_USAGE = 'Usage: mkfs.xfs\n\t\t\tdevicename\n<devicename> is required unless -d name=xxx is given.\n';
@@ -69,9 +65,9 @@ export const mkfsXfs: Program = (process) =>
       if (process.credentials.uid !== 0) return fail(`mkfs.xfs: cannot open ${path}: Permission denied`, false);
       const device = target(process, path);
       if (typeof device === 'string') return fail(`Error accessing specified device ${path}: ${device}`);
-      if (isBusy(process, device)) return fail(`mkfs.xfs: ${path} contains a mounted filesystem`);
-      if (device.filesystem && !options.has('force')) {
-        const found = device.filesystem.type;
+      if (isBusy(process.machine, device)) return fail(`mkfs.xfs: ${path} contains a mounted filesystem`);
+      const found = readSignature(at(process, device))?.type;
+      if (found && !options.has('force')) {
         await process.stderr.write(`mkfs.xfs: ${path} appears to contain an existing filesystem (${found}).\n`);
         return fail('mkfs.xfs: Use the -f option to force overwrite.', false);
       }
@@ -131,7 +127,7 @@ export const mkfsExt4: Program = (process) =>
         await process.stderr.write(`The file ${path} does not exist and no size was specified.\n`);
         return 1;
       }
-      if (isBusy(process, device)) {
+      if (isBusy(process.machine, device)) {
         await process.stderr.write(`${path} is mounted; will not make a filesystem here!\n`);
         return 1;
       }

@@ -1,143 +1,192 @@
-import { lookup, normalizePath, readFileIfThere } from '../../machine/files';
+import { errorText, look, normalizePath, volumeAt } from '../../machine/files';
 import type { Process, Program } from '../../shell/process';
-import { findDevice } from '../../storage/disks';
-import { type MountFailure, type MountRequest, mountTree, unmountTree } from '../../storage/mount';
-import { type Mount, mountTable } from '../../storage/mounts';
+import { syncAll } from '../../storage/cache';
+import { findDevice, isTag } from '../../storage/devices';
+import { readFstab } from '../../storage/fstab';
+import { type MountRequest, mountComplaint, mountTree, unmountTree } from '../../storage/mount';
+import { isReadOnly } from '../../storage/mount-options';
+import { followMount } from '../../storage/mount-units';
+import { graftAt, isUnder, type Mount, mountTable } from '../../storage/mounts';
 import { type Given, optionList } from '../kit/options';
 import { withOptions } from '../options';
+import { patiently } from './access';
+import { badUsage, canonical } from './findmnt';
+import { openFiles } from './lsof';
 
-/** A line of /etc/fstab, its source as the device that it means. */
-function fstab(process: Process): Mount[] {
-  const entries: Mount[] = [];
-  for (const line of (readFileIfThere(process.machine, '/etc/fstab') ?? '').split('\n')) {
-    const [source, target, type = 'auto', options = 'defaults'] = line.replace(/#.*/, '').trim().split(/\s+/);
-    if (!source || target === undefined) continue;
-    const device = findDevice(process.machine, source);
-    entries.push({ source: device ? `/dev/${device.name}` : source, target, type, options });
-  }
+async function fstab(process: Process): Promise<Mount[]> {
+  const { entries, unreadable } = readFstab(process.machine);
+  for (const line of unreadable)
+    await process.stderr.write(`mount: /etc/fstab: parse error at line ${line} -- ignored\n`);
   return entries;
 }
 
-/** mount's complaint; newer versions (Debian's) say where to look further. */
-async function refuse(process: Process, failure: MountFailure): Promise<number> {
-  const kernel = failure.status === 32 && process.machine.distribution === 'debian-12';
-  const more = kernel ? '       dmesg(1) may have more information after failed mount system call.\n' : '';
-  // The helpers of network file systems speak for themselves.
-  const helper = failure.message.startsWith('mount.');
-  await process.stderr.write(helper ? `${failure.message}\n` : `mount: ${failure.message}\n${more}`);
-  return failure.status;
-}
+const ofType =
+  (options: Given) =>
+  ({ type }: Mount) =>
+    options.values('type').every((list) => list.split(',').includes(type));
 
-async function attach(process: Process, request: MountRequest): Promise<number> {
+async function attach(process: Process, request: MountRequest, options: Given): Promise<number> {
+  const { target } = request;
   if (process.credentials.uid !== 0) {
-    await process.stderr.write(`mount: ${request.target}: must be superuser to use mount.\n`);
+    await process.stderr.write(`mount: ${target}: must be superuser to use mount.\n`);
     return 1;
   }
-  const failure = process.transact((world, machine) => mountTree(world, machine, request));
-  return failure ? refuse(process, failure) : 0;
-}
-
-async function list(process: Process, options: Given): Promise<number> {
-  const types = options.values('type').flatMap((value) => value.split(','));
-  for (const { source, target, type, options: flags } of mountTable(process.machine)) {
-    if (types.length > 0 && !types.includes(type)) continue;
-    await process.stdout.write(`${source} on ${target} type ${type} (${flags})\n`);
+  const failure = await patiently(process, (world, machine) => mountTree(world, machine, request));
+  if (failure) {
+    await process.stderr.write(mountComplaint(process.machine, failure));
+    return failure.status;
   }
+  process.transact((world, machine) => followMount(world, machine, target));
+  if (
+    findDevice(process.machine, request.source) &&
+    graftAt(process.machine, target)?.readOnly &&
+    !isReadOnly(request.options)
+  )
+    await process.stderr.write(`mount: ${target}: WARNING: source write-protected, mounted read-only.\n`);
+  if (options.has('verbose'))
+    await process.stdout.write(`mount: ${mountTable(process.machine).at(-1)?.source} mounted on ${target}.\n`);
   return 0;
 }
 
-/** mount of util-linux: shows the table, and mounts the disks' own file systems. */
-export const mount: Program = (process) =>
-  withOptions(
-    process,
-    optionList(
-      '-a, --all',
-      'type: -t, --types=VALUE',
-      '-o, --options=VALUE',
-      'label: -l, --show-labels',
-      '-v, --verbose',
-      'readOnly: -r, --read-only',
-      '-B, --bind',
-      '-V, --version',
-    ),
-    async (options) => {
-      const [first, second, extra] = options.operands;
-      if (options.has('version')) {
-        await process.stdout.write(
-          'mount from util-linux 2.37.4 (libmount 2.37.4: selinux, smack, btrfs, verity, namespaces, assert, debug)\n',
-        );
-        return 0;
-      }
-      if (options.has('all')) {
-        let status = 0;
-        const mounted = new Set(mountTable(process.machine).map(({ target }) => target));
-        for (const entry of fstab(process)) {
-          if (mounted.has(entry.target) || entry.type === 'swap' || entry.options.split(',').includes('noauto'))
-            continue;
-          status = (await attach(process, requestOf(entry))) || status;
-        }
-        return status;
-      }
-      if (first === undefined) return list(process, options);
-      if (extra !== undefined) {
-        await process.stderr.write("mount: bad usage\nTry 'mount --help' for more information.\n");
-        return 1;
-      }
-      const words = options.values('options').flatMap((value) => value.split(','));
-      if (options.has('readOnly')) words.push('ro');
-      if (options.has('bind')) words.push('bind');
-      if (second === undefined) {
-        const asked = normalizePath(first, process.cwd);
-        if (words.includes('remount'))
-          return attach(process, { source: 'none', target: asked, type: null, options: words });
-        const entry = fstab(process).find((one) => one.target === first || one.source === first);
-        if (!entry) {
-          await process.stderr.write(`mount: ${first}: can't find in /etc/fstab.\n`);
-          return 1;
-        }
-        return attach(process, requestOf(entry));
-      }
-      const bound = words.includes('bind') && !first.startsWith('/');
-      return attach(process, {
-        source: bound ? normalizePath(first, process.cwd) : first,
-        target: normalizePath(second, process.cwd),
-        type: options.value('type') ?? null,
-        options: words,
-      });
-    },
-  );
-
-function requestOf({ source, target, type, options }: Mount): MountRequest {
-  return { source, target, type, options: options.split(',') };
+async function attachAll(process: Process, options: Given): Promise<number> {
+  const statuses: number[] = [];
+  for (const entry of (await fstab(process)).filter(ofType(options))) {
+    const words = entry.options.split(',');
+    const isMounted = mountTable(process.machine).some(({ target }) => target === entry.target);
+    const isAbsent =
+      (isTag(entry.source) || entry.source.startsWith('/dev/')) && !findDevice(process.machine, entry.source);
+    if (isMounted || entry.type === 'swap' || words.includes('noauto') || (isAbsent && words.includes('nofail')))
+      continue;
+    statuses.push(await attach(process, { ...entry, options: words }, options));
+  }
+  return statuses.every((status) => status === 0) ? 0 : statuses.includes(0) ? 64 : 32;
 }
+
+const MOUNT_OPTIONS = optionList(
+  '-a, --all',
+  'type: -t, --types=VALUE',
+  '-o, --options=VALUE',
+  'labels: -l, --show-labels',
+  '-L, --label=VALUE',
+  '-U, --uuid=VALUE',
+  '-v, --verbose',
+  'ro: -r, --read-only',
+  'rw: -w, --rw',
+  '-B, --bind',
+  '-V, --version',
+);
+
+/** mount of util-linux */
+export const mount: Program = (process) =>
+  withOptions(process, MOUNT_OPTIONS, async (options) => {
+    if (options.has('version')) {
+      await process.stdout.write(
+        'mount from util-linux 2.37.4 (libmount 2.37.4: selinux, smack, btrfs, verity, namespaces, assert, debug)\n',
+      );
+      return 0;
+    }
+    if (options.has('all')) return attachAll(process, options);
+    const tags = (['label', 'uuid'] as const).flatMap((key) =>
+      options.values(key).map((value) => `${key.toUpperCase()}=${value}`),
+    );
+    const [first, second, extra] = [...tags, ...options.operands];
+    if (extra !== undefined) return badUsage(process, 'mount');
+    if (first === undefined) {
+      for (const { source, target, type, options: flags } of mountTable(process.machine).filter(ofType(options))) {
+        const label = options.has('labels') && findDevice(process.machine, source)?.signature?.label;
+        await process.stdout.write(`${source} on ${target} type ${type} (${flags})${label ? ` [${label}]` : ''}\n`);
+      }
+      return 0;
+    }
+    const words = [
+      ...options.values('options').flatMap((value) => value.split(',')),
+      ...(['ro', 'rw', 'bind'] as const).filter((key) => options.has(key)),
+    ];
+    const path = normalizePath(first, process.cwd);
+    if (second !== undefined) {
+      const source = look(process.machine, path) ? path : first;
+      return attach(
+        process,
+        { source, target: normalizePath(second, process.cwd), type: options.value('type') ?? null, options: words },
+        options,
+      );
+    }
+    const isMeant = ({ source, target }: Mount) =>
+      [source, target].some((word) => canonical(process, word) === canonical(process, first));
+    if (words.includes('remount')) {
+      const target = mountTable(process.machine).findLast(isMeant)?.target ?? path;
+      return attach(process, { source: 'none', target, type: null, options: words }, options);
+    }
+    const entry = (await fstab(process)).find(isMeant);
+    if (entry) return attach(process, { ...entry, options: [...entry.options.split(','), ...words] }, options);
+    await process.stderr.write(`mount: ${first}: can't find in /etc/fstab.\n`);
+    return 1;
+  });
 
 /** umount of util-linux. What the system runs from is busy. */
 export const umount: Program = (process) =>
   withOptions(
     process,
-    optionList('-a, --all', '-f, --force', '-l, --lazy', '-R, --recursive', '-v, --verbose'),
+    optionList('-a, --all', 'type: -t, --types=VALUE', '-f, --force', '-l, --lazy', '-R, --recursive', '-v, --verbose'),
     async (options) => {
-      if (options.operands.length === 0) {
-        await process.stderr.write("umount: bad usage\nTry 'umount --help' for more information.\n");
-        return 1;
-      }
+      const latestFirst = (fits: (mount: Mount) => boolean) =>
+        mountTable(process.machine)
+          .filter(fits)
+          .map(({ target }) => target)
+          .reverse();
+      const withThoseBelow = (operand: string) => {
+        const path = canonical(process, operand);
+        return [
+          ...latestFirst(({ target }) => options.has('recursive') && target !== path && isUnder(target, path)),
+          operand,
+        ];
+      };
+      if (options.operands.length === 0 && !options.has('all')) return badUsage(process, 'umount');
+      const operands = options.has('all')
+        ? latestFirst((each) => ofType(options)(each) && !['proc', 'sysfs', 'devpts'].includes(each.type))
+        : options.operands.flatMap(withThoseBelow);
       let status = 0;
-      const lazy = options.has('lazy');
-      for (const operand of options.operands) status = (await detach(process, operand, lazy)) || status;
+      for (const operand of operands) status = (await detach(process, operand, options)) || status;
       return status;
     },
   );
 
-async function detach(process: Process, operand: string, lazy: boolean): Promise<number> {
-  const path = normalizePath(operand, process.cwd);
-  const mounts = mountTable(process.machine);
-  const found = mounts.findLast((one) => one.target === path || one.source === path);
+async function detach(process: Process, operand: string, options: Given): Promise<number> {
+  const path = canonical(process, operand);
+  const target = mountTable(process.machine).findLast(
+    (one) => one.target === path || one.source === path || one.source === operand,
+  )?.target;
   const fail = async (message: string) => {
-    await process.stderr.write(`umount: ${operand}: ${message}.\n`);
+    await process.stderr.write(`umount: ${target ?? operand}: ${message}.\n`);
     return 32;
   };
-  if (!found) return fail(lookup(process.machine, path) ? 'not mounted' : 'no mount point specified');
+  if (target === undefined) return fail(look(process.machine, path) ? 'not mounted' : 'no mount point specified');
   if (process.credentials.uid !== 0) return fail('must be superuser to unmount');
-  const outcome = process.transact((world, machine) => unmountTree(world, machine, found.target, { lazy }));
-  return outcome === 'busy' ? fail('target is busy') : 0;
+  const lazy = options.has('lazy');
+  if (!lazy && openFiles(process).some((file) => isUnder(file.path, target))) return fail('target is busy');
+  if ((await patiently(process, (world, machine) => unmountTree(world, machine, target, { lazy }))) === 'busy')
+    return fail('target is busy');
+  process.transact((world, machine) => followMount(world, machine, target));
+  if (options.has('verbose')) await process.stderr.write(`umount: ${target} unmounted\n`);
+  return 0;
 }
+
+/** sync of coreutils. Of a disk that refuses it tells only where a file is named. */
+export const sync: Program = (process) =>
+  withOptions(process, optionList('-d, --data', 'filesystem: -f, --file-system'), async (options) => {
+    const missing = options.operands.filter((file) => !look(process.machine, normalizePath(file, process.cwd)));
+    await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');
+    let status = 0;
+    for (const file of options.operands) {
+      const hasFailed =
+        volumeAt(process.machine, normalizePath(file, process.cwd))?.failure ||
+        !look(process.machine, normalizePath(file, process.cwd));
+      if (!hasFailed) continue;
+      const isMissing = missing.includes(file);
+      await process.stderr.write(
+        `sync: error ${isMissing ? 'opening' : 'syncing'} '${file}': ${errorText[isMissing ? 'ENOENT' : 'EIO']}\n`,
+      );
+      status = 1;
+    }
+    return status;
+  });

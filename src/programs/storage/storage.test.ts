@@ -6,9 +6,9 @@ import { runCommand } from '../../shell/command';
 import { ProcessTable } from '../../shell/table';
 import { TEST_EPOCH, testWorld } from '../../shell/testing';
 import { programs as coreutils } from '../coreutils/programs';
-import { programs as storage } from './programs';
+import { manifest } from './manifest';
 
-const table = { ...coreutils, ...storage };
+const table = { ...coreutils, ...manifest.programs };
 
 /** What commands print on a freshly installed guest. */
 async function run(command: string) {

@@ -144,9 +144,9 @@ export const base: readonly Package[] = [
       ...programs(
         '/usr/bin',
         `cal col colrm column dmesg fallocate findmnt flock getopt hexdump last logger lsblk lscpu more rename renice rev
-        setsid umount uuidgen whereis mount su`,
+        setsid umount uuidgen whereis mount mountpoint su`,
       ),
-      ...programs('/usr/sbin', `blkid mkfs nologin runuser swapon`),
+      ...programs('/usr/sbin', `blkid blockdev losetup mkfs nologin runuser swapoff swapon`),
       symlink('/usr/bin/hd', 'hexdump'),
       binary('/usr/sbin/agetty', 65_000),
     ],

@@ -1,0 +1,128 @@
+import { peek, plain } from '../kernel/plain';
+import type { Directory, FileTree, Inode } from '../world/file';
+import type { Graft, Volume } from '../world/filesystem';
+import type { Machine } from '../world/machine';
+import type { FileErrorCode } from './errno';
+
+/** Who asks. Null stands for the kernel: every permission. */
+export interface Actor {
+  readonly uid: number;
+  readonly gid: number;
+  readonly groups: readonly number[];
+}
+
+export interface LookupOptions {
+  /** Follow a symlink in the last component (default true). */
+  follow?: boolean;
+  /** Checks search permission on the way; default: no check. */
+  as?: Actor | null;
+}
+
+const SYMLINK_LIMIT = 40;
+const NAME_LIMIT = 255;
+
+/** Whether `actor` has all of `wanted` (4 read, 2 write, 1 execute/search) on an inode. */
+export function permitted(inode: Inode, actor: Actor | null, wanted: number): boolean {
+  if (actor === null) return true;
+  if (actor.uid === 0) return wanted !== 1 || inode.kind === 'directory' || (inode.mode & 0o111) !== 0;
+  const shift = actor.uid === inode.uid ? 6 : actor.gid === inode.gid || actor.groups.includes(inode.gid) ? 3 : 0;
+  return ((inode.mode >> shift) & wanted) === wanted;
+}
+
+/** The file system that a place is on. Without a graft: the one that the machine boots from. */
+interface Ground {
+  readonly tree: FileTree;
+  readonly graft?: Graft;
+  readonly volume?: Volume;
+}
+
+/** Where a path leads: the real path after symlinks, and the inode there if it exists. */
+export interface Resolved {
+  path: string;
+  inode: Inode | undefined;
+  parent: Directory;
+  name: string;
+  on: Ground;
+}
+
+export interface WalkOptions extends LookupOptions {
+  /** The answer is looked at and not changed, so no drafts are made on the way. */
+  look?: boolean;
+}
+
+interface Level {
+  readonly name: string;
+  readonly path: string;
+  readonly directory: Directory;
+  readonly on: Ground;
+}
+
+function get<T extends object, K extends keyof T>(value: T, key: K): T[K] {
+  return value[key];
+}
+
+const namesOf = (path: string) => path.split('/').filter((name) => name !== '' && name !== '.');
+
+/**
+ * Walks the tree. A missing last component is an answer; everything else gives its error code. It doesn't throw, as most
+ * look-ups just ask whether something is there.
+ */
+export function walk(machine: Machine, path: string, options: WalkOptions): Resolved | FileErrorCode {
+  const part = options.look ? peek : get;
+  const actor = options.as ?? null;
+  const grafts = plain(peek(machine, 'mounts'));
+  const trailingSlash = path.length > 1 && path.endsWith('/');
+  const pending = namesOf(path);
+  const top: Level = { name: '', path: '', directory: part(machine, 'root'), on: { tree: machine } };
+  const stack: Level[] = [];
+  let links = 0;
+
+  while (pending.length > 0) {
+    const name = pending.shift() as string;
+    const last = pending.length === 0;
+    if (name === '..') {
+      stack.pop();
+      continue;
+    }
+    if (name.length > NAME_LIMIT) return 'ENAMETOOLONG';
+    const { directory, on, path: above } = stack.at(-1) ?? top;
+    const here = `${above}/${name}`;
+    if (!permitted(directory, actor, 1)) return 'EACCES';
+    const entries = part(directory, 'entries');
+    const inode = Object.hasOwn(entries, name) ? itself(on.tree, part(entries, name)) : undefined;
+    if (inode === undefined) return last ? { path: here, inode, parent: directory, name, on } : 'ENOENT';
+    if (inode.kind === 'symlink' && (!last || trailingSlash || (options.follow ?? true))) {
+      if (++links > SYMLINK_LIMIT) return 'ELOOP';
+      if (inode.target.startsWith('/')) stack.length = 0;
+      pending.unshift(...namesOf(inode.target));
+      continue;
+    }
+    if (inode.kind !== 'directory')
+      return last && !trailingSlash ? { path: here, inode, parent: directory, name, on } : 'ENOTDIR';
+    // A mount hides those that were made below its place before it.
+    const graft = grafts?.findLast((each) => each === on.graft || each.target === here);
+    const mounted = graft && graft !== on.graft ? enter(machine, graft, part) : undefined;
+    if (actor && mounted?.on.volume?.failure === 'EIO') return 'EIO';
+    stack.push({ name, path: here, directory: mounted?.directory ?? inode, on: mounted?.on ?? on });
+  }
+  const { name, path: here, directory, on } = stack.at(-1) ?? top;
+  return { path: here || '/', inode: directory, parent: (stack.at(-2) ?? top).directory, name, on };
+}
+
+/** The directory that a mount shows; undefined where the source of a bind mount was removed. */
+function enter(machine: Machine, graft: Graft, part: typeof get): Pick<Level, 'directory' | 'on'> | undefined {
+  const volume = graft.volume === null ? undefined : part(part(machine, 'volumes') ?? {}, graft.volume);
+  const tree: FileTree = volume ?? machine;
+  let directory = part(tree, 'root');
+  for (const name of volume?.failure === 'EIO' ? [] : namesOf(graft.path)) {
+    const next = part(part(directory, 'entries'), name);
+    if (next?.kind !== 'directory') return undefined;
+    directory = next;
+  }
+  return { directory, on: { tree, graft, ...(volume && { volume }) } };
+}
+
+/** The file behind a name that shares it with others. */
+export function itself<T extends Inode | undefined>(tree: FileTree, inode: T): T | Inode {
+  return inode?.kind === 'file' && inode.link !== undefined ? (tree.links?.[inode.link] ?? inode) : inode;
+}

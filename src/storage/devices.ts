@@ -1,0 +1,79 @@
+import { peek, plain } from '../kernel/plain';
+import { look } from '../machine/files';
+import { systemDevices } from '../machine/image/system-disk';
+import type { Machine } from '../world/machine';
+import type { BlockDevice } from '../world/storage';
+
+/** The block devices that a machine's kernel knows, in the order in which they came. To look at: udev.ts changes them. */
+export function blockDevices(machine: Machine): readonly BlockDevice[] {
+  return [...systemDevices(machine), ...Object.values(plain(peek(machine, 'devices')) ?? {})];
+}
+
+/** A device by the kernel's name for it. */
+export function deviceNamed(machine: Machine, name: string): BlockDevice | undefined {
+  const devices = peek(machine, 'devices');
+  if (devices && Object.hasOwn(devices, name)) return plain(peek(devices, name));
+  return systemDevices(machine).find((device) => device.name === name);
+}
+
+const TAGS: Readonly<Record<string, (device: BlockDevice) => string | undefined>> = {
+  UUID: ({ signature }) => signature?.uuid,
+  LABEL: ({ signature }) => signature?.label,
+  PARTUUID: ({ partition }) => partition?.uuid,
+  PARTLABEL: ({ partition }) => partition?.name,
+};
+
+/** Whether a source names a device by what is on it. */
+export const isTag = (source: string): boolean => /^(PART)?(UUID|LABEL)=/.test(source);
+
+/** The device that an absolute path leads to, or that udev knows by `UUID=…`, `LABEL=…`, `PARTUUID=…` or `PARTLABEL=…`. */
+export function findDevice(machine: Machine, source: string): BlockDevice | undefined {
+  if (isTag(source)) {
+    const [, tag = '', value] = /^(\w+)="?([^"]*)/.exec(source) ?? [];
+    // What is stacked on a device shows the same content, and is the one that is meant.
+    return blockDevices(machine).findLast((device) => TAGS[tag]?.(device) === value);
+  }
+  const node = source.startsWith('/') ? look(machine, source) : undefined;
+  if (node?.kind !== 'block') return undefined;
+  return blockDevices(machine).find(({ major, minor }) => major === node.major && minor === node.minor);
+}
+
+/** The path by which tools show a device. */
+export function devicePath({ name, mapping }: BlockDevice): string {
+  return mapping === undefined ? `/dev/${name}` : `/dev/mapper/${mapping}`;
+}
+
+/** The devices that are made of one: its partitions, logical volumes. */
+export function devicesOn(machine: Machine, name: string): BlockDevice[] {
+  return blockDevices(machine).filter(({ below }) => below.includes(name));
+}
+
+/** Whether a file system of a device is mounted on this machine. */
+export function isMounted(machine: Machine, device: BlockDevice): boolean {
+  return device.backing.driver === 'system'
+    ? device.signature !== undefined
+    : machine.volumes?.[device.name] !== undefined;
+}
+
+/** Whether an exclusive open fails: it is mounted or held, or one of its partitions is. Of other machines a kernel knows nothing. */
+export function isBusy(machine: Machine, device: BlockDevice): boolean {
+  if (device.holder !== undefined || isMounted(machine, device)) return true;
+  return devicesOn(machine, device.name).some((above) => above.type !== 'part' || isBusy(machine, above));
+}
+
+/** The first free name of a SCSI disk: sda … sdz, sdaa … */
+export function freeScsiName(machine: Machine): string {
+  const letters = (index: number): string =>
+    (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
+  // A disk that went while it was in use keeps its name from the next one.
+  const known = blockDevices(machine).flatMap(({ name, below }) => [name, ...below]);
+  const taken = new Set([...known, ...Object.keys(machine.volumes ?? {})].map((name) => name.replace(/\d+$/, '')));
+  for (let index = 0; ; index++) if (!taken.has(`sd${letters(index)}`)) return `sd${letters(index)}`;
+}
+
+/** Name and numbers for a new device of the device mapper. */
+export function freeMapperDevice(machine: Machine): Pick<BlockDevice, 'name' | 'major' | 'minor'> {
+  let minor = 0;
+  while (machine.devices?.[`dm-${minor}`]) minor++;
+  return { name: `dm-${minor}`, major: machine.distribution === 'debian-12' ? 252 : 253, minor };
+}

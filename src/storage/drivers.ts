@@ -1,0 +1,145 @@
+import type { FileErrorCode } from '../machine/files';
+import { kernelLog } from '../machine/log';
+import type { Filesystem, Volume } from '../world/filesystem';
+import type { Machine } from '../world/machine';
+import type { World } from '../world/world';
+
+/** A kernel and the name of one of its devices, which may be gone by now. Drafts. */
+export interface Site {
+  readonly world: World;
+  readonly machine: Machine;
+  readonly device: string;
+}
+
+/** What a kernel does for one type of file system beyond keeping its files: its options, its locks, its words in the log. */
+export interface FilesystemDriver {
+  /**
+   * Before the first mount of a device on this machine. `options` are those that aren't common to all types. Gives them as the mount
+   * table shows them, or an errno: EINVAL for an option or superblock that it doesn't take, EUCLEAN for damage.
+   */
+  mount(site: Site, filesystem: Filesystem, options: readonly string[]): Mounted | FileErrorCode;
+  /** After the last unmount. Power-off calls nothing. */
+  unmount(site: Site): void;
+  /** The disk has refused a write, or doesn't hold what this kernel left there. Gives what programs get from now on. */
+  giveUp(site: Site, cause: 'refused' | 'corrupt'): NonNullable<Volume['failure']>;
+}
+
+export interface Mounted {
+  readonly options: readonly string[];
+  /** It takes cluster locks. */
+  readonly coherent?: boolean;
+}
+
+export type FilesystemTable = Readonly<Record<string, FilesystemDriver>>;
+
+const ERROR = 3;
+
+function say({ world, machine, device }: Site, who: string, lines: readonly string[], priority?: number): void {
+  for (const line of lines) kernelLog(world, machine.name, `${who} (${device}): ${line}`, priority);
+}
+
+/** Whether all options are among those that a type knows. The kernel's log names the first that isn't. */
+function knows({ world, machine }: Site, type: string, known: string, options: readonly string[]): boolean {
+  const unknown = options.map((option) => option.replace(/=.*/, '')).find((name) => !known.split(' ').includes(name));
+  if (unknown !== undefined) kernelLog(world, machine.name, `${type}: Unknown parameter '${unknown}'`, ERROR);
+  return unknown === undefined;
+}
+
+const XFS_OPTIONS =
+  'allocsize attr2 discard nodiscard grpid nogrpid inode32 inode64 largeio logbufs logbsize noalign norecovery nouuid noquota quota uquota usrquota gquota grpquota pquota prjquota sunit swidth swalloc wsync';
+const XFS_USUAL = ['attr2', 'inode64', 'logbufs=8', 'logbsize=32k'];
+const XFS_CORRUPT = [
+  'Metadata corruption detected at xfs_dinode_verify+0x1a0/0x590 [xfs], inode 0x80 dinode',
+  'Unmount and run xfs_repair',
+];
+
+const xfs: FilesystemDriver = {
+  mount(site, { signature, writers, damage, options: own = [] }, options) {
+    if (!knows(site, 'xfs', XFS_OPTIONS, options)) return 'EINVAL';
+    const twin = Object.values(site.machine.volumes ?? {}).some(({ disk }) => disk?.uuid === signature.uuid);
+    if (twin && !options.includes('nouuid')) {
+      say(site, 'XFS', [`Filesystem has duplicate UUID ${signature.uuid} - can't mount`], ERROR);
+      return 'EINVAL';
+    }
+    say(site, 'XFS', ['Mounting V5 Filesystem']);
+    if (damage) {
+      say(site, 'XFS', [...XFS_CORRUPT, 'Failed to read root inode 0x80, error 117'], ERROR);
+      return 'EUCLEAN';
+    }
+    const recovery = ['Starting recovery (logdev: internal)', 'Ending recovery (logdev: internal)'];
+    say(site, 'XFS', writers.length > 0 ? recovery : ['Ending clean mount']);
+    const isGiven = (usual: string) => options.some((option) => option.split('=')[0] === usual.split('=')[0]);
+    const quota = options.some((option) => option.endsWith('quota')) ? [] : ['noquota'];
+    return { options: [...options, ...XFS_USUAL.filter((usual) => !isGiven(usual)), ...own, ...quota] };
+  },
+  unmount: (site) => say(site, 'XFS', ['Unmounting Filesystem']),
+  giveUp(site, cause) {
+    const lines =
+      cause === 'refused'
+        ? ['log I/O error -5', 'Filesystem has been shut down due to log error (0x2).']
+        : [
+            ...XFS_CORRUPT,
+            'Corruption of in-memory data (0x8) detected at xfs_trans_cancel+0x141/0x160 [xfs].  Shutting down filesystem.',
+          ];
+    say(site, 'XFS', [...lines, 'Please unmount the filesystem and rectify the problem(s).'], ERROR);
+    return 'EIO';
+  },
+};
+
+const EXT_OPTIONS =
+  'acl noacl barrier nobarrier commit data delalloc nodelalloc discard nodiscard errors grpquota usrquota quota noquota journal_checksum noload norecovery stripe user_xattr';
+
+const ext: FilesystemDriver = {
+  mount(site, { writers, damage, options: own = [] }, options) {
+    if (!knows(site, 'ext4', EXT_OPTIONS, options)) return 'EINVAL';
+    if (damage) {
+      say(site, 'EXT4-fs', ['corrupt root inode, run e2fsck', 'mount failed'], ERROR);
+      return 'EUCLEAN';
+    }
+    if (writers.length > 0) say(site, 'EXT4-fs', ['recovery complete']);
+    say(site, 'EXT4-fs', ['mounted filesystem with ordered data mode. Quota mode: none.']);
+    return { options: [...options, ...own] };
+  },
+  unmount: (site) => say(site, 'EXT4-fs', ['unmounting filesystem.']),
+  giveUp(site, cause) {
+    const { world, machine, device } = site;
+    if (cause === 'corrupt')
+      kernelLog(
+        world,
+        machine.name,
+        `EXT4-fs error (device ${device}): ext4_lookup: inode #2: deleted inode referenced: 12`,
+        ERROR,
+      );
+    kernelLog(world, machine.name, `Aborting journal on device ${device}-8.`, ERROR);
+    say(site, 'EXT4-fs', ['Remounting filesystem read-only'], ERROR);
+    return 'EROFS';
+  },
+};
+
+const vfat: FilesystemDriver = {
+  mount(site, { writers, damage }, options) {
+    if (!knows(site, 'vfat', 'uid gid umask fmask dmask codepage iocharset shortname utf8 flush errors', options))
+      return 'EINVAL';
+    if (writers.length > 0 || damage)
+      say(site, 'FAT-fs', ['Volume was not properly unmounted. Some data may be corrupt. Please run fsck.'], 4);
+    return {
+      options: [...options, 'fmask=0022,dmask=0022,codepage=437,iocharset=ascii,shortname=mixed,errors=remount-ro'],
+    };
+  },
+  unmount() {},
+  giveUp(site) {
+    say(site, 'FAT-fs', ['Filesystem has been set read-only'], ERROR);
+    return 'EROFS';
+  },
+};
+
+const drivers = new Map(Object.entries({ xfs, ext2: ext, ext3: ext, ext4: ext, vfat }));
+
+/** Joins a family's file systems. Code, not truth: called when the family is loaded, before a world needs it. */
+export function registerFilesystems(table: FilesystemTable): void {
+  for (const [type, driver] of Object.entries(table)) drivers.set(type, driver);
+}
+
+export function filesystemDriver(type: string): FilesystemDriver | undefined {
+  return drivers.get(type);
+}

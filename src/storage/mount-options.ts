@@ -1,0 +1,44 @@
+import { type QuantityDialect, readQuantity } from '../machine/quantity';
+import type { Machine } from '../world/machine';
+
+/** Words that only `mount`, systemd and SELinux read. */
+const NOT_THE_DRIVERS =
+  /^(|defaults|r?bind|remount|(no)?auto|(no)?users?|owner|loop|_netdev|nofail|seclabel|(x-|comment=|\w*context=).*)$/;
+
+/** Flags of every file system, in the order of the mount table. Of each set the last given counts; the first is the default. */
+const FLAGS = [
+  ['rw', 'ro'],
+  ['async', 'sync'],
+  ['suid', 'nosuid'],
+  ['dev', 'nodev'],
+  ['exec', 'noexec'],
+  ['relatime', 'noatime', 'strictatime', 'atime'],
+  ['diratime', 'nodiratime'],
+  ['nolazytime', 'lazytime'],
+];
+const UNSHOWN = ['async', 'suid', 'dev', 'exec', 'strictatime', 'diratime', 'nolazytime'];
+
+const chosen = (options: readonly string[]) =>
+  FLAGS.map((set) => options.findLast((word) => set.includes(word)) ?? (set[0] as string));
+
+export const isReadOnly = (options: readonly string[]): boolean => chosen(options)[0] === 'ro';
+
+/** The options that are for the file system's driver to understand. */
+export function ownOptions(options: readonly string[]): string[] {
+  return options.filter((word) => !NOT_THE_DRIVERS.test(word) && !FLAGS.some((set) => set.includes(word)));
+}
+
+/** Options as the kernel shows them: the common flags of those that were asked for, then the driver's own. */
+export function shownOptions(machine: Machine, asked: readonly string[], own: readonly string[]): string {
+  const flags = chosen(asked).map((word) => (word === 'atime' ? 'relatime' : word));
+  if (machine.distribution === 'centos-stream-9') flags.splice(2, 0, 'seclabel');
+  return [...flags.filter((word) => !UNSHOWN.includes(word)), ...own].join(',');
+}
+
+const kernelSize: QuantityDialect = { units: { '': 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 }, anyCase: true };
+
+export function tmpfsOptions(options: readonly string[]): string[] {
+  const size = options.findLast((word) => word.startsWith('size='))?.slice('size='.length);
+  const others = ownOptions(options).filter((word) => !/^(size=|inode64$)/.test(word));
+  return [...(size ? [`size=${Math.ceil((readQuantity(size, kernelSize) ?? 0) / 1024)}k`] : []), ...others, 'inode64'];
+}

@@ -1,0 +1,241 @@
+import { cancelEvent, type EventHandlers, isPending, schedule } from '../kernel/events';
+import { systemdSpan } from '../machine/duration';
+import { FileError, look, makeDirectory, makeSymlink, parentPath, removeDirectory, writeFile } from '../machine/files';
+import { systemMounts } from '../machine/image/system-disk';
+import { logTo } from '../machine/log';
+import { readQuantity } from '../machine/quantity';
+import type { Subsystem } from '../machine/subsystem';
+import { graphOf } from '../machine/systemd/dependencies';
+import { enqueue, finishUnitJob } from '../machine/systemd/jobs';
+import { ensureState, isUp, setActive, statusName, unitDefinition, unitLog } from '../machine/systemd/state';
+import { escapePath, unitType } from '../machine/unitfile';
+import { GENERATOR_PATH } from '../machine/unitload';
+import { settle } from '../machine/units';
+import type { Machine } from '../world/machine';
+import type { JobResult } from '../world/unit';
+import type { World } from '../world/world';
+import { findDevice } from './devices';
+import { readFstab } from './fstab';
+import type { Place } from './io';
+import { fileDevice } from './loop';
+import { mountComplaint, mountTree, unmountTree } from './mount';
+import { isUnder, type Mount, mountTable } from './mounts';
+import { isSwapping, swapOff, swapOn } from './swap';
+
+declare module '../kernel/events' {
+  interface EventMap {
+    /** A mount or swap unit has waited long enough for its device. */
+    'mount.timeout': { machine: string; unit: string };
+    /** A file system that the boot needs has failed. */
+    'mount.emergency': { machine: string };
+  }
+}
+
+const DEVICE_TIMEOUT_MS = 90_000;
+const LOCAL = 'local-fs.target';
+
+const whatOf = (source: string) =>
+  source.replace(
+    /^((?:PART)?(?:UUID|LABEL))="?([^"]*)"?$/,
+    (_, tag, value) => `/dev/disk/by-${tag.toLowerCase()}/${value}`,
+  );
+const unitOf = ({ source, target, type }: Mount) =>
+  type === 'swap' ? `${escapePath(whatOf(source))}.swap` : `${escapePath(target)}.mount`;
+
+/** systemd-fstab-generator: a unit for each line, but for what the machine has booted from. */
+export function generateUnits(world: World, machine: Machine): void {
+  const time = world.epoch + world.now;
+  if (look(machine, GENERATOR_PATH)?.kind === 'directory')
+    removeDirectory(machine, GENERATOR_PATH, { time, recursive: true });
+  const isSystems = ({ source, target }: Mount) =>
+    target === '/' ||
+    systemMounts(machine).some((own) => own.target === target && own.device.name === findDevice(machine, source)?.name);
+  const entries = readFstab(machine).entries.filter(
+    (entry) => entry.type === 'swap' || (entry.target.startsWith('/') && !isSystems(entry)),
+  );
+  for (const entry of entries) {
+    try {
+      generateUnit(machine, entry, entries, time);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      const why =
+        error.code === 'EEXIST' ? ', as it already exists. Duplicate entry in /etc/fstab?' : `: ${error.text}`;
+      logTo(world, machine, {
+        identifier: 'systemd-fstab-generator',
+        priority: 3,
+        message: `Failed to create unit file ${error.path}${why}`,
+      });
+    }
+  }
+}
+
+function generateUnit(machine: Machine, entry: Mount, all: readonly Mount[], time: number): void {
+  const { source, target, type, options } = entry;
+  const has = (word: string) => options.split(',').includes(word);
+  const isRemote = has('_netdev') || /^(nfs4?|cifs|gfs2)$/.test(type);
+  const goal = type === 'swap' ? 'swap.target' : isRemote ? 'remote-fs.target' : LOCAL;
+  const below = all.filter(
+    (other) =>
+      other.type !== 'swap' && other.target !== target && [target, source].some((path) => isUnder(path, other.target)),
+  );
+  const after = [
+    ...(isRemote ? ['remote-fs-pre.target', 'network-online.target', 'iscsi.service'] : []),
+    ...below.map(unitOf),
+  ];
+  const lines = [
+    '[Unit]',
+    `Description=${(type === 'swap' ? whatOf(source) : target).replaceAll('%', '%%')}`,
+    'SourcePath=/etc/fstab',
+    ...(has('nofail') ? [] : [`Before=${goal}`]),
+    ...(isRemote ? ['Wants=network-online.target'] : []),
+    ...after.map((other) => `After=${other}`),
+    ...(type === 'swap' ? ['\n[Swap]'] : ['\n[Mount]', `Where=${target}`, `Type=${type}`]),
+    `What=${whatOf(source)}`,
+    `Options=${options}\n`,
+  ];
+  const unit = unitOf(entry);
+  writeFile(machine, `${GENERATOR_PATH}/${unit}`, lines.join('\n'), { time, makeParents: true, exclusive: true });
+  if (has('noauto')) return;
+  const link = `${GENERATOR_PATH}/${goal}.${has('nofail') ? 'wants' : 'requires'}/${unit}`;
+  makeDirectory(machine, parentPath(link), { time, parents: true });
+  makeSymlink(machine, `../${unit}`, link, { time });
+}
+
+function requestOf(machine: Machine, unit: string) {
+  const read = (key: string) =>
+    unitDefinition(machine, unit).last(unitType(unit) === 'swap' ? 'Swap' : 'Mount', key) ?? '';
+  return {
+    source: whatOf(read('What')),
+    target: read('Where'),
+    type: read('Type') || null,
+    options: read('Options').split(','),
+  };
+}
+
+const timeoutKey = ({ name }: Machine, unit: string) => `mount:${name}:${unit}`;
+const isMountPoint = (machine: Machine, path: string) => mountTable(machine).some(({ target }) => target === path);
+
+function swapPlace(world: World, machine: Machine, source: string): Place | undefined {
+  const device =
+    look(machine, source)?.kind === 'file' ? fileDevice(machine, source, source) : findDevice(machine, source);
+  return device && { world, machine, device };
+}
+
+/** What the unit's program complains of; undefined: it has worked. */
+function attempt(world: World, machine: Machine, unit: string): string | undefined {
+  const request = requestOf(machine, unit);
+  const { source, target } = request;
+  if (unitType(unit) === 'swap') {
+    const place = swapPlace(world, machine, source);
+    if (!place) return `swapon: cannot open ${source}: No such file or directory`;
+    const problem = isSwapping(machine, place.device) ? undefined : swapOn(place);
+    return problem && `swapon: ${source}: ${problem}`;
+  }
+  if (isMountPoint(machine, target)) return undefined;
+  unitLog(world, machine, unit, `Mounting ${statusName(machine, unit)}...`);
+  try {
+    makeDirectory(machine, target, { time: world.epoch + world.now, parents: true });
+  } catch (error) {
+    // mount says what is wrong with the place.
+    if (!(error instanceof FileError)) throw error;
+  }
+  const outcome = mountTree(world, machine, request);
+  return outcome === 'blocked'
+    ? 'Mounting timed out. Terminating.'
+    : outcome && mountComplaint(machine, outcome).trimEnd();
+}
+
+function start(world: World, machine: Machine, unit: string): JobResult | 'running' | undefined {
+  const { source, options } = requestOf(machine, unit);
+  if (source === '') return undefined;
+  const key = timeoutKey(machine, unit);
+  if (source.startsWith('/dev/') && !look(machine, source)) {
+    const asked = options.find((word) => word.startsWith('x-systemd.device-timeout='))?.split('=')[1];
+    const patience = Math.round((asked && readQuantity(asked, systemdSpan)) || DEVICE_TIMEOUT_MS);
+    if (!isPending(world, key) && Number.isFinite(patience))
+      schedule(world, patience, 'mount.timeout', { machine: machine.name, unit }, { key, machine: machine.name });
+    return 'running';
+  }
+  cancelEvent(world, key);
+  const isSwap = unitType(unit) === 'swap';
+  const name = statusName(machine, unit);
+  const complaint = attempt(world, machine, unit);
+  ensureState(world, machine, unit).result = complaint === undefined ? 'success' : 'exit-code';
+  if (complaint === undefined) {
+    setActive(world, machine, unit, 'active', isSwap ? 'active' : 'mounted');
+    unitLog(world, machine, unit, `${isSwap ? 'Activated swap' : 'Mounted'} ${name}.`);
+    return 'done';
+  }
+  logTo(world, machine, { identifier: isSwap ? 'swapon' : 'mount', pid: machine.nextPid++, unit, message: complaint });
+  unitLog(world, machine, unit, `${unit}: Failed with result 'exit-code'.`, 4);
+  unitLog(world, machine, unit, `Failed to ${isSwap ? 'activate swap' : 'mount'} ${name}.`, 3);
+  setActive(world, machine, unit, 'failed', 'failed');
+  return failed(world, machine, unit, 'failed');
+}
+
+function failed(world: World, machine: Machine, unit: string, result: JobResult): JobResult {
+  const isBooting = machine.jobs.some((job) => job.unit === LOCAL && job.type === 'start');
+  if (!isBooting || !graphOf(machine).dependencies(machine, LOCAL, 'Requires').includes(unit)) return result;
+  // The emergency target takes the place of all that the boot still meant to start.
+  machine.jobs = machine.jobs.filter((job) => job.state === 'running' || job.unit === LOCAL);
+  schedule(world, 0, 'mount.emergency', { machine: machine.name }, { machine: machine.name });
+  return result;
+}
+
+function stop(world: World, machine: Machine, unit: string): JobResult | undefined {
+  const { source, target } = requestOf(machine, unit);
+  const place = unitType(unit) === 'swap' && swapPlace(world, machine, source);
+  if (place) swapOff(place);
+  const outcome = unmountTree(world, machine, target);
+  if (outcome === 'unmounted' || outcome === 'not-mounted') return undefined;
+  logTo(world, machine, {
+    identifier: 'umount',
+    pid: machine.nextPid++,
+    unit,
+    message: `umount: ${target}: target is busy.`,
+  });
+  unitLog(world, machine, unit, `Failed unmounting ${statusName(machine, unit)}.`, 3);
+  return 'failed';
+}
+
+/** systemd watches the mount table: a unit follows what was done by hand. */
+export function followMount(world: World, machine: Machine, target: string): void {
+  const unit = `${escapePath(target)}.mount`;
+  const isMounted = isMountPoint(machine, target);
+  if (requestOf(machine, unit).source === '' || isMounted === isUp(machine.units[unit])) return;
+  ensureState(world, machine, unit).result = 'success';
+  setActive(world, machine, unit, isMounted ? 'active' : 'inactive', isMounted ? 'mounted' : 'dead');
+}
+
+export const unitTypes: NonNullable<Subsystem['unitTypes']> = { mount: { start, stop }, swap: { start, stop } };
+
+const waitingUnits = ({ jobs }: Machine) =>
+  jobs
+    .filter(({ unit, state, type }) => state === 'running' && type === 'start' && unitType(unit) in unitTypes)
+    .map(({ unit }) => unit);
+
+export const handlers: EventHandlers = {
+  'udev.added'(world, { machine: name }) {
+    const machine = world.machines[name] as Machine;
+    for (const unit of waitingUnits(machine)) {
+      const result = start(world, machine, unit);
+      if (result !== 'running') finishUnitJob(world, machine, unit, result ?? 'done');
+    }
+  },
+  'mount.timeout'(world, { machine: name, unit }) {
+    const machine = world.machines[name] as Machine;
+    if (!waitingUnits(machine).includes(unit)) return;
+    const { source } = requestOf(machine, unit);
+    const device = `${escapePath(source)}.device`;
+    unitLog(world, machine, device, `${device}: Job ${device}/start timed out.`, 4);
+    unitLog(world, machine, device, `Timed out waiting for device ${source}.`, 3);
+    unitLog(world, machine, unit, `Dependency failed for ${statusName(machine, unit)}.`, 4);
+    finishUnitJob(world, machine, unit, failed(world, machine, unit, 'dependency'));
+  },
+  'mount.emergency'(world, { machine: name }) {
+    const machine = world.machines[name] as Machine;
+    unitLog(world, machine, LOCAL, `${LOCAL}: Triggering OnFailure= dependencies.`);
+    enqueue(world, machine, 'emergency.target', 'start');
+    settle(world, machine);
+  },
+};

@@ -1,0 +1,63 @@
+import { byteLength, joinAll, sliceBytes } from '../machine/bytes';
+import type { Content, Extent } from '../world/medium';
+import { type IoFailure, type Place, readRange, writeRange } from './io';
+import type { Range } from './medium';
+
+/** What a hex dump shows of structures, by kind or type: the mark that they are known by, and where it stands. */
+const MARKS: Readonly<Record<string, readonly [offset: number, text: string]>> = {
+  xfs: [0, 'XFSB'],
+  LVM2_member: [512, 'LABELONE'],
+  gpt: [512, 'EFI PART'],
+  swap: [4086, 'SWAPSPACE2'],
+  sbd: [0, 'SBD_SBD_'],
+};
+const MARKS_END = 4096;
+
+/** The simulation keeps every byte that isn't zero: a disk is full before the memory is. */
+export const KEPT_MAX = 8 * 2 ** 20;
+
+function markOf(content: Content): readonly [number, string] {
+  if (content.kind === 'bytes') return [0, content.text];
+  return (
+    MARKS[
+      'signature' in content ? content.signature.type : content.kind === 'partitions' ? content.scheme : content.kind
+    ] ?? [0, '']
+  );
+}
+
+/** A range of a device as bytes. Of a partition table or a file system only its mark is there to see. */
+export function readBytes(place: Place, range: Range): string {
+  return asBytes(readRange(place, { ...range, start: Math.max(0, range.start - MARKS_END) }), range);
+}
+
+export function asBytes(extents: readonly Extent[], { start, end }: Range): string {
+  const parts: string[] = [];
+  let at = start;
+  for (const { offset, content } of extents) {
+    const [shift, text] = markOf(content);
+    const begin = offset + shift;
+    const [from, to] = [Math.max(at, begin), Math.min(end, begin + byteLength(text))];
+    if (from >= to) continue;
+    parts.push('\0'.repeat(from - at), sliceBytes(text, from - begin, to - begin));
+    at = to;
+  }
+  return joinAll([...parts, '\0'.repeat(end - at)]);
+}
+
+/** Bytes as they are kept on a medium: zeros cost nothing. */
+export function bytesAt(offset: number, text: string): Extent[] {
+  return /[^\0]/.test(text) ? [{ offset, content: { kind: 'bytes', text } }] : [];
+}
+
+/** Writes past all file systems. One that is hit behind its superblock is damaged. */
+export function writeRaw(place: Place, range: Range, extents: readonly Extent[]): IoFailure | undefined {
+  const failure = writeRange(place, range, extents);
+  if (failure) return failure;
+  for (const { offset, content } of readRange(place, { start: 0, end: range.start })) {
+    if (content.kind !== 'filesystem' || offset + content.size <= range.start || content.damage) continue;
+    writeRange(place, { start: offset, end: offset + 1 }, [
+      { offset, content: { ...content, damage: { orphans: [] } } },
+    ]);
+  }
+  return undefined;
+}

@@ -1,0 +1,142 @@
+import { schedule } from '../kernel/events';
+import { linksOf, listPartitions, placeNode, removeLinks, removeNode } from '../machine/device-nodes';
+import { kernelLog } from '../machine/log';
+import type { Machine } from '../world/machine';
+import type { Partition } from '../world/medium';
+import type { BlockDevice } from '../world/storage';
+import type { World } from '../world/world';
+import { blockDevices, deviceNamed, devicesOn, freeMapperDevice, isBusy } from './devices';
+import { contentAt, ioFailure, placeOf, readContent } from './io';
+
+declare module '../kernel/events' {
+  interface EventMap {
+    /** Block devices have come, and udev has looked at them: the moment for autoactivation, multipath and mounts that wait. */
+    'udev.added': { machine: string; devices: string[] };
+  }
+}
+
+const timeOf = (world: World) => world.epoch + world.now;
+
+/** Makes devices known to a running kernel, which reads the partition tables of disks; udev looks at each and makes its links. */
+export function addDevices(world: World, machine: Machine, devices: readonly BlockDevice[]): void {
+  if (devices.length === 0) return;
+  machine.devices ??= {};
+  for (const device of devices) {
+    machine.devices[device.name] = { ...device };
+    probe(world, machine, device.name);
+  }
+  listPartitions(machine, blockDevices(machine), timeOf(world));
+  const names = devices.map(({ name }) => name);
+  schedule(world, 0, 'udev.added', { machine: machine.name, devices: names }, { machine: machine.name });
+  for (const name of names) {
+    const { table, type } = machine.devices[name] as BlockDevice;
+    if (table && (type === 'disk' || type === 'mpath')) rereadPartitions(world, machine, name);
+  }
+}
+
+/** Takes devices away with their partitions. What is mounted from them or stacked on them stays, and fails. */
+export function removeDevices(world: World, machine: Machine, names: readonly string[]): void {
+  const gone = blockDevices(machine).filter(
+    ({ name, type, below }) => names.includes(name) || (type === 'part' && names.includes(below[0] ?? '')),
+  );
+  if (gone.length === 0) return;
+  for (const device of gone) {
+    removeNode(machine, device, timeOf(world));
+    delete machine.devices?.[device.name];
+  }
+  // Another path to the same disk inherits the links.
+  const freed = new Set(gone.flatMap(linksOf));
+  const left = blockDevices(machine);
+  for (const device of left)
+    if (linksOf(device).some((link) => freed.has(link))) placeNode(machine, device, timeOf(world));
+  listPartitions(machine, left, timeOf(world));
+}
+
+/** Gives a device another size, table of segments, mapping or links. */
+export function changeDevice(world: World, machine: Machine, name: string, change: Partial<BlockDevice>): void {
+  const device = machine.devices?.[name];
+  if (!device) return;
+  removeLinks(machine, device, timeOf(world));
+  Object.assign(device, change);
+  probe(world, machine, name);
+  listPartitions(machine, blockDevices(machine), timeOf(world));
+}
+
+/** udev looks at a device anew, as it does when a program of this machine closes it after writing. Other machines' udev doesn't. */
+export function probe(world: World, machine: Machine, name: string): void {
+  const device = machine.devices?.[name];
+  if (!device) return;
+  removeLinks(machine, device, timeOf(world));
+  const content = contentAt(placeOf(world, machine, name));
+  delete device.signature;
+  delete device.table;
+  if (content && 'signature' in content) device.signature = { ...content.signature };
+  if (content?.kind === 'partitions') device.table = { scheme: content.scheme, id: content.id };
+  placeNode(machine, device, timeOf(world));
+}
+
+/**
+ * Brings the kernel's partitions of a disk into line with its table, as partprobe does. Gives the numbers of those that it can't take
+ * away or move as they are in use.
+ */
+export function rereadPartitions(world: World, machine: Machine, name: string): number[] {
+  const place = placeOf(world, machine, name);
+  if (!place || !machine.devices?.[name] || ioFailure(place, 'read')) return [];
+  probe(world, machine, name);
+  const wanted = (readContent(place, 'partitions')?.partitions ?? []).filter(({ start }) => start < place.device.size);
+  const busy: number[] = [];
+  const kept = new Set<number>();
+  for (const known of devicesOn(machine, name)) {
+    if (!known.partition) continue;
+    const { number, start } = known.partition;
+    const entry = wanted.find((each) => each.number === number && each.start === start);
+    if (entry) changeDevice(world, machine, known.name, geometry(place.device, entry));
+    else if (isBusy(machine, known)) busy.push(number);
+    else removeDevices(world, machine, [known.name]);
+    if (deviceNamed(machine, known.name)) kept.add(number);
+  }
+  const fresh = wanted.filter(({ number }) => !kept.has(number));
+  for (const entry of fresh) addDevices(world, machine, [partitionDevice(machine, place.device, entry)]);
+  if (fresh.length > 0 && !place.device.mapping)
+    kernelLog(world, machine.name, ` ${name}: ${wanted.map(({ number }) => partitionName(name, number)).join(' ')}`);
+  return busy;
+}
+
+/** `sdb1`, `loop0p1`. */
+export function partitionName(disk: string, number: number): string {
+  return `${disk}${/\d$/.test(disk) ? 'p' : ''}${number}`;
+}
+
+/** DOS types of the partition that holds the logical ones: the kernel shows only its first KiB. */
+const EXTENDED = ['05', '0f', '85'];
+/** The major number for partitions beyond a disk's own minor numbers. */
+const BLOCK_EXT_MAJOR = 259;
+
+function geometry(disk: BlockDevice, entry: Partition): Pick<BlockDevice, 'size' | 'backing' | 'partition'> {
+  const size = EXTENDED.includes(entry.type) ? 1024 : Math.min(entry.size, disk.size - entry.start);
+  return {
+    size,
+    backing: { driver: 'linear', segments: [{ device: disk.name, start: entry.start, size }] },
+    partition: { ...entry },
+  };
+}
+
+function partitionDevice(machine: Machine, disk: BlockDevice, entry: Partition): BlockDevice {
+  const { number } = entry;
+  const extended = blockDevices(machine).filter(({ major }) => major === BLOCK_EXT_MAJOR);
+  const numbers =
+    number < 16 && !/\d$/.test(disk.name)
+      ? { major: disk.major, minor: disk.minor + number }
+      : { major: BLOCK_EXT_MAJOR, minor: 1 + Math.max(-1, ...extended.map(({ minor }) => minor)) };
+  return {
+    ...(disk.mapping
+      ? { ...freeMapperDevice(machine), mapping: partitionName(disk.mapping, number) }
+      : { ...numbers, name: partitionName(disk.name, number) }),
+    type: 'part',
+    ...geometry(disk, entry),
+    below: [disk.name],
+    links: disk.links.filter((link) => link.startsWith('disk/')).map((link) => `${link}-part${number}`),
+    ...(disk.optimalIo && { optimalIo: disk.optimalIo }),
+    ...(disk.readOnly && { readOnly: true }),
+  };
+}
