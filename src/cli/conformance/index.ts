@@ -7,6 +7,7 @@ type Runner = (data: string, options: { filter?: string }) => Promise<Conformanc
 
 /** Areas by name, loaded when asked for. */
 const areas: Record<string, () => Promise<Runner>> = {
+  agents: async () => (await import('./agents')).runAgentsConformance,
   cli: async () => (await import('./cli')).runCliConformance,
   scheduler: async () => (await import('./scheduler')).runSchedulerConformance,
   host: async () => (await import('./host')).runHostConformance,

@@ -18,6 +18,8 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['ls time', /\b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) [ \d]\d ([ \d]\d:\d\d| \d{4})\b/g, '$DATE'],
   ['age', /; (\d+(y|month|w|d|h|min|s|ms|us) ?)+ ago/g, '; $AGE ago'],
   ['age on a heading', /\b\d+(min|s|ms) (\d+(s|ms) )?ago/g, '$AGE ago'],
+  ['seconds since the boot in dmesg', /^\[ *\d+\.\d{6}\]/gm, '[$TIME]'],
+  ['time and speed of dd', /( copied), [\d.e-]+ s, [\d.]+ [kMG]?B\/s/g, '$1, $TIME'],
   ['cpu time', /^( *CPU: ).*$/gm, '$1$TIME'],
   ['memory of a unit', /^( *Memory: )[\d.]+[BKMG]$/gm, '$1$N'],
   ['how long a unit that failed at once was up', /^( *Duration: )\d+ms$/gm, '$1$TIME'],
@@ -37,6 +39,7 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ],
   // Process ids, and the columns they widen.
   ['pid in brackets', /\[\d+\]:/g, '[$PID]:'],
+  ['ps columns of a process that an agent signals', /(signal \w+ to: \w+) +\d+ +\d+ +\d+ \d\d:\d\d/g, '$1 $PID'],
   ['pid=', /pid=\d+/g, 'pid=$PID'],
   ['pid of a client of the fencer', /\b(stonith_admin|pacemaker-controld)\.\d+/g, '$1.$PID'],
   ['fd=', /fd=\d+/g, 'fd=$FD'],
@@ -61,6 +64,8 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   // How often the ring was formed while the daemons came up one after the other.
   ['sequence of the ring', /\b(Ring ID:\s+\d+)\.[0-9a-f]+/g, '$1.$SEQ'],
   // Random ids.
+  ['WWN of a LUN', /6001405[0-9a-f]{25}/g, '$WWN'],
+  ['UUID of LVM', /\b\w{6}(-\w{4}){5}-\w{6}\b/g, '$UUID'],
   ['32 hex digits', /\b[0-9a-f]{32}\b/g, '$HEX'],
   ['uuid', /\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, '$UUID'],
   ['SSH fingerprint', /SHA256:[A-Za-z0-9+/]{43}/g, 'SHA256:$KEY'],

@@ -1,0 +1,9 @@
+import { startWorld } from '../../lab/worlds';
+import type { ConformanceResult } from './recording';
+import { recordedFiles, replaySittings } from './steps';
+
+/** Replays the recordings of resource agents: all were made on one machine, one after the other. */
+export function runAgentsConformance(data: string, options: { filter?: string } = {}): Promise<ConformanceResult> {
+  const sitting = { files: recordedFiles(data), world: () => startWorld('agents', 1), isTimed: true };
+  return replaySittings('agents', data, [sitting], options.filter);
+}
