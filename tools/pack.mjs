@@ -1,10 +1,14 @@
 // Run by npm before it packs: what the package holds instead of the sources, the built page and the command in one file.
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 
 const root = resolve(import.meta.dirname, '..');
 const command = join(root, 'dist-command');
+
+// Of a git URL npm runs `prepare` alone. It also does so after each `npm ci` in a checkout, where nothing needs packing.
+const calledHere = !relative(root, process.env.INIT_CWD ?? root).startsWith('..');
+if (process.argv.includes('--for-others') && calledHere) process.exit(0);
 
 function run(file, ...words) {
   const { status } = spawnSync(process.execPath, [file, ...words], { cwd: root, stdio: ['ignore', 2, 2] });
