@@ -159,9 +159,6 @@ async function generate(process: Process, options: Options): Promise<number> {
     if (answer === null || !/^\s*y/i.test(answer)) return 1;
   }
   const passphrase = options.get('N') ?? (await newPassphrase(process));
-  if (passphrase !== '' && passphrase.length < 5) {
-    throw new KeygenError(`Saving key "${typed}" failed: passphrase is too short (minimum five characters)`, 1);
-  }
   const comment = options.get('C') ?? `${user}@${process.machine.hostname}`;
   await process.sleep(type === 'rsa' ? Math.round((bits / 1024) ** 2 * 20) : 5);
   const key = process.transact((world) => generateKey(world, type, bits, comment, passphrase));
