@@ -17,4 +17,17 @@ test('a lab that begins with a running cluster: scores are set, both resources m
   await student.goalsMet();
   await page.getByRole('button', { name: 'Take the exam' }).click();
   await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
+
+  await test.step('what the exam does can be watched in the picture, and does nothing to the cluster', async () => {
+    const standby = page
+      .locator('.picture-panel svg')
+      .getByText(/standby/i)
+      .first();
+    await page.getByRole('button', { name: 'Watch it in the picture' }).first().click();
+    await expect(page.locator('.screening')).toContainText('at the end', { timeout: 60_000 });
+    await expect(standby).toBeAttached();
+    await page.screenshot({ path: '/tmp/people/exam.png' });
+    await page.getByRole('button', { name: 'Back to my cluster' }).click();
+    await expect(standby).not.toBeAttached();
+  });
 });

@@ -131,3 +131,16 @@ test('a save that fails is tried again', async ({ page }) => {
   await expect(page.getByText('Saving failed.')).toBeVisible();
   await expect(saved(page)).toBeVisible({ timeout: 10_000 });
 });
+
+test('a world too large to save says which file makes it so, and is saved again without it', async ({ page }) => {
+  const student = new Student(page);
+  await student.arrive('en');
+  await student.sit('node1');
+  // A control character takes six bytes in a saved world.
+  await student.type(`python3 -c 'print(chr(1) * 23 * 2**20)' > /root/huge`, 'node1');
+  await expect(page.locator('.status-line')).toContainText('too large. Largest file: node1:/root/huge (23 MB)', {
+    timeout: 60_000,
+  });
+  await student.type('rm -f /root/huge', 'node1');
+  await expect(saved(page)).toBeVisible({ timeout: 30_000 });
+});

@@ -1,4 +1,5 @@
 import type { World } from '../world/world';
+import { bulkBeside, PAST_CHARACTERS_MAX } from './bulk';
 import type { Moment } from './log';
 
 /** Worlds are values, so a checkpoint costs a reference and what has changed since. */
@@ -14,6 +15,8 @@ export interface Checkpoint {
 /** The worlds before each command and each fault, newest last. */
 export class Checkpoints {
   #kept: Checkpoint[] = [];
+  /** What each holds beside the next one. */
+  readonly #bulk = new WeakMap<Checkpoint, number>();
 
   get newest(): Checkpoint | null {
     return this.#kept.at(-1) ?? null;
@@ -27,6 +30,20 @@ export class Checkpoints {
     if (this.newest?.world === world) return;
     this.#kept.push({ label, world, ...(moment && { moment }) });
     if (this.#kept.length > CHECKPOINTS_MAX) this.#kept.shift();
+  }
+
+  /** Lets the oldest steps go while they hold too much of files that have changed since. */
+  lighten(): void {
+    let sum = 0;
+    const lastTooMany = this.#kept.findLastIndex((checkpoint, at) => {
+      const next = this.#kept[at + 1];
+      if (!next) return false;
+      const bulk = this.#bulk.get(checkpoint) ?? bulkBeside(checkpoint.world, next.world, false);
+      this.#bulk.set(checkpoint, bulk);
+      sum += bulk;
+      return sum > PAST_CHARACTERS_MAX;
+    });
+    this.#kept.splice(0, lastTooMany + 1);
   }
 
   /**

@@ -1,6 +1,7 @@
 import type { World } from '../world/world';
 import { sameButForTime } from './checkpoints';
 import type { ExamResult, Hint, LabCatalogue, LabPort, Language, Verdict } from './ports';
+import { Screening } from './screening';
 import type { LabView } from './view';
 import type { Wall } from './wall';
 
@@ -36,6 +37,7 @@ export class Desk {
   #firstChange = 0;
   #lastChange = 0;
   #judging = false;
+  #screening: Screening | null = null;
 
   /** `changed` is told when `view` has changed, `note` when latched goals were met for the first time. */
   constructor(
@@ -57,7 +59,7 @@ export class Desk {
   get view(): Omit<LabView, 'exam'> | null {
     if (!this.#lab) return null;
     const { id, machines, goals } = this.#lab;
-    return { id, machines, goals, verdicts: this.#verdicts, hints: this.#hints };
+    return { id, machines, goals, verdicts: this.#verdicts, hints: this.#hints, screening: this.#screening?.view };
   }
 
   /** Reads a lab without opening it. */
@@ -146,6 +148,22 @@ export class Desk {
     return this.#lab.exam(world, progress);
   }
 
+  get screening(): Screening | null {
+    return this.#screening;
+  }
+
+  /** Has the picture show what a trial of the exam does to a copy of the world. */
+  async screen(world: World, trial: string): Promise<void> {
+    const lab = this.#lab;
+    const moments = await lab?.film(world, trial);
+    if (moments && this.#lab === lab) this.#screening = new Screening(trial, moments, this.#wall);
+    this.#changed();
+  }
+
+  endScreening(): void {
+    this.#screening = null;
+  }
+
   #accept(lab: LabPort, verdicts: readonly Verdict[], world: World): void {
     this.#verdicts = verdicts;
     const reached = world.lab?.id === lab.id ? world.lab.reached : {};
@@ -199,6 +217,7 @@ export class Desk {
   }
 
   #forget(): void {
+    this.#screening = null;
     this.#passed = [];
     this.#lastPassed = null;
     this.#verdicts = [];

@@ -56,6 +56,12 @@ class Page {
     setTimeout(() => this.engine.notice({ kind: 'terminal.ack', terminal: 1, characters }), 0);
   }
 
+  async begin(lab: string | null): Promise<void> {
+    await this.engine.start(lab, false);
+    await this.engine.openTerminal(1, 'node1', 80, 24);
+    await pause(20);
+  }
+
   async type(data: string): Promise<void> {
     await this.host.receive({ notice: { kind: 'terminal.input', terminal: 1, data } });
     await pause(30);
@@ -66,9 +72,7 @@ let page: Page;
 
 beforeEach(async () => {
   page = new Page();
-  await page.engine.start(null, false);
-  page.engine.openTerminal(1, 'node1', 80, 24);
-  await pause(20);
+  await page.begin(null);
 });
 
 afterEach(() => page.engine.close());
@@ -287,6 +291,59 @@ describe('work', () => {
     expect(nameOf(second)).toBe('three');
     await second.engine.openLab('names');
     expect(nameOf(second)).toBe('two');
+    await second.engine.close();
+  });
+
+  test('that was put away while the store was full is written with the next world', async () => {
+    const store = memoryStore();
+    let room = false;
+    const second = new Page({
+      ...store,
+      write: (values) => (room ? store.write(values) : Promise.reject(new Error('full'))),
+    });
+    await second.begin(null);
+    await second.type('name left\r');
+    await second.engine.openLab('again');
+    await pause(50);
+    room = true;
+    await second.engine.keeper.flush('again');
+    expect((await store.read('lab/names'))?.world.machines.node1?.hostname).toBe('left');
+    await second.engine.close();
+  });
+
+  /** A tab that was opened in the middle of the first one's work, and stays when that is closed. */
+  async function survivor(lab: string | null, typed: string): Promise<Page> {
+    const store = async (keys: string) => {
+      await page.type(keys);
+      await page.engine.keeper.flush('names');
+    };
+    await store('name early\r');
+    let free = () => {};
+    const mine = new Promise<void>((resolve) => {
+      free = resolve;
+    });
+    const second = new Page(page.store, { first: Promise.resolve(false), mine });
+    await second.begin(lab);
+    await second.type(typed);
+    await store('name late\r');
+    await page.engine.close();
+    free();
+    await expect.poll(() => second.view.saving.state, { timeout: 5_000 }).toBe('saved');
+    return second;
+  }
+
+  test('is not set back by a tab that was opened midway and only stood by', async () => {
+    const second = await survivor(null, '');
+    expect(nameOf(second)).toBe('late');
+    await second.engine.undo();
+    expect(nameOf(second)).toBe('early');
+    await second.engine.close();
+  });
+
+  test('of two tabs in two labs is kept of both', async () => {
+    const second = await survivor('again', 'name mine\r');
+    expect(nameOf(second)).toBe('mine');
+    expect((await page.store.read('lab/names'))?.world.machines.node1?.hostname).toBe('late');
     await second.engine.close();
   });
 

@@ -86,6 +86,8 @@ export class Engine {
       closed: () => this.simulation.closed(),
       moment: () => (this.#gate.open ? this.timeline.log.moment : null),
       recalled: (undo) => this.timeline.recall(undo, this.world),
+      parse: (text) => this.#read(text).world,
+      adopt: (world) => this.#run(world, { world }),
       changed: () => this.poke(),
     });
   }
@@ -99,9 +101,9 @@ export class Engine {
     return this.simulation.runtime.world;
   }
 
-  /** What the page shows: the present world, or a moment of the past. */
+  /** What the page shows: the present world, a moment of the past, or one of the exam. */
   get #seen(): World {
-    return this.timeline.shown?.world ?? this.world;
+    return this.timeline.shown?.world ?? this.desk.screening?.world ?? this.world;
   }
 
   /** The lab that the present world belongs to. */
@@ -157,12 +159,7 @@ export class Engine {
     // The address asks for another lab.
     if (world && known !== null) await this.#goTo(known);
     this.#looping ??= this.#loop();
-    if (seat)
-      void this.keeper.sit(
-        seat,
-        () => saved,
-        (text) => this.#adopt(text),
-      );
+    if (seat) void this.keeper.sit(seat, saved);
     else saver.begin();
     return answer;
   }
@@ -174,15 +171,6 @@ export class Engine {
     } catch (error) {
       return { answer: { outcome: 'broken', reason: messageOf(error) }, world: null };
     }
-  }
-
-  /** Another tab has gone: its world goes on here, or stands before all undo steps where something was done here. */
-  #adopt(text: string): void {
-    const { world } = this.#read(text);
-    if (!world) return;
-    const { checkpoints } = this.keeper;
-    if (checkpoints.count === 0) this.#run(world, { world });
-    else checkpoints.putBefore([{ label: 'other tab', world }]);
   }
 
   /** Stops the loop; for tests and the command line. */
@@ -216,7 +204,7 @@ export class Engine {
     switch (notice.kind) {
       case 'terminal.input': {
         // Terminals are of the present.
-        if (this.timeline.shown) this.#show(null);
+        if (this.timeline.shown || this.desk.screening) this.#show(null);
         const machine = this.terminals.startsCommand(notice.terminal, notice.data);
         if (machine !== null) this.#keep(machine);
         this.#hurriedFrom = null;
@@ -300,6 +288,7 @@ export class Engine {
 
   #show(shown: Timeline['shown']): void {
     this.timeline.shown = shown;
+    this.desk.endScreening();
     this.#publisher.hurry();
     this.#pacer.rebase(this.#options.wall.now(), this.world.now);
     this.poke();

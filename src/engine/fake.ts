@@ -221,6 +221,7 @@ export const fakeLabs: LabCatalogue = {
       text: { ko: '힌트', en: 'hint' },
       type: null,
     }),
+    film: async (world) => [world],
     exam: async (_world, progress) => {
       await progress(1, 1);
       return { passed: true, faults: [] };

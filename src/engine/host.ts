@@ -17,7 +17,11 @@ export class EngineHost {
   }
 
   async receive(message: ToEngine): Promise<void> {
-    if (isDeed(message)) this.#engine.keeper.hear();
+    if (isDeed(message)) {
+      this.#engine.keeper.hear();
+      // Who does something wants to see what comes of it.
+      this.#engine.desk.endScreening();
+    }
     if ('notice' in message) {
       this.#engine.notice(message.notice);
       return;
@@ -70,6 +74,11 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     },
     'lab.hint': ({ goal, step }) => engine.desk.hint(engine.world, goal, step),
     'lab.exam': () => engine.exam(),
+    'lab.watch': ({ trial }) =>
+      done(async () => {
+        await engine.look('present', null);
+        if (trial !== null) await engine.desk.screen(engine.world, trial);
+      })(),
     explain: ({ resource }) => engine.explain(resource),
     quorum: ({ options }) => engine.quorum(options),
     export: async () => packWorld(engine.simulation.closed()),

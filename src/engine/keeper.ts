@@ -1,4 +1,5 @@
 import type { World } from '../world/world';
+import { printWorld } from './bulk';
 import { type Checkpoint, Checkpoints } from './checkpoints';
 import type { Work, WorldStore } from './kept';
 import type { Moment } from './log';
@@ -11,6 +12,7 @@ import { Works } from './works';
 
 /** Undo steps are written when nothing was done for so long: there are more of them than of the world. */
 const QUIET_MS = 2_000;
+const AGAIN_MS = 5_000;
 
 export interface KeeperOptions {
   readonly store: WorldStore;
@@ -21,6 +23,10 @@ export interface KeeperOptions {
   readonly moment: () => Moment | null;
   /** Told of undo steps of an earlier visit. */
   readonly recalled: (undo: readonly Checkpoint[]) => void;
+  /** The world of a saved text; null where it is none. */
+  readonly parse: (text: string) => World | null;
+  /** Has another tab's world go on here. */
+  readonly adopt: (world: World) => void;
   /** Told when something has changed that the page shows. */
   readonly changed: () => void;
 }
@@ -34,17 +40,21 @@ export class Keeper {
   #exam: ExamResult | null = null;
   /** The newest undo step and the exam in the store; undefined until they were read. */
   #beside: readonly [Checkpoint | null, ExamResult | null] | undefined;
-  #lastDeed = 0;
+  /** Wall time from which they may be written. */
+  #besideDue = 0;
+  /** The newest undo step of the present work when this tab took it up, and the labs in which it has done something since. */
+  #found: Checkpoint | null = null;
+  readonly #workedIn = new Set<string | null>();
 
   constructor(options: KeeperOptions) {
     this.#options = options;
     const { store, wall, closed, moment, changed } = options;
     const print = () => {
-      const current = JSON.stringify(closed());
+      const current = printWorld(closed());
       const now = moment();
-      return { current, way: now && { moment: now, length: current.length } };
+      return { ...this.works.unwritten, current, way: now && { moment: now, length: current.length } };
     };
-    this.saver = new Saver({ store, wall, changed, print });
+    this.saver = new Saver({ store, wall, changed, print, written: (values) => this.works.written(values) });
     this.works = new Works(store, () => this.saver.mayWrite);
   }
 
@@ -54,23 +64,46 @@ export class Keeper {
 
   setExam(exam: ExamResult | null): void {
     this.#exam = exam;
+    this.#besideDue = 0;
   }
 
-  /** Waits for this tab's turn to write. `adopt` gets what another one has kept meanwhile. */
-  async sit(seat: Seat, opened: () => string | null, adopt: (text: string) => void): Promise<void> {
+  /** Waits for this tab's turn to write. `opened`: the saved world that it began with. */
+  async sit(seat: Seat, opened: string | null): Promise<void> {
     if (!(await seat.first)) {
       this.saver.hinder('other-tab');
       await seat.mine;
       const text = await this.#options.store.read('current').catch(() => null);
-      if (text !== null && text !== opened()) adopt(text);
-      this.saver.free('other-tab');
+      const world = text === null || text === opened ? null : this.#options.parse(text);
+      if (world) await this.#inherit(world);
+      this.saver.takeOver();
     }
     this.saver.begin();
   }
 
+  /** Another tab has gone. Lab by lab its work goes on here, or stands before all undo steps where something was done here too. */
+  async #inherit(world: World): Promise<void> {
+    const { store, closed, adopt } = this.#options;
+    const { works, checkpoints } = this;
+    const [beside] = await Promise.all([store.read('beside'), works.readMarks()]).catch(() => []);
+    const asStep = (work: Work | null) => (work ? [{ label: 'other tab', world: work.world }] : []);
+    const [open, theirLab] = [closed().lab?.id ?? null, world.lab?.id ?? null];
+    const ours = works.takeAll();
+    works.putAway(theirLab, { world, undo: [], exam: null, ...(beside?.lab === theirLab && beside) });
+    for (const [lab, work] of ours) {
+      if (lab !== open && this.#workedIn.has(lab))
+        works.putAway(lab, { ...work, undo: [...asStep(await works.find(lab)), ...work.undo] });
+    }
+    const theirs = await works.find(open);
+    if (this.#workedIn.has(open) || checkpoints.newest !== this.#found) checkpoints.putBefore(asStep(theirs));
+    else if (theirs) {
+      this.#takeUp(theirs);
+      adopt(theirs.world);
+    }
+  }
+
   /** The page has done something that may change what is worth keeping. */
   hear(): void {
-    this.#lastDeed = this.#options.wall.now();
+    this.#besideDue = this.#options.wall.now() + QUIET_MS;
     this.saver.hear();
   }
 
@@ -83,7 +116,8 @@ export class Keeper {
       this.checkpoints.putBefore(beside.undo);
       this.#options.recalled(beside.undo);
       this.#exam ??= beside.exam;
-      this.#beside = [this.checkpoints.newest, this.#exam];
+      this.#found = beside.undo.at(-1) ?? null;
+      this.#beside = [this.#found, beside.exam];
     }
     this.#options.changed();
   }
@@ -109,14 +143,21 @@ export class Keeper {
       exam: this.#exam,
       ...(moment && { moment }),
     });
-    this.checkpoints.replace(to.undo);
-    this.#exam = to.exam;
+    if (this.checkpoints.newest !== this.#found) this.#workedIn.add(from);
+    this.#takeUp(to);
+  }
+
+  #takeUp({ undo, exam }: Omit<Work, 'world'>): void {
+    this.checkpoints.replace(undo);
+    this.#found = this.checkpoints.newest;
+    this.setExam(exam);
   }
 
   /** Tells which world is the present one, whenever there is time. */
   watch(world: World, lab: string | null): void {
     this.saver.watch(world);
-    if (this.#options.wall.now() - this.#lastDeed >= QUIET_MS) void this.#writeBeside(lab);
+    this.checkpoints.lighten();
+    if (this.#options.wall.now() >= this.#besideDue) void this.#writeBeside(lab);
   }
 
   /** The page is being hidden, perhaps for good. */
@@ -128,8 +169,12 @@ export class Keeper {
     const { newest, all } = this.checkpoints;
     if (!this.#beside || !this.saver.mayWrite) return;
     if (this.#beside[0] === newest && this.#beside[1] === this.#exam) return;
+    const before = this.#beside;
     this.#beside = [newest, this.#exam];
-    // What fails now is written with the next step; the saver tells of a store that can't be written.
-    await this.#options.store.write({ beside: { lab, undo: all, exam: this.#exam } }).catch(() => {});
+    await this.#options.store.write({ beside: { lab, undo: all, exam: this.#exam } }).catch(() => {
+      // The saver tells of a store that can't be written.
+      this.#beside = before;
+      this.#besideDue = this.#options.wall.now() + AGAIN_MS;
+    });
   }
 }

@@ -1,4 +1,5 @@
 import { Catalogue } from '../lab/catalogue';
+import { filmTrial } from '../lab/exam';
 import { glimpse } from '../lab/goals';
 import type { LabFiles } from '../lab/lab';
 import type { LabPort, LabSummary } from './ports';
@@ -22,6 +23,7 @@ export async function loadLab(
     judge: (world) => session.judge(world),
     glimpse: (world) => glimpse(session.lab, world),
     hint: (world, goal, step) => session.hint(world, goal, step),
+    film: (world, trial) => filmTrial(session.lab, trial, world),
     exam: (world, progress) => session.exam(world, progress),
   };
 }

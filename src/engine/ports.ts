@@ -130,6 +130,8 @@ export interface LabPort {
   glimpse(world: World): readonly string[];
   /** Injects faults into forks of the world and watches. `progress` is told after each, and waited for. */
   exam(world: World, progress: (done: number, of: number) => Promise<void>): Promise<ExamResult>;
+  /** The moments of one trial in which something happens, from before its fault to its end. */
+  film(world: World, trial: string): Promise<readonly [World, ...World[]]>;
 }
 
 export interface LabCatalogue {

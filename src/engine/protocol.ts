@@ -44,6 +44,8 @@ export interface Requests {
   'lab.text': { params: { language: Language }; answer: string };
   'lab.hint': { params: { goal: string | null; step: number }; answer: Hint | null };
   'lab.exam': { params: null; answer: ExamResult };
+  /** Plays a trial of the exam in the picture; without one, shows the present again. */
+  'lab.watch': { params: { trial: string | null }; answer: null };
   /** Why a resource is where it is now; null when there is no cluster, or no such resource in it. */
   explain: { params: { resource: string }; answer: ResourceAnswer | null };
   /** What decided each partition's quorum; with options, also what would decide it then. */
@@ -143,6 +145,7 @@ const QUESTIONS: readonly RequestName[] = [
   'terminal.close',
   'lab.text',
   'lab.hint',
+  'lab.watch',
   'explain',
   'quorum',
   'export',

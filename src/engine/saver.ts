@@ -1,5 +1,6 @@
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { hasShrunk, type LargeFile, largestFile, WorldTooLarge } from './bulk';
 import type { Kept, WorldStore } from './kept';
 import type { SavingView } from './view';
 import type { Wall } from './wall';
@@ -14,11 +15,20 @@ const AGAIN_MS = 3_000;
 /** What stands in the way of saving, as long as it does. */
 type Hindrance = 'other-tab' | 'no-storage' | 'broken-world';
 
+interface Failure {
+  readonly reason: 'too-large' | 'error';
+  readonly at: number;
+  readonly world: World;
+  readonly file: LargeFile | null;
+}
+
 export interface SaverOptions {
   readonly store: WorldStore;
   readonly wall: Wall;
   /** What is written for the present world. */
   readonly print: () => Partial<Kept>;
+  /** Told of what the store has taken. */
+  readonly written: (values: Partial<Kept>) => void;
   /** Told when `view` has changed. */
   readonly changed: () => void;
 }
@@ -32,7 +42,7 @@ export class Saver {
   #stored: World | null = null;
   #firstChange: number | null = null;
   #lastChange = 0;
-  #failedAt: number | null = null;
+  #failure: Failure | null = null;
   #writing: Promise<void> | null = null;
   /** Deeds of the page that have been heard, and those that the store has. */
   #heard = 0;
@@ -72,6 +82,12 @@ export class Saver {
     this.#stored = world;
   }
 
+  /** What the store has is another tab's. */
+  takeOver(): void {
+    this.#stored = null;
+    this.free('other-tab');
+  }
+
   /** The page has done something that may change the world. */
   hear(): void {
     this.#heard++;
@@ -87,8 +103,15 @@ export class Saver {
     this.#say();
     if (this.#firstChange === null || !this.mayWrite || this.#writing) return;
     const isQuiet = now - this.#lastChange >= QUIET_MS || now - this.#firstChange >= UNSAVED_MS_MAX;
-    const mayTry = this.#failedAt === null || now - this.#failedAt >= AGAIN_MS;
-    if (isQuiet && mayTry) void this.write();
+    if (isQuiet && this.#mayTry(world, now)) void this.write();
+  }
+
+  #mayTry(world: World, now: number): boolean {
+    const failure = this.#failure;
+    if (failure === null) return true;
+    if (now - failure.at < AGAIN_MS) return false;
+    // Printing such a world takes seconds: not again before something was removed.
+    return failure.reason !== 'too-large' || hasShrunk(failure.world, world);
   }
 
   /** Writes at once what isn't written: the page is being hidden. */
@@ -103,15 +126,19 @@ export class Saver {
 
   async #put(): Promise<void> {
     const [world, heard] = [this.#present, this.#heard];
+    if (world === null) return;
     try {
-      await this.#options.store.write(this.#options.print());
+      const values = this.#options.print();
+      await this.#options.store.write(values);
+      this.#options.written(values);
       this.#stored = world;
       this.#kept = heard;
-      this.#failedAt = null;
+      this.#failure = null;
     } catch (error) {
       // Whatever the browser's reason is (no room, a store closed behind our back): it may be over soon.
       if (!(error instanceof Error)) throw error;
-      this.#failedAt = this.#options.wall.now();
+      const reason = error instanceof WorldTooLarge ? 'too-large' : 'error';
+      this.#failure = { reason, at: this.#options.wall.now(), world, file: largestFile(world) };
     }
   }
 
@@ -123,11 +150,13 @@ export class Saver {
 
   #say(): void {
     const [hindrance] = this.#hindrances;
-    const state = hindrance ? 'off' : this.#failedAt !== null ? 'failed' : this.#isStored() ? 'saved' : 'unsaved';
-    const reason = hindrance ?? (state === 'failed' ? 'error' : null);
+    const state = hindrance ? 'off' : this.#failure ? 'failed' : this.#isStored() ? 'saved' : 'unsaved';
+    const reason = hindrance ?? this.#failure?.reason ?? null;
+    const file = this.#failure?.file ?? undefined;
     const deeds = this.#kept;
-    if (state === this.#view.state && reason === this.#view.reason && deeds === this.#view.deeds) return;
-    this.#view = { state, reason, deeds };
+    const said = this.#view;
+    if (state === said.state && reason === said.reason && deeds === said.deeds && file === said.file) return;
+    this.#view = { state, reason, deeds, ...(file && { file }) };
     this.#options.changed();
   }
 }

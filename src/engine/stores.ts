@@ -45,9 +45,17 @@ export function indexedDbStore(name = 'quorate'): WorldStore {
     write: (values) =>
       use(async (database) => {
         const transaction = database.transaction('worlds', 'readwrite');
-        for (const [key, value] of Object.entries(values))
-          if (value !== undefined) void transaction.store.put(value, key);
-        await transaction.done;
+        const puts = Object.entries(values).map(async ([key, value]) => {
+          if (value === undefined) return;
+          try {
+            return transaction.store.put(value, key);
+          } catch (error) {
+            // A value that is refused at once would leave those before it written.
+            transaction.abort();
+            throw error;
+          }
+        });
+        await Promise.all([...puts, transaction.done]);
       }),
     remove: (key) => use((database) => database.delete('worlds', key)),
   };

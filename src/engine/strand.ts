@@ -2,6 +2,7 @@ import type { Runtime } from '../kernel/runtime';
 import type { HistoryEntry } from '../world/history';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
+import { bulkBeside, PAST_CHARACTERS_MAX } from './bulk';
 
 /** Worlds kept of one future; beyond it, moments close to others are let go. */
 const FRAMES_MAX = 2_400;
@@ -12,6 +13,8 @@ const EVENTS_MAX = 10;
 interface Frame {
   readonly world: World;
   readonly until: Millis;
+  /** Characters of files that were overwritten or removed on the way here. */
+  readonly shed?: number;
 }
 
 /**
@@ -73,7 +76,10 @@ export class Strand {
 
   #keep(world: World): void {
     if (this.#frames.at(-1)?.world.now === world.now) this.#frames.pop();
-    this.#frames.push({ world, until: Number.POSITIVE_INFINITY });
+    const last = this.#frames.at(-1);
+    const shed = last ? (last.shed ?? 0) + bulkBeside(last.world, world, true) : 0;
+    this.#frames.push({ world, until: Number.POSITIVE_INFINITY, shed });
+    while (shed - (this.#frames[0]?.shed ?? 0) > PAST_CHARACTERS_MAX) this.#frames.shift();
     if (this.#frames.length > FRAMES_MAX) this.#thin();
   }
 

@@ -4,6 +4,7 @@ import type { LinkFault } from '../world/fault';
 import type { HistoryEntry } from '../world/history';
 import type { Power } from '../world/machine';
 import type { Millis } from '../world/time';
+import type { LargeFile } from './bulk';
 import type { Marks } from './marks';
 import type { ExamResult, Goal, Hint, LabSummary, Verdict } from './ports';
 
@@ -133,6 +134,7 @@ export interface LabView {
   readonly hints: readonly Hint[];
   /** The last one taken in this world. */
   readonly exam: ExamResult | null;
+  readonly screening?: ScreeningView;
 }
 
 interface UndoView {
@@ -144,9 +146,18 @@ interface UndoView {
 export interface SavingView {
   readonly state: 'saved' | 'unsaved' | 'off' | 'failed';
   /** Why it is off or failed. */
-  readonly reason: 'other-tab' | 'no-storage' | 'broken-world' | 'error' | null;
+  readonly reason: 'other-tab' | 'no-storage' | 'broken-world' | 'too-large' | 'error' | null;
+  /** Where it has failed: the file that takes most room, if it is a large one. */
+  readonly file?: LargeFile;
   /** How many of the page's deeds (see protocol.ts) the store has. */
   readonly deeds: number;
+}
+
+/** A trial of the exam that the picture shows instead of the present. */
+export interface ScreeningView {
+  readonly trial: string;
+  readonly elapsed: Millis;
+  readonly over: boolean;
 }
 
 /** The course of events that the present world has come, or the one that was left for it. */

@@ -1,4 +1,4 @@
-import type { Work, WorldStore } from './kept';
+import type { Kept, Work, WorldStore } from './kept';
 import type { Mark, Marks } from './marks';
 
 const keyOf = (lab: string | null): `lab/${string}` => `lab/${lab ?? ''}`;
@@ -6,7 +6,10 @@ const keyOf = (lab: string | null): `lab/${string}` => `lab/${lab ?? ''}`;
 /** The work in labs that aren't open now, and the marks of all. In memory first: not every browser keeps something. */
 export class Works {
   #marks: Marks = {};
+  #marksRead = false;
   readonly #away = new Map<string | null, Work>();
+  /** What the store doesn't have yet. It goes there with the world that takes its place, all or nothing. */
+  readonly #unwritten = new Map<`lab/${string}`, Work>();
   readonly #store: WorldStore;
   readonly #mayWrite: () => boolean;
 
@@ -20,7 +23,8 @@ export class Works {
   }
 
   async readMarks(): Promise<void> {
-    this.#marks = { ...(await this.#store.read('marks')), ...this.#marks };
+    this.#marks = { ...this.#marks, ...(await this.#store.read('marks')) };
+    this.#marksRead = true;
   }
 
   /** Gives whether that is news. */
@@ -33,13 +37,30 @@ export class Works {
     };
     if (JSON.stringify(before) === JSON.stringify(mark)) return false;
     this.#marks = { ...this.#marks, [lab]: mark };
-    this.#write({ marks: this.#marks });
+    // What fails now is written with the next world; the saver tells of a store that can't be written.
+    if (this.#marksRead && this.#mayWrite()) void this.#store.write({ marks: this.#marks }).catch(() => {});
     return true;
   }
 
   putAway(lab: string | null, work: Work): void {
     this.#away.set(lab, work);
-    this.#write({ [keyOf(lab)]: work });
+    this.#unwritten.set(keyOf(lab), work);
+  }
+
+  get unwritten(): Partial<Kept> {
+    return { ...Object.fromEntries(this.#unwritten), ...(this.#marksRead && { marks: this.#marks }) };
+  }
+
+  written(values: Partial<Kept>): void {
+    for (const [key, work] of this.#unwritten) if (values[key] === work) this.#unwritten.delete(key);
+  }
+
+  /** Gives up what was put away here, so that what another tab has written is found. */
+  takeAll(): Map<string | null, Work> {
+    const all = new Map(this.#away);
+    this.#away.clear();
+    this.#unwritten.clear();
+    return all;
   }
 
   /** The work in a lab; null when there is none. It stays where it is until it is put away again. */
@@ -53,10 +74,5 @@ export class Works {
       if (error instanceof DOMException) return null;
       throw error;
     }
-  }
-
-  #write(values: Parameters<WorldStore['write']>[0]): void {
-    // What fails now is written with the next change; the saver tells of a store that can't be written.
-    if (this.#mayWrite()) void this.#store.write(values).catch(() => {});
   }
 }

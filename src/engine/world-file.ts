@@ -1,12 +1,10 @@
 import { gzipSync, strToU8 } from 'fflate';
 import { decodeText } from '../lab/decode';
 import type { World } from '../world/world';
-
-/** Most bytes that a world may have after unpacking: a file that isn't ours mustn't fill the memory. */
-const WORLD_BYTES_MAX = 128 * 1024 * 1024;
+import { printWorld, WORLD_BYTES_MAX } from './bulk';
 
 export function packWorld(world: World): Uint8Array {
-  return gzipSync(strToU8(JSON.stringify(world)));
+  return gzipSync(strToU8(printWorld(world)));
 }
 
 /** Text of an exported world: gzipped or plain. Rejects with what the user may read. */

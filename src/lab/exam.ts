@@ -54,7 +54,23 @@ export async function runExam(
  * right after a fault the cluster may not know of it yet, and all looks well.
  */
 export async function runTrial(trial: Trial, world: World): Promise<TrialResult> {
-  const copy = Simulation.ofFork(world);
+  return tryOn(Simulation.ofFork(world), trial);
+}
+
+/** The moments of a trial in which something happens, from before its first action to its end. */
+export async function filmTrial(lab: Lab, id: string, world: World): Promise<[World, ...World[]]> {
+  const trial = lab.exam.find((each) => each.id === id);
+  if (!trial) throw new Error(`the exam has no trial ${id}`);
+  const copy = Simulation.ofFork(await settled(lab, world));
+  const moments: [World, ...World[]] = [copy.world];
+  copy.runtime.onLeave = (moment) => {
+    if (moment.history !== moments.at(-1)?.history) moments.push(moment);
+  };
+  await tryOn(copy, trial);
+  return [...moments, copy.world];
+}
+
+async function tryOn(copy: Simulation, trial: Trial): Promise<TrialResult> {
   const start = copy.world.now;
   const broken = { at: null as Millis | null };
   const watch = (until: Millis) => watchUntil(copy, trial, until, broken);

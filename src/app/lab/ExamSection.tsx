@@ -27,6 +27,9 @@ function FaultRow({ fault }: { fault: ExamFault }) {
           {translate(fault.detail)}{' '}
           <span className="exam-time">{words.watched(durationText(fault.watchedMs, language))}</span>
         </p>
+        <button type="button" className="button" onClick={() => act.watchTrial(fault.id)}>
+          {words.watchTrial}
+        </button>
       </div>
     </li>
   );

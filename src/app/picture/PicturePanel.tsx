@@ -1,6 +1,7 @@
 import { lazy, Suspense, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { ListIcon } from '../bar/icons';
 import { PopupMenu } from '../bar/PopupMenu';
+import { ScreeningBar } from '../lab/ScreeningBar';
 import { useMessages } from '../messages';
 import { act } from '../state/actions';
 import { clusterPicture } from '../state/cluster';
@@ -39,6 +40,7 @@ export function PicturePanel() {
   const empty = useSession((session) => Object.keys(session.view.machines).length === 0);
   return (
     <section className="picture-panel" aria-label={words.landmarks.picture}>
+      <ScreeningBar />
       <header className="picture-head">
         {cut ? <CutNote key={JSON.stringify(cut)} cut={cut} close={closeNote} /> : <Summary />}
         <button

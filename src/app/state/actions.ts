@@ -5,7 +5,7 @@ import { engine } from './engine';
 import { useSession } from './session';
 
 /** Shows what the engine refused or failed to do. */
-function report(error: unknown): void {
+export function report(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
   useSession.setState({ trouble: { kind: 'failure', message, detail: '' } });
 }
@@ -42,6 +42,11 @@ export const act = {
         (result) => useSession.setState({ exam: { state: 'done', result } }),
         (error: Error) => useSession.setState({ exam: { state: 'failed', message: error.message } }),
       );
+  },
+  /** Plays a trial of the exam in the picture; null: the present again. */
+  watchTrial: (trial: string | null) => {
+    if (trial !== null) bringPicture();
+    void engine().ask('lab.watch', { trial }).catch(report);
   },
   /** Types text into a machine's terminal without running it. */
   type: (machine: string, text: string) => {

@@ -1,3 +1,4 @@
+import { report } from './actions';
 import { engine } from './engine';
 import { useSession } from './session';
 
@@ -13,7 +14,8 @@ const stamp = () => new Date().toISOString().slice(0, 16).replace(/[-:]/g, '').r
 
 /** Hands the present world to the user as a file. */
 export async function exportWorld(): Promise<void> {
-  const bytes = await engine().ask('export', null);
+  const bytes = await engine().ask('export', null).catch(report);
+  if (!bytes) return;
   download(`quorate-${useSession.getState().view.world}-${stamp()}.json.gz`, new Uint8Array(bytes), 'application/gzip');
 }
 
