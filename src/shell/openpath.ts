@@ -3,7 +3,6 @@ import { textOf } from '../machine/bytes';
 import { FileError, normalizePath, permitted, realPath, stat } from '../machine/files';
 import type { Inode } from '../world/file';
 import { BoundInput, BoundOutput, type BoundProcess, boundProcess } from './bound';
-import { DeviceFile, whileCutOff } from './devicefile';
 import { EndlessFile, NullFile, type OpenFile } from './openfile';
 import type { Input, Output, Process } from './process';
 import { terminalFile } from './terminaltty';
@@ -35,7 +34,7 @@ export async function openPath(caller: BoundProcess, path: string, mode: OpenMod
   const special = openSpecial(caller, normal);
   if (special) return special;
   if (path === '') throw new FileError('ENOENT', path);
-  if (caller.machine.volumes) await whileCutOff(caller, full);
+  if (caller.machine.volumes) await (await import('./devicefile')).whileCutOff(caller, full);
   const { machine, credentials: as } = caller;
   const inode = existing(caller, full);
   if (!inode && !mode.write) throw new FileError('ENOENT', path);
@@ -75,7 +74,7 @@ async function openOther(caller: BoundProcess, path: string, inode: Inode, mode:
     throw new FileError('EACCES', path);
   }
   if (inode.kind === 'socket') throw new FileError('ENXIO', path);
-  if (inode.kind === 'block') return new DeviceFile(caller, path, mode.write);
+  if (inode.kind === 'block') return new (await import('./devicefile')).DeviceFile(caller, path, mode.write);
   if (inode.kind !== 'fifo') return new NullFile(path);
   const pipe = caller.running.table.fifo(caller.machineName, realPath(caller.machine, path));
   const end = mode.write ? pipe.writer : pipe.reader;

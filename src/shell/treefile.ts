@@ -2,11 +2,13 @@ import { schedule } from '../kernel/events';
 import type { Runtime } from '../kernel/runtime';
 import { byteLength, join, wholeCharacters } from '../machine/bytes';
 import { FileError, inodeToChange, lookup, readFile, volumeAt, writeFile } from '../machine/files';
-import { keepWithinDisk } from '../storage/space';
+import { charactersLeft, keepWithinDisk } from '../storage/space';
 import { type Caller, OpenFile, type ReadLimit, takeLength } from './openfile';
 
 /** Characters that a file of a simulated machine may hold. */
 const FILE_LENGTH_MAX = 32 * 1024 * 1024;
+/** Files up to this length can still be written when big ones have taken all that a machine may hold. */
+const SMALL = 65536;
 
 /**
  * A regular file of a machine, opened by path. The tree has no inode numbers, so the path stands for the file: when it
@@ -70,7 +72,10 @@ export class TreeFile extends OpenFile {
   async write(_by: Caller, text: string): Promise<void> {
     if (!this.access.write) return;
     // The simulation keeps every character: a disk is full before the memory is.
-    if ((this.#content()?.length ?? 0) + text.length > FILE_LENGTH_MAX) throw new FileError('ENOSPC', this.path);
+    const length = (this.#content()?.length ?? 0) + text.length;
+    const present = this.runtime.world.machines[this.machineName];
+    if (length > FILE_LENGTH_MAX || (length > SMALL && present && text.length > charactersLeft(present)))
+      throw new FileError('ENOSPC', this.path);
     this.runtime.transact((world) => {
       const machine = world.machines[this.machineName];
       const inode = machine && lookup(machine, this.path);

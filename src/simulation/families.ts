@@ -2,8 +2,7 @@ import type { CodeLoader } from '../kernel/runtime';
 import { INSTALLER } from '../machine/packages/installer';
 import type { ServiceEntry } from '../programs/kit/family';
 import type { Commands } from '../shell/table';
-import type { InstalledPackage } from '../world/machine';
-import type { World } from '../world/world';
+import type { InstalledPackage, Machine } from '../world/machine';
 import { joinServices } from './services';
 
 /** What was loaded and joined. Code is shared by all simulations. */
@@ -11,6 +10,12 @@ const joined = new Set<ServiceEntry>();
 
 /** Sets of packages whose daemons are all there. */
 const served = new WeakSet<Record<string, InstalledPackage>>();
+
+let hasBase = false;
+
+/** Whether a machine only stands there, as those of a new world do until the first command. */
+const isIdle = ({ power, jobs, devices, volumes }: Machine) =>
+  power === 'running' && jobs.length === 0 && !devices && !volumes;
 
 let loading: Promise<void> | null = null;
 
@@ -23,13 +28,12 @@ export const familyLoader: CodeLoader = {
   missing(world) {
     if (loading) return loading;
     for (const name in world.machines) {
-      const packages = world.machines[name]?.packages;
-      if (!packages || served.has(packages)) continue;
-      if (Object.values(packages).every(({ repository }) => repository === INSTALLER)) {
+      const machine = world.machines[name] as Machine;
+      const { packages } = machine;
+      if (!served.has(packages) && Object.values(packages).every(({ repository }) => repository === INSTALLER))
         served.add(packages);
-        continue;
-      }
-      loading = load(world).finally(() => {
+      if (served.has(packages) && (hasBase || isIdle(machine))) continue;
+      loading = load(Object.values(world.machines)).finally(() => {
         loading = null;
       });
       return loading;
@@ -38,25 +42,32 @@ export const familyLoader: CodeLoader = {
   },
 };
 
-async function load(world: World): Promise<void> {
+async function load(machines: readonly Machine[]): Promise<void> {
+  const drivers = import('./drivers');
   const { families } = await import('../programs/families');
-  const installed = Object.values(world.machines).map(({ packages }) => packages);
+  const installed = machines.map(({ packages }) => packages);
   const isNeeded = (entry: ServiceEntry) =>
-    !joined.has(entry) && entry.packages.some((name) => installed.some((packages) => packages[name] !== undefined));
+    !joined.has(entry) &&
+    (entry.packages.length === 0 ||
+      entry.packages.some((name) => installed.some((packages) => packages[name] !== undefined)));
   const arriving = families.flatMap(({ name, services = [] }) =>
     services.filter(isNeeded).map((entry) => ({ name, entry, module: entry.load() })),
   );
+  const { joinDrivers } = await drivers;
   for (const { name, entry, module } of arriving) {
     const { services } = await module;
     if (joined.has(entry)) continue;
     joined.add(entry);
     joinServices(name, services);
+    joinDrivers(services);
   }
+  hasBase = true;
   for (const packages of installed) served.add(packages);
 }
 
 /** Every command of every family. */
 export async function allCommands(): Promise<Commands> {
+  if (!hasBase) await load([]);
   const { families } = await import('../programs/families');
   return {
     programs: Object.assign({}, ...families.map(({ programs }) => programs)),

@@ -1,8 +1,7 @@
 import { listPartitions, placeNode } from '../machine/device-nodes';
 import { lookup, normalizePath, readFileIfThere, writeFile } from '../machine/files';
 import { walk } from '../machine/walk';
-import { blockDevices } from '../storage/devices';
-import { diskDevice } from '../storage/disks';
+import { blockDevices, diskDevice } from '../storage/devices';
 import { blankFilesystem, xfsSpace } from '../storage/filesystem';
 import { mountTable } from '../storage/mounts';
 import type { Directory, Inode } from '../world/file';

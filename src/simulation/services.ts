@@ -11,8 +11,6 @@ import { handlers as unitHandlers } from '../machine/units';
 import { handlers as faultHandlers } from '../network/faults';
 import { registerResponders } from '../network/http';
 import type { Services } from '../programs/kit/family';
-import { registerFilesystems } from '../storage/drivers';
-import { registerBlockDrivers } from '../storage/io';
 
 type AnyHandler = EventHandler<EventType>;
 
@@ -24,6 +22,8 @@ export const handlers: EventHandlers = joined;
 
 /** What follows at once from changes; it grows likewise. */
 export const reactions: Reaction[] = [connectivityReaction];
+/** The family of each. */
+const reacting = [''];
 
 /** Makes what a family runs on machines part of every simulation. */
 export function joinServices(family: string, services: Services): void {
@@ -31,10 +31,13 @@ export function joinServices(family: string, services: Services): void {
   registerDaemons(services.daemons ?? {});
   registerResponders(services.responders ?? {});
   registerAgents(services.agents ?? {});
-  registerBlockDrivers(services.blockDrivers ?? {});
-  registerFilesystems(services.filesystems ?? {});
   if (services.subsystem) registerSubsystem(family, services.subsystem);
-  reactions.push(...(services.reactions ?? []));
+  // In the order of the families' names, whichever was loaded first: a replay elsewhere must come out the same.
+  for (const reaction of services.reactions ?? []) {
+    const at = reacting.findLastIndex((other) => other <= family) + 1;
+    reacting.splice(at, 0, family);
+    reactions.splice(at, 0, reaction);
+  }
   for (const [type, handler] of Object.entries(services.handlers ?? {})) hear(type, family, handler as AnyHandler);
 }
 
@@ -50,7 +53,7 @@ function hear(type: string, family: string, handler: AnyHandler): void {
         };
 }
 
-joinServices('', { handlers: { ...connectivityHandlers, ...faultHandlers } });
+joinServices('', { handlers: { ...connectivityHandlers, ...faultHandlers, 'kernel.told': () => {} } });
 joinServices('', { units: daemons, handlers: { ...powerHandlers, ...unitHandlers, ...daemonHandlers } });
 
 /** The daemons of a fresh installation. */

@@ -1,8 +1,9 @@
 import { peek, plain } from '../kernel/plain';
 import { look } from '../machine/files';
-import { systemDevices } from '../machine/image/system-disk';
+import { systemDevices, virtualDisk } from '../machine/image/system-disk';
 import type { Machine } from '../world/machine';
-import type { BlockDevice } from '../world/storage';
+import type { BlockDevice, Disk } from '../world/storage';
+import type { World } from '../world/world';
 
 /** The block devices that a machine's kernel knows, in the order in which they came. To look at: udev.ts changes them. */
 export function blockDevices(machine: Machine): readonly BlockDevice[] {
@@ -76,4 +77,10 @@ export function freeMapperDevice(machine: Machine): Pick<BlockDevice, 'name' | '
   let minor = 0;
   while (machine.devices?.[`dm-${minor}`]) minor++;
   return { name: `dm-${minor}`, major: machine.distribution === 'debian-12' ? 252 : 253, minor };
+}
+
+/** The device that a guest's kernel makes of a disk. */
+export function diskDevice(world: World, machine: Machine, name: string, { size, source }: Disk): BlockDevice {
+  const host = Object.values(world.machines).find(({ kind }) => kind === 'hypervisor') ?? machine;
+  return { ...virtualDisk(machine, name, size), backing: { driver: 'file', machine: host.name, path: source } };
 }

@@ -1,8 +1,7 @@
-import { virtualDisk } from '../machine/image/system-disk';
 import type { Machine } from '../world/machine';
-import type { BlockDevice, Disk } from '../world/storage';
+import type { Disk } from '../world/storage';
 import type { World } from '../world/world';
-import { blockDevices, deviceNamed, freeScsiName } from './devices';
+import { blockDevices, deviceNamed, diskDevice, freeScsiName } from './devices';
 import { addDevices, removeDevices } from './udev';
 
 /** Plugs an image of the hypervisor into a guest. A running kernel finds it at once, others when they boot. */
@@ -31,9 +30,4 @@ function findDisk(world: World, machine: Machine, target: string, disk: Disk): v
   // The target is only a wish: an iSCSI disk may have taken the name.
   const name = deviceNamed(machine, target) ? freeScsiName(machine) : target;
   addDevices(world, machine, [diskDevice(world, machine, name, disk)]);
-}
-
-export function diskDevice(world: World, machine: Machine, name: string, { size, source }: Disk): BlockDevice {
-  const host = Object.values(world.machines).find(({ kind }) => kind === 'hypervisor') ?? machine;
-  return { ...virtualDisk(machine, name, size), backing: { driver: 'file', machine: host.name, path: source } };
 }

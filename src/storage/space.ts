@@ -1,7 +1,7 @@
 import { peek, plain } from '../kernel/plain';
 import { byteLength } from '../machine/bytes';
 import { FileError, look, readFileIfThere, volumeAt, writeFile } from '../machine/files';
-import type { FileTree, Inode } from '../world/file';
+import type { FileTree, Inode, RegularFile } from '../world/file';
 import type { Space } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import { findDevice } from './devices';
@@ -28,6 +28,34 @@ const sum = (weights: readonly Weight[], sign = 1, first: Weight = { bytes: 0, i
     first,
   );
 
+const LONG = 2 ** 20;
+
+/** What a file takes of its disk. A long one counts by its characters: counting its bytes anew at each write would never end. */
+export function heldBytes({ content, reserved = 0 }: RegularFile): number {
+  return Math.max(reserved, content.length > LONG ? content.length : byteLength(content));
+}
+
+/** Characters that all files of a machine may hold: the simulation keeps each of them, so disks are full before the memory is. */
+const KEPT_MAX = 48 * 2 ** 20;
+
+const counted = new WeakMap<Inode, number>();
+
+function characters(inode: Inode): number {
+  if (inode.kind !== 'directory') return inode.kind === 'file' ? inode.content.length : 0;
+  const count = counted.get(inode) ?? Object.values(inode.entries).reduce((all, entry) => all + characters(entry), 0);
+  counted.set(inode, count);
+  return count;
+}
+
+/** How many more characters a machine's files may hold. Not for drafts. */
+export function charactersLeft(machine: Machine): number {
+  const tops = [machine, ...Object.values(machine.volumes ?? {})].flatMap(({ root, links = {} }) => [
+    root,
+    ...Object.values(links),
+  ]);
+  return tops.reduce((left, inode) => left - characters(inode), KEPT_MAX);
+}
+
 /** Each write asks how full its disk is. What the world had before the running transaction never changes, so it is weighed once. */
 const weighed = new WeakMap<Inode, Weight>();
 
@@ -42,8 +70,8 @@ function weigh(inode: Inode, isSettled: boolean): Weight {
       weight,
     );
   else if (inode.kind === 'file') {
-    const held = inode.program === undefined ? byteLength(inode.content) : (inode.size ?? 0);
-    weight = { bytes: Math.ceil(Math.max(inode.reserved ?? 0, held) / BLOCK) * BLOCK, inodes: 1 };
+    const held = inode.program === undefined ? heldBytes(inode) : (inode.size ?? 0);
+    weight = { bytes: Math.ceil(held / BLOCK) * BLOCK, inodes: 1 };
   }
   if (isSettled) weighed.set(inode, weight);
   return weight;
@@ -110,7 +138,7 @@ export function reserve(
 ): ReturnType<typeof writeFile> {
   const file = writeFile(machine, path, '', { ...options, append: true });
   const free = spaceLeft(machine, path) ?? Number.POSITIVE_INFINITY;
-  const more = bytes - Math.max(file.reserved ?? 0, byteLength(file.content));
+  const more = bytes - heldBytes(file);
   if (more > free) throw new FileError('ENOSPC', path);
   if (more > 0) file.reserved = bytes;
   if (free - more < NARROW && !volumeAt(machine, path)) machine.crowded = true;

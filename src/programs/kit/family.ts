@@ -28,6 +28,7 @@ export interface Manifest {
 }
 
 export interface ServiceEntry {
+  /** None: every machine has it, and needs it from the first command, boot or disk on. */
   readonly packages: readonly string[];
   readonly load: () => Promise<{ readonly services: Services }>;
 }

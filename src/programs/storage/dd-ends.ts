@@ -5,7 +5,7 @@ import type { Process } from '../../shell/process';
 import { ioFailure, readRange } from '../../storage/io';
 import { readMedium, shifted, within, writeMedium } from '../../storage/medium';
 import { asBytes, bytesAt, KEPT_MAX, writeRaw } from '../../storage/raw';
-import { reserve, spaceLeft } from '../../storage/space';
+import { charactersLeft, heldBytes, reserve, spaceLeft } from '../../storage/space';
 import { probe } from '../../storage/udev';
 import type { Extent } from '../../world/medium';
 import { absolute, changing } from '../coreutils/common';
@@ -116,13 +116,15 @@ async function toDevice(process: Process, path: string, data: Data, { seek, isDi
 
 async function toFile(process: Process, path: string, data: Data, { seek, keepsRest }: Placing): Promise<Outcome> {
   (await openOutput(process, path, { append: keepsRest || seek > 0 })).close();
+  const isText = data.extents.some(({ content }) => content.kind === 'bytes' && content.text.length > CHUNK);
+  const room = isText ? charactersLeft(process.machine) : Number.POSITIVE_INFINITY;
   return process.transact((_, machine) => {
     const file = writeFile(machine, path, '', { ...changing(process), append: true });
     if (!keepsRest) setLength(file, seek);
     const length = fileSize(file);
-    const held = Math.max(file.reserved ?? 0, byteLength(file.content));
+    const held = heldBytes(file);
     const reused = Math.max(0, held - seek);
-    const outcome = fitted(data, (spaceLeft(machine, path) ?? FILE_MAX) + reused, path);
+    const outcome = fitted(data, Math.min(room, spaceLeft(machine, path) ?? FILE_MAX) + reused, path);
     const range = { start: seek, end: seek + outcome.size };
     const extents = within(shifted(data.extents, seek), range);
     const isImage =

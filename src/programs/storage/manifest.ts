@@ -3,6 +3,7 @@ import type { Manifest } from '../kit/family';
 /** Programs that show block devices, mount what is on them, and copy them. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
+  services: [{ packages: [], load: () => import('./services') }],
   programs: {
     blkid: { load: async () => (await import('./blkid')).blkid },
     blockdev: { load: async () => (await import('./blockdev')).blockdev },

@@ -1,5 +1,5 @@
 import { matchesPattern } from '../pattern';
-import type { BuiltinTable, Shell } from '../shell';
+import type { Shell } from '../shell';
 import { BASH_VERSION } from '../shell';
 import { topics } from './topics';
 
@@ -28,7 +28,7 @@ function overview(shell: Shell): string {
     .join('');
 }
 
-async function help(shell: Shell, args: readonly string[]): Promise<number> {
+export async function help(shell: Shell, args: readonly string[]): Promise<number> {
   const letters = args.filter((arg) => /^-[dms]+$/.test(arg)).join('');
   const bad = args.find((arg) => /^-./.test(arg) && arg !== '--' && !/^-[dms]+$/.test(arg));
   if (bad !== undefined) {
@@ -71,5 +71,3 @@ async function help(shell: Shell, args: readonly string[]): Promise<number> {
   }
   return status;
 }
-
-export const helpBuiltins: BuiltinTable = { help };

@@ -2,7 +2,6 @@ import type { BuiltinTable } from '../shell';
 import { controlBuiltins } from './control';
 import { declareBuiltins } from './declare';
 import { directoryBuiltins } from './directories';
-import { helpBuiltins } from './help';
 import { informBuiltins } from './inform';
 import { inputBuiltins } from './input';
 import { jobBuiltins } from './jobs';
@@ -14,7 +13,7 @@ export const builtins: BuiltinTable = {
   ...controlBuiltins,
   ...declareBuiltins,
   ...directoryBuiltins,
-  ...helpBuiltins,
+  help: async (shell, args) => (await import('./help')).help(shell, args),
   ...informBuiltins,
   ...inputBuiltins,
   ...jobBuiltins,
