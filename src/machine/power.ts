@@ -128,6 +128,7 @@ function dropRuntime(world: World, machine: Machine): void {
   delete machine.volumes;
   delete machine.devices;
   delete machine.sbd;
+  delete machine.dlm;
   delete machine.qdevice;
   delete machine.qnetd;
   machine.shutdown = null;

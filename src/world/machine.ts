@@ -1,4 +1,5 @@
 import type { CorosyncState } from './corosync';
+import type { DlmState } from './dlm';
 import type { PendingEvent } from './event';
 import type { Directory, RegularFile } from './file';
 import type { Graft, Volume } from './filesystem';
@@ -104,6 +105,8 @@ export interface Machine {
   pacemaker: PacemakerState | null;
   /** Absent while it doesn't run. */
   sbd?: SbdState;
+  /** Once dlm_controld has run in this boot. */
+  dlm?: DlmState;
   /** While corosync-qdevice runs. */
   qdevice?: QdeviceState;
   /** While corosync-qnetd runs. */

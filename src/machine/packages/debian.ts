@@ -194,6 +194,11 @@ const FURTHER: Readonly<Record<string, DebianEntry>> = {
     ],
     presets: ['cron.service'],
   },
+  lvm2: {
+    version: '2.03.16-2',
+    from: ['device-mapper', 'lvm2'],
+    without: ['lvmdevices', 'vgimportdevices', 'devices'],
+  },
   rsyslog: { version: '8.2302.0-1', from: ['rsyslog'] },
   'network-manager': { version: '1.42.4-1', from: ['NetworkManager'] },
   firewalld: {

@@ -35,7 +35,7 @@ export const packages: readonly Package[] = [
     summary: 'Open Source HA Reusable Cluster Resource Scripts',
     license: 'GPLv2+ and LGPLv2+',
     url: 'https://github.com/ClusterLabs/resource-agents',
-    requires: ['resource-agents-deps'],
+    requires: ['lvm2', 'resource-agents-deps'],
     files: [
       directory('/usr/lib/ocf'),
       directory('/usr/lib/ocf/resource.d'),

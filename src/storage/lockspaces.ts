@@ -1,0 +1,168 @@
+/** The kernel's side of the DLM. Every member keeps all locks of a lockspace, so that those of a dead node stand until it is fenced. */
+import { plain } from '../kernel/plain';
+import { kernelLog } from '../machine/log';
+import { connect } from '../network/reach';
+import type { DlmLock, Lockspace } from '../world/dlm';
+import type { Machine } from '../world/machine';
+import type { World } from '../world/world';
+import { holdVolume } from './cache';
+
+const DLM_PORT = 21064;
+/** A mounted GFS2 holds the lock of its journal: this, and the journal's number. */
+export const JOURNAL_LOCK = 'journal ';
+
+export function lockspaceOf(machine: Machine, name: string): Lockspace | undefined {
+  return machine.dlm?.lockspaces.find((space) => space.name === name);
+}
+
+/** What keeps this node from finishing a change of any lockspace's members. */
+export function awaited({ dlm, corosync }: Machine): 'quorum' | 'fencing' | undefined {
+  if (dlm?.daemon?.needsQuorum && !corosync?.quorum.quorate) return 'quorum';
+  return Object.values(dlm?.daemon?.peers ?? {}).some(({ state }) => state === 'failed') ? 'fencing' : undefined;
+}
+
+/** Whether requests for locks wait. */
+export function isStopped(machine: Machine, space: Lockspace): boolean {
+  return space.failed.length > 0 || !machine.dlm?.daemon;
+}
+
+/** A lockspace on each machine that has it, of those that this one counts as members of the cluster; itself included. */
+export function copiesOf(world: World, { dlm }: Machine, name: string): { machine: Machine; space: Lockspace }[] {
+  return Object.values(dlm?.daemon?.peers ?? {}).flatMap((peer) => {
+    const machine = peer.state === 'member' ? world.machines[peer.machine] : undefined;
+    const space = machine && lockspaceOf(machine, name);
+    return space ? [{ machine, space }] : [];
+  });
+}
+
+/** Whether the network and the other's firewall let the kernels talk. Their sockets aren't kept, so a refusal is an answer. */
+function reaches(world: World, from: Machine, to: Machine): boolean {
+  const [address] = Object.values(to.corosync?.localAddresses ?? {});
+  return (
+    address !== undefined && ['connected', 'refused'].includes(connect(world, from.name, address, DLM_PORT, 'tcp').kind)
+  );
+}
+
+/** Makes a machine a member, on a draft. `ENOTCONN`: no dlm_controld runs. `blocked`: ask again. */
+export function joinLockspace(world: World, machine: Machine, name: string): Lockspace | 'ENOTCONN' | 'blocked' {
+  const { dlm } = machine;
+  if (!dlm?.daemon) return 'ENOTCONN';
+  const present = lockspaceOf(machine, name);
+  if (present) return present;
+  // A member that is dead, and not missed yet, may be the only one that knows of this lockspace's locks.
+  const isSilent = Object.values(dlm.daemon.peers).some(
+    (peer) => peer.state === 'member' && !world.machines[peer.machine]?.dlm?.daemon,
+  );
+  const others = copiesOf(world, machine, name);
+  const isReady = (other: (typeof others)[number]) =>
+    !isStopped(other.machine, other.space) &&
+    reaches(world, machine, other.machine) &&
+    reaches(world, other.machine, machine);
+  if (awaited(machine) || isSilent || !others.every(isReady)) return 'blocked';
+  const known = plain(others[0]?.space);
+  const members = [...(known?.members ?? []), dlm.daemon.nodeId].sort((a, b) => a - b);
+  const change = { sequence: 0, joined: 0, removed: 0, failed: 0 };
+  const space = { name, members: [], change, failed: [], locks: (known?.locks ?? []).map((lock) => ({ ...lock })) };
+  dlm.lockspaces.unshift(space);
+  kernelLog(world, machine.name, `dlm: ${name}: joining the lockspace group...`);
+  for (const each of [{ machine, space }, ...others]) recover(world, each.machine, each.space, members);
+  kernelLog(world, machine.name, `dlm: ${name}: join complete`);
+  return space;
+}
+
+/** Gives up a lockspace and all locks in it, on a draft. */
+export function leaveLockspace(world: World, machine: Machine, name: string): void {
+  const { dlm } = machine;
+  if (!dlm || !lockspaceOf(machine, name)) return;
+  dlm.lockspaces.splice(
+    dlm.lockspaces.findIndex((space) => space.name === name),
+    1,
+  );
+  for (const line of ['leaving the lockspace group...', 'group event done 0', 'release_lockspace final free'])
+    kernelLog(world, machine.name, `dlm: ${name}: ${line}`);
+  for (const { machine: other, space } of copiesOf(world, machine, name))
+    recover(
+      world,
+      other,
+      space,
+      space.members.filter((id) => id !== dlm.daemon?.nodeId),
+    );
+}
+
+/** Takes a lock or changes its mode, on a draft; null lets it go. False: another node's lock stands against it. */
+export function setLock(
+  world: World,
+  machine: Machine,
+  name: string,
+  resource: string,
+  mode: DlmLock['mode'] | null,
+): boolean {
+  const node = machine.dlm?.daemon?.nodeId;
+  if (node === undefined || (mode && isContested(machine, name, resource, mode))) return false;
+  for (const { space } of copiesOf(world, machine, name)) {
+    const others = plain(space.locks).filter((lock) => lock.resource !== resource || lock.node !== node);
+    space.locks = mode ? [...others, { resource, node, mode }] : others;
+  }
+  return true;
+}
+
+export function isContested(machine: Machine, name: string, resource: string, mode: DlmLock['mode']): boolean {
+  return (lockspaceOf(machine, name)?.locks ?? []).some(
+    (lock) =>
+      lock.resource === resource && lock.node !== machine.dlm?.daemon?.nodeId && (mode === 'ex' || lock.mode === 'ex'),
+  );
+}
+
+export function ownLocks(machine: Machine, name: string): DlmLock[] {
+  return (lockspaceOf(machine, name)?.locks ?? []).filter(({ node }) => node === machine.dlm?.daemon?.nodeId);
+}
+
+/** Goes on without failed members where that has become safe, and has file systems stand still until then. */
+export function resumeLockspaces(world: World, machine: Machine): void {
+  for (const space of machine.dlm?.lockspaces ?? []) {
+    if (space.failed.length > 0 && machine.dlm?.daemon && !awaited(machine))
+      recover(
+        world,
+        machine,
+        space,
+        space.members.filter((id) => !space.failed.includes(id)),
+      );
+    if (space.filesystem) holdVolume({ world, machine, device: space.filesystem.device }, isStopped(machine, space));
+  }
+}
+
+function recover(world: World, machine: Machine, space: Lockspace, members: readonly number[]): void {
+  const added = members.filter((id) => !space.members.includes(id));
+  const removed = space.members.filter((id) => !members.includes(id));
+  const failed = removed.filter((id) => space.failed.includes(id));
+  const sequence = space.change.sequence + 1;
+  const lines = [
+    `dlm_recover ${2 * sequence - 1}`,
+    ...removed.map((id) => `remove member ${id}`),
+    ...added.toReversed().map((id) => `add member ${id}`),
+    `dlm_recover_members ${members.length} nodes`,
+    `generation ${sequence} slots ${members.length} ${members.map((id, slot) => `${slot + 1}:${id}`).join(' ')}`,
+    'dlm_recover_directory',
+    `dlm_recover ${2 * sequence - 1} generation ${sequence} done: 0 ms`,
+  ];
+  for (const line of lines) kernelLog(world, machine.name, `dlm: ${space.name}: ${line}`);
+  if (space.filesystem) {
+    const replays = members[0] === machine.dlm?.daemon?.nodeId;
+    const steps = [
+      'Trying to acquire journal glock...',
+      ...(replays ? ['Looking at journal...', 'Replaying journal...', 'Done'] : ['Busy']),
+    ];
+    const journals = space.locks
+      .filter(({ node }) => failed.includes(node))
+      .map(({ resource }) => resource.slice(JOURNAL_LOCK.length));
+    for (const line of [
+      `recover generation ${sequence} done`,
+      ...journals.flatMap((id) => steps.map((step) => `jid=${id}: ${step}`)),
+    ])
+      kernelLog(world, machine.name, `gfs2: fsid=${space.filesystem.fsid}: ${line}`);
+  }
+  space.change = { sequence, joined: Math.min(1, added.length), removed: removed.length, failed: failed.length };
+  space.members = [...members];
+  space.failed = space.failed.filter((id) => members.includes(id));
+  space.locks = plain(space.locks).filter(({ node }) => members.includes(node));
+}

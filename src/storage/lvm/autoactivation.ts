@@ -1,0 +1,64 @@
+import { logTo } from '../../machine/log';
+import type { LogicalVolume, VolumeGroup } from '../../world/lvm';
+import { deviceNamed } from '../devices';
+import { Config, ConfigError } from './config';
+import { activateVolume, activeVolumes, isNameTaken } from './mapper';
+import { type Group, type Host, missingPvs } from './metadata';
+import { groupOf, hasDuplicates, scan } from './scan';
+import { nodeAt } from './text';
+
+/** Whether one of lvm.conf's lists of volumes lets an LV through: by its VG, its name or a tag. A list that isn't set does. */
+export function isListed(config: Config, list: string, vg: VolumeGroup, lv: LogicalVolume): boolean {
+  const tags = [...vg.tags, ...lv.tags];
+  const names = [vg.name, `${vg.name}/${lv.name}`, ...tags.map((tag) => `@${tag}`)];
+  if (tags.some((tag) => nodeAt(config.given, `tags/${tag}`))) names.push('@*');
+  return config.list(`activation/${list}`)?.some((item) => names.includes(item)) ?? true;
+}
+
+export function isAutomatic(config: Config, vg: VolumeGroup, lv: LogicalVolume): boolean {
+  return vg.autoactivation && lv.autoactivation && isListed(config, 'auto_activation_volume_list', vg, lv);
+}
+
+/** Why a PV's coming is nothing to this host, in pvscan's words. */
+export function whyIgnored(config: Config, group: Group | undefined): string | undefined {
+  if (!group) return 'not used';
+  if (group.vg.cluster) return 'ignore shared VG';
+  if (config.isForeign(group.vg.systemId)) return 'ignore foreign VG';
+  return group.vg.exported ? 'ignore exported VG' : undefined;
+}
+
+export function completeness(group: Group): string {
+  const { length } = missingPvs(group);
+  return `online, VG ${group.vg.name} ${length > 0 ? `incomplete (need ${length})` : 'is complete'}`;
+}
+
+export function activeCount({ machine }: Host, vg: VolumeGroup): string {
+  return `${activeVolumes(machine, vg).length} logical volume(s) in volume group "${vg.name}" now active`;
+}
+
+/** What udev has LVM do for new devices: a VG of this host whose last PV has come is activated. */
+export function autoactivate(host: Host, names: readonly string[]): void {
+  const { world, machine } = host;
+  if (!machine.packages.lvm2 || !names.some((name) => deviceNamed(machine, name)?.signature?.type === 'LVM2_member'))
+    return;
+  const pid = machine.nextPid++;
+  const say = (message: string) => logTo(world, machine, { identifier: 'lvm', pid, message });
+  try {
+    const config = new Config(machine);
+    if (!config.isOn('global/event_activation')) return;
+    const found = scan(host, config);
+    for (const pv of found.pvs.filter(({ device }) => names.includes(device.name))) {
+      const group = groupOf(found, pv);
+      const ignored = whyIgnored(config, group);
+      say(`PV ${pv.path} ${ignored ?? (group && completeness(group))}.`);
+      if (!group || ignored || missingPvs(group).length > 0 || hasDuplicates(found, group)) continue;
+      const { vg } = group;
+      for (const lv of vg.lvs.filter((each) => !each.origin && !each.activationSkip && isAutomatic(config, vg, each)))
+        if (isListed(config, 'volume_list', vg, lv) && !isNameTaken(machine, vg, lv)) activateVolume(host, group, lv);
+      say(`  ${activeCount(host, vg)}`);
+    }
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    say(error.message);
+  }
+}

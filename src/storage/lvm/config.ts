@@ -1,0 +1,112 @@
+import { readFileIfThere } from '../../machine/files';
+import type { Machine } from '../../world/machine';
+import { listOf, nodeAt, overlay, ParseError, parseText, type Section } from './text';
+
+export const LVM_CONF = '/etc/lvm/lvm.conf';
+const LOCAL_CONF = '/etc/lvm/lvmlocal.conf';
+
+/** What no command can start with. The message is all that LVM prints. */
+export class ConfigError extends Error {
+  override readonly name = 'ConfigError';
+}
+
+/** The settings that have an effect here, as they are where nobody sets them. */
+export function defaultSettings({ distribution }: Machine): Section {
+  return parseText(`config { checks=1 }
+    devices { use_devicesfile=${distribution === 'debian-12' ? 0 : 1} devicesfile="system.devices" filter=["a|.*|"] global_filter=["a|.*|"]
+      scan_lvs=0 multipath_component_detection=1 }
+    backup { backup=1 archive=1 }
+    global { units="r" event_activation=1 use_lvmlockd=0 system_id_source="none" }
+    local { system_id="" }`);
+}
+
+/** Accepts or rejects a device by one of its paths. */
+export interface FilterRule {
+  readonly accepts: boolean;
+  readonly pattern: RegExp;
+}
+
+/** LVM's settings on a machine. */
+export class Config {
+  /** What the files and the command line say. */
+  readonly given: Section = new Map();
+  /** Lines that every command prints. */
+  readonly warnings: string[] = [];
+  readonly systemId: string;
+  readonly #defaults: Section;
+
+  /** Throws ConfigError. */
+  constructor(machine: Machine, override: Section = new Map()) {
+    this.#defaults = defaultSettings(machine);
+    const duplicate = (name: string) => this.warnings.push(`WARNING: Ignoring duplicate config value: ${name}`);
+    for (const path of [LVM_CONF, LOCAL_CONF]) {
+      try {
+        overlay(this.given, parseText(readFileIfThere(machine, path) ?? '', duplicate));
+      } catch (error) {
+        if (!(error instanceof ParseError)) throw error;
+        throw new ConfigError(`${error.message}\n  Failed to load config file ${path}`);
+      }
+    }
+    overlay(this.given, override);
+    this.systemId = this.#findSystemId(machine);
+  }
+
+  /** Undefined where it isn't set, which is not the same as empty. */
+  list(path: string): string[] | undefined {
+    const node = nodeAt(this.given, path) ?? nodeAt(this.#defaults, path);
+    return node === undefined ? undefined : listOf(node);
+  }
+
+  text(path: string): string {
+    return this.list(path)?.[0] ?? '';
+  }
+
+  isOn(path: string): boolean {
+    return /^(y|yes|on|true|-?0*[1-9]\d*)$/i.test(this.text(path));
+  }
+
+  /** Throws ConfigError. */
+  filter(name: string): FilterRule[] {
+    const wrong = (why: string) =>
+      new ConfigError(`  ${why}\n  Invalid filter pattern.\n  Failed to create regex device filter`);
+    return (this.list(`devices/${name}`) ?? []).map((rule) => {
+      const [kind, opening = ''] = rule;
+      if (kind !== 'a' && kind !== 'r') throw wrong("Pattern must begin with 'a' or 'r'.");
+      if (rule.length < 3 || !rule.endsWith({ '(': ')', '[': ']', '{': '}' }[opening] ?? opening))
+        throw wrong('Invalid separator at end of regex.');
+      try {
+        return { accepts: kind === 'a', pattern: new RegExp(rule.slice(2, -1)) };
+      } catch (error) {
+        if (!(error instanceof SyntaxError)) throw error;
+        throw wrong("Couldn't parse regex");
+      }
+    });
+  }
+
+  /** Whether a VG with this system id is another host's. */
+  isForeign(systemId: string): boolean {
+    if (systemId === '' || systemId === this.systemId) return false;
+    return this.systemId === '' || !this.list('local/extra_system_ids')?.includes(systemId);
+  }
+
+  #findSystemId(machine: Machine): string {
+    const source = this.text('global/system_id_source');
+    if (source === 'none') return '';
+    const firstLine = (path: string) => /^\s*([^#\s].*)/m.exec(readFileIfThere(machine, path) ?? '')?.[1] ?? '';
+    const found = new Map([
+      ['uname', machine.hostname],
+      ['lvmlocal', this.text('local/system_id')],
+      ['machineid', firstLine('/etc/machine-id')],
+      ['file', firstLine(this.text('global/system_id_file'))],
+    ]).get(source);
+    if (found === undefined) this.warnings.push(`  WARNING: Unrecognised system_id_source "${source}".`);
+    else if (found.startsWith('localhost'))
+      this.warnings.push('  WARNING: system ID may not begin with the string "localhost".');
+    else if (systemIdOf(found) !== '') return systemIdOf(found);
+    this.warnings.push(`  WARNING: No system ID found from system_id_source ${source}.`);
+    return '';
+  }
+}
+
+/** Signs that a system id can't have are left out. */
+export const systemIdOf = (text: string): string => text.replace(/^[^a-z\d]+|[^\w.+-]/gi, '');

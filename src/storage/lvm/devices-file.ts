@@ -1,0 +1,50 @@
+/** The list of devices that LVM may look at. Where a machine has none, it looks at all. */
+import { readFileIfThere } from '../../machine/files';
+import type { Machine } from '../../world/machine';
+import type { BlockDevice } from '../../world/storage';
+import { deviceNamed, devicePath } from '../devices';
+import type { Config } from './config';
+
+/** A line, by the file's own keys. */
+export type DeviceEntry = Partial<Record<'IDTYPE' | 'IDNAME' | 'DEVNAME' | 'PVID' | 'PART', string>>;
+
+/** Undefined: it is switched off. */
+export function devicesFilePath(config: Config): string | undefined {
+  const name = config.text('devices/devicesfile');
+  return config.isOn('devices/use_devicesfile') && name !== '' ? `/etc/lvm/devices/${name}` : undefined;
+}
+
+export function readDevicesFile(machine: Machine, config: Config): DeviceEntry[] | undefined {
+  const path = devicesFilePath(config);
+  return (path === undefined ? undefined : readFileIfThere(machine, path))
+    ?.split('\n')
+    .filter((line) => /^[^#]*IDTYPE=/.test(line))
+    .map((line) => Object.fromEntries([...line.matchAll(/(\w+)=(\S+)/g)].map(([, key, value]) => [key, value])));
+}
+
+export const pvidOf = (uuid: string | undefined): string => uuid?.replaceAll('-', '') ?? '.';
+
+/** A device by the most stable name that it has. */
+export function entryFor(machine: Machine, device: BlockDevice, uuid: string | undefined): DeviceEntry {
+  const under = ({ below }: BlockDevice) => deviceNamed(machine, below[0] ?? '');
+  const disk = (device.partition && under(device)) ?? device;
+  const wwn = (disk.type === 'mpath' ? under(disk) : disk)?.drive?.wwn;
+  let id = { IDTYPE: 'devname', IDNAME: devicePath(device) };
+  if (wwn)
+    id =
+      disk.type === 'mpath'
+        ? { IDTYPE: 'mpath_uuid', IDNAME: `mpath-3${wwn}` }
+        : { IDTYPE: 'sys_wwid', IDNAME: `naa.${wwn}` };
+  return {
+    ...id,
+    DEVNAME: devicePath(device),
+    PVID: pvidOf(uuid),
+    ...(device.partition && { PART: `${device.partition.number}` }),
+  };
+}
+
+/** Whether a line of the file means a device. Names change from boot to boot: one that has nothing better is searched for by its PV. */
+export function isSameDevice(listed: DeviceEntry, found: DeviceEntry): boolean {
+  if (listed.IDTYPE !== 'devname') return listed.IDNAME === found.IDNAME && listed.PART === found.PART;
+  return listed.PVID === '.' || found.PVID === '.' ? listed.IDNAME === found.DEVNAME : listed.PVID === found.PVID;
+}

@@ -1,0 +1,129 @@
+/** Logical volumes as devices of one kernel. Their tables stay as they were loaded, whatever other machines do to the metadata. */
+import type { LogicalVolume, VolumeGroup } from '../../world/lvm';
+import type { Machine } from '../../world/machine';
+import type { BlockDevice } from '../../world/storage';
+import { blockDevices, freeMapperDevice, isBusy } from '../devices';
+import { type Place, readContent, writeRange } from '../io';
+import { WHOLE } from '../medium';
+import { addDevices, changeDevice, removeDevices } from '../udev';
+import { familyOf, type Group, type Host, sizeOf, writeGroup } from './metadata';
+
+/** Below a snapshot and its origin lie the devices that have their extents. */
+type Layer = '' | '-real' | '-cow';
+type Table = Pick<BlockDevice, 'size' | 'backing' | 'below' | 'optimalIo'>;
+
+export const UUID_LINK = 'disk/by-id/dm-uuid-';
+
+/** The name under /dev/mapper: a single dash stands only between the two. */
+export const mappingOf = (vg: string, lv: string): string =>
+  [vg, lv].map((name) => name.replaceAll('-', '--')).join('-');
+
+const uuidLink = (vg: VolumeGroup, lv: LogicalVolume, layer: Layer) =>
+  `${UUID_LINK}LVM-${(vg.uuid + lv.uuid).replaceAll('-', '')}${layer}`;
+
+/** Undefined: it isn't active on this machine. */
+export function deviceOf(
+  machine: Machine,
+  vg: VolumeGroup,
+  lv: LogicalVolume,
+  layer: Layer = '',
+): BlockDevice | undefined {
+  const link = uuidLink(vg, lv, layer);
+  return blockDevices(machine).find(({ links }) => links.includes(link));
+}
+
+export const activeVolumes = (machine: Machine, vg: VolumeGroup) => vg.lvs.filter((lv) => deviceOf(machine, vg, lv));
+
+export function isOpen(machine: Machine, vg: VolumeGroup, lv: LogicalVolume): boolean {
+  const device = deviceOf(machine, vg, lv);
+  return device !== undefined && isBusy(machine, device);
+}
+
+/** Whether an LV of another VG of the same name, or one that was removed elsewhere, is active under its name. */
+export function isNameTaken(machine: Machine, vg: VolumeGroup, lv: LogicalVolume): boolean {
+  return (
+    !deviceOf(machine, vg, lv) && blockDevices(machine).some(({ mapping }) => mapping === mappingOf(vg.name, lv.name))
+  );
+}
+
+function linearTable({ vg, devices }: Group, lv: LogicalVolume): Table {
+  const segments = lv.segments.map(({ pv, start, extents }) => ({
+    device: devices.get(pv)?.name ?? '',
+    start: (vg.pvs.find(({ uuid }) => uuid === pv)?.dataStart ?? 0) + start * vg.extentSize,
+    size: extents * vg.extentSize,
+  }));
+  const optimalIo = Math.max(...lv.segments.map(({ pv }) => devices.get(pv)?.optimalIo ?? 0));
+  const below = [...new Set(segments.flatMap(({ device }) => device || []))];
+  return { size: sizeOf(vg, lv), backing: { driver: 'linear', segments }, below, ...(optimalIo > 0 && { optimalIo }) };
+}
+
+/** An LV's own extents, whether it is active or not. */
+export function extentsPlace({ world, machine }: Host, group: Group, lv: LogicalVolume): Place {
+  return {
+    world,
+    machine,
+    device: { name: '', type: 'lvm', major: 0, minor: 0, links: [], ...linearTable(group, lv) },
+  };
+}
+
+function load({ world, machine }: Host, vg: VolumeGroup, lv: LogicalVolume, layer: Layer, table: Table): string {
+  const links = [...(layer ? [] : [`${vg.name}/${lv.name}`]), uuidLink(vg, lv, layer)];
+  const wanted = { ...table, links, mapping: mappingOf(vg.name, lv.name) + layer };
+  const present = deviceOf(machine, vg, lv, layer);
+  const { name, major, minor } = present ?? freeMapperDevice(machine);
+  if (present) changeDevice(world, machine, name, wanted);
+  else addDevices(world, machine, [{ name, major, minor, type: 'lvm', ...wanted }]);
+  const device = machine.devices?.[name] as BlockDevice;
+  if (lv.writable || layer) delete device.readOnly;
+  else device.readOnly = true;
+  return name;
+}
+
+/** Takes an LV's devices away. */
+export function unload(
+  { world, machine }: Host,
+  vg: VolumeGroup,
+  lv: LogicalVolume,
+  layers: readonly Layer[] = ['', '-real', '-cow'],
+): void {
+  removeDevices(
+    world,
+    machine,
+    layers.flatMap((layer) => deviceOf(machine, vg, lv, layer)?.name ?? []),
+  );
+}
+
+/** Gives the kernel an LV with its origin or snapshots as the metadata has them now. */
+export function loadVolume(host: Host, group: Group, lv: LogicalVolume): void {
+  const { vg } = group;
+  const [origin, ...snapshots] = familyOf(vg, lv);
+  const table = linearTable(group, origin);
+  if (snapshots.length === 0) {
+    load(host, vg, origin, '', table);
+    unload(host, vg, origin, ['-real']);
+    return;
+  }
+  const real = load(host, vg, origin, '-real', table);
+  const stores = snapshots.map((snapshot) => {
+    const store = load(host, vg, snapshot, '-cow', linearTable(group, snapshot));
+    load(host, vg, snapshot, '', { ...table, backing: { driver: 'snapshot', real, store }, below: [real, store] });
+    return store;
+  });
+  load(host, vg, origin, '', { ...table, backing: { driver: 'origin', real, stores }, below: [real] });
+}
+
+/** Loads an LV, after the merge of a snapshot that has waited for nobody to have either open. */
+export function activateVolume(host: Host, group: Group, lv: LogicalVolume): void {
+  const { vg } = group;
+  const [origin, ...snapshots] = familyOf(vg, lv);
+  const merging = snapshots.find((snapshot) => snapshot.merging);
+  if (merging && ![origin, merging].some((each) => isOpen(host.machine, vg, each))) {
+    const extents = readContent(extentsPlace(host, group, merging), 'exceptions')?.extents;
+    if (extents && !writeRange(extentsPlace(host, group, origin), WHOLE, extents)) {
+      unload(host, vg, merging);
+      vg.lvs = vg.lvs.filter((each) => each !== merging);
+      writeGroup(host, group);
+    }
+  }
+  loadVolume(host, group, origin);
+}

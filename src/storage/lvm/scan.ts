@@ -1,0 +1,104 @@
+/** LVM remembers nothing: each command reads the heads of all devices that it may look at. */
+import { linksOf } from '../../machine/device-nodes';
+import type { PvLabel } from '../../world/lvm';
+import type { BlockDevice } from '../../world/storage';
+import { blockDevices, devicePath, devicesOn } from '../devices';
+import { contentAt } from '../io';
+import type { Config, FilterRule } from './config';
+import { type DeviceEntry, entryFor, isSameDevice, readDevicesFile } from './devices-file';
+import type { Group, Host } from './metadata';
+
+const SMALLEST_PV = 2 * 2 ** 20;
+export const UNLISTED = 'device is not in devices file';
+
+export interface Scanned {
+  readonly device: BlockDevice;
+  readonly path: string;
+  readonly label: PvLabel | undefined;
+  readonly entry: DeviceEntry;
+  /** Why LVM doesn't use it. */
+  readonly excluded: string | undefined;
+}
+
+export type FoundPv = Scanned & { readonly label: PvLabel };
+
+export interface Scan {
+  /** All of the kernel's, by path. */
+  readonly devices: readonly Scanned[];
+  readonly pvs: readonly FoundPv[];
+  /** Further devices that show one of those PVs: a second path, or a copy. */
+  readonly duplicates: readonly FoundPv[];
+  readonly groups: readonly Group[];
+}
+
+export const byText = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
+
+/** The first rule that fits a path decides for it; one accepted path is enough. */
+function passes(rules: readonly FilterRule[], device: BlockDevice): boolean {
+  const verdicts = [device.name, ...linksOf(device)].map(
+    (name) => rules.find(({ pattern }) => pattern.test(`/dev/${name}`))?.accepts,
+  );
+  return verdicts.includes(true) || !verdicts.includes(false);
+}
+
+function lookAtDevices({ world, machine }: Host, config: Config): Scanned[] {
+  const listed = readDevicesFile(machine, config);
+  const filters = listed ? [] : [config.filter('global_filter'), config.filter('filter')];
+  const all = blockDevices(machine);
+  const paths = config.isOn('devices/multipath_component_detection')
+    ? all.flatMap(({ type, below }) => (type === 'mpath' ? below : []))
+    : [];
+  return all.map((device) => {
+    const content = contentAt({ world, machine, device });
+    const label = content?.kind === 'pv' ? content : undefined;
+    const entry = entryFor(machine, device, label?.signature.uuid);
+    const reasons: [unknown, string][] = [
+      [device.type === 'rom', 'device type is unknown'],
+      [!filters.every((rules) => passes(rules, device)), 'device is rejected by filter config'],
+      [device.type === 'lvm' && !config.isOn('devices/scan_lvs'), 'device is an LV'],
+      [device.size < SMALLEST_PV, 'device is too small (pv_min_size)'],
+      [paths.includes(device.partition ? (device.below[0] ?? '') : device.name), 'device is a multipath component'],
+      [
+        content?.kind === 'partitions' && (content.scheme === 'gpt' || content.partitions.length > 0),
+        'device is partitioned',
+      ],
+      [listed && !listed.some((each) => isSameDevice(each, entry)), UNLISTED],
+    ];
+    return { device, path: devicePath(device), label, entry, excluded: reasons.find(([holds]) => holds)?.[1] };
+  });
+}
+
+/** Throws ConfigError. `unlisted`: also what the devices file leaves out. */
+export function scan(host: Host, config: Config, unlisted = false): Scan {
+  const devices = lookAtDevices(host, config).sort((a, b) => byText(a.path, b.path));
+  const found = devices.filter(
+    (each): each is FoundPv => !!each.label && (!each.excluded || (unlisted && each.excluded === UNLISTED)),
+  );
+  const carries = ({ device }: Scanned) =>
+    Number(devicesOn(host.machine, device.name).some(({ type }) => type === 'lvm'));
+  const preferred = found.toSorted((a, b) => carries(b) - carries(a));
+  const pvWith = (uuid: string) => preferred.find(({ label }) => label.signature.uuid === uuid);
+  const pvs = found.filter((pv) => pvWith(pv.label.signature.uuid) === pv);
+  const copies = pvs.flatMap(({ label }) => label.vg ?? []).sort((a, b) => a.seqno - b.seqno);
+  const groups = [...new Map(copies.map((vg) => [vg.uuid, vg])).values()].map((vg): Group => {
+    const members = vg.pvs.flatMap(({ uuid }) => pvWith(uuid) ?? []);
+    return {
+      vg: structuredClone(vg),
+      devices: new Map(members.map(({ label, device }) => [label.signature.uuid, device])),
+    };
+  });
+  return {
+    devices,
+    pvs,
+    duplicates: found.filter((pv) => !pvs.includes(pv)),
+    groups: groups.sort((a, b) => byText(a.vg.name, b.vg.name)),
+  };
+}
+
+export function groupOf({ groups }: Scan, { label }: Scanned): Group | undefined {
+  return label && groups.find(({ devices }) => devices.has(label.signature.uuid));
+}
+
+export function hasDuplicates({ duplicates }: Scan, { devices }: Group): boolean {
+  return duplicates.some(({ label }) => devices.has(label.signature.uuid));
+}
