@@ -201,7 +201,7 @@ function hosts(): World {
       hostname: `node${n}`,
       nics: [{ name: 'enp1s0', network: 'lab', address: 'none', mac: `52:54:00:90:01:${n}0` }],
       enabled: ['chrony.service'],
-      packages: ['cron', 'rsyslog', 'network-manager', 'firewalld'],
+      packages: ['cron', 'rsyslog', 'lvm2', 'network-manager', 'firewalld'],
       users: [{ name: 'root', password: 'password' }],
       memoryMib: 1024,
       time,
@@ -246,7 +246,7 @@ function agents(): World {
       { name: 'eth0', network: null, address: 'none' },
       { name: 'eth1', network: 'lab', address: 'none' },
     ],
-    packages: ['network-manager'],
+    packages: ['network-manager', 'lvm2'],
     memoryMib: 2048,
     time,
   });
