@@ -17,7 +17,7 @@ import { INSTALLER } from './packages/installer';
 /** What a minimal CentOS Stream 9 has, as its cloud and virt-builder images do; no firewall daemon among it. */
 const CENTOS_MINIMAL: readonly string[] = [
   'centos-stream-release centos-stream-repos setup filesystem kernel systemd systemd-udev rsyslog cronie audit dnf yum',
-  'dnf-plugins-core rpm tzdata ca-certificates openssl openssl-libs selinux-policy-targeted xfsprogs e2fsprogs',
+  'dnf-plugins-core rpm tzdata ca-certificates openssl openssl-libs selinux-policy-targeted xfsprogs e2fsprogs parted',
   'coreutils bash glibc grep sed gawk findutils diffutils util-linux procps-ng psmisc hostname which less file tar gzip',
   'ncurses man-db vim-minimal nano sudo curl kmod shadow-utils passwd libselinux-utils policycoreutils',
   'iproute iputils ethtool NetworkManager NetworkManager-config-server openssh openssh-clients openssh-server chrony nftables bash-completion python3',

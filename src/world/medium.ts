@@ -41,6 +41,8 @@ export interface PartitionTable {
   /** GUID, or eight hexadecimal digits; in small letters. */
   readonly id: string;
   readonly partitions: readonly Partition[];
+  /** The sectors that a GPT leaves to partitions. It doesn't notice when its disk grows. */
+  readonly usable?: { readonly first: number; readonly last: number };
 }
 
 /** Places and sizes are bytes. */

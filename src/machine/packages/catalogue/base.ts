@@ -146,7 +146,10 @@ export const base: readonly Package[] = [
         `cal col colrm column dmesg fallocate findmnt flock getopt hexdump last logger lsblk lscpu more rename renice rev
         setsid umount uuidgen whereis mount mountpoint su`,
       ),
-      ...programs('/usr/sbin', `blkid blockdev losetup mkfs nologin runuser swapoff swapon`),
+      ...programs(
+        '/usr/sbin',
+        `blkid blockdev losetup cfdisk fdisk fsck mkfs mkswap sfdisk wipefs nologin runuser swapoff swapon`,
+      ),
       symlink('/usr/bin/hd', 'hexdump'),
       binary('/usr/sbin/agetty', 65_000),
     ],

@@ -354,7 +354,7 @@ export const system: readonly Package[] = [
     installed: 3500,
     summary: 'Utilities for managing the XFS filesystem',
     license: 'GPL+ and LGPLv2+',
-    files: programs('/usr/sbin', 'mkfs.xfs'),
+    files: programs('/usr/sbin', 'fsck.xfs mkfs.xfs xfs_admin xfs_growfs xfs_info xfs_repair'),
   },
   {
     ...baseos,
@@ -364,6 +364,23 @@ export const system: readonly Package[] = [
     installed: 4300,
     summary: 'Utilities for managing ext2, ext3, and ext4 file systems',
     license: 'GPLv2',
-    files: programs('/usr/sbin', 'mkfs.ext4'),
+    files: [
+      ...programs('/usr/sbin', 'e2fsck e2label resize2fs tune2fs'),
+      program('/usr/sbin/mke2fs', 'mkfs.ext4'),
+      ...[2, 3, 4].flatMap((n) => [
+        program(`/usr/sbin/mkfs.ext${n}`, 'mkfs.ext4'),
+        program(`/usr/sbin/fsck.ext${n}`, 'e2fsck'),
+      ]),
+    ],
+  },
+  {
+    ...baseos,
+    name: 'parted',
+    version: '3.5-2.el9',
+    download: 628,
+    installed: 2400,
+    summary: 'The GNU editor of partition tables',
+    license: 'GPLv3+',
+    files: programs('/usr/sbin', 'parted partprobe'),
   },
 ];
