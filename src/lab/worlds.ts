@@ -188,6 +188,8 @@ const LOCAL_HOSTS = `127.0.0.1   localhost localhost.localdomain localhost4 loca
 ::1         localhost localhost.localdomain localhost6 localhost6.localdomain6
 `;
 
+const DISK_TOOLS = ['parted', 'gdisk', 'xfsprogs', 'e2fsprogs', 'dosfstools', 'gfs2-utils'];
+
 /**
  * The machines on which storage and host tools were recorded (`oracle/host/README`): Debian guests with one NIC, and the
  * hypervisor `kvmhost` without systemd units of its own.
@@ -201,7 +203,7 @@ function hosts(): World {
       hostname: `node${n}`,
       nics: [{ name: 'enp1s0', network: 'lab', address: 'none', mac: `52:54:00:90:01:${n}0` }],
       enabled: ['chrony.service'],
-      packages: ['cron', 'rsyslog', 'lvm2', 'network-manager', 'firewalld'],
+      packages: [...DISK_TOOLS, 'cron', 'rsyslog', 'lvm2', 'network-manager', 'firewalld'],
       users: [{ name: 'root', password: 'password' }],
       memoryMib: 1024,
       time,
@@ -246,7 +248,7 @@ function agents(): World {
       { name: 'eth0', network: null, address: 'none' },
       { name: 'eth1', network: 'lab', address: 'none' },
     ],
-    packages: ['network-manager', 'lvm2'],
+    packages: [...DISK_TOOLS, 'network-manager', 'lvm2'],
     memoryMib: 2048,
     time,
   });

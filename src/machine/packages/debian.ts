@@ -199,6 +199,12 @@ const FURTHER: Readonly<Record<string, DebianEntry>> = {
     from: ['device-mapper', 'lvm2'],
     without: ['lvmdevices', 'vgimportdevices', 'devices'],
   },
+  parted: { version: '3.5-3', from: ['parted'] },
+  gdisk: { version: '1.0.9-2.1', from: ['gdisk'] },
+  xfsprogs: { version: '6.1.0-1', from: ['xfsprogs'] },
+  e2fsprogs: { version: '1.47.0-2', from: ['e2fsprogs'] },
+  dosfstools: { version: '4.2-1', from: ['dosfstools'] },
+  'gfs2-utils': { version: '3.5.0-2', from: ['gfs2-utils'] },
   rsyslog: { version: '8.2302.0-1', from: ['rsyslog'] },
   'network-manager': { version: '1.42.4-1', from: ['NetworkManager'] },
   firewalld: {

@@ -496,7 +496,7 @@ export const truncate: Program = (process) =>
               : size.startsWith('-')
                 ? Math.max(0, length - bytes)
                 : bytes;
-            setLength(writeFile(machine, path, old?.content ?? '', changing(process)), wanted);
+            setLength(writeFile(machine, path, '', { ...changing(process), append: true }), wanted);
           }),
         );
         if (!done) status = 1;

@@ -143,9 +143,9 @@ class Editor {
     const entry = await this.#existing();
     const old = typeName(entry.type);
     for (;;) {
-      const text =
-        (await ask.line(`${label.scheme === 'dos' ? 'Hex code' : 'Partition type'} or alias (type L to list all): `)) ??
-        refuse();
+      const text = await ask.text(
+        `${label.scheme === 'dos' ? 'Hex code' : 'Partition type'} or alias (type L to list all): `,
+      );
       if (/^l$/i.test(text)) await ask.tell(describeTypes(label));
       else if (changeType(label, entry, readType(label, text)))
         return `Changed type of partition '${old}' to '${typeName(entry.type)}'.`;

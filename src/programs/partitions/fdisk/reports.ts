@@ -63,7 +63,11 @@ export function cellsOf(label: Label, span: Span | Entry): string[] {
 
 function tableOf({ disk }: Label, columns: readonly Column[], rows: readonly string[][]): string {
   if (rows.length === 0) return '';
-  const [head = '', ...lines] = tableLines({ ...utilLinux, between: '\t' }, columns, rows);
+  // A size that fills its heading gets a cell more.
+  const sized = columns.map((column, at) =>
+    column.heading === 'Size' && rows.some((row) => row[at]?.length === 4) ? { ...column, least: 5 } : column,
+  );
+  const [head = '', ...lines] = tableLines({ ...utilLinux, between: '\t' }, sized, rows);
   const headings = head.split('\t').map((heading) => marked(disk.process, heading));
   return `\n${[headings.join(' '), ...lines].join('\n').replaceAll('\t', ' ')}\n`;
 }

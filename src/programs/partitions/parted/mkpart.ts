@@ -25,7 +25,8 @@ function place(label: Label, logical: boolean, start: Location, end: Location, g
       edges.map((edge) => edge - shift).filter((edge) => holds(location, edge)),
       location.sector,
     ) ?? location.sector;
-  const wanted = { first: snapped(start, 0), last: snapped(end, 1) };
+  const from = snapped({ ...start, last: Math.min(start.last, end.sector) }, 0);
+  const wanted = { first: from, last: snapped({ ...end, first: Math.max(end.first, from + 1) }, 1) };
   const next = label.siblings(logical).find(({ first }) => first >= wanted.first);
   const before = label.siblings(logical).findLast(({ first }) => first < wanted.first);
   const gaps = label.gaps(logical);
