@@ -203,7 +203,16 @@ function hosts(): World {
       hostname: `node${n}`,
       nics: [{ name: 'enp1s0', network: 'lab', address: 'none', mac: `52:54:00:90:01:${n}0` }],
       enabled: ['chrony.service'],
-      packages: [...DISK_TOOLS, 'cron', 'rsyslog', 'lvm2', 'network-manager', 'firewalld'],
+      packages: [
+        ...DISK_TOOLS,
+        'cron',
+        'rsyslog',
+        'lvm2',
+        'network-manager',
+        'firewalld',
+        'open-iscsi',
+        ...(n === '4' ? ['targetcli-fb'] : []),
+      ],
       users: [{ name: 'root', password: 'password' }],
       memoryMib: 1024,
       time,
@@ -223,7 +232,7 @@ function hosts(): World {
     packages: ['libvirt-clients', 'libvirt-daemon-system', 'qemu-utils', 'virtinst'],
     time,
   });
-  for (const machine of machines) withDisks(hypervisor, machine, { vdb: 4, vdc: 2 });
+  for (const machine of machines) withDisks(hypervisor, machine, { vdb: machine.name === 'node4' ? 8 : 4, vdc: 2 });
   const lab = network('lab', 'br-lab', '192.168.90.1/24', 'none', null);
   return assemble('hosts', [hypervisor, ...machines], { lab }, Date.UTC(2026, 10, 22, 11, 40, 0));
 }
@@ -248,7 +257,7 @@ function agents(): World {
       { name: 'eth0', network: null, address: 'none' },
       { name: 'eth1', network: 'lab', address: 'none' },
     ],
-    packages: [...DISK_TOOLS, 'network-manager', 'lvm2'],
+    packages: [...DISK_TOOLS, 'network-manager', 'lvm2', 'targetcli-fb'],
     memoryMib: 2048,
     time,
   });
@@ -310,6 +319,7 @@ const makers: Record<string, () => World | Promise<World>> = {
   bare: () => booted(bare(), ['host', ...NODES]),
   ready: () => booted(ready(), ['host', ...NODES]),
   qdevice: () => booted(thirdVote(), ['host', ...NODES, 'qdevice']),
+  san: async () => (await import('./san')).withSan(await startWorld('ready', 0), NODES),
   recording,
   agents: () => booted(agents(), ['kvmhost', 'node1']),
   hosts: () => booted(hosts(), ['kvmhost', 'node1', 'node2', 'node4']),

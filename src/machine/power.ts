@@ -131,6 +131,8 @@ function dropRuntime(world: World, machine: Machine): void {
   delete machine.dlm;
   delete machine.qdevice;
   delete machine.qnetd;
+  delete machine.lio;
+  delete machine.iscsi;
   machine.shutdown = null;
   delete machine.frozen;
   delete machine.stalledSince;

@@ -62,14 +62,15 @@ export function isBusy(machine: Machine, device: BlockDevice): boolean {
   return devicesOn(machine, device.name).some((above) => above.type !== 'part' || isBusy(machine, above));
 }
 
-/** The first free name of a SCSI disk: sda … sdz, sdaa … */
-export function freeScsiName(machine: Machine): string {
+/** The first free names of SCSI disks: sda … sdz, sdaa … */
+export function freeScsiNames(machine: Machine, count: number): string[] {
   const letters = (index: number): string =>
     (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
   // A disk that went while it was in use keeps its name from the next one.
   const known = blockDevices(machine).flatMap(({ name, below }) => [name, ...below]);
   const taken = new Set([...known, ...Object.keys(machine.volumes ?? {})].map((name) => name.replace(/\d+$/, '')));
-  for (let index = 0; ; index++) if (!taken.has(`sd${letters(index)}`)) return `sd${letters(index)}`;
+  const names = Array.from({ length: taken.size + count }, (_, index) => `sd${letters(index)}`);
+  return names.filter((name) => !taken.has(name)).slice(0, count);
 }
 
 /** Name and numbers for a new device of the device mapper. */

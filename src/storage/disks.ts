@@ -1,7 +1,7 @@
 import type { Machine } from '../world/machine';
 import type { Disk } from '../world/storage';
 import type { World } from '../world/world';
-import { blockDevices, deviceNamed, diskDevice, freeScsiName } from './devices';
+import { blockDevices, deviceNamed, diskDevice, freeScsiNames } from './devices';
 import { addDevices, removeDevices } from './udev';
 
 /** Plugs an image of the hypervisor into a guest. A running kernel finds it at once, others when they boot. */
@@ -28,6 +28,6 @@ export function findDisks(world: World, machine: Machine): void {
 
 function findDisk(world: World, machine: Machine, target: string, disk: Disk): void {
   // The target is only a wish: an iSCSI disk may have taken the name.
-  const name = deviceNamed(machine, target) ? freeScsiName(machine) : target;
+  const [name = target] = deviceNamed(machine, target) ? freeScsiNames(machine, 1) : [];
   addDevices(world, machine, [diskDevice(world, machine, name, disk)]);
 }

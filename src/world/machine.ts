@@ -3,6 +3,8 @@ import type { DlmState } from './dlm';
 import type { PendingEvent } from './event';
 import type { Directory, RegularFile } from './file';
 import type { Graft, Volume } from './filesystem';
+import type { Initiator } from './iscsi';
+import type { Lio } from './lio';
 import type { Extent } from './medium';
 import type { MachineNetwork } from './network';
 import type { PacemakerState } from './pacemaker';
@@ -111,6 +113,9 @@ export interface Machine {
   qdevice?: QdeviceState;
   /** While corosync-qnetd runs. */
   qnetd?: QnetdState;
+  /** The kernel's iSCSI target and initiator, from their first use after a boot. */
+  lio?: Lio;
+  iscsi?: Initiator;
 }
 
 /** A lock that a process holds on a file: of several who share it each has one. */

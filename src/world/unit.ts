@@ -105,6 +105,8 @@ export interface UnitJob {
 
 /** One line of a machine's journal (journald and kernel log). */
 export interface LogEntry {
+  /** The kernel's ring buffer was emptied after it. */
+  cleared?: true;
   time: Millis;
   /** 0 emergency … 7 debug, as syslog. */
   priority: number;

@@ -24,6 +24,27 @@ const MOUNT_COURSE_LV = `mount ${COURSE_LV} ${COURSE_DIRECTORY}`;
 export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
   'systemd_firewall:1': [['node2', DEMO_UNITS]],
 
+  // The recorded system takes 1.9 GB of its disk.
+  'iscsi_target:9': [['node4', 'fallocate -l 1900M /var/tmp/system']],
+  'iscsi_initiator:162': [['node1', 'iscsiadm -m node --login']],
+  'iscsi_target:57': [
+    [
+      'node4',
+      'targetcli clearconfig confirm=True; rm /var/lib/iscsi_disks/*; mkfs.ext4 /dev/vdb; mount /dev/vdb /var/lib/iscsi_disks',
+    ],
+  ],
+  'iscsi_initiator:33': [['node1', 'dmesg -C']],
+  'iscsi_initiator:128': [
+    ['node1', 'dmesg -C'],
+    ['node4', 'systemctl start firewalld; firewall-cmd --panic-on'],
+  ],
+  'iscsi_initiator:133': [['node4', 'firewall-cmd --panic-off; systemctl stop firewalld']],
+  'reservations_fence_scsi:1': [
+    ['node2', 'echo InitiatorName=iqn.2023-02.com.example:node2.init > /etc/iscsi/initiatorname.iscsi'],
+    ['node2', "sed -i -E '/^#node.session.auth.[a-z]+ /s/#//' /etc/iscsi/iscsid.conf"],
+    ['node2', 'iscsiadm -m discovery -t st -p 192.168.90.140 --login'],
+  ],
+
   'agents_filesystem:1': [
     ['node1', `umount -a -t xfs; vgchange -ay vg_ha_lvm vg_old; rm -rf ${COURSE_DIRECTORY}`],
     ['node1', `mkfs.xfs -f ${COURSE_LV}; mkfs.ext4 -F /dev/vg_old/lv_old; lvcreate -y -L 400M -n lv_raw vg_old`],

@@ -1,9 +1,13 @@
+import type { Machine } from '../../world/machine';
+
 /** A file that a package brings. Paths are as on CentOS; `placement.ts` moves them for Debian. */
 export interface PackageFile {
   path: string;
   kind: 'file' | 'directory' | 'symlink';
   /** Text of a file, or target of a symlink. */
   content: string;
+  /** The text, where each installation has its own. */
+  generate?: (machine: Machine) => string;
   /** Size in bytes where the content isn't kept (programs, libraries). */
   size?: number;
   /** Key in the program registry. */

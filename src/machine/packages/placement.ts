@@ -19,6 +19,7 @@ function debianText(text: string): string {
 
 /** A package's file where and as this machine's distribution has it. */
 export function placedFile(machine: Machine, file: PackageFile): PackageFile {
+  if (file.generate) return { ...file, content: file.generate(machine) };
   if (machine.distribution !== 'debian-12') return file;
   return { ...file, path: debianText(file.path), content: debianText(file.content) };
 }

@@ -158,7 +158,7 @@ export function blocks(inode: Inode, distribution: Machine['distribution']): num
   if (inode.kind !== 'file') return 0;
   // A sparse file holds no more than what was written to it.
   const held = inode.program === undefined ? Math.min(fileSize(inode), inode.content.length * 4) : fileSize(inode);
-  return Math.ceil(held / 4096) * 4;
+  return Math.ceil(Math.max(held, inode.reserved ?? 0) / 4096) * 4;
 }
 
 /** Names as a UTF-8 locale sorts them: letters regardless of case and punctuation first. */

@@ -427,6 +427,7 @@ export const dmesg: Program = (process) =>
       '-H, --human',
       '-l, --level=VALUE',
       '-C, --clear',
+      '-c, --read-clear',
       '-w, --follow',
       '--nopager',
       '-t, --notime',
@@ -442,7 +443,15 @@ export const dmesg: Program = (process) =>
       }
       const levels = ['emerg', 'alert', 'crit', 'err', 'warn', 'notice', 'info', 'debug'];
       const wanted = options.value('level')?.split(',');
-      const shown = machine.log.filter(
+      const clears = options.has('clear') || options.has('read-clear');
+      if (clears && process.credentials.uid !== 0) {
+        await process.stderr.write('dmesg: clear kernel buffer failed: Operation not permitted\n');
+        return 1;
+      }
+      if (clears) process.transact((_, { log }) => void Object.assign(log.at(-1) ?? {}, { cleared: true }));
+      if (options.has('clear')) return 0;
+      const ring = machine.log.slice(machine.log.findLastIndex(({ cleared }) => cleared) + 1);
+      const shown = ring.filter(
         (entry) =>
           entry.identifier === 'kernel' &&
           entry.boot === machine.boot &&

@@ -1,0 +1,83 @@
+import { type EventHandlers, schedule } from '../../kernel/events';
+import type { Reaction } from '../../kernel/kernel';
+import { readFileIfThere } from '../../machine/files';
+import type { ServiceBehaviour } from '../../machine/service';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { detach, revalidate, scan } from './disks';
+import { changed, holdSocket, review, timers } from './session';
+import { type Held, openInitiator, say, sessionsOf, withSession } from './state';
+import { showSession } from './sysfs';
+
+declare module '../../kernel/events' {
+  interface EventMap {
+    /** A target has changed, or an iscsid has started: sessions may have ended, or may come back. */
+    'iscsi.review': Record<string, never>;
+  }
+}
+
+const NAME_FILE = '/etc/iscsi/initiatorname.iscsi';
+
+const reviewSoon = (world: World) => schedule(world, 0, 'iscsi.review', {}, { key: 'iscsi.review' });
+/** Debian's goes into the background, and leaves a second process to write its log. */
+const forks = ({ distribution }: Machine) => distribution === 'debian-12';
+
+export const iscsid: ServiceBehaviour = {
+  start(world, machine, pid) {
+    const name =
+      [...(readFileIfThere(machine, NAME_FILE) ?? '').matchAll(/^\s*InitiatorName=(\S+)/gm)].at(-1)?.[1] ?? '';
+    openInitiator(machine).daemon = { pid, name };
+    if (forks(machine)) say({ world, machine }, `iSCSI logger with pid=${pid + 1} started!`);
+    if (name === '')
+      say(
+        { world, machine },
+        `Warning: InitiatorName file ${NAME_FILE} does not exist or does not contain a properly formatted InitiatorName.`,
+      );
+    for (const session of sessionsOf(machine)) holdSocket(machine, session);
+    reviewSoon(world);
+    return { kind: 'starting', readyAfter: 20 };
+  },
+  stop: () => 20,
+  ended(_world, machine) {
+    delete machine.iscsi?.daemon;
+  },
+  children: (machine) => (forks(machine) ? ['/sbin/iscsid'] : []),
+};
+
+export const targetWatcher: Reaction = {
+  concerns(before, after) {
+    if (before.machines === after.machines) return false;
+    for (const name in after.machines)
+      if (after.machines[name]?.lio?.targets !== before.machines[name]?.lio?.targets) return true;
+    return false;
+  },
+  react: reviewSoon,
+};
+
+/** Does what was written to a file under /sys, if that is one of this session's. */
+function obey(held: Held, path: string, text: string): void {
+  const { session } = held;
+  const lun = /^[-0] [-0] (-|\d+)$/.exec(text)?.[1];
+  if (lun && path === `/sys/class/scsi_host/host${session.host}/scan`)
+    scan(held, lun === '-' ? undefined : Number(lun));
+  const disk = session.disks.find(({ device }) => path.startsWith(`/sys/block/${device}/device/`));
+  if (!disk) return;
+  if (path.endsWith('/delete')) detach(held, [disk]);
+  else if (path.endsWith('/rescan')) revalidate(held, disk);
+  else if (text === 'offline') disk.offline = true;
+  else if (text === 'running') delete disk.offline;
+  showSession(held);
+  changed(held);
+}
+
+export const handlers: EventHandlers = {
+  'connectivity.changed': review,
+  'iscsi.review': review,
+  'iscsi.timer': (world, { machine, sid, timer }) => withSession(world, machine, sid, timers[timer]),
+  // Heard by multipathd, in a world that has one.
+  'iscsi.changed': () => {},
+  'kernel.told'(world, { machine, path, text }) {
+    for (const { sid } of sessionsOf(world.machines[machine] as Machine))
+      withSession(world, machine, sid, (held) => obey(held, path, text.trim()));
+  },
+};
