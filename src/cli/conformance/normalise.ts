@@ -57,6 +57,9 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   // Whose news came last is told that they change nothing; the vote stands behind it.
   ['latest word of qnetd', /(Vote:\t+)(?:No change|N?ACK) (?=\(N?ACK\)$)/gm, '$1'],
   ['port of a client', /(::ffff:[\d.]+:)\d+$/gm, '$1$PORT'],
+  ['port of an initiator', /(?<=:3260 +[\d.]+:)\d{5}|\d{5}(?= +[\d.]+:3260)/g, '$PORT'],
+  ['jiffies', /last rx \d+, last ping \d+, now \d+/g, 'last rx $TIME'],
+  ['slot of a SCSI command', /\btag#\d+/g, 'tag#$N'],
   // The old corosync.conf is kept under the moment at which it was replaced.
   ['time in a name', /\b(corosync\.conf\.)\d{10}\b/g, '$1$TIME'],
   // How much the daemons logged.
@@ -65,6 +68,8 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['sequence of the ring', /\b(Ring ID:\s+\d+)\.[0-9a-f]+/g, '$1.$SEQ'],
   // Random ids.
   ['WWN of a LUN', /6001405[0-9a-f]{25}/g, '$WWN'],
+  ['made-up iSCSI name', /(:sn\.|debian:01:)[0-9a-f]{12}\b/g, '$1$HEX'],
+  ['alias of a LUN', /(alias"?: "?)[0-9a-f]{10}\b/g, '$1$HEX'],
   ['UUID of LVM', /\b\w{6}(-\w{4}){5}-\w{6}\b/g, '$UUID'],
   ['32 hex digits', /\b[0-9a-f]{32}\b/g, '$HEX'],
   ['uuid', /\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, '$UUID'],

@@ -67,7 +67,11 @@ export class UnitGraph {
         this.dependencies(machine, unit, other),
       );
       // A mount orders itself before its target, unless that needn't wait for it (`nofail`).
-      return pulled.filter((name) => !before.has(name) && !/\.(mount|swap)$/.test(name));
+      // So does a service without default dependencies.
+      const ordersItself = (name: string) =>
+        /\.(mount|swap)$/.test(name) ||
+        (unitType(name) === 'service' && !diskDefinition(machine, name).flag('Unit', 'DefaultDependencies', true));
+      return pulled.filter((name) => !before.has(name) && !ordersItself(name));
     }
     if (!definition.flag('Unit', 'DefaultDependencies', true)) return [];
     if (kind === 'Conflicts')

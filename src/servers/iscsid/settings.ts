@@ -61,6 +61,7 @@ const CHOICES: Readonly<Record<string, RegExp>> = {
 /** Whether a field can have a value. */
 export function fits(fields: Readonly<Settings>, name: string, value: string): boolean {
   if (!Object.hasOwn(fields, name)) return false;
+  if (fields[name] === '') return !value.includes('\n');
   const form =
     CHOICES[name.replace(/.*\./, '')] ??
     [/^-?\d{1,9}$/, /^(Yes|No)$/].find((each) => each.test(fields[name] as string));
