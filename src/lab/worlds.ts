@@ -208,6 +208,8 @@ function hosts(): World {
         'cron',
         'rsyslog',
         'lvm2',
+        'lvm2-lockd',
+        'dlm-controld',
         'network-manager',
         'firewalld',
         'open-iscsi',
@@ -257,7 +259,7 @@ function agents(): World {
       { name: 'eth0', network: null, address: 'none' },
       { name: 'eth1', network: 'lab', address: 'none' },
     ],
-    packages: [...DISK_TOOLS, 'network-manager', 'lvm2', 'targetcli-fb'],
+    packages: [...DISK_TOOLS, 'network-manager', 'lvm2', 'lvm2-lockd', 'dlm-controld', 'targetcli-fb'],
     memoryMib: 2048,
     time,
   });

@@ -17,7 +17,7 @@ export interface FilesystemDriver {
    * Before the first mount of a device on this machine. `options` are those that aren't common to all types. Gives them as the mount
    * table shows them, or an errno: EINVAL for an option or superblock that it doesn't take, EUCLEAN for damage.
    */
-  mount(site: Site, filesystem: Filesystem, options: readonly string[]): Mounted | FileErrorCode;
+  mount(site: Site, filesystem: Filesystem, options: readonly string[]): Mounted | FileErrorCode | 'blocked';
   /** After the last unmount. Power-off calls nothing. */
   unmount(site: Site): void;
   /** The disk has refused a write, or doesn't hold what this kernel left there. Gives what programs get from now on. */
@@ -39,7 +39,7 @@ function say({ world, machine, device }: Site, who: string, lines: readonly stri
 }
 
 /** Whether all options are among those that a type knows. The kernel's log names the first that isn't. */
-function knows({ world, machine }: Site, type: string, known: string, options: readonly string[]): boolean {
+export function knows({ world, machine }: Site, type: string, known: string, options: readonly string[]): boolean {
   const unknown = options.map((option) => option.replace(/=.*/, '')).find((name) => !known.split(' ').includes(name));
   if (unknown !== undefined) kernelLog(world, machine.name, `${type}: Unknown parameter '${unknown}'`, ERROR);
   return unknown === undefined;

@@ -2,7 +2,7 @@
 import { plain } from '../kernel/plain';
 import { kernelLog } from '../machine/log';
 import { connect } from '../network/reach';
-import type { DlmLock, Lockspace } from '../world/dlm';
+import type { DlmLock, DlmPeer, Lockspace } from '../world/dlm';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { holdVolume } from './cache';
@@ -43,22 +43,25 @@ function reaches(world: World, from: Machine, to: Machine): boolean {
   );
 }
 
+/** Whether joining would hang now. */
+export function mustWait(world: World, machine: Machine, name: string): boolean {
+  // A member that is dead, and not missed yet, may be the only one that knows of this lockspace's locks.
+  const isSilent = ({ state, machine: other }: DlmPeer) => state === 'member' && !world.machines[other]?.dlm?.daemon;
+  if (awaited(machine) || Object.values(machine.dlm?.daemon?.peers ?? {}).some(isSilent)) return true;
+  return copiesOf(world, machine, name).some(
+    ({ machine: other, space }) =>
+      isStopped(other, space) || !reaches(world, machine, other) || !reaches(world, other, machine),
+  );
+}
+
 /** Makes a machine a member, on a draft. `ENOTCONN`: no dlm_controld runs. `blocked`: ask again. */
 export function joinLockspace(world: World, machine: Machine, name: string): Lockspace | 'ENOTCONN' | 'blocked' {
   const { dlm } = machine;
   if (!dlm?.daemon) return 'ENOTCONN';
   const present = lockspaceOf(machine, name);
   if (present) return present;
-  // A member that is dead, and not missed yet, may be the only one that knows of this lockspace's locks.
-  const isSilent = Object.values(dlm.daemon.peers).some(
-    (peer) => peer.state === 'member' && !world.machines[peer.machine]?.dlm?.daemon,
-  );
+  if (mustWait(world, machine, name)) return 'blocked';
   const others = copiesOf(world, machine, name);
-  const isReady = (other: (typeof others)[number]) =>
-    !isStopped(other.machine, other.space) &&
-    reaches(world, machine, other.machine) &&
-    reaches(world, other.machine, machine);
-  if (awaited(machine) || isSilent || !others.every(isReady)) return 'blocked';
   const known = plain(others[0]?.space);
   const members = [...(known?.members ?? []), dlm.daemon.nodeId].sort((a, b) => a - b);
   const change = { sequence: 0, joined: 0, removed: 0, failed: 0 };

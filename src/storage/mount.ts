@@ -166,7 +166,7 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
   const unwritable = system || isReadOnly(options) ? undefined : writeContent(place, filesystem);
   if (unwritable && unwritable !== 'EROFS') return unwritable === 'blocked' ? unwritable : failed(unwritable);
   const mounted = driver.mount(site, filesystem, ownOptions(options));
-  if (typeof mounted === 'string') return failed(mounted);
+  if (typeof mounted === 'string') return mounted === 'blocked' ? mounted : failed(mounted);
 
   if (!system) {
     const { signature, generation, space, tree } = filesystem;

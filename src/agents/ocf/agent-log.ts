@@ -8,7 +8,11 @@ const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
  * A line as `ocf_log` writes it: `apache(website)[4711]: INFO: text` in the journal where the executor runs the agent, else
  * `May 08 09:00:00 INFO: text` on the error stream.
  */
-export function agentLog(call: AgentCall, level: keyof typeof PRIORITIES, text: string): void {
+export function agentLog(
+  call: Pick<AgentCall, 'world' | 'machine' | 'resource' | 'log' | 'atTerminal'>,
+  level: keyof typeof PRIORITIES,
+  text: string,
+): void {
   const { world, machine, resource } = call;
   if (call.log) {
     call.log(`${call.atTerminal ? '' : `${stamp(world.epoch + world.now)} `}${level}: ${text}\n`);

@@ -206,6 +206,8 @@ const FURTHER: Readonly<Record<string, DebianEntry>> = {
   e2fsprogs: { version: '1.47.0-2', from: ['e2fsprogs'] },
   dosfstools: { version: '4.2-1', from: ['dosfstools'] },
   'gfs2-utils': { version: '3.5.0-2', from: ['gfs2-utils'] },
+  'lvm2-lockd': { version: '2.03.16-2', from: ['lvm2-lockd'] },
+  'dlm-controld': { version: '4.2.0-2', from: ['dlm'] },
   rsyslog: { version: '8.2302.0-1', from: ['rsyslog'] },
   'network-manager': { version: '1.42.4-1', from: ['NetworkManager'] },
   firewalld: {

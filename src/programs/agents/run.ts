@@ -3,6 +3,7 @@ import { metadataText } from '../../agents/metadata-text';
 import { loadAgentSource } from '../../agents/source';
 import { type AgentCall, OCF } from '../../pacemaker/executor/agent';
 import type { Process, Program } from '../../shell/process';
+import { isScripted, runScripted } from './scripted';
 
 /** Instance parameters from the environment. */
 function parametersOf(env: Readonly<Record<string, string>>): Record<string, string> {
@@ -28,6 +29,7 @@ export const ocfAgent: Program = async (process) => {
     return action === '' ? OCF.unimplemented : OCF.ok;
   }
   const parameters = parametersOf(process.env);
+  if (isScripted(agent)) return runScripted(process, agent, parameters);
   const scratch: Record<string, string> = {};
   let said = '';
   const log = (line: string) => {

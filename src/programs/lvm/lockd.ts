@@ -7,6 +7,7 @@ import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
 
 export const LOCKD = 'lvmlockd';
+export const LOCKD_PID_FILE = '/run/lvmlockd.pid';
 export const LOCKD_SOCKET = '/run/lvm/lvmlockd.socket';
 export const lockspaceName = (vg: string): string => `lvm_${vg}`;
 export const GLOBAL_LOCKSPACE = lockspaceName('global');

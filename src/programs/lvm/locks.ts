@@ -68,7 +68,7 @@ export function requireAlone({ machine }: Session, vg: VolumeGroup): void {
 }
 
 /** Snapshots go by their origin's lock. */
-export const resourceOf = (vg: VolumeGroup, lv: LogicalVolume): string => familyOf(vg, lv)[0].uuid;
+const resourceOf = (vg: VolumeGroup, lv: LogicalVolume): string => familyOf(vg, lv)[0].uuid;
 
 /** Refuses what needs an LV's lock, where that can't be had. */
 export function requireLock(

@@ -8,9 +8,15 @@ export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
     lvm: { load: async () => (await import('./lvm')).lvm },
+    lvmlockd: { load: async () => (await import('./lvmlockd')).lvmlockd },
+    lvmlockctl: { load: async () => (await import('./lvmlockctl')).lvmlockctl },
     fsadm: { load: async () => (await import('./fsadm')).fsadm },
     dmsetup: { load: async () => (await import('./dmsetup')).dmsetup },
   },
   completions: Object.fromEntries(['lvm', ...ALIASES].map((name) => [name, completer])),
-  services: [{ packages: ['lvm2'], load: () => import('./services') }],
+  services: [
+    { packages: ['lvm2'], load: () => import('./services') },
+    { packages: ['lvm2-lockd'], load: () => import('./lvmlockd') },
+    { packages: ['resource-agents'], load: () => import('./agents/services') },
+  ],
 };

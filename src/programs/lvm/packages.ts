@@ -85,4 +85,24 @@ export const packages: readonly Package[] = [
       configFile('/etc/lvm/lvmlocal.conf', LOCAL_CONF),
     ],
   },
+  {
+    ...lvm,
+    name: 'lvm2-lockd',
+    repository: 'appstream',
+    download: 166,
+    installed: 380,
+    summary: 'LVM locking daemon',
+    requires: ['lvm2'],
+    files: [
+      ...programs('/usr/sbin', 'lvmlockd lvmlockctl'),
+      unitFile(
+        'lvmlockd.service',
+        '[Unit]\nDescription=LVM lock daemon\nDocumentation=man:lvmlockd(8)\n\n[Service]\nType=notify\nExecStart=/sbin/lvmlockd --foreground\n\n[Install]\nWantedBy=multi-user.target\n',
+      ),
+      unitFile(
+        'lvmlocks.service',
+        '[Unit]\nDescription=LVM locking start and stop\nDocumentation=man:lvmlockd(8)\nAfter=lvmlockd.service dlm.service\n\n[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/sbin/lvm vgchange --lock-start --lock-opt auto\nExecStop=/sbin/lvmlockctl --stop-lockspaces --wait 1\n\n[Install]\nWantedBy=multi-user.target\n',
+      ),
+    ],
+  },
 ];

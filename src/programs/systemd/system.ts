@@ -1,5 +1,6 @@
 import { listDirectory, lookup, readFileIfThere, writeFile } from '../../machine/files';
 import { logTo } from '../../machine/log';
+import { hasModule, isModuleInUse, loadModule, unloadModule } from '../../machine/modules';
 import type { Process, Program } from '../../shell/process';
 import type { LoginRecord } from '../../world/machine';
 import { formatDate } from '../coreutils/dates';
@@ -185,27 +186,6 @@ export const lsmod: Program = async (process) => {
   return 0;
 };
 
-/** Modules that can be loaded, with their sizes and what they need. */
-const LOADABLE: Readonly<Record<string, readonly [number, readonly string[]]>> = {
-  softdog: [16384, []],
-  dlm: [286720, []],
-  gfs2: [716800, ['dlm']],
-  iscsi_tcp: [28672, ['libiscsi_tcp', 'libiscsi', 'scsi_transport_iscsi']],
-  libiscsi_tcp: [36864, ['libiscsi', 'scsi_transport_iscsi']],
-  libiscsi: [81920, ['scsi_transport_iscsi']],
-  scsi_transport_iscsi: [176128, []],
-  target_core_mod: [479232, []],
-  iscsi_target_mod: [405504, ['target_core_mod']],
-  nfs: [630784, []],
-  nfsd: [745472, []],
-  bonding: [233472, []],
-  br_netfilter: [36864, []],
-  ip_vs: [208896, []],
-  loop: [40960, []],
-  drbd: [602112, []],
-  i6300esb: [16384, []],
-};
-
 /** `modprobe [-r] MODULE` */
 export const modprobe: Program = (process) =>
   withOptions(
@@ -217,10 +197,8 @@ export const modprobe: Program = (process) =>
         await process.stderr.write('modprobe: ERROR: missing parameters. See -h.\n');
         return 1;
       }
-      const lines = (readFileIfThere(process.machine, '/proc/modules') ?? '').split('\n').filter((line) => line !== '');
-      const present = lines.some((line) => line.startsWith(`${wanted} `));
       const root = process.credentials.uid === 0;
-      if (!present && !LOADABLE[wanted]) {
+      if (!hasModule(process.machine, wanted)) {
         if (!options.has('quiet')) {
           await process.stderr.write(
             options.has('remove')
@@ -237,23 +215,11 @@ export const modprobe: Program = (process) =>
         return 1;
       }
       if (options.has('dry')) return 0;
-      const [size, needs] = LOADABLE[wanted] ?? [16384, []];
-      process.transact((world, machine) => {
-        const time = world.epoch + world.now;
-        let now = lines;
-        if (options.has('remove')) now = now.filter((line) => !line.startsWith(`${wanted} `));
-        else if (!present) {
-          const add = [wanted, ...needs].filter((name) => !now.some((line) => line.startsWith(`${name} `)));
-          now = [
-            ...add.map(
-              (name) =>
-                `${name} ${name === wanted ? size : (LOADABLE[name]?.[0] ?? 16384)} 0 - Live 0x0000000000000000`,
-            ),
-            ...now,
-          ];
-        }
-        writeFile(machine, '/proc/modules', now.map((line) => `${line}\n`).join(''), { time });
-      });
+      if (options.has('remove') && isModuleInUse(process.machine, wanted)) {
+        await process.stderr.write(`modprobe: FATAL: Module ${wanted} is in use.\n`);
+        return 1;
+      }
+      process.transact((world, machine) => (options.has('remove') ? unloadModule : loadModule)(world, machine, wanted));
       return 0;
     },
   );

@@ -1,5 +1,5 @@
 import { findAgent } from '../../../agents/agents';
-import { ocfEnvironment, scriptPath } from '../../../agents/ocf/script';
+import { ocfEnvironment, script, scriptPath } from '../../../agents/ocf/script';
 import { agentName } from '../../../pacemaker/display/agent-name';
 import type { AgentCall, AgentResult } from '../../../pacemaker/executor/agent';
 import { rcText } from '../../../pacemaker/exit-status';
@@ -184,6 +184,8 @@ async function runAgent(tool: Tool, subject: Subject, action: string, level?: st
     );
   const agent = findAgent(process.machine, about);
   if (!agent) return { rc: 5, reason: 'Resource agent not found' };
+  // Begun as the executor does it, a script would run a second time beside this one.
+  if (agent.begin === script.begin) return runScript(tool, subject, action, level);
   let wait = call((each) => agent.begin(each));
   for (;;) {
     if (wait === 'asynchronous') return runScript(tool, subject, action, level);

@@ -1,0 +1,77 @@
+/** The kernel's modules. /proc/modules is the list of those that are loaded. */
+import type { Machine } from '../world/machine';
+import type { World } from '../world/world';
+import { exists, makeDirectory, placeInode, readFileIfThere, removeDirectory, writeFile } from './files';
+import { kernelLog } from './log';
+
+const LIST = '/proc/modules';
+const MISC = '/dev/misc';
+const GREETINGS: Readonly<Record<string, string>> = { dlm: 'DLM installed', gfs2: 'gfs2: GFS2 installed' };
+
+/** Modules that can be loaded, with their sizes and what they need. */
+const LOADABLE: Readonly<Record<string, readonly [number, readonly string[]]>> = {
+  softdog: [16384, []],
+  dlm: [286720, []],
+  gfs2: [716800, ['dlm']],
+  iscsi_tcp: [28672, ['libiscsi_tcp', 'libiscsi', 'scsi_transport_iscsi']],
+  libiscsi_tcp: [36864, ['libiscsi', 'scsi_transport_iscsi']],
+  libiscsi: [81920, ['scsi_transport_iscsi']],
+  scsi_transport_iscsi: [176128, []],
+  target_core_mod: [479232, []],
+  iscsi_target_mod: [405504, ['target_core_mod']],
+  nfs: [630784, []],
+  nfsd: [745472, []],
+  bonding: [233472, []],
+  br_netfilter: [36864, []],
+  ip_vs: [208896, []],
+  loop: [40960, []],
+  drbd: [602112, []],
+  i6300esb: [16384, []],
+};
+
+const linesOf = (machine: Machine): string[] => readFileIfThere(machine, LIST)?.match(/.+\n/g) ?? [];
+const isLoaded = (machine: Machine, name: string) => linesOf(machine).some((line) => line.startsWith(`${name} `));
+
+export function hasModule(machine: Machine, name: string): boolean {
+  return Object.hasOwn(LOADABLE, name) || isLoaded(machine, name);
+}
+
+export function isModuleInUse(machine: Machine, name: string): boolean {
+  if (name === 'dlm' && (machine.dlm?.daemon || machine.dlm?.lockspaces.length)) return true;
+  if (Object.values(machine.volumes ?? {}).some(({ type }) => type === name)) return true;
+  return Object.entries(LOADABLE).some(([other, [, needs]]) => needs.includes(name) && isLoaded(machine, other));
+}
+
+/** Loads a module after those that it needs, on a draft. */
+export function loadModule(world: World, machine: Machine, name: string): void {
+  const known = LOADABLE[name];
+  if (!known || isLoaded(machine, name)) return;
+  const [size, needs] = known;
+  const time = world.epoch + world.now;
+  for (const other of needs.toReversed()) loadModule(world, machine, other);
+  writeFile(machine, LIST, [`${name} ${size} 0 - Live 0x0000000000000000\n`, ...linesOf(machine)].join(''), { time });
+  if (GREETINGS[name]) kernelLog(world, machine.name, GREETINGS[name]);
+  if (name !== 'dlm' || exists(machine, MISC)) return;
+  makeDirectory(machine, MISC, { time });
+  for (const [at, node] of ['dlm-control', 'dlm-monitor', 'dlm_plock'].entries())
+    placeInode(
+      machine,
+      `${MISC}/${node}`,
+      { kind: 'character', major: 10, minor: 124 - at, mode: 0o660, uid: 0, gid: 0, mtime: time },
+      { time },
+    );
+}
+
+export function unloadModule(world: World, machine: Machine, name: string): void {
+  const time = world.epoch + world.now;
+  writeFile(
+    machine,
+    LIST,
+    linesOf(machine)
+      .filter((line) => !line.startsWith(`${name} `))
+      .join(''),
+    { time },
+  );
+  if (name === 'dlm' && exists(machine, `${MISC}/dlm-control`))
+    removeDirectory(machine, MISC, { time, recursive: true });
+}

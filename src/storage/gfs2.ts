@@ -1,0 +1,120 @@
+/** GFS2 in the kernel: a mount joins the lockspace that the superblock names, and takes a journal of its own. */
+import type { FileErrorCode } from '../machine/files';
+import { kernelLog } from '../machine/log';
+import { loadModule } from '../machine/modules';
+import { type FilesystemDriver, knows, type Site } from './drivers';
+import { JOURNAL_LOCK, joinLockspace, leaveLockspace, lockspaceOf, mustWait, setLock } from './lockspaces';
+
+const OPTIONS =
+  'lockproto locktable localflocks acl noacl quota noquota data discard nodiscard commit barrier nobarrier statfs_quantum statfs_percent rgrplvb';
+const WITHDRAWAL = ['about to withdraw this file system', 'telling LM to unmount', 'File system withdrawn'];
+const BAD_BLOCK = 'fatal: invalid metadata block';
+
+function say({ world, machine }: Site, who: string, ...lines: string[]): void {
+  for (const line of lines) kernelLog(world, machine.name, `${who}: ${line}`);
+}
+
+const spaceFor = ({ machine, device }: Site) =>
+  machine.dlm?.lockspaces.find(({ filesystem }) => filesystem?.device === device);
+
+function leave(site: Site): void {
+  const space = spaceFor(site);
+  if (space) leaveLockspace(site.world, site.machine, space.name);
+}
+
+/** Gives the number of the first journal that nobody has. */
+function joinCluster(site: Site, table: string): number | FileErrorCode {
+  const { world, machine, device } = site;
+  const [cluster, name] = table.split(':');
+  const daemon = machine.dlm?.daemon;
+  const refuse = (code: FileErrorCode, number: number, ...why: string[]) => {
+    say(site, 'dlm', ...why);
+    say(site, `gfs2: fsid=${table}`, name ? `dlm_new_lockspace error -${number}` : 'no fsname found');
+    return code;
+  };
+  if (!name) return refuse('EINVAL', 22);
+  if (!daemon) return refuse('ENOTCONN', 107, 'no local IP address has been set', 'cannot start dlm midcomms -107');
+  if (cluster !== daemon.cluster)
+    return refuse(
+      'EBADR',
+      53,
+      `dlm cluster name '${daemon.cluster}' does not match the application cluster name '${cluster}'`,
+    );
+  if (lockspaceOf(machine, name)) return refuse('EEXIST', 17);
+  const space = joinLockspace(world, machine, name);
+  if (typeof space === 'string') throw new Error(`the lockspace ${name} was ready, and can't be joined: ${space}`);
+  let journal = 0;
+  while (!setLock(world, machine, name, JOURNAL_LOCK + journal, 'ex')) journal++;
+  space.filesystem = { device, fsid: `${table}.${journal}` };
+  return journal;
+}
+
+/** The first to mount looks through all journals, the others through their own. */
+function journalLines(own: number, count: number, isFirst: boolean): string[] {
+  const mapped = (id: number) => `journal ${id} mapped with 1 extents in 0ms`;
+  const done = (id: number) => [`jid=${id}: Journal head lookup took 12ms`, `jid=${id}: Done`];
+  const lines = [mapped(own), `jid=${own}, already locked for use`, `jid=${own}: Looking at journal...`, ...done(own)];
+  if (!isFirst) return lines;
+  for (let id = 1; id < count; id++)
+    lines.push(
+      `jid=${id}: Trying to acquire journal glock...`,
+      `jid=${id}: Looking at journal...`,
+      mapped(id),
+      ...done(id),
+    );
+  return [...lines, 'first mount done, others may mount'];
+}
+
+export const gfs2: FilesystemDriver = {
+  mount(site, { superblock, damage }, options) {
+    const { world, machine, device } = site;
+    loadModule(world, machine, 'gfs2');
+    if (!knows(site, 'gfs2', OPTIONS, options)) return 'EINVAL';
+    const setting = (key: string) =>
+      options.findLast((option) => option.startsWith(`${key}=`))?.slice(key.length + 1) ?? `${superblock[key] ?? ''}`;
+    const [protocol, table, journals] = [
+      setting('lockproto'),
+      setting('locktable') || device,
+      Number(superblock.journals),
+    ];
+    const coherent = protocol === 'lock_dlm';
+    if (!coherent && protocol !== 'lock_nolock') {
+      say(site, 'gfs2', `can't find protocol ${protocol}`);
+      return 'ENOENT';
+    }
+    if (coherent && mustWait(world, machine, table.split(':')[1] ?? '')) return 'blocked';
+    say(site, `gfs2: fsid=${table}`, `Trying to join cluster "${protocol}", "${table}"`);
+    const journal = coherent ? joinCluster(site, table) : 0;
+    if (typeof journal === 'string') return journal;
+    say(site, `gfs2: fsid=${table}`, `${coherent ? 'Joined cluster. ' : ''}Now mounting FS (format 1802)...`);
+    const who = `gfs2: fsid=${table}.${journal}`;
+    const refuse = (code: FileErrorCode, ...why: string[]) => {
+      say(site, who, ...why);
+      leave(site);
+      return code;
+    };
+    if (journal >= journals)
+      return refuse(
+        'EUSERS',
+        `can't mount journal #${journal}`,
+        `there are only ${journals} journals (0 - ${journals - 1})`,
+      );
+    if (damage) return refuse('EIO', BAD_BLOCK, ...WITHDRAWAL);
+    const lines = journalLines(journal, journals, (spaceFor(site)?.members.length ?? 1) === 1);
+    if (superblock.unfinished)
+      return refuse('ENOENT', ...lines.slice(0, 1), `can't find local "sc" file#${journals}: -2`);
+    say(site, who, ...lines);
+    return { options: [...new Set([...options, ...(coherent ? [] : ['localflocks']), 'rgrplvb'])], coherent };
+  },
+  unmount: leave,
+  giveUp(site, cause) {
+    say(
+      site,
+      `gfs2: fsid=${spaceFor(site)?.filesystem?.fsid ?? `${site.device}.0`}`,
+      cause === 'refused' ? 'fatal: I/O error' : BAD_BLOCK,
+      ...WITHDRAWAL,
+    );
+    leave(site);
+    return 'EIO';
+  },
+};
