@@ -557,6 +557,7 @@ export class Engine {
       machines: this.#projector.machines(world),
       networks: this.#projector.networks(world),
       ...this.#projector.resources(world),
+      disks: this.#projector.disks(world),
       faults: this.#projector.faults(world),
       repairs: this.#projector.repairs(world),
       dangers: world.watch?.standing ?? [],

@@ -1,9 +1,12 @@
 import type { Fault } from '../faults/fault';
 import { standingFaults } from '../faults/standing';
+import { familyLoader } from '../simulation/families';
 import type { Machine } from '../world/machine';
 import type { Network } from '../world/network';
 import type { World } from '../world/world';
 import { beliefOf, nodeState } from './belief';
+import type { DiskView } from './disk-view';
+import type { disksOf } from './disks';
 import type { resourcesOf } from './resources';
 import type { FaultView, MachineState, MachineView, NetworkView, NicView } from './view';
 
@@ -23,6 +26,10 @@ export class Projector {
   #resourcesFrom: Record<string, MachineView> | null = null;
   /** Reads resources out of CIBs: loaded with the first cluster. */
   #read: typeof resourcesOf | null = null;
+  /** Loaded with the first shared disk. */
+  #readDisks: typeof disksOf | null = null;
+  #disks: readonly DiskView[] = [];
+  #disksFrom: readonly unknown[] = [];
   #loading = false;
   readonly #changed: () => void;
   #networks: Record<string, NetworkView> = {};
@@ -50,16 +57,45 @@ export class Projector {
       if (this.#read) {
         this.#resourcesFrom = machines;
         this.#resources = this.#read(world, machines);
-      } else if (Object.values(world.machines).some(({ pacemaker }) => pacemaker?.cib)) void this.#load();
+      } else if (Object.values(world.machines).some(({ pacemaker }) => pacemaker?.cib))
+        void this.#load(async () => {
+          this.#read = (await import('./resources')).resourcesOf;
+        });
     }
     return this.#resources;
   }
 
-  async #load(): Promise<void> {
+  disks(world: World): readonly DiskView[] {
+    const machines = Object.values(world.machines);
+    if (!machines.some(({ lio, devices }) => lio || devices)) return [];
+    // A world that was just opened may still wait for the drivers of its disks.
+    const drivers = familyLoader.missing(world);
+    if (drivers || !this.#readDisks) {
+      void this.#load(async () => {
+        await drivers;
+        this.#readDisks = (await import('./disks')).disksOf;
+      });
+      return [];
+    }
+    const from = machines.flatMap(({ lio, iscsi, devices, volumes, mounts, root, kind }) => [
+      lio,
+      iscsi,
+      devices,
+      volumes,
+      mounts,
+      (lio || kind === 'hypervisor') && root,
+    ]);
+    if (from.length !== this.#disksFrom.length || from.some((part, at) => part !== this.#disksFrom[at]))
+      this.#disks = this.#readDisks(world);
+    this.#disksFrom = from;
+    return this.#disks;
+  }
+
+  async #load(load: () => Promise<void>): Promise<void> {
     if (this.#loading) return;
     this.#loading = true;
     try {
-      this.#read = (await import('./resources')).resourcesOf;
+      await load();
       this.#changed();
     } finally {
       this.#loading = false;

@@ -5,6 +5,7 @@ import type { HistoryEntry } from '../world/history';
 import type { Power } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { LargeFile } from './bulk';
+import type { DiskView } from './disk-view';
 import type { Marks } from './marks';
 import type { ExamResult, Goal, Hint, LabSummary, Verdict } from './ports';
 
@@ -178,6 +179,7 @@ export interface PublicView {
   /** By id, in the order of the configuration; members of a group follow it. */
   readonly resources: Readonly<Record<string, ResourceView>>;
   readonly hold: ClusterHold;
+  readonly disks: readonly DiskView[];
   /** Of the network. */
   readonly faults: readonly FaultView[];
   /** What would mend each thing that is broken now, those of the network included. */
@@ -205,6 +207,7 @@ export interface ViewDiff {
   networks?: Record<string, NetworkView | null>;
   resources?: Record<string, ResourceView | null>;
   hold?: ClusterHold;
+  disks?: readonly DiskView[];
   faults?: readonly FaultView[];
   repairs?: readonly Fault[];
   dangers?: readonly Danger[];
@@ -236,6 +239,7 @@ const WHOLE_PARTS = [
   'world',
   'clock',
   'hold',
+  'disks',
   'faults',
   'repairs',
   'dangers',
@@ -296,6 +300,7 @@ export const EMPTY_VIEW: PublicView = {
   networks: {},
   resources: {},
   hold: null,
+  disks: [],
   faults: [],
   repairs: [],
   dangers: [],

@@ -1,5 +1,6 @@
 import { MenuButton } from '../bar/MenuButton';
 import { StateMark } from '../bar/StateMark';
+import { DiskList } from '../disks/DiskList';
 import { useMessages } from '../messages';
 import { act } from '../state/actions';
 import { clusterPicture } from '../state/cluster';
@@ -29,6 +30,7 @@ export function MachineList() {
         ))}
       </ul>
       <ResourceList />
+      <DiskList />
       <ul>
         {Object.values(view.machines).map((machine) => (
           <li key={machine.name} className="machine-row">

@@ -1,6 +1,7 @@
 import { lazy, Suspense, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { ListIcon } from '../bar/icons';
 import { PopupMenu } from '../bar/PopupMenu';
+import { DiskRail } from '../disks/DiskRail';
 import { ScreeningBar } from '../lab/ScreeningBar';
 import { useMessages } from '../messages';
 import { act } from '../state/actions';
@@ -19,6 +20,7 @@ import '../styles/resources.css';
 
 const QuorumPanel = lazy(() => import('../why/QuorumPanel'));
 const Dangers = lazy(async () => ({ default: (await import('../faults/FaultBench')).Dangers }));
+const DiskPanel = lazy(() => import('../disks/DiskPanel'));
 const WhyPanel = lazy(() => import('../why/WhyPanel'));
 
 /** Beyond this width and height (CSS pixels) the drawing grows with its box, so far. */
@@ -70,6 +72,11 @@ export function PicturePanel() {
       {resource !== null && (
         <Suspense>
           <WhyPanel resource={resource} />
+        </Suspense>
+      )}
+      {selection?.kind === 'disk' && (
+        <Suspense>
+          <DiskPanel id={selection.disk} />
         </Suspense>
       )}
       {selection?.kind === 'quorum' && (
@@ -150,7 +157,7 @@ function Drawing(props: {
   const svg = useRef<SVGSVGElement>(null);
   const [size, setSize] = useState({ width: 0, height: 0 });
   const [menu, setMenu] = useState<{ machine: string; x: number; y: number } | null>(null);
-  const { machines, networks, resources, faults } = view;
+  const { machines, networks, disks, resources, faults } = view;
   // A large picture is for a lecture: everything in it is larger.
   const scale = Math.max(1, Math.min(SCALE_MAX, size.width / SCALE_FROM, size.height / SCALE_FROM));
   const trayLabel = textWidth(words.resource.tray, 11) + 10;
@@ -158,7 +165,7 @@ function Drawing(props: {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the scene depends on these parts of the view
   const scene = useMemo(
     () => sceneOf(view, size.width / scale, size.height / scale, { selected: resource, trayLabel }),
-    [machines, networks, resources, faults, size, resource, trayLabel],
+    [machines, networks, disks, resources, faults, size, resource, trayLabel],
   );
 
   useLayoutEffect(() => {
@@ -213,7 +220,9 @@ function Drawing(props: {
         viewBox={`0 0 ${size.width / scale} ${scene.height}`}
         role="group"
         aria-label={words.landmarks.picture}
-      />
+      >
+        <DiskRail scene={scene} showList={showList} />
+      </svg>
       {menu && machine && (
         <PopupMenu
           at={menu}

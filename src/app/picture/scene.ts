@@ -1,4 +1,5 @@
 import type { PublicView } from '../../engine/view';
+import { type DiskRows, diskRows } from '../disks/rows';
 import { clusterPicture } from '../state/cluster';
 import { type Card, placeCards } from './cards';
 import { type Chip, type More, type Stack, trayOf } from './chips';
@@ -20,6 +21,7 @@ export interface Scene {
   /** Where what isn't running lies; null when everything runs. */
   readonly tray: { readonly x: number; readonly y: number; readonly width: number; readonly height: number } | null;
   readonly rails: readonly Rail[];
+  readonly disks: DiskRows & { readonly top: number };
   readonly columns: readonly { readonly machine: string; readonly x: number; readonly y: number }[];
 }
 
@@ -46,8 +48,10 @@ export function sceneOf(view: PublicView, width: number, height: number, options
   const { islands, outside, hosts } = clusterPicture(view);
   const rows = seat(islands, outside, width);
   const networks = Object.values(view.networks);
+  const disks = diskRows(view.disks);
   const tries = FORMATS.filter(({ rails }) => !rails || height >= RAILS_FROM).map((format) => {
-    const railsHeight = format.rails && networks.length > 0 ? RAIL.head + networks.length * RAIL.height + 10 : 0;
+    const rowsHeight = (format.rails ? networks.length * RAIL.height : 0) + disks.height;
+    const railsHeight = rowsHeight > 0 ? RAIL.head + rowsHeight + 10 : 0;
     const tray = trayOf(view.resources, options.trayLabel ?? 0, width - 24, format.isLow ? 1 : 2);
     const trayHeight = tray.height === 0 ? 0 : tray.height + 10;
     const room = Math.max(0, height - railsHeight - trayHeight);
@@ -66,9 +70,11 @@ export function sceneOf(view: PublicView, width: number, height: number, options
     moved(card.stack, card.x - card.width / 2, card.y - card.height / 2 + card.face, card.face),
   );
   const lying = moved(tray, 12, top + 5);
-  const rails = format.rails ? { networks, machines } : { networks: [], machines: [] };
+  const rails = format.rails ? { networks, machines } : { networks: [], machines: disks.height > 0 ? machines : [] };
+  const disksTop = top + trayHeight + RAIL.head + rails.networks.length * RAIL.height;
   return {
-    height: Math.max(height, top + trayHeight),
+    height: Math.max(height, disks.height > 0 ? disksTop + disks.height : top + trayHeight),
+    disks: { ...disks, top: disksTop },
     cards,
     hulls: islands.flatMap((island) => outlineOf(island, bands, width)),
     links: linksOf(view, cards, top),

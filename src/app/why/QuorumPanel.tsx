@@ -2,69 +2,53 @@ import { useEffect, useState } from 'react';
 import type { QuorumExplanation, QuorumFlag } from '../../corosync/explanation';
 import type { QuorumAnswer } from '../../engine/protocol';
 import { CommandLine } from '../lab/CommandLine';
-import { useMessages } from '../messages';
 import { engine } from '../state/engine';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
+import { Explanation } from './Explanation';
 import { type QuorumWords, quorumWords } from './quorum-words';
-import './why.css';
 import './quorum.css';
 
 /** Options that can be tried out; the others need values of their own. */
 const SWITCHES = ['two_node', 'wait_for_all', 'auto_tie_breaker', 'last_man_standing'] as const;
 type Switch = (typeof SWITCHES)[number];
 
-const leave = () => useSession.setState({ selection: null });
-
 /** Why each partition has quorum or not, with the votes, and what other options would make of it. */
 export default function QuorumPanel() {
-  const page = useMessages();
   const words = quorumWords(useSettings((settings) => settings.language));
   const [supposed, setSupposed] = useState<Partial<Record<Switch, boolean>>>({});
   const answers = useQuorum(supposed);
   const isOn = (option: Switch) =>
     supposed[option] ?? answers?.[0]?.partition.flags.some((flag) => flag.option === option) ?? false;
   return (
-    <aside className="why quorum" aria-label={words.title} onKeyDown={(event) => event.key === 'Escape' && leave()}>
-      <header>
-        <h2>{words.title}</h2>
-        <span className="why-agent" />
-        <button type="button" className="icon-button" aria-label={page.app.close} onClick={leave}>
-          <svg viewBox="0 0 16 16" aria-hidden="true">
-            <path d="M4 4l8 8M12 4l-8 8" />
-          </svg>
-        </button>
-      </header>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
-      <section className="why-body" tabIndex={0} aria-label={words.title}>
-        {answers?.length === 0 && <p className="why-none">{words.none}</p>}
-        <div className="quorum-partitions">
-          {answers?.map(({ partition }) => (
-            <Partition key={partition.machines.join()} explanation={partition} words={words} />
+    <Explanation className="quorum" title={words.title}>
+      {answers?.length === 0 && <p className="why-none">{words.none}</p>}
+      <div className="quorum-partitions">
+        {answers?.map(({ partition }) => (
+          <Partition key={partition.machines.join()} explanation={partition} words={words} />
+        ))}
+      </div>
+      {answers && answers.length > 0 && (
+        <fieldset className="quorum-suppose">
+          <legend>{words.suppose}</legend>
+          {SWITCHES.map((option) => (
+            <label key={option}>
+              <input
+                type="checkbox"
+                checked={isOn(option)}
+                onChange={(event) => setSupposed({ ...supposed, [option]: event.target.checked })}
+              />
+              <span>
+                <code>{option}</code> {words.option[option]}
+              </span>
+            </label>
           ))}
-        </div>
-        {answers && answers.length > 0 && (
-          <fieldset className="quorum-suppose">
-            <legend>{words.suppose}</legend>
-            {SWITCHES.map((option) => (
-              <label key={option}>
-                <input
-                  type="checkbox"
-                  checked={isOn(option)}
-                  onChange={(event) => setSupposed({ ...supposed, [option]: event.target.checked })}
-                />
-                <span>
-                  <code>{option}</code> {words.option[option]}
-                </span>
-              </label>
-            ))}
-          </fieldset>
-        )}
-        {answers?.some((answer) => answer.supposed !== null) && (
-          <Supposed answers={answers} options={supposed} words={words} />
-        )}
-      </section>
-    </aside>
+        </fieldset>
+      )}
+      {answers?.some((answer) => answer.supposed !== null) && (
+        <Supposed answers={answers} options={supposed} words={words} />
+      )}
+    </Explanation>
   );
 }
 
