@@ -213,6 +213,8 @@ function hosts(): World {
         'network-manager',
         'firewalld',
         'open-iscsi',
+        'lsscsi',
+        'tree',
         ...(n === '4' ? ['targetcli-fb'] : []),
       ],
       users: [{ name: 'root', password: 'password' }],

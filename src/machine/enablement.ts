@@ -246,6 +246,7 @@ const PRESETS: readonly string[] = [
   'irqbalance.service',
   'iscsi.service',
   'iscsid.socket',
+  'multipathd.service',
   'libvirtd.service',
   'lvm2-monitor.service',
   'remote-fs.target',

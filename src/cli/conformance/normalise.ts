@@ -58,6 +58,7 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['latest word of qnetd', /(Vote:\t+)(?:No change|N?ACK) (?=\(N?ACK\)$)/gm, '$1'],
   ['port of a client', /(::ffff:[\d.]+:)\d+$/gm, '$1$PORT'],
   ['port of an initiator', /(?<=:3260 +[\d.]+:)\d{5}|\d{5}(?= +[\d.]+:3260)/g, '$PORT'],
+  ["milliseconds in a fence agent's log", /(\$DATE),\d{3}(?= [A-Z]+:)/g, '$1'],
   ['jiffies', /last rx \d+, last ping \d+, now \d+/g, 'last rx $TIME'],
   ['slot of a SCSI command', /\btag#\d+/g, 'tag#$N'],
   // The old corosync.conf is kept under the moment at which it was replaced.

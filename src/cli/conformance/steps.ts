@@ -114,11 +114,12 @@ class Replay {
     if (this.isTimed) await this.#awaitTurn(step);
     else if (!isCompared(step)) return null;
     const environment = Object.entries(step.env ?? {}).map(([name, value]) => `export ${name}='${value}'; `);
-    const command = environment.join('') + step.cmd.replace(DRAWN, (drawn) => this.#identifiers.get(drawn) ?? drawn);
+    const ours = (text: string) => text.replace(DRAWN, (drawn) => this.#identifiers.get(drawn) ?? drawn);
+    const command = environment.join('') + ours(step.cmd);
     if (step.pty) return this.#type(machine, command, step);
     const limit = step.timeout ? Math.round((step.secs ?? 0) * 1000) : LIMIT_MS;
     const result = await simulation.command(machine, command, {
-      stdin: step.stdin ?? '',
+      stdin: ours(step.stdin ?? ''),
       isTyped: step.stdin_tty ?? false,
       limit,
     });

@@ -13,6 +13,10 @@ const DEMO_UNITS = Object.entries({
   )
   .join('\n');
 
+const START_COROSYNC = `printf '%s\\n' 'totem {' 'version: 2' 'cluster_name: ha_cluster_lab' 'transport: knet' '}' 'nodelist {' \
+  ${[1, 2].map((n) => `'node {' 'ring0_addr: 192.168.90.1${n}0' 'name: node${n}' 'nodeid: ${n}' '}'`).join(' ')} '}' \
+  'quorum {' 'provider: corosync_votequorum' 'two_node: 1' 'wait_for_all: 0' '}' > /etc/corosync/corosync.conf; systemctl start corosync`;
+
 const COURSE_LV = '/dev/vg_ha_lvm/lv_ha_lvm';
 const COURSE_DIRECTORY = '/home/lvm_directory';
 const MOUNT_COURSE_LV = `mount ${COURSE_LV} ${COURSE_DIRECTORY}`;
@@ -39,6 +43,15 @@ export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
     ['node4', 'systemctl start firewalld; firewall-cmd --panic-on'],
   ],
   'iscsi_initiator:133': [['node4', 'firewall-cmd --panic-off; systemctl stop firewalld']],
+  'reservations_fence_scsi:5': [['node2', 'dmesg -C']],
+  // Nobody did this: the emulated node2 lost its connection under load, and these two steps never reached the target.
+  'reservations_fence_scsi:34': [['node2', 'echo offline > /sys/block/sdc/device/state']],
+  'reservations_fence_scsi:36': [['node2', 'echo running > /sys/block/sdc/device/state']],
+  'reservations_fence_scsi:42': [['node4', 'mkdir /etc/rtslib-fb-target/pr']],
+  'reservations_fence_scsi:48': [
+    ['node1', START_COROSYNC],
+    ['node2', `${START_COROSYNC}; sleep 10`],
+  ],
   'reservations_fence_scsi:1': [
     ['node2', 'echo InitiatorName=iqn.2023-02.com.example:node2.init > /etc/iscsi/initiatorname.iscsi'],
     ['node2', "sed -i -E '/^#node.session.auth.[a-z]+ /s/#//' /etc/iscsi/iscsid.conf"],

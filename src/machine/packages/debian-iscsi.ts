@@ -29,6 +29,7 @@ export const DEBIAN_ISCSI = {
     ],
     presets: ['rtslib-fb-targetctl.service'],
   },
+  lsscsi: { version: '0.31-1+b1', from: ['lsscsi'] },
   'open-iscsi': {
     version: '2.1.8-1+deb12u1',
     summary: 'iSCSI initiator tools',

@@ -220,6 +220,7 @@ const FURTHER: Readonly<Record<string, DebianEntry>> = {
   'libvirt-clients': { version: '9.0.0-4+deb12u2', from: ['libvirt-client'] },
   'libvirt-daemon-system': { version: '9.0.0-4+deb12u2', from: ['libvirt-daemon', 'libvirt-daemon-kvm', 'qemu-kvm'] },
   ...DEBIAN_ISCSI,
+  tree: { version: '2.1.0-1', from: ['tree'] },
   'qemu-utils': { version: '1:7.2+dfsg-7+deb12u12', from: ['qemu-img'] },
   virtinst: { version: '1:4.1.0-2', from: ['virt-install', 'osinfo-db'] },
 };

@@ -132,15 +132,4 @@ export const packages: readonly Package[] = [
   agent('virsh', ['fence_virsh'], 'Fence agent for virtual machines based on libvirt'),
   agent('vmware-rest', ['fence_vmware_rest'], 'Fence agent for VMWare with REST API'),
   agent('vmware-soap', ['fence_vmware_soap'], 'Fence agent for VMWare with SOAP API v4.1+'),
-  {
-    name: 'sg3_utils',
-    version: '1.47-9.el9',
-    architecture: 'x86_64',
-    repository: 'baseos',
-    download: 914,
-    installed: 3100,
-    summary: 'Utilities for devices that use SCSI command sets',
-    license: 'GPLv2+ and BSD',
-    files: ['sg_persist', 'sg_inq', 'sg_turs'].map((name) => program(`/usr/bin/${name}`, name)),
-  },
 ];

@@ -55,7 +55,10 @@ async function run(
   if (settings.has('version')) return print(process, `${VERSION}\n`);
   log.ready();
   log.quiet = settings.has('quiet');
-  if (!facts.actions.includes(asked)) throw new Failed(`Failed: Unrecognised action '${asked}'`, true);
+  log.verbose = settings.has('verbose');
+  // Every agent with plugs takes `list`, whether or not its metadata offers it.
+  if (!facts.actions.includes(asked) && !(asked === 'list' && needsPlug(facts)))
+    throw new Failed(`Failed: Unrecognised action '${asked}'`, true);
   settings.set('action', asked);
   if (asked === 'validate-all') return validate(process, settings, facts, log);
   for (const problem of problems(process, settings, facts)) throw new Failed(problem, true);

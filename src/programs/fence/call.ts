@@ -95,7 +95,8 @@ export function* problems(process: Process, settings: Settings, facts: FenceFact
   const identity = settings.get('identity_file');
   if (identity !== undefined && lookup(process.machine, absolute(process, identity))?.kind !== 'file')
     yield `Failed: Identity file ${identity} does not exist`;
-  if (needsPlug(facts) && !settings.has('plug') && !FOR_ALL.includes(settings.get('action') ?? ''))
+  // Agents that take a key instead of a plug see to that themselves.
+  if (needsPlug(facts) && !has('key') && !settings.has('plug') && !FOR_ALL.includes(settings.get('action') ?? ''))
     yield 'Failed: You have to enter plug number or machine identification';
   for (const option of facts.options) {
     const value = settings.get(option.key);

@@ -21,6 +21,8 @@ export interface Device {
   readonly changeNow?: (plug: string, to: PowerState) => Promise<boolean>;
   /** Off and on again in one go (`method=cycle`). */
   readonly cycle?: (plug: string) => Promise<boolean>;
+  /** `on` is carried out even where the state says so already. */
+  readonly repeatsOn?: boolean;
   readonly list?: () => Promise<readonly Outlet[]>;
 }
 
@@ -57,7 +59,8 @@ export class Operator {
     const state = this.device.state ? await this.#state() : null;
     if (this.device.state && state === null) fail('status');
     if (action === 'monitor') return 0;
-    if (action === state) return this.#done(`Already ${state.toUpperCase()}`);
+    if (action === state && !(state === 'on' && this.device.repeatsOn))
+      return this.#done(`Already ${state.toUpperCase()}`);
     if (action === 'on') {
       if (!(await this.#switch('on', 1 + seconds(this.settings, 'retry_on')))) fail('waitingOn');
       return this.#done('Powered ON');

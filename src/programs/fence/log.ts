@@ -13,7 +13,7 @@ export class Failed extends Error {
   }
 }
 
-const PRIORITY = { WARNING: 4, ERROR: 3 } as const;
+const PRIORITY = { DEBUG: 7, INFO: 6, WARNING: 4, ERROR: 3 } as const;
 
 /**
  * What agents write to their error stream and to the journal. Before an agent has read its options, nothing is set up: what it
@@ -23,6 +23,7 @@ export class AgentLog {
   #plain = false;
   #ready = false;
   quiet = false;
+  verbose = false;
 
   constructor(
     private readonly process: Process,
@@ -37,6 +38,7 @@ export class AgentLog {
   /** `message`: without line end; agents leave an empty line behind most of what they say. */
   async say(level: keyof typeof PRIORITY, message: string): Promise<void> {
     const { process } = this;
+    if (PRIORITY[level] > PRIORITY.WARNING && !this.verbose) return;
     if (!this.#ready) this.#plain = true;
     if (this.#plain) await process.stderr.write(`${level}:root:${message}\n`);
     if (!this.#ready) return;

@@ -8,6 +8,7 @@ const alike = (names: string, load: () => Promise<Program>) =>
 export const manifest: Manifest = {
   programs: {
     fence_sbd: { load: async () => (await import('./sbd')).fenceSbd },
+    fence_scsi: { load: async () => (await import('./scsi')).fenceScsi },
     fence_virsh: { load: async () => (await import('./virsh')).fenceVirsh },
     ...alike(
       'fence_ipmilan fence_idrac fence_ilo3 fence_ilo4 fence_ilo5 fence_imm',

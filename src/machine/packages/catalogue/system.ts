@@ -145,7 +145,7 @@ export const system: readonly Package[] = [
     summary: 'Rule-based device node and kernel event manager',
     license: 'LGPLv2+',
     source: 'systemd-252-13.el9',
-    files: programs('/usr/bin', 'udevadm'),
+    files: [...programs('/usr/bin', 'udevadm'), ...programs('/usr/lib/udev', 'scsi_id')],
   },
   {
     ...baseos,

@@ -1,0 +1,25 @@
+import { type BlockDriver, ioFailure, type Place, placeOf, readRange, writeRange } from './io';
+
+/** The path that requests take. One that only doesn't answer is waited for, until its session gives up. */
+export function activePath({ world, machine, device }: Place): Place | undefined {
+  return device.below.map((name) => placeOf(world, machine, name)).find((path) => ioFailure(path, 'read') !== 'EIO');
+}
+
+/** Whether I/O waits where no path works. */
+export function isQueueing({ world: { now }, device }: Place<'multipath'>): boolean {
+  const { patience, lostAt = now } = device.backing;
+  return patience === null || now - lostAt < patience;
+}
+
+export const multipath: BlockDriver<'multipath'> = {
+  failure(place, access) {
+    const path = activePath(place);
+    return !path && isQueueing(place) ? 'blocked' : ioFailure(path, access);
+  },
+  read: (place, range) => readRange(activePath(place), range),
+  write: (place, range, extents) => void writeRange(activePath(place), range, extents),
+  refused(place, range) {
+    const path = activePath(place);
+    if (ioFailure(path, 'write')) writeRange(path, range, []);
+  },
+};
