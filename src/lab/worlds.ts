@@ -188,7 +188,7 @@ const LOCAL_HOSTS = `127.0.0.1   localhost localhost.localdomain localhost4 loca
 ::1         localhost localhost.localdomain localhost6 localhost6.localdomain6
 `;
 
-const DISK_TOOLS = ['parted', 'gdisk', 'xfsprogs', 'e2fsprogs', 'dosfstools', 'gfs2-utils'];
+const DISK_TOOLS = ['parted', 'gdisk', 'xfsprogs', 'e2fsprogs', 'dosfstools', 'gfs2-utils', 'drbd-utils'];
 
 /**
  * The machines on which storage and host tools were recorded (`oracle/host/README`): Debian guests with one NIC, and the

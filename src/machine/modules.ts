@@ -1,7 +1,15 @@
 /** The kernel's modules. /proc/modules is the list of those that are loaded. */
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { exists, makeDirectory, placeInode, readFileIfThere, removeDirectory, writeFile } from './files';
+import {
+  exists,
+  makeDirectory,
+  placeInode,
+  readFileIfThere,
+  removeDirectory,
+  removeFileIfThere,
+  writeFile,
+} from './files';
 import { kernelLog } from './log';
 
 const LIST = '/proc/modules';
@@ -32,12 +40,33 @@ const LOADABLE: Readonly<Record<string, readonly [number, readonly string[]]>> =
 const linesOf = (machine: Machine): string[] => readFileIfThere(machine, LIST)?.match(/.+\n/g) ?? [];
 const isLoaded = (machine: Machine, name: string) => linesOf(machine).some((line) => line.startsWith(`${name} `));
 
+export const moduleNeeds = (name: string): readonly string[] => LOADABLE[name]?.[1] ?? [];
+
+/** Debian's kernel brings DRBD along; on CentOS it is a package of ELRepo. */
+export const drbdVersion = ({ distribution }: Machine): string => (distribution === 'debian-12' ? '8.4.11' : '9.1.14');
+
+/** Writes /proc/drbd: the module's version, and below it what DRBD has to tell. */
+export function writeProcDrbd(world: World, machine: Machine, text = ''): void {
+  const version = drbdVersion(machine);
+  const more =
+    version < '9'
+      ? '(api:1/proto:86-101)\nsrcversion: F73C670A7EC572DB9CF3E5B '
+      : `(api:2/proto:86-121)\nTransports (api:18): tcp (${version})`;
+  writeFile(machine, '/proc/drbd', `version: ${version} ${more}\n${text}`, {
+    time: world.epoch + world.now,
+    mode: 0o444,
+  });
+}
+
 export function hasModule(machine: Machine, name: string): boolean {
+  if (name === 'drbd' && machine.distribution !== 'debian-12' && !machine.packages['kmod-drbd9x'])
+    return isLoaded(machine, name);
   return Object.hasOwn(LOADABLE, name) || isLoaded(machine, name);
 }
 
 export function isModuleInUse(machine: Machine, name: string): boolean {
   if (name === 'dlm' && (machine.dlm?.daemon || machine.dlm?.lockspaces.length)) return true;
+  if (name === 'drbd') return Object.keys(machine.drbd ?? {}).length > 0;
   if (Object.values(machine.volumes ?? {}).some(({ type }) => type === name)) return true;
   return Object.entries(LOADABLE).some(([other, [, needs]]) => needs.includes(name) && isLoaded(machine, other));
 }
@@ -51,6 +80,7 @@ export function loadModule(world: World, machine: Machine, name: string): void {
   for (const other of needs.toReversed()) loadModule(world, machine, other);
   writeFile(machine, LIST, [`${name} ${size} 0 - Live 0x0000000000000000\n`, ...linesOf(machine)].join(''), { time });
   if (GREETINGS[name]) kernelLog(world, machine.name, GREETINGS[name]);
+  if (name === 'drbd') writeProcDrbd(world, machine);
   if (name !== 'dlm' || exists(machine, MISC)) return;
   makeDirectory(machine, MISC, { time });
   for (const [at, node] of ['dlm-control', 'dlm-monitor', 'dlm_plock'].entries())
@@ -72,6 +102,7 @@ export function unloadModule(world: World, machine: Machine, name: string): void
       .join(''),
     { time },
   );
+  if (name === 'drbd') removeFileIfThere(machine, '/proc/drbd', time);
   if (name === 'dlm' && exists(machine, `${MISC}/dlm-control`))
     removeDirectory(machine, MISC, { time, recursive: true });
 }

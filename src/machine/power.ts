@@ -129,6 +129,7 @@ function dropRuntime(world: World, machine: Machine): void {
   delete machine.devices;
   delete machine.sbd;
   delete machine.dlm;
+  delete machine.drbd;
   delete machine.qdevice;
   delete machine.qnetd;
   delete machine.lio;

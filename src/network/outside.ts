@@ -22,6 +22,8 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   'www.centos.org': ['203.0.113.13'],
   'mirrors.fedoraproject.org': ['203.0.113.14'],
   'builder.libguestfs.org': ['203.0.113.15'],
+  'elrepo.org': ['203.0.113.26'],
+  'www.elrepo.org': ['203.0.113.26'],
   'example.com': ['203.0.113.80'],
   'www.example.com': ['203.0.113.80'],
   'clusterlabs.org': ['203.0.113.81'],

@@ -1,5 +1,6 @@
 import type { CorosyncState } from './corosync';
 import type { DlmState } from './dlm';
+import type { DrbdResource } from './drbd';
 import type { PendingEvent } from './event';
 import type { Directory, RegularFile } from './file';
 import type { Graft, Volume } from './filesystem';
@@ -109,6 +110,8 @@ export interface Machine {
   sbd?: SbdState;
   /** Once dlm_controld has run in this boot. */
   dlm?: DlmState;
+  /** By name. */
+  drbd?: Record<string, DrbdResource>;
   /** While corosync-qdevice runs. */
   qdevice?: QdeviceState;
   /** While corosync-qnetd runs. */

@@ -12,6 +12,7 @@ export const RESTART_PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   'ocf:heartbeat:nfsnotify': [],
   'ocf:heartbeat:nginx': ['configfile'],
   'ocf:heartbeat:postfix': ['config_dir'],
+  'ocf:linbit:drbd': ['drbd_resource'],
   'ocf:pacemaker:Dummy': ['state'],
   'ocf:pacemaker:HealthCPU': ['state'],
   'ocf:pacemaker:HealthSMART': ['state'],

@@ -17,6 +17,9 @@ const START_COROSYNC = `printf '%s\\n' 'totem {' 'version: 2' 'cluster_name: ha_
   ${[1, 2].map((n) => `'node {' 'ring0_addr: 192.168.90.1${n}0' 'name: node${n}' 'nodeid: ${n}' '}'`).join(' ')} '}' \
   'quorum {' 'provider: corosync_votequorum' 'two_node: 1' 'wait_for_all: 0' '}' > /etc/corosync/corosync.conf; systemctl start corosync`;
 
+const DRBD_RESOURCE = `echo 'resource r0 { protocol C; device /dev/drbd0; disk /dev/vdc; meta-disk internal;
+  on node1 { address 192.168.90.110:7788; } on node2 { address 192.168.90.120:7788; } }' > /etc/drbd.d/r0.res`;
+
 const COURSE_LV = '/dev/vg_ha_lvm/lv_ha_lvm';
 const COURSE_DIRECTORY = '/home/lvm_directory';
 const MOUNT_COURSE_LV = `mount ${COURSE_LV} ${COURSE_DIRECTORY}`;
@@ -56,6 +59,14 @@ export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
     ['node2', 'echo InitiatorName=iqn.2023-02.com.example:node2.init > /etc/iscsi/initiatorname.iscsi'],
     ['node2', "sed -i -E '/^#node.session.auth.[a-z]+ /s/#//' /etc/iscsi/iscsid.conf"],
     ['node2', 'iscsiadm -m discovery -t st -p 192.168.90.140 --login'],
+  ],
+
+  'gfs2_single_node:1': [
+    ['node4', 'vgcreate local_vg /dev/vdc; lvcreate -y -L 600M -n lv local_vg; mkdir -p /mnt/data'],
+  ],
+  'drbd:6': [
+    ['node1', DRBD_RESOURCE],
+    ['node2', DRBD_RESOURCE],
   ],
 
   'agents_filesystem:1': [

@@ -201,6 +201,7 @@ const FURTHER: Readonly<Record<string, DebianEntry>> = {
     without: ['lvmdevices', 'vgimportdevices', 'devices'],
   },
   parted: { version: '3.5-3', from: ['parted'] },
+  'drbd-utils': { version: '9.22.0-1', from: ['drbd9x-utils'] },
   gdisk: { version: '1.0.9-2.1', from: ['gdisk'] },
   xfsprogs: { version: '6.1.0-1', from: ['xfsprogs'] },
   e2fsprogs: { version: '1.47.0-2', from: ['e2fsprogs'] },

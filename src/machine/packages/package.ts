@@ -43,6 +43,7 @@ export type RepositoryId =
   | 'highavailability'
   | 'resilientstorage'
   | 'extras-common'
+  | 'elrepo'
   | 'centos-openstack-zed';
 
 /** A package as a repository offers it. */

@@ -1,15 +1,18 @@
 import { baseName } from '../../machine/files';
+import { layoutOf } from '../../storage/drbd/metadata';
 import { chooseFields, type Field, listing } from '../kit/listing';
 import { optionList } from '../kit/options';
 import { refuse } from '../kit/refusal';
 import { RawDevice } from '../storage/raw-device';
-import { utilLinuxTool, wrongUsage } from '../storage/util-linux';
+import { isDebian, utilLinuxTool, wrongUsage } from '../storage/util-linux';
 import { informKernel, SECTOR } from './label';
 
 /** The bytes by which a content is known. */
 interface Magic {
   readonly disk: RawDevice;
   readonly type: string;
+  /** Where the content begins. */
+  readonly start: number;
   readonly offset: number;
   readonly bytes: string;
 }
@@ -24,8 +27,15 @@ const MARKS: Readonly<Record<string, readonly [offset: number, bytes: string]>> 
   LVM2: [0x218, 'LVM2 001'],
 };
 
+/** DRBD's metadata lies at the end, beside whatever the device begins with. */
+function drbdMagic(disk: RawDevice): Magic[] {
+  const start = layoutOf(disk.device).metaOffset;
+  const bytes = `\x83\x74\x02${isDebian(disk.process) ? '\x6b' : '\x6d'}`;
+  return disk.content(start)?.kind === 'drbd' ? [{ disk, type: 'drbd', start, offset: start + 0x3c, bytes }] : [];
+}
+
 function magicsOf(disk: RawDevice): Magic[] {
-  const magic = (type: string, offset: number, bytes: string) => ({ disk, type, offset, bytes });
+  const magic = (type: string, offset: number, bytes: string) => ({ disk, type, start: 0, offset, bytes });
   const content = disk.content();
   if (content?.kind === 'partitions') {
     if (content.scheme === 'dos') return [magic('dos', ...BOOT_MARK)];
@@ -49,8 +59,8 @@ const FIELDS: readonly Field<Magic>[] = [
   { name: 'DEVICE', value: ({ disk }) => baseName(disk.path) },
   { name: 'OFFSET', value: ({ offset }) => `0x${offset.toString(16)}` },
   { name: 'TYPE', value: ({ type }) => type },
-  { name: 'UUID', value: ({ disk }) => disk.signature()?.uuid ?? '' },
-  { name: 'LABEL', value: ({ disk }) => disk.signature()?.label ?? '' },
+  { name: 'UUID', value: ({ disk, start }) => disk.signature(start)?.uuid ?? '' },
+  { name: 'LABEL', value: ({ disk, start }) => disk.signature(start)?.label ?? '' },
 ];
 
 const hex = (number: number, digits: number) => number.toString(16).padStart(digits, '0');
@@ -84,7 +94,9 @@ export const wipefs = utilLinuxTool(
     for (const path of given.operands) {
       const complaint = (reason: string) => `wipefs: error: ${path}: probing initialization failed: ${reason}`;
       const disk = await RawDevice.open(process, path, complaint);
-      const magics = magicsOf(disk).filter(({ type }) => given.value('types')?.split(',').includes(type) ?? true);
+      const magics = [...drbdMagic(disk), ...magicsOf(disk)].filter(
+        ({ type }) => given.value('types')?.split(',').includes(type) ?? true,
+      );
       if (!given.has('all')) {
         found.push(...magics);
         continue;
@@ -99,8 +111,10 @@ export const wipefs = utilLinuxTool(
         await process.stderr.write(`${nested.join('')}wipefs: Use the --force option to force erase.\n`);
         continue;
       }
-      const failure = given.has('no-act') ? undefined : await disk.write(null);
-      if (failure) refuse(`wipefs: ${path}: failed to erase ${magics[0]?.type} magic string: ${failure}`);
+      for (const { type, start } of given.has('no-act') ? [] : magics) {
+        const failure = await disk.write(null, start);
+        if (failure) refuse(`wipefs: ${path}: failed to erase ${type} magic string: ${failure}`);
+      }
       if (!disk.isBusy) informKernel(disk);
       if (!given.has('quiet')) await process.stdout.write(magics.map(erased).join(''));
       if (rereads) await process.stdout.write(`${path}: calling ioctl to re-read partition table: Success\n`);

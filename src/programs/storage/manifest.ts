@@ -14,6 +14,7 @@ export const manifest: Manifest = {
     losetup: { load: async () => (await import('./losetup')).losetup },
     lsblk: { load: async () => (await import('./lsblk')).lsblk },
     lsof: { load: async () => (await import('./lsof')).lsof },
+    modinfo: { load: async () => (await import('./modinfo')).modinfo },
     mount: { load: async () => (await import('./mount')).mount },
     mountpoint: { load: async () => (await import('./findmnt')).mountpoint },
     swapoff: { load: async () => (await import('./swapon')).swapoff },

@@ -1,0 +1,59 @@
+import { randomHex } from '../../kernel/random';
+import type { DrbdMetadata } from '../../world/drbd';
+import type { BlockDevice } from '../../world/storage';
+import type { World } from '../../world/world';
+
+export const KIB = 1024;
+/** The generation of a copy that has never held data. */
+export const JUST_CREATED = '0000000000000004';
+const NO_UUID = '0'.repeat(16);
+export const ACTIVITY_LOG_KIB = 32;
+const SUPERBLOCK_KIB = 4;
+const HISTORY_LENGTH = 32;
+
+/** Internal metadata takes the end of the device: a bit for each 4 KiB, the activity log, the superblock. */
+export function layoutOf(device: BlockDevice, metaDevice = device.name) {
+  const whole = Math.floor(device.size / (4 * KIB)) * 4;
+  const bitmap = Math.ceil(whole / 2 ** 17) * 4;
+  if (metaDevice !== device.name) return { bitmap, room: whole, metaOffset: 0 };
+  return {
+    bitmap,
+    room: whole - bitmap - ACTIVITY_LOG_KIB - SUPERBLOCK_KIB,
+    metaOffset: (whole - SUPERBLOCK_KIB) * KIB,
+  };
+}
+
+/** Begins a generation that the peer doesn't have, unless this is one already. */
+export function diverge(world: World, meta: DrbdMetadata): void {
+  if (meta.base) return;
+  meta.base = { uuid: meta.current, time: world.now };
+  meta.current = randomHex(world, 16).toUpperCase();
+}
+
+const ancestors = ({ base, history }: DrbdMetadata) =>
+  [...(base ? [base.uuid] : []), ...history].filter((uuid) => uuid !== JUST_CREATED);
+
+/** Both copies hold the source's data now. */
+export function converge(source: DrbdMetadata, target: DrbdMetadata): void {
+  const history = ancestors(source).slice(0, HISTORY_LENGTH);
+  for (const meta of [source, target]) {
+    Object.assign(meta, { current: source.current, history: [...history], state: 'UpToDate', outOfSync: 0 });
+    delete meta.base;
+  }
+}
+
+/** How one copy stands to another. `split`: each has changes since a generation that they shared. */
+export function compare(own: DrbdMetadata, other: DrbdMetadata): 'same' | 'newer' | 'older' | 'split' | 'unrelated' {
+  const [ownLine, otherLine] = [own, other].map((meta) => [meta.current, ...ancestors(meta)]) as [string[], string[]];
+  const isBlank = own.current === JUST_CREATED || other.current === JUST_CREATED;
+  if (!isBlank && !ownLine.some((uuid) => otherLine.includes(uuid))) return 'unrelated';
+  if (own.state === 'Inconsistent') return other.state === 'Inconsistent' ? 'same' : 'older';
+  if (other.state === 'Inconsistent') return 'newer';
+  if (own.current === other.current) return 'same';
+  return ownLine.includes(other.current) ? 'newer' : otherLine.includes(own.current) ? 'older' : 'split';
+}
+
+/** Current, bitmap and two of the history, as the log and get-gi show them. */
+export function showGenerations({ current, base, history }: DrbdMetadata): string {
+  return [current, base?.uuid, history[0], history[1]].map((uuid) => uuid ?? NO_UUID).join(':');
+}

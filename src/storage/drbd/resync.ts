@@ -1,0 +1,140 @@
+import { schedule } from '../../kernel/events';
+import { readQuantity } from '../../machine/quantity';
+import { ioFailure, readRange, writeRange } from '../io';
+import { converge, KIB } from './metadata';
+import {
+  type Address,
+  type Attached,
+  addressOf,
+  callHandler,
+  isAttached,
+  lowerOf,
+  partnerOf,
+  publish,
+  type Side,
+  say,
+  sizeOf,
+  timerOf,
+} from './side';
+
+declare module '../../kernel/events' {
+  interface EventMap {
+    /** A source has sent, or compared, for `seconds` more. */
+    'drbd.progress': Address & { seconds: number };
+  }
+}
+
+/** KiB a second that the rate controller reaches with the default buffers. */
+const USUAL_RATE = 40 * KIB;
+/** A slow resync isn't looked at each second. */
+const MOST_STEPS = 500;
+
+/** `10M` as KiB a second. */
+export const readRate = (text: string): number | undefined =>
+  readQuantity(text, { units: { '': 1, k: 1, m: KIB, g: KIB ** 2 }, anyCase: true });
+
+/** The target asks for the blocks, so its options count. resync-rate holds only with the controller turned off. */
+function rateOf({ resource: { options } }: Side): number {
+  return (
+    readRate(options['c-plan-ahead'] === '0' ? (options['resync-rate'] ?? '250') : (options['c-max-rate'] ?? '')) ||
+    USUAL_RATE
+  );
+}
+
+/** Lets the side that leads a resync or a verify go on with it. */
+export function proceed(side: Side): void {
+  const { sync } = side.resource;
+  if (sync?.state !== 'SyncSource' && sync?.state !== 'VerifyS') return;
+  const seconds = Math.min(60, Math.ceil(sync.total / sync.rate / MOST_STEPS));
+  schedule(
+    side.world,
+    Math.ceil(1000 * Math.min(seconds, sync.left / sync.rate)),
+    'drbd.progress',
+    { ...addressOf(side), seconds },
+    timerOf(side, 'progress'),
+  );
+}
+
+const course = (target: Side, total: number) => ({ total, left: total, rate: rateOf(target), began: target.world.now });
+
+/** `least`: KiB to send even where the bitmaps mark less. */
+export function startResync(source: Attached, target: Attached, least = 0): void {
+  const [from, to] = [source.resource.disk.meta, target.resource.disk.meta];
+  const total = Math.min(from.size ?? 0, Math.max(least, from.outOfSync, to.outOfSync));
+  Object.assign(from, { state: 'UpToDate', outOfSync: total });
+  Object.assign(to, { state: 'Inconsistent', outOfSync: total });
+  source.resource.sync = { state: 'SyncSource', ...course(target, total) };
+  target.resource.sync = { state: 'SyncTarget', ...course(target, total) };
+  callHandler(target, 'before-resync-target');
+  publish(source);
+  for (const side of [source, target])
+    say(
+      side,
+      'device',
+      `Began resync as ${side.resource.sync?.state} (will sync ${total} KB [${Math.ceil(total / 4)} bits set]).`,
+    );
+  proceed(source);
+}
+
+export function startVerify(source: Side, target: Side): void {
+  source.resource.sync = { state: 'VerifyS', ...course(source, sizeOf(source)) };
+  target.resource.sync = { state: 'VerifyT', ...course(source, sizeOf(source)) };
+  say(source, 'device', 'Starting Online Verify from sector 0');
+  proceed(source);
+}
+
+const wholeOf = (side: Side) => ({ start: 0, end: sizeOf(side) * KIB });
+
+/** The contents cross at the end, all at once: until then the target is Inconsistent and nobody reads it. */
+function endResync(source: Attached, target: Attached): void {
+  writeRange(lowerOf(target), wholeOf(source), readRange(lowerOf(source), wholeOf(source)));
+  converge(source.resource.disk.meta, target.resource.disk.meta);
+  callHandler(target, 'after-resync-target');
+  callHandler(source, 'unfence-peer');
+}
+
+function endVerify(source: Attached, target: Attached): void {
+  const [own = [], other = []] = [source, target].map((side) =>
+    readRange(lowerOf(side), wholeOf(side)).map((extent) => JSON.stringify(extent)),
+  );
+  const blocks = Math.max(own.length, other.length) - own.filter((extent) => other.includes(extent)).length;
+  for (const side of blocks > 0 ? [source, target] : []) {
+    side.resource.disk.meta.outOfSync = 4 * blocks;
+    say(side, 'device', `Online verify found ${blocks} 4k blocks out of sync!`);
+    callHandler(side, 'out-of-sync');
+  }
+}
+
+export function progress(source: Side, seconds: number): void {
+  const { sync } = source.resource;
+  const target = partnerOf(source);
+  if (!sync || sync.pausedBy || sync.state === 'SyncTarget' || !isAttached(source)) return;
+  if (!isAttached(target) || ioFailure(lowerOf(source), 'read') || ioFailure(lowerOf(target), 'write')) {
+    schedule(source.world, 5000, 'drbd.progress', { ...addressOf(source), seconds }, timerOf(source, 'progress'));
+    return;
+  }
+  const isResync = sync.state === 'SyncSource';
+  const done = Math.min(sync.left, sync.rate * seconds);
+  const left = sync.left - done;
+  source.resource.counters.read += done;
+  if (isResync) {
+    source.resource.counters.sent += done;
+    target.resource.counters.received += done;
+    target.resource.counters.written += done;
+  }
+  const took = Math.max(1, Math.round((source.world.now - sync.began) / 1000));
+  for (const side of [source, target]) {
+    if (isResync) side.resource.disk.meta.outOfSync = left;
+    Object.assign(side.resource.sync ?? {}, { left, rate: rateOf(isResync ? target : source) });
+    if (left > 0) continue;
+    say(
+      side,
+      'device',
+      `${isResync ? 'Resync' : 'Online verify'} done (total ${took} sec; paused 0 sec; ${Math.floor(sync.total / took)} K/sec)`,
+    );
+    delete side.resource.sync;
+  }
+  if (left === 0) (isResync ? endResync : endVerify)(source, target);
+  publish(source);
+  proceed(source);
+}
