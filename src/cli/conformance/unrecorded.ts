@@ -61,6 +61,11 @@ export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
     ['node2', 'iscsiadm -m discovery -t st -p 192.168.90.140 --login'],
   ],
 
+  'filesystems:1': [
+    ['node1', "systemctl stop lvmlockd; sed -i 's/use_lvmlockd = 1/use_lvmlockd = 0/' /etc/lvm/lvm.conf"],
+    ['node1', 'wipefs -a /dev/sdc; parted -s /dev/sdb name 1 primary; pvcreate /dev/sda1 /dev/sdb1'],
+    ['node1', 'vgcreate ha_vg /dev/sda1; lvcreate -y -L 500M -n ha_lv ha_vg; wipefs -a /dev/ha_vg/ha_lv; dmesg -C'],
+  ],
   'gfs2_single_node:1': [
     ['node4', 'vgcreate local_vg /dev/vdc; lvcreate -y -L 600M -n lv local_vg; mkdir -p /mnt/data'],
   ],

@@ -110,6 +110,7 @@ export function meet(a: Side, b: Side): void {
     const { resource } = side;
     resource.peer = { ...addressOf(other), session, role: other.resource.role, disk: diskState(other.resource) };
     delete resource.fencing;
+    Object.assign(resource.counters, { sent: 0, received: 0 });
     if (resource.link) resource.link.discardsData = false;
     if (!isAttached(side) || size === undefined) continue;
     const { meta } = side.resource.disk;

@@ -61,12 +61,15 @@ export function cellsOf(label: Label, span: Span | Entry): string[] {
   return [node, ...(label.scheme === 'dos' ? [boot, ...spanCells(span), id] : spanCells(span)), type];
 }
 
+/** What a column takes at least, once one of its texts is as wide as its heading. */
+const WIDTHS: Readonly<Record<string, number>> = { Device: 10, End: 5, Size: 5 };
+
 function tableOf({ disk }: Label, columns: readonly Column[], rows: readonly string[][]): string {
   if (rows.length === 0) return '';
-  // A size that fills its heading gets a cell more.
-  const sized = columns.map((column, at) =>
-    column.heading === 'Size' && rows.some((row) => row[at]?.length === 4) ? { ...column, least: 5 } : column,
-  );
+  const sized = columns.map((column, at) => {
+    const isFilled = rows.some((row) => (row[at]?.length ?? 0) >= column.heading.length);
+    return { ...column, least: isFilled ? (WIDTHS[column.heading] ?? 0) : 0 };
+  });
   const [head = '', ...lines] = tableLines({ ...utilLinux, between: '\t' }, sized, rows);
   const headings = head.split('\t').map((heading) => marked(disk.process, heading));
   return `\n${[headings.join(' '), ...lines].join('\n').replaceAll('\t', ' ')}\n`;
