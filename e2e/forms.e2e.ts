@@ -1,6 +1,11 @@
-import { existsSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { devices, expect, test } from '@playwright/test';
+import { unzipSync } from 'fflate';
 import { Student } from './student';
 
 const ONE_FILE = 'dist-file/quorate.html';
@@ -15,6 +20,28 @@ test('the page in one file runs without a server', async ({ page }) => {
     await student.type('dnf install -y httpd >/dev/null; systemctl start httpd; curl -sI localhost', 'node1'),
   ).toContain('403 Forbidden');
   await expect(page.locator('[data-goal]').first()).toBeVisible();
+});
+
+test('the zip runs in a folder of any web server', async ({ page }) => {
+  execFileSync(process.execPath, ['tools/run.mjs', 'tools/zip.ts']);
+  const files = unzipSync(readFileSync('quorate.zip'));
+  const types: Record<string, string> = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css' };
+  const server = createServer(({ url = '' }, response) => {
+    const name = url.replace('/course/', '').replace(/\/$/, '/index.html');
+    response.writeHead(files[name] ? 200 : 404, { 'content-type': types[extname(name)] ?? 'application/octet-stream' });
+    response.end(files[name]);
+  });
+  await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
+  try {
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/course/quorate/`);
+    const student = new Student(page);
+    await student.prompt('node1');
+    await student.sit('node1');
+    expect(await student.type('rpm -q bash', 'node1')).toContain('bash-5');
+    await expect(page.locator('[data-goal]').first()).toBeVisible();
+  } finally {
+    server.close();
+  }
 });
 
 test('once loaded the page opens without a network', async ({ page, context }) => {

@@ -26,7 +26,6 @@ test('a lab that begins with a running cluster: scores are set, both resources m
     await page.getByRole('button', { name: 'Watch it in the picture' }).first().click();
     await expect(page.locator('.screening')).toContainText('at the end', { timeout: 60_000 });
     await expect(standby).toBeAttached();
-    await page.screenshot({ path: '/tmp/people/exam.png' });
     await page.getByRole('button', { name: 'Back to my cluster' }).click();
     await expect(standby).not.toBeAttached();
   });
