@@ -36,7 +36,6 @@ test('closing the tab loses nothing: the last command, undo steps, history and s
   await first.page.waitForTimeout(1_000);
   await first.type('echo two > /root/note', 'node1');
   await expect(saved(first.page)).toBeVisible();
-  await first.page.waitForTimeout(2_600);
   await first.page.close({ runBeforeUnload: true });
 
   const again = new Student(await context.newPage());

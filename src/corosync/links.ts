@@ -40,13 +40,15 @@ const FRESH_MS = 1000;
 /** Sets up the links of a daemon that starts or whose nodelist changed; links that stay keep their state. */
 export function configureLinks(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
-  const me = corosync.settings.nodes.find((node) => node.nodeId === corosync.nodeId);
+  const settings = plain(corosync.settings);
+  const numbers = linkNumbers(settings);
+  const me = settings.nodes.find((node) => node.nodeId === corosync.nodeId);
   const before = corosync.links;
   const links: typeof before = {};
-  for (const node of corosync.settings.nodes) {
+  for (const node of settings.nodes) {
     if (node.nodeId === corosync.nodeId) continue;
     const ofPeer: Record<string, LinkState> = {};
-    for (const number of linkNumbers(corosync.settings)) {
+    for (const number of numbers) {
       const localAddress = addressOf(world, machine.name, me?.addresses[number]);
       const remoteAddress = addressOf(world, machine.name, node.addresses[number]);
       if (localAddress === null || remoteAddress === null) continue;
@@ -103,7 +105,8 @@ export function examineLinks(world: World): void {
       for (const [number, link] of Object.entries(links)) {
         const other = byNode.get(peer)?.find((each) => holdsLink(each, number, link.remoteAddress));
         const settings = machine.corosync.settings.totem.interfaces[number];
-        if (!settings) continue;
+        // Nobody was there, and nobody is.
+        if (!settings || (!other && !link.passes && !link.sends)) continue;
         const now = passage(view, machine, other, number, link, settings);
         if (now.passes === link.passes && now.sends === link.sends) continue;
         const changing = world.machines[machine.name]?.corosync?.links[peer]?.[number] as LinkState;

@@ -1,5 +1,5 @@
 import { isDraft, original } from 'mutative';
-import { plain } from '../kernel/plain';
+import { peek, plain } from '../kernel/plain';
 import type { CorosyncNode, CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -30,11 +30,11 @@ export type Daemon = Pick<CorosyncMachine, 'name' | 'power' | 'corosync'>;
 /** All daemons that take part, as they are now, ascending by node id, then by name. */
 export function liveDaemons(world: World): Daemon[] {
   // Not the whole machines: a log that has just grown would be copied.
-  const daemons = Object.values(world.machines).map(({ name, power, corosync }) => ({
-    name,
-    power,
-    corosync: plain(corosync),
-  }));
+  const { machines } = world;
+  const daemons = Object.keys(machines).map((name) => {
+    const { power, corosync } = peek(machines, name) as Machine;
+    return { name, power, corosync: plain(corosync) };
+  });
   return ordered(daemons);
 }
 

@@ -1,6 +1,7 @@
 /** Entering a new ring, and what follows: the services synchronize, then clients hear of it. */
 import { schedule } from '../kernel/events';
 import { record } from '../kernel/history';
+import { peek } from '../kernel/plain';
 import { randomInteger } from '../kernel/random';
 import { rawByte } from '../machine/bytes';
 import { writeFile } from '../machine/files';
@@ -104,7 +105,7 @@ function rememberMembers(
   const { corosync } = machine;
   const daemons = liveDaemons(world);
   for (const nodeId of corosync.totem.members) {
-    const known = corosync.known[nodeId];
+    const known = peek(corosync.known, String(nodeId));
     const daemon = nodeId === corosync.nodeId ? machine : daemons.find((each) => each.corosync.nodeId === nodeId);
     corosync.known[nodeId] = {
       machine: daemon?.name ?? known?.machine ?? '',
@@ -126,7 +127,7 @@ function knetAddresses(machine: CorosyncMachine, nodeId: number): string {
   const addresses =
     nodeId === corosync.nodeId
       ? Object.entries(corosync.localAddresses)
-      : Object.entries(corosync.links[nodeId] ?? {}).map(([number, link]) => [number, link.remoteAddress]);
+      : Object.entries(peek(corosync.links, String(nodeId)) ?? {}).map(([number, link]) => [number, link.remoteAddress]);
   return addresses.map(([number, address]) => `r(${number}) ip(${address}) `).join('');
 }
 

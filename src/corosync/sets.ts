@@ -1,15 +1,18 @@
 /** Sets of node ids as ascending lists. */
+import { plain } from '../kernel/plain';
 
 export function union(a: readonly number[], b: readonly number[]): number[] {
-  return [...new Set([...a, ...b])].sort((x, y) => x - y);
+  return [...new Set([...plain(a), ...plain(b)])].sort((x, y) => x - y);
 }
 
 export function without(a: readonly number[], b: readonly number[]): number[] {
-  return a.filter((each) => !b.includes(each));
+  const unwanted = plain(b);
+  return plain(a).filter((each) => !unwanted.includes(each));
 }
 
 export function isSubset(a: readonly number[], b: readonly number[]): boolean {
-  return a.every((each) => b.includes(each));
+  const all = plain(b);
+  return plain(a).every((each) => all.includes(each));
 }
 
 export function isEqual(a: readonly number[], b: readonly number[]): boolean {

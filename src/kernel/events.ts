@@ -39,7 +39,8 @@ const own = new WeakSet<readonly PendingEvent[]>();
 function ownQueue(world: World): PendingEvent[] {
   const present = pendingEvents(world);
   if (own.has(present)) return present as PendingEvent[];
-  const copy = present.slice();
+  // `slice` takes ten times as long for a frozen array.
+  const copy = [...present];
   own.add(copy);
   world.queue = copy;
   return copy;

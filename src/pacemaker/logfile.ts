@@ -1,7 +1,7 @@
 /** The daemons' common log file: the journal's lines with the function that wrote each. */
 import { localStamp } from '../corosync/logfile';
 import { findGroup, findUser } from '../machine/accounts';
-import { lookup, writeFile } from '../machine/files';
+import { exists, look, writeFile } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { unixMs } from './time';
@@ -54,14 +54,15 @@ export function appendToLogfile(
   line: { identifier: string; pid: number; level: string; message: string },
 ): void {
   if (line.message.startsWith('Additional logging available')) return;
-  if (lookup(machine, FOLDER)?.kind !== 'directory') return;
+  if (look(machine, FOLDER)?.kind !== 'directory') return;
   const time = unixMs(world);
   const stamp = `${localStamp(machine, time)}.${String(time % 1000).padStart(3, '0')}`;
   const writer = WRITERS.find(([begin]) => begin.test(line.message))?.[1] ?? OTHER;
   const head = `${stamp} ${machine.hostname} ${line.identifier.padEnd(20)}[${line.pid}] (${writer})`;
-  const uid = findUser(machine, 'hacluster')?.uid ?? 0;
-  const gid = findGroup(machine, 'haclient')?.gid ?? 0;
+  const owner = exists(machine, PATH)
+    ? {}
+    : { uid: findUser(machine, 'hacluster')?.uid ?? 0, gid: findGroup(machine, 'haclient')?.gid ?? 0 };
   const text = `${head} \t${line.level}: ${line.message}\n`;
-  const file = writeFile(machine, PATH, text, { time, append: true, mode: 0o660, uid, gid });
+  const file = writeFile(machine, PATH, text, { time, append: true, mode: 0o660, ...owner });
   if (file.content.length > LIMIT) file.content = file.content.slice(file.content.indexOf('\n', LIMIT / 2) + 1);
 }

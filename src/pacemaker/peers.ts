@@ -1,4 +1,4 @@
-import { plain } from '../kernel/plain';
+import { peek, plain } from '../kernel/plain';
 import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { ControllerStateName, PacemakerState } from '../world/pacemaker';
@@ -31,7 +31,7 @@ function machineOf(corosync: CorosyncState, own: string, nodeId: number): string
 
 /** Whether one machine's corosync has the other in its membership. */
 function knows(machine: Machine, other: string, nodeId: number): boolean {
-  const corosync = plain(machine.corosync);
+  const corosync = peek(machine, 'corosync');
   return corosync?.quorum.members.includes(nodeId) === true && machineOf(corosync, machine.name, nodeId) === other;
 }
 
@@ -46,7 +46,7 @@ export function partition(world: World, machineName: string): PacemakerMachine[]
   const found: PacemakerMachine[] = [];
   for (const nodeId of own.quorum.members) {
     const machine = world.machines[machineOf(own, machineName, nodeId) ?? ''];
-    if (!hasPacemaker(machine) || machine.pacemaker.cib === null) continue;
+    if (!hasPacemaker(machine) || peek(machine.pacemaker, 'cib') === null) continue;
     if (machine.name !== machineName && !knows(machine, machineName, own.nodeId)) continue;
     found.push(machine);
   }

@@ -1,4 +1,5 @@
 import { schedule } from '../../kernel/events';
+import { peek } from '../../kernel/plain';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { byId } from '../../xml/walk';
@@ -138,11 +139,12 @@ export function exchangeAttributes(first: PacemakerMachine, second: PacemakerMac
 }
 
 function copyOwn(from: PacemakerMachine, to: PacemakerMachine): void {
-  const own = from.pacemaker.attributes[from.pacemaker.nodeName];
-  if (!own) return;
+  const { nodeName } = from.pacemaker;
+  const [own, known] = [from, to].map(({ pacemaker }) => peek(peek(pacemaker, 'attributes'), nodeName));
+  if (!own || JSON.stringify(own) === JSON.stringify(known)) return;
   const copy: typeof own = {};
   for (const [name, attribute] of Object.entries(own)) copy[name] = { ...attribute };
-  to.pacemaker.attributes[from.pacemaker.nodeName] = copy;
+  to.pacemaker.attributes[nodeName] = copy;
 }
 
 /** A manager forgets a node that left. */

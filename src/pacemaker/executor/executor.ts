@@ -1,5 +1,5 @@
 import { cancelEvent, schedule } from '../../kernel/events';
-import { plain } from '../../kernel/plain';
+import { peek, plain } from '../../kernel/plain';
 import type { ExecutorState, ResourceHistory, RunningOperation } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -62,14 +62,15 @@ export function enqueue(
     cancelRecurring(world, machine, order.resource);
   abandonRepeats(world, machine, order.resource, find);
   const callId = executor.nextCall++;
-  const { parameters: active } = historyOf(machine, order);
+  const { parameters: active } = peek(executor.history, order.resource) ?? historyOf(machine, order);
   const parameters = order.operation === 'stop' && active ? withActive(order.parameters, active) : order.parameters;
   const before = plain(executor.running).filter((each) => each.resource === order.resource);
-  executor.running.push({ ...order, parameters, callId, queuedAt: world.now, startedAt: null, scratch: {} });
+  // With the spread first each operation would have a shape of its own, and searching a thousand would be slow.
+  executor.running.push({ callId, ...order, parameters, queuedAt: world.now, startedAt: null, scratch: {} });
   const operation = executor.running.at(-1) as RunningOperation;
   recordPending(world, machine, operation);
   if (before.some((each) => each.startedAt !== null)) return;
-  start(world, machine, findRunning(executor, before[0]?.callId) ?? operation, find);
+  start(world, machine, (before[0] && findRunning(executor, before[0].callId)) ?? operation, find);
 }
 
 /** A stop's own meta attributes, and the parameters that the resource was started with. */
@@ -100,7 +101,7 @@ function historyOf(
 }
 
 /** An operation that runs or waits here. Many may. */
-function findRunning(executor: ExecutorState, callId: number | undefined): RunningOperation | undefined {
+function findRunning(executor: ExecutorState, callId: number): RunningOperation | undefined {
   return executor.running[plain(executor.running).findIndex((each) => each.callId === callId)];
 }
 
@@ -301,7 +302,7 @@ function withoutResource<T extends { resource: string }>(
   table: Record<string, T>,
   resource: string,
 ): Record<string, T> {
-  return Object.fromEntries(Object.entries(table).filter(([, each]) => each.resource !== resource));
+  return Object.fromEntries(Object.entries(plain(table)).filter(([, each]) => each.resource !== resource));
 }
 
 export function sendReport(
@@ -422,7 +423,7 @@ function scheduleRecurring(world: World, machine: PacemakerMachine, key: string,
 /** Stops repeating the operations of a resource, or one of them. */
 export function cancelRecurring(world: World, machine: PacemakerMachine, resource: string, only?: string): void {
   const { recurring } = machine.pacemaker.executor;
-  for (const [key, operation] of Object.entries(recurring)) {
+  for (const [key, operation] of Object.entries(plain(recurring))) {
     if (operation.resource !== resource || (only !== undefined && key !== only)) continue;
     cancelEvent(world, recurringKey(machine.name, key));
     delete recurring[key];
