@@ -54,7 +54,7 @@ test('a corrupted saved world is told, kept, and can be left behind', async ({ p
   await dialog.getByRole('button', { name: 'Delete it and go on with the fresh world' }).click();
   await expect(dialog).toBeHidden();
   await student.prompt('node1');
-  await expect.poll(async () => (await store(page))?.startsWith('{"format":2')).toBe(true);
+  await expect.poll(async () => (await store(page))?.includes('"node4"')).toBe(true);
 });
 
 test('an exported world opens again', async ({ page }) => {

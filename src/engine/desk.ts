@@ -1,7 +1,7 @@
 import type { World } from '../world/world';
 import { sameButForTime } from './checkpoints';
 import type { ExamResult, Hint, LabCatalogue, LabPort, Language, Verdict } from './ports';
-import { Screening } from './screening';
+import type { Screening } from './screening';
 import type { LabView } from './view';
 import type { Wall } from './wall';
 
@@ -155,6 +155,7 @@ export class Desk {
   /** Has the picture show what a trial of the exam does to a copy of the world. */
   async screen(world: World, trial: string): Promise<void> {
     const lab = this.#lab;
+    const { Screening } = await import('./screening');
     const moments = await lab?.film(world, trial);
     if (moments && this.#lab === lab) this.#screening = new Screening(trial, moments, this.#wall);
     this.#changed();

@@ -1,6 +1,5 @@
 import type { Engine, EngineOptions } from './engine';
 import { type FromEngine, isDeed, type RequestName, type Requests, type ToEngine } from './protocol';
-import { packWorld, unpackWorld } from './world-file';
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 
@@ -81,9 +80,10 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       })(),
     explain: ({ resource }) => engine.explain(resource),
     quorum: ({ options }) => engine.quorum(options),
-    export: async () => packWorld(engine.simulation.closed()),
+    export: async () => (await import('./world-file')).packWorld(engine.simulation.closed()),
     import: async ({ bytes }) => {
       try {
+        const { unpackWorld } = await import('./world-file');
         const world = factory.parse(await unpackWorld(bytes));
         await factory.tryOut(world);
         await engine.replace(world, 'import');
