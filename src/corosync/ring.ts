@@ -127,7 +127,10 @@ function knetAddresses(machine: CorosyncMachine, nodeId: number): string {
   const addresses =
     nodeId === corosync.nodeId
       ? Object.entries(corosync.localAddresses)
-      : Object.entries(peek(corosync.links, String(nodeId)) ?? {}).map(([number, link]) => [number, link.remoteAddress]);
+      : Object.entries(peek(corosync.links, String(nodeId)) ?? {}).map(([number, link]) => [
+          number,
+          link.remoteAddress,
+        ]);
   return addresses.map(([number, address]) => `r(${number}) ip(${address}) `).join('');
 }
 

@@ -10,6 +10,8 @@ export interface XmlStyle {
   /** What is written for a character in an attribute value, and in text. */
   readonly attribute: Escapes;
   readonly text: Escapes;
+  /** Elements whose text stands as it is, in a CDATA section. */
+  readonly literal?: readonly string[];
 }
 
 const MARKUP: Escapes = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
@@ -72,6 +74,10 @@ function formatInto(lines: string[], element: Element, indent: string, style: Xm
     return;
   }
   const tag = indent + opening(element, style);
+  if (text !== undefined && style.literal?.includes(name)) {
+    lines.push(`${tag}><![CDATA[${text.replaceAll(']]>', ']]]]><![CDATA[>')}]]></${name}>`);
+    return;
+  }
   if (children.length === 0) {
     lines.push(text === undefined ? `${tag}/>` : `${tag}>${escapeWith(text, style.text)}</${name}>`);
     return;

@@ -1,6 +1,7 @@
 import type { Element } from '../../world/xml';
 import { sameTree, withAttributes } from '../../xml/tree';
 import { childNamed } from '../../xml/walk';
+import { CibError } from './errors';
 import type { CibOperation } from './operations';
 import { cibVersion } from './version';
 
@@ -35,7 +36,10 @@ export function countChange(before: Element, after: Element, kind: CibOperation[
   const old = cibVersion(before);
   const given = cibVersion(after);
   const isNewer = given.adminEpoch > old.adminEpoch || given.epoch > old.epoch;
-  if (configurationChanged(before, after)) {
+  const isOlder = given.adminEpoch < old.adminEpoch || (given.adminEpoch === old.adminEpoch && given.epoch < old.epoch);
+  if (kind === 'modify' && isOlder) throw new CibError('old');
+  // Another schema alone is written to disk, but is no new epoch.
+  if (configurationChanged(before, { ...after, attributes: before.attributes })) {
     if (kind === 'replace' && isNewer) return after;
     return withAttributes(after, { epoch: String(Math.max(old.epoch, given.epoch) + 1), num_updates: '0' });
   }

@@ -7,12 +7,16 @@ export function diskDigest(element: Element): string {
   return md5(` ${formatXmlLine(element)}\n`);
 }
 
-/** Attributes of the root that two equal CIBs may differ in. */
-const FILTERED = ['update-origin', 'update-client', 'update-user', 'cib-last-written', 'dc-uuid', 'have-quorum'];
+/** Attributes that two equal CIBs may differ in. */
+const FILTERED = ['crm-debug-origin', 'update-origin', 'update-client', 'update-user', 'cib-last-written'];
+
+function filtered(element: Element): Element {
+  const attributes = { ...element.attributes };
+  for (const name of FILTERED) delete attributes[name];
+  return { ...element, attributes, children: element.children.map(filtered) };
+}
 
 /** `cibadmin --md5-sum-versioned`: what cluster members compare, without who wrote it and when. */
 export function wireDigest(cib: Element): string {
-  const attributes = { ...cib.attributes };
-  for (const name of FILTERED) delete attributes[name];
-  return md5(formatXmlLine({ ...cib, attributes }));
+  return md5(formatXmlLine(filtered(cib)));
 }

@@ -64,7 +64,7 @@ function setName(where: AttributeScope): string {
 }
 
 /** Id of the set that a new attribute goes into. */
-function defaultSet(where: AttributeScope): string {
+export function defaultSet(where: AttributeScope): string {
   if (where.scope === 'crm_config') return 'cib-bootstrap-options';
   if (where.scope === 'rsc_defaults' || where.scope === 'op_defaults') return `${where.scope}-options`;
   const base = where.scope === 'status' || where.scope === 'tickets' ? 'status' : where.scope;

@@ -9,7 +9,7 @@ import type { Process, Program } from '../../shell/process';
 import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import { parseXml, XmlError } from '../../xml/parse';
-import { elementAt } from '../../xml/tree';
+import { elementAt, withAttributes } from '../../xml/tree';
 import { describePath, selectPaths, XPathError } from '../../xml/xpath';
 import { type Given, optionsIn } from '../kit/options';
 import { readCall } from '../kit/program';
@@ -89,13 +89,14 @@ export const cibadmin: Program = async (process) => {
   });
   if (typeof options === 'number') return options;
   const command = commandOf(options);
-  if (command === null || options.operands.length > 0) {
+  if (command === null || (options.operands.length > 0 && command !== 'empty')) {
     const stray = options.operands.length > 0 ? `non-option ARGV-elements: ${options.operands.join(' ')}\n` : '';
     await process.stderr.write(stray + USAGE);
     return EX.usage;
   }
   if (command === 'empty') {
-    await process.stdout.write(formatXml(newCib()));
+    const [schema] = options.operands;
+    await process.stdout.write(formatXml(withAttributes(newCib(), schema ? { 'validate-with': schema } : {})));
     return EX.ok;
   }
   const dangerous = command === 'erase' || command === 'upgrade' || command === 'delete-all';
@@ -139,6 +140,8 @@ async function runCommand(process: Process, command: Command, options: Given): P
     return EX.ok;
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
+    // Only the daemon minds an upgrade that has nothing to do.
+    if (error.code === 'schema-unchanged' && target.kind === 'file') return EX.ok;
     return complain(process, error);
   }
 }
@@ -182,12 +185,12 @@ async function readInput(process: Process, options: Given): Promise<Element | un
       content = readFile(process.machine, normalizePath(file, process.cwd), process.credentials);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      await process.stderr.write(`Couldn't parse input file: ${file}\n`);
+      await process.stderr.write(`Couldn't parse input from ${file}.\n`);
       return 'unreadable';
     }
-    return parseInput(process, content, `input file: ${file}`);
+    return parseInput(process, content, file);
   }
-  if (options.has('xml-pipe')) return parseInput(process, await process.stdin.readAll(), 'STDIN.');
+  if (options.has('xml-pipe')) return parseInput(process, await process.stdin.readAll(), 'STDIN');
   return undefined;
 }
 
@@ -197,9 +200,7 @@ async function parseInput(process: Process, text: string, source: string): Promi
   } catch (error) {
     if (!(error instanceof XmlError)) throw error;
     if (error.partial) return error.partial;
-    await process.stderr.write(
-      source === 'input string' ? "Couldn't parse input from input string.\n" : `Couldn't parse ${source}\n`,
-    );
+    await process.stderr.write(`Couldn't parse input from ${source}.\n`);
     return 'unreadable';
   }
 }

@@ -3,9 +3,11 @@ import { CibError } from '../../pacemaker/cib/errors';
 import type { Program } from '../../shell/process';
 import type { Element } from '../../world/xml';
 import { optionList } from '../kit/options';
+import { posixRegex, RegexError } from '../posix-regex';
 import {
   type AttributeFilter,
   type AttributeScope,
+  defaultSet,
   dropAttribute,
   type FoundAttribute,
   findAttributes,
@@ -44,6 +46,7 @@ function scopeOf(tool: Tool): string {
   const type = args.value('type');
   const lifetime = args.value('lifetime');
   if (args.given.some((option) => option.key === 'promotion')) return 'status';
+  if (type === 'forever' || type === 'reboot') return type === 'reboot' ? 'status' : 'nodes';
   if (type !== undefined) return type === 'nodes' && lifetime === 'reboot' ? 'status' : type;
   if (lifetime !== undefined) return lifetime === 'reboot' || lifetime === 'status' ? 'status' : 'nodes';
   return args.has('node') || args.has('utilization') ? 'nodes' : 'crm_config';
@@ -96,11 +99,22 @@ function readRequest(tool: Tool, cib: Element): Request {
 }
 
 function show(tool: Tool, scope: string, attribute: { name: string; value: string }): void {
+  const id = tool.args.value('id');
   if (tool.args.has('quiet') && !tool.isXml) tool.print(`${attribute.value}\n`);
   else
-    tool.item(`scope=${scope}  name=${attribute.name} value=${attribute.value}`, () =>
-      xml('attribute', { name: attribute.name, value: attribute.value, scope }),
+    tool.item(`scope=${scope} ${id ? `id=${id}` : ''} name=${attribute.name} value=${attribute.value}`, () =>
+      xml('attribute', { name: attribute.name, value: attribute.value, scope, id }),
     );
+}
+
+/** A wrong pattern fits nothing. */
+function fits(pattern: string, name: string): boolean {
+  try {
+    return posixRegex(pattern, { extended: true }).test(name);
+  } catch (error) {
+    if (error instanceof RegexError) return false;
+    throw error;
+  }
 }
 
 function query(tool: Tool, cib: Element, request: Request): number {
@@ -116,28 +130,24 @@ function query(tool: Tool, cib: Element, request: Request): number {
     return EX.ok;
   }
   if (pattern !== undefined) {
-    const expression = new RegExp(pattern);
-    for (const attribute of found) if (expression.test(attribute.name)) show(tool, where.scope, attribute);
+    for (const attribute of found) if (fits(pattern, attribute.name)) show(tool, where.scope, attribute);
     return EX.ok;
   }
-  if (found.length > 1 && name !== undefined) return ambiguous(tool, name, found);
   for (const attribute of found) show(tool, where.scope, attribute);
   return EX.ok;
 }
 
 /** Several sets have the name: the user must say which one. */
-function ambiguous(tool: Tool, name: string, found: readonly FoundAttribute[]): number {
+function listMatches(tool: Tool, name: string, found: readonly FoundAttribute[]): void {
   tool.print(`Multiple attributes match name=${name}\n`);
   for (const each of found) tool.print(`  Value: ${each.value} \t(id=${each.id})\n`);
-  tool.error("Please choose from one of the matches below and supply the 'id' with --attr-id");
-  return EX.multiple;
 }
 
 function matching(tool: Tool, cib: Element, request: Request): FoundAttribute[] {
   const pattern = tool.args.value('pattern');
   if (pattern === undefined) return findAttributes(cib, request.where, request.filter);
   const all = findAttributes(cib, request.where, { ...request.filter, name: undefined });
-  return all.filter((attribute) => new RegExp(pattern).test(attribute.name));
+  return all.filter((attribute) => fits(pattern, attribute.name));
 }
 
 /** Changes of a running cluster's transient attributes. */
@@ -162,12 +172,15 @@ function update(tool: Tool, cib: Element, request: Request): number {
     for (const each of found) storeAttribute(tool, request.where, each.name, value, {}, each);
     return EX.ok;
   }
-  if (found.length > 1) return ambiguous(tool, name, found);
+  if (found.length > 1) {
+    listMatches(tool, name, found);
+    throw new ToolError("Please choose from one of the matches below and supply the 'id' with --attr-id", EX.multiple);
+  }
   try {
     storeAttribute(tool, request.where, name, value, request.filter, found[0]);
   } catch (error) {
     if (error instanceof CibError) {
-      const set = request.filter.set ?? '<null>';
+      const set = request.filter.set ?? (found[0] ? '<null>' : defaultSet(request.where));
       tool.complain(`Error setting ${name}=${value} (section=${request.where.scope}, set=${set}): ${error.message}\n`);
     }
     throw error;
@@ -179,12 +192,15 @@ function remove(tool: Tool, cib: Element, request: Request): number {
   if (request.throughManager) return manage(tool, cib, request, null);
   const found = matching(tool, cib, request);
   const { name = '' } = request.filter;
-  if (found.length > 1 && !tool.args.has('pattern')) return ambiguous(tool, name, found);
+  if (found.length > 1 && !tool.args.has('pattern')) {
+    listMatches(tool, name, found);
+    return EX.ok;
+  }
   for (const each of found) {
     dropAttribute(tool, request.where, each);
     const kind = request.where.scope === 'crm_config' ? 'option' : 'attribute';
     const id = tool.args.has('id') ? '(null)' : each.id;
-    tool.print(`Deleted ${request.where.scope} ${kind}: id=${id} name=${each.name}\n`);
+    tool.inform(`Deleted ${request.where.scope} ${kind}: id=${id} name=${each.name}\n`);
   }
   return EX.ok;
 }

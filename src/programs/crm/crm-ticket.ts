@@ -88,28 +88,23 @@ function store(
   tool.change({ kind: 'modify', section: 'status', input: element('tickets', {}, [state]), allowCreate: true });
 }
 
-function refuse(tool: Tool, text: string): never {
-  tool.print(text);
-  throw new ToolError('Ticket modification not allowed', 4);
+/** Granting and revoking need --force, by whichever option they are done. */
+function demandForce(tool: Tool, id: string, grants: boolean, complaint = 'Ticket modification not allowed'): void {
+  if (tool.args.has('force')) return;
+  tool.print(
+    grants
+      ? `This command cannot help you verify whether '${id}' has been already granted elsewhere.\nIf you really want to grant '${id}' to this site now, and you know what you are doing,\nplease specify --force.\n`
+      : `Revoking '${id}' can trigger the specified 'loss-policy'(s) relating to '${id}'.\n\nYou can check that with:\ncrm_ticket --ticket ${id} --constraints\n\nOtherwise before revoking '${id}', you may want to make '${id}' standby with:\ncrm_ticket --ticket ${id} --standby\n\nIf you really want to revoke '${id}' from this site now, and you know what you are doing,\nplease specify --force.\n`,
+  );
+  throw new ToolError(complaint, 4);
 }
 
-function grant(tool: Tool, cib: Element, id: string): number {
-  if (!tool.args.has('force'))
-    refuse(
-      tool,
-      `This command cannot help you verify whether '${id}' has been already granted elsewhere.\nIf you really want to grant '${id}' to this site now, and you know what you are doing,\nplease specify --force.\n`,
-    );
-  store(tool, cib, id, { granted: 'true', 'last-granted': String(Math.floor(tool.now / 1000)) });
-  return EX.ok;
-}
-
-function revoke(tool: Tool, cib: Element, id: string): number {
-  if (!tool.args.has('force'))
-    refuse(
-      tool,
-      `Revoking '${id}' can trigger the specified 'loss-policy'(s) relating to '${id}'.\n\nYou can check that with:\ncrm_ticket --ticket ${id} --constraints\n\nOtherwise before revoking '${id}', you may want to make '${id}' standby with:\ncrm_ticket --ticket ${id} --standby\n\nIf you really want to revoke '${id}' from this site now, and you know what you are doing,\nplease specify --force.\n`,
-    );
-  store(tool, cib, id, { granted: 'false' });
+function setAttribute(tool: Tool, cib: Element, name: string, value: string | undefined): number {
+  const id = needTicket(tool);
+  if (!value) throw new ToolError(`Must supply value with -v for -S ${name}`, EX.usage);
+  if (name === 'granted') demandForce(tool, id, isTrue(value));
+  const grants = name === 'granted' && isTrue(value);
+  store(tool, cib, id, { [name]: value, ...(grants && { 'last-granted': String(Math.floor(tool.now / 1000)) }) });
   return EX.ok;
 }
 
@@ -129,7 +124,7 @@ function constraints(tool: Tool, cib: Element, id: string | undefined): number {
 function cleanUp(tool: Tool, cib: Element, id: string): number {
   const present = tickets(cib).find((ticket) => ticket.attributes.id === id);
   if (!present) return EX.ok;
-  if (isTrue(present.attributes.granted) && !tool.args.has('force')) return revoke(tool, cib, id);
+  if (isTrue(present.attributes.granted)) demandForce(tool, id, false, '');
   tool.change({ kind: 'delete', section: 'status', input: element('ticket_state', { id }) });
   tool.print(`Cleaned up ${id}\n`);
   return EX.ok;
@@ -157,10 +152,11 @@ function runCommand(tool: Tool, cib: Element): number {
     return EX.ok;
   }
   if (args.has('constraints')) return constraints(tool, cib, args.value('ticket'));
-  if (args.has('grant')) return grant(tool, cib, needTicket(tool));
-  if (args.has('revoke')) return revoke(tool, cib, needTicket(tool));
+  if (args.has('grant')) return setAttribute(tool, cib, 'granted', 'true');
+  if (args.has('revoke')) return setAttribute(tool, cib, 'granted', 'false');
   const set = args.value('set-attr');
   const removed = args.value('delete-attr');
+  if (removed === 'granted') demandForce(tool, needTicket(tool), false);
   const read = args.value('get-attr');
   if (args.has('query-xml')) {
     const id = needTicket(tool);
@@ -171,7 +167,7 @@ function runCommand(tool: Tool, cib: Element): number {
   else if (args.has('standby')) store(tool, cib, needTicket(tool), { standby: 'true' });
   else if (args.has('activate')) store(tool, cib, needTicket(tool), { standby: 'false' });
   else if (read !== undefined) return readAttribute(tool, cib, needTicket(tool), read);
-  else if (set !== undefined) store(tool, cib, needTicket(tool), { [set]: args.value('attr-value') ?? '' });
+  else if (set !== undefined) return setAttribute(tool, cib, set, args.value('attr-value'));
   else if (removed !== undefined) store(tool, cib, needTicket(tool), {}, [removed]);
   else throw new ToolError('Must supply a command', EX.usage);
   return EX.ok;

@@ -61,6 +61,7 @@ function parseTime(text: string): { seconds: number; offset: number } {
 
 function parseMoment(text: string): Moment {
   if (text === '') throw new DateError('No ISO 8601 date/time specification given');
+  if (text === 'epoch') return { seconds: 0, offset: 0 };
   const found = /^([^T ]+)(?:[T ]+(.*))?$/.exec(text.trim());
   const day = parseDay(found?.[1] ?? '', text);
   const time = found?.[2] ? parseTime(found[2]) : { seconds: 0, offset: 0 };
@@ -113,20 +114,16 @@ function formOf(tool: Tool): Form {
 
 function durationText(duration: Duration): string {
   const parts: string[] = [];
-  const add = (number: number, word: string) => {
-    if (number !== 0) parts.push(`${counted(number, word)} `);
+  const add = (number: number, word: string, width: number) => {
+    if (number !== 0) parts.push(`${counted(number, word).replace(/\S+/, (digits) => digits.padStart(width))} `);
   };
-  add(duration.years, 'year');
-  add(duration.months, 'month');
-  add(duration.days, 'day');
-  if (duration.seconds !== 0) parts.push(`${counted(duration.seconds, 'second')} (${spread(duration.seconds)})`);
-  const text = parts.join('');
-  return duration.years < 0 ||
-    duration.months < 0 ||
-    duration.days < 0 ||
-    (duration.seconds < 0 && text.startsWith('-'))
-    ? text
-    : ` ${text}`;
+  add(duration.years, 'year', 4);
+  add(duration.months, 'month', 2);
+  add(duration.days, 'day', 2);
+  const { seconds } = duration;
+  if (seconds !== 0 || parts.length === 0) parts.push(counted(seconds, 'second'));
+  if (Math.abs(seconds) >= 60) parts.push(` (${spread(seconds)})`);
+  return parts.join('');
 }
 
 function spread(seconds: number): string {

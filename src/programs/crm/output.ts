@@ -47,5 +47,5 @@ export function resultDocument(
     ...children,
     end,
   ]);
-  return formatXml(root, LIBXML2);
+  return formatXml(root, { ...LIBXML2, literal: ['xml'] });
 }

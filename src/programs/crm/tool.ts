@@ -1,3 +1,4 @@
+import { FileError, normalizePath, writeFile } from '../../machine/files';
 import { type CibClient, type CibTarget, changeCib, cibTarget, readCib } from '../../pacemaker/cib/access';
 import { CibError } from '../../pacemaker/cib/errors';
 import type { CibOperation } from '../../pacemaker/cib/operations';
@@ -10,6 +11,7 @@ import { glib } from '../kit/dialects';
 import { type Given, type Option, optionList } from '../kit/options';
 import { readCall } from '../kit/program';
 import { optionLines } from '../kit/usage';
+import { exitText } from './exit-codes';
 import { resultDocument } from './output';
 
 /** Exit statuses that the tools use by name. */
@@ -78,6 +80,7 @@ export class Tool {
   #text = '';
   readonly #errors: string[] = [];
   #stderr = '';
+  #outputFile: string | null = null;
   #given: Element | null = null;
 
   /** The usage screen. */
@@ -119,6 +122,11 @@ export class Tool {
   /** Text for stdout; XML output leaves it out. */
   print(text: string): void {
     if (!this.isXml) this.#text += text;
+  }
+
+  /** Text that --quiet leaves out. */
+  inform(text: string): void {
+    if (!this.args.has('quiet')) this.print(text);
   }
 
   /** A line of text, or its element in XML output. */
@@ -181,9 +189,31 @@ export class Tool {
     );
   }
 
+  /** Makes the file of --output-to before any work is done. */
+  openOutput(): void {
+    const path = this.args.value('output-to') ?? '-';
+    if (path === '-') return;
+    try {
+      this.#writeOutput(path, '');
+      this.#outputFile = path;
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      throw new ToolError(`Error creating output format ${this.format}: ${error.text}`, EX.error);
+    }
+  }
+
+  #writeOutput(path: string, text: string): void {
+    const { cwd, credentials: as, umask } = this.process;
+    this.process.transact(
+      (_, machine) => void writeFile(machine, normalizePath(path, cwd), text, { as, umask, time: this.now }),
+    );
+  }
+
   async flush(status: number): Promise<void> {
     if (this.isXml) this.#text += resultDocument(this.process.argv, this.elements, status, this.#errors);
-    if (this.#text !== '') await this.process.stdout.write(this.#text);
+    if (this.format === 'none') this.#text = '';
+    if (this.#outputFile !== null) this.#writeOutput(this.#outputFile, this.#text);
+    else await this.process.stdout.write(this.#text);
     if (this.#stderr !== '') await this.process.stderr.write(this.#stderr);
     this.#text = '';
     this.#stderr = '';
@@ -231,6 +261,7 @@ export function defineTool(spec: ToolSpec): Program {
     let status: number;
     await tool.readStandardInput();
     try {
+      tool.openOutput();
       status = await spec.run(tool);
     } catch (error) {
       if (error instanceof ToolError) {
@@ -238,7 +269,8 @@ export function defineTool(spec: ToolSpec): Program {
         status = error.status;
       } else if (error instanceof CibError) {
         if (error.details.stderr) tool.complain(error.details.stderr);
-        const reason = error.code === 'schema' ? 'Invalid configuration' : error.message;
+        // crm_resource tells what its exit status means, the others what went wrong.
+        const reason = error.code === 'schema' || spec.name === 'crm_resource' ? exitText(error.status) : error.message;
         tool.error(`Error performing operation: ${reason}`);
         status = error.status;
       } else throw error;

@@ -77,7 +77,7 @@ test('of two histories with one name the first takes the entries of both and the
     history:
       history('a', entry('a', 'start_0', 5, 0, 'a_start_0')) + history('a', entry('a', 'stop_0', 9, 0, 'a_stop_0')),
   });
-  const { file } = await run(twice, '-i a_monitor_10000@node1=0 -O /out.xml');
+  const { file } = await run(twice, '-S -i a_monitor_10000@node1=0 -O /out.xml');
   expect(entryIds(file('/out.xml')).slice(0, 4)).toEqual(['a', 'a_start_0', 'a_stop_0', 'a_monitor_10000']);
   // The second stays; node2's is that of its probe.
   expect(entryIds(file('/out.xml')).slice(5)).toEqual(['a', 'a_stop_0', 'a', 'a_last_0']);
@@ -85,7 +85,7 @@ test('of two histories with one name the first takes the entries of both and the
 });
 
 test('a failure is remembered apart from the last operation, a recurring monitor’s alone; all is one update', async () => {
-  const { file } = await run(active, '-i a_stop_0@node1=1 -O /out.xml');
+  const { file } = await run(active, '-S -i a_stop_0@node1=1 -O /out.xml');
   expect(entryIds(file('/out.xml'))).toEqual(expect.arrayContaining(['a_last_0', 'a_last_failure_0']));
   const updates = (cib: string | undefined) => Number(/num_updates="(\d+)"/.exec(cib ?? '')?.[1]);
   // (And the probe of node2.)

@@ -19,7 +19,8 @@ import { optionList } from '../kit/options';
 import { graphDot, graphXml } from './graph-text';
 import { applyModifications } from './modify';
 import { profile } from './profile';
-import { stateLines } from './status';
+import { sectionXml } from './report-xml';
+import { stateLines, stateXml } from './status';
 
 /** What changes the input; --quorum counts beside one of them only. */
 const MODIFICATIONS = [
@@ -35,7 +36,7 @@ const MODIFICATIONS = [
 ] as const;
 
 /** What makes it show a response without carrying it out. */
-const RESPONSES = ['run', 'save-graph', 'save-dotfile', 'op-fail'] as const;
+const RESPONSES = ['run', 'save-graph', 'save-dotfile'] as const;
 
 async function readInput(tool: Tool): Promise<Element> {
   const { args, process } = tool;
@@ -95,8 +96,9 @@ class Sections {
     this.tool.print(lines.map((line) => `${line}\n`).join(''));
   }
 
-  /** A section; `always`: even under --quiet. */
-  add(title: string, lines: readonly string[], always = false): void {
+  /** A section, and its element or that one's name; `always`: even under --quiet. */
+  add(title: string, lines: readonly string[], element: string | (() => Element), always = false): void {
+    if (this.tool.isXml) this.tool.elements.push(typeof element === 'string' ? sectionXml(element, lines) : element());
     if (this.tool.args.has('quiet') && !always) return;
     const text = this.plain ? lines.flatMap(plainLine) : [...(title === '' ? [] : [title]), ...lines];
     this.tool.print(`${this.#first ? '' : '\n'}${text.map((line) => `${line}\n`).join('')}`);
@@ -181,8 +183,8 @@ const crmSimulate = defineTool({
     const scores = args.has('show-scores');
     const utilization = args.has('show-utilization');
     const modified = MODIFICATIONS.some((name) => args.has(name));
-    const carryOut = args.has('simulate') || args.has('in-place');
-    const respond = carryOut || scores || utilization || modified || RESPONSES.some((name) => args.has(name));
+    const carryOut = args.has('simulate') || args.has('in-place') || args.has('op-fail');
+    const respond = carryOut || scores || utilization || RESPONSES.some((name) => args.has(name));
     const { now, line: momentLine } = moment(tool, original);
     const sections = new Sections(tool, scores || utilization);
     /** Each reading of a CIB tells what time it is read for. */
@@ -195,30 +197,37 @@ const crmSimulate = defineTool({
       );
     printMessages(tool, before);
     sections.say(...warningLines(before));
-    sections.add('Current cluster status:', stateLines(tool, before, true));
+    sections.add('Current cluster status:', stateLines(tool, before, true), () =>
+      stateXml('cluster_status', tool, before),
+    );
     const { cib, lines } = modified ? applyModifications(tool, before) : { cib: original, lines: [] };
     if (modified) {
       sections.add(
         'Performing Requested Modifications:',
         lines.map((line) => `  * ${line}`),
+        'modifications',
       );
       tellMoment();
     }
     save(tool, 'save-input', formatXml(cib));
+    save(tool, 'save-output', formatXml(cib));
     if (!respond) return EX.ok;
     const result = runScheduler(cib, now, { recordScores: scores, showUtilization: utilization });
     if (modified) printMessages(tool, result.workingSet);
     save(tool, 'save-graph', graphXml(result.transition));
     save(tool, 'save-dotfile', graphDot(result.workingSet, args.has('all-actions')));
-    if (scores || utilization) sections.add('', [...result.workingSet.notices, ...result.scores], true);
-    sections.add('Transition Summary:', transitionSummary(result.workingSet));
-    if (!carryOut && !modified) return EX.ok;
+    const figures = [...(scores ? ['allocations'] : []), ...(utilization ? ['utilizations'] : [])].join('_');
+    if (scores || utilization) sections.add('', [...result.workingSet.notices, ...result.scores], figures, true);
+    sections.add('Transition Summary:', transitionSummary(result.workingSet), 'actions');
+    if (!carryOut) return EX.ok;
     const simulation = simulate(cib, result.graph, now, { failures: args.values('op-fail'), clock: tool.now });
-    sections.add('Executing Cluster Transition:', simulation.lines);
+    sections.add('Executing Cluster Transition:', simulation.lines, 'transition');
     tellMoment();
     const after = unpack(simulation.cib, now);
     printMessages(tool, after);
-    sections.add('Revised Cluster Status:', stateLines(tool, after, false));
+    sections.add('Revised Cluster Status:', stateLines(tool, after, false), () =>
+      stateXml('revised_cluster_status', tool, after),
+    );
     save(tool, 'save-output', formatXml(simulation.cib));
     if (args.has('in-place')) storeInput(tool, formatXml(simulation.cib));
     if (simulation.complete) return EX.ok;

@@ -72,7 +72,7 @@ export async function showMetadata(tool: Tool): Promise<number> {
       ? await scriptMetadata(process, provider, type)
       : ((standard === 'stonith' ? await deviceMetadata(process, type) : null) ??
         (await known(tool, standard, provider, type)));
-  if (text === null) return fail(tool, `Metadata query for ${name} failed: No such device or address`, EX.noSuch);
+  if (text === null) return fail(`Metadata query for ${name} failed: No such device or address`, EX.noSuch);
   tool.print(text.endsWith('\n') ? text : `${text}\n`);
   return EX.ok;
 }

@@ -73,14 +73,23 @@ function neighbours(walk: Walk, id: string, depth: number, direction: 'dependent
     const name = attributes[other] ?? '';
     const score = attributes.score ?? '0';
     walk.found.push(
-      xml('rsc_colocation', { id: attributes.id, rsc: attributes.rsc, 'with-rsc': attributes['with-rsc'], score }),
+      xml('rsc_colocation', {
+        id: attributes.id,
+        rsc: attributes.rsc,
+        'with-rsc': attributes['with-rsc'],
+        score,
+        'node-attribute': attributes['node-attribute'],
+        'rsc-role': attributes['rsc-role'],
+        'with-rsc-role': attributes['with-rsc-role'],
+      }),
     );
     if (walk.visited.has(name)) {
       line(walk, depth + 1, `${name} (id=${attributes.id} - loop)`);
       continue;
     }
     const role = attributes['with-rsc-role'];
-    const needs = direction === 'dependents' && role !== undefined ? ` needs role=${role},` : '';
+    const needs =
+      role !== undefined && role !== 'Started' ? ` ${direction === 'dependents' ? 'needs' : 'with'} role=${role},` : '';
     line(walk, depth + 1, `${name} (score=${score},${needs} id=${attributes.id})`);
     locations(walk, name, depth + 2);
     if (walk.recursive) neighbours(walk, name, depth + 2, direction);

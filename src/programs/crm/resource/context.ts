@@ -18,13 +18,9 @@ export interface Context {
 }
 
 /** Ends the tool as it ends after errors: the message, then what the exit status means. */
-export function fail(tool: Tool, message: string, status: number): never {
+export function fail(message: string, status: number): never {
   const tail = `Error performing operation: ${exitText(status)}`;
-  if (tool.isXml) throw new ToolError(message === '' ? tail : message, status);
-  if (message === '') throw new ToolError(tail, status);
-  tool.error(message);
-  tool.complain(`${tail}\n`);
-  throw new ToolError('', status);
+  throw new ToolError(message === '' ? tail : `${message}\n${tail}`, status);
 }
 
 /** Reads the CIB and finds the resource that -r names. */
@@ -34,8 +30,8 @@ export function openContext(tool: Tool, needsResource: boolean, exact = false): 
     ws = unpack(tool.modernize(tool.readCib()), tool.now);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    if (error.code === 'EACCES') return fail(tool, '', error.status);
-    return fail(tool, `Could not connect to the CIB: ${error.message}`, error.status);
+    if (error.code === 'EACCES') return fail('', error.status);
+    return fail(`Could not connect to the CIB: ${error.message}`, error.status);
   }
   printMessages(tool, ws);
   const id = tool.args.value('resource');
@@ -44,7 +40,9 @@ export function openContext(tool: Tool, needsResource: boolean, exact = false): 
     return { tool, ws, resource: null, id: '' };
   }
   const resource = findResource(ws, id, exact);
-  if (!resource) fail(tool, `Resource '${id}' not found`, EX.noSuch);
+  // To lists of operations the name is a filter only.
+  if (!resource && !tool.args.has('list-operations') && !tool.args.has('list-all-operations'))
+    fail(`Resource '${id}' not found`, EX.noSuch);
   return { tool, ws, resource, id };
 }
 

@@ -23,7 +23,7 @@ export function showDigests(context: Context): number {
   const name = tool.args.value('node');
   if (name === undefined) throw new ToolError('Must supply a node name with -N', EX.usage);
   const node: Node | undefined = ws.nodeByName.get(name);
-  if (!node) return fail(tool, `Node '${name}' not found`, EX.noSuch);
+  if (!node) return fail(`Node '${name}' not found`, EX.noSuch);
   const all = digestParameters(ws, resource, node, 'start', 0);
   for (const operand of tool.args.operands) {
     const [parameter = '', ...value] = operand.split('=');

@@ -15,7 +15,7 @@ export async function failResource(context: Context): Promise<number> {
     tool.error('Must supply a node name with -N');
     return EX.usage;
   }
-  if (!ws.nodeByName.has(name)) return fail(tool, `Node '${name}' not found`, EX.noSuch);
+  if (!ws.nodeByName.has(name)) return fail(`Node '${name}' not found`, EX.noSuch);
   if (resource.variant !== 'primitive') {
     tool.error(`Resource ${context.id} is not a primitive`);
     return EX.usage;

@@ -4,14 +4,14 @@ import { defineTool, EX, type Tool } from '../tool';
 import { listAgents, listAlternatives, listProviders, listStandards, showMetadata } from './agents';
 import { cleanUp } from './cleanup';
 import { showConstraints } from './constraints';
-import { type Context, openContext } from './context';
+import { type Context, fail, openContext } from './context';
 import { showDigests } from './digests';
 import { failResource } from './fail';
 import { FORCED, force, forceAgent } from './force';
 import { list, listOperations, listRaw, locate, queryXml, why } from './lists';
 import { ban, clear, move } from './move';
 import { COMMANDS, OPTIONS } from './options';
-import { deleteParameter, getParameter, setParameter } from './parameters';
+import { deleteParameter, getParameter, getProperty, setParameter, setProperty } from './parameters';
 import { restart } from './restart';
 import { waitForCluster } from './wait';
 
@@ -38,10 +38,7 @@ async function withoutCib(tool: Tool, command: string): Promise<number | null> {
 function deleteResource(context: Context): number {
   const { tool, id } = context;
   const type = tool.args.value('resource-type');
-  if (type === undefined) {
-    tool.error('You need to specify a resource type with -t');
-    return EX.usage;
-  }
+  if (type === undefined) fail('You need to specify a resource type with -t', EX.noSuch);
   tool.change({ kind: 'delete', section: 'resources', input: element(type, { id }) });
   return EX.ok;
 }
@@ -51,9 +48,15 @@ const OPTIONAL_RESOURCE = ['list', 'list-raw', 'list-operations', 'list-all-oper
 /** Where a unique instance must be named with its number. */
 const EXACT = ['why', 'constraints', 'stack', 'locate', 'ban', 'move', 'clear', 'digests'];
 
+/** What can't be done to one instance of an anonymous clone. */
+const WHOLE = ['ban', 'move', 'clear'];
+
 async function withCib(tool: Tool, command: string): Promise<number> {
   const optional = OPTIONAL_RESOURCE.includes(command) || (command === 'clear' && tool.args.has('expired'));
   const context = openContext(tool, !optional, EXACT.includes(command));
+  const { id, resource } = context;
+  if (WHOLE.includes(command) && /:\d+$/.test(id) && resource?.top.isClone && !resource.unique)
+    fail(`Cannot operate on clone resource instance '${id}'`, 2);
   switch (command) {
     case 'list':
       return list(context);
@@ -69,6 +72,10 @@ async function withCib(tool: Tool, command: string): Promise<number> {
       return queryXml(context, command === 'query-xml-raw');
     case 'get-parameter':
       return getParameter(context);
+    case 'get-property':
+      return getProperty(context);
+    case 'set-property':
+      return setProperty(context);
     case 'set-parameter':
       return setParameter(context);
     case 'delete-parameter':
@@ -117,6 +124,11 @@ export const crmResource: Program = defineTool({
   async run(tool) {
     const { args } = tool;
     const command = args.given.findLast((option) => COMMANDS.includes(option.key))?.key ?? 'list';
+    if (args.operands.length > 0 && !FORCED.includes(command) && command !== 'digests') {
+      const stray = args.operands.map((word, at, all) => `[${at + 1} of ${all.length}] ${word}\n`);
+      tool.error(`non-option ARGV-elements:\n${stray.join('')}`);
+      return EX.usage;
+    }
     const byAgent = ['class', 'agent', 'provider'].some((name) => args.has(name));
     if (byAgent && args.has('resource')) {
       tool.error('--resource cannot be used with --class, --agent, and --provider');

@@ -50,6 +50,10 @@ function withoutNode(line: string, resource: Resource): string {
   return line.replace(new RegExp(`^(.*\\):\\t .*?) ${name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}`), '$1');
 }
 
+function described({ xml: { attributes } }: Resource): string {
+  return attributes.description ? ` ${attributes.description}` : '';
+}
+
 export function list(context: Context): number {
   const { tool, ws } = context;
   if (tool.isXml) {
@@ -69,7 +73,9 @@ export function list(context: Context): number {
   for (const resource of resources)
     for (const [depth, line] of resourceLines(ws, resource, { inactive: true })) {
       const primitive = resource.variant === 'primitive' ? resource : memberOf(resource, line);
-      tool.print(`${'  '.repeat(depth + 1)}* ${primitive ? withoutNode(line, primitive) : line}\n`);
+      tool.print(
+        `${'  '.repeat(depth + 1)}* ${primitive ? withoutNode(line, primitive) + described(primitive) : line}\n`,
+      );
     }
   return EX.ok;
 }
@@ -124,12 +130,16 @@ export function locate(context: Context): number {
       if (!places.some((place) => place.node === node.name))
         places.push({ node: node.name, promoted: primitive.role === Role.Promoted });
   }
-  places.sort((first, second) => (first.node < second.node ? -1 : 1));
+  places.reverse();
   if (tool.isXml) {
     const nodes = places.map(({ node, promoted }) =>
       xmlText('node', node, { state: promoted ? 'promoted' : undefined }),
     );
     tool.elements.push(xml('nodes', { resource: id }, nodes));
+    return EX.ok;
+  }
+  if (tool.args.has('quiet')) {
+    for (const { node } of places) tool.print(`${node}\n`);
     return EX.ok;
   }
   if (places.length === 0) tool.complain(`resource ${id} is NOT running\n`);
@@ -151,8 +161,8 @@ export function queryXml(context: Context, raw: boolean): number {
     tool.elements.push(config);
     return EX.ok;
   }
-  const lines = resourceLines(ws, resource, { inactive: true });
-  const state = resource.isClone ? lines.slice(1) : lines;
+  const lines = resourceLines(ws, resource, { inactive: !resource.isClone });
+  const state = resource.variant === 'primitive' ? lines : lines.slice(1);
   for (const [, line] of state) tool.print(`${line}\n`);
   tool.print(`Resource XML:\n${text}`);
   return EX.ok;
@@ -172,7 +182,10 @@ export function listOperations(context: Context): number {
         ws.resourceById.get(history.attributes.id ?? '') ?? anyInstance(context, history.attributes.id ?? '');
       if (
         !owner ||
-        (resource && owner !== resource && owner.id.replace(/:\d+$/, '') !== context.id && owner.id !== context.id)
+        (context.id !== '' &&
+          owner !== resource &&
+          owner.id.replace(/:\d+$/, '') !== context.id &&
+          owner.id !== context.id)
       )
         continue;
       const entries = history.children.toSorted(
@@ -224,7 +237,7 @@ function operationLine(
   const when = changed > 0 ? `, last-rc-change='${ctime(changed * 1000)}', exec=${facts['exec-time'] ?? '0'}ms` : '';
   const op = `${facts.operation_key ?? facts.id} (node=${node}, call=${facts['call-id']}, rc=${facts['rc-code']}${when})`;
   const state = primitiveLine(ws, resource, resource.id.replace(/:\d+$/, ''), 'here');
-  return `${state}: ${op}: ${statusText(facts['op-status'] ?? '0')}`;
+  return `${state}${described(resource)}: ${op}: ${statusText(facts['op-status'] ?? '0')}`;
 }
 
 /** Why resources run or don't: one with -r, those of a node with -N, or all. */
@@ -232,7 +245,7 @@ export function why(context: Context): number {
   const { tool, resource, id, ws } = context;
   const name = tool.args.value('node');
   const node = name === undefined ? null : (ws.nodeByName.get(name) ?? null);
-  if (name !== undefined && !node) fail(tool, `Node '${name}' not found`, EX.noSuch);
+  if (name !== undefined && !node) fail(`Node '${name}' not found`, EX.noSuch);
   if (resource) {
     const running = node ? resource.running.includes(node) : isActive(resource, false);
     if (tool.isXml) {

@@ -11,7 +11,7 @@ import { type Context, fail } from './context';
 
 function nodeNamed(context: Context, name: string): Node {
   const node = context.ws.nodeByName.get(name);
-  if (!node) fail(context.tool, `Node '${name}' not found`, EX.noSuch);
+  if (!node) fail(`Node '${name}' not found`, EX.noSuch);
   return node;
 }
 
@@ -31,8 +31,8 @@ function afterLifetime(tool: Tool, lifetime: string): number {
     return addDuration(Math.floor(tool.now / 1000), parseDuration(lifetime), 1);
   } catch (error) {
     if (!(error instanceof DateError)) throw error;
-    tool.complain(
-      `Invalid duration specified: ${lifetime}\nPlease refer to https://en.wikipedia.org/wiki/ISO_8601#Durations for examples of valid durations\n`,
+    tool.report(
+      `Invalid duration specified: ${lifetime}\nPlease refer to https://en.wikipedia.org/wiki/ISO_8601#Durations for examples of valid durations`,
     );
     throw new ToolError('', EX.usage);
   }
@@ -43,7 +43,7 @@ function endOfLife(tool: Tool): string | null {
   const lifetime = tool.args.value('lifetime');
   if (lifetime === undefined) return null;
   const end = isoTime(afterLifetime(tool, lifetime) * 1000);
-  tool.print(`Migration will take effect until: ${end}\n`);
+  tool.inform(`Migration will take effect until: ${end}\n`);
   return end;
 }
 
@@ -76,7 +76,7 @@ function constraint(kind: 'ban' | 'prefer', name: string, node: Node, promoted: 
 
 function warn(tool: Tool, name: string, node: Node, promoted: boolean): void {
   const what = promoted ? `being promoted` : 'running';
-  tool.print(
+  tool.inform(
     `WARNING: Creating rsc_location constraint 'cli-ban-${name}-on-${node.name}' with a score of -INFINITY for resource ${name} on ${node.name}.\n` +
       `\tThis will prevent ${name} from ${what} on ${node.name} until the constraint is removed using the clear option or by editing the CIB with an appropriate tool\n` +
       `\tThis will be the case even if ${node.name} is the last node in the cluster\n`,
@@ -90,27 +90,27 @@ function put(tool: Tool, input: Element): void {
 export function ban(context: Context): number {
   const { tool } = context;
   const resource = context.resource as Resource;
-  const promoted = tool.args.has('promoted');
   const name = tool.args.value('node');
   if (name === undefined) return banHere(context, resource);
-  const node = nodeNamed(context, name);
+  return banFrom(context, nodeNamed(context, name));
+}
+
+function banFrom({ tool, id }: Context, node: Node): number {
+  const promoted = tool.args.has('promoted');
   const end = endOfLife(tool);
-  warn(tool, context.id, node, promoted);
-  put(tool, constraint('ban', context.id, node, promoted, end));
+  warn(tool, id, node, promoted);
+  put(tool, constraint('ban', id, node, promoted, end));
   return EX.ok;
 }
 
 /** Without a node: away from the only one where it is active. */
 function banHere(context: Context, resource: Resource): number {
   const { tool } = context;
-  let promoted = tool.args.has('promoted');
+  const promoted = tool.args.has('promoted');
   let nodes = places(resource, promoted);
   if (nodes.length !== 1 && resource.promotable && !promoted) {
     const promotedNodes = places(resource, true);
-    if (promotedNodes.length === 1) {
-      nodes = promotedNodes;
-      promoted = true;
-    }
+    if (promotedNodes.length === 1) nodes = promotedNodes;
   }
   const [node] = nodes;
   if (!node || nodes.length !== 1) {
@@ -121,16 +121,11 @@ function banHere(context: Context, resource: Resource): number {
       EX.usage,
     );
   }
-  const end = endOfLife(tool);
-  warn(tool, context.id, node, promoted);
-  put(tool, constraint('ban', context.id, node, promoted, end));
-  return EX.ok;
+  return banFrom(context, node);
 }
 
 export function move(context: Context): number {
-  const { tool, id } = context;
-  if (/:\d+$/.test(id) && context.resource?.top.isClone && !context.resource.unique)
-    fail(tool, `Cannot operate on clone resource instance '${id}'`, 2);
+  const { tool } = context;
   const resource = context.resource as Resource;
   const name = tool.args.value('node');
   if (name === undefined) return banHere(context, resource);
@@ -144,7 +139,8 @@ export function move(context: Context): number {
   const end = endOfLife(tool);
   clearConstraints(context, context.id, node.name, true);
   put(tool, constraint('prefer', context.id, node, promoted, end));
-  return EX.ok;
+  const [from] = present;
+  return tool.args.has('force') && from && from !== node ? banFrom(context, from) : EX.ok;
 }
 
 /** Removes constraints made by --move (all) and --ban (on the node, or everywhere). Gives how many. */
@@ -160,7 +156,7 @@ function clearConstraints(context: Context, resource: string, node: string | nul
       (silent || node === null || tool.args.has('force') || preferredNode(each) === node);
     if (each.name !== 'rsc_location' || (!isBan && !isPreference)) continue;
     tool.change({ kind: 'delete', section: 'constraints', input: element('rsc_location', { id }) });
-    if (!silent) tool.item(`Removing constraint: ${id}`, () => element('constraint', { id }));
+    if (!silent) tool.inform(`Removing constraint: ${id}\n`);
     removed++;
   }
   return removed;
@@ -201,7 +197,7 @@ function clearExpired(context: Context, node: string | null): number {
     // A node is looked for in the constraint's own attribute, which those with an end don't have.
     if (node !== null && each.attributes.node !== node) continue;
     tool.change({ kind: 'delete', section: 'constraints', input: element('rsc_location', { id }) });
-    tool.item(`Removing constraint: ${id}`, () => element('constraint', { id }));
+    tool.inform(`Removing constraint: ${id}\n`);
   }
   return EX.ok;
 }

@@ -1,7 +1,9 @@
+import { primitivesOf } from '../../../pacemaker/scheduler/model/resource';
 import type { Resource } from '../../../pacemaker/scheduler/model/types';
+import { unpackConstraints } from '../../../pacemaker/scheduler/unpack/constraints';
 import type { Element } from '../../../world/xml';
 import { element } from '../../../xml/new';
-import { xml } from '../output';
+import { xml, xmlText } from '../output';
 import { EX, type Tool } from '../tool';
 import { type Context, fail, isConfigured } from './context';
 
@@ -13,6 +15,7 @@ function setName(tool: Tool): string {
 
 interface FoundPair {
   owner: string;
+  set: string;
   pair: Element;
 }
 
@@ -25,7 +28,8 @@ function findPairs(owner: Element, set: string, name: string, deep: boolean): Fo
   for (const child of owner.children) {
     if (child.name !== set) continue;
     for (const pair of child.children)
-      if (pair.attributes.name === name) found.push({ owner: owner.attributes.id ?? '', pair });
+      if (pair.attributes.name === name)
+        found.push({ owner: owner.attributes.id ?? '', set: child.attributes.id ?? '', pair });
   }
   return found;
 }
@@ -45,12 +49,30 @@ export function getParameter(context: Context): number {
     : tool.args.has('utilization')
       ? numberText(resource.utilization?.get(name))
       : parameter(resource, name);
-  if (value === undefined) {
-    if (tool.isXml) tool.elements.push(xml('item', { name }));
-    tool.complain(`Attribute '${name}' not found for '${resource.id}'\n`);
-    return EX.ok;
-  }
-  tool.item(value, () => xml('item', { name, value }));
+  if (new Set([...primitivesOf(resource)].flatMap(({ running }) => running)).size > 1)
+    tool.report(`${resource.id} is active on more than one node, returning the default value for ${name}`);
+  if (value === undefined) tool.report(`Attribute '${name}' not found for '${resource.id}'`);
+  else showValue(tool, 'attributes', name, value);
+  return EX.ok;
+}
+
+function showValue(tool: Tool, list: string, name: string, value: string): void {
+  tool.item(value, () => xml('list', { name: list, count: '1' }, [xmlText('item', value, { name })]));
+}
+
+/** Properties are the attributes of the resource's own element: class, type, description. */
+export function getProperty({ tool, resource }: Context): number {
+  const name = tool.args.value('get-property') ?? '';
+  const value = resource?.xml.attributes[name];
+  if (value !== undefined) showValue(tool, 'properties', name, value);
+  return EX.ok;
+}
+
+export function setProperty({ tool, id }: Context): number {
+  const type = tool.args.value('resource-type') || fail('Must specify -t with resource type', EX.noSuch);
+  const value = tool.args.value('parameter-value') || fail('Must supply -v with new value', EX.noSuch);
+  const input = element(type, { id, [tool.args.value('set-property') ?? '']: value });
+  tool.change({ kind: 'modify', section: 'resources', input });
   return EX.ok;
 }
 
@@ -67,10 +89,10 @@ function parameter(resource: Resource, name: string): string | undefined {
 
 /** Tells which pairs have the name, when several have. */
 function listAmbiguous(tool: Tool, name: string, found: readonly FoundPair[]): void {
-  tool.print(`Multiple attributes match name=${name}\n`);
+  tool.inform(`Multiple attributes match name=${name}\n`);
   for (const { pair } of found)
-    tool.print(`  Value: ${pair.attributes.value ?? ''} \t(id=${pair.attributes.id ?? ''})\n`);
-  tool.print('\n');
+    tool.inform(`  Value: ${pair.attributes.value ?? ''} \t(id=${pair.attributes.id ?? ''})\n`);
+  tool.inform('\n');
 }
 
 /** The resource whose meta attribute is meant: a clone's for its only child, unless forced or set there already. */
@@ -84,7 +106,9 @@ function targetOf(
   const set = setName(tool);
   const clone = cloneAbove(own);
   const top = clone ?? own;
-  const all = findPairs(top.originalXml, set, name, true);
+  const all = findPairs(top.originalXml, set, name, true).filter(
+    (each) => each.set === (tool.args.value('set-name') ?? each.set),
+  );
   const ownId = own.originalXml.attributes.id;
   const mine = all.find((each) => each.owner === ownId) ?? null;
   if (tool.args.has('force') || !tool.args.has('meta')) return { target: own, found: mine };
@@ -93,7 +117,7 @@ function targetOf(
     const child = all.find((each) => each.owner !== ownId);
     const holder = child && own.children.find((each) => each.originalXml.attributes.id === child.owner);
     if (child && holder) {
-      tool.print(
+      tool.inform(
         `A value for '${name}' already exists in child '${child.owner}', performing ${verb} on that instead of '${ownId}'\n`,
       );
       return { target: holder, found: child };
@@ -102,7 +126,7 @@ function targetOf(
   }
   if (clone && !mine) {
     const cloneId = clone.originalXml.attributes.id;
-    tool.print(`Performing ${verb} of '${name}' on '${cloneId}', the parent of '${ownId}'\n`);
+    tool.inform(`Performing ${verb} of '${name}' on '${cloneId}', the parent of '${ownId}'\n`);
     return { target: clone, found: all.find((each) => each.owner === cloneId) ?? null };
   }
   return { target: own, found: mine };
@@ -116,7 +140,7 @@ function store(context: Context, target: Resource, name: string, value: string, 
     const pairId = found.pair.attributes.id ?? '';
     const input = element('nvpair', { id: pairId, name, value });
     tool.change({ kind: 'modify', section: 'resources', input, allowCreate: true });
-    tool.print(`Set '${found.owner}' option: id=${pairId} name=${name} value=${value}\n`);
+    tool.inform(`Set '${found.owner}' option: id=${pairId} name=${name} value=${value}\n`);
     return;
   }
   const setId = tool.args.value('set-name') ?? `${ownerId}-${setName(tool)}`;
@@ -124,43 +148,51 @@ function store(context: Context, target: Resource, name: string, value: string, 
   const pair = element('nvpair', { id: pairId, name, value });
   const input = element(owner.name, { id: ownerId }, [element(setName(tool), { id: setId }, [pair])]);
   tool.change({ kind: 'modify', section: 'resources', input, allowCreate: true });
-  tool.print(`Set '${ownerId}' option: id=${pairId} set=${setId} name=${name} value=${value}\n`);
+  tool.inform(
+    `Set '${ownerId}' option: id=${tool.args.has('nvpair') ? '(null)' : pairId} set=${setId} name=${name} value=${value}\n`,
+  );
 }
 
 export function setParameter(context: Context): number {
   const { tool, resource } = context;
   const name = tool.args.value('set-parameter') ?? '';
   const value = tool.args.value('parameter-value');
-  if (value === undefined) {
+  if (!value) {
     tool.error('You need to supply a value with the -v option');
     return EX.usage;
   }
   if (!resource) return EX.usage;
-  if (!isConfigured(tool, resource)) return fail(tool, '', EX.noSuch);
-  if (resource.variant === 'group' && !tool.args.has('force') && tool.args.has('meta'))
-    setInMembers(context, name, value);
-  const { target, found } = targetOf(context, name, 'update');
-  store(context, target, name, value, found);
+  if (!isConfigured(tool, resource)) return fail('', EX.noSuch);
+  const isRecursive = tool.args.has('recursive') && tool.args.has('meta');
+  if (isRecursive) unpackConstraints(context.ws);
+  const reached = new Set([resource]);
+  for (const each of reached) {
+    for (const { member, found } of inMembers(tool, each, name)) store(context, member, name, value, found);
+    const { target, found } = targetOf({ ...context, resource: each }, name, 'update');
+    store(context, target, name, value, found);
+    if (isRecursive) for (const { dependent, score } of target.withThis) if (score > 0) reached.add(dependent);
+  }
   return EX.ok;
 }
 
-/** Members of a group that have a value of their own get the new one too. */
-function setInMembers(context: Context, name: string, value: string): void {
-  const { tool, resource } = context;
-  for (const child of resource?.children ?? []) {
-    const found = findPairs(child.originalXml, setName(tool), name, false)[0];
-    if (found) store(context, child, name, value, found);
-  }
+/** What is done to a meta attribute of a group is also done to its members that have a value of their own. */
+function inMembers(tool: Tool, resource: Resource, name: string): { member: Resource; found: FoundPair }[] {
+  if (resource.variant !== 'group' || tool.args.has('force') || !tool.args.has('meta')) return [];
+  return resource.children.flatMap((member) => {
+    const [found] = findPairs(member.originalXml, setName(tool), name, false);
+    return found ? [{ member, found }] : [];
+  });
 }
 
 export function deleteParameter(context: Context): number {
   const { tool, resource } = context;
   const name = tool.args.value('delete-parameter') ?? '';
   if (!resource) return EX.usage;
-  const { found } = targetOf(context, name, 'delete');
-  if (!found) return EX.ok;
-  const pairId = found.pair.attributes.id ?? '';
-  tool.change({ kind: 'delete', section: 'resources', input: element('nvpair', { id: pairId, name }) });
-  tool.print(`Deleted '${found.owner}' option: id=${pairId} name=${name}\n`);
+  for (const { found } of [...inMembers(tool, resource, name), targetOf(context, name, 'delete')]) {
+    if (!found) continue;
+    const pairId = found.pair.attributes.id ?? '';
+    tool.change({ kind: 'delete', section: 'resources', input: element('nvpair', { id: pairId, name }) });
+    tool.inform(`Deleted '${found.owner}' option: id=${pairId} name=${name}\n`);
+  }
   return EX.ok;
 }

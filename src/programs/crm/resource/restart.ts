@@ -81,11 +81,10 @@ function subjectOf(resource: Resource): Resource {
 export async function restart(context: Context): Promise<number> {
   const { tool, resource, id, ws } = context;
   if (!resource) return EX.usage;
-  if (!isActive(resource, false))
-    return fail(tool, `${id} is not running anywhere and so cannot be restarted`, EX.noSuch);
+  if (!isActive(resource, false)) return fail(`${id} is not running anywhere and so cannot be restarted`, EX.noSuch);
   if (!isConfigured(tool, resource)) {
     tool.complain(`Could not set target-role for ${id}: No such device or address (6)\n`);
-    return fail(tool, '', EX.noSuch);
+    return fail('', EX.noSuch);
   }
   const subject = subjectOf(resource).originalXml;
   const name = subject.attributes.id ?? id;
