@@ -20,9 +20,12 @@ const NAMES = MACHINES.map((name) => `${name}.example.com`);
 /** As lines of a transcript. */
 const SETUP: readonly [machine: string, command: string][] = [
   ['host', 'qemu-img create -f raw /srv/data.img 1G'],
-  ...MACHINES.map((name): [string, string] => ['host', `virsh attach-disk ${name} /srv/data.img vdb --mode shareable`]),
+  ...MACHINES.map((name): [string, string] => [
+    'host',
+    `virsh attach-disk ${name} /srv/data.img vdb --mode shareable --persistent`,
+  ]),
   ...MACHINES.map((name): [string, string] => [name, 'dnf install -y fence-agents-virsh; mkdir /data']),
-  ...MACHINES.map((name): [string, string] => [name, 'mkfs.xfs /dev/vdb']),
+  ['node1', 'mkfs.xfs /dev/vdb'],
   ['node1', `pcs host auth -u hacluster -p centos ${NAMES.join(' ')}`],
   ['node1', `pcs cluster setup demo ${NAMES.join(' ')} --enable --start --wait=120`],
   [

@@ -5,6 +5,7 @@ import { makeMachine } from '../machine/image';
 import type { ImageNic } from '../machine/image/options';
 import { powerOn } from '../machine/power';
 import { offerPackages } from '../programs/families';
+import { adoptGuests } from '../programs/hypervisor/libvirt/adopt';
 import { familyLoader } from '../simulation/families';
 import { makeKernel } from '../simulation/kernel';
 import type { Machine } from '../world/machine';
@@ -43,18 +44,31 @@ const courseNics: ImageNic[] = [
   { name: 'eth1', network: 'internal', address: 'none' },
 ];
 
-/** The hypervisor and four freshly installed machines, all running. */
-function bare(): World {
+/** The course's hypervisor, with a prompt for its Hyper-V slides. */
+function courseHost(environment: readonly string[]): Machine {
   const host = makeMachine({
     name: 'host',
     kind: 'hypervisor',
     hostname: 'host.example.com',
     nics: [{ name: 'enp1s0', network: null, address: 'dhcp' }],
-    environment: ['libvirt', 'libvirt-client', 'virt-install', 'guestfs-tools'],
+    environment,
     cpus: 8,
     memoryMib: 32768,
     time: IMAGE_TIME,
   });
+  for (const name of ['pwsh', 'powershell'])
+    writeFile(host, `/usr/local/bin/${name}`, '', { time: IMAGE_TIME, mode: 0o755 }).program = 'pwsh';
+  return host;
+}
+
+/** Where the course begins: a host without libvirt. */
+function empty(): World {
+  return assemble('empty', [withLabCommand(courseHost([]))], {}, COURSE_EPOCH);
+}
+
+/** The hypervisor and four freshly installed machines, all running. */
+function bare(): World {
+  const host = courseHost(['libvirt', 'libvirt-client', 'virt-install', 'guestfs-tools']);
   const nodes = NODES.map((name) => makeMachine({ name, nics: courseNics, autostart: true, time: IMAGE_TIME }));
   return assemble('bare', [host, ...nodes].map(withLabCommand), networks, COURSE_EPOCH);
 }
@@ -241,6 +255,12 @@ function hosts(): World {
   return assemble('hosts', [hypervisor, ...machines], { lab }, Date.UTC(2026, 10, 22, 11, 40, 0));
 }
 
+/** The hypervisor on which virsh was recorded: it had no guests, and no network of its own. */
+function kvmhost(): World {
+  const world = hosts();
+  return { ...world, name: 'kvmhost', machines: { kvmhost: world.machines.kvmhost as Machine }, networks: {} };
+}
+
 /** Gives a guest further disks, by their sizes in GiB. */
 function withDisks(hypervisor: Machine, guest: Machine, sizes: Readonly<Record<string, number>>): void {
   for (const [target, gib] of Object.entries(sizes)) {
@@ -313,6 +333,7 @@ function assemble(name: string, machines: Machine[], nets: Record<string, Networ
 async function booted(world: World, names: readonly string[]): Promise<World> {
   const runtime = new Runtime(makeKernel(world), familyLoader);
   runtime.transact((draft) => {
+    adoptGuests(draft);
     for (const name of names) powerOn(draft, name);
   });
   await runtime.run(BOOT_MS);
@@ -320,12 +341,14 @@ async function booted(world: World, names: readonly string[]): Promise<World> {
 }
 
 const makers: Record<string, () => World | Promise<World>> = {
+  empty: () => booted(empty(), ['host']),
   bare: () => booted(bare(), ['host', ...NODES]),
   ready: () => booted(ready(), ['host', ...NODES]),
   qdevice: () => booted(thirdVote(), ['host', ...NODES, 'qdevice']),
   san: async () => (await import('./san')).withSan(await startWorld('ready', 0), NODES),
   recording,
   agents: () => booted(agents(), ['kvmhost', 'node1']),
+  kvmhost: () => booted(kvmhost(), ['kvmhost']),
   hosts: () => booted(hosts(), ['kvmhost', 'node1', 'node2', 'node4']),
 };
 

@@ -171,6 +171,8 @@ export function setLength(file: RegularFile, size: number): void {
   delete file.size;
   if (file.reserved !== undefined) file.reserved = Math.min(file.reserved, size);
   if (file.extents) file.extents = file.extents.filter(({ offset }) => offset < size);
+  if (file.image?.format === 'raw' && size >= file.image.capacity) file.image = { ...file.image, capacity: size };
+  else delete file.image;
   if (size <= length) file.content = sliceBytes(file.content, 0, size);
   else if (size - length <= HOLE) file.content += '\0'.repeat(size - length);
   else file.size = size;
@@ -225,6 +227,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
       delete at.inode.size;
       delete at.inode.reserved;
       delete at.inode.extents;
+      delete at.inode.image;
     } else if (at.inode.size !== undefined) at.inode.size += byteLength(content);
     delete at.inode.program;
     at.inode.mtime = options.time;

@@ -49,7 +49,8 @@ export function makeMachine(options: ImageOptions): Machine {
   return machine;
 }
 
-function emptyMachine(options: ImageOptions): Machine {
+/** A machine with nothing on its disk. */
+export function emptyMachine(options: ImageOptions): Machine {
   const distribution = options.distribution ?? 'centos-stream-9';
   const kind = options.kind ?? 'guest';
   const virtualization = options.virtualization ?? (kind === 'hypervisor' ? 'none' : 'kvm');

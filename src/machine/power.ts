@@ -9,9 +9,11 @@ import {
 import { record } from '../kernel/history';
 import { withoutDrafts } from '../kernel/plain';
 import { randomHex } from '../kernel/random';
+import { requestLease } from '../network/dhcp';
 import { addAddress, resetNetwork, setLink } from '../network/links';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { beginDomain, endDomain, forgetIfUndefined, stopNetwork } from './domain';
 import { lookup, readFileIfThere, removeDirectory } from './files';
 import { mountKernelTrees } from './image/kernelfs';
 import { systemMounts } from './image/system-disk';
@@ -54,19 +56,9 @@ export function powerOn(world: World, name: string): void {
   if (machine.power !== 'off' && machine.power !== 'crashed') return;
   if (machine.power === 'crashed') dropRuntime(world, machine);
   machine.power = 'booting';
-  numberDomain(world, machine);
+  beginDomain(world, machine);
   record(world, 'power.on', name, {});
   schedule(world, machine.bootMs, 'machine.boot', { machine: name }, { machine: name, key: `boot:${name}` });
-}
-
-/** The hypervisor numbers each start of a guest. */
-function numberDomain(world: World, machine: Machine): void {
-  if (machine.kind !== 'guest' || machine.domainId !== undefined) return;
-  const host = Object.values(world.machines).find((other) => other.kind === 'hypervisor');
-  if (!host) return;
-  host.lastDomainId = (host.lastDomainId ?? 0) + 1;
-  machine.domainId = host.lastDomainId;
-  delete machine.offReason;
 }
 
 /** Pulls the plug: everything that isn't on a disk is gone at once. */
@@ -99,24 +91,28 @@ export function crash(world: World, name: string): void {
 }
 
 function cutPower(world: World, machine: Machine, power: 'off' | 'crashed', how: string): void {
-  if (machine.power === 'off' && power === 'off') return;
+  if (machine.power === 'off' && power === 'off') {
+    // It was between a reset and its firmware.
+    if (machine.domainId !== undefined) endDomain(world, machine, 'destroyed');
+    return;
+  }
   dropRuntime(world, machine);
   machine.power = power;
-  if (power === 'off' && how === 'plug') {
-    delete machine.domainId;
-    machine.offReason = 'destroyed';
-  }
-  // Guests have no power of their own.
-  if (machine.kind === 'hypervisor' && power === 'off') {
-    for (const guest of Object.values(world.machines))
-      if (guest.kind === 'guest') cutPower(world, guest, 'off', 'plug');
-  }
+  if (power === 'off' && how === 'plug') endDomain(world, machine, 'destroyed');
   record(world, power === 'off' ? 'power.off' : 'power.crash', machine.name, { how });
+}
+
+/** Guests and their networks are processes and bridges of the host. */
+function dropGuests(world: World, host: Machine): void {
+  for (const { name, kind } of Object.values(world.machines)) if (kind === 'guest') powerOff(world, name);
+  for (const network of Object.values(world.networks)) stopNetwork(world, network);
+  host.taps = 0;
 }
 
 /** Clears all that lives in memory. */
 function dropRuntime(world: World, machine: Machine): void {
   cancelMachineEvents(world, machine.name);
+  if (machine.kind === 'hypervisor') dropGuests(world, machine);
   machine.units = {};
   machine.jobs = [];
   machine.jobResults = {};
@@ -143,6 +139,8 @@ function dropRuntime(world: World, machine: Machine): void {
 /** Asks a running machine to shut down cleanly: units stop in order, then power goes or the machine boots again. */
 export function requestShutdown(world: World, name: string, kind: 'reboot' | 'poweroff' | 'halt'): void {
   const machine = machineOf(world, name);
+  // Nobody hears the power button.
+  if (machine.blank) return;
   if (machine.power === 'booting') {
     if (kind === 'reboot') reset(world, name);
     else powerOff(world, name);
@@ -213,10 +211,7 @@ function halted(world: World, name: string): void {
     dropRuntime(world, machine);
     machine.power = 'off';
     record(world, 'power.off', name, { how: kind });
-    if (kind !== 'reboot') {
-      delete machine.domainId;
-      machine.offReason = 'shutdown';
-    }
+    if (kind !== 'reboot') endDomain(world, machine, 'shutdown');
   }
   if (kind !== 'reboot') return;
   if (clean && machine.virtualization === 'container') {
@@ -227,6 +222,11 @@ function halted(world: World, name: string): void {
 /** systemd takes over. */
 function boot(world: World, name: string): void {
   const machine = machineOf(world, name);
+  if (machine.blank) {
+    if (machine.domain?.hardware.pxe)
+      for (const { network, mac } of machine.network.nics) requestLease(world, network, mac, '');
+    return;
+  }
   machine.boot++;
   machine.bootedAt = world.now - machine.bootMs;
   machine.bootId = randomHex(world, 32);
@@ -346,14 +346,14 @@ const SOFT_LOCKUP_MS = 22_000;
  */
 export function stall(world: World, name: string): void {
   const machine = machineOf(world, name);
-  pause(world, name);
+  if (machine.power === 'running') pause(world, name);
   if (machine.power === 'paused') machine.stalledSince ??= world.now;
 }
 
 /** Stops a running machine in its tracks, as `virsh suspend` does. */
 export function pause(world: World, name: string): void {
   const machine = machineOf(world, name);
-  if (machine.power !== 'running') return;
+  if (machine.power === 'off' || machine.power === 'crashed' || machine.power === 'paused') return;
   freeze(world, machine);
   machine.power = 'paused';
   record(world, 'power.paused', name, {});
@@ -364,7 +364,8 @@ export function resume(world: World, name: string): void {
   const machine = machineOf(world, name);
   if (machine.power !== 'paused') return;
   const stalled = machine.stalledSince === undefined ? 0 : world.now - machine.stalledSince;
-  machine.power = 'running';
+  const isInFirmware = machine.blank || machine.frozen?.some(({ type }) => type === 'machine.boot');
+  machine.power = isInFirmware ? 'booting' : machine.shutdown ? 'stopping' : 'running';
   thaw(world, machine);
   if (stalled >= SOFT_LOCKUP_MS) {
     const text = `watchdog: BUG: soft lockup - CPU#0 stuck for ${Math.floor(stalled / 1000)}s! [swapper/0:0]`;
@@ -374,6 +375,7 @@ export function resume(world: World, name: string): void {
 }
 
 export const handlers: EventHandlers = {
+  'domain.ended': (world, { machine }) => forgetIfUndefined(world, machine),
   'machine.boot': (world, { machine }) => boot(world, machine),
   'machine.halted': (world, { machine }) => halted(world, machine),
   'machine.shutdown.due': (world, { machine, kind }) => requestShutdown(world, machine, kind),

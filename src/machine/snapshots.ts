@@ -1,91 +1,100 @@
-import { current, isDraft } from 'mutative';
 import { cancelMachineEvents, pendingEvents } from '../kernel/events';
 import { record } from '../kernel/history';
-import type { Machine, MachineSnapshot } from '../world/machine';
+import { plain } from '../kernel/plain';
+import type { Machine, MachineSnapshot, MachineState } from '../world/machine';
 import type { World } from '../world/world';
-import { powerOff, powerOn, thaw } from './power';
+import { hypervisorOf, imagesOf, nextDomainId, nextTap } from './domain';
+import { look, lookup } from './files';
+import { powerOff, thaw } from './power';
+import { holdSystem, releaseSystem } from './system';
 
-function machineOf(world: World, name: string): Machine {
-  const machine = world.machines[name];
-  if (!machine) throw new Error(`no machine ${name}`);
-  return machine;
+/** A guest as it is: its system disk, and when it runs its memory and what is about to happen in it. */
+export function stateOf(world: World, machine: Machine): MachineState {
+  const { snapshots: _own, saved: _memory, ...state } = plain(machine);
+  if (state.power === 'off' || state.frozen) return state;
+  const events = pendingEvents(world).filter((event) => event.machine === state.name);
+  return { ...state, frozen: events.map((event) => ({ ...event, time: event.time - world.now })) };
 }
 
-/** Saves a guest as it is: its disk, and when it runs its memory and what is about to happen in it. */
-export function takeSnapshot(world: World, name: string, snapshot: string, description: string): void {
-  const machine = machineOf(world, name);
-  const plain = isDraft(machine) ? current(machine) : machine;
-  const { snapshots: _own, ...state } = plain;
-  const running = machine.power !== 'off';
-  const frozen = running
-    ? (machine.frozen ??
-      pendingEvents(world)
-        .filter((event) => event.machine === name)
-        .map((event) => ({ ...event, time: event.time - world.now })))
-    : undefined;
-  const parent = machine.snapshots.find((entry) => entry.current)?.name ?? null;
-  for (const entry of machine.snapshots) entry.current = false;
-  machine.snapshots.push({
-    name: snapshot,
-    createdAt: world.now,
-    parent,
-    current: true,
-    description,
-    state: frozen ? { ...state, frozen } : state,
-  });
-  record(world, 'machine.snapshot', name, { snapshot });
-}
-
-/** Puts a guest back to a saved state. `start`: `running` boots it when the state is off, `paused` holds it. */
-export function revertSnapshot(
-  world: World,
-  name: string,
-  snapshot: string,
-  start: 'as saved' | 'running' | 'paused',
-): void {
-  const machine = machineOf(world, name);
-  const saved = machine.snapshots.find((entry) => entry.name === snapshot);
-  if (!saved) throw new Error(`no snapshot ${snapshot}`);
-  const state = isDraft(saved) ? current(saved).state : saved.state;
-  const snapshots: MachineSnapshot[] = (isDraft(machine) ? current(machine) : machine).snapshots.map((entry) => ({
-    ...entry,
-    current: entry.name === snapshot,
-  }));
-  const wasOn = machine.domainId;
-  if (machine.power !== 'off') powerOff(world, name);
+/**
+ * Makes a guest what it was. Its terminals and connections are gone, and what the hypervisor keeps about it stays. The guest shares
+ * its parts with the state: the same transaction must not change it.
+ */
+export function restoreState(world: World, machine: Machine, given: MachineState): void {
+  const { name, domainId, autostart, snapshots, powerControl, domain, uuid } = plain(machine);
+  const { domainId: _id, powerControl: _control, ...state } = plain(given);
+  const host = hypervisorOf(world);
+  const isOn = state.power !== 'off';
+  const stays = ({ pid }: { pid: number }) => !state.processes[pid]?.session;
+  if (host) releaseSystem(world, host, machine);
+  powerOff(world, name);
   cancelMachineEvents(world, name);
-  const processes = Object.fromEntries(Object.entries(state.processes).filter(([, process]) => !process.session));
-  const next: Machine = { ...state, processes, snapshots };
-  delete next.domainId;
-  world.machines[name] = next;
-  const restored = machineOf(world, name);
-  record(world, 'machine.reverted', name, { snapshot });
-  if (restored.power === 'off') {
-    restored.offReason = 'from snapshot';
-    if (start !== 'as saved') powerOn(world, name);
-    return;
-  }
-  const host = Object.values(world.machines).find((other) => other.kind === 'hypervisor');
-  if (wasOn !== undefined) restored.domainId = wasOn;
-  else if (host) {
-    host.lastDomainId = (host.lastDomainId ?? 0) + 1;
-    restored.domainId = host.lastDomainId;
-  }
-  if (start === 'paused') restored.power = 'paused';
-  else if (restored.power === 'paused' && start === 'running') restored.power = 'running';
+  const restored: Machine = {
+    ...state,
+    name,
+    autostart,
+    snapshots,
+    ...(uuid && { uuid }),
+    ...(powerControl && { powerControl }),
+    ...(domain?.config === null && { domain }),
+    ...(isOn ? host && { domainId: domainId ?? nextDomainId(host) } : { offReason: 'from snapshot' }),
+    processes: Object.fromEntries(Object.entries(state.processes).filter(([, process]) => stays(process))),
+    logins: state.logins.map((login) => ({ ...login, until: login.until ?? world.now })),
+    network: {
+      ...state.network,
+      nics: state.network.nics.map((nic) => (host && isOn && !domainId ? { ...nic, tap: nextTap(host) } : nic)),
+      sockets: state.network.sockets.filter(stays),
+      ...(state.network.connections && { connections: state.network.connections.filter(stays) }),
+    },
+  };
+  world.machines[name] = restored;
+  if (host) holdSystem(host, restored);
   if (restored.power !== 'paused') thaw(world, restored);
 }
 
-/** Forgets a saved state; its children become its parent's. */
-export function deleteSnapshot(world: World, name: string, snapshot: string): void {
-  const machine = machineOf(world, name);
-  const gone = machine.snapshots.find((entry) => entry.name === snapshot);
-  if (!gone) return;
-  const { parent } = gone;
-  const wasCurrent = gone.current;
-  machine.snapshots = machine.snapshots.filter((entry) => entry.name !== snapshot);
-  for (const entry of machine.snapshots) {
-    if (entry.parent === snapshot) entry.parent = parent;
-    if (wasCurrent && entry.name === parent) entry.current = true;
+/** Saves a guest with the disks that are its alone. What it shares, by the hypervisor or over the network, isn't part of it. */
+export function takeSnapshot(world: World, machine: Machine, name: string, description: string): MachineSnapshot {
+  const host = hypervisorOf(world);
+  const own = imagesOf(machine).flatMap(({ source, shared }) => {
+    const file = host && look(host, source);
+    return file?.kind === 'file' && !shared ? [[source, plain(file).extents ?? []] as const] : [];
+  });
+  const snapshot: MachineSnapshot = {
+    name,
+    createdAt: world.now,
+    parent: machine.snapshots.find((entry) => entry.current)?.name ?? null,
+    current: true,
+    description,
+    state: Object.freeze(stateOf(world, machine)),
+    images: Object.fromEntries(own),
+  };
+  machine.snapshots.push(snapshot);
+  makeCurrent(machine, name);
+  record(world, 'machine.snapshot', machine.name, { snapshot: name });
+  return snapshot;
+}
+
+export function makeCurrent(machine: Machine, name: string | null): void {
+  for (const entry of machine.snapshots) entry.current = entry.name === name;
+}
+
+/** Puts a guest and its own disks back. As with `restoreState`, the same transaction must not change the guest. */
+export function revertSnapshot(world: World, machine: Machine, snapshot: MachineSnapshot): void {
+  const host = hypervisorOf(world);
+  for (const [path, extents] of Object.entries(snapshot.images ?? {})) {
+    const file = host && lookup(host, path);
+    if (file?.kind === 'file') file.extents = extents;
   }
+  makeCurrent(machine, snapshot.name);
+  restoreState(world, machine, snapshot.state);
+  record(world, 'machine.reverted', machine.name, { snapshot: snapshot.name });
+}
+
+/** Forgets a saved state; its children become its parent's. */
+export function deleteSnapshot(machine: Machine, name: string): void {
+  const gone = machine.snapshots.find((entry) => entry.name === name);
+  if (!gone) return;
+  if (gone.current) makeCurrent(machine, gone.parent);
+  for (const entry of machine.snapshots) if (entry.parent === name) entry.parent = gone.parent;
+  machine.snapshots = machine.snapshots.filter((entry) => entry.name !== name);
 }

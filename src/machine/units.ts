@@ -1,4 +1,5 @@
 import { type EventHandlers, schedule } from '../kernel/events';
+import { closeSocketsOf } from '../network/sockets';
 import type { Machine } from '../world/machine';
 import type { JobType, UnitState } from '../world/unit';
 import type { World } from '../world/world';
@@ -232,6 +233,7 @@ export function killProcess(world: World, machineName: string, pid: number, sign
   }
   const state = unit === null ? undefined : machine.units[unit];
   if (unit === null || !state) {
+    closeSocketsOf(machine, pid);
     delete machine.processes[pid];
     return true;
   }

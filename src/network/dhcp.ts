@@ -29,23 +29,36 @@ export function requestLease(
 ): DhcpOffer | null {
   if (networkName === null) return outsideOffer(mac);
   const network = world.networks[networkName];
-  if (!network?.active || !network.dhcp || network.address === null) return null;
+  if (!network?.active || network.address === null) return null;
   const own = parseCidr(network.address);
   if (!own) return null;
   const now = world.now;
   const leases = (network.leases ?? []).filter((lease) => lease.expires > now);
   const known = leases.find((lease) => lease.mac === mac);
-  const address = known?.address ?? pick(world, network, network.dhcp, leases, mac);
+  const kept = network.reserved?.find((host) => (host.mac ? host.mac === mac : host.name === hostname.split('.')[0]));
+  const range = network.dhcp;
+  const renewed = known && range && isFree(network, range, known.address) ? known.address : undefined;
+  const address = kept?.ip ?? renewed ?? (range && pick(world, network, range, leases, mac));
   if (address === null) return null;
   const lease: DhcpLease = {
     mac,
     address,
-    hostname: /^localhost(\.|$)/.test(hostname) || hostname === '' ? null : hostname,
+    hostname: kept?.name ?? (/^localhost(\.|$)/.test(hostname) || hostname === '' ? null : hostname),
     clientId: `01:${mac}`,
     expires: now + LEASE_MS,
   };
   network.leases = [...leases.filter((other) => other.mac !== mac), lease];
-  return { address, prefix: own.prefix, gateway: own.address, dns: own.address, domain: null };
+  return { address, prefix: own.prefix, gateway: own.address, dns: own.address, domain: network.domain ?? null };
+}
+
+/** Whether an address is one for anybody. */
+function isFree(network: Network, { first, last }: { first: string; last: string }, address: string): boolean {
+  const number = (text: string) => parseIpv4(text) ?? 0;
+  return (
+    number(first) <= number(address) &&
+    number(address) <= number(last) &&
+    !network.reserved?.some(({ ip }) => ip === address)
+  );
 }
 
 function pick(
@@ -62,7 +75,7 @@ function pick(
   const start = hashText(mac) % size;
   for (let step = 0; step < size; step++) {
     const address = formatIpv4(first + ((start + step) % size));
-    if (leases.some((lease) => lease.address === address)) continue;
+    if (!isFree(network, range, address) || leases.some((lease) => lease.address === address)) continue;
     if (holdersOf(world, network, address).some((holder) => holder.nic.mac !== mac)) continue;
     return address;
   }

@@ -23,7 +23,7 @@ export function bridgeInterface(network: Network): Nic {
   const hash = hashText(network.bridge).toString(16).padStart(8, '0');
   return {
     name: network.bridge,
-    mac: `52:54:00:${hash.slice(0, 2)}:${hash.slice(2, 4)}:${hash.slice(4, 6)}`,
+    mac: network.mac ?? `52:54:00:${hash.slice(0, 2)}:${hash.slice(2, 4)}:${hash.slice(4, 6)}`,
     network: network.name,
     plugged: true,
     up: network.active,

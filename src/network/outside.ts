@@ -24,6 +24,8 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   'builder.libguestfs.org': ['203.0.113.15'],
   'elrepo.org': ['203.0.113.26'],
   'www.elrepo.org': ['203.0.113.26'],
+  'cloud.centos.org': ['203.0.113.16'],
+  'pypi.org': ['203.0.113.17'],
   'example.com': ['203.0.113.80'],
   'www.example.com': ['203.0.113.80'],
   'clusterlabs.org': ['203.0.113.81'],

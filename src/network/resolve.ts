@@ -1,6 +1,7 @@
 import type { Machine } from '../world/machine';
+import type { Network } from '../world/network';
 import type { World } from '../world/world';
-import { isAddress, isIpv4, parseCidr } from './addresses';
+import { isAddress, isIpv4 } from './addresses';
 import { readConfig } from './etc';
 import { outsideAddresses, outsideName } from './outside';
 import { connect } from './reach';
@@ -86,7 +87,11 @@ function lookUpInDns(world: World, machine: Machine, name: string): Lookup {
   const servers = nameServers(machine);
   for (const server of servers) {
     if (connect(world, machine.name, server, 53, 'udp').kind !== 'connected') continue;
-    if (!forwardsQueries(world, server)) return { kind: 'unknown' };
+    const network = Object.values(world.networks).find(({ address }) => address?.startsWith(`${server}/`));
+    const address = network && knownToDnsmasq(world, network, name);
+    if (address) return { kind: 'found', addresses: [address], canonical: name };
+    // libvirt's name server of an isolated network asks nobody else.
+    if (network && network.forward !== 'nat') return { kind: 'unknown' };
     const candidates = name.includes('.') ? [name] : searchDomains(machine).map((domain) => `${name}.${domain}`);
     for (const candidate of candidates) {
       const addresses = outsideAddresses(candidate);
@@ -97,12 +102,14 @@ function lookUpInDns(world: World, machine: Machine, name: string): Lookup {
   return { kind: 'temporary-failure' };
 }
 
-/** libvirt's name server of an isolated network knows nothing but itself. */
-function forwardsQueries(world: World, server: string): boolean {
-  const network = Object.values(world.networks).find(
-    (candidate) => candidate.address !== null && parseCidr(candidate.address)?.address === server,
+/** The host entries of a network, and the clients that have a lease there, with its domain or without. */
+function knownToDnsmasq(world: World, network: Network, wanted: string): string | undefined {
+  const leased = (network.leases ?? []).flatMap(({ hostname, address, expires }) =>
+    hostname && expires > world.now ? [{ name: hostname.split('.')[0], address }] : [],
   );
-  return network === undefined || network.forward === 'nat';
+  return [...(network.names ?? []), ...leased].find(
+    ({ name }) => wanted === name || wanted === `${name}.${network.domain}`,
+  )?.address;
 }
 
 /** nss-myhostname: the machine's own name, `localhost`, and `_gateway`. */

@@ -44,7 +44,7 @@ export class TerminalSession {
       offer: (offer) => options.offer?.(offer),
     });
     const machine = table.runtime.world.machines[options.machine];
-    if (!machine || !isUp(machine)) {
+    if (!machine || machine.blank || !isUp(machine)) {
       this.#shell = null;
       this.#line = '';
       return;

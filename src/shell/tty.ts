@@ -36,6 +36,8 @@ export class TerminalDevice {
   readonly hooks: TerminalHooks;
   /** Readers that wait for keys now. */
   waiting = 0;
+  /** A key that never reaches what runs here, because a program in between takes it: ^] of a serial console. */
+  escape: { readonly key: string; pressed(): void } | null = null;
   #foreground: ProcessGroup | null = null;
   #echo = true;
   #raw = false;
@@ -109,6 +111,11 @@ export class TerminalDevice {
 
   /** Keys from the user. */
   input(data: string): void {
+    if (this.escape && data.includes(this.escape.key)) {
+      this.#interrupt('INT', '', false);
+      this.escape.pressed();
+      return;
+    }
     if (this.#raw) {
       this.#pieces.push({ kind: 'text', text: data });
       this.#changed.wake();

@@ -5,6 +5,7 @@ import type { PendingEvent } from './event';
 import type { Directory, RegularFile } from './file';
 import type { Graft, Volume } from './filesystem';
 import type { Initiator } from './iscsi';
+import type { Domain, Pool } from './libvirt';
 import type { Lio } from './lio';
 import type { Extent } from './medium';
 import type { MachineNetwork } from './network';
@@ -83,8 +84,17 @@ export interface Machine {
   domainId?: number;
   /** On a hypervisor: the last number it gave. */
   lastDomainId?: number;
+  /** On a hypervisor: how many `vnet` interfaces it has made. */
+  taps?: number;
+  pools?: Pool[];
+  /** Absent: the guest came with its world, and is defined as what it is. */
+  domain?: Domain;
+  /** No system was found on its disk: it gets no further than its firmware. */
+  blank?: true;
+  /** What `virsh managedsave` has kept for its next start. */
+  saved?: MachineState;
   /** Why the domain is off, as `virsh domstate --reason` tells. */
-  offReason?: 'shutdown' | 'destroyed' | 'crashed' | 'from snapshot';
+  offReason?: 'shutdown' | 'destroyed' | 'crashed' | 'from snapshot' | 'saved';
   /** Path of the system disk's image on the hypervisor, and the target it appears as. */
   disk?: { path: string; target: string };
   /** UUID that libvirt knows the domain by. */
@@ -150,14 +160,18 @@ export interface InstalledPackage {
   wanted: boolean;
 }
 
+/** A machine as it was, without what else was saved of it. */
+export type MachineState = Omit<Machine, 'snapshots' | 'saved'>;
+
 export interface MachineSnapshot {
   name: string;
   createdAt: Millis;
   parent: string | null;
   current: boolean;
   description: string;
-  /** The machine as it was, without its own snapshots. */
-  state: Omit<Machine, 'snapshots'>;
+  state: MachineState;
+  /** It is the image files that the guest had until then, and libvirt can't go back to it. */
+  external?: true;
   /** What lay on the further disks that it has for itself, by the paths of their images on the hypervisor. */
   images?: Record<string, readonly Extent[]>;
 }

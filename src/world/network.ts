@@ -1,8 +1,8 @@
+import type { Definitions } from './libvirt';
 import type { Millis } from './time';
 
-/** A virtual network of the hypervisor: a bridge that NICs plug into. */
-export interface Network {
-  readonly name: string;
+/** What a network's definition comes to. */
+export interface NetworkSettings {
   /** Bridge on the host, e.g. `virbr1`. */
   bridge: string;
   /** Address of the bridge on the host with prefix length, e.g. `192.168.90.1/24`. */
@@ -11,6 +11,21 @@ export interface Network {
   forward: 'nat' | 'none';
   /** First and last address that DHCP hands out. */
   dhcp: { first: string; last: string } | null;
+  /** Of the bridge; absent: made from its name. */
+  mac?: string;
+  /** What its DHCP server tells clients to search names in. */
+  domain?: string | null;
+  /** Addresses that DHCP keeps for one client, known by its MAC or else by its name. */
+  reserved?: { mac?: string; name?: string; ip?: string }[];
+  /** What its name server knows besides the names of leases. */
+  names?: { name: string; address: string }[];
+}
+
+/** A virtual network of the hypervisor: a bridge that NICs plug into. */
+export interface Network extends NetworkSettings {
+  readonly name: string;
+  /** With the settings of its next start. Absent: it came with its world, and is defined as what it is. */
+  definitions?: Definitions & { settings: NetworkSettings };
   active: boolean;
   autostart: boolean;
   /** Leases of its DHCP server. */
@@ -41,6 +56,8 @@ export interface Nic {
   network: string | null;
   /** Cable plugged in (the hypervisor's side). */
   plugged: boolean;
+  /** Number of the `vnet` interface that is its other end while the domain runs. */
+  tap?: number;
   /** Administratively up (the guest's side). */
   up: boolean;
   mtu: number;

@@ -12,6 +12,10 @@ export function runHostConformance(data: string, options: { filter?: string } = 
   const san = { files: files.filter((file) => ON_THE_SAN.test(file)), world, isTimed: true };
   const others = files
     .filter((file) => !ON_THE_SAN.test(file))
-    .map((file) => ({ files: [file], world, isTimed: false }));
+    .map((file) => ({
+      files: [file],
+      world: file.startsWith('virsh') ? () => startWorld('kvmhost', 1) : world,
+      isTimed: false,
+    }));
   return replaySittings('host', data, [san, ...others], options.filter);
 }

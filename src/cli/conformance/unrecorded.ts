@@ -1,3 +1,5 @@
+import { UNRECORDED_VIRSH } from './unrecorded-virsh';
+
 type Command = readonly [machine: string, command: string];
 
 const DEMO_UNITS = Object.entries({
@@ -29,6 +31,7 @@ const MOUNT_COURSE_LV = `mount ${COURSE_LV} ${COURSE_DIRECTORY}`;
  * step's own output shows it.
  */
 export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
+  ...UNRECORDED_VIRSH,
   'systemd_firewall:1': [['node2', DEMO_UNITS]],
 
   // The recorded system takes 1.9 GB of its disk.

@@ -19,6 +19,8 @@ export const starts: Readonly<Record<string, Start>> = {
   // The hypervisor and four machines of the course: as installed, and with everything that a cluster needs.
   bare: { world: 'bare' },
   ready: { world: 'ready' },
+  // The hypervisor before anything is installed on it.
+  empty: { world: 'empty' },
   // The machines on which storage and host tools were recorded.
   hosts: { world: 'hosts' },
   // The machines of the recorded clusters.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commands as virshCommands } from '../../programs/hypervisor/virsh';
+import { commands as virshCommands } from '../../programs/hypervisor/virsh/commands';
 import { commands as dnfCommands } from '../../programs/packages/dnf';
 import type { Router } from '../../programs/pcs/router';
 import { sections } from '../../programs/pcs/sections';

@@ -28,6 +28,7 @@ export function withPowerController(before: World, time: number): World {
     hostname: 'host.example.com',
     environment: ['libvirt', 'libvirt-client'],
     bootMs: 100,
+    memoryMib: 32768,
     time,
   });
   const kernel = makeKernel({ ...before, machines: { ...before.machines, host } });

@@ -223,7 +223,7 @@ const FURTHER: Readonly<Record<string, DebianEntry>> = {
   ...DEBIAN_ISCSI,
   tree: { version: '2.1.0-1', from: ['tree'] },
   'qemu-utils': { version: '1:7.2+dfsg-7+deb12u12', from: ['qemu-img'] },
-  virtinst: { version: '1:4.1.0-2', from: ['virt-install', 'osinfo-db'] },
+  virtinst: { version: '1:4.1.0-2', from: ['virt-install', 'osinfo-db', 'guestfs-tools'] },
 };
 
 const made = new Map<string, Package>();

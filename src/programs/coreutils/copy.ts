@@ -15,6 +15,7 @@ import {
   stat,
   writeFile,
 } from '../../machine/files';
+import { selfContained } from '../../machine/system';
 import type { Process, Program } from '../../shell/process';
 import { reserve } from '../../storage/space';
 import type { Inode } from '../../world/file';
@@ -206,6 +207,7 @@ function copyFile(
   });
   if (inode.size !== undefined) written.size = inode.size;
   if (inode.extents) written.extents = inode.extents;
+  if (inode.image) written.image = selfContained(process.world, inode.image);
   if (inode.reserved !== undefined) reserve(machine, destination, inode.reserved, changing(process));
   if (inode.program !== undefined) written.program = inode.program;
   if (!keep) return;

@@ -11,6 +11,18 @@ import {
 
 const appstream = { architecture: 'x86_64', repository: 'appstream' } as const;
 
+const DEFAULT_NETWORK = `<network>
+  <name>default</name>
+  <forward mode='nat'/>
+  <bridge name='virbr0'/>
+  <ip address='192.168.122.1' netmask='255.255.255.0'>
+    <dhcp>
+      <range start='192.168.122.2' end='192.168.122.254'/>
+    </dhcp>
+  </ip>
+</network>
+`;
+
 /** libvirt and the tools that make virtual machines. */
 export const packages: readonly Package[] = [
   {
@@ -34,7 +46,7 @@ export const packages: readonly Package[] = [
     license: 'LGPLv2+',
     source: 'libvirt-9.0.0-10.el9',
     requires: ['libvirt-libs'],
-    files: programs('/usr/bin', 'virsh virt-xml-validate virt-host-validate'),
+    files: programs('/usr/bin', 'virsh'),
   },
   {
     ...appstream,
@@ -56,6 +68,7 @@ export const packages: readonly Package[] = [
     license: 'LGPLv2+',
     source: 'libvirt-9.0.0-10.el9',
     requires: ['libvirt-libs'],
+    groups: [{ name: 'libvirt', gid: 985 }],
     files: [
       binary('/usr/sbin/libvirtd', 560_000),
       directory('/var/lib/libvirt', { mode: 0o755 }),
@@ -64,6 +77,7 @@ export const packages: readonly Package[] = [
       directory('/etc/libvirt', { mode: 0o700 }),
       directory('/etc/libvirt/qemu', { mode: 0o700 }),
       directory('/etc/libvirt/qemu/networks', { mode: 0o700 }),
+      configFile('/etc/libvirt/qemu/networks/default.xml', DEFAULT_NETWORK, { mode: 0o600 }),
       directory('/var/log/libvirt', { mode: 0o700 }),
       configFile('/etc/libvirt/libvirtd.conf', '#listen_tls = 0\n', { mode: 0o644 }),
       unitFile(
@@ -125,7 +139,7 @@ export const packages: readonly Package[] = [
     license: 'GPLv2+',
     source: 'virt-manager-4.1.0-4.el9',
     requires: ['libvirt-libs', 'virt-manager-common'],
-    files: programs('/usr/bin', 'virt-install virt-clone virt-xml'),
+    files: programs('/usr/bin', 'virt-install virt-clone'),
   },
   {
     ...appstream,
@@ -158,11 +172,8 @@ export const packages: readonly Package[] = [
     summary: 'Tools to access and modify virtual machine disk images',
     license: 'GPLv2+ and LGPLv2+',
     requires: ['libguestfs'],
-    provides: ['libguestfs-tools-c', 'virt-builder'],
-    files: programs(
-      '/usr/bin',
-      'virt-builder virt-customize virt-cat virt-df virt-ls virt-resize virt-sparsify virt-sysprep',
-    ),
+    provides: ['libguestfs-tools', 'libguestfs-tools-c', 'virt-builder'],
+    files: programs('/usr/bin', 'virt-builder virt-customize virt-cat virt-ls virt-sysprep'),
   },
   {
     ...appstream,
@@ -196,6 +207,18 @@ export const packages: readonly Package[] = [
     license: 'Python',
     source: 'python3.9-3.9.16-1.el9',
     requires: ['python3'],
+    recommends: ['python3-pip'],
+  },
+  {
+    ...appstream,
+    name: 'cloud-init',
+    version: '22.1-9.el9',
+    architecture: 'noarch',
+    download: 1100,
+    installed: 4000,
+    summary: 'Cloud instance init scripts',
+    license: 'ASL 2.0 or GPLv3',
+    files: [directory('/etc/cloud')],
   },
   {
     ...appstream,

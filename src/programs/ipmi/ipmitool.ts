@@ -1,10 +1,19 @@
-import { powerOff, powerOn, requestShutdown, reset } from '../../machine/power';
+import { hypervisorOf } from '../../machine/domain';
+import { powerOff, requestShutdown, reset } from '../../machine/power';
 import type { Process, Program } from '../../shell/process';
 import type { Machine } from '../../world/machine';
+import { askSecret } from '../accounts/passwd';
+import { offerPackages } from '../families';
+import { isOn } from '../hypervisor/domains';
+import { drop, part } from '../hypervisor/libvirt/definition';
+import { type Site, setConfig, tryStart } from '../hypervisor/libvirt/domain';
+import { definitionOf } from '../hypervisor/libvirt/domain-xml';
 import { getopt } from '../kit/dialects';
+import { labels } from '../kit/labels';
 import { type Given, letters, readOptions, WrongCall } from '../kit/options';
+import { findVerb, type Verbs } from '../kit/verbs';
 import { openConnection, resolve } from '../network/client';
-import { type Board, boards, UNIT } from './boards';
+import { type Board, boards } from './boards';
 import { USAGE } from './usage';
 
 const VERSION = 'ipmitool version 1.8.18\n';
@@ -47,8 +56,13 @@ async function login(process: Process, call: Call): Promise<{ host: Machine; boa
   const began = process.world.now;
   const answer = await openConnection(process, address, port, 'udp', patience(call));
   const host = answer.kind === 'connected' ? process.world.machines[answer.machine] : undefined;
-  const serves = host?.network.sockets.some((socket) => socket.port === port && socket.unit === UNIT);
-  const board = host && serves ? boards(host).find((each) => each.port === port && each.active) : undefined;
+  const serves = host?.network.sockets.some((socket) => socket.port === port && socket.process === 'vbmcd');
+  const board =
+    host && serves
+      ? boards(host).find(
+          (each) => each.port === port && each.active && ['::', '0.0.0.0', address].includes(each.address),
+        )
+      : undefined;
   // These boards speak the newer protocol only.
   if (!host || !board || kind === 'lan') {
     await process.sleep(Math.max(0, patience(call) - (process.world.now - began)));
@@ -57,39 +71,65 @@ async function login(process: Process, call: Call): Promise<{ host: Machine; boa
   await process.sleep(60);
   if (call.value('U') !== board.username)
     throw new Failed(`RAKP 2 message indicates an error : unauthorized name\n${NO_SESSION.lanplus}`);
-  const password = call.has('E') ? process.env.IPMI_PASSWORD : call.value('P');
+  const password = call.has('E')
+    ? process.env.IPMI_PASSWORD
+    : (call.value('P') ?? (await askSecret(process, 'Password: ')));
   if (password !== board.password) throw new Failed(`RAKP 2 HMAC is invalid\n${NO_SESSION.lanplus}`);
   return { host, board };
 }
 
-function control(process: Process, domain: string, action: string): void {
-  process.transact((world) => {
-    const isOff = world.machines[domain]?.power === 'off';
-    if (action === 'on') powerOn(world, domain);
-    else if (isOff || action === 'diag') return;
-    else if (action === 'off') powerOff(world, domain);
-    else if (action === 'soft') requestShutdown(world, domain, 'poweroff');
-    else if (action === 'reset') reset(world, domain);
-    else {
-      powerOff(world, domain);
-      powerOn(world, domain);
-    }
-  });
-}
-
-async function power(process: Process, call: Call, action: string | undefined): Promise<string> {
-  const { board } = await login(process, call);
-  if (action === undefined || (action !== 'status' && CONTROLS[action] === undefined))
+function power(site: Site, action = ''): string {
+  const { world, guest } = site;
+  if (action === 'status') return `Chassis Power is ${isOn(guest) ? 'on' : 'off'}\n`;
+  if (!Object.hasOwn(CONTROLS, action)) {
+    if (action) throw new Failed(`Invalid chassis power command: ${action}`);
     return 'chassis power Commands: status, on, off, cycle, reset, diag, soft\n';
-  if (action === 'status') {
-    const isOff = process.world.machines[board.domain]?.power === 'off';
-    return `Chassis Power is ${isOff ? 'off' : 'on'}\n`;
   }
-  control(process, board.domain, action);
+  const starts = isOn(guest) ? action === 'cycle' : action === 'on';
+  if (action === 'off' || action === 'cycle') powerOff(world, guest.name);
+  if (action === 'soft') requestShutdown(world, guest.name, 'poweroff');
+  if (action === 'reset') reset(world, guest.name);
+  if (starts && tryStart(site)) throw new Failed(`Set Chassis Power Control to ${CONTROLS[action]} failed: Node busy`);
   return `Chassis Power Control: ${CONTROLS[action]}\n`;
 }
 
-/** ipmitool, as far as the boards of virtual machines understand it: their power. */
+function status({ guest }: Site): string {
+  const faults = ['Main Power Fault', 'Power Control Fault'].map((name) => [name, 'false'] as const);
+  return labels(
+    [
+      ['System Power', isOn(guest) ? 'on' : 'off'],
+      ['Power Overload', 'false'],
+      ['Power Interlock', 'inactive'],
+      ...faults,
+      ['Power Restore Policy', 'always-off'],
+    ],
+    { width: 21, between: ': ' },
+  );
+}
+
+/** A board writes it into its domain's definition. */
+function bootDevice(site: Site, device = ''): string {
+  const dev = new Map([
+    ['pxe', 'network'],
+    ['disk', 'hd'],
+    ['cdrom', 'cdrom'],
+  ]).get(device);
+  if (!dev) throw new Failed(`Invalid argument: ${device}`);
+  const definition = definitionOf(site.host, site.guest, 'config');
+  drop(part(definition, 'os'), 'boot');
+  part(part(definition, 'os'), 'boot', { dev });
+  setConfig(site, definition);
+  return `Set Boot Device to ${device}\n`;
+}
+
+const COMMANDS: Verbs<(site: Site, word?: string) => string> = {
+  power,
+  'chassis power': power,
+  'chassis status': status,
+  'chassis bootdev': bootDevice,
+};
+
+/** ipmitool, as far as the boards of virtual machines understand it: their power, and what they boot from. */
 export const ipmitool: Program = async (process) => {
   const fail = async (text: string) => {
     await process.stderr.write(`${text}\n`);
@@ -107,14 +147,20 @@ export const ipmitool: Program = async (process) => {
     return 0;
   }
   if (call.has('h')) return fail(USAGE);
-  const [first, ...rest] = call.operands;
-  if (first === undefined) return fail(`No command provided!\n${USAGE}`);
+  if (call.operands.length === 0) return fail(`No command provided!\n${USAGE}`);
   if (!call.has('H'))
     return fail('Could not open device at /dev/ipmi0 or /dev/ipmi/0 or /dev/ipmidev/0: No such file or directory');
-  const words = first === 'chassis' ? rest : call.operands;
-  if (words[0] !== 'power') return fail(`Invalid command: ${call.operands.join(' ')}`);
+  const command = findVerb(COMMANDS, call.operands);
+  if (!command) return fail(`Invalid command: ${call.operands.join(' ')}`);
   try {
-    await process.stdout.write(await power(process, call, words[1]));
+    const { board } = await login(process, call);
+    await offerPackages();
+    const answer = process.transact((world) => {
+      const [host, guest] = [hypervisorOf(world), world.machines[board.domain]];
+      if (!host || !guest) throw new Failed('Unable to get Chassis Power Status');
+      return command.entry({ world, host, guest }, command.operands[0]);
+    });
+    await process.stdout.write(answer);
     return 0;
   } catch (error) {
     if (!(error instanceof Failed)) throw error;

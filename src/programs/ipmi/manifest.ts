@@ -6,6 +6,7 @@ export const manifest: Manifest = {
   programs: {
     ipmitool: { load: async () => (await import('./ipmitool')).ipmitool },
     vbmc: { load: async () => (await import('./vbmc')).vbmc },
+    vbmcd: { load: async () => (await import('./vbmcd')).vbmcd },
   },
   services: [{ packages: ['python3-virtualbmc'], load: () => import('./services') }],
 };

@@ -1,4 +1,4 @@
-import { binary, configFile, type Package, program, unitFile } from '../../machine/packages/package';
+import { configFile, type Package, program, unitFile } from '../../machine/packages/package';
 
 const REPOSITORY = `[centos-openstack-zed]
 name=CentOS-9 - OpenStack zed
@@ -43,7 +43,7 @@ export const packages: readonly Package[] = [
     requires: ['python3'],
     files: [
       program('/usr/bin/vbmc', 'vbmc'),
-      binary('/usr/bin/vbmcd', 400),
+      program('/usr/bin/vbmcd', 'vbmcd'),
       unitFile(
         'virtualbmc.service',
         '[Unit]\nDescription=Virtual BMC service\nAfter=syslog.target network.target libvirtd.service\n\n[Service]\nType=simple\nExecStart=/usr/bin/vbmcd --foreground\nExecReload=/bin/kill -HUP $MAINPID\nTimeoutStopSec=0\n\n[Install]\nWantedBy=multi-user.target\n',

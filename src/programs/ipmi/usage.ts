@@ -18,6 +18,6 @@ usage: ipmitool [options...] <command>
        -R retry       How often it is tried
 
 Commands:
-        chassis       Chassis status and power: chassis power status
+        chassis       status, power status|on|off|cycle|reset|soft, bootdev pxe|disk|cdrom
         power         Short for chassis power
 `;

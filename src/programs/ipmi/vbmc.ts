@@ -1,13 +1,14 @@
 import { lookup, removeDirectory } from '../../machine/files';
-import { isActive } from '../../machine/units';
 import type { Process, Program } from '../../shell/process';
 import { domains } from '../hypervisor/domains';
+import { connect } from '../hypervisor/libvirt/connect';
+import { Failure } from '../hypervisor/libvirt/failure';
 import { getopt } from '../kit/dialects';
 import { optionList, readOptions, WrongCall } from '../kit/options';
 import { table } from '../kit/table';
 import { mysql } from '../kit/table-styles';
-import { type Board, boardFolder, boards, readBoard, UNIT, writeBoard } from './boards';
-import { listenForBoards } from './services';
+import { type Board, boardFolder, boards, readBoard, writeBoard } from './boards';
+import { CONTROL_PORT, daemonOf, listenForBoards } from './services';
 
 class Failed extends Error {}
 
@@ -29,11 +30,19 @@ function known(process: Process, domain: string): Board {
   return board;
 }
 
-function add(process: Process, words: readonly string[]): void {
+async function add(process: Process, words: readonly string[]): Promise<void> {
   const call = readOptions(words, ADD, getopt);
   const [domain] = call.operands;
   if (domain === undefined) throw new Failed('the following arguments are required: domain_name');
-  if (!domains(process.world).some(({ name }) => name === domain))
+  const [port = '623', uri = 'qemu:///system'] = [call.value('port'), call.value('libvirt-uri')];
+  if (!/^\d+$/.test(port) || Number(port) > 65535)
+    throw new Failed(`vbmc add: error: argument --port: invalid int value: '${port}'`);
+  const libvirt = await connect(process, uri).catch((error) => {
+    throw error instanceof Failure
+      ? new Failed(`Fail to establish a connection with libvirt URI "${uri}". Error: ${error.message}`)
+      : error;
+  });
+  if (!domains(libvirt.world).some(({ name }) => name === domain))
     throw new Failed(`No domain with matching name ${domain} was found`);
   if (readBoard(process.machine, domain)) throw new Failed(`Domain ${domain} already exists`);
   process.transact((world, machine) =>
@@ -41,9 +50,9 @@ function add(process: Process, words: readonly string[]): void {
       domain,
       username: call.value('username') ?? 'admin',
       password: call.value('password') ?? 'password',
-      port: Number(call.value('port') ?? 623),
+      port: Number(port),
       address: call.value('address') ?? '::',
-      uri: call.value('libvirt-uri') ?? 'qemu:///system',
+      uri,
       active: false,
     }),
   );
@@ -62,7 +71,11 @@ function change(process: Process, names: readonly string[], verb: 'start' | 'sto
   }
 }
 
-const status = ({ active }: Board): string => (active ? 'running' : 'down');
+/** Of boards on one port only the first gets it. */
+function status({ machine }: Process, { active, port, address, domain }: Board): string {
+  const first = boards(machine).find((each) => each.active && each.port === port && each.address === address);
+  return !active ? 'down' : first?.domain === domain ? 'running' : 'error';
+}
 
 function list(process: Process): string {
   const columns = [
@@ -71,7 +84,12 @@ function list(process: Process): string {
     { heading: 'Address' },
     { heading: 'Port', align: 'right' },
   ] as const;
-  const rows = boards(process.machine).map((board) => [board.domain, status(board), board.address, String(board.port)]);
+  const rows = boards(process.machine).map((board) => [
+    board.domain,
+    status(process, board),
+    board.address,
+    String(board.port),
+  ]);
   return rows.length === 0 ? '\n' : table(mysql, columns, rows);
 }
 
@@ -86,7 +104,7 @@ function show(process: Process, domain: string): string {
     ['libvirt_uri', board.uri],
     ['password', '***'],
     ['port', String(board.port)],
-    ['status', status(board)],
+    ['status', status(process, board)],
     ['username', board.username],
   ];
   return table(mysql, [{ heading: 'Property' }, { heading: 'Value' }], rows);
@@ -100,14 +118,14 @@ export const vbmc: Program = async (process) => {
     return 0;
   }
   try {
-    if (!isActive(process.machine, UNIT))
+    if (!daemonOf(process.machine))
       throw new Failed(
-        'Failed to connect to the vbmcd server on port 50891, error: Server at 50891 connection timed out',
+        `Failed to connect to the vbmcd server on port ${CONTROL_PORT}, error: Server at ${CONTROL_PORT} connection timed out`,
       );
     await process.sleep(400);
     switch (verb) {
       case 'add':
-        add(process, words);
+        await add(process, words);
         return 0;
       case 'start':
       case 'stop':

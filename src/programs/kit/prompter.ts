@@ -1,6 +1,9 @@
 import type { Process } from '../../shell/process';
 import { type EditorResult, LineEditor } from '../../shell/readline/editor';
 
+/** What Tab completes to: always the same, or by the words before the one being typed. */
+type Words = readonly string[] | ((before: readonly string[], current: string) => readonly string[]);
+
 /** Asks for lines as programs with readline do: on a terminal with editing, history and Tab, else as they come. */
 export class Prompter {
   readonly #history: string[] = [];
@@ -8,8 +11,7 @@ export class Prompter {
 
   constructor(readonly process: Process) {}
 
-  /** `words`: what Tab completes to. */
-  async ask(prompt: string, words: readonly string[] = []): Promise<EditorResult> {
+  async ask(prompt: string, words: Words = []): Promise<EditorResult> {
     const { stdin, stdout, tty } = this.process;
     if (!tty || !stdin.isTerminal) {
       await stdout.write(prompt);
@@ -18,7 +20,9 @@ export class Prompter {
     }
     const complete = (line: string, cursor: number) => {
       const start = line.slice(0, cursor).lastIndexOf(' ') + 1;
-      return { start, candidates: words.filter((word) => word.startsWith(line.slice(start, cursor))) };
+      const current = line.slice(start, cursor);
+      const all = typeof words === 'function' ? words(line.slice(0, start).match(/\S+/g) ?? [], current) : words;
+      return { start, candidates: all.filter((word) => word.startsWith(current)) };
     };
     const editor = new LineEditor({ prompt, columns: tty.columns, history: this.#history, complete });
     tty.setRaw(true);

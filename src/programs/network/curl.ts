@@ -8,6 +8,7 @@ import { getopt } from '../kit/dialects';
 import { type Dialect, type Given, optionList } from '../kit/options';
 import { readCall } from '../kit/program';
 import { connectError, openConnection, resolve, TCP_GIVES_UP_MS } from './client';
+import { outsidePage } from './internet';
 
 const OPTIONS = optionList(
   's: -s, --silent',
@@ -265,17 +266,6 @@ function answer(
     tls && !https ? null : process.transact((world) => server?.respond(world, machineName, asked) ?? null);
   if (!response) throw new TransferError(52, 'Empty reply from server');
   return response;
-}
-
-/** The world outside serves one page for all. */
-function outsidePage(target: Target): HttpResponse {
-  const body = `<html><body>${target.host}</body></html>\n`;
-  return {
-    status: 200,
-    reason: 'OK',
-    headers: { 'Content-Type': 'text/html', 'Content-Length': String(body.length) },
-    body,
-  };
 }
 
 function headLines(response: HttpResponse): string[] {

@@ -5,6 +5,7 @@ import type { Process, Program } from '../../shell/process';
 import { type Given, optionList } from '../kit/options';
 import { withOptions } from '../options';
 import { connectError, lookupError, openConnection, resolve } from './client';
+import { outsidePage } from './internet';
 
 /** Exit statuses of wget. */
 const STATUS = { generic: 1, parse: 2, file: 3, network: 4, response: 8 } as const;
@@ -85,7 +86,8 @@ class Download {
     };
     const response = this.#process.transact((world) => {
       const machine = world.machines[way.machine];
-      const socket = machine && listenerAt(machine, request.address, request.port, 'tcp');
+      if (!machine) return outsidePage(target);
+      const socket = listenerAt(machine, request.address, request.port, 'tcp');
       return responderOf(socket?.process ?? '')?.respond(world, way.machine, request) ?? null;
     });
     await this.#process.sleep(2);

@@ -1,0 +1,145 @@
+import { schedule } from '../kernel/events';
+import { plain } from '../kernel/plain';
+import type { DomainDisk, Hardware } from '../world/libvirt';
+import type { Machine, MachineState } from '../world/machine';
+import type { Network, Nic } from '../world/network';
+import type { Disk } from '../world/storage';
+import type { World } from '../world/world';
+import { exists, fileSize, look } from './files';
+import { loadSystem, releaseSystem } from './system';
+
+/* A guest's life as the hypervisor sees it: a domain begins with a start, outlasts reboots, and ends when the power goes. */
+
+declare module '../kernel/events' {
+  interface EventMap {
+    /** A domain without a definition has stopped. */
+    'domain.ended': { machine: string };
+  }
+}
+
+/** Virtual processors that one of the host's can carry. */
+const CPU_OVERCOMMIT = 8;
+
+export function hypervisorOf(world: World): Machine | undefined {
+  const found = Object.values(plain(world.machines)).find(({ kind }) => kind === 'hypervisor');
+  return found && world.machines[found.name];
+}
+
+export function newNic(name: string, { mac, network, plugged = true }: Hardware['nics'][number]): Nic {
+  return { name, mac, network, plugged, up: false, mtu: 1500, addresses: [] };
+}
+
+/** A disk as its guest sees it: a qcow2 image that is said to be raw is as small as its file. */
+export function diskOf(host: Machine, { source, format, shared }: DomainDisk): Disk {
+  const file = look(host, source);
+  const size = file?.kind !== 'file' ? 0 : file.image?.format === format ? file.image.capacity : fileSize(file);
+  return { size: Math.ceil(size / 512) * 512, source, ...(shared && { shared }) };
+}
+
+/** Builds a guest that is off as its definition says. */
+export function fitHardware(host: Machine, guest: Machine): void {
+  if (!guest.domain) return;
+  const { cpus, memoryMib, nics, disks } = plain(guest.domain.hardware);
+  const [first, ...further] = disks;
+  const pulled = guest.network.nics.filter(({ plugged }) => !plugged).map(({ mac }) => mac);
+  Object.assign(guest, { cpus, memoryMib });
+  guest.network.nics = nics.map((nic, at) => newNic(`eth${at}`, { plugged: !pulled.includes(nic.mac), ...nic }));
+  guest.disks = Object.fromEntries(further.map((disk) => [disk.target, diskOf(host, disk)]));
+  if (first) guest.disk = { path: first.source, target: first.target };
+  else delete guest.disk;
+}
+
+/** The next number of a `vnet` interface. */
+export function nextTap(host: Machine): number {
+  host.taps = (host.taps ?? 2 * (host.lastDomainId ?? 0)) + 1;
+  return host.taps - 1;
+}
+
+export function nextDomainId(host: Machine): number {
+  host.taps ??= 2 * (host.lastDomainId ?? 0);
+  host.lastDomainId = (host.lastDomainId ?? 0) + 1;
+  return host.lastDomainId;
+}
+
+export function beginDomain(world: World, guest: Machine): void {
+  const host = guest.kind === 'guest' && guest.domainId === undefined && hypervisorOf(world);
+  if (!host) return;
+  fitHardware(host, guest);
+  loadSystem(world, host, guest);
+  guest.domainId = nextDomainId(host);
+  for (const nic of guest.network.nics) nic.tap = nextTap(host);
+  delete guest.offReason;
+  // Once the disk has gone on, a saved memory no longer fits it.
+  delete guest.saved;
+}
+
+export function endDomain(world: World, guest: Machine, reason: NonNullable<Machine['offReason']>): void {
+  delete guest.domainId;
+  guest.offReason = reason;
+  const host = guest.domain && hypervisorOf(world);
+  if (!guest.domain || !host) return;
+  if (guest.domain.config) delete guest.domain.live;
+  // Whoever has pulled its plug may still be looking at it.
+  else schedule(world, 0, 'domain.ended', { machine: guest.name });
+  fitHardware(host, guest);
+}
+
+/** Takes a guest out of the world if it is off and has no definition. Its system stays in its image. */
+export function forgetIfUndefined(world: World, name: string): void {
+  const [guest, host] = [world.machines[name], hypervisorOf(world)];
+  if (!host || guest?.domain?.config !== null || guest.domainId !== undefined) return;
+  releaseSystem(world, host, guest);
+  delete world.machines[name];
+}
+
+export function stopNetwork(world: World, network: Network): void {
+  const { definitions } = network;
+  network.active = false;
+  if (!definitions) return;
+  delete definitions.live;
+  if (definitions.config) Object.assign(network, plain(definitions.settings));
+  else delete world.networks[network.name];
+}
+
+/** Why a cable can't be plugged into a network, in libvirt's words. */
+export function networkProblem(world: World, name: string | null): string | undefined {
+  if (name === null || world.networks[name]?.active) return undefined;
+  return world.networks[name]
+    ? `Requested operation is not valid: network '${name}' is not active`
+    : `Network not found: no network with matching name '${name}'`;
+}
+
+/** The images that a guest has plugged in. */
+export function imagesOf({ disk, disks = {} }: Pick<Machine, 'disk' | 'disks'>): Pick<Disk, 'source' | 'shared'>[] {
+  return [...(disk ? [{ source: disk.path }] : []), ...Object.values(disks)];
+}
+
+const activeGuests = (world: World) =>
+  Object.values(plain(world.machines)).filter(({ domainId }) => domainId !== undefined);
+
+/** Whether a domain has an image open, unless both it and who asks would share it. */
+export function isLocked(world: World, path: string, shared = false): boolean {
+  return activeGuests(world)
+    .flatMap(imagesOf)
+    .some((open) => open.source === path && !(shared && open.shared));
+}
+
+/** Why a domain that is off can't start, in libvirt's words. */
+export function startProblem(world: World, host: Machine, guest: MachineState): string | undefined {
+  const exited = 'internal error: process exited while connecting to monitor: qemu-kvm:';
+  for (const { source, shared } of imagesOf(guest)) {
+    const file = look(host, source);
+    if (file?.kind !== 'file') return `Cannot access storage file '${source}': No such file or directory`;
+    const backing = file.image?.backing?.path;
+    if (backing && !exists(host, backing))
+      return `Cannot access backing file '${backing}' of storage file '${source}': No such file or directory`;
+    if (isLocked(world, source, shared))
+      return `${exited} Failed to get "write" lock\nIs another process using the image [${source}]?`;
+  }
+  const total = (of: 'cpus' | 'memoryMib') => activeGuests(world).reduce((sum, other) => sum + other[of], guest[of]);
+  if (total('memoryMib') > host.memoryMib)
+    return `${exited} cannot set up guest memory 'pc.ram': Cannot allocate memory`;
+  if (total('cpus') > CPU_OVERCOMMIT * host.cpus)
+    return `${exited} kvm_init_vcpu failed: Resource temporarily unavailable`;
+  return guest.network.nics.map(({ network }) => networkProblem(world, network)).find(Boolean);
+}
