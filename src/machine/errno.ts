@@ -17,6 +17,7 @@ export const errorText = {
   EBADF: 'Bad file descriptor',
   EXDEV: 'Invalid cross-device link',
   EIO: 'Input/output error',
+  ESTALE: 'Stale file handle',
   EBADE: 'Invalid exchange',
   EMEDIUMTYPE: 'Wrong medium type',
   EUCLEAN: 'Structure needs cleaning',

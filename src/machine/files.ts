@@ -4,10 +4,19 @@ import type { Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import { byteLength, join, sliceBytes } from './bytes';
 import { FileError } from './errno';
-import { type Actor, itself, type LookupOptions, permitted, type Resolved, type WalkOptions, walk } from './walk';
+import {
+  type Actor,
+  actorOn,
+  itself,
+  type LookupOptions,
+  permitted,
+  type Resolved,
+  type WalkOptions,
+  walk,
+} from './walk';
 
 export { errorText, FileError, type FileErrorCode } from './errno';
-export { type Actor, permitted } from './walk';
+export { type Actor, OPENER, permitted } from './walk';
 
 /** An absolute path without `.`, `..`, or doubled slashes; relative ones start at `cwd`. Symlinks aren't looked at. */
 export function normalizePath(path: string, cwd = '/'): string {
@@ -110,16 +119,21 @@ export function volumeAt(machine: Machine, path: string): Volume | undefined {
   return typeof at === 'object' ? at.on.volume : undefined;
 }
 
+/** Whom the file system of a path takes somebody for. */
+export function actorAt(machine: Machine, path: string, as?: Actor | null): Actor | null {
+  return actorOn(volumeAt(machine, path), as);
+}
+
 export function exists(machine: Machine, path: string): boolean {
   return look(machine, path) !== undefined;
 }
 
 /** Content of a regular file. Throws FileError. */
 export function readFile(machine: Machine, path: string, as: Actor | null = null): string {
-  const { inode } = resolve(machine, path, { as, look: true });
+  const { inode, on } = resolve(machine, path, { as, look: true });
   if (!inode) throw new FileError('ENOENT', path);
   if (inode.kind === 'directory') throw new FileError('EISDIR', path);
-  if (!permitted(inode, as, 4)) throw new FileError('EACCES', path);
+  if (!permitted(inode, actorOn(on.volume, as), 4)) throw new FileError('EACCES', path);
   if (inode.kind !== 'file') {
     if (inode.kind === 'character') return '';
     throw new FileError('ENXIO', path);
@@ -135,10 +149,10 @@ export function readFileIfThere(machine: Machine, path: string): string | undefi
 
 /** Names in a directory in byte order. Throws FileError. */
 export function listDirectory(machine: Machine, path: string, as: Actor | null = null): string[] {
-  const { inode } = resolve(machine, path, { as, look: true });
+  const { inode, on } = resolve(machine, path, { as, look: true });
   if (!inode) throw new FileError('ENOENT', path);
   if (inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
-  if (!permitted(inode, as, 4)) throw new FileError('EACCES', path);
+  if (!permitted(inode, actorOn(on.volume, as), 4)) throw new FileError('EACCES', path);
   return Object.keys(peek(inode, 'entries')).sort();
 }
 
@@ -209,7 +223,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
   if (at.inode) {
     if (options.exclusive) throw new FileError('EEXIST', path);
     if (at.inode.kind === 'directory') throw new FileError('EISDIR', path);
-    if (!permitted(at.inode, as, 2)) throw new FileError('EACCES', path);
+    if (!permitted(at.inode, actorOn(at.on.volume, as), 2)) throw new FileError('EACCES', path);
     if (at.inode.kind !== 'file' || at.inode.control) {
       // Devices swallow what is written to them.
       return {
@@ -344,7 +358,7 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
       if (Object.keys(target.inode.entries).length > 0) throw new FileError('ENOTEMPTY', to);
     } else if (source.inode.kind === 'directory') throw new FileError('ENOTDIR', to);
   }
-  if (!permitted(target.parent, options.as ?? null, 3)) throw new FileError('EACCES', to);
+  if (!permitted(target.parent, actorOn(target.on.volume, options.as), 3)) throw new FileError('EACCES', to);
   if (
     target.on.graft?.target === target.path ||
     machine.mounts?.some((graft) => graft.target.startsWith(`${sourcePath}/`))
@@ -394,7 +408,7 @@ export function changeOwner(
   options: ChangeOptions & { follow?: boolean },
 ): void {
   const inode = owned(machine, path, options);
-  const as = options.as ?? null;
+  const as = actorAt(machine, path, options.as);
   if (as && as.uid !== 0) {
     const groupIsOwn = gid < 0 || gid === as.gid || as.groups.includes(gid);
     if ((uid >= 0 && uid !== inode.uid) || !groupIsOwn) throw new FileError('EPERM', path);
@@ -406,20 +420,20 @@ export function changeOwner(
 /** Sets the modification time (Unix ms) on a draft. Throws FileError. */
 export function changeTime(machine: Machine, path: string, options: ChangeOptions & { follow?: boolean }): void {
   const inode = inodeToChange(machine, path, options);
-  if (!permitted(inode, options.as ?? null, 2)) throw new FileError('EACCES', path);
+  if (!permitted(inode, actorAt(machine, path, options.as), 2)) throw new FileError('EACCES', path);
   inode.mtime = options.time;
 }
 
 function owned(machine: Machine, path: string, options: ChangeOptions & { follow?: boolean }): Inode {
-  const as = options.as ?? null;
+  const as = actorAt(machine, path, options.as);
   const inode = inodeToChange(machine, path, options);
   if (as && as.uid !== 0 && as.uid !== inode.uid) throw new FileError('EPERM', path);
   return inode;
 }
 
 function removable(machine: Machine, path: string, options: ChangeOptions): Resolved & { inode: Inode } {
-  const as = options.as ?? null;
-  const at = resolve(machine, path, { as, follow: false });
+  const at = resolve(machine, path, { as: options.as ?? null, follow: false });
+  const as = actorOn(at.on.volume, options.as);
   if (!at.inode) throw new FileError('ENOENT', path);
   if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
   if (at.on.graft?.target === at.path) throw new FileError('EBUSY', path);
@@ -432,9 +446,10 @@ function removable(machine: Machine, path: string, options: ChangeOptions): Reso
 }
 
 function addEntry(at: Resolved, inode: Inode, path: string, options: ChangeOptions): void {
-  if (!permitted(at.parent, options.as ?? null, 3)) throw new FileError('EACCES', path);
+  const as = actorOn(at.on.volume, options.as);
   aboutToChange(at, path, options);
-  at.parent.entries[at.name] = inode;
+  if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
+  at.parent.entries[at.name] = as && as !== options.as ? { ...inode, uid: as.uid, gid: as.gid } : inode;
   at.parent.mtime = options.time;
 }
 
@@ -453,5 +468,5 @@ export function inodeToChange(machine: Machine, path: string, options: LookupOpt
 function aboutToChange({ on: { graft, volume } }: Resolved, path: string, { as }: LookupOptions): void {
   if (graft?.readOnly || volume?.failure) {
     if (as) throw new FileError(volume?.failure ?? 'EROFS', path);
-  } else if (volume?.disk) volume.dirty = true;
+  } else if (volume?.disk || volume?.nfs) volume.dirty = true;
 }

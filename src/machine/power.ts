@@ -124,6 +124,7 @@ function dropRuntime(world: World, machine: Machine): void {
   delete machine.volumes;
   delete machine.devices;
   delete machine.sbd;
+  delete machine.nfsd;
   delete machine.dlm;
   delete machine.drbd;
   delete machine.qdevice;

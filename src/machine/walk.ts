@@ -29,6 +29,16 @@ export function permitted(inode: Inode, actor: Actor | null, wanted: number): bo
   return ((inode.mode >> shift) & wanted) === wanted;
 }
 
+/** Who works on a file that is open: permissions were looked at when it was opened. */
+export const OPENER: Actor = { uid: 0, gid: 0, groups: [] };
+
+/** Whom a file system takes somebody for: a share's server may not believe in root, or in anybody. */
+export function actorOn(volume: Volume | undefined, actor: Actor | null = null): Actor | null {
+  const squash = volume?.nfs?.squash;
+  const isSquashed = squash && actor && actor !== OPENER && (squash.all || actor.uid === 0);
+  return isSquashed ? { uid: squash.uid, gid: squash.gid, groups: [] } : actor;
+}
+
 /** The file system that a place is on. Without a graft: the one that the machine boots from. */
 interface Ground {
   readonly tree: FileTree;
@@ -87,7 +97,7 @@ export function walk(machine: Machine, path: string, options: WalkOptions): Reso
     if (name.length > NAME_LIMIT) return 'ENAMETOOLONG';
     const { directory, on, path: above } = stack.at(-1) ?? top;
     const here = `${above}/${name}`;
-    if (!permitted(directory, actor, 1)) return 'EACCES';
+    if (!permitted(directory, actorOn(on.volume, actor), 1)) return 'EACCES';
     const entries = part(directory, 'entries');
     const inode = Object.hasOwn(entries, name) ? itself(on.tree, part(entries, name)) : undefined;
     if (inode === undefined) return last ? { path: here, inode, parent: directory, name, on } : 'ENOENT';
@@ -102,7 +112,8 @@ export function walk(machine: Machine, path: string, options: WalkOptions): Reso
     // A mount hides those that were made below its place before it.
     const graft = grafts?.findLast((each) => each === on.graft || each.target === here);
     const mounted = graft && graft !== on.graft ? enter(machine, graft, part) : undefined;
-    if (actor && mounted?.on.volume?.failure === 'EIO') return 'EIO';
+    const failure = mounted?.on.volume?.failure;
+    if (actor && failure && failure !== 'EROFS') return failure;
     stack.push({ name, path: here, directory: mounted?.directory ?? inode, on: mounted?.on ?? on });
   }
   const { name, path: here, directory, on } = stack.at(-1) ?? top;

@@ -256,6 +256,10 @@ export class BoundProcess implements Process, Caller {
   async perform(program: ProgramEntry): Promise<number> {
     const loaded = await loadProgram(program);
     this.running.program = loaded;
+    if (Object.values(this.running.machine?.volumes ?? {}).some(({ nfs }) => nfs)) {
+      const client = { runtime: this.running.table.runtime, machineName: this.machineName };
+      await (await import('./sharewait')).awaitOperands(this, client, this.argv, this.cwd);
+    }
     return loaded(this);
   }
 

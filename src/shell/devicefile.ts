@@ -9,6 +9,7 @@ import { probe } from '../storage/udev';
 import type { World } from '../world/world';
 import type { BoundProcess } from './bound';
 import { type Caller, OpenFile, type ReadLimit, takeLength, Waiters } from './openfile';
+import { awaitShare } from './sharewait';
 
 const CHUNK = 65536;
 /** Between looks at a disk that doesn't answer. */
@@ -67,8 +68,9 @@ export class DeviceFile extends OpenFile {
   }
 }
 
-/** Who opens a file of a cluster file system waits for its locks and its disk. */
+/** Who opens a file of a cluster file system waits for its locks and its disk; of a share, for its server. */
 export async function whileCutOff(caller: BoundProcess, path: string): Promise<void> {
+  await awaitShare(caller, { runtime: caller.running.table.runtime, machineName: caller.machineName }, path, 'open');
   const volume = volumeAt(caller.machine, path);
   if (!volume?.coherent) return;
   const [device = ''] = Object.entries(caller.machine.volumes ?? {}).find(([, each]) => each === volume) ?? [];

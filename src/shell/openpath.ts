@@ -1,6 +1,6 @@
 import { randomWord } from '../kernel/random';
 import { textOf } from '../machine/bytes';
-import { FileError, normalizePath, permitted, realPath, stat } from '../machine/files';
+import { actorAt, FileError, normalizePath, permitted, realPath, stat } from '../machine/files';
 import type { Inode } from '../world/file';
 import { BoundInput, BoundOutput, type BoundProcess, boundProcess } from './bound';
 import { EndlessFile, NullFile, type OpenFile } from './openfile';
@@ -40,7 +40,7 @@ export async function openPath(caller: BoundProcess, path: string, mode: OpenMod
   if (!inode && !mode.write) throw new FileError('ENOENT', path);
   if (inode && inode.kind !== 'file') return openOther(caller, full, inode, mode);
   if (inode && mode.exclusive) throw new FileError('EEXIST', path);
-  if (inode && mode.read && !permitted(inode, as, 4)) throw new FileError('EACCES', path);
+  if (inode && mode.read && !permitted(inode, actorAt(machine, full, as), 4)) throw new FileError('EACCES', path);
   if (mode.write) {
     createForWriting(caller.running.table.runtime, caller.machineName, full, {
       as,

@@ -1,7 +1,7 @@
 import { schedule } from '../kernel/events';
 import type { Runtime } from '../kernel/runtime';
 import { byteLength, join, wholeCharacters } from '../machine/bytes';
-import { FileError, inodeToChange, lookup, readFile, volumeAt, writeFile } from '../machine/files';
+import { FileError, inodeToChange, lookup, OPENER, readFile, volumeAt, writeFile } from '../machine/files';
 import { charactersLeft, keepWithinDisk } from '../storage/space';
 import { type Caller, OpenFile, type ReadLimit, takeLength } from './openfile';
 
@@ -69,8 +69,11 @@ export class TreeFile extends OpenFile {
     return zeros;
   }
 
-  async write(_by: Caller, text: string): Promise<void> {
+  async write(by: Caller, text: string): Promise<void> {
     if (!this.access.write) return;
+    const own = this.runtime.world.machines[this.machineName];
+    if (own && volumeAt(own, this.path)?.nfs)
+      await (await import('./sharewait')).awaitShare(by, this, this.path, 'open');
     // The simulation keeps every character: a disk is full before the memory is.
     const length = (this.#content()?.length ?? 0) + text.length;
     const present = this.runtime.world.machines[this.machineName];
@@ -86,8 +89,7 @@ export class TreeFile extends OpenFile {
         schedule(world, 0, 'kernel.told', { machine: machine.name, path: this.path, text }, { machine: machine.name });
         return;
       }
-      // Permissions were looked at when it was opened.
-      if (machine.mounts) inodeToChange(machine, this.path, { as: { uid: 0, gid: 0, groups: [] } });
+      if (machine.mounts) inodeToChange(machine, this.path, { as: OPENER });
       const time = world.epoch + world.now;
       const at = this.access.append ? inode.content.length : this.#offset;
       this.#offset = at + text.length;

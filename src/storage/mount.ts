@@ -2,8 +2,6 @@ import { errorText, type FileErrorCode, look, normalizePath, realPath } from '..
 import { systemMounts } from '../machine/image/system-disk';
 import { kernelLog } from '../machine/log';
 import { walk } from '../machine/walk';
-import { connect } from '../network/reach';
-import { lookup as lookupName } from '../network/resolve';
 import type { Graft } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { BlockDevice } from '../world/storage';
@@ -33,17 +31,40 @@ export interface MountFailure {
   readonly status: number;
 }
 
-const NFS_PORT = 2049;
-
 /** Undefined: it is mounted. `blocked`: the disk doesn't answer, and the caller has to wait and ask again. */
 export type MountOutcome = MountFailure | 'blocked' | undefined;
 
 /** File systems that aren't on a device, of those that the kernel has. */
 const DEVICELESS = ['tmpfs', 'ramfs'];
 
+/** A family's file system that lies on no device of the machine. It makes its volume itself, and `attach`es it. */
+export interface Mounter {
+  mount(world: World, machine: Machine, request: MountRequest): MountOutcome;
+  /** After the last unmount of a volume, before it goes. */
+  unmount?(site: Site): void;
+}
+
+export type MounterTable = Readonly<Record<string, Mounter>>;
+
+const mounters = new Map<string, Mounter>();
+
+/** Code, not truth: called when the family is loaded, before a world needs it. */
+export function registerMounters(table: MounterTable): void {
+  for (const [type, mounter] of Object.entries(table)) mounters.set(type, mounter);
+}
+
+/** The program that mounts shares. */
+export const SHARE_HELPER = '/usr/sbin/mount.nfs';
+const NO_HELPER =
+  'bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program';
+
+export function isShare({ source, type }: MountRequest): boolean {
+  return type === null || type === 'auto' ? !isTag(source) && /^[^/]+:/.test(source) : /^nfs4?$/.test(type);
+}
+
 /** Mounts something on a draft. */
 export function mountTree(world: World, machine: Machine, asked: MountRequest): MountOutcome {
-  const { source, type, options } = asked;
+  const { type, options } = asked;
   const point = look(machine, asked.target);
   if (point?.kind !== 'directory')
     return refusal(asked.target, point ? 'mount point is not a directory' : 'mount point does not exist');
@@ -51,7 +72,9 @@ export function mountTree(world: World, machine: Machine, asked: MountRequest): 
   if (options.includes('remount')) return remount(world, machine, request);
   if (options.includes('bind') || options.includes('rbind')) return bind(world, machine, request);
   if (type !== null && DEVICELESS.includes(type)) return mountMemory(world, machine, request, type);
-  if (!isTag(source) && (/^[^/]+:/.test(source) || type?.startsWith('nfs'))) return mountShare(world, machine, request);
+  const mounter = look(machine, SHARE_HELPER) && mounters.get(isShare(request) ? 'nfs' : (type ?? ''));
+  if (mounter) return mounter.mount(world, machine, request);
+  if (isShare(request)) return refusal(request.target, NO_HELPER);
   return mountSource(world, machine, request);
 }
 
@@ -79,27 +102,6 @@ function mountMemory(
     { source, target, type, options: shownOptions(machine, options, tmpfsOptions(options)) },
     { volume, path: '/' },
   );
-}
-
-/** No machine serves NFS yet, so that every mount of a share ends as it does where nobody answers. */
-function mountShare(world: World, machine: Machine, { source, target }: MountRequest): MountFailure {
-  if (machine.packages['nfs-utils'] === undefined && machine.distribution !== 'debian-12')
-    return refusal(
-      target,
-      'bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program',
-    );
-  const host = source.replace(/:.*$/, '');
-  const found = lookupName(world, machine.name, host);
-  const address = found.kind === 'found' ? found.addresses[0] : undefined;
-  if (address === undefined)
-    return { message: `mount.nfs: Failed to resolve server ${host}: Name or service not known`, status: 32 };
-  const way = connect(world, machine.name, address, NFS_PORT, 'tcp');
-  const texts: Readonly<Record<string, string>> = {
-    refused: 'Connection refused',
-    timeout: 'Connection timed out',
-    'network-unreachable': 'Network is unreachable',
-  };
-  return { message: `mount.nfs: ${texts[way.kind] ?? 'No route to host'}`, status: 32 };
 }
 
 function mountSource(world: World, machine: Machine, request: MountRequest): MountOutcome {
@@ -244,7 +246,7 @@ function remount(world: World, machine: Machine, { target, options }: MountReque
 }
 
 /** Enters a mount into the kernel's table, and has its place show a directory of a volume. */
-function attach(world: World, machine: Machine, entry: Mount, shows: Pick<Graft, 'volume' | 'path'>): undefined {
+export function attach(world: World, machine: Machine, entry: Mount, shows: Pick<Graft, 'volume' | 'path'>): undefined {
   const { target, options } = entry;
   setMountTable(machine, [...mountTable(machine), entry], world.epoch + world.now);
   const readOnly = isReadOnly(options.split(','));
@@ -306,7 +308,7 @@ export function unmountTree(
   setMountTable(machine, mountTable(machine).toSpliced(at, 1), world.epoch + world.now);
   noteWriter(site);
   if (volume && isLast) {
-    filesystemDriver(volume.type)?.unmount(site);
+    (mounters.get(volume.type) ?? filesystemDriver(volume.type))?.unmount?.(site);
     delete machine.volumes?.[site.device];
     releaseLoop(world, machine, site.device);
   }

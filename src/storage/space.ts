@@ -99,7 +99,7 @@ export function usage(given: Machine, mounts: readonly Mount[], mount: Mount, is
   const device = volume ? undefined : findDevice(machine, mount.source);
   const space = mount.type.endsWith('tmpfs')
     ? memorySpace(machine, mount.options)
-    : (volume?.disk?.space ?? (device && xfsSpace(device.size)));
+    : (volume?.disk?.space ?? volume?.nfs?.space ?? (device && xfsSpace(device.size)));
   if (!space) return null;
   const { bytes, inodes } = volume
     ? weightOf(volume, isSettled)

@@ -1,5 +1,6 @@
 import type { FileTree, Inode } from './file';
 import type { Signed } from './medium';
+import type { NfsMount } from './nfs';
 
 declare module './medium' {
   interface Contents {
@@ -41,7 +42,9 @@ export interface Volume extends FileTree {
   type: string;
   /** Absent where there is no disk below it (tmpfs). */
   disk?: { uuid: string; generation: number; space: Space };
-  /** It has changes that aren't on the disk. */
+  /** Of a share: its files mirror a server's, whose file system has this space besides them. */
+  nfs?: NfsMount & { space?: Space };
+  /** It has changes that aren't on the disk, or on the server. */
   dirty?: true;
   /** Changes go to the disk at once: mounted with `sync`, or holding a disk image that is written to. */
   synchronous?: true;
@@ -50,7 +53,7 @@ export interface Volume extends FileTree {
   /** It waits for cluster locks, and so does whoever opens a file of it. */
   waiting?: true;
   /** The kernel has given up on it: every access fails, or every write. */
-  failure?: 'EIO' | 'EROFS';
+  failure?: 'EIO' | 'ESTALE' | 'EROFS';
 }
 
 /** What is seen instead of a directory. */

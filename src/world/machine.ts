@@ -9,6 +9,7 @@ import type { Domain, Pool } from './libvirt';
 import type { Lio } from './lio';
 import type { Extent } from './medium';
 import type { MachineNetwork } from './network';
+import type { NfsServer } from './nfs';
 import type { PacemakerState } from './pacemaker';
 import type { QdeviceState, QnetdState } from './qdevice';
 import type { SbdState } from './sbd';
@@ -116,6 +117,7 @@ export interface Machine {
   powerControl?: 'fails' | 'hangs';
   corosync: CorosyncState | null;
   pacemaker: PacemakerState | null;
+  nfsd?: NfsServer;
   /** Absent while it doesn't run. */
   sbd?: SbdState;
   /** Once dlm_controld has run in this boot. */
@@ -136,6 +138,8 @@ export interface FileLock {
   path: string;
   pid: number;
   isShared: boolean;
+  /** On a share: the server that answers now doesn't know of it. */
+  isUnclaimed?: true;
 }
 
 /** One login on a terminal: an entry of utmp while `until` is null, of wtmp for ever. */

@@ -90,6 +90,8 @@ export interface Route {
 
 /** A socket somebody listens on. */
 export interface ListeningSocket {
+  /** The RPC programs behind it, as they are registered with rpcbind. */
+  rpc?: { program: string; version: number }[];
   protocol: 'tcp' | 'udp';
   /** Local address; `0.0.0.0` and `::` for all. */
   address: string;

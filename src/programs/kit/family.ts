@@ -10,6 +10,7 @@ import type { CompletionTable } from '../../shell/completion';
 import type { ProgramTable } from '../../shell/process';
 import type { FilesystemTable } from '../../storage/drivers';
 import type { BlockDriverTable } from '../../storage/io';
+import type { MounterTable } from '../../storage/mount';
 
 /**
  * What a family of programs brings into the simulation. A family is a folder beside this one whose `manifest.ts` exports
@@ -48,6 +49,7 @@ export interface Services {
   readonly agents?: AgentTable;
   readonly blockDrivers?: BlockDriverTable;
   readonly filesystems?: FilesystemTable;
+  readonly mounters?: MounterTable;
   readonly subsystem?: Subsystem;
   /** What follows at once from changes that others make. */
   readonly reactions?: readonly Reaction[];

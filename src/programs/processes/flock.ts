@@ -3,6 +3,7 @@ import { boundProcess } from '../../shell/bound';
 import { openOutput } from '../../shell/openpath';
 import type { Program } from '../../shell/process';
 import { TreeFile } from '../../shell/treefile';
+import { isHeldBack, lockedFile, shareAt } from '../../storage/shares';
 import type { FileLock } from '../../world/machine';
 import type { World } from '../../world/world';
 import { absolute } from '../coreutils/common';
@@ -102,9 +103,15 @@ export const flock: Program = async (process) => {
   }
   const isShared = given.has('shared');
   const isFree = (world: World) => {
-    const machine = world.machines[process.machineName];
-    const others = (machine?.fileLocks ?? []).filter(
-      (lock) => lock.path === path && lock.pid !== holder && machine?.processes[lock.pid] !== undefined,
+    const own = world.machines[process.machineName] ?? process.machine;
+    if (isHeldBack(shareAt(own, path)?.nfs, 'lock')) return false;
+    const others = Object.values(world.machines).flatMap((machine) =>
+      (machine.fileLocks ?? []).filter(
+        (lock) =>
+          (machine === own ? lock.pid !== holder : !lock.isUnclaimed) &&
+          machine.processes[lock.pid] !== undefined &&
+          lockedFile(machine, lock.path) === lockedFile(own, path),
+      ),
     );
     return others.every((lock) => lock.isShared && isShared);
   };

@@ -3,7 +3,7 @@ import type { Process, Program } from '../../shell/process';
 import { syncAll } from '../../storage/cache';
 import { findDevice, isTag } from '../../storage/devices';
 import { readFstab } from '../../storage/fstab';
-import { type MountRequest, mountComplaint, mountTree, unmountTree } from '../../storage/mount';
+import { isShare, type MountRequest, mountComplaint, mountTree, SHARE_HELPER, unmountTree } from '../../storage/mount';
 import { isReadOnly } from '../../storage/mount-options';
 import { followMount } from '../../storage/mount-units';
 import { graftAt, isUnder, type Mount, mountTable } from '../../storage/mounts';
@@ -30,6 +30,16 @@ async function attach(process: Process, request: MountRequest, options: Given): 
   if (process.credentials.uid !== 0) {
     await process.stderr.write(`mount: ${target}: must be superuser to use mount.\n`);
     return 1;
+  }
+  if (isShare(request) && !request.options.includes('remount') && look(process.machine, SHARE_HELPER)) {
+    const helper = request.type === 'nfs4' ? `${SHARE_HELPER}4` : SHARE_HELPER;
+    return process.run([
+      helper,
+      request.source,
+      target,
+      options.has('verbose') ? '-vo' : '-o',
+      request.options.join(','),
+    ]);
   }
   const failure = await patiently(process, (world, machine) => mountTree(world, machine, request));
   if (failure) {

@@ -1,0 +1,205 @@
+import { cancelEvent, type EventHandlers, isPending, schedule } from '../../kernel/events';
+import type { Reaction } from '../../kernel/kernel';
+import { plain } from '../../kernel/plain';
+import { look } from '../../machine/files';
+import { kernelLog } from '../../machine/log';
+import { isWritable, writeBack } from '../../storage/cache';
+import type { Site } from '../../storage/drivers';
+import { emptyDirectory } from '../../storage/filesystem';
+import { ioFailure, placeOf } from '../../storage/io';
+import type { Volume } from '../../world/filesystem';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { exportsFor, followHandle } from './access';
+import { type Export, hasSwitch, NOBODY, optionValue } from './exports';
+import { completeReclaim, introduce, loseLocks } from './locks';
+import { sendChanges, servedFiles, waysTo } from './mirror';
+import { endGrace } from './nfsd';
+import { callAt, callProgram } from './rpc';
+import { ETAB, siteOf } from './state';
+
+declare module '../../kernel/events' {
+  interface EventMap {
+    /** A client of version 4 has been silent for as long as its lease lasts. */
+    'nfs.lease': { machine: string; device: string };
+  }
+}
+
+/** A mounted share. Drafts. */
+interface Share extends Site {
+  readonly volume: Volume;
+  readonly nfs: NonNullable<Volume['nfs']>;
+}
+
+/** One whose server answers and knows its handle. */
+interface Served extends Share {
+  readonly server: Machine;
+  readonly exports: readonly Export[];
+  readonly path: string;
+  readonly entry?: Export;
+}
+
+function sharesOf(world: World): Share[] {
+  return Object.values(plain(world.machines)).flatMap(({ name, volumes = {} }) =>
+    Object.keys(volumes)
+      .filter((device) => volumes[device]?.nfs)
+      .map((device) => {
+        const machine = world.machines[name] as Machine;
+        const volume = machine.volumes?.[device] as Required<Volume>;
+        return { world, machine, device, volume, nfs: volume.nfs };
+      }),
+  );
+}
+
+const leaseKey = ({ machine, device }: Site) => `nfs.lease:${machine.name}:${device}`;
+
+function hang({ world, machine, volume, nfs }: Share): [] {
+  const isLate = (nfs.call?.waited ?? 0) >= nfs.patience;
+  if (isLate && nfs.isSoft) volume.failure = 'EIO';
+  else nfs.holds = 'lookup';
+  if (isLate && !nfs.isMissed) {
+    kernelLog(
+      world,
+      machine.name,
+      `nfs: server ${nfs.host} not responding, ${nfs.isSoft ? 'timed out' : 'still trying'}`,
+      5,
+    );
+    nfs.isMissed = true;
+  }
+  return [];
+}
+
+/** The lease runs out at the server, and so only while that one lives. */
+function awaitLease(share: Share): void {
+  const { world, machine, device, nfs } = share;
+  const server = world.machines[nfs.served?.machine ?? ''];
+  const key = leaseKey(share);
+  if (nfs.version !== '3' && server?.nfsd && !isPending(world, key))
+    schedule(world, server.nfsd.leaseMs, 'nfs.lease', { machine: machine.name, device }, { key, machine: server.name });
+}
+
+/** Calls whoever has the share's address now. */
+function contact(share: Share): Served[] {
+  const { world, machine, volume, nfs } = share;
+  delete volume.failure;
+  delete nfs.holds;
+  const answer = callAt(world, machine.name, nfs.address, 'nfs', nfs.port);
+  if (typeof answer === 'string' || !answer.server.nfsd?.versions.includes(nfs.version)) {
+    awaitLease(share);
+    return hang(share);
+  }
+  cancelEvent(world, leaseKey(share));
+  introduce(share, nfs, answer);
+  const { server, source } = answer;
+  const exports = exportsFor(world, server, source);
+  const found = followHandle(server, exports, nfs.handle);
+  const { id, scope } = answer.server.nfsd;
+  nfs.served = { machine: server.name, id, scope, path: found?.path ?? nfs.served?.path ?? '/' };
+  if (!found) {
+    volume.failure = 'ESTALE';
+    if (!volume.dirty) volume.root = emptyDirectory(0o755, volume.root.mtime);
+    return [];
+  }
+  const { device } = siteOf(world, server, found.path);
+  const below = server.volumes?.[device];
+  if (below?.waiting || (below?.disk && ioFailure(placeOf(world, server, device), 'write') === 'blocked'))
+    return hang(share);
+  if (nfs.isMissed && !nfs.isSoft) kernelLog(world, machine.name, `nfs: server ${nfs.host} OK`, 5);
+  delete nfs.isMissed;
+  if (below?.failure) volume.failure = below.failure;
+  else if (!found.entry || hasSwitch(found.entry, 'ro') || (below && !isWritable(server, device)))
+    volume.failure = 'EROFS';
+  return [{ ...share, ...found, server, exports }];
+}
+
+/** A client keeps its changes until a server says that they are on its disk. One that exports `async` says so before they are. */
+function send({ world, server, path, entry, volume, nfs }: Served): void {
+  if (!nfs.base || volume.failure === 'EIO') return;
+  if (entry && !volume.failure) {
+    sendChanges(server, path, plain(nfs.base), plain(volume));
+    if (hasSwitch(entry, 'sync') && writeBack(siteOf(world, server, path))) return;
+  }
+  delete nfs.base;
+  delete volume.dirty;
+}
+
+function receive({ world, machine, server, exports, path, entry, volume, nfs }: Served): void {
+  const { awaited = [], awaitsLocks } = server.nfsd ?? {};
+  const isOld = nfs.version === '3';
+  const hasNoLockd = isOld && typeof callProgram(world, machine.name, nfs.address, 'nlockmgr') === 'string';
+  if (awaited.length > 0 && !isOld) nfs.holds = 'open';
+  else if (!nfs.hasLocalLocks && (awaited.length > 0 || awaitsLocks || hasNoLockd)) nfs.holds = 'lock';
+
+  const anonymous = (name: string) => Number(optionValue(entry?.options ?? [], name) ?? NOBODY);
+  const all = !!entry && hasSwitch(entry, 'all_squash');
+  if (all || (entry && hasSwitch(entry, 'root_squash')))
+    nfs.squash = { uid: anonymous('anonuid'), gid: anonymous('anongid'), all };
+  else delete nfs.squash;
+
+  const files = !volume.dirty && servedFiles(server, path);
+  if (!files) return;
+  Object.assign(volume, entry ? files.tree : { root: waysTo(exports, path, files.tree.root.mtime) });
+  if (files.space) nfs.space = files.space;
+}
+
+/** Brings all clients and their servers to one view. The files that clients receive aren't copies: nothing may follow in the transaction. */
+function exchange(world: World, before: World): void {
+  const shares = sharesOf(world);
+  for (const { machine, device, volume, nfs } of shares) {
+    if (!volume.dirty || nfs.base) continue;
+    const { root = emptyDirectory(volume.root.mode, 0), links = {} } =
+      before.machines[machine.name]?.volumes?.[device] ?? {};
+    nfs.base = { root, links };
+  }
+  const served = shares.flatMap(contact);
+  for (const share of served) {
+    completeReclaim(share, share.nfs, share.server);
+    send(share);
+  }
+  for (const share of served) receive(share);
+}
+
+function hasServerChanged(then: Machine | undefined, now: Machine | undefined, path: string): boolean {
+  if (then === now) return false;
+  if (
+    !then ||
+    !now ||
+    then.nfsd !== now.nfsd ||
+    then.mounts !== now.mounts ||
+    then.volumes !== now.volumes ||
+    then.links !== now.links
+  )
+    return true;
+  return then.root !== now.root && [ETAB, path].some((each) => look(then, each) !== look(now, each));
+}
+
+/** A share's volume mirrors a directory of its server: whatever changes either, or the way between them, is passed on at once. */
+export const mirroring: Reaction = {
+  concerns(before, after) {
+    for (const name in after.machines) {
+      const { volumes, fileLocks } = after.machines[name] as Machine;
+      for (const device in volumes) {
+        const nfs = volumes[device]?.nfs;
+        if (!nfs) continue;
+        const then = before.machines[name];
+        const { machine = '', path = '/' } = nfs.served ?? {};
+        if (then?.volumes?.[device] !== volumes[device] || then?.fileLocks !== fileLocks) return true;
+        if (hasServerChanged(before.machines[machine], after.machines[machine], path)) return true;
+      }
+    }
+    return false;
+  },
+  react: exchange,
+};
+
+export const handlers: EventHandlers = {
+  'connectivity.changed'(world) {
+    for (const { nfs } of sharesOf(world)) nfs.call = { waited: 0 };
+  },
+  'nfs.grace': (world, { machine }) => endGrace(world, world.machines[machine] as Machine),
+  'nfs.lease'(world, { machine, device }) {
+    const share = sharesOf(world).find((each) => each.machine.name === machine && each.device === device);
+    const served = share?.nfs.served;
+    if (served && world.machines[served.machine]?.nfsd?.id === served.id) loseLocks(share, share.nfs);
+  },
+};

@@ -1,0 +1,73 @@
+import { FileError, look, readFileIfThere, writeFile } from '../../machine/files';
+import { walk } from '../../machine/walk';
+import { writeBack } from '../../storage/cache';
+import type { Site } from '../../storage/drivers';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+
+/** What a server remembers over a restart. A cluster binds a directory of the shared disk over it. */
+export const STATE = '/var/lib/nfs';
+/** What is exported now. */
+export const ETAB = `${STATE}/etab`;
+/** What clients of version 3 have mounted. */
+export const RMTAB = `${STATE}/rmtab`;
+/** The clients of version 4. */
+export const CLIENTS = `${STATE}/nfsdcld/main.sqlite`;
+/** The name under which the server is to start instead of its host's. */
+export const SCOPE = '/run/nfs-server.scope';
+/** The kernel's switches. */
+export const NFSD = '/proc/fs/nfsd';
+
+export const isDebian = (machine: Machine) => machine.distribution === 'debian-12';
+
+/** Its `sm` has a file for each client of version 3 that has taken locks. */
+export const statdDirectory = (machine: Machine) => (isDebian(machine) ? STATE : `${STATE}/statd`);
+
+export function linesOf(machine: Machine, path: string): string[] {
+  return (readFileIfThere(machine, path) ?? '').split('\n').filter((line) => line !== '');
+}
+
+export function namesIn(machine: Machine, path: string): string[] {
+  const directory = look(machine, path);
+  return directory?.kind === 'directory' ? Object.keys(directory.entries).sort() : [];
+}
+
+/** The volume that a path lies on. */
+export function siteOf(world: World, machine: Machine, path: string): Site {
+  const at = walk(machine, path, { look: true });
+  return { world, machine, device: (typeof at === 'object' && at.on.graft?.volume) || '' };
+}
+
+/** Writes a daemon's file through to the disk, each line once. Where it can't be written, the daemon goes on without it. */
+export function keepLines(world: World, machine: Machine, path: string, lines: readonly string[]): void {
+  const text = [...new Set(lines)].map((line) => `${line}\n`).join('');
+  if (readFileIfThere(machine, path) === text) return;
+  try {
+    writeFile(machine, path, text, { time: world.epoch + world.now, makeParents: true });
+    writeBack(siteOf(world, machine, path));
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+  }
+}
+
+/** Sees that a daemon's file has a line, or hasn't. */
+export function noteLine(world: World, machine: Machine, path: string, line: string, isThere: boolean): void {
+  const lines = linesOf(machine, path);
+  if (lines.includes(line) !== isThere)
+    keepLines(world, machine, path, isThere ? [...lines, line] : lines.filter((each) => each !== line));
+}
+
+/** A value of /etc/nfs.conf. */
+export function setting(machine: Machine, section: string, key: string): string | undefined {
+  let within = '';
+  for (const line of linesOf(machine, '/etc/nfs.conf')) {
+    within = /^\s*\[\s*(\S+?)\s*\]/.exec(line)?.[1]?.toLowerCase() ?? within;
+    const [, name, value] = /^\s*([\w.-]+)\s*=\s*"?([^\s"#]+)/.exec(line) ?? [];
+    if (within === section && name?.toLowerCase() === key) return value;
+  }
+  return undefined;
+}
+
+export function numberSetting(machine: Machine, section: string, key: string): number | undefined {
+  return Number(/^\d{1,5}$/.exec(setting(machine, section, key) ?? '')?.[0]) || undefined;
+}
