@@ -198,6 +198,8 @@ async function recording(): Promise<World> {
   return withPowerController(world, IMAGE_TIME);
 }
 
+const NFS = ['rpcbind', 'nfs-kernel-server'];
+
 const LOCAL_HOSTS = `127.0.0.1   localhost localhost.localdomain localhost4 localhost4.localdomain4
 ::1         localhost localhost.localdomain localhost6 localhost6.localdomain6
 `;
@@ -219,6 +221,7 @@ function hosts(): World {
       enabled: ['chrony.service'],
       packages: [
         ...DISK_TOOLS,
+        ...NFS,
         'cron',
         'rsyslog',
         'lvm2',
@@ -281,7 +284,7 @@ function agents(): World {
       { name: 'eth0', network: null, address: 'none' },
       { name: 'eth1', network: 'lab', address: 'none' },
     ],
-    packages: [...DISK_TOOLS, 'network-manager', 'lvm2', 'lvm2-lockd', 'dlm-controld', 'targetcli-fb'],
+    packages: [...DISK_TOOLS, ...NFS, 'network-manager', 'lvm2', 'lvm2-lockd', 'dlm-controld', 'targetcli-fb'],
     memoryMib: 2048,
     time,
   });

@@ -250,6 +250,8 @@ const PRESETS: readonly string[] = [
   'libvirtd.service',
   'lvm2-monitor.service',
   'remote-fs.target',
+  'rpcbind.service',
+  'rpcbind.socket',
   'rsyslog.service',
   'sshd.service',
   'systemd-resolved.service',

@@ -138,7 +138,9 @@ export function reverseLookup(world: World, machineName: string, address: string
   const gateway = machine.network.routes.find((route) => route.destination === 'default')?.gateway;
   if (gateway === address) return '_gateway';
   if (machine.network.nics.some((nic) => nic.addresses.some((own) => own.address === address))) {
-    return machine.hostname;
+    return /^hosts:.*myhostname/m.test(readConfig(machine, '/etc/nsswitch.conf') ?? 'hosts: myhostname')
+      ? machine.hostname
+      : null;
   }
   const outside = outsideName(address);
   return outside !== null && lookUpInDns(world, machine, outside).kind === 'found' ? outside : null;

@@ -7,7 +7,6 @@ const MISSING: Readonly<Record<string, string>> = {
   galera: "Setup problem: couldn't find command: /usr/bin/mysqld_safe",
   mariadb: "Setup problem: couldn't find command: /usr/bin/mysqld_safe",
   mysql: "Setup problem: couldn't find command: /usr/bin/mysqld_safe",
-  nfsserver: 'No init script or systemd unit file detected for nfs server',
   nginx: "nginx binary not found! Please verify you've installed it",
   pgsql: "Setup problem: couldn't find command: /usr/bin/pg_ctl",
   tomcat: 'JAVA_HOME or CATALINA_HOME or CATALINA_BASE does not exist.',

@@ -1,6 +1,6 @@
 import { lookup } from '../../machine/files';
 import { killProcess } from '../../machine/units';
-import { responderOf } from '../../network/http';
+import { type HttpResponse, responderOf } from '../../network/http';
 import { connect } from '../../network/reach';
 import { lookup as lookupName } from '../../network/resolve';
 import { listenerAt } from '../../network/sockets';
@@ -10,7 +10,7 @@ import { flavourOf } from '../../servers/httpd/flavour';
 import { underRoot } from '../../servers/httpd/log';
 import { loadConfig, runningMain, startHttpd, stopHttpd } from '../../servers/httpd/server';
 import { ConfigProblem } from '../../servers/httpd/syntax';
-import { agentLog } from './agent-log';
+import { agentLog, agentPrints } from './agent-log';
 
 /** Times of the agent's runs on an idle node, in ms. The first look at the status page comes some time after the start. */
 const RUN_TIME = 90;
@@ -26,10 +26,16 @@ interface Place {
   readonly config: string;
 }
 
+function isProgram({ machine }: AgentCall, path: string): boolean {
+  const program = lookup(machine, path);
+  return program?.kind === 'file' && (program.mode & 0o111) !== 0;
+}
+
 function placeOf(call: AgentCall): Place {
   const { name, config } = flavourOf(call.machine);
+  const { httpd } = call.parameters;
   return {
-    binary: call.parameters.httpd || `/usr/sbin/${name}`,
+    binary: httpd && isProgram(call, httpd) ? httpd : `/usr/sbin/${name}`,
     config: call.parameters.configfile || config,
   };
 }
@@ -37,8 +43,7 @@ function placeOf(call: AgentCall): Place {
 /** What isn't there; null: all that a start needs is. */
 function missing(call: AgentCall): string | null {
   const { binary, config } = placeOf(call);
-  const program = lookup(call.machine, binary);
-  if (program?.kind !== 'file' || (program.mode & 0o111) === 0) return 'apache httpd program not found';
+  if (!isProgram(call, binary)) return 'apache httpd program not found';
   return lookup(call.machine, config)?.kind === 'file' ? null : `Configuration file ${config} not found!`;
 }
 
@@ -64,25 +69,27 @@ function mainPid(call: AgentCall): number | undefined {
   return runningMain(call.machine, pidFile(call));
 }
 
-/** The page that is to be had while the server works. */
+/** The page that is to be had while the server works: the configuration's status page, else its index. */
 function statusUrl(call: AgentCall): { host: string; port: number; path: string } {
-  const port = configuration(call)?.listen[0]?.port ?? 80;
-  const text = call.parameters.statusurl || `http://localhost:${call.parameters.port || port}/server-status`;
+  const config = configuration(call);
+  const port = config?.listen[0]?.port ?? 80;
+  const page = config?.sections.findLast(({ handler }) => handler === 'server-status')?.path ?? '';
+  const text = call.parameters.statusurl || `http://localhost:${call.parameters.port || port}${page}`;
   const match = /^https?:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(text);
   return { host: match?.[1] ?? 'localhost', port: Number(match?.[2] ?? 80), path: match?.[3] ?? '/' };
 }
 
-/** Whether the status page is to be had and looks as it should. Gets it as a client on this machine does. */
-function statusPageWorks(call: AgentCall): boolean {
+/** Gets it as a client on this machine does. */
+function fetchStatus(call: AgentCall): HttpResponse | null | undefined {
   const { host, port, path } = statusUrl(call);
   const found = lookupName(call.world, call.machine.name, host);
   const address = /^[\d.]+$/.test(host) ? host : found.kind === 'found' ? found.addresses[0] : undefined;
-  if (address === undefined) return false;
+  if (address === undefined) return undefined;
   const way = connect(call.world, call.machine.name, address, port, 'tcp');
-  if (way.kind !== 'connected') return false;
+  if (way.kind !== 'connected') return undefined;
   const server = call.world.machines[way.machine];
   const socket = server && listenerAt(server, address, port, 'tcp');
-  const response = responderOf(socket?.process ?? '')?.respond(call.world, way.machine, {
+  return responderOf(socket?.process ?? '')?.respond(call.world, way.machine, {
     method: 'GET',
     host: port === 80 ? host : `${host}:${port}`,
     path,
@@ -93,11 +100,42 @@ function statusPageWorks(call: AgentCall): boolean {
     port,
     client: way.source,
   });
-  const expected = call.parameters.testregex ? new RegExp(call.parameters.testregex, 'i') : /<\/ *html *>/i;
-  return response?.status === 200 && expected.test(response.body);
+}
+
+/** Where the parameters ask for no particular page, any answer will do. */
+function statusPageWorks(call: AgentCall): boolean {
+  const { statusurl, testregex } = call.parameters;
+  const response = fetchStatus(call);
+  if (response?.status === 200 && matches(response.body, testregex || '</ *html *>')) return true;
+  if (!response || statusurl || testregex) return false;
+  agentLog(call, 'INFO', `Successfully retrieved http header at http://localhost:${statusUrl(call).port}`);
+  return true;
+}
+
+function matches(text: string, pattern: string): boolean {
+  try {
+    return new RegExp(pattern, 'i').test(text);
+  } catch (error) {
+    if (error instanceof SyntaxError) return false;
+    throw error;
+  }
+}
+
+function logWaiting(call: AgentCall): void {
+  agentLog(call, 'INFO', 'apache not running');
+  agentLog(call, 'INFO', `waiting for apache ${placeOf(call).config} to come up`);
+}
+
+/** An exit reason that further lines follow. */
+function giveReason(call: AgentCall, rc: number, reason: string): AgentResult {
+  agentPrints(call, `ocf-exit-reason:${reason}\n`);
+  return { rc, reason, output: call.scratch.stderr ?? '' };
 }
 
 function begin(call: AgentCall): number {
+  const { binary } = placeOf(call);
+  if ((call.parameters.httpd || binary) !== binary && isProgram(call, binary))
+    agentLog(call, 'INFO', `Using ${binary} as HTTPD`);
   if (call.action !== 'start') {
     if (call.action === 'stop' && missing(call) === null && mainPid(call) !== undefined) return STOP_TIME;
     return RUN_TIME;
@@ -108,8 +146,8 @@ function begin(call: AgentCall): number {
     agentLog(call, 'INFO', `apache already running (pid ${running})`);
     return RUN_TIME;
   }
-  agentLog(call, 'INFO', 'apache not running');
   launch(call);
+  logWaiting(call);
   return START_TIME;
 }
 
@@ -134,16 +172,14 @@ function launch(call: AgentCall): void {
 function start(call: AgentCall): AgentResult | { again: number } {
   const running = mainPid(call);
   if (running === undefined) {
-    agentLog(call, 'INFO', 'apache not running');
-    agentLog(call, 'INFO', `waiting for apache ${placeOf(call).config} to come up`);
+    logWaiting(call);
     return { again: RETRY };
   }
   if (statusPageWorks(call)) return { rc: OCF.ok };
+  const failure = giveReason(call, OCF.error, 'Failed to access httpd status page.');
   // A server whose status page can't be had is ended again.
-  agentLog(call, 'INFO', `Attempting graceful stop of apache PID ${running}`);
-  stopHttpd(call.world, call.machine, running, 'TERM');
-  agentLog(call, 'INFO', 'apache stopped.');
-  return { rc: OCF.error, reason: 'Failed to access httpd status page.' };
+  stop(call);
+  return failure;
 }
 
 /** What is left of a server whose main process was killed. */
@@ -197,11 +233,11 @@ export const apache: AgentBehaviour = {
     if (problem !== null) {
       // Where nothing can run, a probe and a stop have what they want.
       const idle = call.action === 'stop' || (call.action === 'monitor' && call.intervalMs === 0);
-      if (call.action === 'stop') return { rc: OCF.ok, reason: problem };
-      if (idle) return { rc: OCF.notRunning, reason: problem };
-      const reason = 'environment is invalid, resource considered stopped';
-      const output = `ocf-exit-reason:${problem}\nocf-exit-reason:${reason}\n`;
-      return { rc: OCF.notInstalled, reason, output };
+      const stopped = giveReason(call, call.action === 'stop' ? OCF.ok : OCF.notRunning, problem);
+      const verdict = 'environment is invalid, resource considered stopped';
+      if (!idle) return giveReason(call, OCF.notInstalled, verdict);
+      agentLog(call, 'INFO', verdict);
+      return stopped;
     }
     switch (call.action) {
       case 'start':

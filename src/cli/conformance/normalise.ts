@@ -48,6 +48,8 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   // Process ids, and the columns they widen.
   ['pid in brackets', /\[\d+\]:/g, '[$PID]:'],
   ['ps columns of a process that an agent signals', /(signal \w+ to: \w+) +\d+ +\d+ +\d+ \d\d:\d\d/g, '$1 $PID'],
+  ['pid that an agent names', /(apache PID |\(pid[ :])\d+/g, '$1$PID'],
+  ['pid before a command line of pgrep -a', /^\d+( \/usr\/sbin\/)/gm, '$PID$1'],
   ['pid=', /pid=\d+/g, 'pid=$PID'],
   ['pid of a client of the fencer', /\b(stonith_admin|pacemaker-controld)\.\d+/g, '$1.$PID'],
   ['fd=', /fd=\d+/g, 'fd=$FD'],
@@ -69,6 +71,9 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ["milliseconds in a fence agent's log", /(\$DATE),\d{3}(?= [A-Z]+:)/g, '$1'],
   ['jiffies', /last rx \d+, last ping \d+, now \d+/g, 'last rx $TIME'],
   ['slot of a SCSI command', /\btag#\d+/g, 'tag#$N'],
+  // RPC daemons take any free port above 32767.
+  ['free port in rpcinfo', /\b[3-6]\d{4}( {2}(status|mountd|nlockmgr))$/gm, '$PORT$1'],
+  ['free port of a listener', /(mountport=|0\.0\.0\.0:|\[::\]:)[3-6]\d{4}\b/g, '$1$PORT'],
   // The old corosync.conf is kept under the moment at which it was replaced.
   ['time in a name', /\b(corosync\.conf\.)\d{10}\b/g, '$1$TIME'],
   // How much the daemons logged.

@@ -90,4 +90,28 @@ export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
     ],
   ],
   'agents_filesystem:55': [['node1', MOUNT_COURSE_LV]],
+
+  'nfs:1': [['node4', 'mkdir /mnt/data']],
+  'agents_nfs:1': [
+    ['node1', "parted -s /dev/sdc 'mklabel msdos' 'mkpart primary 0% 100%' 'set 1 lvm on'; vgcreate vg_nfs /dev/sdc1"],
+    ['node1', 'lvcreate -l 100%FREE -n lv_nfs vg_nfs; mkfs.xfs /dev/vg_nfs/lv_nfs'],
+    ['node1', 'mkdir -p /nfs-share /nfs_share02 /nfs_root /mnt/test_nfs; mount /dev/vg_nfs/lv_nfs /nfs-share'],
+    // The guest got this name service only after these recordings.
+    ['node1', "sed -i 's/ myhostname//' /etc/nsswitch.conf"],
+  ],
+  'agents_nfs_systemd:1': [
+    [
+      'node1',
+      'systemctl stop nfs-server rpcbind rpcbind.socket; rm /etc/init.d/nfs-kernel-server; systemctl daemon-reload',
+    ],
+    ['node1', 'mount /dev/vg_nfs/lv_nfs /nfs-share; rm -r /nfs-share/nfs_iscsi'],
+  ],
+  'agents_nfs_systemd:41': [
+    [
+      'node1',
+      'rm -r /nfs-share/nfs_iscsi; ip addr del 192.168.90.250/24 dev eth1; systemctl stop rpcbind.socket rpcbind',
+    ],
+    ['node1', 'mv /lib/systemd/system/nfs-server.service /root; systemctl daemon-reload'],
+  ],
+  'agents_apache:1': [['node1', 'mv /root/nfs-server.service /lib/systemd/system; systemctl daemon-reload']],
 };

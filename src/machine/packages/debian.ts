@@ -122,6 +122,7 @@ const ENTRIES: Readonly<Record<string, DebianEntry>> = {
       program('/usr/sbin/apache2', 'apache2'),
       program('/usr/sbin/apachectl', 'apachectl'),
       directory('/var/www/html'),
+      configFile('/var/www/html/index.html', '<html><body>It works!</body></html>\n'),
       directory('/var/log/apache2', { mode: 0o750 }),
       configFile('/etc/apache2/apache2.conf', APACHE_CONF),
     ],
@@ -209,6 +210,13 @@ const FURTHER: Readonly<Record<string, DebianEntry>> = {
   'gfs2-utils': { version: '3.5.0-2', from: ['gfs2-utils'] },
   'lvm2-lockd': { version: '2.03.16-2', from: ['lvm2-lockd'] },
   'dlm-controld': { version: '4.2.0-2', from: ['dlm'] },
+  rpcbind: { version: '1.2.6-6+b1', from: ['rpcbind'], presets: [] },
+  'nfs-kernel-server': {
+    version: '1:2.6.2-4+deb12u1',
+    from: ['nfs-utils'],
+    without: ['statd'],
+    files: [textFile('/etc/init.d/nfs-kernel-server', '#!/bin/sh\nexec systemctl "$1" nfs-server\n', { mode: 0o755 })],
+  },
   rsyslog: { version: '8.2302.0-1', from: ['rsyslog'] },
   'network-manager': { version: '1.42.4-1', from: ['NetworkManager'] },
   firewalld: {

@@ -256,8 +256,8 @@ function connections(process: Process, options: Given, v4: boolean, v6: boolean)
 const COLUMNS: readonly (Column & { readonly value: (entry: Entry) => string })[] = [
   { heading: 'Netid', value: (entry) => entry.netid },
   { heading: 'State', value: (entry) => entry.state },
-  { heading: 'Recv-Q', value: (entry) => String(entry.receive) },
-  { heading: 'Send-Q', value: (entry) => String(entry.send) },
+  { heading: 'Recv-Q', least: 6, value: (entry) => String(entry.receive) },
+  { heading: 'Send-Q', least: 6, value: (entry) => String(entry.send) },
   { heading: 'Local Address:', align: 'right', value: (entry) => `${entry.local}:` },
   { heading: 'Port', joined: true, value: (entry) => entry.localPort },
   { heading: 'Peer Address:', align: 'right', value: (entry) => `${entry.peer}:` },
