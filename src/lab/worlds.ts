@@ -290,7 +290,7 @@ function agents(): World {
   });
   node.kernel = '6.1.0-58-amd64';
   const profile =
-    '[connection]\nid=lab\ntype=ethernet\ninterface-name=eth1\n\n[ipv4]\naddress1=192.168.90.110/24\nmethod=manual\n';
+    '[connection]\nid=lab\nuuid=5a4c8b2e-71d6-4f0e-9d3b-0c5e7a91b210\ntype=ethernet\ninterface-name=eth1\n\n[ipv4]\naddress1=192.168.90.110/24\nmethod=manual\n';
   writeFile(node, '/etc/NetworkManager/system-connections/lab.nmconnection', profile, {
     time,
     mode: 0o600,

@@ -4,6 +4,11 @@ import { recordedFiles, replaySittings } from './steps';
 
 /** Replays the recordings of resource agents: all were made on one machine, one after the other. */
 export function runAgentsConformance(data: string, options: { filter?: string } = {}): Promise<ConformanceResult> {
-  const sitting = { files: recordedFiles(data), world: () => startWorld('agents', 1), isTimed: true };
+  const sitting = {
+    files: recordedFiles(data),
+    world: () => startWorld('agents', 1),
+    isTimed: true,
+    env: { LANG: 'C.UTF-8' },
+  };
   return replaySittings('agents', data, [sitting], options.filter);
 }

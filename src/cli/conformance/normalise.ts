@@ -54,7 +54,7 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['pid of a client of the fencer', /\b(stonith_admin|pacemaker-controld)\.\d+/g, '$1.$PID'],
   ['fd=', /fd=\d+/g, 'fd=$FD'],
   ['Main PID', /(Main PID|Process): \d+/g, '$1: $PID'],
-  ['pid in a control group', /(├─|└─) *\d+ /g, '$1$PID '],
+  ['pid in a control group', /(├─|└─|`-) *\d+ /g, '$1$PID '],
   ['pid column of corosync-cpgtool', /^(\t\t) *\d+(\t +\d+ \()/gm, '$1$PID$2'],
   // ss pads its lines to the longest, which is as long as the digits of the process ids make it.
   ['padding of ss', /(\)\)|Peer Address:Port ?Process) +$/gm, '$1'],

@@ -40,6 +40,8 @@ export interface Sitting {
    * interrupted commands are run for their effects.
    */
   readonly isTimed: boolean;
+  /** What every command found in its environment. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** Names of recorded machines that are other machines here. */
@@ -58,7 +60,7 @@ export async function replaySittings(
 ): Promise<ConformanceResult> {
   const failures: { id: string; detail: string }[] = [];
   let total = 0;
-  for (const { files, world, isTimed } of sittings) {
+  for (const { files, world, isTimed, env } of sittings) {
     const steps = files.flatMap((file) => readSteps(data, file));
     if (isTimed) steps.sort((a, b) => a.t - b.t);
     const counts = (step: Step) => `${step.file}.jsonl`.includes(filter) && isCompared(step);
@@ -66,7 +68,7 @@ export async function replaySittings(
     if (steps.length === 0) continue;
     const replay = new Replay(new Simulation(await world()), isTimed);
     for (const step of steps) {
-      const problem = await replay.run(step);
+      const problem = await replay.run({ ...step, env: { ...env, ...step.env } });
       if (problem !== null && counts(step))
         failures.push({ id: step.id, detail: `${step.node}# ${step.cmd}\n${problem}` });
     }

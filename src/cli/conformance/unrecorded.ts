@@ -96,6 +96,8 @@ export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
     ['node1', "parted -s /dev/sdc 'mklabel msdos' 'mkpart primary 0% 100%' 'set 1 lvm on'; vgcreate vg_nfs /dev/sdc1"],
     ['node1', 'lvcreate -l 100%FREE -n lv_nfs vg_nfs; mkfs.xfs /dev/vg_nfs/lv_nfs'],
     ['node1', 'mkdir -p /nfs-share /nfs_share02 /nfs_root /mnt/test_nfs; mount /dev/vg_nfs/lv_nfs /nfs-share'],
+    // It had neither of these running.
+    ['node1', 'systemctl stop ssh pcsd'],
     // The guest got this name service only after these recordings.
     ['node1', "sed -i 's/ myhostname//' /etc/nsswitch.conf"],
   ],

@@ -85,6 +85,8 @@ export function unitStatus(process: Process, unit: string, options: StatusOption
   if (state) text += checkRows(process, unit, state);
   if (load === 'loaded') text += docs(process, unit);
   if (state) text += processRows(process, unit, state);
+  if (process.env.LC_ALL === 'C')
+    text = text.replace(/[●○]/g, '*').replace('×', 'x').replaceAll('└─', '`-').replaceAll('├─', '|-');
   return text + journalTail(process, unit, options);
 }
 

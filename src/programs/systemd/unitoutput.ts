@@ -28,7 +28,7 @@ function journalStream(table: ProcessTable, machineName: string, execute: UnitEx
         if (!machine) return;
         for (const line of lines) {
           const message = frame ? frame.before + line + frame.after : line;
-          logTo(world, machine, { identifier, pid: frame?.pid ?? this.pid, unit, message });
+          if (message !== '') logTo(world, machine, { identifier, pid: frame?.pid ?? this.pid, unit, message });
         }
       });
     },
