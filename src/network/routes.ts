@@ -80,6 +80,7 @@ export function routeTo(world: World, machine: Machine, address: string): Hop | 
     if (!nic.up) continue;
     for (const own of nic.addresses) {
       if (own.unrouted || !inPrefix(address, own.address, own.prefix)) continue;
+      if (own.secondary && own.origin === 'manual') continue;
       const metric = own.origin === 'manual' ? 0 : deviceMetric(machine, nic.name);
       if (!better(own.prefix, metric)) continue;
       best = { nic, gateway: null, source: own.address, route: null };
