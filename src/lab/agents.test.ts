@@ -250,7 +250,10 @@ describe('a web server in the cluster', () => {
   it("doesn't start without its status page, nor while another one has the port", async () => {
     const simulation = Simulation.ofFork(cluster);
     for (const node of NODES) await simulation.command(node, 'rm /etc/httpd/conf.d/server-status.conf');
-    await simulation.command('node1', 'pcs resource create site ocf:heartbeat:apache');
+    await simulation.command(
+      'node1',
+      'pcs resource create site ocf:heartbeat:apache statusurl=http://127.0.0.1/server-status',
+    );
     await wait(simulation, 10);
     const status = await simulation.command('node1', 'pcs status');
     expect(status.stdout).toContain("returned 'error' (Failed to access httpd status page.)");
