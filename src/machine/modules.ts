@@ -67,6 +67,8 @@ export function hasModule(machine: Machine, name: string): boolean {
 export function isModuleInUse(machine: Machine, name: string): boolean {
   if (name === 'dlm' && (machine.dlm?.daemon || machine.dlm?.lockspaces.length)) return true;
   if (name === 'drbd') return Object.keys(machine.drbd ?? {}).length > 0;
+  if (name === 'iscsi_tcp' && machine.iscsi?.sessions.length) return true;
+  if (name === 'iscsi_target_mod' && machine.lio?.targets.length) return true;
   if (Object.values(machine.volumes ?? {}).some(({ type }) => type === name)) return true;
   return Object.entries(LOADABLE).some(([other, [, needs]]) => needs.includes(name) && isLoaded(machine, other));
 }

@@ -120,6 +120,9 @@ function sortRuns(text: string, kind: RegExp): string {
 /** A line of `find -printf '%M %u %g %s %p'`: files come in the order in which their file system keeps them. */
 const foundLine = /^[-dlbcps][rwxsStT-]{9} \S+ \S+ \S+ \/\S*$/;
 
+/** ls sorts the links of LUNs by their WWNs, which chance gives. */
+const lunLink = /^lrwx.*\$WWN/;
+
 /** One host's reload of corosync is enough: which of them is asked first differs from call to call. */
 const reloaded = /^[\w.-]+(: Corosync configuration reloaded)$/gm;
 
@@ -127,5 +130,5 @@ const reloaded = /^[\w.-]+(: Corosync configuration reloaded)$/gm;
 export function normalise(text: string): string {
   let plain = sortRuns(text.replace(reloaded, 'some.example.com$1'), hostLine);
   for (const [, pattern, replacement] of rules) plain = plain.replace(pattern, replacement);
-  return synopsis(sortRuns(plain, foundLine));
+  return synopsis(sortRuns(sortRuns(plain, foundLine), lunLink));
 }

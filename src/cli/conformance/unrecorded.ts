@@ -34,8 +34,8 @@ export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
   ...UNRECORDED_VIRSH,
   'systemd_firewall:1': [['node2', DEMO_UNITS]],
 
-  // The recorded system takes 1.9 GB of its disk.
-  'iscsi_target:9': [['node4', 'fallocate -l 1900M /var/tmp/system']],
+  // The recorded system leaves 5.5 GB of its disk free, and runs no pcsd.
+  'iscsi_target:9': [['node4', 'fallocate -l 2400M /var/tmp/system; systemctl stop pcsd']],
   'iscsi_initiator:162': [['node1', 'iscsiadm -m node --login']],
   'iscsi_target:57': [
     [
@@ -44,9 +44,16 @@ export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
     ],
   ],
   'iscsi_initiator:33': [['node1', 'dmesg -C']],
+  // Nobody did this: a real kernel's LUNs race for their letters, ours take them in turn. This gives them as chance did.
+  'iscsi_initiator:38': [
+    [
+      'node1',
+      'for d in a b c; do echo 1 > /sys/block/sd$d/device/delete; done; for n in 1 2 0; do echo 0 0 $n > /sys/class/scsi_host/host6/scan; done; sleep 1; dmesg -C',
+    ],
+  ],
   'iscsi_initiator:128': [
     ['node1', 'dmesg -C'],
-    ['node4', 'systemctl start firewalld; firewall-cmd --panic-on'],
+    ['node4', 'sleep 14; systemctl start firewalld; firewall-cmd --panic-on'],
   ],
   'iscsi_initiator:133': [['node4', 'firewall-cmd --panic-off; systemctl stop firewalld']],
   'reservations_fence_scsi:5': [['node2', 'dmesg -C']],

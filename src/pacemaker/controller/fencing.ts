@@ -1,4 +1,4 @@
-import { serviceExited } from '../../machine/units';
+import { serviceExited, stopUnit } from '../../machine/units';
 import type { FencingRecord } from '../../world/fencing';
 import type { ActiveAction } from '../../world/pacemaker';
 import type { World } from '../../world/world';
@@ -148,4 +148,6 @@ function endByFencing(world: World, machine: PacemakerMachine, record: FencingRe
   say(world, machine, 'pacemakerd', 'notice', 'Shutting down Pacemaker');
   say(world, machine, 'pacemakerd', 'notice', 'Shutdown complete');
   serviceExited(world, machine.name, 'pacemaker.service', { kind: 'exited', status: FATAL });
+  // So that the others see it as gone, pacemakerd takes corosync with it.
+  stopUnit(world, machine.name, 'corosync.service');
 }

@@ -1,4 +1,5 @@
 import { FileError, normalizePath, readFileIfThere } from '../../machine/files';
+import { loadModule } from '../../machine/modules';
 import { LioError, lioOf, openLio } from '../../servers/lio/state';
 import type { Process, Program } from '../../shell/process';
 import { complete } from './completion';
@@ -57,6 +58,7 @@ class Shell {
     let complaint: string | undefined;
     try {
       this.process.transact((world, machine) => {
+        loadModule(world, machine, 'iscsi_target_mod');
         const context = { ...outside, world, machine, lio: openLio(machine) };
         try {
           runLine(context, follow([rootNode(context)], at).trail, parseLine(text));

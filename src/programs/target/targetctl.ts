@@ -1,4 +1,5 @@
 import { normalizePath, readFileIfThere } from '../../machine/files';
+import { loadModule } from '../../machine/modules';
 import { LioError } from '../../servers/lio/state';
 import type { Program } from '../../shell/process';
 import { clearConfig, restoreConfig, UnreadableConfig } from './restore';
@@ -29,6 +30,7 @@ export const targetctl: Program = async (process) => {
   }
   try {
     const problems = process.transact((world, machine) => {
+      loadModule(world, machine, 'iscsi_target_mod');
       if (verb === 'restore') return restoreConfig(world, machine, text ?? '', { clears: true });
       if (verb === 'save') writeConfig(world, machine, path);
       else clearConfig(machine);

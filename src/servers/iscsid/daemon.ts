@@ -1,6 +1,7 @@
 import { type EventHandlers, schedule } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
 import { readFileIfThere } from '../../machine/files';
+import { loadModule } from '../../machine/modules';
 import type { ServiceBehaviour } from '../../machine/service';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -13,9 +14,11 @@ declare module '../../kernel/events' {
   interface EventMap {
     /** A target has changed, or an iscsid has started: sessions may have ended, or may come back. */
     'iscsi.review': Record<string, never>;
+    'iscsi.forked': { machine: string; pid: number };
   }
 }
 
+const START_MS = 20;
 const NAME_FILE = '/etc/iscsi/initiatorname.iscsi';
 
 const reviewSoon = (world: World) => schedule(world, 0, 'iscsi.review', {}, { key: 'iscsi.review' });
@@ -27,7 +30,11 @@ export const iscsid: ServiceBehaviour = {
     const name =
       [...(readFileIfThere(machine, NAME_FILE) ?? '').matchAll(/^\s*InitiatorName=(\S+)/gm)].at(-1)?.[1] ?? '';
     openInitiator(machine).daemon = { pid, name };
-    if (forks(machine)) say({ world, machine }, `iSCSI logger with pid=${pid + 1} started!`);
+    loadModule(world, machine, 'iscsi_tcp');
+    if (forks(machine)) {
+      say({ world, machine }, `iSCSI logger with pid=${pid + 1} started!`);
+      schedule(world, START_MS + 1, 'iscsi.forked', { machine: machine.name, pid }, { machine: machine.name });
+    }
     if (name === '')
       say(
         { world, machine },
@@ -35,7 +42,7 @@ export const iscsid: ServiceBehaviour = {
       );
     for (const session of sessionsOf(machine)) holdSocket(machine, session);
     reviewSoon(world);
-    return { kind: 'starting', readyAfter: 20 };
+    return { kind: 'starting', readyAfter: START_MS };
   },
   stop: () => 20,
   ended(_world, machine) {
@@ -73,6 +80,8 @@ function obey(held: Held, path: string, text: string): void {
 export const handlers: EventHandlers = {
   'connectivity.changed': review,
   'iscsi.review': review,
+  'iscsi.forked': (world, { machine, pid }) =>
+    say({ world, machine: world.machines[machine] as Machine }, `iSCSI daemon with pid=${pid} started!`),
   'iscsi.timer': (world, { machine, sid, timer }) => withSession(world, machine, sid, timers[timer]),
   // Heard by multipathd, in a world that has one.
   'iscsi.changed': () => {},
