@@ -7,6 +7,7 @@ import type { World } from '../world/world';
 import type { Element } from '../world/xml';
 import { childNamed, descendant } from '../xml/walk';
 import { type ResourceFacts, resourceFacts } from './resource-facts';
+import { type InitiatorFacts, initiatorFacts, type TargetFacts, targetFacts } from './san-facts';
 
 /** The public view of a world: what the predicates of labs may speak of. Every field is always there. */
 export interface LabView {
@@ -33,6 +34,8 @@ export interface MachineFacts {
     readonly runtime: readonly string[];
   };
   readonly cluster: ClusterFacts;
+  readonly target: TargetFacts;
+  readonly initiator: InitiatorFacts;
 }
 
 /** What one machine's configuration and daemons say of its cluster. */
@@ -62,7 +65,18 @@ export interface ClusterFacts {
 }
 
 /** Services that labs ask about; absent ones are neither active nor enabled. */
-const UNITS = ['pcsd', 'corosync', 'corosync-qdevice', 'corosync-qnetd', 'pacemaker', 'firewalld', 'sshd', 'chronyd'];
+const UNITS = [
+  'pcsd',
+  'corosync',
+  'corosync-qdevice',
+  'corosync-qnetd',
+  'pacemaker',
+  'firewalld',
+  'sshd',
+  'chronyd',
+  'target',
+  'iscsi',
+];
 
 const views = new WeakMap<World, LabView>();
 
@@ -138,6 +152,8 @@ function factsOf(machine: Machine, now: number): MachineFacts {
       ),
       firewall: { ...runtimeFirewall(machine), permanent },
       cluster: clusterFacts(machine, cluster, now),
+      target: targetFacts(machine),
+      initiator: initiatorFacts(machine),
     };
     facts.set(machine, known);
   }

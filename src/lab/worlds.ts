@@ -143,7 +143,7 @@ function thirdVote(): World {
 }
 
 /** So many machines with the cluster's packages on one network, booted, without a cluster: for measuring. */
-export async function manyNodes(count: number): Promise<World> {
+export async function manyNodes(count: number, further: readonly string[] = []): Promise<World> {
   await offerPackages();
   const names = Array.from({ length: count }, (_, index) => `node${index + 1}`);
   const hosts = names.map((name, index) => `192.168.90.${index + 1} ${name}.example.com ${name}`).join('\n');
@@ -152,7 +152,7 @@ export async function manyNodes(count: number): Promise<World> {
       name,
       hostname: `${name}.example.com`,
       nics: [{ name: 'eth1', network: 'internal', address: `192.168.90.${index + 1}/24` }],
-      packages: ['pcs', 'pacemaker'],
+      packages: ['pcs', 'pacemaker', ...further],
       enabled: ['pcsd.service'],
       users: [{ name: 'hacluster', password: 'centos' }],
       time: IMAGE_TIME,

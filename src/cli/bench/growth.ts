@@ -59,7 +59,7 @@ function figures(name: string, what: string, points: readonly Point[], limit: nu
 }
 
 /** Processor time: on a busy machine the wall tells nothing. */
-async function timed(world: World, act: (simulation: Simulation) => Promise<void>) {
+export async function timed(world: World, act: (simulation: Simulation) => Promise<void>) {
   const simulation = Simulation.ofFork(world);
   const begin = process.cpuUsage();
   await act(simulation);

@@ -9,6 +9,7 @@ import { parseArguments } from '../arguments';
 import { CliError } from '../failure';
 import { type Bench, type Figure, median } from './figure';
 import { growthBench } from './growth';
+import { sanBench } from './san';
 import { schedulerBench } from './scheduler';
 import { scrubBench } from './scrub';
 
@@ -82,6 +83,7 @@ const benches: Record<string, Bench> = {
     ];
   },
   growth: growthBench,
+  san: sanBench,
   scrub: async () => scrubBench(await runningCluster()),
   save: async () => {
     const simulation = Simulation.ofFork(await runningCluster());

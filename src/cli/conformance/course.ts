@@ -16,7 +16,7 @@ interface CourseCommand {
   expect: 'ok' | 'error' | 'warning' | 'output-only' | 'interactive';
   message?: string;
   hint?: string;
-  edit?: { file: string; replace?: string; by?: string; content?: string };
+  edit?: { file: string; replace?: string; by?: string; content?: string; set?: Record<string, string> };
 }
 
 /** Where a chapter begins: a start world, and what is typed before (on node1 unless it says otherwise). */
@@ -41,6 +41,22 @@ const chapters: readonly [slug: string, start: ChapterStart | null][] = [
   ['ntp', null],
   ['hosts-ssh', null],
   ['first-cluster', { world: 'ready', before: [] }],
+  ['iscsi-server', { world: 'ready', before: [] }],
+  ['iscsi-acl', null],
+  ['iscsi-chap', null],
+  ['iscsi-client', null],
+  // The course has it before the clients, whose packages it needs and whose error it is about.
+  ['iscsid-error', null],
+  ['ha-firewall', { world: 'san', before: [] }],
+  ['ha-rebuild', null],
+  [
+    'fencing',
+    {
+      world: 'san',
+      before: [auth, setup('1234'), ['node4', 'mkdir -p .ssh; ssh-keyscan node{1..4} > .ssh/known_hosts']],
+    },
+  ],
+  ['fence-recover', null],
   ['add-vm', { world: 'ready', before: [auth, setup('123')] }],
   ['node-add', { world: 'ready', before: [auth, setup('124')] }],
   ['node-remove', { world: 'ready', before: [auth, setup('1234')] }],
@@ -50,6 +66,15 @@ const chapters: readonly [slug: string, start: ChapterStart | null][] = [
 ];
 
 const LIMIT_MS = 3_600_000;
+
+/** After these a reader waits until the cluster shows the result. */
+const AWAITED = /^reboot$|fence_scsi|^pcs (stonith fence|cluster start node)/;
+const PAUSE_MS = 90_000;
+
+/** Where the course prints the WWN of its own fence disk, a reader types that of the last LUN. */
+function withOwnDisk(world: World, line: string): string {
+  return line.replace(/6001405\w{25}/, (printed) => world.machines.node1?.devices?.sdd?.drive?.wwn ?? printed);
+}
 
 /**
  * Types every command of the simulated chapters where the course has it, and compares with what `commands.yaml`
@@ -101,7 +126,7 @@ async function begin(start: ChapterStart): Promise<World> {
 async function judge(world: World, command: CourseCommand): Promise<string | null> {
   const simulation = Simulation.ofFork(world);
   for (const machine of command.run_on) {
-    const result = await simulation.command(machine, command.run, { limit: LIMIT_MS });
+    const result = await simulation.command(machine, withOwnDisk(world, command.run), { limit: LIMIT_MS });
     // A shell that isn't interactive says which line it was.
     const output = (result.stdout + result.stderr).replace(/^bash: line \d+: /gm, 'bash: ');
     const failed = result.status !== 0;
@@ -146,7 +171,8 @@ async function typeCorrectly(world: World, command: CourseCommand): Promise<Worl
     }
     const correct = command.expect === 'ok' || command.expect === 'output-only' ? command.run : command.hint;
     if (correct !== undefined && !correct.startsWith('('))
-      await simulation.command(machine, correct, { limit: LIMIT_MS });
+      await simulation.command(machine, withOwnDisk(world, correct), { limit: LIMIT_MS });
+    if (AWAITED.test(correct ?? '')) await simulation.runtime.run(simulation.world.now + PAUSE_MS);
   }
   return simulation.world;
 }
@@ -155,7 +181,8 @@ function applyEdit(world: World, name: string, edit: NonNullable<CourseCommand['
   const machine = world.machines[name];
   if (!machine) return;
   const time = world.epoch + world.now;
-  writeFile(machine, edit.file, edit.content ?? `${edit.by ?? ''}\n`, {
+  const settings = Object.entries(edit.set ?? {}).map((pair) => pair.join(' = '));
+  writeFile(machine, edit.file, edit.content ?? `${edit.by ?? settings.join('\n')}\n`, {
     time,
     makeParents: true,
     append: edit.content === undefined,

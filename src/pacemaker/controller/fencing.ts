@@ -147,6 +147,7 @@ function endByFencing(world: World, machine: PacemakerMachine, record: FencingRe
   say(world, machine, 'pacemakerd', 'warning', fatal);
   say(world, machine, 'pacemakerd', 'notice', 'Shutting down Pacemaker');
   say(world, machine, 'pacemakerd', 'notice', 'Shutdown complete');
+  say(world, machine, 'pacemakerd', 'notice', 'Shutting down and staying down after fatal error');
   serviceExited(world, machine.name, 'pacemaker.service', { kind: 'exited', status: FATAL });
   // So that the others see it as gone, pacemakerd takes corosync with it.
   stopUnit(world, machine.name, 'corosync.service');

@@ -340,6 +340,10 @@ function longLines(process: Process, entries: Entry[], options: Given): string[]
     '',
     '',
   ];
+  const minorWidth = entries.reduce(
+    (most, { inode }) => Math.max(most, 'minor' in inode ? `${inode.minor}`.length : 0),
+    0,
+  );
   const rows = entries.map((entry) => {
     const { inode } = entry;
     const below = inode.kind === 'directory' ? Object.values(inode.entries) : null;
@@ -358,7 +362,7 @@ function longLines(process: Process, entries: Entry[], options: Given): string[]
       ...(options.has('noOwner') ? [] : [numeric ? String(inode.uid) : userName(machine, inode.uid)]),
       ...(hidesGroup ? [] : [numeric ? String(inode.gid) : groupName(machine, inode.gid)]),
       inode.kind === 'block' || inode.kind === 'character'
-        ? `${inode.major}, ${String(inode.minor).padStart(3)}`
+        ? `${inode.major}, ${String(inode.minor).padStart(minorWidth)}`
         : options.has('human')
           ? showSize(size, gnuBinary)
           : String(size),

@@ -42,6 +42,8 @@ export const tree: Program = (process) =>
         status = 2;
         continue;
       }
+      // tree 2.1, which Debian has, counts the directory that it begins at.
+      if (process.machine.distribution === 'debian-12' && Object.keys(inode.entries).length > 0) view.directories++;
       await process.stdout.write(`${view.label(operand, inode)}\n${view.below(operand, inode, '', 1)}`);
     }
     if (!options.has('noReport')) {
@@ -94,7 +96,7 @@ class View {
     return found
       .map(({ name, full, inode }, i) => {
         const isLast = i === found.length - 1;
-        if (inode.kind === 'directory') this.directories++;
+        if (lookup(process.machine, absolute(process, full))?.kind === 'directory') this.directories++;
         else this.files++;
         const lead = options.has('plain') ? '' : `${indent}${isLast ? '└── ' : '├── '}`;
         const line = `${lead}${this.label(options.has('fullPath') ? full : name, inode)}\n`;

@@ -1,9 +1,9 @@
 import { readFileIfThere } from '../../machine/files';
-import { allGroups, LioError } from '../../servers/lio/state';
+import { allGroups, LioError, saveFile } from '../../servers/lio/state';
 import { backstoresNode } from './backstores';
 import { type Arguments, type Context, integer, type Node, truth } from './node';
 import { clearConfig, restoreConfig } from './restore';
-import { saveConfig, saveFile } from './save';
+import { saveConfig } from './save';
 import { iscsiNode } from './targets';
 
 export const VERSION = '2.1.53';

@@ -1,6 +1,6 @@
 import { bytesOf, textOf } from '../../machine/bytes';
 import { FileError, listDirectory, makeDirectory, readFileIfThere, removeFile, writeFile } from '../../machine/files';
-import { configDirectory, LioError, lioOf } from '../../servers/lio/state';
+import { configDirectory, LioError, lioOf, saveFile } from '../../servers/lio/state';
 import { formatTime } from '../../shell/bash/strftime';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -8,8 +8,6 @@ import { pack } from '../archive/gzip';
 import type { Context } from './node';
 import { preference } from './preferences';
 import { savedText } from './saved-form';
-
-export const saveFile = (machine: Machine): string => `${configDirectory(machine)}/saveconfig.json`;
 
 /** Throws LioError. */
 export function writeConfig(world: World, machine: Machine, path: string): void {

@@ -1,9 +1,9 @@
 import { normalizePath, readFileIfThere } from '../../machine/files';
 import { loadModule } from '../../machine/modules';
-import { LioError } from '../../servers/lio/state';
+import { LioError, saveFile } from '../../servers/lio/state';
 import type { Program } from '../../shell/process';
 import { clearConfig, restoreConfig, UnreadableConfig } from './restore';
-import { saveFile, writeConfig } from './save';
+import { writeConfig } from './save';
 
 const PROGRAM = '/usr/bin/targetctl';
 

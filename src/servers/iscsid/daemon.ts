@@ -1,12 +1,12 @@
 import { type EventHandlers, schedule } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
-import { readFileIfThere } from '../../machine/files';
 import { loadModule } from '../../machine/modules';
 import type { ServiceBehaviour } from '../../machine/service';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { detach, revalidate, scan } from './disks';
 import { changed, holdSocket, review, timers } from './session';
+import { configuredName, NAME_FILE } from './settings';
 import { type Held, openInitiator, say, sessionsOf, withSession } from './state';
 import { showSession } from './sysfs';
 
@@ -19,7 +19,6 @@ declare module '../../kernel/events' {
 }
 
 const START_MS = 20;
-const NAME_FILE = '/etc/iscsi/initiatorname.iscsi';
 
 const reviewSoon = (world: World) => schedule(world, 0, 'iscsi.review', {}, { key: 'iscsi.review' });
 /** Debian's goes into the background, and leaves a second process to write its log. */
@@ -27,8 +26,7 @@ const forks = ({ distribution }: Machine) => distribution === 'debian-12';
 
 export const iscsid: ServiceBehaviour = {
   start(world, machine, pid) {
-    const name =
-      [...(readFileIfThere(machine, NAME_FILE) ?? '').matchAll(/^\s*InitiatorName=(\S+)/gm)].at(-1)?.[1] ?? '';
+    const name = configuredName(machine);
     openInitiator(machine).daemon = { pid, name };
     loadModule(world, machine, 'iscsi_tcp');
     if (forks(machine)) {

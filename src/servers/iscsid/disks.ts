@@ -153,7 +153,7 @@ export function revalidate(held: Held, disk: SessionDisk): void {
 export function rescan(held: Held): void {
   const luns = offered(held);
   if (!luns) return;
-  const { disks } = plain(held.session);
+  const disks = plain(held.session.disks).toSorted((one, other) => one.lun - other.lun);
   const kept = disks.filter(({ lun }) => luns.includes(lun));
   if (kept.length !== luns.length || kept.length !== disks.length)
     for (const { lun } of kept) log(held, `sd ${addressOf(held, lun)}: ${REMAPPED}`);

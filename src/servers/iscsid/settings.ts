@@ -84,6 +84,13 @@ export function readSettings(machine: Machine, path: string, fields: Readonly<Se
 export const configured = (machine: Machine, fields: Readonly<Settings>): Settings =>
   readSettings(machine, '/etc/iscsi/iscsid.conf', fields);
 
+export const NAME_FILE = '/etc/iscsi/initiatorname.iscsi';
+
+/** The initiator's name from iscsid's next start on; empty: none. */
+export function configuredName(machine: Machine): string {
+  return [...(readFileIfThere(machine, NAME_FILE) ?? '').matchAll(/^\s*InitiatorName=(\S+)/gm)].at(-1)?.[1] ?? '';
+}
+
 /** A field of a node record, named without `node.`. */
 export function setting({ settings }: { readonly settings: Settings }, name: string): string {
   return settings[`node.${name}`] ?? NODE_FIELDS[`node.${name}`] ?? '';

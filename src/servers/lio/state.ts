@@ -33,6 +33,8 @@ export function configDirectory({ distribution }: Machine): string {
   return distribution === 'debian-12' ? '/etc/rtslib-fb-target' : '/etc/target';
 }
 
+export const saveFile = (machine: Machine): string => `${configDirectory(machine)}/saveconfig.json`;
+
 /** Takes what fits out of a draft's list. Gives whether there was any. */
 export function discard<T>(list: T[], fits: (item: T) => boolean): boolean {
   const { length } = list;

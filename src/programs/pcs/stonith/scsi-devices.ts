@@ -5,6 +5,7 @@ import { digestParameters, digestTask, parameterDigest } from '../../../pacemake
 import type { Element } from '../../../world/xml';
 import { childNamed, copyElement, walk } from '../../../xml/walk';
 import { plural } from '../../kit/text';
+import { applyOperation, LIVE } from '../cib/apply';
 import { IdMaker } from '../cib/ids';
 import { setPair, valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
@@ -166,5 +167,5 @@ export async function updateScsiDevices(pcs: Pcs, args: string[]): Promise<void>
   }
   pcs.stopOnErrors();
   const input = createPatch(before, cib, { withoutVersions: true });
-  if (input) await pcs.store.apply({ kind: 'patch', input });
+  if (input) applyOperation(pcs.process, LIVE, { kind: 'patch', input });
 }
