@@ -54,6 +54,7 @@ export interface Processes {
   spawn(parent: RunningProcess, argv: readonly string[], options?: InternalSpawnOptions): Spawned;
   fork(parent: RunningProcess, body: Program, options?: Omit<InternalSpawnOptions, 'machine'>): RunningProcess;
   kill(caller: RunningProcess, pid: number, signal: string): string | null;
+  allocateTerminal(machine: string): { path: string; free: () => void };
   fifo(machine: string, path: string): Pipe;
 }
 

@@ -18,7 +18,7 @@ interface Hunk {
 }
 
 /** Changes of either side that touch each other in the old text are one hunk. */
-function hunksOf(texts: readonly (readonly string[])[]): Hunk[] {
+export function hunksOf(texts: readonly (readonly string[])[]): Hunk[] {
   const [mine, old, yours] = texts as [string[], string[], string[]];
   const sides: readonly [Change[], Change[]] = [changesBetween(old, mine), changesBetween(old, yours)];
   const next: [number, number] = [0, 0];

@@ -38,23 +38,4 @@ export const packages: readonly Package[] = [
       ),
     ],
   },
-  {
-    ...appstream,
-    name: 'tmux',
-    version: '3.2a-4.el9',
-    repository: 'baseos',
-    download: 476,
-    installed: 1100,
-    summary: 'A terminal multiplexer',
-    license: 'ISC and BSD',
-  },
-  {
-    ...appstream,
-    name: 'git',
-    version: '2.39.1-1.el9',
-    download: 61,
-    installed: 66,
-    summary: 'Fast Version Control System',
-    license: 'GPLv2',
-  },
 ];
