@@ -2,5 +2,6 @@ import { type Manifest, together } from '../kit/family';
 
 /** What packs files. */
 export const manifest: Manifest = {
-  programs: together('gunzip gzip tar zcat', async () => (await import('./programs')).programs),
+  packages: () => import('./packages'),
+  programs: together('gunzip gzip tar unzip zcat zip', async () => (await import('./programs')).programs),
 };

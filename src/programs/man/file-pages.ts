@@ -217,6 +217,29 @@ $ vi [options] [file ..]
 i begins to insert, Esc ends it. :w writes, :q leaves, :q! leaves without writing. dd deletes a line, u undoes, /text searches.
 > nano(1)
 
+git 1 keep the history of files
+$ git [-C PATH] COMMAND [ARGUMENTS]
+git --help lists the commands, git COMMAND -h the options of one. Other repositories are reached by a path only.
+% git init; git add corosync.conf; git commit -m 'Before the change'
+% git diff
+
+rsync 1 make files here or on another machine the same as others
+$ rsync [OPTION]... [HOST:]SOURCE... [HOST:]DESTINATION
+A slash at the end of a source means what is in that folder. The other machine needs rsync too.
+-a	with all below, and with links, modes, owners and times
+-n	change nothing; with -v it tells what would be done
+--delete	remove what the source doesn't have
+% rsync -av /var/www/html/ node2:/var/www/html
+
+tmux 1 several terminals in one, which go on when nobody looks
+$ tmux [new [-s NAME] | attach [-t NAME] | ls | COMMAND]
+Its keys follow Ctrl-B. tmux list-keys and tmux list-commands show all.
+c, n, p	a new window, the next one, the previous one
+", %	split a pane; arrows go to another one
+[	scroll back, until q
+d	leave the session running
+% tmux setw synchronize-panes on
+
 wc 1 count lines, words and bytes
 $ wc [OPTION]... [FILE]...
 -l	only lines

@@ -22,6 +22,7 @@ export const manifest: Manifest = {
     route: { load: async () => (await import('./nettools')).route },
     ss: { load: async () => (await import('./ss')).ss },
     wget: { load: async () => (await import('./wget')).wget },
+    telnet: { load: async () => (await import('./telnet')).telnet },
     tracepath: { load: async () => (await import('./tracepath')).tracepath },
   },
   completions: together(

@@ -6,6 +6,17 @@ const baseos = { architecture: 'x86_64', repository: 'baseos' } as const;
 export const packages: readonly Package[] = [
   {
     ...baseos,
+    name: 'telnet',
+    version: '1:0.17-85.el9',
+    repository: 'appstream',
+    download: 64,
+    installed: 121,
+    summary: 'The client program for the Telnet remote login protocol',
+    license: 'BSD',
+    files: programs('/usr/bin', 'telnet'),
+  },
+  {
+    ...baseos,
     name: 'iproute-tc',
     version: '6.1.0-1.el9',
     download: 454,

@@ -79,14 +79,14 @@ interface Side {
   path: string;
 }
 
-function parseSide(text: string): Side {
+export function parseSide(text: string): Side {
   const match = /^((?:[^/:@]+@)?(?:\[[^\]]+\]|[^/:]+)):(.*)$/s.exec(text);
   if (!match) return { host: null, path: text };
   return { host: (match[1] ?? '').replace(/^(.*@)?\[([^\]]+)\]$/, '$1$2'), path: match[2] ?? '' };
 }
 
 /** A machine that is copied from or to, and as whom. */
-interface End {
+export interface End {
   machine: string;
   actor: Actor;
   home: string;
@@ -153,11 +153,15 @@ function absolute(process: Process, path: string): string {
   return normalizePath(path, process.cwd) + (path.endsWith('/') && path !== '/' ? '/' : '');
 }
 
-function localEnd(process: Process): End {
+export function localEnd(process: Process): End {
   return { machine: process.machineName, actor: process.credentials, home: process.cwd, remote: false };
 }
 
-async function remoteEnd(process: Process, line: CommandLine, host: string): Promise<End> {
+export async function remoteEnd(
+  process: Process,
+  line: Pick<CommandLine, 'options' | 'configFile' | 'quiet' | 'verbose'>,
+  host: string,
+): Promise<End> {
   const target = parseDestination(host);
   const options: ClientOptions = {
     values: new Map(line.options.values),
@@ -180,7 +184,7 @@ function machineOf(process: Process, end: End): Machine {
   return machine;
 }
 
-function resolvePath(end: End, path: string): string {
+export function resolvePath(end: End, path: string): string {
   const expanded = path.replace(/^~(?=\/|$)/, end.home);
   return normalizePath(expanded, end.home);
 }

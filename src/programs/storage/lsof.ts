@@ -7,9 +7,10 @@ import { TreeFile } from '../../shell/treefile';
 import { findDevice } from '../../storage/devices';
 import { isUnder, mountOf, mountTable } from '../../storage/mounts';
 import { inodeNumber } from '../coreutils/list';
-import { optionList } from '../kit/options';
+import { type Given, optionList } from '../kit/options';
 import { type Column, table } from '../kit/table';
 import { plain } from '../kit/table-styles';
+import { portName } from '../network/services-file';
 import { withOptions } from '../options';
 import { canonical } from './findmnt';
 
@@ -35,9 +36,52 @@ const COLUMNS: Column[] = ['COMMAND', 'PID', 'USER', '  FD  ', 'TYPE', 'DEVICE',
   (heading, at) => (at === 0 || at === 8 ? { heading } : { heading, align: 'right' }),
 );
 
-/** lsof, for files: who keeps a file system busy. */
+/** `-i [46][tcp|udp][:PORT]`. */
+async function listSockets(process: Process, { has, value, values, operands }: Given): Promise<number> {
+  const { machine, credentials } = process;
+  const asked = value('internet') ?? operands[0] ?? '';
+  const [whole, version = '', kind = '', service] = /^([46])?(tcp|udp)?(?::([\w-]+))?$/.exec(asked.toLowerCase()) ?? [];
+  if (whole === undefined) {
+    await process.stderr.write(`lsof: unknown protocol name (${asked}) in: -i ${asked}\n`);
+    return 1;
+  }
+  const rows = machine.network.sockets.flatMap(({ protocol, address, port, pid, fd, process: name }) => {
+    const [family, named] = [address.includes(':') ? 'IPv6' : 'IPv4', portName(machine, port, protocol)];
+    const uid = machine.processes[pid]?.uid ?? 0;
+    if (!family.endsWith(version) || !protocol.startsWith(kind) || ![undefined, named, `${port}`].includes(service))
+      return [];
+    if (![0, uid].includes(credentials.uid) || values('pid').some((list) => !list.split(',').includes(`${pid}`)))
+      return [];
+    const place = `${address.replace(/^(0\.0\.0\.0|::)$/, '*')}:${has('P') ? port : named}${protocol === 'tcp' ? ' (LISTEN)' : ''}`;
+    return [
+      [
+        name.slice(0, 9),
+        `${pid}`,
+        findUser(machine, uid)?.name ?? `${uid}`,
+        `${fd}u `,
+        family,
+        `${inodeNumber(`${pid}/${fd}`)}`,
+        '0t0',
+        protocol.toUpperCase(),
+        place,
+      ],
+    ];
+  });
+  return print(process, rows, has('terse'));
+}
+
+async function print(process: Process, rows: readonly string[][], terse: boolean): Promise<number> {
+  if (rows.length === 0) return 1;
+  await process.stdout.write(
+    terse ? [...new Set(rows.map(([, pid]) => `${pid}\n`))].join('') : table(plain, COLUMNS, rows),
+  );
+  return 0;
+}
+
+/** lsof: who keeps a file system busy, or listens on a port. */
 export const lsof: Program = (process) =>
-  withOptions(process, optionList('terse: -t', 'pid: -p PID', 'numeric: -n, -P'), async (options) => {
+  withOptions(process, optionList('terse: -t', 'pid: -p PID', '-n', '-P', 'internet: -i[ADDRESS]'), async (options) => {
+    if (options.has('internet')) return listSockets(process, options);
     const { machine } = process;
     const mounts = mountTable(machine);
     const names = options.operands.filter((word) => word !== '+D');
@@ -79,9 +123,5 @@ export const lsof: Program = (process) =>
         ],
       ];
     });
-    if (rows.length === 0) return 1;
-    await process.stdout.write(
-      options.has('terse') ? [...new Set(found.map(({ pid }) => `${pid}\n`))].join('') : table(plain, COLUMNS, rows),
-    );
-    return missing === undefined ? 0 : 1;
+    return (await print(process, rows, options.has('terse'))) || Number(missing !== undefined);
   });

@@ -73,7 +73,7 @@ export const base: readonly Package[] = [
     license:
       'LGPLv2+ and LGPLv2+ with exceptions and GPLv2+ and GPLv2+ with exceptions and BSD and Inner-Net and ISC and Public Domain and GFDL',
     files: [
-      ...programs('/usr/bin', 'getent'),
+      ...programs('/usr/bin', 'getent iconv'),
       textFile('/usr/lib64/libc.so.6', '', { mode: 0o755, size: 2_384_424 }),
       configFile(
         '/etc/nsswitch.conf',
