@@ -29,42 +29,59 @@ export function changesBetween(old: readonly string[], recent: readonly string[]
   return slid(changes, old, recent);
 }
 
-/** Pairs of places at which both have the same line, as many as there can be. */
-function commonLines(a: readonly string[], b: readonly string[]): [number, number][] {
-  const most = a.length + b.length;
-  const paths: Map<number, number>[] = [];
-  let furthest = new Map<number, number>([[1, 0]]);
-  for (let edits = 0; edits <= most; edits++) {
-    paths.push(new Map(furthest));
-    const next = new Map(furthest);
-    for (let diagonal = -edits; diagonal <= edits; diagonal += 2) {
-      const below = furthest.get(diagonal - 1) ?? -1;
-      const above = furthest.get(diagonal + 1) ?? -1;
-      let x = diagonal === -edits || (diagonal !== edits && below < above) ? above : below + 1;
-      while (x < a.length && x - diagonal < b.length && a[x] === b[x - diagonal]) x++;
-      next.set(diagonal, x);
-      if (x >= a.length && x - diagonal >= b.length) return wayBack(paths, a.length, b.length);
-    }
-    furthest = next;
+type Pair = [number, number];
+
+/** The search costs the square of the changes: beyond so many it goes on from the best place so far, as diff's does. */
+const EDITS_MAX = 1_000;
+
+/** Pairs of places at which both have the same line. */
+function commonLines(a: readonly string[], b: readonly string[]): Pair[] {
+  // Of long texts, lines that the other one lacks are left out first.
+  const candidates = (own: readonly string[], other: ReadonlySet<string>) =>
+    [...own.keys()].filter((at) => a.length + b.length <= EDITS_MAX || other.has(own[at] as string));
+  let [left, right] = [candidates(a, new Set(b)), candidates(b, new Set(a))];
+  const pairs: Pair[] = [];
+  while (left.length > 0 && right.length > 0) {
+    const { paths, end } = search(
+      left.map((at) => a[at] as string),
+      right.map((at) => b[at] as string),
+    );
+    for (const [x, y] of wayBack(paths, end)) pairs.push([left[x] as number, right[y] as number]);
+    [left, right] = [left.slice(end[0]), right.slice(end[1])];
   }
-  return [];
+  return pairs;
 }
 
-function wayBack(paths: readonly Map<number, number>[], width: number, height: number): [number, number][] {
-  const pairs: [number, number][] = [];
-  let x = width;
-  let y = height;
+/** `paths[edits][inserted]`: how far in the old text one gets with so many edits, of which so many insert a line. */
+function search(a: readonly string[], b: readonly string[]): { paths: Int32Array[]; end: Pair } {
+  const paths: Int32Array[] = [];
+  for (let edits = 0; ; edits++) {
+    const before = paths.at(-1);
+    const furthest = new Int32Array(edits + 1);
+    paths.push(furthest);
+    let end: Pair = [0, 0];
+    for (let inserted = edits; inserted >= 0; inserted--) {
+      const diagonal = edits - 2 * inserted;
+      let x = Math.max(before?.[inserted - 1] ?? 0, (before?.[inserted] ?? -1) + 1);
+      while (x < a.length && a[x] === b[x - diagonal]) x++;
+      furthest[inserted] = x;
+      if (x <= a.length && x - diagonal <= b.length && 2 * x - diagonal > end[0] + end[1]) end = [x, x - diagonal];
+    }
+    if (edits === EDITS_MAX || (end[0] === a.length && end[1] === b.length)) return { paths, end };
+  }
+}
+
+function wayBack(paths: readonly Int32Array[], [x, y]: Pair): Pair[] {
+  const pairs: Pair[] = [];
   for (let edits = paths.length - 1; edits >= 0; edits--) {
-    const furthest = paths[edits] as Map<number, number>;
-    const diagonal = x - y;
-    const below = furthest.get(diagonal - 1) ?? -1;
-    const above = furthest.get(diagonal + 1) ?? -1;
-    const previous = diagonal === -edits || (diagonal !== edits && below < above) ? diagonal + 1 : diagonal - 1;
-    const fromX = edits === 0 ? 0 : (furthest.get(previous) ?? 0);
-    const fromY = edits === 0 ? 0 : fromX - previous;
-    while (x > fromX && y > fromY) pairs.push([--x, --y]);
-    x = fromX;
-    y = fromY;
+    const inserted = (edits - x + y) / 2;
+    const [afterInsertion, afterDeletion] = [
+      paths[edits - 1]?.[inserted - 1] ?? 0,
+      (paths[edits - 1]?.[inserted] ?? -1) + 1,
+    ];
+    while (x > Math.max(afterInsertion, afterDeletion)) pairs.push([--x, --y]);
+    if (afterInsertion >= afterDeletion) y--;
+    else x--;
   }
   return pairs.reverse();
 }
