@@ -1,7 +1,7 @@
 /**
  * Random faults on a cluster whose fencing works: nothing may ever be active twice, and after healing all must run again. A schedule
  * that fails is shrunk, and printed as a transcript for `quorate run`. `SCHEDULES=100000 SEED=1 npx vitest run src/engine/fencing`
- * tries more of them.
+ * tries more of them, with `NODES=4` on four nodes.
  */
 import fc from 'fast-check';
 import { beforeAll, it } from 'vitest';
@@ -14,7 +14,7 @@ import { injectFault } from './faults';
 const COUNT = Number(process.env.SCHEDULES ?? 200);
 const SEED = Number(process.env.SEED ?? 1);
 
-const MACHINES = ['node1', 'node2', 'node3'];
+const MACHINES = ['node1', 'node2', 'node3', 'node4'].slice(0, Number(process.env.NODES ?? 3));
 const NAMES = MACHINES.map((name) => `${name}.example.com`);
 
 /** As lines of a transcript. */

@@ -1,9 +1,10 @@
 /**
- * Every partition of two, three and four nodes whose quorum device is reached by all sides, by one of them, or by none: the side
+ * Every partition of two, three and four nodes whose quorum device is reached by any choice of its sides: the side
  * that goes on is the one that the documentation names, and never two do.
  */
 import { describe, expect, it } from 'vitest';
 import { clusterConf, clusterWorld, TestCluster } from '../../corosync/testcluster';
+import { cutBetween } from '../../network/faults';
 import { testMachine, testNic } from '../../network/testworld';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -16,6 +17,8 @@ type Side = readonly number[];
 interface Rule {
   algorithm: string;
   tieBreaker: string;
+  /** The one option of votequorum that goes together with a device. */
+  waitForAll?: boolean;
   /** Votes of the device, of so many nodes. */
   votes: (count: number) => number;
   /** The least side that may get them. */
@@ -28,6 +31,8 @@ const lms = { algorithm: 'lms', votes: (count: number) => count - 1, least: () =
 const RULES: readonly Rule[] = [
   { ...ffsplit, tieBreaker: 'lowest' },
   { ...ffsplit, tieBreaker: '2' },
+  { ...ffsplit, tieBreaker: 'highest', waitForAll: true },
+  { ...lms, tieBreaker: '2', waitForAll: true },
   { ...lms, tieBreaker: 'lowest' },
   { ...lms, tieBreaker: 'highest' },
 ];
@@ -44,14 +49,20 @@ function partitions(nodes: Side): Side[][] {
   ]);
 }
 
+const subsets = (sides: readonly Side[]): Side[][] =>
+  sides.reduce<Side[][]>((all, side) => all.flatMap((subset) => [subset, [...subset, side]]), [[]]);
+
 /** A cluster whose nodes are all connected to qnetd on a machine of its own. */
-function ready(count: number, { algorithm, tieBreaker }: Rule): TestCluster {
+function ready(count: number, { algorithm, tieBreaker, waitForAll }: Rule): TestCluster {
   const device: [string, string][] = [
     ['model', 'net'],
     ...(algorithm === 'ffsplit' ? [['votes', '1'] as [string, string]] : []),
   ];
   const net = `net {\nhost: 192.168.90.250\ntls: off\nalgorithm: ${algorithm}\ntie_breaker: ${tieBreaker}\n}\n`;
-  const conf = clusterConf(count, [], [], undefined, device).replace('model: net\n', `model: net\n${net}`);
+  const conf = clusterConf(count, waitForAll ? [['wait_for_all', '1']] : [], [], undefined, device).replace(
+    'model: net\n',
+    `model: net\n${net}`,
+  );
   const world = clusterWorld(count, conf);
   const server: Machine = {
     ...testMachine(QNETD, [testNic('eth1', 'internal', '52:54:00:01:99:01', '192.168.90.250/24')]),
@@ -93,13 +104,11 @@ describe.each([2, 3, 4])('%i nodes', (count) => {
     const whole = ready(count, rule);
     expect(whole.corosync('node1').quorum.totalVotes).toBe(count + rule.votes(count));
     for (const sides of all) {
-      for (const reached of [sides, [], ...(sides.length > 1 ? sides.map((side) => [side]) : [])]) {
+      for (const reached of subsets(sides)) {
         const test = new TestCluster(whole.world, handlers);
-        const groups = sides.map((side) => [
-          ...side.map(name),
-          ...(reached.length === 1 && reached[0] === side ? [QNETD] : []),
-        ]);
-        test.partition(...groups, ...(reached.length === 0 ? [[QNETD]] : []));
+        test.partition(...sides.map((side) => side.map(name)));
+        const cutOff = sides.filter((side) => !reached.includes(side)).flat();
+        test.kernel.transact((world) => cutBetween(world, [cutOff.map(name), [QNETD]], null));
         test.run(20_000);
         const winner = favoured(reached, count, rule);
         const text = JSON.stringify({ sides, reached });
