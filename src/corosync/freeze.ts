@@ -27,7 +27,10 @@ function thaw(world: World, machine: CorosyncMachine): void {
   corosync.frozenSince = null;
   const { token } = corosync.settings.totem;
   const patience = Math.min(...Object.values(corosync.settings.totem.interfaces).map((each) => each.pingTimeout));
-  if (frozenFor > patience) dropAllLinks(world, machine);
+  if (frozenFor > patience) {
+    dropAllLinks(world, machine);
+    corosync.thawedAt = world.now;
+  }
   if (frozenFor <= token * NOT_SCHEDULED) return;
   const at = world.epoch + world.now;
   const text =

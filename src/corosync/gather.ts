@@ -12,7 +12,7 @@ import { randomInteger } from '../kernel/random';
 import type { GatherState, RingId } from '../world/corosync';
 import type { World } from '../world/world';
 import { say } from './journal';
-import { carries } from './links';
+import { carries, opensIn } from './links';
 import { ringText } from './membership';
 import { broadcast, type Message, send, WIRE_MS } from './messages';
 import { type CorosyncMachine, type Daemon, liveDaemons } from './nodes';
@@ -158,9 +158,14 @@ function conclude(world: World, machine: CorosyncMachine, gather: GatherState): 
     receivers.map(({ corosync }) => [corosync.nodeId, ringText(corosync.totem.ring)]),
   );
   const form: Message = { kind: 'form', ring: { representative: nodeId, sequence }, members, previous };
+  // The commit token goes from each member to the next, and is sent again until a link that is coming up takes it.
+  const held = Math.max(
+    0,
+    ...receivers.map((from, at) => opensIn(world, from, receivers[(at + 1) % receivers.length] ?? from)),
+  );
   for (const to of receivers) {
     const delay = members.length === 1 ? WIRE_MS : randomInteger(world, COMMIT_MS[0], COMMIT_MS[1]);
-    send(world, machine, to, form, delay);
+    send(world, machine, to, form, held + delay);
   }
 }
 

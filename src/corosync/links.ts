@@ -110,7 +110,9 @@ export function examineLinks(world: World): void {
         const now = passage(view, machine, other, number, link, settings);
         if (now.passes === link.passes && now.sends === link.sends) continue;
         const changing = world.machines[machine.name]?.corosync?.links[peer]?.[number] as LinkState;
-        changeWay(world, machine, changing, settings, now, moment);
+        // One that goes on answers the pings that have waited for it: they count.
+        const pongCount = other?.corosync.thawedAt === world.now ? 1 : settings.pongCount;
+        changeWay(world, machine, changing, { ...settings, pongCount }, now, moment);
       }
     }
     scheduleDue(world, world.machines[machine.name] as CorosyncMachine);
@@ -316,7 +318,12 @@ export function logBestLink(world: World, machine: CorosyncMachine, peer: number
   const connected = links.filter(([, link]) => link.connected);
   const best = [...connected].sort(([a], [b]) => priority(b) - priority(a) || Number(a) - Number(b))[0];
   const number = best?.[0] ?? '0';
-  const text = `host: host: ${peer} (passive) best link: ${number} (pri: ${priority(number)})`;
+  const { linkMode = 'passive' } = machine.corosync.settings;
+  const how =
+    linkMode === 'passive'
+      ? `(passive) best link: ${number} (pri: ${priority(number)})`
+      : `has ${connected.length} active links`;
+  const text = `host: host: ${peer} ${how}`;
   say(world, machine, 'KNET', text, 'info');
   if (connected.length === 0) say(world, machine, 'KNET', `host: host: ${peer} has no active links`, 'warning');
 }
@@ -342,4 +349,13 @@ export function carries(from: Daemon, to: Daemon): boolean {
       // Healed too late, a link still goes down; what is sent meanwhile doesn't save the token.
       link.connected && link.sends && !(link.passes && link.dueAt !== null) && back?.[number]?.connected === true,
   );
+}
+
+/** How long until knet has noticed at both ends that a way is whole again; 0 where it has, or where there is none. */
+export function opensIn({ now }: World, from: Daemon, to: Daemon): number {
+  const back = to.corosync.links[from.corosync.nodeId];
+  const waits = Object.entries(from.corosync.links[to.corosync.nodeId] ?? {}).flatMap(([number, link]) =>
+    link.passes ? Math.max(link.dueAt ?? now, back?.[number]?.dueAt ?? now) - now : [],
+  );
+  return waits.length === 0 ? 0 : Math.min(...waits);
 }

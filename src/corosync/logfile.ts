@@ -42,10 +42,15 @@ export function localStamp(machine: Machine, time: number): string {
   return `${MONTHS[date.getUTCMonth()]} ${day} ${date.toISOString().slice(11, 19)}`;
 }
 
+/** Making one costs more than all else that a log line does. */
+const formats = new Map<string, Intl.DateTimeFormat>();
+
 /** How far a zone is ahead of UTC, in ms; an unknown zone counts as UTC. */
 function offsetOf(zone: string, time: number): number {
   try {
-    const format = new Intl.DateTimeFormat('en-US', { timeZone: zone, timeZoneName: 'longOffset' });
+    const format =
+      formats.get(zone) ?? new Intl.DateTimeFormat('en-US', { timeZone: zone, timeZoneName: 'longOffset' });
+    formats.set(zone, format);
     const name = format.formatToParts(new Date(time)).find((part) => part.type === 'timeZoneName')?.value ?? '';
     const [, sign, hours = '0', minutes = '0'] = /([+-])(\d+):(\d+)/.exec(name) ?? [];
     return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;

@@ -36,6 +36,7 @@ export function effectiveSettings(config: CorosyncConfig): CorosyncSettings {
   return {
     clusterName: totem('cluster_name') ?? '',
     transport: transportOf(totem('transport')),
+    linkMode: totem('link_mode') ?? 'passive',
     nodes,
     totem: totemSettings(config, nodes),
     quorum: quorumSettings(config, nodes),

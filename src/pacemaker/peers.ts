@@ -70,3 +70,8 @@ export function partitionDc(world: World, machineName: string): PacemakerMachine
 export function peerNamed(world: World, machineName: string, nodeName: string): PacemakerMachine | undefined {
   return partition(world, machineName).find((machine) => machine.pacemaker.nodeName === nodeName);
 }
+
+/** The fencer takes clients a second after the CIB manager does, as the controller that was started with it. */
+export function isFencerStarting({ pacemaker: { controller } }: PacemakerMachine): boolean {
+  return controller.state === 'S_STARTING' && !controller.respawned;
+}

@@ -9,6 +9,8 @@ export interface CorosyncState {
   phase: 'starting' | 'running' | 'leaving';
   /** Stopped by a signal: neither sends nor answers. Holds since when. */
   frozenSince: Millis | null;
+  /** When it last went on after its links had timed out. */
+  thawedAt?: Millis;
   /** What the daemon runs with: corosync.conf as it was at start or at the last reload. */
   settings: CorosyncSettings;
   /** How often corosync.conf was read again. */
@@ -156,6 +158,8 @@ export interface CmapValue {
 export interface CorosyncSettings {
   clusterName: string;
   transport: 'knet' | 'udp' | 'udpu';
+  /** Whether knet sends on its best link, on all or on each in turn; absent: `passive`. */
+  linkMode?: string;
   /** All nodes of the nodelist in its order. */
   nodes: CorosyncNode[];
   totem: TotemSettings;

@@ -129,6 +129,8 @@ export interface OfferedDevice {
 
 /** An agent's run for a device of this node. */
 export interface AgentRun {
+  /** Absent: that of its device. */
+  agent?: string;
   number: number;
   device: string;
   /** As the agent is told: `off`, `status`, `list`. */

@@ -100,6 +100,10 @@ export interface ControllerState {
   joined: string[];
   /** Began anew while the other daemons of its node went on. */
   respawned?: boolean;
+  /** Nodes that it knows to be meant as members: its DCs, and those that joined it. Absent: all. */
+  expected?: string[];
+  /** DC only: a decision has waited for so many rings. */
+  ringsAwaited?: number;
   /** Shutdown has been asked for. */
   stopping: boolean;
   /** DC only: what is being executed. */

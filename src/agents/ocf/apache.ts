@@ -16,7 +16,7 @@ import { agentLog, agentPrints } from './agent-log';
 const RUN_TIME = 90;
 const START_TIME = 320;
 /** A graceful end waits for the workers. */
-const STOP_TIME = 1150;
+const STOP_TIME = 2150;
 /** The agent looks again so often while the server doesn't come up. */
 const RETRY = 1000;
 

@@ -130,10 +130,30 @@ function changePartition(
   for (const member of partition(world, machineName)) {
     const present = liveCib(member);
     if (!present) continue;
-    const next = present === before ? after : tolerant(() => stamped(present), present);
+    const next =
+      present === before
+        ? after
+        : isTwin(present, before)
+          ? twinAfter(present, before, after)
+          : tolerant(() => stamped(present), present);
     if (next !== present) put(world, member, next);
   }
   return after;
+}
+
+/** Copies that were synchronized differ at most in who wrote them last. */
+function isTwin(one: Element, other: Element): boolean {
+  return one.children === other.children && compareVersions(cibVersion(one), cibVersion(other)) === 0;
+}
+
+/** They do so until the configuration is changed again. */
+function twinAfter(twin: Element, before: Element, after: Element): Element {
+  if (after === before) return twin;
+  if (configurationChanged(before, after)) return after;
+  const own = Object.entries(twin.attributes).filter(
+    ([name]) => name.startsWith('update-') || name === 'cib-last-written',
+  );
+  return withAttributes(after, Object.fromEntries(own));
 }
 
 /** Result of a change on a copy that differs: one that can't be made there is left out. */
@@ -178,8 +198,5 @@ export function synchronizeCib(
     const replaced = present && member.name !== source.name && configurationChanged(present, chosen);
     put(world, member, replaced ? replacement : chosen);
   }
-  // All copies must be one from here on; who wrote it last is told alike everywhere after the next change.
-  const shared = liveCib(dc) as Element;
-  for (const member of members) put(world, member, shared);
   return source;
 }

@@ -13,6 +13,21 @@ declare module '../../kernel/events' {
   }
 }
 
+/** A controller that reads the CIB while its own writes are pending sleeps for so long, and reads it again. */
+export const REREAD_PAUSE = 1000;
+
+/** Rings that it takes to get the CIB, where each lets one exchange through before it breaks up again. */
+const RINGS_TO_READ = 4;
+
+/** While corosync gathers, no message travels: gives whether a decision that is due has to wait for the next ring. */
+export function waitsForRing({ corosync, pacemaker: { controller } }: PacemakerMachine): boolean {
+  const rings = controller.ringsAwaited ?? 0;
+  const waits = corosync?.totem.state === 'gather' && rings < RINGS_TO_READ;
+  if (waits) controller.ringsAwaited = rings + 1;
+  else if (rings > 0) delete controller.ringsAwaited;
+  return waits;
+}
+
 /**
  * Asks for a decision; one that is due already isn't put off. While a transition runs, it is aborted first. `by`: what
  * the journal says did that.

@@ -130,8 +130,11 @@ function markFenced(world: World, machine: PacemakerMachine, record: FencingReco
     return;
   }
   controller.joined = controller.joined.filter((name) => name !== target);
+  const before = liveCib(machine);
   writeFenced(world, machine, target);
-  if (!asked) requestDecision(world, machine, OUTSIDE_DECISION, 'External Fencing Operation');
+  // A name that the cluster doesn't know changes nothing.
+  if (!asked && liveCib(machine) !== before)
+    requestDecision(world, machine, OUTSIDE_DECISION, 'External Fencing Operation');
 }
 
 /** A node that hears of its own fencing is cut off from something: it leaves the cluster, and stays away until somebody looks. */

@@ -5,21 +5,19 @@ import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { withAttributes } from '../../xml/tree';
 import { exchangeAttributes, learnAttribute, writeAllAttributes } from '../attributes/attributes';
-import { withNodeState, withNodeStateChild } from '../cib/status';
+import { withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
 import { FEATURE_SET } from '../cib/version';
 import { editLiveCib, synchronizeCib } from '../cib/write';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine } from '../peers';
-import { requestDecision } from './decide';
+import { REREAD_PAUSE, requestDecision } from './decide';
 import { rulerFacts, startElection } from './election';
-import { addNodes, eventOf } from './startup';
+import { addNodes, eventOf, hasRestarted } from './startup';
 import { note, setState } from './state';
 
-/** A fresh DC decides so long after the join: its first calculation waits for the fencer. */
-const FIRST_DECISION = 1150;
-/** After a node joined a cluster that has a DC. */
-const NEXT_DECISION = 90;
-/** After one joined whose controller had begun anew. */
-const RESPAWN_DECISION = 1230;
+/** After nodes have joined: their histories are mostly still being written. */
+const JOIN_DECISION = 150 + REREAD_PAUSE;
+/** Where nothing is left to be written. */
+const PROMPT_DECISION = 90;
 
 /** The designated controller's invitation: everybody in the partition joins it, and the newest CIB becomes all's. */
 export function joinMembers(world: World, payload: { machine: string }): void {
@@ -38,12 +36,13 @@ export function joinMembers(world: World, payload: { machine: string }): void {
     if (controller.state !== 'S_INTEGRATION') return;
     // Who was waited for has gone again.
     setState(world, dc, 'S_POLICY_ENGINE');
-    requestDecision(world, dc, NEXT_DECISION, 'Peer Halt');
+    requestDecision(world, dc, PROMPT_DECISION, 'Peer Halt');
     return;
   }
   if (!fresh) setState(world, dc, 'S_INTEGRATION');
   setState(world, dc, 'S_FINALIZE_JOIN');
   controller.transition = null;
+  const returned = !fresh && joining.every((member) => isBlank(member) && hasRestarted(dc, member));
   const source = synchronizeCib(world, dc, members);
   // In another side's CIB the nodes of this one count as gone: all of them join anew.
   const admitted = source.name === dc.name ? joining : members;
@@ -52,14 +51,25 @@ export function joinMembers(world: World, payload: { machine: string }): void {
     dc,
     members.map((member) => ({ nodeId: member.pacemaker.nodeId, name: member.pacemaker.nodeName })),
   );
+  // Who never noticed that the others went on without it has no reason to tell its version again.
+  const unaware =
+    source.name !== dc.name && joining.length === members.length - 1 && controller.joined.length === members.length;
   admitAll(world, dc, admitted);
+  if (unaware)
+    editLiveCib(world, dc.name, (cib) =>
+      withTransientAttribute(cib, String(dc.pacemaker.nodeId), dc.pacemaker.nodeName, '#feature-set', null),
+    );
   markAbsent(world, dc, members);
   editLiveCib(world, dc.name, (cib) => withAttributes(cib, rulerFacts(dc)));
   controller.joined = members.map((member) => member.pacemaker.nodeName);
   setState(world, dc, 'S_POLICY_ENGINE');
-  const again = joining.some(({ pacemaker }) => pacemaker.controller.respawned);
   for (const { pacemaker } of joining) delete pacemaker.controller.respawned;
-  requestDecision(world, dc, fresh ? FIRST_DECISION : again ? RESPAWN_DECISION : NEXT_DECISION, 'Node join');
+  requestDecision(world, dc, returned ? PROMPT_DECISION : JOIN_DECISION, 'Node join');
+}
+
+/** All its daemons are new, and have nothing to tell. */
+function isBlank({ pacemaker: { controller } }: PacemakerMachine): boolean {
+  return !controller.respawned && controller.expected?.length === 0;
 }
 
 /**
@@ -114,9 +124,15 @@ function welcome(world: World, dc: PacemakerMachine, member: PacemakerMachine): 
   cancelEvent(world, eventOf(member, 'election').key);
   for (const other of controllers(world, dc.name)) if (other.name !== member.name) exchangeAttributes(other, member);
   controller.dc = dc.pacemaker.nodeName;
+  expect(dc, nodeName);
+  expect(member, dc.pacemaker.nodeName);
   if (member.name !== dc.name) setState(world, member, 'S_NOT_DC');
   learnAttribute(world, member.name, nodeName, '#feature-set', FEATURE_SET);
   note(world, member, 'pacemaker.joined', { node: nodeName, dc: dc.pacemaker.nodeName });
+}
+
+function expect({ pacemaker: { controller } }: PacemakerMachine, name: string): void {
+  if (!controller.expected?.includes(name)) controller.expected?.push(name);
 }
 
 /** An attribute manager that never went away has no reason to write anything again: what the CIB lost stays lost. */
@@ -178,6 +194,8 @@ function markAbsent(world: World, dc: PacemakerMachine, members: readonly Pacema
         crmd: 'offline',
         'crm-debug-origin': 'post_cache_update',
         join: 'down',
+        // One that was lost together with the former DC is only fenced for the resources that it ran.
+        ...(!inMembership && dc.pacemaker.controller.expected?.includes(uname) === false && { expected: 'down' }),
       });
       changed = withNodeStateChild(changed, uname, 'transient_attributes', null);
     }

@@ -1,5 +1,5 @@
 import type { Member, MembershipChange } from '../../corosync/membership';
-import { cancelEvent, cancelEvents } from '../../kernel/events';
+import { cancelEvent, cancelEvents, schedule } from '../../kernel/events';
 import type { World } from '../../world/world';
 import { withAttributes } from '../../xml/tree';
 import { sendAlert } from '../alerts/send';
@@ -8,7 +8,7 @@ import { nodeStateOf, withNodeState, withNodeStateChild } from '../cib/status';
 import { editLiveCib } from '../cib/write';
 import { say } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
-import { requestDecision } from './decide';
+import { REREAD_PAUSE, requestDecision } from './decide';
 import { rulerFacts, startElection } from './election';
 import { isBeingFenced } from './fencing-request';
 import { integrate } from './join';
@@ -18,8 +18,10 @@ import { loseCluster } from './subdaemons';
 
 /** The scheduler runs so soon after a node was lost. */
 const LOSS_DECISION = 50;
-/** A quorum change alone. */
-const QUORUM_DECISION = 50;
+/** After quorum was lost: that is one write more, so mostly the CIB is read twice. */
+const QUORUM_DECISION = LOSS_DECISION + REREAD_PAUSE;
+/** After quorum was gained, further nodes have so long to join. */
+const GAIN_DECISION = 5000;
 /** From a merged membership to the DC's offer. */
 const OFFER_DELAY = 120;
 
@@ -30,10 +32,10 @@ export function hearMembership(world: World, machineName: string, change: Member
   if (change.kind === 'ended') loseCluster(world, machine);
   else if (machine.pacemaker.controller.state === 'S_STARTING') return;
   else if (change.kind === 'membership') meetMembership(world, machine, change.members, change.quorate);
-  else if (change.kind === 'quorum') quorumChanged(world, machine, change.quorate, true);
+  else if (change.kind === 'quorum') quorumChanged(world, machine, change.quorate);
 }
 
-function quorumChanged(world: World, machine: PacemakerMachine, quorate: boolean, decide: boolean): void {
+function quorumChanged(world: World, machine: PacemakerMachine, quorate: boolean): void {
   const { controller } = machine.pacemaker;
   if (controller.quorate === quorate) return;
   controller.quorate = quorate;
@@ -42,7 +44,8 @@ function quorumChanged(world: World, machine: PacemakerMachine, quorate: boolean
   else say(world, machine, 'controld', 'warning', 'Quorum lost');
   if (!isDc(machine)) return;
   editLiveCib(world, machine.name, (cib) => withAttributes(cib, rulerFacts(machine)));
-  if (decide) requestDecision(world, machine, QUORUM_DECISION, 'Quorum changed');
+  if (!quorate) requestDecision(world, machine, QUORUM_DECISION, 'Quorum lost');
+  else schedule(world, GAIN_DECISION, 'pacemaker.recheck', { machine: machine.name }, eventOf(machine, 'recheck'));
 }
 
 function meetMembership(world: World, machine: PacemakerMachine, members: readonly Member[], quorate: boolean): void {
@@ -52,7 +55,7 @@ function meetMembership(world: World, machine: PacemakerMachine, members: readon
   const lost = Object.entries(before).filter(([id]) => !(id in now));
   const arrived = Object.entries(now).filter(([id]) => !(id in before));
   controller.members = now;
-  quorumChanged(world, machine, quorate, false);
+  quorumChanged(world, machine, quorate);
   for (const [id, name] of arrived) announce(world, machine, id, name, 'member');
   for (const [id, name] of lost) {
     forgetNode(world, machine, name);
@@ -104,8 +107,8 @@ function rulerMeets(
       machine,
       lost.map(([, name]) => name),
     );
-    requestDecision(world, machine, LOSS_DECISION, 'Node lost');
-  }
+    requestDecision(world, machine, controller.quorate ? LOSS_DECISION : QUORUM_DECISION, 'Node lost');
+  } else if (controller.ringsAwaited) requestDecision(world, machine, LOSS_DECISION, 'Restart');
 }
 
 /** Actions that a lost node was to do will never be answered. */

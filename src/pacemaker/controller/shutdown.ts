@@ -82,13 +82,13 @@ function leave(world: World, machine: PacemakerMachine): void {
   say(world, machine, 'controld', 'notice', 'Disconnected from the executor');
   say(world, machine, 'controld', 'notice', 'Disconnected from Corosync');
   say(world, machine, 'controld', 'notice', 'Disconnected from the CIB manager');
-  departGroup(world, machine, wasDc, { expected: 'down' });
+  departGroup(world, machine, wasDc, { join: 'down', expected: 'down' });
   closeCib(machine);
 }
 
 /**
  * A controller has gone from its process group: its peers take note. `states`: what its node's state says beside that;
- * a node that went unasked stays expected. `attributesStay`: its attribute manager is still there.
+ * a node that went unasked stays joined and expected. `attributesStay`: its attribute manager is still there.
  */
 export function departGroup(
   world: World,
@@ -129,7 +129,6 @@ function markDeparted(
       in_ccm: 'true',
       crmd: 'offline',
       'crm-debug-origin': 'peer_update_callback',
-      join: 'down',
       ...states,
     });
     return withNodeStateChild(state, nodeName, 'transient_attributes', null);

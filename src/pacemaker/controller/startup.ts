@@ -9,6 +9,7 @@ import { ensurePath, updateAt } from '../../xml/tree';
 import { sendAlert } from '../alerts/send';
 import { exchangeAttributes, setAttribute } from '../attributes/attributes';
 import { liveCib } from '../cib/live';
+import { nodeStateOf, withNodeState } from '../cib/status';
 import { editLiveCib, openCib } from '../cib/write';
 import { say } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
@@ -200,17 +201,30 @@ export function meetPeers(world: World, machine: PacemakerMachine): void {
   for (const peer of peers) peer.pacemaker.controller.peers = [...names];
   const dc = peers.find(isDc);
   if (dc && dc.name !== machine.name) {
-    const again = machine.pacemaker.controller.respawned === true;
-    // What the designated controller was about to decide waits for the newcomer.
-    if (again && !dc.pacemaker.controller.transition) {
-      cancelEvent(world, eventOf(dc, 'scheduler').key);
-      setState(world, dc, 'S_INTEGRATION');
-    }
+    const again = machine.pacemaker.controller.respawned === true || hasRestarted(dc, machine);
+    if (again) awaitReturn(world, dc, machine);
     const delay = INTEGRATION_DELAY + (again ? FENCER_DELAY : 0);
     schedule(world, delay, 'pacemaker.join', { machine: dc.name }, eventOf(dc, 'join'));
     return;
   }
   waitForDc(world, machine);
+}
+
+/** Whether the CIB still has a controller as joined that is only arriving: the one before it ended unasked. */
+export function hasRestarted(dc: PacemakerMachine, { pacemaker }: PacemakerMachine): boolean {
+  const cib = liveCib(dc);
+  return cib !== null && nodeStateOf(cib, pacemaker.nodeName)?.attributes.join === 'member';
+}
+
+/** Its node counts as online at once, with what it ran before; what was about to be done waits until it has joined. */
+function awaitReturn(world: World, dc: PacemakerMachine, { pacemaker }: PacemakerMachine): void {
+  editLiveCib(world, dc.name, (cib) =>
+    withNodeState(cib, String(pacemaker.nodeId), pacemaker.nodeName, { crmd: 'online' }),
+  );
+  cancelEvent(world, eventOf(dc, 'scheduler').key);
+  const { controller } = dc.pacemaker;
+  if (controller.transition) controller.transition.halted = true;
+  else setState(world, dc, 'S_INTEGRATION');
 }
 
 /** Starts the election trigger. */

@@ -23,6 +23,7 @@ export function newController(): ControllerState {
     members: {},
     peers: [],
     joined: [],
+    expected: [],
     stopping: false,
     transition: null,
     nextTransition: 0,

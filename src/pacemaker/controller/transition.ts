@@ -8,7 +8,7 @@ import { say } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { fireAction } from './action';
 import { type Calculation, calculate } from './calculation';
-import { requestDecision } from './decide';
+import { requestDecision, waitsForRing } from './decide';
 import { dependentsOf, findAction, synapseOf, synapsesBefore } from './graph';
 import { timeOption } from './options';
 import { eventOf } from './startup';
@@ -31,7 +31,7 @@ export function decide(world: World, payload: { machine: string }): void {
   const dc = world.machines[payload.machine];
   if (!hasPacemaker(dc) || dc.pacemaker.controller.state !== 'S_POLICY_ENGINE') return;
   const cib = liveCib(dc);
-  if (!cib) return;
+  if (!cib || waitsForRing(dc)) return;
   const { controller } = dc.pacemaker;
   controller.abortReason = null;
   controller.work += 1;
@@ -94,9 +94,12 @@ export function advance(world: World, dc: PacemakerMachine, settled?: number): v
   while (controller.transition && !transition.aborted && !transition.halted && (fresh === null || fresh.length > 0)) {
     const synapses = fresh === null ? plain(transition.synapses) : synapsesBefore(transition);
     const candidates: number[] = fresh === null ? [...synapses.keys()] : dependentsOf(transition, fresh.filter(isDone));
-    const ready = candidates.filter((at) => synapses[at]?.inputs.every(isDone));
+    const isReady = (at: number) => synapses[at]?.inputs.every(isDone);
+    // Where few may run, the graph's order decides: what a pseudo action has just freed comes before what stands behind it.
+    const ready = limit > 0 ? candidates : candidates.filter(isReady);
     fresh = [];
     for (const at of ready) {
+      if (limit > 0 && !isReady(at)) continue;
       const synapse = transition.synapses[at] as ActiveSynapse;
       if (synapse.state !== 'waiting') continue;
       if (limit > 0 && inFlight(transition) >= limit && !isPseudo(synapse)) continue;

@@ -225,3 +225,47 @@ describe('devices', () => {
     expect(ended(cluster)).toEqual(['node2 success', 'node2 success']);
   });
 });
+
+it('a device that is removed between two attempts still ends its fencing', () => {
+  const power = new Power();
+  const cluster = prepared(power, device('fl', { pcmk_host_list: ALL }));
+  power.broken.add('fl');
+  cluster.powerOff('node2');
+  for (let step = 0; step < 200 && power.strikes.length === 0; step++) cluster.run(100);
+  cluster.kernel.transact((world) =>
+    changeCib(world, 'node1', { kind: 'live' }, ROOT, {
+      kind: 'delete',
+      section: 'resources',
+      input: parseXml('<primitive id="fl"/>'),
+    }),
+  );
+  power.broken.clear();
+  cluster.run(15_000);
+  expect(ended(cluster)).toEqual(['node2 success']);
+});
+
+it('of nodes that are lost together with the DC, those are fenced that ran something', () => {
+  const power = new Power();
+  const hosts = `${ALL} node4.example.com`;
+  const cluster = prepared(power, device('fl', { pcmk_host_list: hosts }), { 'no-quorum-policy': 'ignore' }, 4);
+  expect(cluster.pacemaker('node1').controller.dc).toBe('node4.example.com');
+  for (const name of ['node2', 'node3', 'node4']) cluster.powerOff(name);
+  cluster.run(30_000);
+  expect(ended(cluster).sort()).toEqual(['node2 success', 'node4 success']);
+});
+
+it('a node whose ring breaks up again and again is slow to stop what it runs', () => {
+  const cluster = prepared(new Power(), '', { 'stonith-enabled': 'false' });
+  configure(
+    cluster,
+    'constraints',
+    '<constraints><rsc_location id="l" rsc="vip" node="node3.example.com" score="100"/></constraints>',
+  );
+  cluster.run(5000);
+  cluster.partition(['node1'], ['node3']);
+  cluster.run(20_000);
+  expect(cluster.pacemaker('node3').controller.quorate).toBe(false);
+  expect(runsOn(cluster, 'vip')).toContain('node3');
+  cluster.run(40_000);
+  expect(runsOn(cluster, 'vip')).not.toContain('node3');
+});

@@ -64,6 +64,7 @@ export function addRun(world: World, machine: PacemakerMachine, order: RunOrder,
   fencer.runs.push({
     number,
     device: order.device,
+    agent: device.agent,
     action: agentAction(device, order.action, known),
     timeoutMs: actionTimeout(device, order.action) ?? order.timeoutMs,
     attempts: actionAttempts(device, order.action),
@@ -99,8 +100,13 @@ function findRun(machine: PacemakerMachine, number: number): AgentRun | undefine
   return runs?.[plain(runs).findIndex((run) => run.number === number)];
 }
 
+/** A run that has begun goes on, with its retries, when its device is removed. */
+function agentOf({ pacemaker }: PacemakerMachine, run: AgentRun): string {
+  return run.agent ?? pacemaker.fencer?.devices[run.device]?.agent ?? '';
+}
+
 function callOf(world: World, machine: PacemakerMachine, run: AgentRun): AgentCall {
-  const type = machine.pacemaker.fencer?.devices[run.device]?.agent ?? '';
+  const type = agentOf(machine, run);
   return {
     world,
     machine,
@@ -120,17 +126,17 @@ export function beginRun(world: World, payload: { machine: string; run: number }
   if (!hasPacemaker(machine)) return;
   const run = findRun(machine, payload.run);
   const device = machine.pacemaker.fencer?.devices[run?.device ?? ''];
-  if (!run || !device) return;
+  if (!run) return;
   const busy = plain(fencerOf(machine).runs).filter(
     (other) => other.device === run.device && other.startedAt !== null && other.number !== run.number,
   );
-  const room = parallelRuns(device);
+  const room = device ? parallelRuns(device) : 0;
   // It is looked at again when one of them has ended.
   if (run.startedAt === null && room > 0 && busy.length >= room) return;
   run.startedAt ??= world.now;
   run.begun++;
   run.scratch = {};
-  const agent = agents.fence(machine, device.agent);
+  const agent = agents.fence(machine, agentOf(machine, run));
   if (!agent) {
     const missing = { ok: false, timedOut: false, rc: 1, stdout: '', stderr: '' };
     endRun(world, machine, run, missing, agents, end);
@@ -159,7 +165,7 @@ export function hearAgent(
   if (!hasPacemaker(machine)) return;
   const run = findRun(machine, payload.run);
   if (!run || run.startedAt === null) return;
-  const agent = agents.fence(machine, fencerOf(machine).devices[run.device]?.agent ?? '');
+  const agent = agents.fence(machine, agentOf(machine, run));
   const answer = ask(world, machine, run, agent, payload.timeout === true);
   // It may have shot this very machine.
   if (!hasPacemaker(world.machines[payload.machine])) return;
@@ -194,7 +200,7 @@ function ask(
 
 /** What an agent wrote to its error stream goes into the journal, line by line. */
 function complain(world: World, machine: PacemakerMachine, run: AgentRun, output: string): void {
-  const type = machine.pacemaker.fencer?.devices[run.device]?.agent ?? '';
+  const type = agentOf(machine, run);
   const who = `${type}[${run.scratch.pid ?? '0'}]`;
   if (output === '') return;
   for (const line of output.replace(/\n$/, '').split('\n'))

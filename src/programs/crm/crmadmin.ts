@@ -27,10 +27,8 @@ function controllerOf(tool: Tool): PacemakerMachine {
 /** pacemakerd's state in words. */
 export function launcherState(machine: Machine): { state: string; text: string } | null {
   if (!hasPacemaker(machine) || machine.pacemaker.pid === 0) return null;
-  const { phase, controller } = machine.pacemaker;
-  if (phase === 'starting') return { state: 'starting_daemons', text: 'Pacemaker daemons are starting' };
-  if (phase === 'stopping' && controller.state !== 'S_STOPPING')
-    return { state: 'shutting_down', text: 'Pacemaker daemons are shutting down' };
+  const { phase, cib } = machine.pacemaker;
+  if (phase === 'starting' && !cib) return { state: 'starting_daemons', text: 'Pacemaker daemons are starting' };
   if (phase === 'stopping') return { state: 'shutting_down', text: 'Pacemaker daemons are shutting down' };
   return { state: 'running', text: 'Pacemaker is running' };
 }

@@ -55,6 +55,8 @@ function elapsed(record: ProcessRecord, process: Process): string {
 }
 
 function stateText(record: ProcessRecord): string {
+  // A server's workers have threads, and belong to the session of its main process.
+  if (record.daemon?.role === 'worker') return `${record.state}l`;
   const leader = record.tty === null || record.command.startsWith('-') ? 's' : '';
   return `${record.state}${record.state === 'R' ? '+' : leader}`;
 }

@@ -18,6 +18,8 @@ export interface StatusView {
   launcher: { state: string; text: string } | null;
   /** Fencing history; null when a file is shown. */
   fencing: readonly FencingRecord[] | null;
+  /** The fencer takes no clients yet. */
+  fencerStarts?: boolean;
   /** Stopped resources too. */
   inactive: boolean;
   byNode: boolean;

@@ -62,6 +62,8 @@ export function fencingBlocks(view: StatusView): string[][] {
     records.length === 0
       ? []
       : [[title, ...records.map((record) => `  * ${fencingLine(record, history, { full, detail })}`)]];
+  if (view.fencerStarts && sections.has('fencing-failed'))
+    return [['Failed Fencing Actions:', '  * Failed to get fencing history: Not connected']];
   const blocks: string[][] = [];
   if (sections.has('fencing-failed'))
     blocks.push(

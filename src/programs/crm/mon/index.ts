@@ -1,7 +1,7 @@
 import { CibError } from '../../../pacemaker/cib/errors';
 import { mayUseCluster } from '../../../pacemaker/cib/live';
 import { PACEMAKER_VERSION } from '../../../pacemaker/cib/version';
-import { hasPacemaker } from '../../../pacemaker/peers';
+import { hasPacemaker, isFencerStarting } from '../../../pacemaker/peers';
 import type { WorkingSet } from '../../../pacemaker/scheduler/model/working-set';
 import { unpack } from '../../../pacemaker/scheduler/unpack';
 import { unpackConstraints } from '../../../pacemaker/scheduler/unpack/constraints';
@@ -140,6 +140,7 @@ function viewOf(tool: Tool, cib: Element, sections: ReadonlySet<Section>): Statu
     sections,
     launcher: tool.isLive ? launcherState(machine) : null,
     fencing: tool.isLive && hasPacemaker(machine) ? machine.pacemaker.fencing : null,
+    fencerStarts: tool.isLive && hasPacemaker(machine) && isFencerStarting(machine),
     inactive: args.has('inactive') || tool.isXml,
     byNode: args.has('group-by-node'),
     internal: tool.isXml,
@@ -156,11 +157,11 @@ async function usage(process: Process, text: string): Promise<number> {
   return EX.usage;
 }
 
-/** While the daemons come up, the tool waits for them. */
+/** While the daemons come up, the tool waits until they have a configuration to show. */
 async function waitForDaemons(process: Process): Promise<void> {
   await process.until((world) => {
     const state = world.machines[process.machineName]?.pacemaker;
-    return state?.phase === 'starting' ? undefined : true;
+    return state?.phase === 'starting' && Number(state.cib?.attributes.epoch ?? 0) === 0 ? undefined : true;
   }, STARTUP_LIMIT);
 }
 

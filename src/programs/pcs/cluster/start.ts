@@ -150,7 +150,7 @@ export async function stop(pcs: Pcs, args: string[]): Promise<void> {
     await stopHere(pcs);
     return;
   }
-  if (args.length > 0) checkQuorumLoss(pcs, nodes);
+  if (args.length > 0) await checkQuorumLoss(pcs, nodes);
   await stopNodes(pcs, nodes, 'all nodes');
 }
 
@@ -164,11 +164,25 @@ async function stopHere(pcs: Pcs): Promise<void> {
   }
 }
 
-/** Reads the configuration, as pcs does before it stops named nodes, and looks at the votes. */
-function checkQuorumLoss(pcs: Pcs, nodes: readonly string[]): void {
+/** Reads the configuration, as pcs does before it stops named nodes, and asks them for the votes. */
+async function checkQuorumLoss(pcs: Pcs, nodes: readonly string[]): Promise<void> {
   const members = localConf(pcs).nodes.map((node) => node.name);
   if (pcs.options.force || members.every((name) => nodes.includes(name))) return;
-  if (losesQuorum(pcs.process.world, pcs.process.machineName, nodes)) {
+  const answers = await askHosts(
+    pcs,
+    readKnownHosts(pcs),
+    nodes,
+    async ({ machine }) => machine.corosync && machine.name,
+  );
+  const witness = answers.find(({ value }) => value)?.value;
+  const complaints = answers.flatMap(({ host, contact }) =>
+    contact.kind === 'connected' ? [] : `${host}: ${oldComplaint(host, contact)}`,
+  );
+  if (!witness && complaints.length > 0) {
+    const unknown = 'Unable to determine whether stopping the nodes will cause a loss of the quorum';
+    throw new CommandFailure([`${unknown}, use --force to override`, ...complaints].join('\n'));
+  }
+  if (witness && losesQuorum(pcs.process.world, witness, nodes)) {
     throw new CommandFailure('Stopping the node(s) will cause a loss of the quorum, use --force to override');
   }
 }
