@@ -12,22 +12,13 @@ type Baseline = Record<string, string>;
 const BASELINES = fileURLToPath(new URL('../src/cli/conformance/baseline/', import.meta.url));
 const UNEXPLAINED = 'not looked into yet';
 
+/** The recordings of a cluster in trouble. */
+const FAULTS = ['04', '05', '07', '09'];
+
 /** Area, where its data lies below the shared folder, and which of its cases count. */
 const AREAS: [area: string, data: string, filters: (string | undefined)[]][] = [
-  [
-    'cluster',
-    'oracle/cluster',
-    [
-      '01-basic',
-      '02-nodes',
-      '03-resources',
-      '03b-constraints',
-      '05d1-qdevice-errors',
-      '05d-qdevice',
-      '06-acl-alerts-misc',
-      '08-clean-start',
-    ],
-  ],
+  ['cluster', 'oracle/cluster', ['01-', '02-', '03', '06-', '08-', ...FAULTS]],
+  ['faults', 'oracle/cluster', FAULTS],
   ['shell', 'oracle/shell', [undefined]],
   ['course', 'course', [undefined]],
   ['pcs', 'conformance', [undefined]],

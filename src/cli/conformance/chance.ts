@@ -8,16 +8,18 @@ import type { RecordedLine } from './recording';
  * where nothing has happened yet (in the recordings of a common start each of the nodes won in some). So the replay
  * takes the winner from the recording, by giving its controller the most work before an election can come; everything
  * else about the election is the simulator's. Whose state the new controller writes first is chance too, and shows in
- * the order of failed actions; that is taken from the recording alike.
+ * the order of failed actions and of a clone's instances; that is taken from the recording alike.
  */
 export class ElectionChance {
   readonly #seen: readonly { readonly t: number; readonly node: string; readonly dc: string }[];
-  /** Nodes in the order in which their failed actions are listed. */
+  /** Nodes in the order in which their states were written. */
   readonly #order: readonly string[];
 
   constructor(recorded: readonly RecordedLine[]) {
     const orders = recorded.map((line) => failedNodes(line.stdout ?? ''));
-    this.#order = orders.reduce((longest, order) => (order.length > longest.length ? order : longest), []);
+    const failed = orders.reduce((longest, order) => (order.length > longest.length ? order : longest), []);
+    const instances = recorded.map((line) => instanceNodes(line.stdout ?? '')).find(({ length }) => length > 0);
+    this.#order = failed.length > 1 ? failed : (instances ?? []);
     this.#seen = recorded.flatMap((line) => {
       const dc = /Current DC: (?:<\/span><span>)?([\w.-]+) \(/.exec(line.stdout ?? '')?.[1];
       return dc === undefined || line.node === undefined ? [] : [{ t: line.t, node: line.node, dc }];
@@ -50,6 +52,7 @@ export class ElectionChance {
       const next = this.#next(members, t);
       if (next && (nearest === null || next.t < nearest.t)) nearest = next;
     }
+    nearest ??= this.#seen.find((each) => each.t >= t) ?? null;
     // It may be on the other side of a split that heals until then.
     const winner = running.find((machine) => machine.pacemaker.nodeName === nearest?.dc);
     if (!winner) return null;
@@ -64,7 +67,9 @@ export class ElectionChance {
 
   /** The designated controller that a partition's nodes show next, other than the one it has. */
   #next(members: readonly PacemakerMachine[], t: number) {
-    const present = members.find(isDc)?.pacemaker.nodeName;
+    // Where two have just met, either may be the next.
+    const rulers = members.filter(isDc);
+    const present = rulers.length === 1 ? rulers[0]?.pacemaker.nodeName : undefined;
     const names = members.map((member) => member.name);
     return this.#seen.find((each) => each.t >= t && names.includes(each.node) && each.dc !== present) ?? null;
   }
@@ -74,6 +79,12 @@ export class ElectionChance {
 function failedNodes(text: string): string[] {
   const list = /Failed Resource Actions:\n((?: +\* .*\n)+)/.exec(text)?.[1] ?? '';
   return [...new Set([...list.matchAll(/ on (\S+\.\S+) /g)].map((match) => match[1] as string))];
+}
+
+/** Nodes in the order of a clone's instances: as `--full` lists them, or the promoted one of equals first. */
+function instanceNodes(text: string): string[] {
+  const list = /Clone Set: .*\n((?: {4}\* (?:.*\t Started \S+|(?:P|Unp)romoted: .*)\n){2,})/.exec(text)?.[1] ?? '';
+  return list.match(/\S+\.example\.com/g) ?? [];
 }
 
 /** So much more work than anybody else's decides an election. */

@@ -4,9 +4,11 @@ import { powerOff, powerOn } from '../../machine/power';
 import { addFault, cutBetween, removeFaults } from '../../network/faults';
 import { setCable } from '../../network/links';
 import { Simulation } from '../../simulation/simulation';
+import type { LogEntry } from '../../world/unit';
 import type { World } from '../../world/world';
 import { ElectionChance } from './chance';
-import type { RecordedLine, StepOutput } from './recording';
+import { Circumstances } from './circumstances';
+import type { JournalLine, RecordedLine, StepOutput } from './recording';
 import type { ScenarioLine } from './scenario';
 
 /** What a scenario gave. */
@@ -14,6 +16,16 @@ export interface Replay {
   readonly steps: StepOutput[];
   /** By number of the `!poll` directive (as text), then by `node command`. */
   readonly polls: Map<string, Map<string, StepOutput[]>>;
+  /** What each machine has logged, through all its boots. */
+  readonly journals: Map<string, JournalLine[]>;
+  /** When each recorded fault happened here, by its recorded time. */
+  readonly faults: Map<number, number>;
+}
+
+interface Recording {
+  readonly name: string;
+  readonly recorded: readonly RecordedLine[];
+  readonly journals: ReadonlyMap<string, readonly JournalLine[]>;
 }
 
 type Step = Extract<ScenarioLine, { kind: 'step' }>;
@@ -25,12 +37,11 @@ type Directive = Extract<ScenarioLine, { kind: 'directive' }>;
  * much before that as it takes (measured in a fork); never earlier than the one before it has ended.
  */
 export async function replayScenario(
-  name: string,
+  recording: Recording,
   lines: readonly ScenarioLine[],
-  recorded: readonly RecordedLine[],
   seed: number,
 ): Promise<Replay> {
-  const player = new Player(name, recorded, await startWorld('recording', seed));
+  const player = new Player(recording, await startWorld('recording', seed));
   for (const line of lines) {
     if (line.kind === 'step') await player.step(line);
     else await player.directive(line);
@@ -53,9 +64,15 @@ const NETWORKS: Record<string, string> & { eth0: string; eth1: string } = { eth0
  * Scenarios in which it shows that the recorder's machine was busy: the controller began one action after the other. In the
  * others it was so now and then.
  */
-const BUSY = new Set(['04-fencing', '04d-fence-topology', '05e-no-quorum-policy']);
+const BUSY = /^0[4579]/;
 /** Load average there. */
 const LOAD = 10;
+
+/** Calls that do their work after a part of their time; the rest goes into asking for the daemons, or waiting for the last node. */
+const MIDWAY = /^pcs ((cluster )?status|cluster start (--all|node\S+( node\S+)+))$/;
+const MIDWAY_PART = 0.6;
+/** A look that took more seconds than these has waited for a daemon. */
+const WAITED = 1;
 
 /** As the recorder set it for each command. */
 const ENVIRONMENT = { LANG: 'C.UTF-8', COLUMNS: '80', TERM: 'dumb' };
@@ -63,7 +80,7 @@ const ENVIRONMENT = { LANG: 'C.UTF-8', COLUMNS: '80', TERM: 'dumb' };
 const names = (list: string) => list.split(',').filter((name) => name !== '');
 
 class Player {
-  readonly replay: Replay = { steps: [], polls: new Map() };
+  readonly replay: Replay = { steps: [], polls: new Map(), journals: new Map(), faults: new Map() };
   readonly simulation: Simulation;
   readonly #recorded: RecordedLine[];
   /** What ran in the background. */
@@ -75,14 +92,16 @@ class Player {
   #zero: number | null = null;
   #background: Promise<void>[] = [];
   #pollCount = 0;
+  readonly #logged = new WeakSet<LogEntry>();
 
   constructor(
-    readonly name: string,
-    recorded: readonly RecordedLine[],
+    readonly recording: Recording,
     /** The machines, all off. */
     readonly start: World,
   ) {
+    const { recorded, journals } = recording;
     this.simulation = new Simulation(start);
+    new Circumstances(this.simulation.runtime, journals, () => this.#zero).follow();
     this.#recorded = recorded.filter(
       (line) => !line.background && (line.cmd !== undefined || line.fault !== undefined),
     );
@@ -90,6 +109,7 @@ class Player {
     this.#chance = new ElectionChance(recorded);
     const times = recorded.filter((line) => !line.poll && line.cmd?.startsWith('pcs ')).map((line) => line.secs ?? 0);
     this.#usual = times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0;
+    this.simulation.runtime.onLeave = (world) => this.#keepJournals(world);
     this.simulation.runtime.spawn('chance', async (task) => {
       for (;;) {
         const { world } = this.simulation;
@@ -109,6 +129,24 @@ class Player {
     return (this.#now - (this.#zero ?? this.#now)) / 1000;
   }
 
+  /** Seconds until the recorder went on. */
+  get #left(): number {
+    const next = this.#recorded[0];
+    return this.#zero === null || !next ? Number.POSITIVE_INFINITY : next.t - this.#t;
+  }
+
+  /** Machines forget old lines. */
+  #keepJournals({ machines }: World): void {
+    for (const { name, log } of Object.values(machines)) {
+      const lines = this.replay.journals.get(name) ?? [];
+      this.replay.journals.set(name, lines);
+      for (const entry of log.slice(log.findLastIndex((each) => this.#logged.has(each)) + 1)) {
+        this.#logged.add(entry);
+        if (this.#zero !== null) lines.push({ t: (entry.time - this.#zero) / 1000, message: entry.message });
+      }
+    }
+  }
+
   async step(step: Step): Promise<void> {
     if (step.quiet) {
       await this.#delayQuiet(step);
@@ -118,7 +156,10 @@ class Player {
     const isLine = (line: RecordedLine) => line.node === step.node && line.cmd === step.command && !line.poll;
     const lasts = await this.#measure(step);
     await this.#waitFor(isLine, lasts);
-    this.replay.steps.push(await this.#run(step.node, step.command, step));
+    // The end of one that hangs says nothing of its beginning, which took as long as other calls.
+    const late = lasts >= step.limit * 1000 ? Math.floor(this.#usual) : 0;
+    await this.#pass(late);
+    this.replay.steps.push(await this.#run(step.node, step.command, { ...step, limit: step.limit - late }));
   }
 
   /**
@@ -148,13 +189,13 @@ class Player {
       case 'cluster':
         return this.#cluster(argument);
       case 'sleep':
-        return this.#pass(Number(argument));
+        return this.#pass(Math.max(0, Math.min(Number(argument), this.#left)));
       case 'settle':
         return this.#settle(argument);
       case 'waitfor':
         return this.#until(argument);
       case 'poll':
-        return this.#poll(argument);
+        return this.#poll();
       case 'all':
         return this.#all(argument);
       case 'bg':
@@ -190,7 +231,7 @@ class Player {
         const [node, command] = [argument.slice(0, space), argument.slice(space + 1)];
         await this.#waitFor((line) => line.fault === command && line.node === node);
         await this.#run(node, command, {});
-        if (command === 'systemctl reboot' && STAYS_OFF.has(this.name)) this.#stayOff(node);
+        if (command === 'systemctl reboot' && STAYS_OFF.has(this.recording.name)) this.#stayOff(node);
         return;
       }
       case 'mark':
@@ -220,7 +261,7 @@ class Player {
     const queue = this.start.queue.map((event) => ({ ...event, time: event.time + this.#now - this.start.now }));
     runtime.kernel.restore({ ...this.start, now: this.#now, queue });
     runtime.transact((world) => {
-      if (BUSY.has(this.name)) for (const machine of Object.values(world.machines)) machine.load = LOAD;
+      if (BUSY.test(this.recording.name)) for (const machine of Object.values(world.machines)) machine.load = LOAD;
       for (const node of nodes) powerOn(world, node);
     });
     await runtime.run(this.#now + 60_000, () => nodes.every((node) => this.#listens(node)));
@@ -248,12 +289,12 @@ class Player {
   /** Waits until a DC exists and the cluster is idle, as the recorder does. */
   async #settle(argument: string): Promise<void> {
     const [node = '', seconds] = argument.split(' ');
-    const end = this.#now + Number(seconds ?? 60) * 1000;
+    const end = this.#now + Math.min(Number(seconds ?? 60), this.#left) * 1000;
     const test =
       'crmadmin -q -D 2>&1 | grep -q . && crmadmin -q -S $(crmadmin -q -D) 2>&1 | grep -q S_IDLE && crm_resource --wait --timeout=20';
     while (this.#now < end) {
-      if ((await this.#run(node, test, { limit: 30 })).rc === 0) return;
-      await this.#pass(0.5);
+      if ((await this.#run(node, test, { limit: Math.min(30, (end - this.#now) / 1000) })).rc === 0) return;
+      await this.#pass(Math.min(0.5, Math.max(0.001, (end - this.#now) / 1000)));
     }
   }
 
@@ -266,31 +307,30 @@ class Player {
     }
   }
 
-  async #poll(argument: string): Promise<void> {
-    const [interval = '1', total = '1', list = '', ...rest] = argument.split(' ');
-    const commands = rest
-      .join(' ')
-      .split(';;')
-      .map((command) => command.trim());
-    const number = this.#pollCount++;
+  /** Looks when the recorder looked: in the middle of each call, but for those that had to wait. */
+  async #poll(): Promise<void> {
     const series = new Map<string, StepOutput[]>();
-    this.replay.polls.set(String(number), series);
-    await this.#waitFor((line) => line.poll === true && commands.includes(line.cmd ?? ''));
-    const end = this.#now + Number(total) * 1000;
-    while (this.#now < end) {
-      const begin = this.#now;
-      for (const node of names(list)) {
-        for (const command of commands) {
-          const output = await this.#run(node, command, { limit: 30 });
-          const key = `${node} ${command}`;
-          const before = series.get(key);
-          if (before) before.push(output);
-          else series.set(key, [output]);
-        }
-      }
-      await this.#pass(Math.max(0, Number(interval) - (this.#now - begin) / 1000));
+    this.replay.polls.set(String(this.#pollCount++), series);
+    this.#recorded.splice(
+      0,
+      this.#recorded.findIndex(({ poll }) => poll),
+    );
+    const count = this.#recorded.findIndex(({ poll }) => !poll);
+    const looks = this.#recorded.splice(0, count < 0 ? this.#recorded.length : count);
+    const lead = ({ secs = 0, cmd }: RecordedLine) => (cmd?.startsWith('pcs ') || secs > WAITED ? 0 : secs / 2);
+    for (const look of looks.toSorted((a, b) => a.t + lead(a) - b.t - lead(b))) {
+      const { t, node = '', cmd = '' } = look;
+      await this.#pass(Math.max(0, t + lead(look) - this.#t));
+      const outputs = series.get(`${node} ${cmd}`) ?? [];
+      series.set(`${node} ${cmd}`, outputs);
+      // One that has to wait keeps nobody else waiting.
+      const job = this.#run(node, cmd, { limit: 30 }, false).then((output) => {
+        outputs.push({ ...output, t: output.t - lead(look) });
+        outputs.sort((a, b) => a.t - b.t);
+      });
+      this.#background.push(job);
     }
-    while (this.#recorded[0]?.poll) this.#recorded.shift();
+    await this.#pass(0.02);
   }
 
   async #all(argument: string): Promise<void> {
@@ -330,7 +370,9 @@ class Player {
       await this.#waitFor((line) => line.fault === `power on ${node}`);
       runtime.transact((world) => powerOn(world, node));
     }
-    await runtime.run(this.#now + 30_000, () => nodes.every((node) => this.#listens(node)));
+    await runtime.run(this.#now + Math.round(Math.min(30, this.#left) * 1000), () =>
+      nodes.every((node) => this.#listens(node)),
+    );
   }
 
   async #partition(argument: string): Promise<void> {
@@ -377,13 +419,14 @@ class Player {
     if (at < 0) return;
     const line = this.#recorded[at] as RecordedLine;
     if (!line.poll) this.#recorded.splice(ordered ? 0 : at, ordered ? at + 1 : 1);
-    const moment =
-      lasts === undefined ? line.t * 1000 : Math.max(line.t * 1000, (line.t + (line.secs ?? 0)) * 1000 - lasts);
+    const spare = lasts === undefined ? 0 : Math.max(0, (line.secs ?? 0) * 1000 - lasts);
+    const moment = line.t * 1000 + spare * (MIDWAY.test(line.cmd ?? '') ? MIDWAY_PART : 1);
     const target = (this.#zero ?? this.#now) + Math.round(moment);
     if (target > this.#now) await this.simulation.runtime.run(target);
+    if (line.fault !== undefined) this.replay.faults.set(line.t, this.#t);
   }
 
-  async #run(node: string, command: string, options: Partial<Step>): Promise<StepOutput> {
+  async #run(node: string, command: string, options: Partial<Step>, drive = true): Promise<StepOutput> {
     const t = this.#t;
     const begin = this.#now;
     const off = { t, node, cmd: command, stdout: '', stderr: '', rc: 255, secs: 0 };
@@ -392,7 +435,8 @@ class Player {
       user: options.user ?? 'root',
       stdin: options.stdin ?? '',
       env: ENVIRONMENT,
-      limit: (options.limit ?? 120) * 1000,
+      drive,
+      limit: Math.ceil((options.limit ?? 120) * 1000),
     });
     const secs = (this.#now - begin) / 1000;
     return { t, node, cmd: command, stdout: result.stdout, stderr: result.stderr, rc: result.status, secs };

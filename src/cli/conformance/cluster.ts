@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { type Replay, replayScenario } from './cluster-replay';
 import { lineDifferences } from './differences';
+import { readJournals } from './journals';
 import { normalise } from './normalise';
 import { comparePolls, type Poll } from './polls';
 import type { ConformanceResult, RecordedLine, StepOutput } from './recording';
@@ -21,18 +22,10 @@ export async function runClusterConformance(
   data: string,
   options: { filter?: string } = {},
 ): Promise<ConformanceResult> {
-  const sources = [join(data, 'recorder', 'scenarios'), join(data, 'scenarios')].find((folder) => existsSync(folder));
-  if (!sources) throw new Error(`no folder of scenarios in ${data}`);
-  const names = readdirSync(sources)
-    .filter((file) => file.endsWith('.scn'))
-    .map((file) => basename(file, '.scn'))
-    .filter((name) => options.filter === undefined || name.includes(options.filter))
-    .filter((name) => existsSync(join(data, `${name}.jsonl`)))
-    .sort();
   let total = 0;
   const failures: Failure[] = [];
-  for (const name of names) {
-    const result = await compareScenario(name, join(sources, `${name}.scn`), join(data, `${name}.jsonl`));
+  for (const name of scenarioNames(data, options.filter)) {
+    const result = await nearestRun(data, name);
     total += result.total;
     failures.push(...result.failures);
     process.stderr.write(`${name}: ${result.total - result.failures.length} of ${result.total}\n`);
@@ -40,25 +33,54 @@ export async function runClusterConformance(
   return { area: 'cluster', passed: total - failures.length, total, failures };
 }
 
+function sourcesOf(data: string): string {
+  const sources = [join(data, 'recorder', 'scenarios'), join(data, 'scenarios')].find((folder) => existsSync(folder));
+  if (!sources) throw new Error(`no folder of scenarios in ${data}`);
+  return sources;
+}
+
+/** The scenarios that were recorded and whose names contain `filter`. */
+export function scenarioNames(data: string, filter = ''): string[] {
+  return readdirSync(sourcesOf(data))
+    .filter((file) => file.endsWith('.scn'))
+    .map((file) => basename(file, '.scn'))
+    .filter((name) => name.includes(filter) && existsSync(join(data, `${name}.jsonl`)))
+    .sort();
+}
+
+const runs = new Map<string, ReturnType<typeof compareScenario>>();
+
+/** A scenario is played once, for its outputs and for its journals. */
+export function nearestRun(data: string, name: string) {
+  const recording = join(data, `${name}.jsonl`);
+  const run = runs.get(recording) ?? compareScenario(data, name, recording);
+  runs.set(recording, run);
+  return run;
+}
+
 /**
  * A recording is one of the courses that such a run may take: chance decides how far apart the nodes of a common start
  * come up, and polls see it. So while a few polls differ, the scenario is played with another seed, at most so many times;
- * the nearest run counts. Where many differ it isn't chance.
+ * the nearest run counts. Where many differ it isn't chance, nor where they follow no start.
  */
 const SEEDS_MAX = 12;
 const FEW = 4;
+const COMMON_STARTS = /^0[1238]/;
 
-async function compareScenario(name: string, source: string, recording: string) {
+async function compareScenario(data: string, name: string, recording: string) {
   const recorded = readFileSync(recording, 'utf8')
     .split('\n')
     .filter((line) => line !== '')
     .map((line) => JSON.parse(line) as RecordedLine);
-  const lines = parseScenario(readFileSync(source, 'utf8'));
-  let best = compareRun(name, recorded, await replayScenario(name, lines, recorded, 1));
-  for (let seed = 2; seed <= SEEDS_MAX; seed++) {
+  const lines = parseScenario(readFileSync(join(sourcesOf(data), `${name}.scn`), 'utf8'));
+  const journals = readJournals(data, name, recorded);
+  const play = async (seed: number) =>
+    compareRun(name, recorded, await replayScenario({ name, recorded, journals }, lines, seed));
+  let best = await play(1);
+  for (let seed = 2; seed <= SEEDS_MAX && COMMON_STARTS.test(name); seed++) {
     const polls = best.failures.filter((failure) => failure.id.includes(':poll ')).length;
     if (polls === 0 || polls > FEW) break;
-    const other = compareRun(name, recorded, await replayScenario(name, lines, recorded, seed));
+    const other = await play(seed);
     if (other.failures.length < best.failures.length) best = other;
   }
   return best;
@@ -91,7 +113,7 @@ function compareRun(name: string, recorded: readonly RecordedLine[], played: Rep
     if (problem !== null)
       failures.push({ id: `${name}:poll ${at} ${series[0]?.node} ${series[0]?.cmd}`, detail: problem });
   }
-  return { total, failures };
+  return { total, failures, recorded, played };
 }
 
 function push<K, V>(map: Map<K, V[]>, key: K, value: V): void {

@@ -14,6 +14,7 @@ const areas: Record<string, () => Promise<Runner>> = {
   shell: async () => (await import('./shell')).runShellConformance,
   course: async () => (await import('./course')).runCourseConformance,
   cluster: async () => (await import('./cluster')).runClusterConformance,
+  faults: async () => (await import('./faults')).runFaultConformance,
   pcs: async () => {
     const { runPcsConformance } = await import('./pcs');
     return (data, options) => runPcsConformance('pcs', data, options);

@@ -58,6 +58,7 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['pid column of corosync-cpgtool', /^(\t\t) *\d+(\t +\d+ \()/gm, '$1$PID$2'],
   // ss pads its lines to the longest, which is as long as the digits of the process ids make it.
   ['padding of ss', /(\)\)|Peer Address:Port ?Process) +$/gm, '$1'],
+  ['pid column of ps ax', /^ +\d+( \? +[RS])/gm, '$PID$1'],
   ['pid columns of ps -ef', /^(\S+) +\d+ +\d+ +\d+ /gm, '$1 $PID '],
   // Artifacts of the recorder's containers: numbers of their links' other ends, addresses made from random MACs.
   ['other end of a link', /@if\d+\b *(?=UP|DOWN|UNKNOWN|:|$)/gm, '@if$N '],

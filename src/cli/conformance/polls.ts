@@ -1,3 +1,4 @@
+import { lineDifferences } from './differences';
 import { normalise } from './normalise';
 import type { StepOutput } from './recording';
 
@@ -51,13 +52,15 @@ export function comparePolls(recorded: readonly Poll[], ours: readonly Poll[]): 
   const common = align(wanted, got);
   const missing = lasting(wanted).find((seen) => !common.some(([a]) => a === seen));
   if (missing)
-    return `a state at ${missing.from.toFixed(1)} s isn't reached:\n${missing.state}\nours:\n${describeStates(got)}`;
+    return `a state at ${missing.from.toFixed(1)} s isn't reached:\n${lineDifferences(missing.state, stateAt(got, missing))}`;
   const extra = lasting(got).find((seen) => !common.some(([, b]) => b === seen));
-  if (extra) return `a state of ours at ${extra.from.toFixed(1)} s isn't in the recording:\n${extra.state}`;
+  if (extra)
+    return `a state of ours at ${extra.from.toFixed(1)} s isn't in the recording:\n${lineDifferences(stateAt(wanted, extra), extra.state)}`;
   for (const [a, b] of common) {
     const allowed = Math.max(gap, TOLERANCE * a.from);
     if (Math.abs(a.from - b.from) > allowed + 1e-6) {
-      return `a state is reached at ${a.from.toFixed(1)} s in the recording, at ${b.from.toFixed(1)} s here:\n${a.state}`;
+      const change = lineDifferences(wanted[wanted.indexOf(a) - 1]?.state ?? a.state, a.state);
+      return `a state is reached at ${a.from.toFixed(1)} s in the recording, at ${b.from.toFixed(1)} s here:\n${change}`;
     }
   }
   return null;
@@ -89,8 +92,7 @@ function align(wanted: Seen[], got: Seen[]): [Seen, Seen][] {
   return pairs;
 }
 
-function describeStates(states: Seen[]): string {
-  return states
-    .map((seen) => `at ${seen.from.toFixed(1)} s: ${seen.state.split('\n').slice(0, 12).join('\n')}`)
-    .join('\n');
+/** What one run showed in the middle of a state of the other. */
+function stateAt(states: readonly Seen[], { from, until }: Seen): string {
+  return states.findLast((seen) => seen.from <= (from + until) / 2)?.state ?? '';
 }

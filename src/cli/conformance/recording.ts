@@ -14,6 +14,19 @@ export interface RecordedLine {
   readonly fault?: string;
   /** It ran beside what follows it; the line stands where it ended. */
   readonly background?: boolean;
+  /** From here on the journals count that are saved next. */
+  readonly mark?: string;
+  /** The tag under which the journals of `nodes` were saved. */
+  readonly journal?: string;
+  readonly nodes?: readonly string[];
+  /** This moment on the clock of the journals. */
+  readonly monotonic_now?: number;
+}
+
+/** A line of a node's journal, at seconds since the scenario began. */
+export interface JournalLine {
+  readonly t: number;
+  readonly message: string;
 }
 
 /** What a step printed, and when. */

@@ -25,7 +25,8 @@ if [ "$action" = status ]; then
 fi
 fails all && sleep 1 && echo "$late" && exit
 case $action in
-  off | reboot) virsh destroy "$name" >/dev/null 2>&1 ;;
+  # It waits until the last process of a machine that ran is gone.
+  off | reboot) virsh destroy "$name" >/dev/null 2>&1 && sleep 1.4 ;;
   on) virsh start "$name" >/dev/null 2>&1 ;;
 esac
 # A machine needs a while to come up again.

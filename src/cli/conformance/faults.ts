@@ -1,0 +1,44 @@
+import { nearestRun, scenarioNames } from './cluster';
+import type { Replay } from './cluster-replay';
+import { compareAftermaths, readJournal } from './journals';
+import type { ConformanceResult, JournalLine, RecordedLine } from './recording';
+
+/**
+ * Holds what the nodes log after each recorded fault against their recorded journals. A node's journal counts as two cases: the
+ * sequence of its memberships, quorum, fencing and resources, and the times from the fault to each membership and fencing.
+ */
+export async function runFaultConformance(data: string, options: { filter?: string } = {}): Promise<ConformanceResult> {
+  const cases: Case[] = [];
+  for (const name of scenarioNames(data, options.filter)) {
+    const { recorded, played } = await nearestRun(data, name);
+    cases.push(...casesOf(data, name, recorded, played));
+  }
+  const failures = cases.filter(({ detail }) => detail !== '');
+  return { area: 'faults', passed: cases.length - failures.length, total: cases.length, failures };
+}
+
+type Case = ConformanceResult['failures'][number];
+
+function* casesOf(data: string, name: string, recorded: readonly RecordedLine[], played: Replay): Generator<Case> {
+  let faults: number[] = [];
+  for (const saved of recorded) {
+    const { t, mark, fault, journal, nodes = [] } = saved;
+    if (mark !== undefined) faults = [];
+    if (fault !== undefined) faults.push(t);
+    const [first] = faults;
+    if (journal === undefined || first === undefined) continue;
+    const ours = faults.map((time) => played.faults.get(time) ?? time);
+    const during = (lines: readonly JournalLine[], from = first) =>
+      lines.filter((line) => line.t >= from && line.t <= from + t - first);
+    for (const node of nodes) {
+      const lines = readJournal(data, name, saved, node);
+      if (lines.length === 0) continue;
+      const problems = compareAftermaths(
+        { faults, lines: during(lines) },
+        { faults: ours, lines: during(played.journals.get(node) ?? [], ours[0]) },
+      );
+      for (const [what, list] of Object.entries(problems))
+        yield { id: `${name}:${journal} ${node} ${what}`, detail: list.join('\n') };
+    }
+  }
+}
