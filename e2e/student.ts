@@ -1,4 +1,4 @@
-import { expect, type Page } from '@playwright/test';
+import { type Browser, expect, type Page } from '@playwright/test';
 
 export type Language = 'ko' | 'en';
 
@@ -62,6 +62,33 @@ export class Student {
       )
       .toBe(true);
     return (await this.screen(machine)).slice(before.length);
+  }
+
+  /** Drags along the timeline, to a share of the way from its first moment to the last. */
+  async scrub(share: number): Promise<void> {
+    const { mouse } = this.page;
+    const box = await this.page.getByRole('slider', { name: 'Moment shown' }).boundingBox();
+    if (!box) throw new Error('there are no lanes');
+    await mouse.move(box.x + box.width - 12, box.y + 8);
+    await mouse.down();
+    await mouse.move(box.x + 50 + (box.width - 60) * share, box.y + 8, { steps: 4 });
+    await mouse.up();
+  }
+
+  /** Gives the run's link to somebody with a fresh profile, who must get a world with the same fingerprint. */
+  async share(browser: Browser): Promise<Student> {
+    const { page } = this;
+    await page.getByRole('button', { name: 'Pause' }).click();
+    await page.getByRole('button', { name: 'Copy link' }).click();
+    const said = page.locator('output.timeline-said');
+    await expect(said).toContainText('World');
+    const print = (await said.textContent())?.match(/[0-9a-f]{16}/)?.[0] ?? 'none';
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    const profile = await browser.newContext({ baseURL: page.url().replace(/#.*/, ''), viewport: page.viewportSize() });
+    const other = new Student(await profile.newPage());
+    await other.arrive('en', { address: link });
+    await expect(other.page.locator('output.timeline-said')).toContainText(`Played again to the byte. World ${print}`);
+    return other;
   }
 
   /** Verdict of a goal as the page shows it. */

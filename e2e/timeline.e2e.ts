@@ -4,16 +4,6 @@ import { Student } from './student';
 /** How many marks say that a machine is off. */
 const off = (page: Page, machine: string) => page.getByRole('tab', { name: machine }).locator('.state-off');
 
-/** Where the pointer has to go for a moment: a share of the way from the first to the last. */
-async function scrub(page: Page, share: number): Promise<void> {
-  const box = await page.getByRole('slider', { name: 'Moment shown' }).boundingBox();
-  if (!box) throw new Error('there are no lanes');
-  await page.mouse.move(box.x + box.width - 12, box.y + 8);
-  await page.mouse.down();
-  await page.mouse.move(box.x + 50 + (box.width - 60) * share, box.y + 8, { steps: 4 });
-  await page.mouse.up();
-}
-
 test('back to before a fault, another way from there, and the same world in a fresh profile', async ({
   page,
   browser,
@@ -31,11 +21,13 @@ test('back to before a fault, another way from there, and the same world in a fr
   await expect(off(page, 'node3')).toHaveCount(1);
 
   // The mouse shows the past, the keyboard the command before the fault.
-  await scrub(page, 0.1);
+  await student.scrub(0.1);
   await expect(off(page, 'node3')).toHaveCount(0);
   await page.getByRole('slider', { name: 'Moment shown' }).press('End');
   await expect(off(page, 'node3')).toHaveCount(1);
   await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.locator('.timeline-chosen')).toContainText('power off');
   await page.keyboard.press('ArrowLeft');
   await expect(page.locator('.timeline-chosen')).toContainText('echo one > /root/note');
   await expect(off(page, 'node3')).toHaveCount(0);
@@ -44,18 +36,8 @@ test('back to before a fault, another way from there, and the same world in a fr
   await expect(page.locator('.lanes-other')).toBeVisible();
   await student.sit('node1');
   expect(await student.type('cat /root/note', 'node1')).toContain('one');
-  await page.getByRole('button', { name: 'Pause' }).click();
-  await page.getByRole('button', { name: 'Copy link' }).click();
-  const said = page.locator('output.timeline-said');
-  await expect(said).toContainText('World');
-  const print = (await said.textContent())?.match(/[0-9a-f]{16}/)?.[0] ?? 'none';
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-
-  const stranger = await browser.newContext({ baseURL: page.url().replace(/#.*/, ''), viewport: page.viewportSize() });
-  const other = new Student(await stranger.newPage());
-  await other.arrive('en', { address: link });
-  await expect(other.page.locator('output.timeline-said')).toContainText(`Played again to the byte. World ${print}`);
+  const other = await student.share(browser);
   await other.sit('node1');
   expect(await other.type('cat /root/note', 'node1')).toContain('one');
-  await stranger.close();
+  await other.page.context().close();
 });

@@ -38,6 +38,19 @@ export function nodeState(machine: Machine, belief: ClusterBelief): MachineState
   return 'member';
 }
 
+/** Whether a partition with quorum has lost a machine and hasn't managed to fence it yet: whether it is off, nobody there knows. */
+export function isUnclean(world: World, { hostname, pacemaker: own }: Machine): boolean {
+  const names = own ? [own.nodeName] : [hostname, hostname.replace(/\..*/, '')];
+  return Object.values(world.machines).some(({ power, pacemaker }) => {
+    if (power !== 'running' || !pacemaker?.cib || !pacemaker.controller.quorate) return false;
+    const last = pacemaker.fencing.findLast(({ target, action }) => action !== 'on' && names.includes(target));
+    if (!last || last.state === 'success') return false;
+    const { crmd, expected } =
+      child(child(pacemaker.cib, 'status'), 'node_state', 'uname', last.target)?.attributes ?? {};
+    return crmd !== 'online' && expected !== 'down';
+  });
+}
+
 function nodeName(corosync: CorosyncState, id: number): string {
   const node = corosync.settings.nodes.find(({ nodeId }) => nodeId === id);
   return node?.name ?? String(id);

@@ -62,6 +62,7 @@ describe('a fault', () => {
   it.each<[Fault, string]>([
     [{ kind: 'power', machine: 'nosuch', action: 'off' }, 'there is no machine nosuch'],
     [{ kind: 'cable', machine: 'node1', nic: 'eth9', plugged: true }, 'node1 has no NIC eth9'],
+    [{ kind: 'link', from: 'node1', to: 'node1', cut: true }, 'there is no link from node1 to itself'],
     [{ kind: 'split', network: 'nosuch', island: ['node1'] }, 'there is no network nosuch'],
     [{ kind: 'process', machine: 'node1', name: 'corosync', action: 'kill' }, 'no process corosync runs on node1'],
     [{ kind: 'disk', machine: 'node1', action: 'fill', path: '/proc' }, 'node1 has no disk at /proc'],

@@ -63,6 +63,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     look: ({ strand, time }) => done(() => engine.look(strand, time))(),
     fork: done(() => engine.fork()),
     courses: async () => engine.timeline.courses(engine.world),
+    glance: async ({ strand, time }) => (await import('./glance')).glanceAt(engine, strand, time),
     share: async () => (await import('./shared-run')).shareRun(engine),
     replay: async ({ run }) => (await import('./shared-run')).openRun(engine, run, factory),
     reset: done(() => engine.reset()),

@@ -4,7 +4,7 @@ import { familyLoader } from '../simulation/families';
 import type { Machine } from '../world/machine';
 import type { Network } from '../world/network';
 import type { World } from '../world/world';
-import { beliefOf, nodeState } from './belief';
+import { beliefOf, isUnclean, nodeState } from './belief';
 import type { DiskView } from './disk-view';
 import type { disksOf } from './disks';
 import type { resourcesOf } from './resources';
@@ -130,12 +130,13 @@ function mapValues<A, B>(record: Record<string, A>, map: (value: A) => B): Recor
 
 function viewOf(world: World, machine: Machine): MachineView {
   const cluster = machine.power === 'running' ? beliefOf(world, machine) : null;
+  const state = NOT_RUNNING[machine.power] ?? (cluster ? nodeState(machine, cluster) : 'running');
   return {
     name: machine.name,
     kind: machine.kind,
     hostname: machine.hostname,
     power: machine.power,
-    state: NOT_RUNNING[machine.power] ?? (cluster ? nodeState(machine, cluster) : 'running'),
+    state: isUnclean(world, machine) ? 'unclean' : state,
     nics: machine.network.nics.map(nicView),
     cluster,
   };

@@ -5,7 +5,7 @@ import type { Offer } from '../shell/tty';
 import type { HistoryEntry } from '../world/history';
 import type { Millis } from '../world/time';
 import type { ExamResult, Hint, Language } from './ports';
-import type { Speed, StrandName, ViewDiff } from './view';
+import type { PublicView, Speed, StrandName, ViewDiff } from './view';
 
 /**
  * What the page and the engine say to each other. Requests have an answer; notices have none. Everything is plain data
@@ -33,6 +33,8 @@ export interface Requests {
   /** Makes the moment that is looked at the present; the future that was stays beside it. */
   fork: { params: null; answer: null };
   courses: { params: null; answer: Courses };
+  /** The cluster at a moment that isn't shown; without a time, at the end of its course. */
+  glance: { params: { strand: StrandName; time: Millis | null }; answer: Glance };
   /** The way to the present world as text, for a link. */
   share: { params: null; answer: SharedRun };
   /** Plays such a way again, and puts its world in place. */
@@ -93,6 +95,10 @@ export interface Courses {
   readonly other: Course | null;
 }
 
+export interface Glance extends Pick<PublicView, 'machines' | 'resources'> {
+  readonly time: Millis;
+}
+
 export interface SharedRun {
   readonly run: string;
   /** A fingerprint of the world that it leads to. */
@@ -151,6 +157,7 @@ const QUESTIONS: readonly RequestName[] = [
   'export',
   'look',
   'courses',
+  'glance',
   'share',
 ];
 

@@ -51,7 +51,7 @@ const link = z
   );
 
 /** No packet between these machines and the others. */
-const split = z.strictObject({ kind: z.literal('split'), network, island: z.array(machine) });
+const split = z.strictObject({ kind: z.literal('split'), network, island: z.array(machine).check(z.minLength(1)) });
 
 /** A signal for the processes of a name (`corosync`, `pacemaker-controld`), or for those that a resource runs. */
 const process = z

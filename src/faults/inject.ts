@@ -1,3 +1,4 @@
+import { record } from '../kernel/history';
 import { crash, powerOff, powerOn, requestShutdown, reset, resume, stall } from '../machine/power';
 import { addFault, cutBetween, removeFault, removeFaults } from '../network/faults';
 import { setCable } from '../network/links';
@@ -23,6 +24,7 @@ export function injectFault(world: World, fault: Fault): string | null {
     case 'cable':
       return changeCable(world, fault);
     case 'link':
+      if (fault.from === fault.to) return `there is no link from ${fault.from} to itself`;
       changeLink(world, fault);
       return null;
     case 'split':
@@ -30,8 +32,11 @@ export function injectFault(world: World, fault: Fault): string | null {
       return null;
     case 'process':
       return signalProcesses(world, fault);
-    case 'disk':
-      return changeDisk(world, fault);
+    case 'disk': {
+      const problem = changeDisk(world, fault);
+      if (problem === null) record(world, 'fault.disk', fault.machine, { action: fault.action });
+      return problem;
+    }
     case 'fence':
       changeFencing(world, fault);
       return null;
@@ -120,6 +125,7 @@ function split(world: World, { network, island }: FaultOf<'split'>): void {
 function changeFencing(world: World, { machine: name, state }: FaultOf<'fence'>): void {
   const machine = world.machines[name];
   if (!machine) return;
+  record(world, 'fault.fence', name, { state });
   if (state === 'works') delete machine.powerControl;
   else machine.powerControl = state;
 }

@@ -1,3 +1,4 @@
+import { record } from '../kernel/history';
 import { processName } from '../machine/systemd/processes';
 import { killProcess } from '../machine/units';
 import type { Machine } from '../world/machine';
@@ -16,6 +17,10 @@ export function signalProcesses(world: World, fault: FaultOf<'process'>): string
   const found = fault.name === undefined ? ofResource(machine, fault.resource ?? '') : named(machine, [fault.name]);
   const what = fault.name ?? `of ${fault.resource}`;
   if (found.length === 0) return `no process ${what} runs on ${machine.name}`;
+  record(world, 'fault.process', machine.name, {
+    what: fault.name ?? fault.resource ?? '',
+    signal: SIGNALS[fault.action],
+  });
   for (const { pid } of found) killProcess(world, machine.name, pid, SIGNALS[fault.action]);
   return null;
 }

@@ -51,6 +51,8 @@ export class Runtime {
 
   /** Records what the running task begins to do: the cause of all that it and its children do from now on. */
   begin(kind: string, machine: string, facts: Parameters<typeof record>[3]): void {
+    // It doesn't follow from what the task did before.
+    if (this.tasks.current) this.tasks.current.cause = null;
     const id = this.transact((world) => record(world, kind, machine, facts));
     if (this.tasks.current) this.tasks.current.cause = id;
   }

@@ -1,46 +1,11 @@
 import { lazy, Suspense, useRef, useState } from 'react';
-import type { PublicView } from '../../engine/view';
 import { useMessages } from '../messages';
-import type { Messages } from '../messages/en';
-import { act } from '../state/actions';
-import { clusterNetwork } from '../state/cluster';
+import { usePredictions } from '../state/predictions';
 import { useSession } from '../state/session';
 import { BoltIcon } from './icons';
-import type { MenuItem } from './PopupMenu';
 
 const FaultBench = lazy(() => import('../faults/FaultBench'));
-
-/** What the palette can break with one line. */
-export function faultItems(view: PublicView, words: Messages): MenuItem[] {
-  const network = clusterNetwork(view);
-  const guests = Object.values(view.machines).filter(({ kind }) => kind === 'guest');
-  const half = guests.slice(0, Math.floor(guests.length / 2)).map(({ name }) => name);
-  const running = guests.filter(({ power }) => power === 'running');
-  const items: MenuItem[] = running.map((machine, index) => ({
-    label: words.faults.powerOff(machine.name),
-    danger: true,
-    act: () => act.power(machine.name, 'off'),
-    ...(index === 0 && { heading: words.power.off }),
-  }));
-  items.push(
-    ...running.map((machine, index) => ({
-      label: words.faults.crash(machine.name),
-      danger: true,
-      act: () => act.power(machine.name, 'crash'),
-      ...(index === 0 && { heading: words.power.crash }),
-    })),
-  );
-  if (network) {
-    items.push({
-      heading: network,
-      label: words.faults.split,
-      note: words.faults.splitHint(half.join(', ')),
-      act: () => act.fault({ kind: 'split', network, island: half }),
-    });
-  }
-  items.push({ label: words.faults.heal, act: () => act.fault({ kind: 'heal' }) });
-  return items;
-}
+const Prediction = lazy(() => import('../faults/Prediction'));
 
 /** Opens the fault bench, which stays open while the cluster is looked at. */
 export function FaultMenu() {
@@ -52,9 +17,14 @@ export function FaultMenu() {
     setAt(null);
     button.current?.focus();
   };
+  const asked = usePredictions((predictions) => predictions.open);
+  const below = () => {
+    const { left = 0, bottom = 0 } = button.current?.getBoundingClientRect() ?? {};
+    return { x: left, y: bottom + 4 };
+  };
   const open = () => {
-    const box = button.current?.getBoundingClientRect();
-    if (box) setAt({ x: box.left, y: box.bottom + 4 });
+    if (asked) usePredictions.setState({ open: null });
+    setAt(below());
   };
   return (
     <>
@@ -66,13 +36,19 @@ export function FaultMenu() {
         aria-expanded={at !== null}
         aria-label={words.faults.menu}
         title={faults > 0 ? words.faults.inForce(faults) : words.faults.none}
-        onClick={() => (at ? close() : open())}
+        onClick={() => (at && !asked ? close() : open())}
       >
         <BoltIcon />
         <span className="wide-only">{words.faults.menu}</span>
         {faults > 0 && <span className="count-badge">{faults}</span>}
       </button>
-      <Suspense>{at && <FaultBench at={at} close={close} />}</Suspense>
+      <Suspense>
+        {asked ? (
+          <Prediction key={asked.number} fault={asked.fault} at={below()} />
+        ) : (
+          at && <FaultBench at={at} close={close} />
+        )}
+      </Suspense>
     </>
   );
 }

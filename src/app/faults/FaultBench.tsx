@@ -1,57 +1,34 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { createPortal } from 'react-dom';
+import { type ReactNode, useState } from 'react';
 import type { FaultRequest } from '../../engine/protocol';
 import { dangerWords, presetWords } from '../../faults/words';
-import { useMessages } from '../messages';
 import { act } from '../state/actions';
 import { clusterNetwork } from '../state/cluster';
+import { usePredictions } from '../state/predictions';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
+import { Sheet, type SheetPlace } from './Sheet';
 import { type FaultWords, faultWords } from './words';
-import './faults.css';
 
 const DAY_MS = 86_400_000;
-const DAEMONS = ['corosync', 'pacemakerd'] as const;
+const DAEMONS = ['corosync', 'pacemakerd', 'pacemaker-controld'] as const;
+/** Agents whose resources are processes. */
+const SERVERS = /^(systemd|service):|:(apache|nginx)$/;
 
-/** Everything that can be broken, what is broken now, and how to mend it. The cluster stays in sight beside it. */
-export default function FaultBench({ at, close }: { at: { x: number; y: number }; close: () => void }) {
-  const page = useMessages();
+/** Everything that can be broken, what is broken now, and how to mend it. */
+export default function FaultBench({ at, close }: { at: SheetPlace; close: () => void }) {
   const words = faultWords(useSettings((settings) => settings.language));
-  const panel = useRef<HTMLElement>(null);
-  useEffect(() => panel.current?.focus(), []);
-  return createPortal(
-    <section
-      className="fault-bench"
-      role="dialog"
-      aria-label={words.title}
-      tabIndex={-1}
-      ref={panel}
-      style={{ top: at.y, left: besidePicture(at.x) }}
-      onKeyDown={(event) => event.key === 'Escape' && close()}
-    >
-      <header>
-        <h2>{words.title}</h2>
-        <button type="button" className="icon-button" aria-label={page.app.close} onClick={close}>
-          <svg viewBox="0 0 16 16" aria-hidden="true">
-            <path d="M4 4l8 8M12 4l-8 8" />
-          </svg>
-        </button>
-      </header>
-      <Dangers />
-      <Broken words={words} />
+  const asking = usePredictions((predictions) => predictions.asking);
+  return (
+    <Sheet title={words.title} at={at} close={close}>
+      <label>
+        <input type="checkbox" checked={asking} onChange={() => usePredictions.setState({ asking: !asking })} />
+        {words.askFirst}
+      </label>
       <ByHand words={words} />
-    </section>,
-    document.body,
+      {/* Below the buttons, which would else move away under the pointer. */}
+      <Broken words={words} />
+    </Sheet>
   );
-}
-
-const WIDTH = 400;
-
-/** As near to the button as leaves the picture in sight, where there is room for both. */
-function besidePicture(x: number): number {
-  const picture = document.querySelector('.picture-box')?.getBoundingClientRect().left ?? 0;
-  const end = picture > WIDTH ? picture : innerWidth;
-  return Math.max(4, Math.min(x, end - WIDTH));
 }
 
 /** What a cluster exists to prevent, said while it is so. */
@@ -102,7 +79,14 @@ function ByHand({ words }: { words: FaultWords }) {
   const [chosen, choose] = useState<string | null>(null);
   const [other, chooseOther] = useState('');
   const machine = chosen !== null && names.includes(chosen) ? chosen : (names[0] ?? '');
-  const network = clusterNetwork(view) ?? undefined;
+  const [chosenNetwork, chooseNetwork] = useState('');
+  const network = chosenNetwork in view.networks ? chosenNetwork : (clusterNetwork(view) ?? undefined);
+  const [refused, setRefused] = useState(false);
+  const make = async (fault: FaultRequest) => setRefused((await act.fault(fault)) === 'refused');
+  const servers = Object.values(view.resources).filter(
+    ({ kind, agent, places }) =>
+      kind === 'primitive' && SERVERS.test(agent ?? '') && places.some((place) => place.machine === machine),
+  );
   const link = {
     kind: 'link',
     network,
@@ -111,7 +95,7 @@ function ByHand({ words }: { words: FaultWords }) {
   } as const;
   const items = <Kind extends string>(options: readonly (readonly [Kind, FaultRequest])[]) =>
     options.map(([label, fault]) => (
-      <button type="button" key={label} onClick={() => act.fault(fault)}>
+      <button type="button" key={label} onClick={() => make(fault)}>
         {label}
       </button>
     ));
@@ -134,11 +118,10 @@ function ByHand({ words }: { words: FaultWords }) {
             key={preset}
             title={text[language].what}
             onClick={() =>
-              act.fault({
+              make({
                 kind: 'preset',
                 preset: preset as keyof typeof presetWords,
-                machine,
-                ...(preset === 'random' && { seed: Math.floor(Date.now() / DAY_MS) }),
+                ...(preset === 'random' ? { seed: Math.floor(Date.now() / DAY_MS) } : { machine }),
               })
             }
           >
@@ -154,27 +137,37 @@ function ByHand({ words }: { words: FaultWords }) {
         ])}
       </Group>
       <Group title={words.groups.processes}>
-        {items(
-          DAEMONS.flatMap((name) => [
-            [words.kill(name), { kind: 'process', machine, name, action: 'kill' }] as const,
-            [words.stop(name), { kind: 'process', machine, name, action: 'stop' }] as const,
-          ]),
-        )}
+        {items([
+          ...DAEMONS.map((name) => [words.kill(name), { kind: 'process', machine, name, action: 'kill' }] as const),
+          [words.stop('corosync'), { kind: 'process', machine, name: 'corosync', action: 'stop' }],
+        ])}
+        {items(servers.map(({ id }) => [words.kill(id), { kind: 'process', machine, resource: id, action: 'kill' }]))}
       </Group>
       <Group
         title={words.groups.link}
         choice={
-          <label>
-            {words.towards}{' '}
-            <select value={other} onChange={(event) => chooseOther(event.target.value)}>
-              <option value="">{words.others}</option>
-              {names
-                .filter((name) => name !== machine)
-                .map((name) => (
-                  <option key={name}>{name}</option>
-                ))}
-            </select>
-          </label>
+          <>
+            <select
+              aria-label={words.groups.link}
+              value={network}
+              onChange={(event) => chooseNetwork(event.target.value)}
+            >
+              {Object.keys(view.networks).map((name) => (
+                <option key={name}>{name}</option>
+              ))}
+            </select>{' '}
+            <label>
+              {words.towards}{' '}
+              <select value={other} onChange={(event) => chooseOther(event.target.value)}>
+                <option value="">{words.others}</option>
+                {names
+                  .filter((name) => name !== machine)
+                  .map((name) => (
+                    <option key={name}>{name}</option>
+                  ))}
+              </select>
+            </label>
+          </>
         }
       >
         {items([
@@ -197,6 +190,11 @@ function ByHand({ words }: { words: FaultWords }) {
           [words.hangs, { kind: 'fence', machine, state: 'hangs' }],
         ])}
       </Group>
+      {refused && (
+        <p className="fault-danger" role="alert">
+          {words.refused}
+        </p>
+      )}
     </>
   );
 }

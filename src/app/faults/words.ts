@@ -1,16 +1,21 @@
 import type { FaultRequest } from '../../engine/protocol';
+import { presetWords } from '../../faults/words';
 
 type Action = 'power' | 'processes' | 'disk' | 'link' | 'fence';
 
 const en = {
   title: 'Faults',
+  askFirst: 'Ask me first what will happen',
+  refused: 'Nothing has changed: that is not running on this machine.',
+  restart: 'Restart',
+  shutdown: 'Shut down',
   broken: 'Broken now',
   before: 'This was broken before the exam began, and the lab does not ask for it:',
   mend: 'Mend',
   mendAll: 'Mend everything',
   presets: 'Ready-made',
   on: 'Machine',
-  towards: 'and',
+  towards: 'towards',
   others: 'all others',
   groups: {
     power: 'Machine',
@@ -41,6 +46,10 @@ export type FaultWords = typeof en;
 
 const ko: FaultWords = {
   title: '장애',
+  askFirst: '장애를 일으키기 전에 결과 예측하기',
+  refused: '바뀐 것이 없습니다. 이 머신에서 실행 중이 아닙니다.',
+  restart: '재시작',
+  shutdown: '종료',
   broken: '지금 고장 난 것',
   before: '시험을 시작하기 전부터 고장 나 있던 것입니다. 실습에서 요구한 고장이 아닙니다.',
   mend: '복구',
@@ -72,7 +81,7 @@ const ko: FaultWords = {
 function describe(fault: FaultRequest, words: FaultWords): string {
   switch (fault.kind) {
     case 'link':
-      return `${fault.from} – ${fault.to ?? words.everyone}${fault.network === undefined ? '' : ` (${fault.network})`}`;
+      return `${fault.from} ${fault.oneWay ? '→' : '–'} ${fault.to ?? words.everyone}${fault.network === undefined ? '' : ` (${fault.network})`}`;
     case 'cable':
       return `${fault.machine} ${fault.nic}`;
     case 'process':
@@ -88,6 +97,29 @@ function describe(fault: FaultRequest, words: FaultWords): string {
     case 'preset':
     case 'heal':
       return words.mendAll;
+  }
+}
+
+/** A fault that is about to be made. */
+export function faultText(fault: FaultRequest, language: 'ko' | 'en'): string {
+  const words = faultWords(language);
+  switch (fault.kind) {
+    case 'preset':
+      return [(fault.preset !== 'halves' && fault.machine) || [], presetWords[fault.preset][language].name]
+        .flat()
+        .join(': ');
+    case 'power': {
+      const action = (['off', 'crash', 'freeze', 'shutdown'] as const).find((each) => each === fault.action);
+      return `${fault.machine}: ${words[action ?? 'restart']}`;
+    }
+    case 'process':
+      return `${fault.machine}: ${words[fault.action === 'kill' ? 'kill' : 'stop'](fault.name ?? fault.resource ?? '')}`;
+    case 'disk':
+      return `${describe(fault, words)}: ${fault.action === 'fill' ? words.fill : words.slow}`;
+    case 'fence':
+      return `${describe(fault, words)}: ${fault.state === 'fails' ? words.fails : words.hangs}`;
+    default:
+      return `${describe(fault, words)}: ${words[(['loss', 'delay', 'flap'] as const).find((how) => how in fault) ?? 'cut']}`;
   }
 }
 

@@ -1,4 +1,3 @@
-import { faultItems } from '../bar/FaultMenu';
 import { choosePreset, resetLayout } from '../dock/presets';
 import type { Messages } from '../messages/en';
 import { act } from '../state/actions';
@@ -6,6 +5,7 @@ import { askReset } from '../state/questions';
 import { type Session, useSession } from '../state/session';
 import { type Preset, useSettings } from '../state/settings';
 import { exportWorld, importWorld } from '../state/transfer';
+import { faultItems } from './faults';
 
 export interface Command {
   readonly label: string;

@@ -190,14 +190,15 @@ function Drawing(props: {
       explainQuorum: () => useSession.setState({ selection: { kind: 'quorum' } }),
       openTerminal: act.showTerminal,
       powerMenu: (machine, at) => setMenu({ machine, ...at }),
-      toggleLink: ({ network, from, to, state }) => {
-        const link = { kind: 'link', network, from: from.machine.name, to: to.machine.name } as const;
-        act.fault({ ...link, cut: state !== 'cut' });
-        tell(state === 'cut' ? null : link);
+      toggleLink: async ({ network, from, to, repairs }, oneWay) => {
+        const link = { kind: 'link', network, from: from.machine.name, to: to.machine.name, oneWay } as const;
+        for (const repair of repairs) await act.fault(repair);
+        const isCut = repairs.length === 0 && (await act.fault({ ...link, cut: true })) === 'done';
+        tell(isCut ? link : null);
       },
-      toggleCable: ({ machine, nic, network, state }) => {
-        act.fault({ kind: 'cable', machine, nic, plugged: state === 'unplugged' });
-        tell(state === 'unplugged' ? null : { kind: 'cable', machine, nic, network });
+      toggleCable: async ({ machine, nic, network, state }) => {
+        const done = await act.fault({ kind: 'cable', machine, nic, plugged: state === 'unplugged' });
+        tell(state === 'unplugged' || done !== 'done' ? null : { kind: 'cable', machine, nic, network });
       },
     };
     drawPicture(svg.current, scene, {

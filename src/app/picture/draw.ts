@@ -94,14 +94,16 @@ function drawLinks(parent: Group<unknown>, links: readonly Link[], options: Draw
   entered.append('path').attr('class', 'link-target');
   entered.append('path').attr('class', 'link-cut').attr('d', 'M-5 -5L5 5M5 -5L-5 5');
   const all = entered.merge(groups).attr('class', ({ state }) => `link link-${state}`);
-  button(all, (_event, link) => actions.toggleLink(link));
+  button(all, (event, link) => actions.toggleLink(link, event.shiftKey));
   const label = (link: Link) =>
-    (link.state === 'cut' ? words.picture.healLink : words.picture.cutLink)(
+    (link.repairs.length > 0 ? words.picture.healLink : words.picture.cutLink)(
       link.from.machine.name,
       link.to.machine.name,
     );
   all.attr('aria-label', label);
-  all.select('title').text(label);
+  all
+    .select('title')
+    .text((link) => (link.repairs.length > 0 ? label(link) : `${label(link)}\n${words.picture.oneWay}`));
   for (const line of ['.link-line', '.link-target']) {
     all.select<SVGPathElement>(line).transition().duration(duration(options)).attr('d', linkPath);
   }

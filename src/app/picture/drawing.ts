@@ -14,7 +14,7 @@ export interface PictureActions {
   explainQuorum(): void;
   openTerminal(machine: string): void;
   powerMenu(machine: string, at: { x: number; y: number }): void;
-  toggleLink(link: Link): void;
+  toggleLink(link: Link, oneWay: boolean): void;
   toggleCable(plug: Plug): void;
 }
 
@@ -37,7 +37,10 @@ export function layer(root: Selection<SVGSVGElement, unknown, null, undefined>, 
 export const duration = ({ still }: DrawOptions): number => (still ? 0 : MOVE_MS);
 
 /** Makes a drawn thing a button for the mouse and the keyboard. */
-export function button<Datum>(group: Group<Datum>, act: (event: Event, datum: Datum) => void): void {
+export function button<Datum>(
+  group: Group<Datum>,
+  act: (event: MouseEvent | KeyboardEvent, datum: Datum) => void,
+): void {
   group
     .attr('role', 'button')
     .attr('tabindex', 0)

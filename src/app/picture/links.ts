@@ -1,4 +1,5 @@
-import type { MachineView, PublicView } from '../../engine/view';
+import type { FaultView, MachineView, PublicView } from '../../engine/view';
+import type { Fault, FaultOf } from '../../faults/fault';
 import { clusterNetwork } from '../state/cluster';
 import type { Card } from './cards';
 import type { Point } from './point';
@@ -9,7 +10,10 @@ export interface Link {
   readonly network: string;
   readonly from: Card;
   readonly to: Card;
-  readonly state: 'up' | 'cut' | 'idle';
+  /** `poor`: packets are late, or some of them are lost. */
+  readonly state: 'up' | 'cut' | 'poor' | 'idle';
+  /** What would make it whole. */
+  readonly repairs: readonly Fault[];
   /** Its middle; away from the straight line where that would pass behind a card. */
   readonly middle: Point;
 }
@@ -20,23 +24,18 @@ const ALL_LINES = 5;
 export function linksOf(view: PublicView, cards: readonly Card[], height: number): Link[] {
   const network = clusterNetwork(view);
   if (!network) return [];
-  const isCut = (a: string, b: string) =>
-    view.faults.some(
-      (fault) =>
-        fault.verdict === 'drop' &&
-        (fault.network === null || fault.network === network) &&
-        ((matches(fault.from, a) && matches(fault.to, b)) || (matches(fault.from, b) && matches(fault.to, a))),
-    );
   const links: Link[] = [];
   for (const [index, from] of cards.entries()) {
     for (const to of cards.slice(index + 1)) {
       const [a, b] = [from.machine.name, to.machine.name];
       const carried = carries(from.machine, network) && carries(to.machine, network);
-      const state = isCut(a, b) ? 'cut' : carried ? 'up' : 'idle';
+      const faults = view.faults.filter((fault) => liesBetween(fault, network, a, b));
+      const repairs = view.repairs.filter((repair) => repair.kind === 'link' && liesBetween(repair, network, a, b));
+      const state = stateOf(faults, carried);
       const behind = cards.find((card) => card !== from && card !== to && isCrossed(card, from, to));
-      if (behind && state !== 'cut' && cards.length > ALL_LINES) continue;
+      if (behind && faults.length === 0 && cards.length > ALL_LINES) continue;
       const middle = behind ? around(behind, height) : { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-      links.push({ id: [a, b].sort().join(':'), network, from, to, state, middle });
+      links.push({ id: [a, b].sort().join(':'), network, from, to, state, repairs, middle });
     }
   }
   return links;
@@ -58,7 +57,16 @@ function isCrossed(card: Card, from: Point, to: Point): boolean {
   );
 }
 
-const matches = (pattern: string | null, name: string): boolean => pattern === null || pattern === name;
+function stateOf(faults: readonly FaultView[], carried: boolean): Link['state'] {
+  if (faults.some(({ verdict, flaps, now }) => verdict === 'drop' && !(flaps && now === 'pass'))) return 'cut';
+  if (faults.length > 0) return 'poor';
+  return carried ? 'up' : 'idle';
+}
+
+function liesBetween(fault: FaultView | FaultOf<'link'>, network: string, a: string, b: string): boolean {
+  const leads = (from: string, to: string) => (fault.from ?? from) === from && (fault.to ?? to) === to;
+  return (fault.network ?? network) === network && (leads(a, b) || leads(b, a));
+}
 
 function carries(machine: MachineView, network: string): boolean {
   return machine.nics.some((nic) => nic.network === network && nic.plugged && nic.up && nic.addresses.length > 0);

@@ -2,6 +2,7 @@ import type { FaultRequest, PowerAction } from '../../engine/protocol';
 import type { Speed } from '../../engine/view';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
+import { askFirst } from './predictions';
 import { useSession } from './session';
 
 /** Shows what the engine refused or failed to do. */
@@ -10,7 +11,14 @@ export function report(error: unknown): void {
   useSession.setState({ trouble: { kind: 'failure', message, detail: '' } });
 }
 
-const fault = (request: FaultRequest) => void engine().ask('fault', request).catch(report);
+/** Gives whether it could be done. */
+const inject = async (request: FaultRequest) => (await engine().ask('fault', request).catch(report)) === null;
+
+/** The same, unless the learner is asked first what will come of it. */
+async function fault(request: FaultRequest): Promise<'asked' | 'done' | 'refused'> {
+  if (askFirst(request, useSession.getState().view)) return 'asked';
+  return (await inject(request)) ? 'done' : 'refused';
+}
 
 /** Says that a world is being made until it is there. */
 function prepare(request: Promise<null>): void {
@@ -21,6 +29,7 @@ function prepare(request: Promise<null>): void {
 /** Everything that buttons, menus, keys and the palette can do to the simulation. */
 export const act = {
   fault,
+  inject,
   power: (machine: string, action: PowerAction) => fault({ kind: 'power', machine, action }),
   speed: (speed: Speed) => void engine().ask('speed', { speed }).catch(report),
   /** Pauses, or goes on at the speed there was. */

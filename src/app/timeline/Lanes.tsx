@@ -218,6 +218,7 @@ const SHAPES: Readonly<Record<Mark['sign'], string>> = {
   command: 'M-3 -4L2 0L-3 4',
   fence: 'M1.5 -6L-4 1H0L-1.5 6L4 -1H0Z',
   fault: 'M0 -5L5 0L0 5L-5 0Z',
+  members: 'M0 -3.5a3.5 3.5 0 1 0 .01 0Z',
   started: 'M-3.5 -4.5L4.5 0L-3.5 4.5Z',
   stopped: 'M-3.5 -3.5H3.5V3.5H-3.5Z',
   failed: 'M-4 -4L4 4M4 -4L-4 4',

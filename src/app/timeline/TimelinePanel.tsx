@@ -10,6 +10,7 @@ import { useSettings } from '../state/settings';
 import { type Range, zoomed } from './axis';
 import { Causes } from './Causes';
 import { EventList } from './EventList';
+import { Futures } from './Futures';
 import { Lanes } from './Lanes';
 import { lookAt } from './look';
 import { shareRun, useShared } from './share';
@@ -30,6 +31,7 @@ export function TimelinePanel() {
   const courses = useCourses();
   const course = useSession((session) => session.view.course);
   const [asList, setAsList] = useState(false);
+  const [comparing, setComparing] = useState(false);
   const [range, setRange] = useState<Range | null>(null);
   const [selected, setSelected] = useState<Selected | null>(null);
 
@@ -52,6 +54,16 @@ export function TimelinePanel() {
     <section className="timeline-panel" aria-label={page.landmarks.timeline}>
       <header className="timeline-head">
         <Present />
+        {!asList && courses?.other && (
+          <button
+            type="button"
+            className="bar-button"
+            aria-pressed={comparing}
+            onClick={() => setComparing(!comparing)}
+          >
+            {words.compare}
+          </button>
+        )}
         {!asList && (
           <span className="timeline-zoom">
             <button
@@ -89,6 +101,7 @@ export function TimelinePanel() {
         <EventList history={present?.history ?? []} />
       ) : (
         <div className="lanes-box">
+          {comparing && courses.other && <Futures />}
           <Lanes
             courses={courses}
             range={range}

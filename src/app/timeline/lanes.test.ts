@@ -30,7 +30,7 @@ test('a lane tells how its machine stood, when it was the DC, and what was done 
   ]);
   expect(node1?.dc).toEqual([{ from: 12, to: 40, state: true }]);
   // Who tells of it isn't where it happened, and two tell of one fencing.
-  expect(node1?.marks.map(({ sign }) => sign)).toEqual(['fence']);
+  expect(node1?.marks.map(({ sign }) => sign)).toEqual(['members', 'fence', 'fault']);
   expect(node2?.marks.map(({ sign }) => sign)).toEqual(['started']);
 });
 

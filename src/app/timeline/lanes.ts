@@ -11,7 +11,7 @@ export interface Span<S> {
 }
 
 /** What is drawn of an event: one shape and one colour each. */
-export type Sign = 'command' | 'fence' | 'fault' | 'started' | 'stopped' | 'failed' | 'promoted';
+export type Sign = 'command' | 'fence' | 'fault' | 'members' | 'started' | 'stopped' | 'failed' | 'promoted';
 
 export interface Mark {
   readonly entry: HistoryEntry;
@@ -31,6 +31,17 @@ const SIGNS: Readonly<Record<string, Sign>> = {
   'pacemaker.fencing': 'fence',
   'pacemaker.fenced': 'fence',
   'fault.injected': 'fault',
+  'fault.process': 'fault',
+  'fault.disk': 'fault',
+  'fault.fence': 'fault',
+  'power.off': 'fault',
+  'power.crash': 'fault',
+  'power.paused': 'fault',
+  'pacemaker.membership': 'members',
+  'quorum.lost': 'members',
+  'danger.two-partitions': 'failed',
+  'danger.active-twice': 'failed',
+  'danger.mounted-twice': 'failed',
   'link.unplugged': 'fault',
   'resource.started': 'started',
   'resource.stopped': 'stopped',

@@ -7,6 +7,9 @@ interface Look {
   readonly time: Millis | null;
 }
 
+/** The view follows the engine's answer within so long, also on a slow computer. */
+const SHOWN_MS = 1000;
+
 let wanted: Look | null = null;
 /** The last moment asked for, until it is shown. */
 let awaited: Look | null = null;
@@ -27,6 +30,9 @@ export async function lookAt(strand: StrandName, time: Millis | null): Promise<v
     }
   } finally {
     asking = false;
-    awaited = null;
+    const answered = awaited;
+    setTimeout(() => {
+      if (awaited === answered) awaited = null;
+    }, SHOWN_MS);
   }
 }

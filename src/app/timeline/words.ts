@@ -8,7 +8,7 @@ const CLUSTER_UNITS =
 
 const GOOD = /^(membership\.formed|quorum\.gained|pacemaker\.(dc|joined)|resource\.(started|promoted))$/;
 const BAD =
-  /^(power\.(off|crash)|quorum\.lost|token\.lost|unit\.failed|resource\.failed|fault\.injected|link\.(down|unplugged))$/;
+  /^(power\.(off|crash)|quorum\.lost|token\.lost|unit\.failed|resource\.failed|fault\.injected|danger\.\w+-\w+|link\.(down|unplugged))$/;
 
 /** Whether an entry is good news, bad news, or just news. */
 export function toneOf({ kind }: HistoryEntry): 'good' | 'bad' | 'plain' {
@@ -50,6 +50,7 @@ export function entryText(entry: HistoryEntry, language: Language): string {
     if (changes.length === 0) kind = 'pacemaker.probing';
     else facts.changes = changes.map((change) => changeText(String(change), language));
   }
+  if (kind === 'pacemaker.fenced' && facts.ok === false) kind = 'pacemaker.not-fenced';
   const pattern = eventWords[language][kind];
   if (pattern !== undefined) {
     return pattern

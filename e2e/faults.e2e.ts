@@ -1,0 +1,116 @@
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Page, test } from '@playwright/test';
+import { Student } from './student';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const islands = (page: Page) => page.locator('.hull-votes');
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function arrive(page: Page, lab: string): Promise<Student> {
+  const student = new Student(page);
+  await student.arrive('en', { lab });
+  await expect(islands(page)).toHaveCount(1);
+  return student;
+}
+
+async function wait(student: Student, seconds: number): Promise<void> {
+  await student.sit('node1');
+  await student.type(`sleep ${seconds}`, 'node1');
+}
+
+/** A line has no area: the pointer goes to its middle. */
+async function clickLine(page: Page, name: string): Promise<void> {
+  const line = button(page, name);
+  await expect(async () => {
+    const { x, y } = await line.locator('path.link-cut').evaluate((mark) => mark.getBoundingClientRect().toJSON());
+    await page.mouse.move(x + 5, y + 5);
+    expect(await line.evaluate((element) => element.matches(':hover'))).toBe(true);
+  }).toPass({ timeout: 15_000 });
+  await page.mouse.down();
+  await page.mouse.up();
+}
+
+/** Pairs of cards and islands' votes that lie on each other. */
+function overlaps(page: Page): Promise<number> {
+  return page.locator('.card-box, .hull-votes text, .plug-box').evaluateAll((parts) => {
+    const boxes = parts.map((part) => part.getBoundingClientRect());
+    const meet = (a: DOMRect, b: DOMRect) =>
+      a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    return boxes.flatMap((a, at) => boxes.slice(at + 1).filter((b) => meet(a, b))).length;
+  });
+}
+
+test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal and share', async ({ page, browser }) => {
+  const student = await arrive(page, 'fence-race');
+  const cut = 'Cut the link node1 – node2';
+  await clickLine(page, cut);
+  await page.locator('.picture-head').getByRole('button', { name: 'Undo' }).click();
+  await expect(button(page, cut)).toHaveCount(1);
+  await expect(page.locator('.mark-fault')).toHaveCount(0);
+
+  await wait(student, 600);
+  await clickLine(page, cut);
+  await wait(student, 120);
+  await expect(islands(page)).toHaveCount(2);
+  await expect(page.locator('.picture-panel').getByRole('alert').first()).toContainText('node1, node2');
+  await expect.poll(() => overlaps(page)).toBe(0);
+
+  await student.scrub(0.6);
+  await expect(islands(page)).toHaveCount(1);
+  await button(page, 'Go on from here').click();
+  await button(page, 'Compare').click();
+  await expect(page.locator('.futures .is-different').first()).toHaveText(/node1.*2\/2 votes.*1\/2 votes/);
+
+  await button(page, cut).press('Enter');
+  await wait(student, 20);
+  await expect(islands(page)).toHaveCount(2);
+  await button(page, 'Heal the link node1 – node2').press('Enter');
+  await wait(student, 20);
+  await expect(islands(page)).toHaveText(['quorate · 2/2 votes']);
+  await expect(page.locator('.picture-panel').getByRole('alert')).toHaveCount(0);
+
+  const other = await student.share(browser);
+  await expect(islands(other.page)).toHaveText(['quorate · 2/2 votes']);
+  await other.page.context().close();
+});
+
+test('a prediction is asked for, held against what happened, and kept', async ({ page }) => {
+  const student = await arrive(page, 'tie-breaker');
+  await button(page, 'Faults').click();
+  await page.getByLabel('Ask me first what will happen').check();
+  await page.getByRole('button', { name: /halves/i }).click();
+  const quorum = page.getByRole('group', { name: 'Who keeps quorum?' });
+  await quorum.getByLabel('node1').check();
+  await expect(page.locator('g.link-cut')).toHaveCount(0);
+  await button(page, 'Break it and see').click();
+  await button(page, 'Faster').click();
+  await expect(quorum).toContainText('Not so. It was: no node');
+  await expect(page.getByRole('dialog')).toContainText('quorum 0/1 · fencing 1/1 · the service 1/1');
+  await expect.poll(() => overlaps(page)).toBe(0);
+  expect((await new AxeBuilder({ page }).include('.fault-bench').analyze()).violations).toEqual([]);
+
+  await button(page, 'Why this quorum?').click();
+  await page.getByLabel('auto_tie_breaker').check();
+  await expect(page.locator('.quorum [role=status] .is-good')).toHaveCount(1);
+
+  await page.reload();
+  await student.prompt('node1');
+  await button(page, 'Faults').click();
+  await button(page, 'Mend everything').click();
+  await wait(student, 20);
+  await page.getByRole('button', { name: /isolate/i }).click();
+  for (const node of ['node2', 'node3', 'node4']) await quorum.getByLabel(node).check();
+  await button(page, 'Break it and see').click();
+  await wait(student, 70);
+  await expect(page.getByRole('dialog')).toContainText('quorum 1/2 · fencing 2/2 · the service 1/2');
+});
+
+test('a node that can’t be fenced is unclean until somebody confirms it', async ({ page }) => {
+  const student = await arrive(page, 'broken-fence');
+  const card = page.locator('.card[data-machine=node3]');
+  await expect(card).toHaveAttribute('data-state', 'unclean');
+  await student.sit('node1');
+  await student.type('pcs stonith confirm node3.example.com --force', 'node1');
+  await expect(card).toHaveAttribute('data-state', 'off');
+});
