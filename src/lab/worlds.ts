@@ -303,7 +303,7 @@ function agents(): World {
     'agents',
     [hypervisor, node],
     { lab: network('lab', 'br-lab', null, 'none', null) },
-    time + 3_300_000,
+    time + 3_360_000,
   );
 }
 

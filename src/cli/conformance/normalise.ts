@@ -25,6 +25,8 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['age on a heading', /\b\d+(min|s|ms) (\d+(s|ms) )?ago/g, '$AGE ago'],
   ['seconds since the boot in dmesg', /^\[ *\d+\.\d{6}\]/gm, '[$TIME]'],
   ['time and speed of dd', /( copied), [\d.e-]+ s, [\d.]+ [kMG]?B\/s/g, '$1, $TIME'],
+  ['clocks of the lock daemons', /\b((?:lvmlockd|dlm_controld)\[\d+\]:|daemon now|node \d+ M add) \d+/g, '$1 $TIME'],
+  ['time that GFS2 took for a journal', /(head lookup took) \d+ms/g, '$1 $TIME'],
   ['cpu time', /^( *CPU: ).*$/gm, '$1$TIME'],
   ['cpu time of a domain', /^(CPU time: +)[\d.]+s$/gm, '$1$TIME'],
   ['snapshot that is named by its second', /^(Domain snapshot | )\d{10}(?= created| +\$DATE)/gm, '$1$TIME'],
@@ -50,6 +52,8 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['ps columns of a process that an agent signals', /(signal \w+ to: \w+) +\d+ +\d+ +\d+ \d\d:\d\d/g, '$1 $PID'],
   ['pid that an agent names', /(apache PID |\(pid[ :])\d+/g, '$1$PID'],
   ['pid before a command line of pgrep -a', /^\d+( \/usr\/sbin\/)/gm, '$PID$1'],
+  ['pid of pvscan', /\bpvscan\[\d+\]/g, 'pvscan[$PID]'],
+  ['pids that pgrep gives of the lock daemons', /^\d+(?= (dlm_controld|lvmlockd) -)/gm, '$PID'],
   ['pid=', /pid=\d+/g, 'pid=$PID'],
   ['pid of a client of the fencer', /\b(stonith_admin|pacemaker-controld)\.\d+/g, '$1.$PID'],
   ['fd=', /fd=\d+/g, 'fd=$FD'],
@@ -81,6 +85,7 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['sizes of log files that find prints', /^(\S{10} \S+ \S+) \d+( \/\S+\.log)$/gm, '$1 $N$2'],
   // How often the ring was formed while the daemons came up one after the other.
   ['sequence of the ring', /\b(Ring ID:\s+\d+)\.[0-9a-f]+/g, '$1.$SEQ'],
+  ['the same, as dlm_tool has it', /\bring seq (\d+) \1\b/g, 'ring seq $SEQ'],
   // Random ids.
   ['WWN of a LUN', /6001405[0-9a-f]{25}/g, '$WWN'],
   ['made-up iSCSI name', /(:sn\.|debian:01:)[0-9a-f]{12}\b/g, '$1$HEX'],

@@ -1,4 +1,5 @@
 import { UNRECORDED_VIRSH } from './unrecorded-virsh';
+import { UNRECORDED_LVM } from './unrecorded-lvm';
 
 type Command = readonly [machine: string, command: string];
 
@@ -32,6 +33,7 @@ const MOUNT_COURSE_LV = `mount ${COURSE_LV} ${COURSE_DIRECTORY}`;
  */
 export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
   ...UNRECORDED_VIRSH,
+  ...UNRECORDED_LVM,
   'systemd_firewall:1': [['node2', DEMO_UNITS]],
 
   // The recorded system leaves 5.5 GB of its disk free, and runs no pcsd.
