@@ -21,6 +21,23 @@ const clone = (id: string, inside: string, meta: Record<string, string>): string
     .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
     .join('')}</meta_attributes>${inside}</clone>`;
 
+describe('an interleaved clone of a group that goes with another clone', () => {
+  it('has its later members where the first ones run', () => {
+    const interleave = { interleave: 'true' };
+    const { scores } = run({
+      resources:
+        dummy('x') +
+        clone('locks', dummy('dlm'), interleave) +
+        clone('disks', `<group id="g">${dummy('lv')}${dummy('fs')}</group>`, interleave),
+      constraints: together('disks', 'locks', 'INFINITY'),
+      history: Object.fromEntries(
+        ['node1', 'node2', 'node3'].map((node) => [node, ran('dlm', 'start') + ran('lv', 'start')]),
+      ),
+    });
+    expect(scores.filter((line) => /primitive_assign: fs:\d .*: 0$/.test(line))).toHaveLength(3);
+  });
+});
+
 describe('colocation sets', () => {
   const four = dummy('a') + dummy('b') + dummy('c') + dummy('d');
   const wishes = prefer('a', 'node1', 100) + prefer('b', 'node2', 100) + prefer('c', 'node3', 100);

@@ -160,7 +160,10 @@ function applyToClone(ws: WorkingSet, dependent: Resource, clone: Resource, colo
     colocation.dependent.clone?.interleave === true &&
     colocation.dependent.clone.nodeMax === clone.clone?.nodeMax;
   if (interleaved) {
-    const instance = compatibleInstance(ws, dependent, clone, Role.Unknown, false);
+    // A group's first member has chosen the instance for all of them.
+    const first =
+      dependent.parent?.variant === 'group' && dependent.parent.groupColocated && dependent.parent.children[0];
+    const instance = compatibleInstance(ws, first || dependent, clone, Role.Unknown, false);
     if (instance) applyColocation(ws, dependent, instance, colocation);
     else if (colocation.score >= INFINITY) finalAssign(ws, dependent, null, true);
     return;
