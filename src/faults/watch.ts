@@ -106,6 +106,8 @@ function activeTwice(world: World): Found[] {
   return Object.entries(world.watch?.active ?? {}).flatMap(([key, places]): Found[] => {
     if (places.length < 2) return [];
     const [, resource = ''] = key.split('\n');
+    // It may have been made a clone since it first started.
+    if (!places.some((name) => exclusiveIds(world.machines[name] as Machine).has(resource))) return [];
     const machines = places.filter((name) => isActive(world, name, resource, findAgent));
     return machines.length > 1 ? [{ kind: 'active-twice', what: resource, machines: [...machines].sort() }] : [];
   });
