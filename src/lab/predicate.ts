@@ -3,6 +3,7 @@ import { checkPassword } from '../machine/accounts';
 import { readFileIfThere } from '../machine/files';
 import type { World } from '../world/world';
 import { selectPaths } from '../xml/xpath';
+import { lvmFacts } from './lvm-facts';
 import { freeNames } from './names';
 import type { LabView } from './view';
 
@@ -53,6 +54,11 @@ function functions(present: () => World | null) {
       const target = present()?.machines[machine];
       return (target && readFileIfThere(target, path)) ?? '';
     }),
+    celFunc('lvm', [STRING], CelScalar.DYN, (name) => {
+      const world = present();
+      const machine = world?.machines[name];
+      return world && machine ? celInput(lvmFacts({ world, machine })) : null;
+    }),
     celFunc('cib', [STRING, STRING], BOOL, (machine, path) => {
       const cib = present()?.machines[machine]?.pacemaker?.cib;
       return cib != null && selectPaths(cib, path).length > 0;
@@ -62,7 +68,8 @@ function functions(present: () => World | null) {
 
 /**
  * Compiles a CEL expression over the view's fields. Besides CEL's own functions there are `password(machine, user, text)`:
- * whether that user's password is this text; `file(machine, path)`: a file's text, empty when there is none; and
+ * whether that user's password is this text; `file(machine, path)`: a file's text, empty when there is none;
+ * `lvm(machine)`: the volume groups that it finds (lvm-facts.ts); and
  * `cib(machine, xpath)`: whether anything in that machine's CIB fits. Throws PredicateError.
  */
 export function compilePredicate(source: string): Predicate {
