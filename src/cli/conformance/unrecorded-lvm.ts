@@ -57,6 +57,10 @@ export const UNRECORDED_LVM: Readonly<Record<string, readonly (readonly [machine
     PUSH,
     `crm_attribute -n maintenance-mode -v false; ${WAIT}`,
   ),
-  'cluster_gfs2:9': onNode1('parted -s /dev/sde mklabel gpt mkpart primary 0% 100% set 1 lvm on; pvcreate /dev/sde1'),
+  'cluster_gfs2:9': onNode1(
+    // What a scenario that was broken off has left active.
+    'umount -a -t xfs; vgchange -an; vgchange -ay vg_old vg_ha_lvm vg_httpd vg_nfs; vgchange -an vg_ha_lvm; mount /dev/vg_nfs/lv_nfs /mnt',
+    'parted -s /dev/sde mklabel gpt mkpart primary 0% 100% set 1 lvm on; pvcreate /dev/sde1',
+  ),
   'cluster_gfs2:17': onNode1(PUSH, WAIT),
 };

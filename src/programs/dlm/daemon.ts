@@ -1,6 +1,8 @@
 /** How dlm_controld begins and ends, under systemd or by itself. */
+import { schedule } from '../../kernel/events';
 import type { DaemonBehaviour } from '../../machine/daemon';
 import { exists, readFileIfThere } from '../../machine/files';
+import { loadModule } from '../../machine/modules';
 import type { ServiceBehaviour } from '../../machine/service';
 import { addProcess } from '../../machine/systemd/processes';
 import { serviceExited } from '../../machine/units';
@@ -12,6 +14,13 @@ import { type Given, optionList, readOptions, WrongCall } from '../kit/options';
 import { program } from '../kit/program';
 import { optionLines } from '../kit/usage';
 import { isNode, lose, reviewRing, ringOf, say } from './peers';
+
+declare module '../../kernel/events' {
+  interface EventMap {
+    /** The daemon's helper process notices that it is alone, and ends. */
+    'dlm.orphaned': { machine: string; pid: number };
+  }
+}
 
 export const UNIT = 'dlm.service';
 export const NAME = 'dlm_controld';
@@ -60,8 +69,12 @@ function end(world: World, machine: Machine, isKilled: boolean): void {
   for (const { name } of dlm.lockspaces) say(world, machine, `abandoned lockspace ${name}`);
   for (const node of isNode(machine) ? ringOf(world, machine) : [])
     if (node.name !== machine.name) lose(world, node, dlm.daemon.nodeId, !isKilled && dlm.lockspaces.length === 0);
-  for (const { pid, daemon } of Object.values(machine.processes))
-    if (daemon?.kind === NAME) delete machine.processes[pid];
+  if (runsAlone(machine)) {
+    delete machine.processes[dlm.daemon.pid];
+    const helper = Object.values(machine.processes).find(({ daemon }) => daemon?.kind === NAME);
+    if (helper)
+      schedule(world, 1, 'dlm.orphaned', { machine: machine.name, pid: helper.pid }, { machine: machine.name });
+  }
   delete dlm.daemon;
   resumeLockspaces(world, machine);
   reviewRing(world, machine);
@@ -84,6 +97,7 @@ export function loseCorosync(world: World, machine: Machine): void {
 
 export const service: ServiceBehaviour = {
   start(world, machine, pid) {
+    loadModule(world, machine, 'dlm');
     try {
       const words = machine.processes[pid]?.command.match(/\S+/g)?.slice(1) ?? [];
       if (begin(world, machine, pid, readOptions(words, options, getopt))) return { kind: 'starting', readyAfter: 100 };

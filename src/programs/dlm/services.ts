@@ -20,6 +20,9 @@ export const services: Services = {
       }
     },
     'fencer.notice': (world, { machine }) => reviewRing(world, world.machines[machine]),
+    'dlm.orphaned'(world, { machine, pid }) {
+      delete world.machines[machine]?.processes[pid];
+    },
     'dlm.fence'(world, { machine: name }) {
       const machine = world.machines[name];
       if (isNode(machine)) fenceFailed(world, machine);

@@ -1,7 +1,7 @@
 /** How many extents a command asks for, and where they are taken from. */
 import { extentsIn, freeAreas, freeExtents, type Group, volumeNamed } from '../../storage/lvm/metadata';
 import type { Area, LogicalVolume, PhysicalVolume, VolumeGroup } from '../../world/lvm';
-import { Misuse, Refusal, type Session } from './session';
+import { Failure, Misuse, type Session } from './session';
 import { readSize } from './sizes';
 
 export function memberAt(lvm: Session, { vg }: Group, path: string): PhysicalVolume | undefined {
@@ -14,7 +14,7 @@ export function spaceOn(lvm: Session, group: Group, paths: readonly string[]): A
   const { vg, devices } = group;
   const named = paths.map((path) => {
     const pv = memberAt(lvm, group, path);
-    if (!pv) throw new Refusal(`Physical Volume "${path}" not found in Volume Group "${vg.name}".`);
+    if (!pv) throw new Failure(`Physical Volume "${path}" not found in Volume Group "${vg.name}".`);
     return pv;
   });
   return (named.length > 0 ? [...new Set(named)] : vg.pvs)
@@ -68,7 +68,7 @@ export function append(segments: Area[], area: Area): void {
 /** Moves extents from free areas to the end of segments: right behind the last one, else on its PV, else in one piece where possible. */
 export function allocate(segments: Area[], wanted: number, space: readonly Area[]): void {
   if (extentsIn(space) < wanted)
-    throw new Refusal(`Insufficient free space: ${wanted} extents needed, but only ${extentsIn(space)} available`);
+    throw new Failure(`Insufficient free space: ${wanted} extents needed, but only ${extentsIn(space)} available`);
   for (let left = wanted; left > 0; ) {
     const last = segments.at(-1);
     const free = space.filter(({ extents }) => extents > 0);

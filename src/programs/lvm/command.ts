@@ -12,7 +12,7 @@ import { optionLines } from '../kit/usage';
 import { at } from '../storage/access';
 import { reportFindings } from './findings';
 import { lockdProcess, lvmLockspaces } from './lockd';
-import { FAILED, Misuse, Refusal, Session } from './session';
+import { FAILED, Failure, Misuse, Session } from './session';
 import { settingProblems } from './settings';
 import { readSize } from './sizes';
 
@@ -142,7 +142,7 @@ function overrides(given: Given): Section {
 async function reachDisks(lvm: Session): Promise<void> {
   const { process, config } = lvm;
   if (process.credentials.uid !== 0)
-    throw new Refusal(
+    throw new Failure(
       'WARNING: Running as a non-root user. Functionality may be unavailable.',
       '/run/lock/lvm/P_global:aux: open failed: Permission denied',
     );
@@ -182,7 +182,7 @@ export async function runCommand(
     await command.run(lvm);
     return await end(lvm.status);
   } catch (error) {
-    if (error instanceof Refusal) return end(FAILED, indented(error.lines));
+    if (error instanceof Failure) return end(FAILED, indented(error.lines));
     if (error instanceof ConfigError) return end(NOT_STARTED, `${error.message}\n`);
     if (error instanceof FileError) return end(FAILED, `  ${error.path}: open failed: ${errorText[error.code]}\n`);
     if (!(error instanceof Misuse)) throw error;

@@ -9,10 +9,9 @@ import { removeDevices } from '../../storage/udev';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
 import { type Given, optionList } from '../kit/options';
-import { program } from '../kit/program';
+import { Refusal, tool } from '../kit/refusal';
 import { type Column, tableLines } from '../kit/table';
 import { lvm as style } from '../kit/table-styles';
-import { Refusal } from './session';
 import { SECTOR } from './sizes';
 
 const USAGE = `Usage:
@@ -28,6 +27,8 @@ dmsetup
 \tversion
 `;
 const VERSION = 'Library version:   1.02.185 (2022-05-18)\nDriver version:    4.47.0\n';
+
+const failed = (...lines: string[]) => new Refusal([...lines, 'Command failed.'].join('\n'));
 
 function numbers(machine: Machine, name: string, between = ':'): string {
   const device = deviceNamed(machine, name);
@@ -125,9 +126,9 @@ function run(process: Process, given: Given): string[] {
   const [verb = '', ...names] = given.operands;
   if (verb === 'version' || verb === 'help') return [(verb === 'help' ? USAGE : VERSION).trimEnd()];
   if (!USAGE.split('\t').some((form) => form.split(/\s/)[0] === verb))
-    throw new Refusal('Unknown command.', USAGE.trimEnd());
+    throw failed('Unknown command.', USAGE.trimEnd());
   if (process.credentials.uid !== 0)
-    throw new Refusal(
+    throw failed(
       '/dev/mapper/control: open failed: Permission denied',
       'Failure to communicate with kernel device-mapper driver.',
     );
@@ -137,18 +138,18 @@ function run(process: Process, given: Given): string[] {
   const named = names.map((name) => {
     const device = all.find(({ mapping }) => mapping === (findDevice(machine, name)?.mapping ?? name));
     if (device) return device;
-    throw new Refusal(
+    throw failed(
       verb === 'info'
         ? 'Device does not exist.'
         : `device-mapper: ${verb} ioctl on ${name}  failed: No such device or address`,
     );
   });
-  if (verb === 'remove' && named.length === 0) throw new Refusal('No device specified.');
+  if (verb === 'remove' && named.length === 0) throw failed('No device specified.');
   const devices = named.length > 0 ? named : all;
   if (verb.startsWith('remove')) {
     const [busy] = remove(process, devices);
     if (busy && verb === 'remove')
-      throw new Refusal(`device-mapper: remove ioctl on ${busy.mapping}  failed: Device or resource busy`);
+      throw failed(`device-mapper: remove ioctl on ${busy.mapping}  failed: Device or resource busy`);
     return [];
   }
   if (devices.length === 0) return ['No devices found'];
@@ -167,16 +168,9 @@ function run(process: Process, given: Given): string[] {
 
 const options = optionList('-c, -C, --columns', '--noheadings', '--tree', '-h, --help', '--version');
 
-export const dmsetup = program(
+export const dmsetup = tool(
   { options, usage: USAGE, answers: { help: USAGE, version: VERSION } },
   async (process, given) => {
-    try {
-      for (const line of run(process, given)) await process.stdout.write(`${line}\n`);
-      return 0;
-    } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
-      await process.stderr.write(`${error.message}\nCommand failed.\n`);
-      return 1;
-    }
+    for (const line of run(process, given)) await process.stdout.write(`${line}\n`);
   },
 );

@@ -5,15 +5,16 @@ import { devicePath, findDevice } from '../../storage/devices';
 import { readContent, readSignature } from '../../storage/io';
 import { mountsOf } from '../../storage/mounts';
 import { optionList } from '../kit/options';
-import { program } from '../kit/program';
+import { Refusal, tool } from '../kit/refusal';
 import { at } from '../storage/access';
-import { Refusal } from './session';
 import { readSize } from './sizes';
 
 /** The status of a check that was left out. */
 export const FSADM_MOUNTED = 3;
 
 const USAGE = 'Usage: fsadm [-y] check <device>\n       fsadm [-y] resize <device> [<new_size>[BKMGTPE]]\n';
+
+const failed = (why: string) => new Refusal(`fsadm: ${why}`);
 
 interface Subject {
   readonly process: Process;
@@ -22,7 +23,7 @@ interface Subject {
 }
 
 async function must({ process }: Subject, failure: string, ...argv: string[]): Promise<void> {
-  if ((await process.run(argv)) !== 0) throw new Refusal(failure);
+  if ((await process.run(argv)) !== 0) throw failed(failure);
 }
 
 /** XFS grows only while it is mounted. */
@@ -48,7 +49,7 @@ async function resizeExt(subject: Subject, bytes: number, shrinks: boolean, yes:
   if (!mountPoint || !shrinks) return resize();
   const refusal = `Cannot proceed with mounted filesystem "${mountPoint}".`;
   await process.stdout.write(`Do you want to unmount "${mountPoint}" ? [Y|n] ${yes ? 'y\n' : ''}`);
-  if (!yes && !/^y?$/i.test((await process.stdin.readLine()) ?? 'n')) throw new Refusal(refusal);
+  if (!yes && !/^y?$/i.test((await process.stdin.readLine()) ?? 'n')) throw failed(refusal);
   await must(subject, refusal, 'umount', mountPoint);
   try {
     await process.run(['fsck', '-f', '-p', path]);
@@ -59,37 +60,29 @@ async function resizeExt(subject: Subject, bytes: number, shrinks: boolean, yes:
 }
 
 async function run(process: Process, [action, named = '', size]: readonly string[], yes: boolean): Promise<number> {
-  if (action !== 'check' && action !== 'resize') throw new Refusal('Missing command. (see: fsadm --help)');
+  if (action !== 'check' && action !== 'resize') throw failed('Missing command. (see: fsadm --help)');
   const device = findDevice(process.machine, normalizePath(named, process.cwd));
   const type = device && readSignature(at(process, device))?.type;
-  if (!device || !type) throw new Refusal(`Cannot get FSTYPE of "${named}".`);
+  if (!device || !type) throw failed(`Cannot get FSTYPE of "${named}".`);
   const subject = { process, path: devicePath(device), mountPoint: mountsOf(process.machine, device)[0]?.target };
   if (action === 'check' && subject.mountPoint) return FSADM_MOUNTED;
   if (!/^(xfs|ext\d)$/.test(type))
-    throw new Refusal(`Filesystem "${type}" on device "${subject.path}" is not supported by this tool.`);
+    throw failed(`Filesystem "${type}" on device "${subject.path}" is not supported by this tool.`);
   if (action === 'check') {
     // fsck's 1 says that it has mended something.
     const [argv, worst] = type === 'xfs' ? [['xfs_repair', '-n'], 0] : [['fsck', '-f', '-p'], 1];
     return Number((await process.run([...argv, subject.path])) > worst);
   }
   const bytes = size === undefined ? device.size : readSize(size.replace(/\d$/, '$&b'));
-  if (bytes === undefined) throw new Refusal(`Invalid size "${size}".`);
+  if (bytes === undefined) throw failed(`Invalid size "${size}".`);
   const present = readContent(at(process, device), 'filesystem')?.size ?? 0;
   if (type !== 'xfs') await resizeExt(subject, bytes, bytes < present, yes);
-  else if (bytes < present) throw new Refusal('Xfs filesystem shrinking is unsupported.');
+  else if (bytes < present) throw failed('Xfs filesystem shrinking is unsupported.');
   else if (bytes > present) await growXfs(subject);
   return 0;
 }
 
-export const fsadm = program(
+export const fsadm = tool(
   { options: optionList('-y, --yes', '-h, --help'), usage: USAGE, answers: { help: USAGE } },
-  async (process, given) => {
-    try {
-      return await run(process, given.operands, given.has('yes'));
-    } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
-      await process.stderr.write(`fsadm: ${error.message}\n`);
-      return 1;
-    }
-  },
+  (process, given) => run(process, given.operands, given.has('yes')),
 );

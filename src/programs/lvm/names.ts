@@ -2,7 +2,7 @@ import { randomInteger } from '../../kernel/random';
 import { exists } from '../../machine/files';
 import { volumeNamed } from '../../storage/lvm/metadata';
 import type { VolumeGroup } from '../../world/lvm';
-import { Misuse, Refusal, type Session } from './session';
+import { Failure, Misuse, type Session } from './session';
 
 const SIGNS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const LONGEST = 127;
@@ -46,7 +46,7 @@ export function checkNewVolumeName(vg: VolumeGroup, name: string): void {
       `Names ${reserved.startsWith('_') ? 'including' : 'starting'} "${reserved}" are reserved. Please choose a different LV name.`,
     );
   if (nameProblem(name)) throw new Misuse(`Logical volume name "${name}" is invalid.`);
-  if (volumeNamed(vg, name)) throw new Refusal(`Logical Volume "${name}" already exists in volume group "${vg.name}"`);
+  if (volumeNamed(vg, name)) throw new Failure(`Logical Volume "${name}" already exists in volume group "${vg.name}"`);
 }
 
 /** Tags after `--addtag` and `--deltag`. */

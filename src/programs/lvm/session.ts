@@ -11,8 +11,8 @@ import type { Given } from '../kit/options';
 export const FAILED = 5;
 
 /** Ends the work on one volume, or the command. Its lines go to the error stream. */
-export class Refusal extends Error {
-  override readonly name = 'Refusal';
+export class Failure extends Error {
+  override readonly name = 'Failure';
   readonly lines: readonly string[];
 
   constructor(...lines: string[]) {
@@ -83,7 +83,7 @@ export class Session implements Host {
       try {
         await work(item);
       } catch (error) {
-        if (!(error instanceof Refusal)) throw error;
+        if (!(error instanceof Failure)) throw error;
         this.fail(...error.lines);
       }
     }
@@ -101,7 +101,7 @@ export class Session implements Host {
       await stderr.write(`${question} [y/n]: `);
       const answer = (await stdin.readLine())?.trim();
       if (answer === undefined) await stderr.write('[n]\n');
-      if (answer === undefined || /^no?$/i.test(answer)) throw new Refusal(...refusal);
+      if (answer === undefined || /^no?$/i.test(answer)) throw new Failure(...refusal);
       if (/^y(es?)?$/i.test(answer)) return;
       this.warn(`WARNING: Invalid input '${answer}'.`);
     }

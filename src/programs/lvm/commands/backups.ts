@@ -9,7 +9,7 @@ import { commit } from '../commit';
 import { dateText } from '../dates';
 import { lockGlobal } from '../locks';
 import { splitName } from '../names';
-import { Refusal, type Session } from '../session';
+import { Failure, type Session } from '../session';
 import { eachGroup, READ } from '../targets';
 
 const FILE = '-f, --file=String  instead of /etc/lvm/backup/VG; %s stands for the VG';
@@ -24,7 +24,7 @@ export function readBackup({ machine }: Session, path: string): { tree: Section;
     return { tree, vg: groupIn(tree) };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
-    throw new Refusal(error.message, "Couldn't read volume group metadata from file.");
+    throw new Failure(error.message, "Couldn't read volume group metadata from file.");
   }
 }
 
@@ -52,7 +52,7 @@ async function vgcfgrestore(lvm: Session): Promise<void> {
   await lockGlobal(lvm, 'ex');
   const path = fileFor(lvm, name);
   const { vg } = readBackup(lvm, path);
-  if (vg.name !== name) throw new Refusal(`'${path}' does not contain volume group '${name}'.`, FAILED);
+  if (vg.name !== name) throw new Failure(`'${path}' does not contain volume group '${name}'.`, FAILED);
   const { pvs, groups } = lvm.scan();
   const present = groups.find((group) => group.vg.uuid === vg.uuid)?.vg;
   const active = activeVolumes(lvm.machine, present ?? vg);
@@ -68,7 +68,7 @@ async function vgcfgrestore(lvm: Session): Promise<void> {
   const group = { vg, devices: new Map(usable.map(({ label, device }) => [label.signature.uuid, device])) };
   const missing = missingPvs(group).map(({ uuid }) => `WARNING: Couldn't find device with uuid ${uuid}.`);
   if (missing.length > 0)
-    throw new Refusal(
+    throw new Failure(
       ...missing,
       `Cannot restore Volume Group ${name} with ${missing.length} PVs marked as missing.`,
       FAILED,
@@ -83,7 +83,7 @@ function vgcfgbackup(lvm: Session): Promise<void> {
   return eachGroup(lvm, READ, ({ vg }) => {
     const path = fileFor(lvm, vg.name);
     if (written.has(path))
-      throw new Refusal('VGs must be backed up into different files. Use %s in filename for VG name.');
+      throw new Failure('VGs must be backed up into different files. Use %s in filename for VG name.');
     written.add(path);
     writeBackup(lvm, path, vg, 'after');
     lvm.say(`Volume group "${vg.name}" successfully backed up.`);

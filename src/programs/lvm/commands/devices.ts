@@ -10,7 +10,7 @@ import {
 import { groupOf, type Scanned, UNLISTED } from '../../../storage/lvm/scan';
 import { type Commands, takes } from '../command';
 import { dateText } from '../dates';
-import { Refusal, type Session } from '../session';
+import { Failure, type Session } from '../session';
 
 const lineOf = (entry: DeviceEntry) =>
   Object.entries(entry)
@@ -20,7 +20,7 @@ const entriesOf = ({ machine, config }: Session) => readDevicesFile(machine, con
 
 function requirePath({ config }: Session): string {
   const path = devicesFilePath(config);
-  if (path === undefined) throw new Refusal('Devices file not enabled.');
+  if (path === undefined) throw new Failure('Devices file not enabled.');
   return path;
 }
 
@@ -67,7 +67,7 @@ function addDevice(lvm: Session): void {
   const [path, pvid] = [lvm.given.value('adddev'), pvidOf(lvm.given.value('addpvid'))];
   const found = path === undefined ? lvm.scan(true).pvs.find(({ entry }) => entry.PVID === pvid) : lvm.deviceAt(path);
   if (!found)
-    throw new Refusal(path === undefined ? `PVID ${pvid} not found on any devices.` : `No device found for ${path}.`);
+    throw new Failure(path === undefined ? `PVID ${pvid} not found on any devices.` : `No device found for ${path}.`);
   if (found.excluded && found.excluded !== UNLISTED)
     lvm.warn(`WARNING: adding device ${found.path} that is excluded: ${found.excluded}.`);
   addEntries(lvm, [found]);
@@ -76,7 +76,7 @@ function addDevice(lvm: Session): void {
 function lvmdevices(lvm: Session): void {
   const { given } = lvm;
   const listed = entriesOf(lvm);
-  if (!listed) throw new Refusal('Devices file does not exist.');
+  if (!listed) throw new Failure('Devices file does not exist.');
   const { devices } = lvm.scan();
   const deviceFor = (each: DeviceEntry) => devices.find(({ entry }) => isSameDevice(each, entry));
   const path = given.value('deldev');
@@ -86,7 +86,7 @@ function lvmdevices(lvm: Session): void {
         ? each.PVID === pvidOf(given.value('delpvid'))
         : (deviceFor(each)?.path ?? each.DEVNAME) === (lvm.deviceAt(path)?.path ?? path);
     if (!listed.some(isMeant))
-      throw new Refusal(path === undefined ? 'PVID not found in devices file.' : `No devices file entry for ${path}.`);
+      throw new Failure(path === undefined ? 'PVID not found in devices file.' : `No devices file entry for ${path}.`);
     writeEntries(
       lvm,
       listed.filter((each) => !isMeant(each)),
@@ -117,7 +117,7 @@ async function vgimportdevices(lvm: Session): Promise<void> {
   const pvs = found.pvs.filter((pv) =>
     own.some((group) => group === groupOf(found, pv) && (given.has('all') || given.operands.includes(group.vg.name))),
   );
-  if (pvs.length === 0) throw new Refusal('No devices to add.');
+  if (pvs.length === 0) throw new Failure('No devices to add.');
   addEntries(lvm, pvs);
   lvm.say(`Added ${pvs.length} devices to devices file.`);
 }

@@ -19,7 +19,7 @@ import {
 } from '../locks';
 import { checkNewGroupName, newUuid, retagged, splitName } from '../names';
 import { pathOf } from '../report/fields';
-import { Misuse, Refusal, type Session } from '../session';
+import { Failure, Misuse, type Session } from '../session';
 import { readSize } from '../sizes';
 import { admit, eachGroup, namedGroup, WRITE } from '../targets';
 import { addMembers } from './physical';
@@ -39,8 +39,8 @@ function wantsLocks(lvm: Session, name: string): boolean {
   return true;
 }
 
-export function noLockManager(vg: string, type: string): Refusal {
-  return new Refusal(
+export function noLockManager(vg: string, type: string): Failure {
+  return new Failure(
     `VG ${vg} init failed: lock manager ${type} is not running`,
     `Failed to initialize lock args for lock type ${type}`,
   );
@@ -67,13 +67,13 @@ async function vgcreate(lvm: Session): Promise<void> {
   const extentSize = readSize(lvm.given.value('physicalextentsize') ?? '4m') ?? 0;
   if (extentSize === 0) throw new Misuse('Physical extent size may not be zero.');
   if (extentSize < 1024 || (!Number.isInteger(Math.log2(extentSize)) && extentSize % (128 * 1024) !== 0))
-    throw new Refusal('Physical extent size must be a multiple of 128.00 KiB when not a power of 2.');
+    throw new Failure('Physical extent size must be a multiple of 128.00 KiB when not a power of 2.');
   const isShared = wantsLocks(lvm, name);
   const systemId = isShared ? '' : ownerOfNew(lvm);
   checkNewGroupName(lvm, name);
   await lockGlobal(lvm, 'ex', [`${NO_GLOBAL_LOCKSPACE}.`, ...(isShared ? [] : [NO_LOCK_MANAGER])]);
   if (lvm.scan().groups.some(({ vg }) => vg.name === name))
-    throw new Refusal(`A volume group called ${name} already exists.`);
+    throw new Failure(`A volume group called ${name} already exists.`);
   const autoactivation = lvm.flag('setautoactivation') ?? true;
   const vg: VolumeGroup = {
     name,
@@ -111,7 +111,7 @@ async function vgextend(lvm: Session): Promise<void> {
 /** Leaves a PV with its label alone. */
 function release(lvm: Session, { devices }: Group, pv: PhysicalVolume): void {
   const device = devices.get(pv.uuid);
-  if (device && !lvm.change((host) => writeLabel(host, device, pv))) throw new Refusal(writeError(device));
+  if (device && !lvm.change((host) => writeLabel(host, device, pv))) throw new Failure(writeError(device));
 }
 
 async function removeMissing(lvm: Session, group: Group): Promise<void> {
@@ -119,7 +119,7 @@ async function removeMissing(lvm: Session, group: Group): Promise<void> {
   if (missingPvs(group).length === 0) return lvm.warn(`Volume group "${vg.name}" is already consistent.`);
   const partial = vg.lvs.filter((lv) => isPartial(group, lv));
   if (partial.length > 0 && !lvm.given.has('force'))
-    throw new Refusal(
+    throw new Failure(
       ...partial.map(({ name }) => `WARNING: Partial LV ${name} needs to be repaired or removed. `),
       `There are still partial LVs in VG ${vg.name}.`,
       'To remove them unconditionally use: vgreduce --removemissing --force.',
@@ -140,10 +140,10 @@ async function vgreduce(lvm: Session): Promise<void> {
     const group = read();
     const { vg } = group;
     const pv = memberAt(lvm, group, path);
-    if (!pv) throw new Refusal(`Failed to find physical volume "${path}".`);
-    if (usedAreas(vg, pv).length > 0) throw new Refusal(`Physical volume "${path}" still in use`);
+    if (!pv) throw new Failure(`Failed to find physical volume "${path}".`);
+    if (usedAreas(vg, pv).length > 0) throw new Failure(`Physical volume "${path}" still in use`);
     if (vg.pvs.length === 1)
-      throw new Refusal(`Can't remove final physical volume "${path}" from volume group "${vg.name}"`);
+      throw new Failure(`Can't remove final physical volume "${path}" from volume group "${vg.name}"`);
     vg.pvs = vg.pvs.filter((each) => each !== pv);
     commit(lvm, group);
     release(lvm, group, pv);
@@ -173,7 +173,7 @@ async function vgremove(lvm: Session): Promise<void> {
 
 async function vgrename(lvm: Session): Promise<void> {
   const [old = '', name = ''] = lvm.given.operands.map((operand) => splitName(operand).filter(Boolean).join('/'));
-  if (old === name) throw new Refusal('Old and new volume group names must differ');
+  if (old === name) throw new Failure('Old and new volume group names must differ');
   checkNewGroupName(lvm, name);
   await lockGlobal(lvm, 'ex');
   const { groups } = lvm.scan();
@@ -181,7 +181,7 @@ async function vgrename(lvm: Session): Promise<void> {
   if (byUuid) lvm.say(`Processing VG ${byUuid.vg.name} because of matching UUID ${old}`);
   const group = byUuid ? admit(lvm, byUuid, WRITE) : namedGroup(lvm, old, WRITE);
   const { vg } = group;
-  if (groups.some((other) => other.vg.name === name)) throw new Refusal(`New VG name "${name}" already exists`);
+  if (groups.some((other) => other.vg.name === name)) throw new Failure(`New VG name "${name}" already exists`);
   requireAlone(lvm, vg);
   if (vg.cluster) stopLockspace(lvm, vg);
   vg.name = name;
@@ -198,9 +198,9 @@ const transfer = (exported: boolean, summary: string): Command => ({
   run: (lvm) =>
     eachGroup(lvm, { ...WRITE, exported: !exported }, (group) => {
       const { vg } = group;
-      if (!exported && !vg.exported) throw new Refusal(`Volume group "${vg.name}" is not exported`);
+      if (!exported && !vg.exported) throw new Failure(`Volume group "${vg.name}" is not exported`);
       if (exported && activeVolumes(lvm.machine, vg).length > 0)
-        throw new Refusal(`Volume group "${vg.name}" has active logical volumes`);
+        throw new Failure(`Volume group "${vg.name}" has active logical volumes`);
       Object.assign(vg, { exported, systemId: exported || vg.cluster ? '' : lvm.config.systemId });
       commit(lvm, group);
       lvm.say(`Volume group "${vg.name}" successfully ${exported ? 'exported' : 'imported'}`);

@@ -11,7 +11,7 @@ import { ADD_TAG, AUTOACTIVATION, type Command, takes } from '../command';
 import { commit, requireUnchanged } from '../commit';
 import { holdLock, requireLock } from '../locks';
 import { checkNewVolumeName, newUuid, retagged, splitName } from '../names';
-import { Misuse, Refusal, type Session } from '../session';
+import { Failure, Misuse, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { namedGroup, WRITE } from '../targets';
 import { confirmWiping } from '../wiping';
@@ -34,11 +34,11 @@ function giveExtents(lvm: Session, group: Group, lv: LogicalVolume): void {
   const { extents: asked, isRounded, isShare } = amountOf(lvm, vg, lv, space);
   const extents = isShare ? Math.min(asked, extentsIn(space)) : asked;
   if (extents === 0 && isShare)
-    throw new Refusal('Calculated size of logical volume is 0 extents. Needs to be larger.');
+    throw new Failure('Calculated size of logical volume is 0 extents. Needs to be larger.');
   if (extents === 0) throw new Misuse(`--${lvm.given.has('size') ? 'size' : 'extents'} may not be zero.`);
   if (isRounded) lvm.say(`Rounding up size to full physical extent ${sizeText(extents * vg.extentSize)}`);
   if (extents > freeExtents(vg))
-    throw new Refusal(
+    throw new Failure(
       `Volume group "${vg.name}" has insufficient free space (${freeExtents(vg)} extents): ${extents} required.`,
     );
   allocate(lv.segments, extents, space);
@@ -48,8 +48,8 @@ function giveExtents(lvm: Session, group: Group, lv: LogicalVolume): void {
 function makeSnapshot(lvm: Session, group: Group, lv: LogicalVolume): void {
   const { vg } = group;
   const origin = volumeNamed(vg, lv.origin);
-  if (!origin) throw new Refusal(`Snapshot origin LV ${lv.origin} not found in Volume group ${vg.name}.`);
-  if (origin.origin) throw new Refusal('Snapshots of snapshots are not supported.');
+  if (!origin) throw new Failure(`Snapshot origin LV ${lv.origin} not found in Volume group ${vg.name}.`);
+  if (origin.origin) throw new Failure('Snapshots of snapshots are not supported.');
   requireLock(lvm, vg, origin, 'ex');
   giveExtents(lvm, group, lv);
   requireUnchanged(lvm, group);
@@ -63,7 +63,7 @@ function makeSnapshot(lvm: Session, group: Group, lv: LogicalVolume): void {
       used: 0,
     });
   });
-  if (failure) throw new Refusal('Aborting. Failed to wipe snapshot exception store.');
+  if (failure) throw new Failure('Aborting. Failed to wipe snapshot exception store.');
   if (active) holdLock(lvm, vg, origin, 'ex');
   commit(lvm, group, [origin]);
 }
@@ -73,7 +73,7 @@ async function wipeStart(lvm: Session, group: Group, lv: LogicalVolume): Promise
   const name = `${group.vg.name}/${lv.name}`;
   if (lvm.flag('zero') === false || !lv.writable) return lvm.warn(`WARNING: Logical volume ${name} not zeroed.`);
   if (!isListed(lvm.config, 'volume_list', group.vg, lv))
-    throw new Refusal(`Volume ${name} is not active locally (volume_list activation filter?).`, NOT_WIPED);
+    throw new Failure(`Volume ${name} is not active locally (volume_list activation filter?).`, NOT_WIPED);
   if (lvm.flag('wipesignatures') ?? true)
     await confirmWiping(
       lvm,
@@ -83,7 +83,7 @@ async function wipeStart(lvm: Session, group: Group, lv: LogicalVolume): Promise
       NOT_WIPED,
     );
   requireUnchanged(lvm, group);
-  if (lvm.change((host) => writeContent(extentsPlace(host, group, lv), null))) throw new Refusal(NOT_WIPED);
+  if (lvm.change((host) => writeContent(extentsPlace(host, group, lv), null))) throw new Failure(NOT_WIPED);
 }
 
 async function makeLinear(lvm: Session, group: Group, lv: LogicalVolume): Promise<void> {

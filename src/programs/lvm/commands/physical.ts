@@ -13,7 +13,7 @@ import { type Commands, FORCE, TAGS, takes } from '../command';
 import { commit, requireUnchanged, writeError } from '../commit';
 import { lockGlobal, requireLock } from '../locks';
 import { newUuid, retagged, splitName, UUID } from '../names';
-import { Misuse, Refusal, type Session } from '../session';
+import { Failure, Misuse, type Session } from '../session';
 import { MIB, readSize, sizeText } from '../sizes';
 import { admit, WRITE } from '../targets';
 import { confirmWiping } from '../wiping';
@@ -27,8 +27,8 @@ const SET_SIZE = '--setphysicalvolumesize=Size[m|UNIT]  use only so much of the 
 function candidate(lvm: Session, path: string): Scanned & { group: Group | undefined } {
   const found = lvm.scan(true);
   const device = lvm.deviceAt(path, found);
-  if (!device) throw new Refusal(`No device found for ${path}.`);
-  if (device.excluded && device.excluded !== UNLISTED) throw new Refusal(`Cannot use ${path}: ${device.excluded}`);
+  if (!device) throw new Failure(`No device found for ${path}.`);
+  if (device.excluded && device.excluded !== UNLISTED) throw new Failure(`Cannot use ${path}: ${device.excluded}`);
   return { ...device, group: groupOf(found, device) };
 }
 
@@ -36,7 +36,7 @@ function requireUnused({ machine }: Session, { device, path, label }: Scanned): 
   if (!isBusy(machine, device)) return;
   const busy = `Can't open ${path} exclusively.  Mounted filesystem?`;
   const unread = (length: number) => `Error opening device ${path} for reading at 0 length ${length}.`;
-  throw new Refusal(
+  throw new Failure(
     busy,
     busy,
     ...(label ? [] : [unread(512), busy, unread(4096), `Cannot use ${path}: device has a signature`]),
@@ -46,9 +46,9 @@ function requireUnused({ machine }: Session, { device, path, label }: Scanned): 
 function sizeFor({ given }: Session, { device, path }: Scanned, dataStart: number): number {
   const size = readSize(given.value('setphysicalvolumesize') ?? '') ?? device.size;
   if (size > device.size)
-    throw new Refusal(`${path}: Requested size ${sizeText(size)} exceeds real size ${sizeText(device.size)}.`);
+    throw new Failure(`${path}: Requested size ${sizeText(size)} exceeds real size ${sizeText(device.size)}.`);
   if (size <= dataStart)
-    throw new Refusal(`${path}: Size must exceed physical extent start of ${dataStart / 512} sectors.`);
+    throw new Failure(`${path}: Size must exceed physical extent start of ${dataStart / 512} sectors.`);
   return size;
 }
 
@@ -59,7 +59,7 @@ async function initialize(lvm: Session, path: string, found: Scanned, uuid = new
   requireUnused(lvm, found);
   if (!label) await confirmWiping(lvm, path, contentAt(at(lvm.process, device)));
   if (!lvm.change((host) => writeLabel(host, device, head)))
-    throw new Refusal(writeError(device), `Failed to write physical volume "${path}".`);
+    throw new Failure(writeError(device), `Failed to write physical volume "${path}".`);
   lvm.say(`Physical volume "${path}" successfully created.`);
   return head;
 }
@@ -70,7 +70,7 @@ export async function addMembers(lvm: Session, { vg, devices }: Group, paths: re
     const found = candidate(lvm, path);
     const taken = found.group?.vg.name;
     if (taken !== undefined)
-      throw new Refusal(
+      throw new Failure(
         `Physical volume '${path}' is already in volume group '${taken}'`,
         `Unable to add physical volume '${path}' to volume group '${taken}'`,
         `${path}: physical volume not initialized.`,
@@ -85,7 +85,7 @@ export async function addMembers(lvm: Session, { vg, devices }: Group, paths: re
       : await initialize(lvm, path, found);
     const extents = Math.floor((size - dataStart) / vg.extentSize);
     if (extents < 1)
-      throw new Refusal(`${path}: Size must exceed minimum of ${(dataStart + vg.extentSize) / 512} sectors.`);
+      throw new Failure(`${path}: Size must exceed minimum of ${(dataStart + vg.extentSize) / 512} sectors.`);
     if (!label || found.excluded) noteDevice(lvm, path);
     vg.pvs.push({ uuid, hint: path, size, dataStart, extents, allocatable: true, tags: [] });
     devices.set(uuid, device);
@@ -105,7 +105,7 @@ function restoredUuid(lvm: Session): string | undefined {
     file !== undefined &&
     !readBackup(lvm, normalizePath(file, lvm.process.cwd)).vg.pvs.some((pv) => pv.uuid === uuid)
   )
-    throw new Refusal(`Can't find uuid ${uuid} in backup file ${file}`);
+    throw new Failure(`Can't find uuid ${uuid} in backup file ${file}`);
   return uuid;
 }
 
@@ -116,11 +116,11 @@ async function pvcreate(lvm: Session): Promise<void> {
   await lvm.each(lvm.given.operands, async (path) => {
     const found = candidate(lvm, path);
     const holder = lvm.scan().pvs.find((pv) => pv.label.signature.uuid === uuid && pv.path !== found.path);
-    if (holder) throw new Refusal(`UUID ${uuid} already in use on "${holder.path}".`);
+    if (holder) throw new Failure(`UUID ${uuid} already in use on "${holder.path}".`);
     if (found.group) {
       const what = `physical volume "${path}" of volume group "${found.group.vg.name}"`;
       const kept = `${path}: physical volume not initialized.`;
-      if (lvm.given.count('force') < 2) throw new Refusal(`Can't initialize ${what} without -ff`, kept);
+      if (lvm.given.count('force') < 2) throw new Failure(`Can't initialize ${what} without -ff`, kept);
       await lvm.confirm(`Really INITIALIZE ${what}`, kept);
       lvm.warn(`WARNING: Forcing physical volume creation on ${path} of volume group "${found.group.vg.name}".`);
     }
@@ -133,12 +133,12 @@ async function pvcreate(lvm: Session): Promise<void> {
 async function pvremove(lvm: Session, path: string): Promise<void> {
   const found = candidate(lvm, path);
   const { device, group } = found;
-  if (!found.label) throw new Refusal(`No PV found on device ${path}.`);
+  if (!found.label) throw new Failure(`No PV found on device ${path}.`);
   if (group) {
     const used = `PV ${path} is used by VG ${group.vg.name}`;
     const kept = `${path}: physical volume label not removed.`;
     if (lvm.given.count('force') < 2)
-      throw new Refusal(
+      throw new Failure(
         `${used} so please use vgreduce first.`,
         '(If you are certain you need pvremove, then confirm by using --force twice.)',
         kept,
@@ -148,7 +148,7 @@ async function pvremove(lvm: Session, path: string): Promise<void> {
   }
   requireUnused(lvm, found);
   if (lvm.change((host) => writeContent({ ...host, device }, null)))
-    throw new Refusal(writeError(device), `Failed to wipe existing label(s) on ${path}.`);
+    throw new Failure(writeError(device), `Failed to wipe existing label(s) on ${path}.`);
   lvm.change(({ world, machine }) => probe(world, machine, device.name));
   noteDevice(lvm, path);
   lvm.say(`Labels on physical volume "${path}" successfully wiped.`);
@@ -158,7 +158,7 @@ async function pvremove(lvm: Session, path: string): Promise<void> {
 function existing(lvm: Session, path: string) {
   const { label, excluded } = lvm.deviceAt(path) ?? {};
   if (!label || excluded)
-    throw new Refusal(excluded ? `Cannot use ${path}: ${excluded}` : `Failed to find physical volume "${path}".`);
+    throw new Failure(excluded ? `Cannot use ${path}: ${excluded}` : `Failed to find physical volume "${path}".`);
   const found = candidate(lvm, path);
   return { ...found, label, pv: found.group && memberAt(lvm, admit(lvm, found.group, WRITE), path) };
 }
@@ -171,18 +171,18 @@ function pvresize(lvm: Session, path: string): void {
     const extents = Math.floor((size - pv.dataStart) / group.vg.extentSize);
     const used = usedAreas(group.vg, pv);
     if (used.some((area) => area.start + area.extents > extents))
-      throw new Refusal(
+      throw new Failure(
         `${path}: cannot resize to ${extents} extents as ${extentsIn(used) > extents ? extentsIn(used) : 'later ones'} are allocated.`,
       );
     Object.assign(pv, { size, extents });
     commit(lvm, group);
   } else if (!lvm.change((host) => writeLabel(host, device, { ...label, uuid: label.signature.uuid, size })))
-    throw new Refusal(writeError(device));
+    throw new Failure(writeError(device));
 }
 
 function member(lvm: Session, path: string): { group: Group; pv: PhysicalVolume } {
   const { group, pv } = existing(lvm, path);
-  if (!group || !pv) throw new Refusal(`Physical volume ${path} not in a volume group.`);
+  if (!group || !pv) throw new Failure(`Physical volume ${path} not in a volume group.`);
   return { group, pv };
 }
 
@@ -210,11 +210,11 @@ async function pvmove(lvm: Session): Promise<void> {
   const { group, pv } = member(lvm, path);
   const { vg } = group;
   const only = splitName(lvm.given.value('name') ?? '').findLast(Boolean);
-  if (vg.cluster && !only) throw new Refusal('pvmove in a shared VG requires a named LV.');
+  if (vg.cluster && !only) throw new Failure('pvmove in a shared VG requires a named LV.');
   const moved = vg.lvs.filter((lv) => (only ?? lv.name) === lv.name && lv.segments.some((area) => area.pv === pv.uuid));
-  if (moved.length === 0) throw new Refusal(`No data to move for ${vg.name}.`);
+  if (moved.length === 0) throw new Failure(`No data to move for ${vg.name}.`);
   const space = spaceOn(lvm, group, targets).filter((area) => area.pv !== pv.uuid);
-  if (space.length === 0) throw new Refusal('No extents available for allocation.');
+  if (space.length === 0) throw new Failure('No extents available for allocation.');
   const free = extentsIn(space);
   const plans = moved.map((lv) => {
     requireLock(lvm, vg, lv, 'ex');
@@ -237,7 +237,7 @@ async function pvmove(lvm: Session): Promise<void> {
       ioFailure(source, 'read') ??
       lvm.change((host) => writeRange(extentsPlace(host, group, lv), WHOLE, readRange(source, WHOLE)))
     )
-      throw new Refusal('ABORTING: Mirror percentage check failed.');
+      throw new Failure('ABORTING: Mirror percentage check failed.');
   }
   commit(lvm, group, moved);
   lvm.say(`${path}: Moved: 100.00%`);

@@ -12,7 +12,7 @@ import { FSADM_MOUNTED } from '../fsadm';
 import { lockspaceName } from '../lockd';
 import { requireLock } from '../locks';
 import { volumeOf } from '../report/fields';
-import { Refusal, type Session } from '../session';
+import { Failure, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { namedVolume, WRITE } from '../targets';
 
@@ -23,11 +23,11 @@ function newExtents(lvm: Session, vg: VolumeGroup, lv: LogicalVolume, space: rea
   const asked = { '': amount, '+': old + amount, '-': old - amount }[sign];
   const extents = isShare ? Math.min(asked, old + extentsIn(space)) : asked;
   if (extents <= 0)
-    throw new Refusal(sign === '-' ? `Unable to reduce ${lv.name} below 1 extent.` : 'New size of 0 not permitted.');
+    throw new Failure(sign === '-' ? `Unable to reduce ${lv.name} below 1 extent.` : 'New size of 0 not permitted.');
   if (extents === old && !lvm.given.has('resizefs'))
-    throw new Refusal(`New size (${extents} extents) matches existing size (${old} extents).`);
+    throw new Failure(`New size (${extents} extents) matches existing size (${old} extents).`);
   if ((lvm.command === 'lvextend' && extents < old) || (lvm.command === 'lvreduce' && extents > old))
-    throw new Refusal(
+    throw new Failure(
       `New size given (${extents} extents) not ${extents < old ? 'larger' : 'less'} than existing size (${old} extents)`,
     );
   return extents;
@@ -38,7 +38,7 @@ async function fsadm(lvm: Session, action: 'check' | 'resize', ...operands: stri
   await lvm.flush();
   const status = await lvm.process.run([path, ...(lvm.given.has('yes') ? ['--yes'] : []), action, ...operands]);
   if (status !== 0 && status !== FSADM_MOUNTED)
-    throw new Refusal(`${path} failed: ${status}`, `Filesystem ${action} failed.`);
+    throw new Failure(`${path} failed: ${status}`, `Filesystem ${action} failed.`);
 }
 
 /** The hosts that share an LV load its new table, each by its own view of the disks. */
@@ -80,11 +80,11 @@ async function resize(lvm: Session): Promise<void> {
   const shrinks = extents < old;
   requireLock(lvm, vg, lv, shrinks ? 'ex' : 'sh');
   if (shrinks && snapshotsOf(vg, lv).length > 0)
-    throw new Refusal('Snapshot origin volumes cannot be reduced in size yet.');
+    throw new Failure('Snapshot origin volumes cannot be reduced in size yet.');
   if (shrinks && store && store.percent * old > 100 * extents)
-    throw new Refusal(`Cannot reduce snapshot ${name} below the space that it uses.`);
+    throw new Failure(`Cannot reduce snapshot ${name} below the space that it uses.`);
   if (given.has('resizefs') && !device)
-    throw new Refusal(`Logical volume ${name} must be activated before resizing filesystem.`);
+    throw new Failure(`Logical volume ${name} must be activated before resizing filesystem.`);
   if (shrinks) lv.segments = truncated(lv.segments, extents);
   else allocate(lv.segments, extents - old, space);
 

@@ -5,7 +5,7 @@ import { groupOf } from '../../../storage/lvm/scan';
 import { setActive } from '../activation';
 import { type Commands, takes } from '../command';
 import { pathOf, physicalOf } from '../report/fields';
-import { Misuse, Refusal, type Session } from '../session';
+import { Failure, Misuse, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { eachGroup, eachVolume, physicalRows, READ } from '../targets';
 
@@ -108,8 +108,8 @@ export const scans: Commands = {
       lvm.each(lvm.given.operands, (path) => {
         const found = lvm.deviceAt(path);
         if (!found || found.excluded)
-          throw new Refusal(`Cannot use ${path}: ${found?.excluded ?? 'device not found'}.`);
-        if (!found.label) throw new Refusal(`Could not find LVM label on ${path}`);
+          throw new Failure(`Cannot use ${path}: ${found?.excluded ?? 'device not found'}.`);
+        if (!found.label) throw new Failure(`Could not find LVM label on ${path}`);
         lvm.print(
           `Found label on ${path}, sector 1, type=LVM2 001`,
           `Found text metadata area: offset=4096, size=${found.label.dataStart - 4096}`,
@@ -122,7 +122,7 @@ export const scans: Commands = {
     run: (lvm) =>
       eachGroup(lvm, {}, (group) => {
         const { length } = missingPvs(group);
-        if (length > 0) throw new Refusal(`The volume group is missing ${length} physical volumes.`);
+        if (length > 0) throw new Failure(`The volume group is missing ${length} physical volumes.`);
       }),
   },
 };

@@ -8,7 +8,7 @@ import { commit } from '../commit';
 import { holdLock, requireLock } from '../locks';
 import { checkNewVolumeName, retagged, splitName } from '../names';
 import { volumeOf } from '../report/fields';
-import { Misuse, Refusal, type Session } from '../session';
+import { Failure, Misuse, type Session } from '../session';
 import { eachVolume, namedGroup, WRITE } from '../targets';
 
 export const PERMISSION = '-p, --permission=rw|r  whether it can be written to';
@@ -51,7 +51,7 @@ function changeProperties(lvm: Session, group: Group, lv: LogicalVolume): void {
   const name = `${group.vg.name}/${lv.name}`;
   const permission = lvm.given.value('permission');
   if (permission === (lv.writable ? 'rw' : 'r'))
-    throw new Refusal(`Logical volume ${name} is already ${lv.writable ? 'writable' : 'read only'}.`);
+    throw new Failure(`Logical volume ${name} is already ${lv.writable ? 'writable' : 'read only'}.`);
   requireLock(lvm, group.vg, lv, 'ex');
   if (permission) lv.writable = permission === 'rw';
   lv.activationSkip = lvm.flag('setactivationskip') ?? lv.activationSkip;
@@ -93,7 +93,7 @@ function lvrename(lvm: Session): void {
   const group = namedGroup(lvm, groupName, WRITE);
   const { vg } = group;
   const lv = volumeNamed(vg, old);
-  if (!lv) throw new Refusal(`Existing logical volume "${old}" not found in volume group "${vg.name}"`);
+  if (!lv) throw new Failure(`Existing logical volume "${old}" not found in volume group "${vg.name}"`);
   checkNewVolumeName(vg, name);
   requireLock(lvm, vg, lv, 'ex');
   for (const snapshot of snapshotsOf(vg, lv)) snapshot.origin = name;
@@ -105,11 +105,11 @@ function lvrename(lvm: Session): void {
 function merge(lvm: Session, group: Group, lv: LogicalVolume): void {
   const { vg, origin, store, open } = volumeOf(lvm, group, lv);
   const [name, target] = [lv.name, lv.origin].map((each) => `${vg.name}/${each}`);
-  if (!origin) throw new Refusal(`${name} is not a mergeable logical volume.`);
-  if (store?.invalid) throw new Refusal(`Unable to merge invalidated snapshot LV ${name}.`);
+  if (!origin) throw new Failure(`${name} is not a mergeable logical volume.`);
+  if (store?.invalid) throw new Failure(`Unable to merge invalidated snapshot LV ${name}.`);
   const earlier = snapshotsOf(vg, origin).find(({ merging }) => merging);
   if (earlier)
-    throw new Refusal(
+    throw new Failure(
       `Cannot merge snapshot ${name} into the origin ${target} with merging snapshot ${vg.name}/${earlier.name}.`,
     );
   requireLock(lvm, vg, lv, 'ex');

@@ -3,7 +3,7 @@ import { byText } from '../../../storage/lvm/scan';
 import { type Column, tableLines } from '../../kit/table';
 import { lvm as style } from '../../kit/table-styles';
 import { type Commands, SELECT } from '../command';
-import { Refusal, type Session } from '../session';
+import { Failure, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { eachGroup, eachVolume, physicalRows, READ } from '../targets';
 import { type Cell, FIELDS, type Field, findField } from './fields';
@@ -64,7 +64,7 @@ function fieldsNamed(names: string, subject: Subject): Field[] {
   return (names.match(/[^,]+/g) ?? []).flatMap((name) => {
     const all = FIELDS.filter(({ level }) => `${level}_all` === name || (name === 'all' && level === subject));
     const found = all.length > 0 ? all : findField(name, subject);
-    if (!found) throw new Refusal(...fieldList(), ' ', `Unrecognised field: ${name}`);
+    if (!found) throw new Failure(...fieldList(), ' ', `Unrecognised field: ${name}`);
     return found;
   });
 }
