@@ -17,8 +17,10 @@ echo '<resource-agent name="fence_dummy_lab"><parameters/><actions><action name=
 
 /** The part of `UNRECORDED` that is about LVM, the DLM, and the one-node cluster that ran their agents. */
 export const UNRECORDED_LVM: Readonly<Record<string, readonly (readonly [machine: string, command: string])[]>> = {
-  // An earlier attempt has left its ext4 in the first extents.
   'lvm_systemid_foreign:1': [
+    // node2's reports show none of the PVs that node1 has on the LUNs meanwhile.
+    ['node2', `echo 'devices { global_filter = "r|/sd|" }' > /etc/lvm/lvmlocal.conf`],
+    // An earlier attempt has left its ext4 in the first extents.
     ['node2', 'parted -s /dev/vdb mklabel gpt mkpart a 0% 50% mkpart b 50% 100%'],
     ['node2', 'vgcreate old /dev/vdb1; lvcreate -L 200M old; mkfs.ext4 /dev/old/lvol0; vgremove -y old'],
   ],
@@ -28,7 +30,7 @@ export const UNRECORDED_LVM: Readonly<Record<string, readonly (readonly [machine
     ),
     [
       'node2',
-      `wipefs -a /dev/vdb[12]; partprobe; sed -i 's/# use_lvmlockd/use_lvmlockd/' /etc/lvm/lvm.conf; ${lockd(1)}`,
+      `rm /etc/lvm/lvmlocal.conf; wipefs -a /dev/vdb[12]; partprobe; sed -i 's/# use_lvmlockd/use_lvmlockd/' /etc/lvm/lvm.conf; ${lockd(1)}`,
     ],
   ],
 

@@ -1,5 +1,5 @@
-import { UNRECORDED_VIRSH } from './unrecorded-virsh';
 import { UNRECORDED_LVM } from './unrecorded-lvm';
+import { UNRECORDED_VIRSH } from './unrecorded-virsh';
 
 type Command = readonly [machine: string, command: string];
 
