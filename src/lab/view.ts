@@ -74,6 +74,7 @@ const UNITS = [
   'firewalld',
   'sshd',
   'chronyd',
+  'httpd',
   'target',
   'iscsi',
 ];
