@@ -34,6 +34,20 @@ const setup = (numbers: string): [string, string] => [
 
 const qnetd: [string, string] = ['qdevice', 'dnf -y --enablerepo=highavailability install corosync-qnetd'];
 
+/** A cluster on the SAN with LVM's system IDs, and with what the chapters on services take for granted on every node. */
+const serving = (preparation: string): ChapterStart => ({
+  world: 'san',
+  before: [
+    auth,
+    setup('1234'),
+    ['node1', 'pcs property set stonith-enabled=false'],
+    ...[...'1234'].map((n): [string, string] => [
+      `node${n}`,
+      `sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf; ${preparation}`,
+    ]),
+  ],
+});
+
 /** Chapters that are simulated, in the order of the course; a chapter without a start goes on where the last one ended. */
 const chapters: readonly [slug: string, start: ChapterStart | null][] = [
   ['snapshot', { world: 'bare', before: [] }],
@@ -63,12 +77,32 @@ const chapters: readonly [slug: string, start: ChapterStart | null][] = [
   ['node-cmd', { world: 'ready', before: [auth, setup('1234')] }],
   ['property', null],
   ['qdevice', { world: 'qdevice', before: [auth, setup('1234'), qnetd] }],
+  ['nfs', serving('dnf -y install nfs-utils; systemctl start rpcbind')],
+  ['apache-prep', serving('dnf -y install httpd')],
+  ['apache', null],
 ];
 
 const LIMIT_MS = 3_600_000;
 
+/** What a reader types in place of a line, where the slides have it too early, twice, as an option, or on the wrong nodes. */
+const AMENDED: Readonly<Record<string, (line: string) => ChapterStart['before']>> = {
+  c272: () => [],
+  c278: () => [],
+  c280: (line) => [['node2', `${line}; lvcreate -l 100%FREE -n lv_nfs vg_nfs`]],
+  c291: () => [],
+  c316: (line) => [['node2', `${line}; lvcreate -l 100%FREE -n lv_httpd vg_httpd`]],
+  c320: (line) => [...'1234'].map((n) => [`node${n}`, line]),
+  c322: (line) => [['node2', line]],
+  c323: (line) => [['node2', line]],
+};
+
+/** Lines that are offered instead of the one before them, and what undoes that one and meets their needs. */
+const ALTERNATIVES: Readonly<Record<string, string>> = {
+  c317: "vgremove -y vg_httpd; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf",
+};
+
 /** After these a reader waits until the cluster shows the result. */
-const AWAITED = /^reboot$|fence_scsi|^pcs (stonith fence|cluster start node)/;
+const AWAITED = /^reboot$|fence_scsi|^pcs (stonith fence|cluster start node|resource create)/;
 const PAUSE_MS = 90_000;
 
 /** Where the course prints the WWN of its own fence disk, a reader types that of the last LUN. */
@@ -126,6 +160,8 @@ async function begin(start: ChapterStart): Promise<World> {
 async function judge(world: World, command: CourseCommand): Promise<string | null> {
   const simulation = Simulation.ofFork(world);
   for (const machine of command.run_on) {
+    const undoing = ALTERNATIVES[command.id];
+    if (undoing) await simulation.command(machine, undoing);
     const result = await simulation.command(machine, withOwnDisk(world, command.run), { limit: LIMIT_MS });
     // A shell that isn't interactive says which line it was.
     const output = (result.stdout + result.stderr).replace(/^bash: line \d+: /gm, 'bash: ');
@@ -171,7 +207,8 @@ async function typeCorrectly(world: World, command: CourseCommand): Promise<Worl
     }
     const correct = command.expect === 'ok' || command.expect === 'output-only' ? command.run : command.hint;
     if (correct !== undefined && !correct.startsWith('('))
-      await simulation.command(machine, withOwnDisk(world, correct), { limit: LIMIT_MS });
+      for (const [node, line] of AMENDED[command.id]?.(correct) ?? [[machine, correct]])
+        await simulation.command(node, withOwnDisk(world, line), { limit: LIMIT_MS });
     if (AWAITED.test(correct ?? '')) await simulation.runtime.run(simulation.world.now + PAUSE_MS);
   }
   return simulation.world;

@@ -4,13 +4,16 @@ import { optionList } from '../kit/options';
 import { readCall } from '../kit/program';
 import { clusterPages } from './cluster-pages';
 import { filePages } from './file-pages';
+import { nfsPages } from './nfs-pages';
 import { type Page, readPages, showPage } from './page';
 import { systemPages } from './system-pages';
 
 let pages: readonly Page[] | null = null;
 
 function allPages(): readonly Page[] {
-  pages ??= [clusterPages, filePages, systemPages].flatMap(readPages).sort((a, b) => (a.name < b.name ? -1 : 1));
+  pages ??= [clusterPages, filePages, nfsPages, systemPages]
+    .flatMap(readPages)
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
   return pages;
 }
 
