@@ -266,7 +266,7 @@ hints:
     command:
       machine: node1
       type: >-
-        pcs resource create web_srv ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group web_group
+        pcs resource create web_srv ocf:heartbeat:apache statusurl=http://127.0.0.1/server-status --group web_group
   - goal: service
     when: >-
       !cib('node1', "//group[@id='web_group']/primitive[@id='web_lvm']/following-sibling::primitive[@id='web_fs']/following-sibling::primitive[@id='web_vip']/following-sibling::primitive[@id='web_srv']")
@@ -347,3 +347,4 @@ exam:
 
 symptoms:
   - {at: end, machine: node4, run: 'curl -s http://192.168.90.210/', shows: Hello Pacemaker}
+  - {at: start, machine: node1, run: pcs resource create twin apache configfile=/etc/httpd/conf/httpd.conf, shows: not unique}
