@@ -80,6 +80,19 @@ describe('a client whose NFS server loses its power', { timeout: 60_000 }, () =>
     expect(await on('node3', 'ls /mnt')).toBe(listing);
   });
 
+  it('keeps what it has written into a disk image, and what a monitor writes meanwhile', async () => {
+    const monitor = `OCF_CHECK_LEVEL=20 OCF_RESKEY_device=${VIP}:/srv/share OCF_RESKEY_directory=/mnt OCF_RESKEY_fstype=nfs`;
+    await serve('node1');
+    await mount('node3');
+    await on('node3', 'truncate -s 400M /mnt/image; mkfs.xfs /mnt/image');
+    powerOff('node1');
+    expect(await on('node3', `${monitor} timeout 20 ${AGENTS}/Filesystem monitor; echo $?`)).toBe('124');
+    await serve('node2');
+    expect(await on('node2', 'cd /srv/share; blkid -o value -s TYPE image; ls .Filesystem_status')).toBe(
+      'xfs\ndefault_node3.example.com',
+    );
+  });
+
   it('gets an error from a soft mount, which works again afterwards', async () => {
     await serve('node1');
     await mount('node3', 'soft,timeo=10');

@@ -43,6 +43,7 @@ export function copyOfTree(tree: FileTree): FileTree {
 export function writeBack(site: Site): IoFailure | undefined {
   const { world, machine, device } = site;
   const volume = machine.volumes?.[device];
+  if (volume?.dirty && volume.nfs?.holds === 'lookup') return 'blocked';
   if (!volume?.disk || !volume.dirty || volume.failure) return volume?.failure === 'EIO' ? 'EIO' : undefined;
   const place = placeAt(site);
   if (volume.waiting || ioFailure(place, 'write') === 'blocked') return 'blocked';

@@ -51,5 +51,5 @@ export function writeMedium(machine: Machine, path: string, range: Range, writte
   file.extents = Object.freeze(overwritten(readMedium(machine, path) ?? [], range, withoutDrafts(written)));
   // Who has synced to this disk relies on it: it mustn't wait in the cache of the machine that holds the image.
   const volume = volumeAt(machine, path);
-  if (volume?.disk) Object.assign(volume, { dirty: true, synchronous: true });
+  if (volume?.disk || volume?.nfs) Object.assign(volume, { dirty: true, synchronous: true });
 }
