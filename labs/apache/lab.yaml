@@ -214,7 +214,7 @@ hints:
     command:
       machine: node1
       type: >-
-        pcs constraint colocation add web_group with ha_httpd -INFINITY
+        pcs constraint colocation add web_group with ha_httpd -- -INFINITY
   - goal: service
     when: >-
       !cib('node1', "//rsc_location[@rsc='web_group' and @node='node1.example.com']")
