@@ -141,7 +141,8 @@ export class Engine {
       checkpoints.keep('fresh', world);
       [answer, world] = [FRESH, null];
     }
-    const wanted = lab ?? (world ? world.lab?.id : labs.labs[0]?.id);
+    // A newcomer finds the machines there: building them comes before that in the course, and is for who asks.
+    const wanted = lab ?? (world ? world.lab?.id : labs.labs.find((each) => each.world !== 'empty')?.id);
     const known = labs.labs.find(({ id }) => id === wanted)?.id ?? null;
     if (world) {
       const origin = { world };
@@ -317,7 +318,7 @@ export class Engine {
 
   /** The lab's start world again, or that of the engine without a lab. */
   async reset(): Promise<void> {
-    const start = await this.starts.of(this.desk.lab?.id ?? null);
+    const start = await this.starts.of(this.desk.lab?.id ?? null, this.world.name);
     await this.act(() => {
       this.timeline.leave(this.world);
       this.#keep('reset');

@@ -67,6 +67,11 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     share: async () => (await import('./shared-run')).shareRun(engine),
     replay: async ({ run }) => (await import('./shared-run')).openRun(engine, run, factory),
     reset: done(() => engine.reset()),
+    async 'chapter.open'({ chapter }) {
+      const { world, start } = await engine.starts.of(null, `after-${chapter}`);
+      await engine.replace(world, 'reset', { start });
+      return null;
+    },
     'lab.open': ({ lab }) => done(() => engine.openLab(lab))(),
     'lab.text': async ({ language }) => {
       engine.language = language;

@@ -42,6 +42,8 @@ export interface Requests {
   /** Back to the beginning of the lab, or of the world without one. */
   reset: { params: null; answer: null };
   /** Another lab: its world as it was left, or the one it begins in. */
+  /** The machines as the course leaves them at the end of a chapter, without a lab. */
+  'chapter.open': { params: { chapter: string }; answer: null };
   'lab.open': { params: { lab: string }; answer: null };
   'lab.text': { params: { language: Language }; answer: string };
   'lab.hint': { params: { goal: string | null; step: number }; answer: Hint | null };

@@ -131,7 +131,7 @@ test('a revert gives back the machine as it was, and shared disks keep what othe
   await fc.assert(property, { numRuns: RUNS, seed: SEED, endOnFailure: true });
 });
 
-test.each(['1', '3', '1 2 3 4'])(
+test.each(['1', '2', '3', '1 2 3 4'])(
   'a cluster and its SAN go on after nodes %s have gone back in time',
   TIMEOUT,
   async (nodes) => {

@@ -21,11 +21,13 @@ export class Starts {
     this.#load = load;
   }
 
-  async of(lab: string | null): Promise<{ readonly world: World; readonly start: Start }> {
-    const key = lab ?? '';
+  /** `name`: without a lab, the end of a chapter is a start of its own. */
+  async of(lab: string | null, name = ''): Promise<{ readonly world: World; readonly start: Start }> {
+    const world = lab === null && name.startsWith('after-') ? name : this.#options.world;
+    const key = lab ?? `/${world}`;
     const known = this.#made.get(key);
     if (known) return known;
-    const start = { lab, world: this.#options.world, seed: this.#options.seed() };
+    const start = { lab, world, seed: this.#options.seed() };
     const made = { world: await this.make(start), start };
     this.#made.set(key, made);
     return made;

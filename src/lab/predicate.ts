@@ -1,10 +1,13 @@
 import { type CelInput, CelScalar, celEnv, celFunc, isCelError, parse, plan } from '@bufbuild/cel';
 import { checkPassword } from '../machine/accounts';
+import { isSynchronized } from '../machine/daemons';
 import { readFileIfThere } from '../machine/files';
+import { resolveHost } from '../network/resolve';
 import type { World } from '../world/world';
 import { selectPaths } from '../xml/xpath';
 import { lvmFacts } from './lvm-facts';
 import { freeNames } from './names';
+import { mayLease } from './network-facts';
 import type { LabView } from './view';
 
 /** A predicate that can't be parsed or evaluated: the lab's author made a mistake. */
@@ -40,7 +43,7 @@ function bindings(view: LabView): Record<string, CelInput> {
 }
 
 /** What expressions may begin with. */
-const VIEW: Readonly<Record<keyof LabView, true>> = { now: true, idle: true, machines: true };
+const VIEW: Readonly<Record<keyof LabView, true>> = { now: true, idle: true, machines: true, networks: true };
 
 /** The functions that expressions have besides CEL's own. They look at the world that `present` gives. */
 function functions(present: () => World | null) {
@@ -59,6 +62,17 @@ function functions(present: () => World | null) {
       const machine = world?.machines[name];
       return world && machine ? celInput(lvmFacts({ world, machine })) : null;
     }),
+    celFunc(
+      'resolves',
+      [STRING, STRING, STRING],
+      BOOL,
+      (machine, name, address) => resolveHost(present() as World, machine, name)[0] === address,
+    ),
+    celFunc('mayLease', [STRING, STRING], BOOL, (network, address) => mayLease(present()?.networks[network], address)),
+    celFunc('synchronized', [STRING], BOOL, (machine) => {
+      const target = present()?.machines[machine];
+      return target !== undefined && isSynchronized(present() as World, target);
+    }),
     celFunc('cib', [STRING, STRING], BOOL, (machine, path) => {
       const cib = present()?.machines[machine]?.pacemaker?.cib;
       return cib != null && selectPaths(cib, path).length > 0;
@@ -69,7 +83,8 @@ function functions(present: () => World | null) {
 /**
  * Compiles a CEL expression over the view's fields. Besides CEL's own functions there are `password(machine, user, text)`:
  * whether that user's password is this text; `file(machine, path)`: a file's text, empty when there is none;
- * `lvm(machine)`: the volume groups that it finds (lvm-facts.ts); and
+ * `lvm(machine)`: the volume groups that it finds (lvm-facts.ts);
+ * `resolves(machine, name, address)`; `mayLease(network, address)`; `synchronized(machine)`: whether its clock follows a server; and
  * `cib(machine, xpath)`: whether anything in that machine's CIB fits. Throws PredicateError.
  */
 export function compilePredicate(source: string): Predicate {

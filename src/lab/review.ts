@@ -15,7 +15,7 @@ const NAMED = [
 
 /** What an author most probably didn't mean, though the lab can be read. Names the file and the line. */
 export async function review(lab: Lab, files: LabFiles, start: World): Promise<string[]> {
-  const unknown = unknownMachines(files, start);
+  const unknown = unknownMachines(files, [...new Set([...Object.keys(start.machines), ...lab.machines])]);
   if (unknown.length > 0) return unknown;
   try {
     return await hintProblems(lab, start);
@@ -26,8 +26,8 @@ export async function review(lab: Lab, files: LabFiles, start: World): Promise<s
   }
 }
 
-function unknownMachines(files: LabFiles, start: World): string[] {
-  const known = Object.keys(start.machines);
+/** `known`: those of its start world, and those that it lists because students make them. */
+function unknownMachines(files: LabFiles, known: readonly string[]): string[] {
   return Object.entries(files).flatMap(([file, text]) =>
     NAMED.flatMap((pattern) => [...text.matchAll(pattern)])
       .filter(([, name = '']) => !known.includes(name))

@@ -27,7 +27,7 @@ iscsiadm -m discovery -t sendtargets -p ${portal} --login`;
 /** Runs lines of our own, none of which may fail. */
 export async function mustRun(simulation: Simulation, machine: string, ...lines: string[]): Promise<void> {
   const { status, stderr } = await simulation.command(machine, ['set -e', ...lines].join('\n'));
-  if (status !== 0) throw new Error(`the SAN can't be set up on ${machine}: ${stderr}`);
+  if (status !== 0) throw new Error(`a start world can't be set up on ${machine}: ${stderr}`);
 }
 
 /** `ready` after the chapters on iSCSI: node4 exports three disks of 2 GiB, which all four nodes have as sdb, sdc and sdd. */

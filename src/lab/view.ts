@@ -6,6 +6,7 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import type { Element } from '../world/xml';
 import { childNamed, descendant } from '../xml/walk';
+import { type NetworkFacts, networkFacts } from './network-facts';
 import { type ResourceFacts, resourceFacts } from './resource-facts';
 import { type InitiatorFacts, initiatorFacts, type TargetFacts, targetFacts } from './san-facts';
 
@@ -16,12 +17,24 @@ export interface LabView {
   /** No cluster is deciding or carrying out anything; holds too when none runs. For `settling: '!idle'`. */
   readonly idle: boolean;
   readonly machines: Readonly<Record<string, MachineFacts>>;
+  /** The hypervisor's. */
+  readonly networks: Readonly<Record<string, NetworkFacts>>;
 }
 
 export interface MachineFacts {
   readonly running: boolean;
   /** It has power, and its system isn't up yet. */
   readonly booting: boolean;
+  /** It found a system on its disk when it was started last. */
+  readonly installed: boolean;
+  /** What `now` was when its latest boot began. */
+  readonly bootedAt: number;
+  /** It starts with its hypervisor. */
+  readonly autostart: boolean;
+  /** The network that each interface is plugged into. */
+  readonly networks: Readonly<Record<string, string>>;
+  /** Interfaces that a default route goes through. */
+  readonly defaultRoutes: readonly string[];
   readonly hostname: string;
   /** Addresses by interface name, e.g. `machines.node1.addresses.eth1`. */
   readonly addresses: Readonly<Record<string, readonly string[]>>;
@@ -75,6 +88,7 @@ const UNITS = [
   'sshd',
   'chronyd',
   'httpd',
+  'libvirtd',
   'target',
   'iscsi',
 ];
@@ -88,6 +102,7 @@ export function viewOf(world: World): LabView {
     view = {
       now: world.now / 1000,
       idle: Object.values(world.machines).every(isIdle),
+      networks: Object.fromEntries(Object.values(world.networks).map((each) => [each.name, networkFacts(each)])),
       machines: Object.fromEntries(
         Object.entries(world.machines).map(([name, machine]) => [name, factsOf(machine, world.epoch + world.now)]),
       ),
@@ -140,6 +155,13 @@ function factsOf(machine: Machine, now: number): MachineFacts {
     known = {
       running: machine.power === 'running',
       booting: machine.power === 'booting',
+      installed: !machine.blank,
+      bootedAt: machine.bootedAt / 1000,
+      autostart: machine.autostart,
+      networks: Object.fromEntries(machine.network.nics.map(({ name, network }) => [name, network ?? ''])),
+      defaultRoutes: machine.network.routes.flatMap(({ destination, device }) =>
+        destination === 'default' ? device : [],
+      ),
       hostname: machine.hostname,
       addresses: Object.fromEntries(
         machine.network.nics.map((nic) => [nic.name, nic.addresses.map((each) => each.address)]),

@@ -11,6 +11,7 @@ import { makeKernel } from '../simulation/kernel';
 import type { Machine } from '../world/machine';
 import type { Network } from '../world/network';
 import type { World } from '../world/world';
+import { CHAPTERS, type Chapter } from './chapters';
 
 /** Spring 2023, the course's time: Monday 8 May, 09:00 in Seoul. */
 const COURSE_EPOCH = Date.UTC(2023, 4, 8, 0, 0, 0);
@@ -349,6 +350,12 @@ const makers: Record<string, () => World | Promise<World>> = {
   ready: () => booted(ready(), ['host', ...NODES]),
   qdevice: () => booted(thirdVote(), ['host', ...NODES, 'qdevice']),
   san: async () => (await import('./san')).withSan(await startWorld('ready', 0), NODES),
+  ...Object.fromEntries(
+    (Object.keys(CHAPTERS) as Chapter[]).map((chapter) => [
+      `after-${chapter}`,
+      async () => (await import('./chapter-ends')).endOf(chapter, startWorld),
+    ]),
+  ),
   recording,
   agents: () => booted(agents(), ['kvmhost', 'node1']),
   kvmhost: () => booted(kvmhost(), ['kvmhost']),

@@ -28,6 +28,8 @@ declare module '../kernel/events' {
   interface EventMap {
     /** Firmware and kernel are through: systemd starts. */
     'machine.boot': { machine: string };
+    /** The hypervisor has read a guest's memory back in. */
+    'machine.loaded': { machine: string };
     /** All units are stopped: what the shutdown was for happens. */
     'machine.halted': { machine: string };
     /** The time of a scheduled shutdown has come. */
@@ -378,6 +380,7 @@ export function resume(world: World, name: string): void {
 export const handlers: EventHandlers = {
   'domain.ended': (world, { machine }) => forgetIfUndefined(world, machine),
   'machine.boot': (world, { machine }) => boot(world, machine),
+  'machine.loaded': (world, { machine }) => resume(world, machine),
   'machine.halted': (world, { machine }) => halted(world, machine),
   'machine.shutdown.due': (world, { machine, kind }) => requestShutdown(world, machine, kind),
   'machine.shutdown.check': (world, { machine }) => checkShutdown(world, machineOf(world, machine)),

@@ -47,7 +47,8 @@ export async function runProgram(
   options: RunOptions,
 ): Promise<CommandResult> {
   const machine = table.runtime.world.machines[options.machine];
-  if (!machine) throw new Error(`no machine ${options.machine}`);
+  // Machines come and go by commands.
+  if (!machine) return { stdout: '', stderr: `there is no machine ${options.machine}\n`, status: 255 };
   const user = options.user ?? 'root';
   const account = findAccount(machine, user);
   if (!account) return { stdout: '', stderr: `${noSuchUser(user)}\n`, status: 1 };

@@ -78,13 +78,19 @@ function translate(key: string, words: Messages): string {
 const englishOf = (key: string): string =>
   key.startsWith('flexlayout.ui.') ? key.slice('flexlayout.ui.'.length).replace(/\./g, ' ') : key;
 
-/** Machines that appear later get a tab beside the others. */
-function addMissing(model: Model, machines: readonly string[]): void {
+/** Machines that appear get a tab beside the others, and lose it when they go. Its terminal stays, with its text, for their return. */
+function followMachines(model: Model, machines: readonly string[]): void {
   for (const machine of machines) {
     if (model.getNodeById(terminalTabId(machine))) continue;
-    const home = model.getNodeById('terminals') ?? model.getFirstTabSet();
+    const left = model.getNodeById('terminals-left');
+    const home = (left?.getChildren().length === 0 ? left : model.getNodeById('terminals')) ?? model.getFirstTabSet();
     if (home) model.doAction(Actions.addTab(terminalTab(machine), home.getId(), DockLocation.CENTER, -1, false));
   }
+  const wanted = machines.map(terminalTabId);
+  const ids: string[] = [];
+  model.visitNodes((node) => ids.push(node.getId()));
+  for (const id of ids)
+    if (id.startsWith(terminalTabId('')) && !wanted.includes(id)) model.doAction(Actions.deleteTab(id));
 }
 
 /**
@@ -110,10 +116,10 @@ function focusInSight(): void {
 export function Dock() {
   const words = useMessages();
   const model = useDock((dock) => dock.model);
-  const names = useSession((session) => Object.keys(session.view.machines).join(' '));
+  const names = useSession((session) => Object.keys(session.view.machines).join('\n'));
 
   useEffect(() => {
-    if (names !== '') addMissing(model, names.split(' '));
+    if (names !== '') followMachines(model, names.split('\n'));
   }, [model, names]);
 
   useEffect(() => {

@@ -13,10 +13,11 @@ const DRAWERS: readonly SideKind[] = ['lab', 'picture', 'timeline'];
 /** Below 900 px, where three columns would leave too little for each: one terminal with tabs, and a drawer for all else. */
 export function SmallPage() {
   const words = useMessages();
-  const machine = useSession((session) => session.activeMachine);
+  const active = useSession((session) => session.activeMachine);
   const machines = useSession((session) => session.view.machines);
   const [drawer, setDrawer] = useState<SideKind | null>('lab');
   const names = Object.keys(machines).length > 0 ? Object.keys(machines) : COURSE_MACHINES;
+  const machine = names.includes(active) ? active : (names[0] ?? active);
 
   useEffect(() => {
     onShowTerminal(() => setDrawer(null));

@@ -25,7 +25,8 @@ const tabset = (weight: number, children: IJsonTabNode[], selected = 0, id?: str
   weight,
   selected,
   children,
-  ...(id && { id }),
+  // A place for terminals waits for machines that are still to be made.
+  ...(id && { id, enableDeleteWhenEmpty: false }),
 });
 
 const terminals = (weight: number, machines = COURSE_MACHINES, selected = FIRST_MACHINE, id = 'terminals') =>

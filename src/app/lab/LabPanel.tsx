@@ -4,6 +4,7 @@ import { MenuButton } from '../bar/MenuButton';
 import { useMessages, useTranslate } from '../messages';
 import { act } from '../state/actions';
 import { useSession } from '../state/session';
+import { ChapterMenu } from './ChapterMenu';
 import { ExamSection } from './ExamSection';
 import { Finish } from './Finish';
 import { Goals } from './Goals';
@@ -42,6 +43,7 @@ export function LabPanel() {
             ▾
           </span>
         </MenuButton>
+        <ChapterMenu />
         {lab && (
           <button
             type="button"

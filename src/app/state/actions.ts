@@ -42,6 +42,7 @@ export const act = {
   undo: () => void engine().ask('undo', null).catch(report),
   reset: () => prepare(engine().ask('reset', null)),
   openLab: (lab: string) => prepare(engine().ask('lab.open', { lab })),
+  openChapter: (chapter: string) => prepare(engine().ask('chapter.open', { chapter })),
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),
   exam: () => {
     useSession.setState({ exam: { state: 'running', done: 0, of: 0 } });

@@ -1,6 +1,7 @@
+import { schedule } from '../../../kernel/events';
 import { isLocked, startProblem } from '../../../machine/domain';
 import { exists } from '../../../machine/files';
-import { pause, powerOff, resume } from '../../../machine/power';
+import { pause, powerOff } from '../../../machine/power';
 import { revertSnapshot, takeSnapshot } from '../../../machine/snapshots';
 import { holdSystem, loadSystem, releaseSystem } from '../../../machine/system';
 import type { Machine, MachineSnapshot } from '../../../world/machine';
@@ -12,6 +13,9 @@ import { devicesOf, disksOf, targetOf } from './devices';
 import { domainOf, findDomain, isPersistent, onDomain, type Site, setConfig, startDomain } from './domain';
 import { definitionOf } from './domain-xml';
 import { Failure, invalid, onFiles } from './failure';
+
+/** Reading a guest's memory back in. Its cluster misses it meanwhile, and so doesn't take it for the member that it was. */
+const LOAD_MS = 12_000;
 
 export interface SnapshotRequest {
   readonly name: string;
@@ -104,7 +108,7 @@ export async function revertTo(
   wanted?: 'running' | 'paused',
 ): Promise<void> {
   if (snapshot.external) throw new Failure('unsupported configuration: revert to external snapshot not supported yet');
-  await connection.process.sleep(1500);
+  await connection.process.sleep(300);
   const wasOff = snapshot.state.power === 'off';
   onDomain(connection, domain, ({ world, host, guest }) => {
     if (wasOff && !isPersistent(guest)) throw invalid("transient domain can't revert to an inactive snapshot");
@@ -114,7 +118,12 @@ export async function revertTo(
     if (problem) throw new Failure(problem);
     revertSnapshot(world, guest, snapshot);
   });
-  if (!wanted) return;
-  if (wasOff) await startDomain(connection, domain);
-  onDomain(connection, domain, ({ world }) => (wanted === 'paused' ? pause : resume)(world, domain));
+  if (wasOff && wanted) await startDomain(connection, domain);
+  const staysPaused = (wanted ?? snapshot.state.power) === 'paused';
+  const loads = !wasOff && !staysPaused && !connection.isMock;
+  connection.transact((world) => {
+    if (staysPaused || loads) pause(world, domain);
+    if (loads) schedule(world, LOAD_MS, 'machine.loaded', { machine: domain }, { machine: domain });
+  });
+  if (loads) await connection.process.sleep(LOAD_MS);
 }
