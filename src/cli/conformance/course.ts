@@ -48,8 +48,17 @@ const serving = (preparation: string): ChapterStart => ({
   ],
 });
 
+const REACH_BARE = `echo 127.0.0.1 bare >> /etc/hosts; ssh-keygen -N '' -f ~/.ssh/id_rsa
+cp .ssh/id_rsa.pub .ssh/authorized_keys; ssh-keyscan bare > .ssh/known_hosts`;
+
 /** Chapters that are simulated, in the order of the course; a chapter without a start goes on where the last one ended. */
 const chapters: readonly [slug: string, start: ChapterStart | null][] = [
+  // Its lines need node2, and the host under the name `bare`, with a key to get in.
+  ['ipmi', { world: 'bare', before: [['host', REACH_BARE]] }],
+  // The course never starts libvirtd, and its lines need it.
+  ['vm-prepare', { world: 'empty', before: [['host', 'dnf -y install libvirt-daemon; systemctl start libvirtd']] }],
+  ['vm-network', null],
+  ['vm-image', null],
   ['snapshot', { world: 'bare', before: [] }],
   ['net', { world: 'bare', before: [] }],
   ['ntp', null],
@@ -124,7 +133,7 @@ export async function runCourseConformance(
   let world = await startWorld('bare', 1);
   for (const [slug, start] of chapters) {
     if (start) world = await begin(start);
-    for (const command of commands.filter((each) => each.chapter.slug === slug)) {
+    for (const command of commands.filter((each) => each.chapter.slug === slug).map(inPowerShell)) {
       if (options.filter !== undefined && !`${slug} ${command.id}`.includes(options.filter)) {
         world = await typeCorrectly(world, command);
         continue;
@@ -141,7 +150,14 @@ export async function runCourseConformance(
   return { area: 'course', passed: total - failures.length, total, failures };
 }
 
-/** PowerShell's lines aren't typed on any of the lab's machines. */
+/** The lines for a Hyper-V host are typed at the hypervisor's PowerShell prompt. */
+function inPowerShell(command: CourseCommand): CourseCommand {
+  return command.run_on[0] === 'hyper-v host'
+    ? { ...command, run_on: ['host'], run: `pwsh <<'END'\n${command.run}\nEND` }
+    : command;
+}
+
+/** Edits, and what is meant for a browser, aren't typed on any of the lab's machines. */
 function isTyped(command: CourseCommand): boolean {
   return (
     command.run_on.every((name) => name === 'host' || /^(node\d|qdevice)$/.test(name)) && command.edit === undefined
