@@ -71,9 +71,10 @@ const chronyd: ServiceBehaviour = {
     const version = machine.packages.chrony?.version.replace(/-.*/, '') ?? '4.3';
     const features = machine.distribution === 'debian-12' ? FEATURES.replace('+DEBUG', '-DEBUG') : FEATURES;
     chronyLog(world, machine, pid, `chronyd version ${version} starting (${features})`);
-    chronyLog(world, machine, pid, 'Loaded 0 symmetric keys');
+    const isDebian = machine.distribution === 'debian-12';
+    if (!isDebian) chronyLog(world, machine, pid, 'Loaded 0 symmetric keys');
     chronyLog(world, machine, pid, 'Using right/UTC timezone to obtain leap second data');
-    chronyLog(world, machine, pid, 'Loaded seccomp filter (level 2)');
+    chronyLog(world, machine, pid, `Loaded seccomp filter (level ${isDebian ? 1 : 2})`);
     const unit = chronyUnit(machine);
     for (const address of ['127.0.0.1', '::1']) {
       listen(machine, { protocol: 'udp', address, port: 323, process: 'chronyd', pid, unit });

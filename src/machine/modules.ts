@@ -10,15 +10,22 @@ import {
   removeFileIfThere,
   writeFile,
 } from './files';
+import { systemMounts } from './image/system-disk';
 import { kernelLog } from './log';
 
 const LIST = '/proc/modules';
 const MISC = '/dev/misc';
-const GREETINGS: Readonly<Record<string, string>> = { dlm: 'DLM installed', gfs2: 'gfs2: GFS2 installed' };
+const GREETINGS: Readonly<Record<string, string>> = {
+  softdog: 'softdog: initialized. soft_noboot=0 soft_margin=60 sec soft_panic=0 (nowayout=0)',
+  dlm: 'DLM installed',
+  gfs2: 'gfs2: GFS2 installed',
+};
 
-/** Modules that can be loaded, with their sizes and what they need. */
+/** Modules that can be loaded, with their sizes and what they need; what isn't listed itself is loaded at boot or built in. */
 const LOADABLE: Readonly<Record<string, readonly [number, readonly string[]]>> = {
-  softdog: [16384, []],
+  softdog: [16384, ['watchdog']],
+  dummy: [16384, []],
+  ext4: [983040, []],
   dlm: [286720, []],
   gfs2: [716800, ['dlm']],
   iscsi_tcp: [28672, ['libiscsi_tcp', 'libiscsi', 'scsi_transport_iscsi']],
@@ -38,7 +45,23 @@ const LOADABLE: Readonly<Record<string, readonly [number, readonly string[]]>> =
 };
 
 const linesOf = (machine: Machine): string[] => readFileIfThere(machine, LIST)?.match(/.+\n/g) ?? [];
-const isLoaded = (machine: Machine, name: string) => linesOf(machine).some((line) => line.startsWith(`${name} `));
+export const isLoaded = (machine: Machine, name: string) =>
+  linesOf(machine).some((line) => line.startsWith(`${name} `));
+
+const usersIn = (line: string): string[] => line.split(' ')[3]?.match(/\w+/g) ?? [];
+
+/** The loaded modules that need this one. */
+export const moduleUsers = (machine: Machine, name: string): string[] =>
+  usersIn(linesOf(machine).find((line) => line.startsWith(`${name} `)) ?? '');
+
+/** The list with a module among the users of `needs`, and of no other. */
+function withUser(machine: Machine, user: string, needs: readonly string[]): string[] {
+  return linesOf(machine).map((line) => {
+    const [name = '', size, , , ...rest] = line.split(' ');
+    const users = [...usersIn(line).filter((other) => other !== user), ...(needs.includes(name) ? [user] : [])];
+    return [name, size, users.length, users.map((each) => `${each},`).join('') || '-', ...rest].join(' ');
+  });
+}
 
 export const moduleNeeds = (name: string): readonly string[] => LOADABLE[name]?.[1] ?? [];
 
@@ -70,7 +93,9 @@ export function isModuleInUse(machine: Machine, name: string): boolean {
   if (name === 'iscsi_tcp' && machine.iscsi?.sessions.length) return true;
   if (name === 'iscsi_target_mod' && machine.lio?.targets.length) return true;
   if (Object.values(machine.volumes ?? {}).some(({ type }) => type === name)) return true;
-  return Object.entries(LOADABLE).some(([other, [, needs]]) => needs.includes(name) && isLoaded(machine, other));
+  return (
+    systemMounts(machine).some(({ device }) => device.signature?.type === name) || moduleUsers(machine, name).length > 0
+  );
 }
 
 /** Loads a module after those that it needs, on a draft. */
@@ -80,7 +105,12 @@ export function loadModule(world: World, machine: Machine, name: string): void {
   const [size, needs] = known;
   const time = world.epoch + world.now;
   for (const other of needs.toReversed()) loadModule(world, machine, other);
-  writeFile(machine, LIST, [`${name} ${size} 0 - Live 0x0000000000000000\n`, ...linesOf(machine)].join(''), { time });
+  writeFile(
+    machine,
+    LIST,
+    [`${name} ${size} 0 - Live 0x0000000000000000\n`, ...withUser(machine, name, needs)].join(''),
+    { time },
+  );
   if (GREETINGS[name]) kernelLog(world, machine.name, GREETINGS[name]);
   if (name === 'drbd') writeProcDrbd(world, machine);
   if (name !== 'dlm' || exists(machine, MISC)) return;
@@ -99,7 +129,7 @@ export function unloadModule(world: World, machine: Machine, name: string): void
   writeFile(
     machine,
     LIST,
-    linesOf(machine)
+    withUser(machine, name, [])
       .filter((line) => !line.startsWith(`${name} `))
       .join(''),
     { time },

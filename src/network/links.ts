@@ -155,6 +155,7 @@ function forget(world: World, nic: Nic, address: string): void {
 /** What a machine's networking is right after power-on: links without addresses, no routes, no sockets. */
 export function resetNetwork(machine: Machine): void {
   const network = machine.network;
+  network.nics = network.nics.filter(({ dummy }) => !dummy);
   for (const nic of network.nics) {
     nic.up = false;
     nic.addresses = [];

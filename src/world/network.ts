@@ -58,6 +58,8 @@ export interface Nic {
   plugged: boolean;
   /** Number of the `vnet` interface that is its other end while the domain runs. */
   tap?: number;
+  /** No card: the kernel has made it, and it leads nowhere. */
+  dummy?: true;
   /** Administratively up (the guest's side). */
   up: boolean;
   mtu: number;

@@ -30,6 +30,8 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['cpu time', /^( *CPU: ).*$/gm, '$1$TIME'],
   ['cpu time of a domain', /^(CPU time: +)[\d.]+s$/gm, '$1$TIME'],
   ['snapshot that is named by its second', /^(Domain snapshot | )\d{10}(?= created| +\$DATE)/gm, '$1$TIME'],
+  ['when a connection was last active', /^(connection\.timestamp: +|timestamp=)\d{10}$/gm, '$1$TIME'],
+  ['MainPID', /^MainPID=[1-9]\d*$/gm, 'MainPID=$PID'],
   ['time of a snapshot', /(<creationTime>)\d{10}/g, '$1$TIME'],
   ['memory of a unit', /^( *Memory: )[\d.]+[BKMG]$/gm, '$1$N'],
   ['how long a unit that failed at once was up', /^( *Duration: )\d+ms$/gm, '$1$TIME'],

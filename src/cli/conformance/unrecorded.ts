@@ -1,3 +1,4 @@
+import { UNRECORDED_GUESTS } from './unrecorded-guests';
 import { UNRECORDED_LVM } from './unrecorded-lvm';
 import { UNRECORDED_VIRSH } from './unrecorded-virsh';
 
@@ -34,7 +35,8 @@ const MOUNT_COURSE_LV = `mount ${COURSE_LV} ${COURSE_DIRECTORY}`;
 export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
   ...UNRECORDED_VIRSH,
   ...UNRECORDED_LVM,
-  'systemd_firewall:1': [['node2', DEMO_UNITS]],
+  ...UNRECORDED_GUESTS,
+  'systemd_firewall:1': [...(UNRECORDED_GUESTS['systemd_firewall:1'] ?? []), ['node2', DEMO_UNITS]],
 
   // The recorded system leaves 5.5 GB of its disk free, and runs no pcsd.
   'iscsi_target:9': [['node4', 'fallocate -l 2400M /var/tmp/system; systemctl stop pcsd']],

@@ -134,6 +134,13 @@ const MODULES: readonly (readonly [string, number, string])[] = [
   ['dm_mod', 249856, '-'],
 ];
 
+/** CentOS has the watchdogs' core built in, and no ext4 until it is needed. */
+const DEBIAN_MODULES: typeof MODULES = [
+  ['iTCO_wdt', 16384, '-'],
+  ['watchdog', 45056, 'iTCO_wdt,'],
+  ['ext4', 983040, '-'],
+];
+
 export const SWAPS_HEADING = 'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n';
 
 function fillProc(machine: Machine, time: number): void {
@@ -151,10 +158,12 @@ function fillProc(machine: Machine, time: number): void {
   write('/proc/filesystems', 'nodev\tsysfs\nnodev\ttmpfs\nnodev\tproc\nnodev\tcgroup2\nnodev\tdevpts\n\txfs\n\text4\n');
   write(
     '/proc/modules',
-    MODULES.map(
-      ([name, size, users]) =>
-        `${name} ${size} ${users === '-' ? 0 : users.split(',').length - 1} ${users} Live 0x0000000000000000\n`,
-    ).join(''),
+    [...MODULES, ...(machine.distribution === 'debian-12' ? DEBIAN_MODULES : [])]
+      .map(
+        ([name, size, users]) =>
+          `${name} ${size} ${users === '-' ? 0 : users.split(',').length - 1} ${users} Live 0x0000000000000000\n`,
+      )
+      .join(''),
   );
   write('/proc/sys/kernel/random/boot_id', `${dashed(machine.bootId)}\n`);
   write('/proc/meminfo', meminfo(machine));

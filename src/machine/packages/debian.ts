@@ -97,7 +97,11 @@ const ENTRIES: Readonly<Record<string, DebianEntry>> = {
   curl: { version: '7.88.1-10+deb12u8', from: ['curl'] },
   wget: { version: '1.21.3-1+b2', from: ['wget'] },
   bc: { version: '1.07.1-3+b1', from: ['bc'] },
-  passwd: { version: '1:4.13+dfsg1-1+b1', from: ['shadow-utils', 'passwd'] },
+  passwd: { version: '1:4.13+dfsg1-1+b1', from: ['shadow-utils', 'passwd'], without: ['adduser'] },
+  adduser: {
+    version: '3.134',
+    files: [program('/usr/sbin/adduser', 'adduser'), program('/usr/sbin/deluser', 'deluser')],
+  },
   systemd: { version: '252.31-1~deb12u1', from: ['systemd'] },
   udev: { version: '252.31-1~deb12u1', from: ['systemd-udev'] },
   dbus: { version: '1.14.10-1~deb12u1', from: ['dbus-broker'] },

@@ -1,6 +1,5 @@
 import { cancelEvent, schedule } from '../../kernel/events';
 import { record } from '../../kernel/history';
-import { closeSockets } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { JobResult, ServiceEnd, UnitState } from '../../world/unit';
 import type { World } from '../../world/world';
@@ -10,12 +9,12 @@ import type { ServiceBehaviour } from '../service';
 import { expandSpecifiers, type UnitDefinition } from '../unitfile';
 import { type ExecCommand, execCommands, missingEnvironmentFile } from './commandline';
 import { failedAssertion, skippedMessage, unmetCondition } from './conditions';
-import { makeServiceDirectories, removeRuntimeDirectories } from './directories';
-import { endText, isClean, resultOf, wantsRestart } from './ends';
+import { makeServiceDirectories } from './directories';
+import { endText, isClean, resultOf } from './ends';
 import { SIGNAL_NUMBERS } from './exits';
-import { forgetUnit } from './forget';
 import { finishUnitJob } from './jobs';
 import { addProcess, commandName, launch, removeUnitProcesses, unitProcesses } from './processes';
+import { afterEnd, finish, restartKey, takeAction } from './service-end';
 import { signalsOf, signalUnit } from './signals';
 import { behaviourFor, canReload, hasOwnCommand, isStage, STAGES, type Stage, stageCommands } from './stages';
 import { mentionLeftOvers, startedTooOften } from './starts';
@@ -31,7 +30,7 @@ import {
 } from './state';
 import { armTimeout, DEFAULT_TIMEOUT, disarmTimeout, startTimeout, stopTimeout } from './timeouts';
 
-// The stages of a service's life lead into one another in a circle and stand together, hence its length.
+// The stages of a service's life lead into one another in a circle, and so stand together.
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -48,7 +47,6 @@ declare module '../../kernel/events' {
   }
 }
 
-const DEFAULT_RESTART_DELAY = 100;
 /** What an opaque daemon takes until it says that it is ready, and a program until it is executed. */
 const OPAQUE_START_MS = 30;
 const EXEC_MS = 6;
@@ -512,80 +510,6 @@ function mainGone(world: World, machine: Machine, unit: string, how: ServiceEnd)
   for (const { pid } of unitProcesses(machine, unit)) if (pid !== state.controlPid) delete machine.processes[pid];
 }
 
-/** The end of a service, however it came to it. */
-function finish(world: World, machine: Machine, unit: string): void {
-  const state = ensureState(world, machine, unit);
-  const definition = unitDefinition(machine, unit);
-  const { asked = false, main } = state.end ?? {};
-  const { result } = state;
-  const name = statusName(machine, unit);
-  const skipped = result === 'exec-condition';
-  const success = skipped || result === 'success';
-  const restart = !asked && wantsRestart(definition, state, main);
-  disarmTimeout(world, machine, unit);
-  closeSockets(machine, unit);
-  Object.assign(state, { mainPid: 0, controlPid: 0, phase: null, startedAt: null });
-  delete state.end;
-  if (!restart) delete state.monitor;
-  removeRuntimeDirectories(world, machine, unit, definition, restart);
-  if (skipped) unitLog(world, machine, unit, `${unit}: Skipped due to 'exec-condition'.`);
-  else if (success) unitLog(world, machine, unit, `${unit}: Deactivated successfully.`);
-  else unitLog(world, machine, unit, `${unit}: Failed with result '${result}'.`, 4);
-  setActive(world, machine, unit, success ? 'inactive' : 'failed', success ? 'dead' : 'failed');
-  record(world, success ? 'unit.stopped' : 'unit.failed', machine.name, { unit, result });
-  const job = machine.jobs.find((candidate) => candidate.unit === unit && candidate.state === 'running');
-  if (job?.type === 'start') {
-    const verb = serviceType(definition) === 'oneshot' ? 'Finished' : 'Started';
-    if (skipped) unitLog(world, machine, unit, `Condition check resulted in ${name} being skipped.`);
-    else if (success) unitLog(world, machine, unit, `${verb} ${name}.`);
-    else unitLog(world, machine, unit, `Failed to start ${name}.`, 3);
-    finishUnitJob(world, machine, unit, skipped ? 'skipped' : success ? 'done' : 'failed', 'start');
-  } else if (job?.type === 'restart') {
-    unitLog(world, machine, unit, `Stopped ${name}.`);
-    job.type = 'start';
-    job.state = 'waiting';
-  } else if (asked) {
-    unitLog(world, machine, unit, `Stopped ${name}.`);
-    finishUnitJob(world, machine, unit, 'done', 'stop');
-  }
-  if (restart && job?.type !== 'stop') scheduleRestart(world, machine, unit);
-  else {
-    afterEnd(world, machine, unit, main, success);
-    takeAction(world, machine, definition.last('Unit', success ? 'SuccessAction' : 'FailureAction'));
-  }
-}
-
-/** `FailureAction=reboot` and its like. */
-function takeAction(world: World, machine: Machine, action = 'none'): void {
-  const kind = /^(reboot|poweroff|halt)/.exec(action)?.[1] as 'reboot' | 'poweroff' | 'halt' | undefined;
-  if (kind) schedule(world, 0, 'machine.shutdown.due', { machine: machine.name, kind }, { machine: machine.name });
-}
-
-function scheduleRestart(world: World, machine: Machine, unit: string): void {
-  const delay = unitDefinition(machine, unit).span('Service', 'RestartSec', DEFAULT_RESTART_DELAY);
-  setActive(world, machine, unit, 'activating', 'auto-restart');
-  if (delay === null) return;
-  schedule(
-    world,
-    delay,
-    'unit.restart',
-    { machine: machine.name, unit },
-    { machine: machine.name, key: restartKey(machine, unit) },
-  );
-}
-
-/** What follows a stop or an unexpected end. */
-function afterEnd(world: World, machine: Machine, unit: string, main: ServiceEnd | undefined, success: boolean): void {
-  forgetUnit(world, machine, unit);
-  schedule(
-    world,
-    0,
-    'unit.down',
-    { machine: machine.name, unit, success, ...(main ? { main } : {}) },
-    { machine: machine.name },
-  );
-}
-
 /** A start, a stop, a reload or a whole life takes too long. */
 export function timedOut(world: World, machine: Machine, unit: string): void {
   const state = machine.units[unit];
@@ -658,8 +582,4 @@ function reloaded(world: World, machine: Machine, unit: string, success: boolean
   const name = statusName(machine, unit);
   unitLog(world, machine, unit, success ? `Reloaded ${name}.` : `Reload failed for ${name}.`, success ? 6 : 3);
   finishUnitJob(world, machine, unit, success ? 'done' : 'failed', 'reload');
-}
-
-function restartKey(machine: Machine, unit: string): string {
-  return `unit.restart:${machine.name}:${unit}`;
 }

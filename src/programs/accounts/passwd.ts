@@ -334,7 +334,7 @@ async function listAging(process: Process, entry: ShadowEntry): Promise<number> 
     ['Account expires', date(entry.expires)],
   ] as const;
   let text = rows
-    .map(([label, value]) => `${label}${'\t'.repeat(label.length < 16 ? 5 : label.length < 24 ? 4 : 3)}: ${value}\n`)
+    .map(([label, value]) => `${label}${'\t'.repeat(7 - Math.floor(label.length / 8))}: ${value}\n`)
     .join('');
   text += `Minimum number of days between password change\t\t: ${entry.minDays ?? -1}\n`;
   text += `Maximum number of days between password change\t\t: ${entry.maxDays ?? -1}\n`;

@@ -103,7 +103,8 @@ export const which: Program = async (process) => {
     if (found.kind === 'program' || found.kind === 'script') await process.stdout.write(`${found.path}\n`);
     else {
       const where = name.includes('/') ? name.slice(0, name.lastIndexOf('/')) : (process.env.PATH ?? '');
-      await process.stderr.write(`/usr/bin/which: no ${name.slice(name.lastIndexOf('/') + 1)} in (${where})\n`);
+      if (process.machine.distribution !== 'debian-12')
+        await process.stderr.write(`/usr/bin/which: no ${name.slice(name.lastIndexOf('/') + 1)} in (${where})\n`);
       status++;
     }
   }

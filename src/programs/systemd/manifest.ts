@@ -3,7 +3,7 @@ import { type Manifest, together } from '../kit/family';
 /** systemd's tools and the small programs around the running system. */
 export const manifest: Manifest = {
   programs: together(
-    'chronyc dmesg free getenforce hostnamectl journalctl last localectl logger loginctl lscpu lsmod modprobe ' +
+    'chronyc dmesg free getenforce hostnamectl journalctl last localectl logger loginctl lscpu lsmod modprobe rmmod ' +
       'selinuxenabled sestatus setenforce sysctl systemctl systemd-analyze systemd-cat systemd-detect-virt systemd-escape systemd-notify systemd-run timedatectl uptime w who',
     async () => (await import('./programs')).programs,
   ),

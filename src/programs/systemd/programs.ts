@@ -4,6 +4,7 @@ import { chronyc } from './chronyc';
 import { systemdCat, systemdEscape } from './helpers';
 import { hostnamectl, localectl, timedatectl } from './host';
 import { journalctl } from './journalctl';
+import { lsmod, modprobe, rmmod } from './kmod';
 import { loginctl } from './logins';
 import { systemdNotify } from './notify';
 import { systemdRun } from './run';
@@ -15,8 +16,6 @@ import {
   last,
   logger,
   lscpu,
-  lsmod,
-  modprobe,
   selinuxenabled,
   sestatus,
   setenforce,
@@ -44,6 +43,7 @@ export const programs: ProgramTable = {
   lscpu,
   lsmod,
   modprobe,
+  rmmod,
   selinuxenabled,
   sestatus,
   setenforce,

@@ -6,7 +6,7 @@ import { endInStatus } from '../../machine/systemd/exits';
 import { commandName, unitProcesses } from '../../machine/systemd/processes';
 import { descriptionOf, loadedUnit, loadStateOf, unitDefinition } from '../../machine/systemd/state';
 import { templateOf, unitType } from '../../machine/unitfile';
-import { findUnitFile, TRANSIENT_PATH } from '../../machine/unitload';
+import { findUnitFile, GENERATOR_PATH, TRANSIENT_PATH } from '../../machine/unitload';
 import type { Process } from '../../shell/process';
 import type { Machine } from '../../world/machine';
 import type { ProcessRecord, UnitState } from '../../world/unit';
@@ -83,11 +83,17 @@ export function unitStatus(process: Process, unit: string, options: StatusOption
   if (state) text += durationRow(state);
   if (load === 'loaded') text += triggers(process, unit);
   if (state) text += checkRows(process, unit, state);
+  if (load === 'loaded') text += mountRows(machine, unit);
   if (load === 'loaded') text += docs(process, unit);
   if (state) text += processRows(process, unit, state);
   if (process.env.LC_ALL === 'C')
     text = text.replace(/[●○]/g, '*').replace('×', 'x').replaceAll('└─', '`-').replaceAll('├─', '|-');
   return text + journalTail(process, unit, options);
+}
+
+function mountRows(machine: Machine, unit: string): string {
+  const rows = ['Where', 'What'].map((key) => [key, unitDefinition(machine, unit).last('Mount', key)] as const);
+  return rows.map(([key, value]) => (value ? row(key, value) : '')).join('');
 }
 
 function loadedText(process: Process, unit: string): string {
@@ -100,6 +106,8 @@ function loadedText(process: Process, unit: string): string {
   if (load === 'not-found') return `${colour(process, ansi.red, 'not-found')} (Reason: Unit ${unit} not found.)`;
   const path = loadedUnit(machine, unit)?.path ?? '';
   if (path === '') return 'loaded';
+  if (path.startsWith(GENERATOR_PATH))
+    return `loaded (${unitDefinition(machine, unit).last('Unit', 'SourcePath') ?? path}; generated)`;
   const enablement = enablementOf(machine, unit);
   const shown = hyperlink(process, `file://${machine.hostname}${path}`, path);
   const paint = (word: string) =>

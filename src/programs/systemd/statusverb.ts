@@ -11,6 +11,7 @@ import { unitStatus } from './status';
 export function systemState(process: Process): string {
   const { machine } = process;
   if (machine.shutdown) return 'stopping';
+  if (machine.units['emergency.service']?.active === 'active') return 'maintenance';
   if (machine.jobs.some((job) => job.type === 'start' && job.unit.endsWith('.target'))) return 'starting';
   return failedUnits(process) > 0 ? 'degraded' : 'running';
 }

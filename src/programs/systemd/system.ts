@@ -1,6 +1,5 @@
 import { listDirectory, lookup, readFileIfThere, writeFile } from '../../machine/files';
 import { logTo } from '../../machine/log';
-import { hasModule, isModuleInUse, loadModule, unloadModule } from '../../machine/modules';
 import type { Process, Program } from '../../shell/process';
 import type { LoginRecord } from '../../world/machine';
 import { formatDate } from '../coreutils/dates';
@@ -173,56 +172,6 @@ export const lscpu: Program = async (process) => {
   await process.stdout.write(labels(rows, { width: 25 }));
   return 0;
 };
-
-export const lsmod: Program = async (process) => {
-  let text = 'Module                  Size  Used by\n';
-  for (const line of (readFileIfThere(process.machine, '/proc/modules') ?? '').split('\n')) {
-    const [name, size = '', count = '', users = ''] = line.split(' ');
-    if (!name) continue;
-    const by = users === '-' ? '' : ` ${users.replace(/,$/, '')}`;
-    text += `${name.padEnd(19)} ${size.padStart(8)}  ${count}${by}\n`;
-  }
-  await process.stdout.write(text);
-  return 0;
-};
-
-/** `modprobe [-r] MODULE` */
-export const modprobe: Program = (process) =>
-  withOptions(
-    process,
-    optionList('-r, --remove', '-q, --quiet', '-v, --verbose', 'dry: -n, --dry-run', '-a, --all'),
-    async (options) => {
-      const wanted = options.operands[0]?.replaceAll('-', '_');
-      if (wanted === undefined) {
-        await process.stderr.write('modprobe: ERROR: missing parameters. See -h.\n');
-        return 1;
-      }
-      const root = process.credentials.uid === 0;
-      if (!hasModule(process.machine, wanted)) {
-        if (!options.has('quiet')) {
-          await process.stderr.write(
-            options.has('remove')
-              ? `modprobe: FATAL: Module ${wanted} not found.\n`
-              : `modprobe: FATAL: Module ${options.operands[0]} not found in directory /lib/modules/${process.machine.kernel}\n`,
-          );
-        }
-        return 1;
-      }
-      if (!root) {
-        await process.stderr.write(
-          `modprobe: ERROR: could not ${options.has('remove') ? 'remove' : 'insert'} '${wanted}': Operation not permitted\n`,
-        );
-        return 1;
-      }
-      if (options.has('dry')) return 0;
-      if (options.has('remove') && isModuleInUse(process.machine, wanted)) {
-        await process.stderr.write(`modprobe: FATAL: Module ${wanted} is in use.\n`);
-        return 1;
-      }
-      process.transact((world, machine) => (options.has('remove') ? unloadModule : loadModule)(world, machine, wanted));
-      return 0;
-    },
-  );
 
 /** `sysctl [-w] NAME[=VALUE]…`, `-a`, `-p`. */
 export const sysctl: Program = (process) =>

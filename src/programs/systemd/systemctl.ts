@@ -1,6 +1,6 @@
 import { isManaged } from '../../machine/units';
-import type { Program } from '../../shell/process';
-import { optionList } from '../kit/options';
+import type { Process, Program } from '../../shell/process';
+import { type Given, optionList } from '../kit/options';
 import { programName, readCall } from '../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../kit/verbs';
 import { type Call, type RunVerb, readVerb } from './call';
@@ -78,6 +78,24 @@ const print =
     return 0;
   };
 
+/** The two modes' units conflict: starting one ends the other. */
+const enter =
+  (target: string): RunVerb =>
+  (call) =>
+    changeUnits({ ...call, verb: 'isolate', operands: [target] });
+
+/** `--host`: the same call on another machine, through ssh. */
+async function remotely(process: Process, host: string, { given, operands }: Given): Promise<number> {
+  const options = given
+    .filter(({ key }) => key !== 'host')
+    .map(({ key, value }) => `--${key}${value === null ? '' : `=${value}`}`);
+  const words = [...options, '--', ...operands].map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+  const status = await process.run(['ssh', host, ['systemctl', ...words].join(' ')]);
+  if (status !== 255) return status;
+  await process.stderr.write('Failed to get properties: Transport endpoint is not connected\n');
+  return 1;
+}
+
 /** Every verb, as the usage screen groups them. */
 const GROUPS: Readonly<Record<string, Verbs<Verb<RunVerb>>>> = {
   'Unit Commands': verbTable({
@@ -114,7 +132,11 @@ const GROUPS: Readonly<Record<string, Verbs<Verb<RunVerb>>>> = {
     ...fileVerbs,
   }),
   'Manager Commands': verbTable(managerVerbs),
-  'System Commands': verbTable(powerVerbs),
+  'System Commands': verbTable({
+    'default  Go on into the usual mode': enter('default.target'),
+    'emergency  Stop all but a shell for root': enter('emergency.target'),
+    ...powerVerbs,
+  }),
 };
 
 export const verbs: Verbs<Verb<RunVerb>> = Object.assign({}, ...Object.values(GROUPS));
@@ -141,6 +163,8 @@ export const systemctl: Program = async (process) => {
   }
   const called = await readVerb(process, verbs, options.operands);
   if (typeof called === 'number') return called;
+  const host = options.value('host');
+  if (host !== undefined) return remotely(process, host, options);
   if (!isManaged(process.machine)) {
     await process.stderr.write('Failed to connect to bus: No such file or directory\n');
     return 1;

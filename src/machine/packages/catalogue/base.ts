@@ -325,7 +325,7 @@ export const base: readonly Package[] = [
     installed: 271,
     summary: 'Linux kernel module management utilities',
     license: 'GPLv2+',
-    files: [...programs('/usr/sbin', 'lsmod modinfo modprobe')],
+    files: [...programs('/usr/sbin', 'lsmod modinfo modprobe rmmod')],
   },
   {
     ...baseos,

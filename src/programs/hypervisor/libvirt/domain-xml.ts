@@ -181,9 +181,11 @@ function impliedDefinition(host: Machine, guest: MachineState): Element {
         ...(shared ? { mode: 'shareable' } : { format: imageAt(host, source)?.format }),
       }),
     ),
-    ...guest.network.nics.map(({ mac, network }) =>
-      interfaceElement({ mac, model: 'virtio', ...(network === null ? { type: 'user' } : { source: network }) }),
-    ),
+    ...guest.network.nics
+      .filter(({ dummy }) => !dummy)
+      .map(({ mac, network }) =>
+        interfaceElement({ mac, model: 'virtio', ...(network === null ? { type: 'user' } : { source: network }) }),
+      ),
   ]);
   part(domain, 'uuid').text = domainUuid(guest);
   return completeDomain(host, domain);

@@ -112,7 +112,7 @@ export function setLive(site: Site, definition: Element): void {
 
 function replugNics({ world, host, guest }: Site, wanted: Hardware['nics']): void {
   const { network } = guest;
-  for (const { name } of network.nics.filter(({ mac }) => !wanted.some((nic) => nic.mac === mac))) {
+  for (const { name } of network.nics.filter(({ mac, dummy }) => !dummy && !wanted.some((nic) => nic.mac === mac))) {
     dropRoutes(guest, name);
     delete network.activeConnections[name];
     delete network.manager?.activating[name];

@@ -60,8 +60,9 @@ export function activate(
 ): Activation {
   if (!nic.up) setLink(world, machine.name, nic.name, true);
   const method = settingOf(profile, 'ipv4', 'method') ?? 'auto';
+  const asksDhcp = method === 'auto' && !nic.dummy;
   // Addresses that nobody has to be asked for can do without a cable, where that is allowed.
-  const patient = method !== 'auto' && listsDevice(machine, 'ignore-carrier', nic);
+  const patient = !asksDhcp && listsDevice(machine, 'ignore-carrier', nic);
   if (!hasCarrier(world, nic) && !patient) return 'unavailable';
   if (machine.network.activeConnections[nic.name] !== undefined || manager.activating[nic.name] !== undefined) {
     clearDevice(world, machine, manager, nic);
@@ -71,7 +72,7 @@ export function activate(
   manager.numbers[nic.name] = manager.lastNumber;
   managerLog(world, machine, `device (${nic.name}): Activation: starting connection '${profile.id}' (${profile.uuid})`);
   machine.network.activeConnections[nic.name] = profile.uuid;
-  if (method !== 'auto') {
+  if (!asksDhcp) {
     applyProfile(world, machine, manager, profile, nic);
     return 'activated';
   }
@@ -244,6 +245,7 @@ export function deactivate(world: World, machine: Machine, manager: ManagerState
   );
   clearDevice(world, machine, manager, nic);
   manager.blocked.push(nic.name);
+  if (nic.dummy) machine.network.nics = machine.network.nics.filter(({ name }) => name !== nic.name);
 }
 
 /** Name servers and search domains of a device: the profile's own, then DHCP's. */

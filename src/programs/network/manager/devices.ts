@@ -31,7 +31,7 @@ export interface Device {
 }
 
 export function deviceOf(world: World, machine: Machine, nic: Nic): Device {
-  const type = nic === LOOPBACK ? 'loopback' : isBridge(machine, nic) ? 'bridge' : 'ethernet';
+  const type = nic === LOOPBACK ? 'loopback' : isBridge(machine, nic) ? 'bridge' : nic.dummy ? 'dummy' : 'ethernet';
   const connection = machine.network.activeConnections[nic.name] ?? null;
   return { nic, type, state: stateOf(world, machine, nic, type, connection), connection };
 }
@@ -42,7 +42,7 @@ function isBridge(machine: Machine, nic: Nic): boolean {
 }
 
 function stateOf(world: World, machine: Machine, nic: Nic, type: string, connection: string | null): DeviceState {
-  if (type !== 'ethernet') return STATES.external;
+  if (type === 'loopback' || type === 'bridge') return STATES.external;
   if (machine.network.manager?.activating[nic.name] !== undefined) return STATES.connecting;
   if (connection !== null) return STATES.connected;
   return hasCarrier(world, nic) ? STATES.disconnected : STATES.unavailable;

@@ -8,6 +8,7 @@ import type { World } from '../../../world/world';
 import { activate, DHCP_TIMEOUT_MS, dhcpAnswered, managerLog, renewLease } from './activate';
 import { listsDevice } from './configuration';
 import { LOOPBACK_CONNECTION } from './devices';
+import { connectDummies } from './dummy';
 import {
   isTrue,
   loadProfile,
@@ -44,6 +45,7 @@ export const networkManager: ServiceBehaviour = {
     for (const nic of machine.network.nics) {
       adoptOrConnect(world, machine, manager, nic);
     }
+    connectDummies(world, machine, manager);
     return { kind: 'starting', readyAfter: START_MS };
   },
   stop() {
@@ -122,7 +124,7 @@ export function profileFor(machine: Machine, nic: Nic): Profile | null {
 /** Whether a profile may be used on a device. */
 export function fits(profile: Profile, nic: Nic): boolean {
   const name = settingOf(profile, 'connection', 'interface-name');
-  if (name !== undefined && name !== nic.name) return false;
+  if ((name !== undefined && name !== nic.name) || (profile.type === 'dummy') !== (nic.dummy ?? false)) return false;
   const mac = settingOf(profile, 'ethernet', 'mac-address');
   return mac === undefined || mac.toLowerCase() === nic.mac.toLowerCase();
 }

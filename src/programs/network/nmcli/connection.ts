@@ -3,6 +3,7 @@ import type { Process } from '../../../shell/process';
 import type { Nic } from '../../../world/network';
 import { activate, deactivate } from '../manager/activate';
 import { connectIfWanted } from '../manager/autoconnect';
+import { makeDummy } from '../manager/dummy';
 import { loadProfile, type Profile, profilesOf, profileText, readProfile } from '../manager/profile';
 import { fits, reloadProfiles } from '../manager/service';
 import {
@@ -104,6 +105,8 @@ export async function up(context: Context, args: readonly string[]): Promise<num
   const { machine } = process;
   const profile = name === null ? null : findProfile(machine, name, by);
   if (name !== null && !profile) throw new NmcliError(`Error: unknown connection '${name}'.`, status.notFound);
+  if (profile?.type === 'dummy' && process.credentials.uid === 0)
+    process.transact((world, own) => makeDummy(world, own, profile));
   const nic = deviceFor(process, profile, ifname);
   const chosen = profile ?? profilesOf(machine).find((candidate) => nic !== null && fits(candidate, nic)) ?? null;
   if (!chosen || !nic) {
@@ -135,7 +138,7 @@ function deviceFor(process: Process, profile: Profile | null, ifname: string | n
     const nic = nicNamed(machine, ifname);
     return nic && (!profile || fits(profile, nic)) ? nic : null;
   }
-  if (profile?.type !== 'ethernet') return null;
+  if (profile?.type !== 'ethernet' && profile?.type !== 'dummy') return null;
   const current = deviceOfProfile(machine, profile.uuid);
   const nics = machine.network.nics.filter((nic) => fits(profile, nic));
   return (
