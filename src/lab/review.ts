@@ -6,7 +6,7 @@ import { viewOf } from './view';
 
 /** Where a lab's files name machines. */
 const NAMED = [
-  /\bmachines\.([a-z][\w-]*)/g,
+  /\bmachines\.(?!\w+\()([a-z][\w-]*)/g,
   /\bmachine: *([a-z][\w-]*)/g,
   /\{ *(?:powerOff|powerOn|reboot|crash|unplug|plug): *([a-z][\w-]*)/g,
   /^(?:[a-z_][\w-]*@)?([a-z][a-z0-9-]*)[#$] /gm,

@@ -143,3 +143,10 @@ export function footprint(host: Machine, path: string): { physical: number; allo
   if (file?.kind !== 'file') return { physical: 0, allocation: 0 };
   return { physical: fileSize(file), allocation: file.reserved ?? Math.ceil(file.content.length / BLOCK) * BLOCK };
 }
+
+/** The first of `name`, `name-1`, `name-2` … that is free. */
+export function freeName(name: string, isTaken: (name: string) => boolean, joint = '-'): string {
+  let free = name;
+  for (let number = 1; isTaken(free); number++) free = `${name}${joint}${number}`;
+  return free;
+}

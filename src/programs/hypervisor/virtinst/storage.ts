@@ -3,7 +3,7 @@ import { baseName, exists } from '../../../machine/files';
 import type { Element } from '../../../world/xml';
 import { absolute } from '../../coreutils/common';
 import { domains } from '../domains';
-import { contentsOf, IMAGES, imageAt, type writeImage } from '../images';
+import { contentsOf, freeName, IMAGES, imageAt, type writeImage } from '../images';
 import type { Connection } from '../libvirt/connection';
 import { diskElement, targetOf } from '../libvirt/devices';
 import { Failure } from '../libvirt/failure';
@@ -15,13 +15,6 @@ export interface PlannedDisk {
   readonly device: Element;
   readonly path: string;
   readonly fresh?: Parameters<typeof writeImage>[3];
-}
-
-/** The first of `name`, `name-1`, `name-2` … that is free. */
-export function freeName(name: string, isTaken: (name: string) => boolean, joint = '-'): string {
-  let free = name;
-  for (let number = 1; isTaken(free); number++) free = `${name}${joint}${number}`;
-  return free;
 }
 
 /** Throws Failure. */

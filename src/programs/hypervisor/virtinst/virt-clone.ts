@@ -3,14 +3,14 @@ import { formatXml, LIBXML2 } from '../../../xml/format';
 import { childNamed } from '../../../xml/walk';
 import { absolute } from '../../coreutils/common';
 import { domains, isOn } from '../domains';
-import { contentsOf, imageAt, writeImage } from '../images';
+import { contentsOf, freeName, imageAt, writeImage } from '../images';
 import { connect } from '../libvirt/connect';
 import { drop, part } from '../libvirt/definition';
 import { devicesOf, sourceOf } from '../libvirt/devices';
 import { defineDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
 import { Failure, onFiles } from '../libvirt/failure';
-import { freeName } from './storage';
+
 import { meter, virtinstTool } from './tool';
 
 const OPTIONS = [

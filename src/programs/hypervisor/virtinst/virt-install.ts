@@ -6,7 +6,7 @@ import { element } from '../../../xml/new';
 import { absolute } from '../../coreutils/common';
 import type { Given } from '../../kit/options';
 import { customize } from '../guestfs/customize';
-import { changeImage, contentsOf, writeImage } from '../images';
+import { changeImage, contentsOf, freeName, writeImage } from '../images';
 import { connect } from '../libvirt/connect';
 import type { Connection } from '../libvirt/connection';
 import { part, textOf } from '../libvirt/definition';
@@ -17,7 +17,7 @@ import { Failure, onFiles } from '../libvirt/failure';
 import { ensurePool } from '../libvirt/pool';
 import { openConsole } from '../virsh/console';
 import { OS_NAMES, osNamed } from './osinfo';
-import { freeName, type PlannedDisk, planDisk } from './storage';
+import { type PlannedDisk, planDisk } from './storage';
 import { meter, subOptions, virtinstTool, warn } from './tool';
 
 const OPTIONS = [
