@@ -9,6 +9,7 @@ test('a machine that is built gets a terminal at once, and its text outlasts its
   const tab = (name: string) => page.getByRole('tab', { name: new RegExp(`\\b${name}\\b`) });
   await student.arrive('en', { lab: 'building', machine: 'host' });
   await expect(tab('node1')).toHaveCount(0);
+  await expect(page.locator('[data-goal="libvirt"]')).toHaveAttribute('data-verdict', 'unmet', { timeout: 60_000 });
   await page.screenshot({ path: info.outputPath('empty.png') });
   await page.getByRole('button', { name: 'Begin where a chapter ends' }).click();
   await page.getByText('Images and machines', { exact: true }).click();
@@ -19,16 +20,14 @@ test('a machine that is built gets a terminal at once, and its text outlasts its
   await student.type(`virt-builder -q --format qcow2 -o ${IMAGE} --hostname node5 centosstream-9; ${INSTALL}`, 'host');
   await tab('node5').click();
   // From the moment when the panel stops saying that the machine isn't up to its prompt, by the page's own clock.
-  const waited = await page
-    .locator('.terminal-panel[data-machine="node5"] .terminal-notice')
-    .evaluate(async (notice) => {
-      const until = async (holds: () => unknown) => {
-        while (!holds()) await new Promise((resolve) => setTimeout(resolve, 5));
-        return performance.now();
-      };
-      const booted = await until(() => !notice.isConnected);
-      return (await until(() => window.quorate?.screen('node5').endsWith('#'))) - booted;
-    });
+  const waited = await page.locator('.terminal-panel[data-machine="node5"]').evaluate(async (panel) => {
+    const until = async (holds: () => unknown) => {
+      while (!holds()) await new Promise((resolve) => setTimeout(resolve, 5));
+      return performance.now();
+    };
+    const booted = await until(() => !panel.querySelector('.terminal-notice'));
+    return (await until(() => window.quorate?.screen('node5').endsWith('#'))) - booted;
+  });
   console.log(`boot to prompt: ${Math.round(waited)} ms`);
   expect(waited).toBeLessThan(1000);
   expect(await student.type('echo $((6 * 7)) on $(hostname) | tee note', 'node5')).toContain('42 on node5');
