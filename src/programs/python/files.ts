@@ -14,6 +14,8 @@ const NUMBERS: Readonly<Record<string, readonly [bigint, string]>> = {
   ENOTDIR: [20n, 'NotADirectoryError'],
   EISDIR: [21n, 'IsADirectoryError'],
   ENOSPC: [28n, 'OSError'],
+  EROFS: [30n, 'OSError'],
+  ESTALE: [116n, 'OSError'],
   ENOTEMPTY: [39n, 'OSError'],
 };
 

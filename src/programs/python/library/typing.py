@@ -1,0 +1,1 @@
+Any = Optional = Union = List = Dict = Tuple = Set = Callable = Iterable = Iterator = Sequence = Type = object
