@@ -1,3 +1,5 @@
+import { healed, rawByte } from '../machine/bytes';
+
 /** A regular expression that POSIX tools would refuse; the message is glibc's. */
 export class RegexError extends Error {}
 
@@ -62,10 +64,19 @@ export function posixRegex(pattern: string, options: RegexOptions = {}, flags = 
   const key = `${options.extended ? 'E' : 'B'}${options.escapes ?? ''}/${all}/${pattern}`;
   let regex = flags === '' ? known.get(key) : undefined;
   if (regex) return regex;
-  regex = new RegExp(new Translator(pattern, options).whole(), all);
+  regex = new RegExp(new Translator(options.escapes ? withBytes(pattern) : pattern, options).whole(), all);
   if (known.size > KNOWN_LIMIT) known.clear();
   known.set(key, regex);
   return regex;
+}
+
+/** Escapes above ASCII are bytes, which may make a character together: `\xc2\xa0` is a no-break space. */
+export function withBytes(text: string): string {
+  return healed(
+    text.replace(/\\(?:x([89a-fA-F][\da-fA-F])|o([23][0-7]{2})|.)/g, (whole, hexadecimal, octal) =>
+      hexadecimal || octal ? rawByte(Number.parseInt(hexadecimal ?? octal, hexadecimal ? 16 : 8)) : whole,
+    ),
+  );
 }
 
 class Translator {

@@ -1,3 +1,5 @@
+import { healed, rawByte } from '../../machine/bytes';
+
 /** A program that awk refuses; the message is whole. */
 export class AwkSyntaxError extends Error {}
 
@@ -73,14 +75,15 @@ const escapes: Readonly<Record<string, string>> = {
 
 /** Text with its escapes read, as string literals and `-v` have them. */
 export function unescapeString(text: string): string {
-  return text.replace(
+  const bytes = text.replace(
     /\\(?:([0-7]{1,3})|x([\da-fA-F]{1,2})|(\n)|([\s\S]))/g,
     (_, octal, hexadecimal, newline, other) => {
-      if (octal !== undefined) return String.fromCharCode(Number.parseInt(octal, 8));
-      if (hexadecimal !== undefined) return String.fromCharCode(Number.parseInt(hexadecimal, 16));
+      if (octal !== undefined) return rawByte(Number.parseInt(octal, 8));
+      if (hexadecimal !== undefined) return rawByte(Number.parseInt(hexadecimal, 16));
       return newline !== undefined ? '' : (escapes[other] ?? (other === '&' ? '\\&' : other));
     },
   );
+  return healed(bytes);
 }
 
 /** Reads the program's text a token at a time; the parser says where a regular expression may stand. */

@@ -1,4 +1,5 @@
 import { FileError, normalizePath, readFile } from '../../machine/files';
+import { withoutUtf16 } from '../../machine/utf16';
 import { changeCib, cibTarget, readCib } from '../../pacemaker/cib/access';
 import { diskDigest, wireDigest } from '../../pacemaker/cib/digest';
 import { newCib } from '../../pacemaker/cib/empty';
@@ -196,7 +197,7 @@ async function readInput(process: Process, options: Given): Promise<Element | un
 
 async function parseInput(process: Process, text: string, source: string): Promise<Element | 'unreadable'> {
   try {
-    return parseXml(text, { comments: true });
+    return parseXml(withoutUtf16(text), { comments: true });
   } catch (error) {
     if (!(error instanceof XmlError)) throw error;
     if (error.partial) return error.partial;

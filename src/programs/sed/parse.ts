@@ -1,4 +1,4 @@
-import { posixRegex, RegexError } from '../posix-regex';
+import { posixRegex, RegexError, withBytes } from '../posix-regex';
 import type { Address, Command, Pattern, Piece, Substitution } from './script';
 
 /** A script that sed refuses; the message says where. */
@@ -34,7 +34,7 @@ export function parseScript(sources: readonly Source[], extended: boolean): Comm
       return;
     }
     carried = null;
-    new Parser(whole, expression, extended, commands, open).read();
+    new Parser({ ...whole, text: withBytes(whole.text) }, expression, extended, commands, open).read();
   });
   if (open.length > 0) throw new ScriptError("-e expression #1, char 0: unmatched `{'");
   const labels = new Set(commands.filter(({ letter }) => letter === ':').map(({ text }) => text));
