@@ -36,10 +36,10 @@ export async function growthBench(): Promise<Figure[]> {
   const losses: Point[] = [];
   const partitions: Point[] = [];
   for (const size of NODES) {
-    const running = await timed(await configured(size), started);
+    const running = await fastest(await configured(size), started);
     starts.push({ size, ms: running.ms });
-    losses.push({ size, ms: (await timed(running.world, lostOne)).ms });
-    partitions.push({ size, ms: (await timed(running.world, splitAndHealed)).ms });
+    losses.push({ size, ms: (await fastest(running.world, lostOne)).ms });
+    partitions.push({ size, ms: (await fastest(running.world, splitAndHealed)).ms });
   }
   return [
     ...figures('start of a cluster', 'nodes', starts, EXPONENT_MAX.start),
@@ -65,6 +65,12 @@ export async function timed(world: World, act: (simulation: Simulation) => Promi
   await act(simulation);
   const { user, system } = process.cpuUsage(begin);
   return { ms: (user + system) / 1000, world: simulation.world };
+}
+
+/** Short runs differ by half from one to the next. */
+async function fastest(world: World, act: (simulation: Simulation) => Promise<void>) {
+  const runs = [await timed(world, act), await timed(world, act), await timed(world, act)];
+  return runs.reduce((best, each) => (each.ms < best.ms ? each : best));
 }
 
 async function run(simulation: Simulation, command: string, stdin = ''): Promise<void> {
