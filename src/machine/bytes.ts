@@ -84,6 +84,7 @@ export function bytesOf(text: string): Uint8Array {
 
 /** Bytes of a text in UTF-8. */
 export function byteLength(text: string): number {
+  if (!/[^\0-\x7f]/.test(text)) return text.length;
   let bytes = 0;
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);

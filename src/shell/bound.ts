@@ -1,14 +1,25 @@
 import { Interrupted, type Task } from '../kernel/tasks';
 import { joinAll } from '../machine/bytes';
+import { FileError } from '../machine/errno';
 import { keepWithinDisk } from '../storage/space';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import type { ProcessGroup } from './group';
-import { type Caller, ClosedFile, Collector, NullFile, type OpenFile, TextFile, type Waiters } from './openfile';
+import {
+  type Caller,
+  ClosedFile,
+  Collector,
+  NullFile,
+  type OpenFile,
+  TextFile,
+  type Waiters,
+  WriteError,
+} from './openfile';
 import {
   type Child,
   type Credentials,
+  holding,
   type Input,
   loadProgram,
   type Output,
@@ -46,13 +57,18 @@ export class BoundInput implements Input {
       const part = await this.file.read(this.caller, { delimiter: '\n' });
       if (part === null) return line === '' ? null : line;
       line += part;
-      if (line.endsWith('\n')) return line.slice(0, -1);
+      holding(line.length);
+      if (part.endsWith('\n')) return line.slice(0, -1);
     }
   }
 
   async readAll(): Promise<string> {
     const parts: string[] = [];
-    for (let part = await this.read(); part !== null; part = await this.read()) parts.push(part);
+    let size = 0;
+    for (let part = await this.read(); part !== null; part = await this.read()) {
+      size = holding(size + part.length);
+      parts.push(part);
+    }
     return joinAll(parts);
   }
 }
@@ -73,8 +89,22 @@ export class BoundOutput implements Output {
   }
 
   async write(text: string): Promise<void> {
-    if (text !== '') await this.file.write(this.caller, text);
+    try {
+      if (text !== '') await this.file.write(this.caller, text);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      this.failed(error);
+    }
   }
+
+  protected failed({ code, path }: FileError): void {
+    throw new WriteError(code, path);
+  }
+}
+
+/** Standard error: there is nowhere to tell that it can't be written. */
+class BoundErrors extends BoundOutput {
+  protected override failed(): void {}
 }
 
 /** A process bound to one of its tasks: the system calls it makes. */
@@ -133,7 +163,7 @@ export class BoundProcess implements Process, Caller {
     return new BoundOutput(this, this.running.fds.get(1) ?? new ClosedFile('closed'));
   }
   get stderr(): Output {
-    return new BoundOutput(this, this.running.fds.get(2) ?? new NullFile('closed'));
+    return new BoundErrors(this, this.running.fds.get(2) ?? new NullFile('closed'));
   }
 
   /** A file behind one of the descriptors. */

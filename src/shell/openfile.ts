@@ -2,7 +2,7 @@ import { joinAll } from '../machine/bytes';
 import { FileError } from '../machine/files';
 import type { Millis } from '../world/time';
 import type { ProcessGroup } from './group';
-import { BrokenPipe, type Input, type Output } from './process';
+import { BrokenPipe, holding, type Input, MemoryExhausted, type Output } from './process';
 
 /** Tasks that wait for a change of something outside the world (a pipe, a child, a terminal). */
 export class Waiters {
@@ -45,6 +45,18 @@ export class ReadTimeout extends Error {
     super('read timed out');
     this.name = 'ReadTimeout';
   }
+}
+
+/** A file that is open didn't take what was written. */
+export class WriteError extends FileError {}
+
+/** What a program says that gives up on a failure which any open file may have; undefined for a bug of ours. */
+export function streamFailure(error: unknown): string | undefined {
+  if (error instanceof MemoryExhausted) return error.message;
+  if (!(error instanceof FileError)) return undefined;
+  if (error instanceof WriteError || ['ENOSPC', 'EBADF', 'EROFS'].includes(error.code))
+    return `write error: ${error.text}`;
+  return ['EIO', 'ESTALE'].includes(error.code) ? error.message : undefined;
 }
 
 /** How much of `text` one read may take. */
@@ -149,6 +161,7 @@ export class TextFile extends OpenFile {
 /** Keeps all that is written to it. */
 export class Collector extends OpenFile {
   #parts: string[] = [];
+  #size = 0;
   constructor(name = 'pipe:[collector]') {
     super(name);
   }
@@ -160,6 +173,7 @@ export class Collector extends OpenFile {
     return null;
   }
   async write(_by: Caller, text: string): Promise<void> {
+    this.#size = holding(this.#size + text.length);
     this.#parts.push(text);
   }
 }

@@ -59,6 +59,15 @@ export class BrokenPipe extends Error {
   }
 }
 
+/** Ends a process that would hold more of a stream than the page can: disks are larger than any memory. */
+export class MemoryExhausted extends Error {}
+
+/** Gives a number of characters back if a process may hold so many at once. */
+export function holding(characters: number): number {
+  if (characters > 64 * 2 ** 20) throw new MemoryExhausted('memory exhausted');
+  return characters;
+}
+
 /** Thrown out of a process's blocking call by a deadly signal, and by `exit`. Programs let it pass. */
 export class ProcessEnded extends Error {
   constructor(readonly status: number) {

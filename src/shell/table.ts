@@ -1,5 +1,5 @@
 import type { Runtime } from '../kernel/runtime';
-import { errorText, FileError } from '../machine/files';
+import { errorText } from '../machine/files';
 import { killProcess } from '../machine/units';
 import { closeSocketsOf } from '../network/sockets';
 import type { Machine } from '../world/machine';
@@ -9,7 +9,7 @@ import { BoundInput, BoundOutput, BoundProcess, EXEC_COST } from './bound';
 import { Completers, type CompletionTable } from './completion';
 import { ProcessGroup } from './group';
 import { DEFAULT_PATH, type Executable, findExecutable } from './lookup';
-import { ForeignFile, NullFile, type OpenFile } from './openfile';
+import { ForeignFile, NullFile, type OpenFile, streamFailure } from './openfile';
 import { Pipe } from './pipe';
 import {
   BrokenPipe,
@@ -342,10 +342,9 @@ export class ProcessTable implements Processes {
         else if (error instanceof BrokenPipe) {
           status = 141;
           process.endedBy ??= 'PIPE';
-        } else if (error instanceof FileError && (error.code === 'ENOSPC' || error.code === 'EBADF')) {
-          // Programs that can't write their output say so at their end.
+        } else if (streamFailure(error)) {
           const name = (process.argv[0] ?? '').replace(/^.*\//, '');
-          await bound.stderr.write(`${name}: write error: ${error.text}\n`);
+          await bound.stderr.write(`${name}: ${streamFailure(error)}\n`);
           status = /^(ls|sort|grep|egrep|fgrep|diff|cmp)$/.test(name) ? 2 : 1;
         } else throw error;
       } finally {

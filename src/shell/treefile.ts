@@ -3,7 +3,7 @@ import type { Runtime } from '../kernel/runtime';
 import { byteLength, join, wholeCharacters } from '../machine/bytes';
 import { FileError, inodeToChange, lookup, OPENER, readFile, volumeAt, writeFile } from '../machine/files';
 import { charactersLeft, keepWithinDisk } from '../storage/space';
-import { type Caller, OpenFile, type ReadLimit, takeLength } from './openfile';
+import { type Caller, OpenFile, type ReadLimit, takeLength, Waiters } from './openfile';
 
 /** Characters that a file of a simulated machine may hold. */
 const FILE_LENGTH_MAX = 32 * 1024 * 1024;
@@ -42,13 +42,15 @@ export class TreeFile extends OpenFile {
     }
   }
 
-  async read(_by: Caller, limit?: ReadLimit): Promise<string | null> {
+  async read(by: Caller, limit?: ReadLimit): Promise<string | null> {
     const content = this.access.read ? this.#content() : undefined;
     if (content === undefined) return null;
     this.#end ??= content.length;
     if (this.#offset >= Math.min(content.length, this.#end)) {
       const hole = this.#offset >= content.length ? this.#hole(content, limit) : null;
       if (hole === null) this.#end = null;
+      // Gigabytes of them take their time, in which Ctrl-C is heard.
+      else if (hole.length > 1) await by.wait(new Waiters(), this.runtime.world.now + 1);
       return hole;
     }
     const rest = content.slice(this.#offset, this.#offset + (limit ? content.length : 65536));

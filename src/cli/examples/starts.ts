@@ -21,6 +21,8 @@ export const starts: Readonly<Record<string, Start>> = {
   ready: { world: 'ready' },
   // The hypervisor before anything is installed on it.
   empty: { world: 'empty' },
+  // With further disks.
+  san: { world: 'san' },
   // The machines on which storage and host tools were recorded.
   hosts: { world: 'hosts' },
   // The machines of the recorded clusters.

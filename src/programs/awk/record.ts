@@ -1,4 +1,5 @@
 import type { Input as Stream } from '../../shell/process';
+import { holding } from '../../shell/process';
 import { matchesIn, posixRegex } from '../posix-regex';
 import { Input, type Value } from './value';
 
@@ -153,6 +154,8 @@ export class RecordReader {
       const part = await this.stream.read();
       if (part === null) this.#ended = true;
       else this.#text += part;
+      // A record is searched anew with each block, so it may be far less long than what others hold.
+      holding(8 * this.#text.length);
     }
   }
 

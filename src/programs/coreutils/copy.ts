@@ -16,6 +16,7 @@ import {
   writeFile,
 } from '../../machine/files';
 import { selfContained } from '../../machine/system';
+import { openInput, openOutput } from '../../shell/openpath';
 import type { Process, Program } from '../../shell/process';
 import { reserve } from '../../storage/space';
 import type { Inode } from '../../world/file';
@@ -142,7 +143,9 @@ async function copyOne(process: Process, from: string, to: string, options: Give
   keepOld(process, to, existing, options);
   try {
     if (inode.kind === 'file') readFile(process.machine, source, as);
-    process.transact((_, machine) => copyFile(process, machine, inode, destination, options));
+    const isDevice = [inode, existing].some((each) => each && ['block', 'character', 'fifo'].includes(each.kind));
+    if (isDevice && !keepLinks) await pour(process, source, destination);
+    else process.transact((_, machine) => copyFile(process, machine, inode, destination, options));
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     const reading = error.path === source;
@@ -185,6 +188,13 @@ async function mayOverwrite(
   if (last !== 'interactive') return true;
   await process.stderr.write(`${programName(process)}: overwrite ${shellQuoted(to)}? `);
   return /^[yY]/.test((await process.stdin.readLine()) ?? '');
+}
+
+/** Of a device, what it holds is copied: `cp /dev/null log` empties a file. */
+async function pour(process: Process, source: string, destination: string): Promise<void> {
+  const input = await openInput(process, source);
+  const output = await openOutput(process, destination);
+  for (let part = await input.read(); part !== null; part = await input.read()) await output.write(part);
 }
 
 function copyFile(

@@ -1,4 +1,4 @@
-import { byteLength, isRaw } from '../../machine/bytes';
+import { byteLength, join } from '../../machine/bytes';
 import { FileError, fileSize, lookup } from '../../machine/files';
 import { BoundInput } from '../../shell/bound';
 import { openOutput } from '../../shell/openpath';
@@ -42,26 +42,30 @@ export const tee: Program = (process) =>
     },
   );
 
-const counters = {
-  lines: (text: string) => text.split('\n').length - 1,
-  words: (text: string) => text.match(/[^\s\0-\x1f]+/g)?.length ?? 0,
-  chars: (text: string) =>
-    [...text].reduce((sum, character) => (isRaw(character.codePointAt(0) as number) ? sum : sum + 1), 0),
-  bytes: byteLength,
-  longest: (text: string) => text.split('\n').reduce((most, line) => Math.max(most, columnsOf(line)), 0),
-};
-type Counter = keyof typeof counters;
-const order = Object.keys(counters) as Counter[];
+const order = ['lines', 'words', 'chars', 'bytes', 'longest'] as const;
+type Counter = (typeof order)[number];
 
-/** Columns that a line takes, tabs included. */
-function columnsOf(line: string): number {
-  if (/^[\x20-\x7e]*$/.test(line)) return line.length;
-  let columns = 0;
-  for (const character of line) {
-    if (character === '\t') columns += 8 - (columns % 8);
-    else columns += displayWidth(character);
+const WORD = /[^\s\0-\x1f]+/g;
+
+/** Block by block: it may be a whole disk. */
+async function countIn(input: Input, wanted: readonly Counter[]): Promise<number[]> {
+  const counts = { lines: 0, words: 0, chars: 0, bytes: 0, longest: 0 };
+  const times = (text: string, pattern: RegExp) => text.match(pattern)?.length ?? 0;
+  let [before, column] = ['', 0];
+  for (let part = await input.read(); part !== null; part = await input.read()) {
+    // A word or a character may have begun in the block before.
+    const text = join(before, part);
+    counts.bytes += byteLength(part);
+    counts.lines += part.split('\n').length - 1;
+    if (wanted.includes('words')) counts.words += times(text, WORD) - times(before, WORD);
+    if (wanted.includes('chars')) counts.chars += times(text, /\P{Cs}/gu) - times(before, /\P{Cs}/gu);
+    for (const run of wanted.includes('longest') ? part.split(/([\t\n])/) : []) {
+      column = run === '\n' ? 0 : column + (run === '\t' ? 8 - (column % 8) : displayWidth(run));
+      counts.longest = Math.max(counts.longest, column);
+    }
+    before = text.slice(-4);
   }
-  return columns;
+  return wanted.map((key) => counts[key]);
 }
 
 export const wc: Program = (process) =>
@@ -100,8 +104,7 @@ export const wc: Program = (process) =>
           return `${file}: ${error.text}`;
         };
         const count = async (input: Input) => {
-          const text = await input.readAll();
-          const numbers = wanted.map((key) => counters[key](text));
+          const numbers = await countIn(input, wanted);
           numbers.forEach((number, i) => {
             total[i] = wanted[i] === 'longest' ? Math.max(total[i] as number, number) : (total[i] as number) + number;
           });

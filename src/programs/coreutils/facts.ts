@@ -421,7 +421,8 @@ export const mktemp: Program = (process) =>
       'dry: -u, --dry-run',
       '-q, --quiet',
       'inTemporary: -t',
-      'parent: -p, --tmpdir[=VALUE]',
+      'parent: -p DIR',
+      'parent: --tmpdir[=VALUE]',
       '--suffix=VALUE',
     ),
     async (options) => {

@@ -1,11 +1,11 @@
 import { bytesOf } from '../../machine/bytes';
-import { FileError } from '../../machine/files';
+import { FileError, fileSize, look } from '../../machine/files';
 import { readQuantity } from '../../machine/quantity';
-import type { Process, Program } from '../../shell/process';
+import type { Input, Process, Program } from '../../shell/process';
 import { showBytes } from '../coreutils/cat';
-import { complain, openOperand } from '../coreutils/common';
-import { readUpTo } from '../dump/rows';
-import { optionList } from '../kit/options';
+import { absolute, complain, openOperand } from '../coreutils/common';
+import { Buffered } from '../kit/lines';
+import { type Given, optionList } from '../kit/options';
 import { readCall } from '../kit/program';
 import { headCount } from '../kit/size';
 
@@ -42,61 +42,95 @@ export const cmp: Program = async (process) => {
     return 2;
   }
   const quiet = given.has('quiet');
-  const files: Uint8Array[] = [];
+  const files: Source[] = [];
   for (const [name, skip] of [
     [first, left],
     [second, right],
   ] as const) {
-    const limit = readQuantity(given.value('limit') ?? 'x', headCount);
-    const from = readQuantity(skip ?? '0', headCount) ?? 0;
-    const bytes = await read(process, name, quiet, from + (limit ?? Number.POSITIVE_INFINITY));
-    if (!bytes) return 2;
-    files.push(bytes.subarray(from, limit === undefined ? undefined : from + limit));
-  }
-  const [a, b] = files as [Uint8Array, Uint8Array];
-  const shared = Math.min(a.length, b.length);
-  const width = String(Math.max(a.length, b.length)).length;
-  let line = 1;
-  let differs = false;
-  const rows: string[] = [];
-  for (let i = 0; i < shared; i++) {
-    if (a[i] !== b[i]) {
-      const [x, y] = [a[i] as number, b[i] as number];
-      const octal = (byte: number) => byte.toString(8).padStart(3);
-      const shown = (byte: number) => showBytes(String.fromCharCode(byte));
-      if (quiet) return 1;
-      if (!given.has('all')) {
-        const bytes = given.has('bytes') ? ` is ${octal(x)} ${shown(x)} ${octal(y)} ${shown(y)}` : '';
-        await process.stdout.write(`${first} ${second} differ: byte ${i + 1}, line ${line}${bytes}\n`);
-        return 1;
-      }
-      differs = true;
-      const place = String(i + 1).padStart(width);
-      rows.push(
-        given.has('bytes')
-          ? `${place} ${octal(x)} ${shown(x).padEnd(4)} ${octal(y)} ${shown(y)}\n`
-          : `${place} ${octal(x)} ${octal(y)}\n`,
-      );
+    try {
+      files.push(new Source(name, await openOperand(process, name), readQuantity(skip ?? '0', headCount) ?? 0));
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      if (!quiet) await complain(process, `${name}: ${error.text}`);
+      return 2;
     }
-    if (a[i] === 10) line++;
   }
-  await process.stdout.write(rows.join(''));
-  if (a.length === b.length) return differs ? 1 : 0;
-  if (quiet) return 1;
-  const shorter = a.length < b.length ? { name: first, bytes: a } : { name: second, bytes: b };
-  const endsLine = shorter.bytes.at(-1) === 10;
-  const where = given.has('all') ? '' : endsLine ? `, line ${line - 1}` : `, in line ${line}`;
-  const end = shorter.bytes.length === 0 ? 'which is empty' : `after byte ${shorter.bytes.length}${where}`;
-  await complain(process, `EOF on ${shorter.name} ${end}`);
-  return 1;
+  const out = new Buffered(process.stdout);
+  const status = await compare(process, files as [Source, Source], given, out);
+  await out.flush();
+  return status;
 };
 
-async function read(process: Process, name: string, quiet: boolean, size: number): Promise<Uint8Array | null> {
-  try {
-    return bytesOf(await readUpTo(await openOperand(process, name), size));
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    if (!quiet) await complain(process, `${name}: ${error.text}`);
-    return null;
+/** An input that is read block by block: it may be a disk. */
+class Source {
+  #block: Uint8Array = new Uint8Array();
+
+  /** `used`: bytes from the beginning of the block on that are done with. */
+  constructor(
+    readonly name: string,
+    private readonly input: Input,
+    public used: number,
+  ) {}
+
+  /** None at the end. */
+  async ahead(): Promise<Uint8Array> {
+    while (this.used >= this.#block.length) {
+      const part = await this.input.read();
+      if (part === null) break;
+      this.used -= this.#block.length;
+      this.#block = bytesOf(part);
+    }
+    return this.#block.subarray(this.used);
   }
+}
+
+async function compare(
+  process: Process,
+  files: readonly [Source, Source],
+  { has, value }: Given,
+  out: Buffered,
+): Promise<number> {
+  const [first, second] = files;
+  const limit = readQuantity(value('limit') ?? 'x', headCount) ?? 2 ** 63;
+  const sizes = files
+    .map(({ name }) => look(process.machine, absolute(process, name)))
+    .map((inode) => (inode?.kind === 'file' ? fileSize(inode) : limit));
+  const width = String(Math.min(limit, ...sizes)).length;
+  const shown = (byte = 0, room = 0) =>
+    byte.toString(8).padStart(3) + (has('bytes') ? ` ${showBytes(String.fromCharCode(byte)).padEnd(room)}` : '');
+  let [at, line, endsLine, status] = [0, 1, false, 0];
+  while (at < limit) {
+    const [a, b] = [await first.ahead(), await second.ahead()];
+    const shared = Math.min(a.length, b.length, limit - at);
+    if (a.length + b.length === 0) break;
+    if (shared === 0) {
+      const where = has('all') ? '' : endsLine ? `, line ${line - 1}` : `, in line ${line}`;
+      await out.flush();
+      if (!has('quiet'))
+        await complain(
+          process,
+          `EOF on ${(a.length === 0 ? first : second).name} ${at === 0 ? 'which is empty' : `after byte ${at}${where}`}`,
+        );
+      return 1;
+    }
+    for (let i = 0; i < shared; i++) {
+      if (a[i] === b[i]) {
+        if (a[i] === 10) line++;
+        continue;
+      }
+      if (has('quiet')) return 1;
+      if (!has('all')) {
+        out.add(
+          `${first.name} ${second.name} differ: byte ${at + i + 1}, line ${line}${has('bytes') ? ` is ${shown(a[i])} ${shown(b[i])}` : ''}\n`,
+        );
+        return 1;
+      }
+      status = 1;
+      out.add(`${String(at + i + 1).padStart(width)} ${shown(a[i], 4)} ${shown(b[i])}\n`);
+    }
+    await out.flush();
+    for (const file of files) file.used += shared;
+    [at, endsLine] = [at + shared, a[shared - 1] === 10];
+  }
+  return status;
 }

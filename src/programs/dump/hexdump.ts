@@ -1,4 +1,3 @@
-import { bytesOf, joinAll } from '../../machine/bytes';
 import { readQuantity } from '../../machine/quantity';
 import type { Program } from '../../shell/process';
 import { complain, eachOperand } from '../coreutils/common';
@@ -6,7 +5,7 @@ import { Buffered } from '../kit/lines';
 import { optionList } from '../kit/options';
 import { headCount } from '../kit/size';
 import { withOptions } from '../options';
-import { characterName, dotted, numberAt, readUpTo, rowsOf } from './rows';
+import { characterName, dotted, numberAt, Rows } from './rows';
 
 interface Format {
   readonly size: number;
@@ -49,32 +48,27 @@ export const hexdump: Program = (process) =>
     );
     const skip = readQuantity(options.value('skip') ?? '0', headCount) ?? 0;
     const length = readQuantity(options.value('length') ?? 'x', headCount);
-    const end = skip + (length ?? Number.POSITIVE_INFINITY);
-    const parts: string[] = [];
-    const status = await eachOperand(process, options.operands, async (input) => {
-      parts.push(await readUpTo(input, end));
-    });
-    if (status !== 0 && parts.length === 0) {
-      await complain(process, 'all input file arguments failed');
-      return 1;
-    }
-    const bytes = bytesOf(joinAll(parts)).subarray(skip, length === undefined ? undefined : skip + length);
     const wanted = chosen.length === 0 ? (['plain'] as const) : chosen;
     const digits = wanted[0] === 'canonical' ? 8 : 7;
-    const address = (at: number) => (at + skip).toString(16).padStart(digits, '0');
-    const out = new Buffered(process.stdout);
-    for (const line of rowsOf(bytes, 16, options.has('all'))) {
-      if (line === null) {
-        await out.write('*\n');
-        continue;
-      }
-      for (const key of wanted) {
-        const shown = key === 'canonical' ? canonical(line.row) : fields(line.row, formats[key]);
-        await out.write(`${address(line.at)}${shown}\n`);
-      }
-    }
-    if (bytes.length > 0) await out.write(`${address(bytes.length)}\n`);
-    await out.flush();
+    const address = (at: number) => at.toString(16).padStart(digits, '0');
+    const show = (row: Uint8Array, at: number) =>
+      wanted
+        .map((key) => `${address(at)}${key === 'canonical' ? canonical(row) : fields(row, formats[key])}\n`)
+        .join('');
+    const rows = new Rows(new Buffered(process.stdout), {
+      skip,
+      length,
+      width: 16,
+      showsAll: options.has('all'),
+      show,
+    });
+    let opened = false;
+    const status = await eachOperand(process, options.operands, (input) => {
+      opened = true;
+      return rows.read(input);
+    });
+    if (!opened) await complain(process, 'all input file arguments failed');
+    await rows.finish((at) => (at > 0 ? `${address(at)}\n` : ''));
     return status;
   });
 

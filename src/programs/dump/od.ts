@@ -1,4 +1,3 @@
-import { bytesOf, joinAll } from '../../machine/bytes';
 import { readQuantity } from '../../machine/quantity';
 import type { Program } from '../../shell/process';
 import { complain, eachOperand, quoted } from '../coreutils/common';
@@ -6,7 +5,7 @@ import { Buffered } from '../kit/lines';
 import { optionList } from '../kit/options';
 import { headCount } from '../kit/size';
 import { withOptions } from '../options';
-import { characterName, dotted, numberAt, readUpTo, rowsOf } from './rows';
+import { characterName, dotted, eachString, numberAt, Rows } from './rows';
 
 const odOptions = optionList(
   'radix: -A, --address-radix=VALUE',
@@ -161,15 +160,51 @@ export const od: Program = (process) =>
         : at.toString(radix === 'o' ? 8 : radix === 'x' ? 16 : 10).padStart(radix === 'x' ? 6 : 7, '0');
     const skip = readQuantity(options.value('skip') ?? '0', headCount) ?? 0;
     const count = readQuantity(options.value('count') ?? 'x', headCount);
-    const end = skip + (count ?? Number.POSITIVE_INFINITY);
-    const parts: string[] = [];
+    const block = Math.max(...formats.map(({ size }) => size));
+    const width = options.has('width') ? Number(options.value('width') ?? 32) : Math.floor(16 / block) * block;
+    const isBig = options.value('endian') === 'big';
+    const room = Math.max(...formats.map((format) => (width / format.size) * (format.width + 1)));
+    if (!Number.isInteger(width) || width < 1) {
+      await complain(process, `invalid -w argument '${options.value('width')}'`);
+      return 1;
+    }
+    const show = (row: Uint8Array, at: number) =>
+      formats
+        .map((format, i) => {
+          const fields = width / format.size;
+          const padding = room - fields * (format.width + 1);
+          let text = i === 0 ? address(at) : ' '.repeat(address(0).length);
+          // Blanks are spread over the fields, so that formats of other widths stand below each other.
+          for (let field = 0; field * format.size < row.length; field++) {
+            const before =
+              Math.floor((padding * (fields - field)) / fields) - Math.floor((padding * (fields - field - 1)) / fields);
+            text += ' '.repeat(before) + format.show(row, field * format.size, isBig).padStart(format.width + 1);
+          }
+          if (format.text)
+            text += `${' '.repeat((fields - Math.ceil(row.length / format.size)) * (format.width + 1))}  >${dotted(row)}<`;
+          return `${text}\n`;
+        })
+        .join('');
+    const rows = new Rows(new Buffered(process.stdout), {
+      skip,
+      length: count,
+      width,
+      showsAll: options.has('all'),
+      show,
+    });
+    const showString = async (text: string, at: number, terminated: boolean) => {
+      if (terminated && at >= skip && text.length >= Number(options.value('strings') ?? 3))
+        await process.stdout.write(`${address(at)}${radix === 'n' ? '' : ' '}${text}\n`);
+    };
     let opened = false;
     const status = await eachOperand(
       process,
       options.operands,
-      async (input) => {
+      (input) => {
         opened = true;
-        parts.push(await readUpTo(input, end));
+        return options.has('strings')
+          ? eachString(input, showString, skip + (count ?? Number.POSITIVE_INFINITY))
+          : rows.read(input);
       },
       (error, name) => {
         // A directory can be opened, but not read.
@@ -177,44 +212,6 @@ export const od: Program = (process) =>
         return `${name}: ${error.text}`;
       },
     );
-    if (!opened) return status;
-    const bytes = bytesOf(joinAll(parts)).subarray(skip, count === undefined ? undefined : skip + count);
-    const out = new Buffered(process.stdout);
-    if (options.has('strings')) {
-      const least = Number(options.value('strings') ?? 3);
-      for (const { index, 0: found } of [...bytes]
-        .map((byte) => String.fromCharCode(byte))
-        .join('')
-        .matchAll(new RegExp(`[\\x20-\\x7e\\t]{${least},}(?=\\0)`, 'g')))
-        await out.write(`${address(index + skip)}${radix === 'n' ? '' : ' '}${found}\n`);
-      await out.flush();
-      return status;
-    }
-    const block = Math.max(...formats.map(({ size }) => size));
-    const width = options.has('width') ? Number(options.value('width') ?? 32) : Math.floor(16 / block) * block;
-    const isBig = options.value('endian') === 'big';
-    const room = Math.max(...formats.map((format) => (width / format.size) * (format.width + 1)));
-    for (const line of rowsOf(bytes, width, options.has('all'))) {
-      if (line === null) {
-        await out.write('*\n');
-        continue;
-      }
-      for (const [i, format] of formats.entries()) {
-        const fields = width / format.size;
-        const padding = room - fields * (format.width + 1);
-        let text = i === 0 ? address(line.at + skip) : ' '.repeat(address(0).length);
-        // Blanks are spread over the fields, so that formats of other widths stand below each other.
-        for (let field = 0; field * format.size < line.row.length; field++) {
-          const before =
-            Math.floor((padding * (fields - field)) / fields) - Math.floor((padding * (fields - field - 1)) / fields);
-          text += ' '.repeat(before) + format.show(line.row, field * format.size, isBig).padStart(format.width + 1);
-        }
-        if (format.text)
-          text += `${' '.repeat((fields - Math.ceil(line.row.length / format.size)) * (format.width + 1))}  >${dotted(line.row)}<`;
-        await out.write(`${text}\n`);
-      }
-    }
-    if (radix !== 'n') await out.write(`${address(bytes.length + skip)}\n`);
-    await out.flush();
+    if (opened && !options.has('strings')) await rows.finish((at) => (radix === 'n' ? '' : `${address(at)}\n`));
     return status;
   });

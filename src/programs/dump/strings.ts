@@ -1,9 +1,9 @@
-import { bytesOf } from '../../machine/bytes';
 import { FileError } from '../../machine/files';
-import type { Program } from '../../shell/process';
+import type { Input, Program } from '../../shell/process';
 import { openOperand } from '../coreutils/common';
 import { optionList } from '../kit/options';
 import { program } from '../kit/program';
+import { eachString } from './rows';
 
 const USAGE = `Usage: strings [option(s)] [file(s)]
  Display printable strings in [file(s)] (stdin by default)
@@ -45,9 +45,9 @@ export const strings: Program = program(
     const radix = { o: 8, d: 10, x: 16 }[given.has('octal') ? 'o' : (given.value('radix') ?? '')];
     let status = 0;
     for (const file of given.operands.length > 0 ? given.operands : ['-']) {
-      let text: string;
+      let input: Input;
       try {
-        text = await (await openOperand(process, file)).readAll();
+        input = await openOperand(process, file);
       } catch (error) {
         if (!(error instanceof FileError)) throw error;
         const why = error.code === 'ENOENT' ? `'${file}': No such file` : `${file}: ${error.text}`;
@@ -57,16 +57,12 @@ export const strings: Program = program(
         status = 1;
         continue;
       }
-      const bytes = Array.from(bytesOf(text), (byte) => String.fromCharCode(byte)).join('');
       const name = given.has('name') ? `${file === '-' ? '{standard input}' : file}: ` : '';
       const end = given.value('separator') ?? '\n';
-      let out = '';
-      for (const match of bytes.matchAll(/[\t\x20-\x7e]+/g)) {
-        if (match[0].length < least) continue;
-        const place = radix === undefined ? '' : `${match.index.toString(radix).padStart(7)} `;
-        out += name + place + match[0] + end;
-      }
-      await process.stdout.write(out);
+      await eachString(input, async (text, at) => {
+        const place = radix === undefined ? '' : `${at.toString(radix).padStart(7)} `;
+        if (text.length >= least) await process.stdout.write(name + place + text + end);
+      });
     }
     return status;
   },

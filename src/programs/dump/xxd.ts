@@ -1,10 +1,10 @@
-import { bytesOf, textOf } from '../../machine/bytes';
+import { byteLength, textOf } from '../../machine/bytes';
 import { FileError } from '../../machine/files';
 import { openOutput } from '../../shell/openpath';
-import type { Process, Program } from '../../shell/process';
+import type { Input, Program } from '../../shell/process';
 import { absolute, complain, openOperand } from '../coreutils/common';
-import { Buffered } from '../kit/lines';
-import { dotted, readUpTo } from './rows';
+import { Buffered, TextInput } from '../kit/lines';
+import { dotted, Rows } from './rows';
 
 const usage = `Usage:
        xxd [options] [infile [outfile]]
@@ -48,10 +48,9 @@ export const xxd: Program = async (process) => {
     }
   }
   const [file = '-', target] = words;
-  let text: string;
+  let input: Input;
   try {
-    const end = values.l === undefined ? Number.POSITIVE_INFINITY : Math.max(0, values.s ?? 0) + values.l;
-    text = await readUpTo(await openOperand(process, file), end);
+    input = await openOperand(process, file);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     await complain(process, `${file}: ${error.text}`);
@@ -60,58 +59,59 @@ export const xxd: Program = async (process) => {
   const out = new Buffered(
     target === undefined ? process.stdout : await openOutput(process, absolute(process, target)),
   );
-  if (flags.has('r')) await out.write(textOf(reversed(text, flags.has('p'))));
-  else await dump(process, out, bytesOf(text), flags, values, file);
+  if (flags.has('r')) await out.write(textOf(reversed(await input.readAll(), flags.has('p'))));
+  else await dump(out, input, flags, values, file);
   await out.flush();
   return 0;
 };
 
 async function dump(
-  _process: Process,
   out: Buffered,
-  whole: Uint8Array,
+  input: Input,
   flags: ReadonlySet<string>,
   values: Readonly<Record<string, number>>,
   file: string,
 ): Promise<void> {
-  const start = (values.s ?? 0) < 0 ? Math.max(0, whole.length + (values.s as number)) : (values.s ?? 0);
-  const bytes = whole.subarray(start, values.l === undefined ? undefined : start + values.l);
+  const { s: seek = 0, l: length } = values;
+  // Only who has read it all knows where the end is.
+  const whole = seek < 0 ? await input.readAll() : null;
+  const skip = whole === null ? seek : Math.max(0, byteLength(whole) + seek);
+  const print = async (
+    width: number,
+    show: (row: Uint8Array, at: number) => string,
+    ending?: (at: number) => string,
+  ) => {
+    const rows = new Rows(out, { skip, length, width: Math.max(1, width), showsAll: true, show });
+    await rows.read(whole === null ? input : new TextInput(whole));
+    await rows.finish(ending);
+  };
   const digits = (byte: number) => {
     const hexadecimal = byte.toString(16).padStart(2, '0');
     return flags.has('u') ? hexadecimal.toUpperCase() : hexadecimal;
   };
-  if (flags.has('p')) {
-    const columns = values.c || 30;
-    for (let at = 0; at < bytes.length; at += columns)
-      await out.write(`${[...bytes.subarray(at, at + columns)].map(digits).join('')}\n`);
-    return;
-  }
+  if (flags.has('p')) return print(values.c || 30, (row) => `${[...row].map(digits).join('')}\n`);
   if (flags.has('i')) {
-    const columns = values.c || 12;
-    const lines: string[] = [];
-    for (let at = 0; at < bytes.length; at += columns)
-      lines.push(`  ${[...bytes.subarray(at, at + columns)].map((byte) => `0x${digits(byte)}`).join(', ')}`);
-    const body = `${lines.join(',\n')}\n`;
     const name = file.replace(/\W/g, '_');
-    await out.write(
-      file === '-' ? body : `unsigned char ${name}[] = {\n${body}};\nunsigned int ${name}_len = ${bytes.length};\n`,
+    if (file !== '-') await out.write(`unsigned char ${name}[] = {\n`);
+    return print(
+      values.c || 12,
+      (row, at) => `${at > skip ? ',\n' : ''}  ${[...row].map((byte) => `0x${digits(byte)}`).join(', ')}`,
+      (end) => (file === '-' ? '\n' : `\n};\nunsigned int ${name}_len = ${end - skip};\n`),
     );
-    return;
   }
   const binary = flags.has('b');
   const columns = values.c || (binary ? 6 : 16);
   const group = values.g ?? (binary ? 1 : 2);
   const show = binary ? (byte: number) => byte.toString(2).padStart(8, '0') : digits;
   const width = columns * (binary ? 8 : 2) + (group > 0 ? Math.ceil(columns / group) : 1);
-  for (let at = 0; at < bytes.length; at += columns) {
-    const row = bytes.subarray(at, at + columns);
+  await print(columns, (row, at) => {
     let shown = '';
     row.forEach((byte, i) => {
       shown += (group > 0 && i > 0 && i % group === 0 ? ' ' : '') + show(byte);
     });
-    const address = (start + at + (values.o ?? 0)).toString(16).padStart(8, '0');
-    await out.write(`${address}: ${shown.padEnd(width)} ${dotted(row)}\n`);
-  }
+    const address = (at + (values.o ?? 0)).toString(16).padStart(8, '0');
+    return `${address}: ${shown.padEnd(width)} ${dotted(row)}\n`;
+  });
 }
 
 /** The bytes that a dump shows. */

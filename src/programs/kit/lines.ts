@@ -1,5 +1,5 @@
-import { join } from '../../machine/bytes';
-import type { Input, Output } from '../../shell/process';
+import { join, joinAll } from '../../machine/bytes';
+import { holding, type Input, type Output } from '../../shell/process';
 
 /** Reads lines, a block at a time, as buffered programs do. */
 export class LineReader {
@@ -29,12 +29,22 @@ export class LineReader {
       if (this.#ended) return this.#last();
       const rest = this.#text.slice(this.#at);
       await this.beforeWaiting();
-      const part = await this.input.read();
-      if (part === null) this.#ended = true;
-      this.#text = join(rest, part ?? '');
+      this.#text = join(rest, await this.#more());
       this.#at = 0;
       searched = Math.max(0, rest.length - 1);
     }
+  }
+
+  /** Blocks up to one in which a line ends. */
+  async #more(): Promise<string> {
+    const parts: string[] = [];
+    for (let size = 0; !this.#ended && !parts.at(-1)?.includes(this.separator); ) {
+      const part = await this.input.read();
+      this.#ended = part === null;
+      parts.push(part ?? '');
+      size = holding(size + (part?.length ?? 0));
+    }
+    return joinAll(parts);
   }
 
   #last(): string | null {

@@ -1,6 +1,6 @@
 import type { Assignment, Command, CommandArgument, Redirection, Word } from 'unbash';
-import { FileError } from '../../machine/files';
 import { DEFAULT_PATH } from '../lookup';
+import { streamFailure } from '../openfile';
 import { BrokenPipe } from '../process';
 import type { RunningProcess } from '../running';
 import { assign, expandAssignmentText, traceAssignment } from './assignment';
@@ -213,8 +213,8 @@ async function runBuiltin(shell: Shell, name: string, invocation: Invocation): P
       if (!shell.running.ignored.has('PIPE')) throw error;
       await shell.error(`${name}: write error: Broken pipe`);
       shell.status = 1;
-    } else if (error instanceof FileError && error.code === 'ENOSPC') {
-      await shell.error(`${name}: write error: No space left on device`);
+    } else if (streamFailure(error)) {
+      await shell.error(`${name}: ${streamFailure(error)}`);
       shell.status = 1;
     } else if (error instanceof ReadonlyError) {
       await shell.error(`${name}: ${error.message}`);

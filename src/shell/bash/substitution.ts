@@ -1,7 +1,7 @@
 import type { CommandExpansionPart, ProcessSubstitutionPart, Statement } from 'unbash';
 import { FileError, removeFileIfThere, writeFile } from '../../machine/files';
 import { BoundInput } from '../bound';
-import { Collector, NullFile, type OpenFile, TextFile, Waiters } from '../openfile';
+import { Collector, NullFile, type OpenFile, streamFailure, TextFile, Waiters } from '../openfile';
 import { openPath } from '../openpath';
 import { runSubshell } from './execute';
 import { expandText } from './expand';
@@ -66,6 +66,13 @@ async function readDirectly(shell: Shell, statements: readonly Statement[]): Pro
     shell.status = 0;
     shell.substituted = 0;
     return await new BoundInput(shell.process, file).readAll();
+  } catch (error) {
+    const failure = streamFailure(error);
+    if (failure === undefined) throw error;
+    await shell.error(failure);
+    shell.status = 1;
+    shell.substituted = 1;
+    return '';
   } finally {
     file.release();
   }

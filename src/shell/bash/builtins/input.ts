@@ -1,4 +1,5 @@
 import { type OpenFile, ReadTimeout } from '../../openfile';
+import { holding } from '../../process';
 import type { BuiltinTable, Shell } from '../shell';
 import { asArray, ReadonlyError } from '../variables';
 
@@ -93,9 +94,11 @@ async function readRecord(
     return file.read(shell.process, { delimiter: '\n', ...(deadline === undefined ? {} : { deadline }) });
   };
   try {
-    while (options.count === null || [...text].length < options.count) {
+    for (let size = 0; options.count === null || [...text].length < options.count; ) {
       const part = await next();
       if (part === null) return { text, marks, ended: true, timedOut: false };
+      // A mark takes several times what its character does.
+      size = holding(size + 16 * part.length);
       if (part.length > 1) {
         const ends = part.endsWith('\n');
         const body = ends ? part.slice(0, -1) : part;
@@ -263,14 +266,15 @@ async function mapfile(shell: Shell, args: readonly string[]): Promise<number> {
     array.items.set(index++, strip && text.endsWith(delimiter) ? text.slice(0, -1) : text);
     taken++;
   };
-  while (count === 0 || taken < count) {
+  for (let size = 0; count === 0 || taken < count; ) {
     const part = await file.read(shell.process, { delimiter });
     if (part === null) {
       if (line !== '') keep(line);
       break;
     }
     line += part;
-    if (!line.endsWith(delimiter)) continue;
+    size = holding(size + part.length);
+    if (!part.endsWith(delimiter)) continue;
     keep(line);
     line = '';
   }
