@@ -1,4 +1,5 @@
 import { record } from '../kernel/history';
+import { hypervisorOf, startProblem } from '../machine/domain';
 import { crash, powerOff, powerOn, requestShutdown, reset, resume, stall } from '../machine/power';
 import { addFault, cutBetween, removeFault, removeFaults } from '../network/faults';
 import { setCable } from '../network/links';
@@ -59,8 +60,7 @@ function changePower(world: World, { machine, action }: FaultOf<'power'>): strin
   const { power } = world.machines[machine] ?? {};
   switch (action) {
     case 'on':
-      powerOn(world, machine);
-      return null;
+      return switchOn(world, machine);
     case 'off':
       powerOff(world, machine);
       return null;
@@ -83,6 +83,14 @@ function changePower(world: World, { machine, action }: FaultOf<'power'>): strin
       resume(world, machine);
       return null;
   }
+}
+
+/** A guest needs of its hypervisor what it needs for `virsh start`. */
+function switchOn(world: World, name: string): string | null {
+  const [host, guest] = [hypervisorOf(world), world.machines[name]];
+  const problem = host && guest?.disk && guest.domainId === undefined && startProblem(world, host, guest);
+  if (!problem) powerOn(world, name);
+  return problem || null;
 }
 
 function changeCable(world: World, { machine, nic, plugged }: FaultOf<'cable'>): string | null {

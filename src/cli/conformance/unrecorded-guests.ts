@@ -11,7 +11,7 @@ const firstBoot = (node: string): Command[] => [
   // A copy of its image has none of this boot in its journal.
   [
     'kvmhost',
-    `virsh destroy ${node}; cd /var/lib/libvirt/images; cp ${node}.qcow2 new; mv new ${node}.qcow2; virsh start ${node}; sleep 20`,
+    `virsh destroy ${node}; cd /var/lib/libvirt/images; cp ${node}.qcow2 new; mv new ${node}.qcow2; virsh start ${node}; sleep 180`,
   ],
   [node, 'nmcli -w 0 con up "Wired connection 1"'],
 ];
@@ -23,7 +23,7 @@ const setUp = (number: number): Command[] => [
     `node${number}`,
     `hostnamectl set-hostname node${number}
 nmcli con add type ethernet con-name lab ifname enp1s0 ipv4.method manual ipv4.addresses 192.168.90.1${number}0/24 ipv4.gateway 192.168.90.1 ipv4.dns 192.168.90.1
-nmcli con up lab; nmcli con delete "Wired connection 1"; sleep 60; systemctl reset-failed`,
+nmcli con up lab; nmcli con delete "Wired connection 1"; systemctl reset-failed`,
   ],
 ];
 

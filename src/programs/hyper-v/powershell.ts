@@ -47,27 +47,34 @@ async function invoke(prompter: Prompter, { name, tokens }: Invocation, input: I
   return cmdlet.run({ hypervisor: await directly(process), bound, input, confirm });
 }
 
-/** A statement that fails doesn't keep the next from running. Gives the last one's status. */
-async function runLine(prompter: Prompter, line: string): Promise<number> {
-  const { stdout, stderr } = prompter.process;
-  let status = 0;
-  const complain = async (error: unknown) => {
+/** Whether something has worked; if not, PowerShell says so in red. */
+async function succeeds({ stderr }: Process, work: () => Promise<void>): Promise<boolean> {
+  try {
+    await work();
+    return true;
+  } catch (error) {
     if (!(error instanceof Failure)) throw error;
     const text = error.lines.join(': ');
-    status = 1;
     await stderr.write(stderr.isTerminal ? `\x1b[91m${text}\x1b[0m\n` : `${text}\n`);
-    return [];
-  };
-  const run = async (pipeline: readonly Invocation[]) => {
-    let items: Item[] | undefined;
-    status = 0;
-    for (const each of pipeline)
-      items = await attempt(findCmdlet(each.name)?.name ?? each.name, () => invoke(prompter, each, items));
-    await stdout.write(formatted(items ?? []));
-  };
-  for (const pipeline of await attempt('ParserError', () => parseLine(line)).catch(complain))
-    await run(pipeline).catch(complain);
-  return status;
+    return false;
+  }
+}
+
+async function runPipeline(prompter: Prompter, pipeline: readonly Invocation[]): Promise<void> {
+  let items: Item[] | undefined;
+  for (const each of pipeline)
+    items = await attempt(findCmdlet(each.name)?.name ?? each.name, () => invoke(prompter, each, items));
+  await prompter.process.stdout.write(formatted(items ?? []));
+}
+
+/** A statement that fails doesn't keep the next from running. Gives the last one's status. */
+async function runLine(prompter: Prompter, line: string): Promise<number> {
+  let worked = true;
+  const isRead = await succeeds(prompter.process, async () => {
+    for (const pipeline of await attempt('ParserError', () => parseLine(line)))
+      worked = await succeeds(prompter.process, () => runPipeline(prompter, pipeline));
+  });
+  return isRead && worked ? 0 : 1;
 }
 
 function proposals({ world }: Process, before: readonly string[], current: string): string[] {
@@ -84,6 +91,8 @@ export const powershell: Program = async (process) => {
   const words = process.argv.slice(1).filter((word, at) => at > 0 || !/^-c(ommand)?$/i.test(word));
   if (words.length > 0) return runLine(prompter, words.join(' '));
   if (!process.stdin.isTerminal) return runLine(prompter, await process.stdin.readAll());
+  // Ctrl-C doesn't end the shell.
+  process.onSignal('INT', () => {});
   await process.stdout.write(BANNER);
   for (;;) {
     const typed = await prompter.ask(`PS ${process.cwd}> `, (before, current) => proposals(process, before, current));

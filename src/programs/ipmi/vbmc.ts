@@ -30,6 +30,15 @@ function known(process: Process, domain: string): Board {
   return board;
 }
 
+async function domainsAt(process: Process, uri: string): Promise<string[]> {
+  try {
+    return domains((await connect(process, uri)).world).map(({ name }) => name);
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    throw new Failed(`Fail to establish a connection with libvirt URI "${uri}". Error: ${error.message}`);
+  }
+}
+
 async function add(process: Process, words: readonly string[]): Promise<void> {
   const call = readOptions(words, ADD, getopt);
   const [domain] = call.operands;
@@ -37,12 +46,7 @@ async function add(process: Process, words: readonly string[]): Promise<void> {
   const [port = '623', uri = 'qemu:///system'] = [call.value('port'), call.value('libvirt-uri')];
   if (!/^\d+$/.test(port) || Number(port) > 65535)
     throw new Failed(`vbmc add: error: argument --port: invalid int value: '${port}'`);
-  const libvirt = await connect(process, uri).catch((error) => {
-    throw error instanceof Failure
-      ? new Failed(`Fail to establish a connection with libvirt URI "${uri}". Error: ${error.message}`)
-      : error;
-  });
-  if (!domains(libvirt.world).some(({ name }) => name === domain))
+  if (!(await domainsAt(process, uri)).includes(domain))
     throw new Failed(`No domain with matching name ${domain} was found`);
   if (readBoard(process.machine, domain)) throw new Failed(`Domain ${domain} already exists`);
   process.transact((world, machine) =>

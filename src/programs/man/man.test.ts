@@ -2,10 +2,11 @@ import { expect, test } from 'vitest';
 import { displayWidth } from '../kit/width';
 import { clusterPages } from './cluster-pages';
 import { filePages } from './file-pages';
+import { hypervisorPages } from './hypervisor-pages';
 import { readPages, showPage } from './page';
 import { systemPages } from './system-pages';
 
-const pages = [clusterPages, filePages, systemPages].flatMap(readPages);
+const pages = [clusterPages, filePages, hypervisorPages, systemPages].flatMap(readPages);
 
 test('every page says what its command is for and how it is called, and refers to pages that there are', () => {
   const titles = new Set(pages.map(({ name, section }) => `${name}(${section})`));

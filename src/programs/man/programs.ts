@@ -4,6 +4,7 @@ import { optionList } from '../kit/options';
 import { readCall } from '../kit/program';
 import { clusterPages } from './cluster-pages';
 import { filePages } from './file-pages';
+import { hypervisorPages } from './hypervisor-pages';
 import { nfsPages } from './nfs-pages';
 import { type Page, readPages, showPage } from './page';
 import { systemPages } from './system-pages';
@@ -11,7 +12,7 @@ import { systemPages } from './system-pages';
 let pages: readonly Page[] | null = null;
 
 function allPages(): readonly Page[] {
-  pages ??= [clusterPages, filePages, nfsPages, systemPages]
+  pages ??= [clusterPages, filePages, hypervisorPages, nfsPages, systemPages]
     .flatMap(readPages)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   return pages;

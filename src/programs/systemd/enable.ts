@@ -53,7 +53,7 @@ export async function changeFiles(call: Call): Promise<number> {
     if (useless && verb !== 'preset' && verb !== 'link' && !quiet) await process.stderr.write(NO_INSTALL);
   }
   process.transact((world) => reloadDaemon(world, process.machineName));
-  return options.has('now') ? startOrStop(process, verb, units) : 0;
+  return options.has('now') && process.env.SYSTEMD_OFFLINE !== '1' ? startOrStop(process, verb, units) : 0;
 }
 
 const FAILURES: Readonly<Record<string, string>> = {

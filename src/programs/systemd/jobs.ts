@@ -73,6 +73,10 @@ function isReloadable(process: Process, unit: string): boolean {
 
 /** `start`, `stop`, `restart` and their like: makes the jobs and waits for them. */
 export async function changeUnits(call: Call): Promise<number> {
+  if (call.process.env.SYSTEMD_OFFLINE === '1') {
+    await call.process.stderr.write(`Running in chroot, ignoring command '${call.verb}'\n`);
+    return 0;
+  }
   const { process, verb, options } = call;
   const pending: Pending[] = [];
   let status = 0;

@@ -54,6 +54,7 @@ export class Appliance {
       command,
       stdin,
       cwd: '/',
+      env: { SYSTEMD_OFFLINE: '1' },
       limit: LIMIT_MS,
     });
     await this.#process.sleep(runtime.world.now - began);

@@ -182,7 +182,11 @@ export async function customize(
   const appliance = new Appliance(process, system);
   for (const [title, command, stdin] of steps) {
     await announce?.(title);
-    const { status, stdout, stderr } = await appliance.run(command, stdin);
+    // A command that never stops talking is cut off.
+    const { status, stdout, stderr } = await appliance.run(
+      `set -o pipefail; bash -c ${quoted(command)} 2>&1 | head -c 1M`,
+      stdin,
+    );
     if (status === 0) continue;
     await process.stderr.write(stdout + stderr);
     throw new Failure(`${command}: command exited with an error`);
