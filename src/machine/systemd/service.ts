@@ -62,13 +62,6 @@ export function startService(world: World, machine: Machine, unit: string): JobR
   cancelEvent(world, restartKey(machine, unit));
   state.loaded = loadedUnit(machine, unit) ?? null;
   const definition = unitDefinition(machine, unit);
-  if (startedTooOften(world, state, definition)) {
-    unitLog(world, machine, unit, `${unit}: Start request repeated too quickly.`, 4);
-    if (state.result === 'success') state.result = 'start-limit-hit';
-    failAtOnce(world, machine, unit);
-    takeAction(world, machine, definition.last('Unit', 'StartLimitAction'));
-    return 'failed';
-  }
   state.checkedAt = world.now;
   const unmet = unmetCondition(machine, unit);
   state.conditionMet = unmet === null;
@@ -82,6 +75,14 @@ export function startService(world: World, machine: Machine, unit: string): JobR
     unitLog(world, machine, unit, `${unit}: Starting requested but asserts failed.`, 5);
     unitLog(world, machine, unit, `Assertion failed for ${statusName(machine, unit)}.`, 3);
     return 'assert';
+  }
+  // A start that was skipped doesn't count.
+  if (startedTooOften(world, state, definition)) {
+    unitLog(world, machine, unit, `${unit}: Start request repeated too quickly.`, 4);
+    if (state.result === 'success') state.result = 'start-limit-hit';
+    failAtOnce(world, machine, unit);
+    takeAction(world, machine, definition.last('Unit', 'StartLimitAction'));
+    return 'failed';
   }
   Object.assign(state, { result: 'success', commands: [], exitStatus: null, mainPid: 0, controlPid: 0 });
   delete state.end;

@@ -29,6 +29,8 @@ function contentOf(inode: Extract<Inode, { kind: 'file' }>): Finding {
       'ELF 64-bit LSB pie executable, x86-64, version 1 (SYSV), dynamically linked, interpreter /lib64/ld-linux-x86-64.so.2, for GNU/Linux 3.2.0, stripped',
       'application/x-pie-executable',
     );
+  if (inode.image?.format === 'qcow2')
+    return binary(`QEMU QCOW2 Image (v3), ${inode.image.capacity} bytes`, 'application/x-qemu-disk');
   if (content === '') return binary('empty', 'inode/x-empty');
   const bytes = bytesOf(content.slice(0, 70_000));
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) {
