@@ -19,6 +19,8 @@ const FAULTS = ['04', '05', '07', '09'];
 const AREAS: [area: string, data: string, filters: (string | undefined)[]][] = [
   ['cluster', 'oracle/cluster', ['01-', '02-', '03', '06-', '08-', ...FAULTS]],
   ['faults', 'oracle/cluster', FAULTS],
+  ['host', 'oracle/host', [undefined]],
+  ['agents', 'oracle/agents', [undefined]],
   ['shell', 'oracle/shell', [undefined]],
   ['course', 'course', [undefined]],
   ['pcs', 'conformance', [undefined]],
