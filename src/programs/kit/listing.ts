@@ -93,7 +93,14 @@ export function listing<Item>(
   const rows = drawn(branches);
   if (format === 'table') {
     const columns = fields.map(({ name, align }): Column => (align ? { heading: name, align } : { heading: name }));
-    const cells = rows.map(({ item, mark }) => fields.map(({ tree, value }) => (tree ? mark : '') + value(item)));
+    const cells = rows.flatMap(({ item, mark }) => {
+      // A cell of several lines makes its row that high.
+      const lines = fields.map(({ value }) => value(item).split('\n'));
+      const below = mark.replace('├─', '│ ').replace('└─', '  ');
+      return Array.from({ length: Math.max(...lines.map(({ length }) => length)) }, (_, line) =>
+        fields.map(({ tree }, at) => (tree ? (line === 0 ? mark : below) : '') + (lines[at]?.[line] ?? '')),
+      );
+    });
     return table(utilLinux, columns, cells, { headings });
   }
   const lines = rows.map(({ item }) =>
