@@ -76,7 +76,10 @@ export const rsync = tool(
     });
     if (given.has('verbose')) {
       lines.unshift(`${host === null ? 'sending' : 'receiving'} incremental file list`);
-      lines.push('', `total size is ${total.toLocaleString('en')}${given.has('dry-run') ? ' (DRY RUN)' : ''}`);
+      lines.push(
+        '',
+        `total size is ${String(total).replace(/\B(?=(\d{3})+$)/g, ',')}${given.has('dry-run') ? ' (DRY RUN)' : ''}`,
+      );
     }
     for (const line of lines) await process.stdout.write(`${line}\n`);
     if (errors.length > 0)
