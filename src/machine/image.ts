@@ -19,7 +19,7 @@ const CENTOS_MINIMAL: readonly string[] = [
   'centos-stream-release centos-stream-repos setup filesystem kernel systemd systemd-udev rsyslog cronie audit dnf yum',
   'dnf-plugins-core rpm tzdata ca-certificates openssl openssl-libs selinux-policy-targeted xfsprogs e2fsprogs parted',
   'coreutils bash glibc grep sed gawk findutils diffutils util-linux procps-ng psmisc hostname which less file tar gzip',
-  'ncurses man-db vim-minimal nano sudo curl kmod shadow-utils passwd libselinux-utils policycoreutils',
+  'ncurses man-db vim-minimal nano sudo curl dracut kmod shadow-utils passwd libselinux-utils policycoreutils',
   'iproute iputils ethtool NetworkManager NetworkManager-config-server openssh openssh-clients openssh-server chrony nftables bash-completion python3',
 ].flatMap((line) => line.split(' '));
 

@@ -65,7 +65,14 @@ export function joinLockspace(world: World, machine: Machine, name: string): Loc
   const known = plain(others[0]?.space);
   const members = [...(known?.members ?? []), dlm.daemon.nodeId].sort((a, b) => a - b);
   const change = { sequence: 0, joined: 0, removed: 0, failed: 0 };
-  const space = { name, members: [], change, failed: [], locks: (known?.locks ?? []).map((lock) => ({ ...lock })) };
+  const space = {
+    name,
+    members: [],
+    generation: known?.generation ?? 0,
+    change,
+    failed: [],
+    locks: (known?.locks ?? []).map((lock) => ({ ...lock })),
+  };
   dlm.lockspaces.unshift(space);
   kernelLog(world, machine.name, `dlm: ${name}: joining the lockspace group...`);
   for (const each of [{ machine, space }, ...others]) recover(world, each.machine, each.space, members);
@@ -139,14 +146,15 @@ function recover(world: World, machine: Machine, space: Lockspace, members: read
   const removed = space.members.filter((id) => !members.includes(id));
   const failed = removed.filter((id) => space.failed.includes(id));
   const sequence = space.change.sequence + 1;
+  const generation = ++space.generation;
   const lines = [
     `dlm_recover ${2 * sequence - 1}`,
     ...removed.map((id) => `remove member ${id}`),
     ...added.toReversed().map((id) => `add member ${id}`),
     `dlm_recover_members ${members.length} nodes`,
-    `generation ${sequence} slots ${members.length} ${members.map((id, slot) => `${slot + 1}:${id}`).join(' ')}`,
+    `generation ${generation} slots ${members.length} ${members.map((id, slot) => `${slot + 1}:${id}`).join(' ')}`,
     'dlm_recover_directory',
-    `dlm_recover ${2 * sequence - 1} generation ${sequence} done: 0 ms`,
+    `dlm_recover ${2 * sequence - 1} generation ${generation} done: 0 ms`,
   ];
   for (const line of lines) kernelLog(world, machine.name, `dlm: ${space.name}: ${line}`);
   if (space.filesystem) {
@@ -159,7 +167,7 @@ function recover(world: World, machine: Machine, space: Lockspace, members: read
       .filter(({ node }) => failed.includes(node))
       .map(({ resource }) => resource.slice(JOURNAL_LOCK.length));
     for (const line of [
-      `recover generation ${sequence} done`,
+      `recover generation ${generation} done`,
       ...journals.flatMap((id) => steps.map((step) => `jid=${id}: ${step}`)),
     ])
       kernelLog(world, machine.name, `gfs2: fsid=${space.filesystem.fsid}: ${line}`);

@@ -36,7 +36,9 @@ export interface Lockspace {
   name: string;
   /** Node ids, ascending, as of the last recovery that was finished. */
   members: number[];
-  /** What that recovery was about. */
+  /** Counts recoveries, also those before this node joined. */
+  generation: number;
+  /** What the last recovery was about. */
   change: { sequence: number; joined: number; removed: number; failed: number };
   /** Members that have failed since. Nothing is granted while there are any. */
   failed: number[];

@@ -33,6 +33,8 @@ export const UNRECORDED_LVM: Readonly<Record<string, readonly (readonly [machine
       `rm /etc/lvm/lvmlocal.conf; wipefs -a /dev/vdb[12]; partprobe; sed -i 's/# use_lvmlockd/use_lvmlockd/' /etc/lvm/lvm.conf; ${lockd(1)}`,
     ],
   ],
+  // Nobody did this: the gfs2_jadd that hung in the emulation kept the file system open on node1, as a second mount does.
+  'dlm_lvmlockd_gfs2:43': onNode1('mount --bind /mnt/gfs2 /media'),
 
   'cluster_lvm:1': onNode1(
     `echo '${COROSYNC_CONF}' > /etc/corosync/corosync.conf; systemctl start corosync pacemaker; sleep 30`,

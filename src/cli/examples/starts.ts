@@ -25,6 +25,23 @@ export const starts: Readonly<Record<string, Start>> = {
   san: { world: 'san' },
   // The machines on which storage and host tools were recorded.
   hosts: { world: 'hosts' },
+  san: { world: 'san' },
+  // Corosync and the DLM without Pacemaker. The file system has two journals, which node1 and node2 take.
+  gfs2: {
+    after: 'san',
+    typed: [
+      ['node1', `pcs host auth -u hacluster -p centos ${NODES}; pcs cluster setup trio ${NODES}`],
+      ...['node1', 'node2', 'node3'].map((node): [string, string] => [
+        node,
+        `dnf -y --enablerepo=resilientstorage install dlm lvm2-lockd gfs2-utils
+        sed -i 's/# use_lvmlockd = 0/use_lvmlockd = 1/' /etc/lvm/lvm.conf; systemctl start dlm lvmlockd`,
+      ]),
+      ['node1', 'vgcreate --shared vg /dev/sdb; lvcreate -asy -L 1G -n lv vg; mkfs.gfs2 -O -j2 -t trio:fs /dev/vg/lv'],
+      ['node1', 'mount /dev/vg/lv /mnt'],
+      ['node2', 'vgchange --lock-start; vgchange -asy; mount /dev/vg/lv /mnt'],
+      ['node3', 'vgchange --lock-start; vgchange -asy'],
+    ],
+  },
   // The machines of the recorded clusters.
   alone: { world: 'recording', on: ['node1'], settles: 30 },
   nodes: { world: 'recording', on: ['node1', 'node2', 'node3'], settles: 30 },

@@ -17,6 +17,7 @@ import { withOptions } from '../options';
 import { runWrapped } from '../shell/run';
 import { cal } from './calendar';
 import { col, colrm } from './columns';
+import { dracut } from './dracut';
 import { getopt } from './getopt';
 import { rename } from './rename';
 
@@ -189,6 +190,7 @@ export const programs: ProgramTable = {
   colrm,
   dnsdomainname,
   domainname,
+  dracut,
   getopt,
   link,
   nologin,

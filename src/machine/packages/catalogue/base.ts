@@ -318,6 +318,16 @@ export const base: readonly Package[] = [
   },
   {
     ...baseos,
+    name: 'dracut',
+    version: '057-21.git20230214.el9',
+    download: 459,
+    installed: 1100,
+    summary: 'Initramfs generator using udev',
+    license: 'GPLv2+ and LGPLv2+ and GPLv2',
+    files: programs('/usr/bin', 'dracut'),
+  },
+  {
+    ...baseos,
     name: 'kmod',
     version: '28-9.el9',
     imageVersion: '28-7.el9',

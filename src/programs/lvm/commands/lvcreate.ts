@@ -88,17 +88,18 @@ async function wipeStart(lvm: Session, group: Group, lv: LogicalVolume): Promise
 
 async function makeLinear(lvm: Session, group: Group, lv: LogicalVolume): Promise<void> {
   giveExtents(lvm, group, lv);
-  commit(lvm, group);
-  let isWiped = false;
   try {
+    // Before the metadata is written, so that ^C at the question leaves nothing behind.
     await wipeStart(lvm, group, lv);
-    isWiped = true;
-  } finally {
-    if (!isWiped) {
-      group.vg.lvs.pop();
-      commit(lvm, group);
-    }
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    // LVM has made the LV by then, and removes it again: the sequence number and the archive show it.
+    commit(lvm, group);
+    group.vg.lvs.pop();
+    commit(lvm, group);
+    throw error;
   }
+  commit(lvm, group);
   setActive(lvm, group, lv, lvm.given.value('activate') ?? 'y');
 }
 
