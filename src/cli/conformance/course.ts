@@ -48,6 +48,28 @@ const serving = (preparation: string): ChapterStart => ({
   ],
 });
 
+const everywhere = (line: string) => [...'1234'].map((n): [string, string] => [`node${n}`, line]);
+const USE_LVMLOCKD = "sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf";
+const SCSI_FENCING = [
+  auth,
+  setup('1234'),
+  ...everywhere('dnf -y --enablerepo=highavailability install fence-agents-scsi'),
+];
+
+/** The chapter on GFS2 needs fencing, and on node4 the daemons that only the chapter after it starts. */
+const locking: ChapterStart = {
+  world: 'san',
+  before: [
+    ...SCSI_FENCING,
+    [
+      'node1',
+      `pcs stonith create scsi fence_scsi pcmk_host_list='${full('1234')}' devices=/dev/sdd meta provides=unfencing --wait=90`,
+    ],
+    ...everywhere('dnf -y --enablerepo=resilientstorage install gfs2-utils dlm lvm2-lockd'),
+    ['node4', `${USE_LVMLOCKD}; systemctl start dlm lvmlockd`],
+  ],
+};
+
 const REACH_BARE = `echo 127.0.0.1 bare >> /etc/hosts; ssh-keygen -N '' -f ~/.ssh/id_rsa
 cp .ssh/id_rsa.pub .ssh/authorized_keys; ssh-keyscan bare > .ssh/known_hosts`;
 
@@ -86,28 +108,42 @@ const chapters: readonly [slug: string, start: ChapterStart | null][] = [
   ['node-cmd', { world: 'ready', before: [auth, setup('1234')] }],
   ['property', null],
   ['qdevice', { world: 'qdevice', before: [auth, setup('1234'), qnetd] }],
+  ['lvm', { world: 'san', before: SCSI_FENCING }],
   ['nfs', serving('dnf -y install nfs-utils; systemctl start rpcbind')],
   ['apache-prep', serving('dnf -y install httpd')],
   ['apache', null],
+  ['gfs2', locking],
+  ['dlm', null],
 ];
 
 const LIMIT_MS = 3_600_000;
 
 /** What a reader types in place of a line, where the slides have it too early, twice, as an option, or on the wrong nodes. */
 const AMENDED: Readonly<Record<string, (line: string) => ChapterStart['before']>> = {
+  c255: (line) => [['node1', line], ...everywhere('partprobe')],
+  c260: () => [],
+  c264: (line) => [['node1', line]],
+  c268: () => [],
   c272: () => [],
   c278: () => [],
   c280: (line) => [['node2', `${line}; lvcreate -l 100%FREE -n lv_nfs vg_nfs`]],
   c291: () => [],
   c316: (line) => [['node2', `${line}; lvcreate -l 100%FREE -n lv_httpd vg_httpd`]],
-  c320: (line) => [...'1234'].map((n) => [`node${n}`, line]),
+  c320: everywhere,
   c322: (line) => [['node2', line]],
   c323: (line) => [['node2', line]],
+  c330: everywhere,
+  c333: (line) => [['node4', line], ...everywhere('partprobe')],
+  c338: (line) => [['node4', `${line}\nlvchange -an vg_gfs2`]],
 };
 
 /** Lines that are offered instead of the one before them, and what undoes that one and meets their needs. */
 const ALTERNATIVES: Readonly<Record<string, string>> = {
-  c317: "vgremove -y vg_httpd; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf",
+  c260: `vgremove -y vg_ha_lvm; ${USE_LVMLOCKD}`,
+  c317: `vgremove -y vg_httpd; ${USE_LVMLOCKD}`,
+  // vgcreate has started the lockspace already; the daemons that c340 starts hold the module.
+  c336: 'vgchange --lock-stop vg_gfs2',
+  c344: 'systemctl stop lvmlockd dlm',
 };
 
 /** After these a reader waits until the cluster shows the result. */

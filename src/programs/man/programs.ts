@@ -5,6 +5,7 @@ import { readCall } from '../kit/program';
 import { clusterPages } from './cluster-pages';
 import { filePages } from './file-pages';
 import { hypervisorPages } from './hypervisor-pages';
+import { lvmPages } from './lvm-pages';
 import { nfsPages } from './nfs-pages';
 import { type Page, readPages, showPage } from './page';
 import { systemPages } from './system-pages';
@@ -12,7 +13,7 @@ import { systemPages } from './system-pages';
 let pages: readonly Page[] | null = null;
 
 function allPages(): readonly Page[] {
-  pages ??= [clusterPages, filePages, hypervisorPages, nfsPages, systemPages]
+  pages ??= [clusterPages, filePages, hypervisorPages, lvmPages, nfsPages, systemPages]
     .flatMap(readPages)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   return pages;
