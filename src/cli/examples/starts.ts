@@ -25,7 +25,6 @@ export const starts: Readonly<Record<string, Start>> = {
   san: { world: 'san' },
   // The machines on which storage and host tools were recorded.
   hosts: { world: 'hosts' },
-  san: { world: 'san' },
   // Corosync and the DLM without Pacemaker. The file system has two journals, which node1 and node2 take.
   gfs2: {
     after: 'san',
