@@ -74,7 +74,7 @@ test('PowerShell asks before it restores', { timeout: 60_000 }, async () => {
   await type('Check\tnode1 one; Stop-VM node1 -Turn\t\r');
   for (const [answer, power] of Object.entries({ n: 'off', y: 'running' })) {
     expect(await type('Restore-VMSnapshot node1 one\r')).toContain('[Y] Yes');
-    await type(`${answer}\r`);
+    await type(`${answer}\r`, 15);
     expect(simulation.world.machines.node1?.power).toBe(power);
   }
   expect(await type('exit\r')).toContain('root@host');
