@@ -127,6 +127,7 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
     type !== null && type !== 'auto' && type !== found && !(type === 'ext4' && found?.startsWith('ext'));
   const present = mountsOf(machine, device);
   const clash = present.find((mount) => mount.target === target || isOther(mount.type));
+  if (clash && isOther(clash.type)) kernelLog(world, machine.name, `${source}: Can't open blockdev`, 3);
   if (clash) return refusal(target, `${source} already mounted on ${clash.target}`);
   const system = systemMounts(machine).find((each) => each.device.name === device.name);
   const shows = system ? { volume: null, path: system.target } : { volume: device.name, path: '/' };

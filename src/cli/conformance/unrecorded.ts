@@ -21,6 +21,7 @@ const START_COROSYNC = `printf '%s\\n' 'totem {' 'version: 2' 'cluster_name: ha_
   ${[1, 2].map((n) => `'node {' 'ring0_addr: 192.168.90.1${n}0' 'name: node${n}' 'nodeid: ${n}' '}'`).join(' ')} '}' \
   'quorum {' 'provider: corosync_votequorum' 'two_node: 1' 'wait_for_all: 0' '}' > /etc/corosync/corosync.conf; systemctl start corosync`;
 
+const MKFS_GFS2 = 'mkfs.gfs2 -O -t ha_cluster_lab:gfs2disk /dev/ha_vg/ha_lv';
 const DRBD_RESOURCE = `echo 'resource r0 { protocol C; device /dev/drbd0; disk /dev/vdc; meta-disk internal;
   on node1 { address 192.168.90.110:7788; } on node2 { address 192.168.90.120:7788; } }' > /etc/drbd.d/r0.res`;
 
@@ -80,6 +81,9 @@ export const UNRECORDED: Readonly<Record<string, readonly Command[]>> = {
     ['node1', 'wipefs -a /dev/sdc; parted -s /dev/sdb name 1 primary; pvcreate /dev/sda1 /dev/sdb1'],
     ['node1', 'vgcreate ha_vg /dev/sda1; lvcreate -y -L 500M -n ha_lv ha_vg; wipefs -a /dev/ha_vg/ha_lv; dmesg -C'],
   ],
+  // The recorder interrupted dd and mkfs.gfs2 on its slow disk; here they were through by then. This leaves what they had left.
+  'filesystems:61': [['node1', 'truncate -s 344M /mnt/data/big']],
+  'filesystems:75': [['node1', `${MKFS_GFS2} -j4; timeout -s INT 1 ${MKFS_GFS2} -j40`]],
   'gfs2_single_node:1': [
     ['node4', 'vgcreate local_vg /dev/vdc; lvcreate -y -L 600M -n lv local_vg; mkdir -p /mnt/data'],
   ],

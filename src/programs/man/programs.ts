@@ -3,6 +3,7 @@ import { TextInput } from '../kit/lines';
 import { optionList } from '../kit/options';
 import { readCall } from '../kit/program';
 import { clusterPages } from './cluster-pages';
+import { diskPages } from './disk-pages';
 import { filePages } from './file-pages';
 import { hypervisorPages } from './hypervisor-pages';
 import { lvmPages } from './lvm-pages';
@@ -13,7 +14,7 @@ import { systemPages } from './system-pages';
 let pages: readonly Page[] | null = null;
 
 function allPages(): readonly Page[] {
-  pages ??= [clusterPages, filePages, hypervisorPages, lvmPages, nfsPages, systemPages]
+  pages ??= [clusterPages, diskPages, filePages, hypervisorPages, lvmPages, nfsPages, systemPages]
     .flatMap(readPages)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   return pages;

@@ -9,6 +9,7 @@ import {
   addressOf,
   callHandler,
   dial,
+  endThread,
   isAttached,
   partnerOf,
   publish,
@@ -83,11 +84,12 @@ export function standAlone(side: Side): void {
   } = side;
   const local = resource.link?.local;
   const at = network.sockets.findIndex(
-    ({ process, address, port }) => process === 'drbd' && address === local?.address && port === local.port,
+    ({ process, address, port }) => process === '' && address === local?.address && port === local.port,
   );
   if (at >= 0) network.sockets.splice(at, 1);
   delete resource.link;
   losePeer(side);
+  if (local) endThread(side, 'receiver');
 }
 
 /** Brings two sides together, and their copies into line; or leaves both alone. */

@@ -8,7 +8,7 @@ import { fencePeer, losePeer, meet, standAlone } from './connection';
 import { converge, diverge, JUST_CREATED, layoutOf } from './metadata';
 import { showProc } from './proc';
 import { proceed, startResync, startVerify } from './resync';
-import { isAttached, isOpen, lowerOf, partnerOf, publish, type Side, say, sizeOf } from './side';
+import { endThread, isAttached, isOpen, logStates, lowerOf, partnerOf, publish, type Side, say, sizeOf } from './side';
 import {
   allowsTwoPrimaries,
   deviceName,
@@ -100,6 +100,11 @@ export function attach(side: Side, disk: DrbdDisk): Outcome {
 }
 
 export function dropDisk(side: Side): void {
+  if (side.resource.disk) {
+    const { outOfSync } = side.resource.disk.meta;
+    logStates(side, { disk: isNine(side.machine) ? 'Detaching' : 'Failed' });
+    say(side, 'device', `${outOfSync} KB (${Math.ceil(outOfSync / 4)} bits) marked out-of-sync by on disk bit-map.`);
+  }
   delete side.resource.disk;
   delete side.resource.sync;
   delete partnerOf(side)?.resource.sync;
@@ -117,7 +122,7 @@ export function detach(side: Side): Outcome {
 export function connect({ machine, resource }: Side, link: NonNullable<DrbdResource['link']>): Outcome {
   if (link.discardsData && resource.role === 'Primary') return 'primaryDiscards';
   if (resource.link) return isNine(machine) ? 'hasLink' : 'addressTaken';
-  if (!listen(machine, { protocol: 'tcp', ...link.local, process: 'drbd', pid: 0, unit: null })) return 'addressTaken';
+  if (!listen(machine, { protocol: 'tcp', ...link.local, process: '', pid: 0, unit: null })) return 'addressTaken';
   resource.link = link;
 }
 
@@ -188,6 +193,7 @@ export function down(side: Side): Outcome {
   if (denial) return denial;
   dropDisk(side);
   publish(side);
+  endThread(side, 'worker');
   removeDevices(world, machine, [deviceName(resource)]);
   delete machine.drbd?.[resource.name];
   showProc(world, machine);

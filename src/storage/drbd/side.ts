@@ -84,6 +84,11 @@ export function say(
   kernelLog(world, machine.name, `${who}: ${text}`, priority);
 }
 
+export function endThread(side: Side, thread: 'receiver' | 'worker'): void {
+  const name = isNine(side.machine) ? `${thread} thread` : `drbd_${thread[0]}_${side.resource.name}`;
+  say(side, thread === 'worker' ? 'resource' : 'connection', `Terminating ${name}`);
+}
+
 /** The kernel runs a handler by way of drbdadm, in no unit. False: none is configured. */
 export function callHandler(side: Side, handler: string): boolean {
   const { world, machine, resource } = side;
@@ -105,18 +110,20 @@ function saveMetadata({ world, machine, resource: { disk } }: Side): void {
     );
 }
 
-/** False: none has changed. */
-function logStates(side: Side): boolean {
+/** `passing`: states on the way, which only the log sees. False: none has changed. */
+export function logStates(side: Side, passing: Record<string, string> = {}): boolean {
   const { machine, resource } = side;
   const states = {
     ...statesOf(resource),
     ...(!isNine(machine) && { conn: oldConnectionState(resource), repl: 'Off' }),
+    ...passing,
   };
   const changed = Object.entries(states).filter(([name, state]) => resource.logged[name] !== state);
   if (changed.length === 0) return false;
   const first = changed[0]?.[0];
   const about = first === 'role' ? 'resource' : first === 'conn' || first === 'peer' ? 'connection' : 'device';
-  say(side, about, changed.map(([name, state]) => `${name}( ${resource.logged[name]} -> ${state} )`).join(' '));
+  const text = changed.map(([name, state]) => `${name}( ${resource.logged[name]} -> ${state} ) `).join('');
+  say(side, about, isNine(machine) ? text.trimEnd() : text);
   resource.logged = states;
   return true;
 }
