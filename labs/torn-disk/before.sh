@@ -7,7 +7,8 @@ node2# dnf install -y fence-agents-virsh
 node1# mkfs.xfs -q /dev/sdb
 node1# pcs resource create orders ocf:heartbeat:Filesystem device=/dev/sdb directory=/srv/orders fstype=xfs --wait=30
 node1# echo 'order 1001: 3 lamps' > /srv/orders/1001.txt; sync
-node2# firewall-cmd --add-rich-rule='rule family=ipv4 source address=192.168.90.110 drop'; sleep 30
+node1# firewall-cmd --remove-service=high-availability
+node2# firewall-cmd --remove-service=high-availability; sleep 30
 node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
 node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync
 host# virsh reset node1; virsh reset node2; sleep 90

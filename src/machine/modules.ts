@@ -19,6 +19,7 @@ const GREETINGS: Readonly<Record<string, string>> = {
   softdog: 'softdog: initialized. soft_noboot=0 soft_margin=60 sec soft_panic=0 (nowayout=0)',
   dlm: 'DLM installed',
   gfs2: 'gfs2: GFS2 installed',
+  xfs: 'SGI XFS with ACLs, security attributes, realtime, quota, no debug enabled',
 };
 
 /** Modules that can be loaded, with their sizes and what they need; what isn't listed itself is loaded at boot or built in. */
@@ -40,6 +41,7 @@ const LOADABLE: Readonly<Record<string, readonly [number, readonly string[]]>> =
   br_netfilter: [36864, []],
   ip_vs: [208896, []],
   loop: [40960, []],
+  xfs: [1945600, []],
   drbd: [602112, []],
   i6300esb: [16384, []],
 };

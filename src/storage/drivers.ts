@@ -1,5 +1,6 @@
 import type { FileErrorCode } from '../machine/files';
 import { kernelLog } from '../machine/log';
+import { loadModule } from '../machine/modules';
 import type { Filesystem, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -55,6 +56,7 @@ const XFS_CORRUPT = [
 
 const xfs: FilesystemDriver = {
   mount(site, { signature, writers, damage, options: own = [] }, options) {
+    loadModule(site.world, site.machine, 'xfs');
     if (!knows(site, 'xfs', XFS_OPTIONS, options)) return 'EINVAL';
     const twin = Object.values(site.machine.volumes ?? {}).some(({ disk }) => disk?.uuid === signature.uuid);
     if (twin && !options.includes('nouuid')) {

@@ -99,10 +99,10 @@ export const gfs2: FilesystemDriver = {
         `can't mount journal #${journal}`,
         `there are only ${journals} journals (0 - ${journals - 1})`,
       );
-    if (damage) return refuse('EIO', BAD_BLOCK, ...WITHDRAWAL);
     const lines = journalLines(journal, journals, (spaceFor(site)?.members.length ?? 1) === 1);
     if (superblock.unfinished)
       return refuse('ENOENT', ...lines.slice(0, 1), `can't find local "sc" file#${journals}: -2`);
+    if (damage) return refuse('EIO', BAD_BLOCK, ...WITHDRAWAL);
     say(site, who, ...lines);
     return { options: [...new Set([...options, ...(coherent ? [] : ['localflocks']), 'rgrplvb'])], coherent };
   },

@@ -75,6 +75,7 @@ cp .ssh/id_rsa.pub .ssh/authorized_keys; ssh-keyscan bare > .ssh/known_hosts`;
 
 /** Chapters that are simulated, in the order of the course; a chapter without a start goes on where the last one ended. */
 const chapters: readonly [slug: string, start: ChapterStart | null][] = [
+  ['drbd', { world: 'bare', before: [] }],
   // Its lines need node2, and the host under the name `bare`, with a key to get in.
   ['ipmi', { world: 'bare', before: [['host', REACH_BARE]] }],
   // The course never starts libvirtd, and its lines need it.

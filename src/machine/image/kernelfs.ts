@@ -159,6 +159,8 @@ function fillProc(machine: Machine, time: number): void {
   write(
     '/proc/modules',
     [...MODULES, ...(machine.distribution === 'debian-12' ? DEBIAN_MODULES : [])]
+      // Debian boots from ext4.
+      .filter(([name]) => name !== 'xfs' || machine.distribution !== 'debian-12')
       .map(
         ([name, size, users]) =>
           `${name} ${size} ${users === '-' ? 0 : users.split(',').length - 1} ${users} Live 0x0000000000000000\n`,

@@ -65,9 +65,9 @@ function plan({ fields, journalMib, groupMib }: ReturnType<typeof readWishes>, b
   const { blockSize, journals } = fields;
   const share = (blocks * blockSize) / MIB / journals;
   const mib = journalMib ?? JOURNAL_SIZES.find(([limit]) => share < limit)?.[1] ?? 128;
-  if (share < 16) refuse(WONT_FIT);
+  if (share < 16) refuse(WONT_FIT, FAILED);
   if (mib > share / 2)
-    refuse(`${WONT_FIT}\nMaximum size for ${journals} journals on this device is ${Math.floor(share / 2)}MB.`);
+    refuse(`${WONT_FIT}\nMaximum size for ${journals} journals on this device is ${Math.floor(share / 2)}MB.`, FAILED);
   const journal = fileBlocks(mib, blockSize);
   const data = Math.ceil(journal / 4) * 4;
   const bitmap = bitmapBlocks(data, blockSize);
@@ -98,8 +98,7 @@ function warning(disk: RawDevice): string {
   } = disk;
   const full = normalizePath(path, cwd);
   const real = look(machine, full, { follow: false })?.kind === 'symlink' ? realPath(machine, full) : path;
-  const old = occupant(disk);
-  return `${old ? `It appears to contain ${old}\n` : ''}${real === path ? '' : `${path} is a symbolic link to ${real}\n`}This will destroy any data on ${real}\n`;
+  return `${real === path ? '' : `${path} is a symbolic link to ${real}\n`}This will destroy any data on ${real}\n`;
 }
 
 export const mkfsGfs2 = tool(CALL, async (process, given) => {
@@ -111,6 +110,7 @@ export const mkfsGfs2 = tool(CALL, async (process, given) => {
   if (!isUuid(uuid)) refuse('Failed to parse UUID option.', FAILED);
   const disk = await RawDevice.open(process, path, (reason) => `${path}: ${reason}`);
   if (disk.isBusy) refuse(`${path}: Device or resource busy`);
+  if (occupant(disk)) await process.stdout.write(`It appears to contain ${occupant(disk)}\n`);
   const sized = (bytes: number) => `${(bytes / 2 ** 30).toFixed(2)} GB (${Math.floor(bytes / blockSize)} blocks)`;
   const room = Math.floor(disk.device.size / blockSize);
   if (count !== undefined && !/^\d+$/.test(count)) refuse('More than one device specified (try -h for help)', FAILED);

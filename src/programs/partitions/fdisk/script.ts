@@ -81,7 +81,7 @@ export function applyHeaders(label: Label, headers: ReadonlyMap<string, string>,
     const sector = Number(headers.get(`${end}-lba`) ?? label.usable[end]);
     if (!holds(whole, sector))
       refuse(
-        `${name} LBA specified by script is out of range.\nFailed to apply script headers, disk label not created: Invalid argument`,
+        `${`${name} LBA specified by script is out of range.\n`.repeat(2)}Failed to apply script headers, disk label not created: ${OUT_OF_RANGE}`,
       );
     label.usable[end] = sector;
   }

@@ -73,7 +73,7 @@ export class Session {
       'Fix',
       'Ignore',
     );
-    if (this.settings.fixes) await this.dialogue.tell('Fixing, due to --fix');
+    if (this.settings.fixes) await this.say('Fixing, due to --fix\n');
     else if (answer !== 'Fix') return label;
     label.usable.last += label.growth;
     await this.commit(label);
