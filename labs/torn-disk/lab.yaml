@@ -42,6 +42,8 @@ goals:
         otherwise: {ko: 펜스 장치가 없는 노드가 있습니다., en: A node has no fence device.}
       - holds: "!cib('node1', \"//nvpair[@name='stonith-enabled' and @value='false']\")"
         otherwise: {ko: stonith-enabled가 false입니다., en: stonith-enabled is false.}
+      - probe: {machine: node1, run: '! crm_mon -1r | grep -E "stonith:.*(Stopped|FAILED)"'}
+        otherwise: {ko: 시작하지 못한 펜스 장치가 있습니다., en: A fence device couldn't be started.}
 
   - id: service
     level: required
@@ -52,6 +54,8 @@ goals:
     checks:
       - holds: size(machines.node1.cluster.resources.orders.running) == 1
         otherwise: {ko: orders가 실행되지 않습니다., en: orders doesn't run.}
+      - holds: "!('sdb' in machines.node1.mounted && 'sdb' in machines.node2.mounted)"
+        otherwise: {ko: 디스크가 또 두 노드에 마운트되어 있습니다., en: The disk is mounted on both nodes again.}
 
 hints:
   - goal: mended
@@ -89,27 +93,43 @@ hints:
     diagnosis: {ko: node2의 펜스 장치가 없습니다., en: There is no fence device for node2.}
     command: {machine: node1, type: 'pcs stonith create kill-node2 fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=node2.example.com:node2'}
   - goal: fencing
+    when: cib('node1', "//primitive[@class='stonith']//nvpair[@name='password' and @value!='centos']")
+    nudge: {ko: pcs stonith config를 봅니다., en: Look at pcs stonith config.}
+    diagnosis: {ko: 호스트의 root 암호는 centos입니다., en: The host's root password is centos.}
+    command: {machine: node1, type: pcs stonith update kill-node1 password=centos; pcs stonith update kill-node2 password=centos}
+  - goal: fencing
     nudge: {ko: pcs property를 봅니다., en: Look at pcs property.}
     diagnosis: {ko: 장치가 있어도 펜싱이 꺼져 있으면 쓰이지 않습니다., en: With fencing off the devices are never used.}
     command: {machine: node1, type: pcs property set stonith-enabled=true}
   - goal: service
+    when: "'sdb' in machines.node1.mounted && !('node1.example.com' in machines.node1.cluster.resources.orders.running)"
+    nudge: {ko: node1에서 findmnt /dev/sdb를 봅니다., en: Look at findmnt /dev/sdb on node1.}
+    diagnosis: {ko: 손으로 한 마운트는 클러스터가 모릅니다., en: The cluster knows nothing of a mount by hand.}
+    command: {machine: node1, type: cd; umount /dev/sdb}
+  - goal: service
+    when: "'sdb' in machines.node2.mounted && !('node2.example.com' in machines.node1.cluster.resources.orders.running)"
+    nudge: {ko: node2에서 findmnt /dev/sdb를 봅니다., en: Look at findmnt /dev/sdb on node2.}
+    diagnosis: {ko: 손으로 한 마운트는 클러스터가 모릅니다., en: The cluster knows nothing of a mount by hand.}
+    command: {machine: node2, type: cd; umount /dev/sdb}
+  - goal: service
     nudge: {ko: pcs status의 Failed Resource Actions를 봅니다., en: Look at the failed actions in pcs status.}
-    diagnosis: {ko: 시작에 실패한 노드에서는 기록을 지울 때까지 다시 시도하지 않습니다., en: Where a start has failed the cluster doesn't try again until that is cleaned up.}
-    command: {machine: node1, type: pcs resource enable orders; pcs resource cleanup orders}
+    diagnosis: {ko: 먼저 파일 시스템이 온전해야 합니다. 시작에 실패한 노드에서는 기록을 지울 때까지 다시 시도하지 않습니다., en: The file system has to be whole first. And where a start has failed the cluster doesn't try again until that is cleaned up.}
+    command: {machine: node1, type: xfs_repair -n /dev/sdb || xfs_repair -L /dev/sdb; pcs resource enable orders; pcs resource cleanup orders}
 
 exam:
   - id: again
     title: {ko: 두 노드가 다시 서로를 잃습니다., en: The nodes lose each other again.}
     do: [{fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
     expect:
-      - within: 60
-        holds: machines.node1.booting || machines.node2.booting
-        text: {ko: 한 노드가 펜싱됩니다., en: One of them is fenced.}
-      - within: 90
-        holds: >-
-          ['node1', 'node2'].filter(n, machines[n].running && machines[n].cluster.quorate
-          && n + '.example.com' in machines[n].cluster.resources.orders.running).size() == 1
-        text: {ko: 디스크를 마운트한 노드는 하나뿐입니다., en: One node alone has the disk mounted.}
+      - within: 120
+        holds: "['node1', 'node2'].filter(n, machines[n].cluster.quorate).size() == 1"
+        text: {ko: 한 노드는 펜싱되고 다른 노드만 계속합니다., en: 'One of them is fenced, and the other goes on alone.'}
+      - within: 120
+        holds: "'sdb' in machines.node1.mounted + machines.node2.mounted"
+        text: {ko: 남은 노드가 디스크를 마운트하고 있습니다., en: That one has the disk mounted.}
+    always:
+      holds: "!('sdb' in machines.node1.mounted && 'sdb' in machines.node2.mounted)"
+      text: {ko: 두 노드가 동시에 마운트하는 일은 없습니다., en: They never have it mounted both.}
 
 symptoms:
   - {at: start, machine: node1, run: crm_mon -1, shows: "Couldn't mount device"}

@@ -35,6 +35,8 @@ export interface MachineFacts {
   readonly networks: Readonly<Record<string, string>>;
   /** Interfaces that a default route goes through. */
   readonly defaultRoutes: readonly string[];
+  /** The devices whose file systems it has mounted, besides the system's: `sdb`, `dm-0`. */
+  readonly mounted: readonly string[];
   readonly hostname: string;
   /** Addresses by interface name, e.g. `machines.node1.addresses.eth1`. */
   readonly addresses: Readonly<Record<string, readonly string[]>>;
@@ -162,6 +164,7 @@ function factsOf(machine: Machine, now: number): MachineFacts {
       defaultRoutes: machine.network.routes.flatMap(({ destination, device }) =>
         destination === 'default' ? device : [],
       ),
+      mounted: Object.entries(machine.volumes ?? {}).flatMap(([device, { disk }]) => (disk ? device : [])),
       hostname: machine.hostname,
       addresses: Object.fromEntries(
         machine.network.nics.map((nic) => [nic.name, nic.addresses.map((each) => each.address)]),
