@@ -42,7 +42,7 @@ goals:
         otherwise: {ko: 펜스 장치가 없는 노드가 있습니다., en: A node has no fence device.}
       - holds: "!cib('node1', \"//nvpair[@name='stonith-enabled' and @value='false']\")"
         otherwise: {ko: stonith-enabled가 false입니다., en: stonith-enabled is false.}
-      - probe: {machine: node1, run: '! crm_mon -1r | grep -E "stonith:.*(Stopped|FAILED)"'}
+      - probe: {machine: node1, run: '! crm_mon -1r | grep stonith: | grep -v Started'}
         otherwise: {ko: 시작하지 못한 펜스 장치가 있습니다., en: A fence device couldn't be started.}
 
   - id: service
