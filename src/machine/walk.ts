@@ -95,6 +95,8 @@ export function walk(machine: Machine, path: string, options: WalkOptions): Reso
       continue;
     }
     if (name.length > NAME_LIMIT) return 'ENAMETOOLONG';
+    // The one name that a directory's plain object can't hold.
+    if (name === '__proto__') return 'EINVAL';
     const { directory, on, path: above } = stack.at(-1) ?? top;
     const here = `${above}/${name}`;
     if (!permitted(directory, actorOn(on.volume, actor), 1)) return 'EACCES';
