@@ -124,12 +124,12 @@ hints:
     diagnosis: {ko: 'node2의 방화벽이 3260 포트를 막습니다.', en: 'The firewall of node2 closes port 3260.'}
     command: {machine: node2, type: 'firewall-cmd --permanent --add-service=iscsi-target && firewall-cmd --reload'}
   - goal: disks
-    when: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node2.target.acls && machines.node2.target.acls[machines[n].initiator.name] >= 3) && !['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines[n].initiator.sessions)"
+    when: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.name != '' && ['node1', 'node3', 'node4'].all(m, m == n || machines[m].initiator.name != machines[n].initiator.name)) && ['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node2.target.acls && machines.node2.target.acls[machines[n].initiator.name] >= 3) && !['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines[n].initiator.sessions)"
     nudge: {ko: '각 노드에서 iscsiadm -m session -P 1을 봅니다.', en: 'Look at iscsiadm -m session -P 1 on each node.'}
     diagnosis: {ko: 'discovery는 타깃을 적어 둘 뿐이고, 디스크는 로그인해야 생깁니다. 옛 이름의 세션은 먼저 끝냅니다.', en: 'Discovery only notes the target; disks come with the login. A session under an old name is ended first.'}
     command: {machine: node1, type: 'for i in 1 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "iscsiadm -m node --logout; systemctl restart iscsid; iscsiadm -m discovery -t sendtargets -p 192.168.90.120 && iscsiadm -m node --login"; done'}
   - goal: disks
-    when: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node2.target.acls && machines.node2.target.acls[machines[n].initiator.name] >= 3)"
+    when: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.name != '' && ['node1', 'node3', 'node4'].all(m, m == n || machines[m].initiator.name != machines[n].initiator.name)) && ['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node2.target.acls && machines.node2.target.acls[machines[n].initiator.name] >= 3)"
     nudge: {ko: '노드들의 lsblk를 견주어 봅니다.', en: "Compare the nodes' lsblk."}
     diagnosis: {ko: '로그인한 뒤에 생긴 LUN은 다시 검색해야 보입니다.', en: 'A LUN that was made after the login shows only after a rescan.'}
     command: {machine: node1, type: 'for i in 1 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "iscsiadm -m session --rescan"; done'}

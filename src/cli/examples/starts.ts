@@ -23,6 +23,18 @@ export const starts: Readonly<Record<string, Start>> = {
   empty: { world: 'empty' },
   // With further disks.
   san: { world: 'san' },
+  // Three of them as a cluster that can fence by the fourth one's disks.
+  scsi: {
+    after: 'san',
+    typed: [
+      ...['node1', 'node2', 'node3'].map((node): [string, string] => [
+        node,
+        'dnf -y --enablerepo=highavailability install fence-agents-scsi',
+      ]),
+      ['node1', `pcs host auth -u hacluster -p centos ${NODES}`],
+      ['node1', `pcs cluster setup ha_cluster_lab ${NODES} --start --wait=60`],
+    ],
+  },
   // The machines on which storage and host tools were recorded.
   hosts: { world: 'hosts' },
   // Corosync and the DLM without Pacemaker. The file system has two journals, which node1 and node2 take.
