@@ -62,10 +62,12 @@ export function isBusy(machine: Machine, device: BlockDevice): boolean {
   return devicesOn(machine, device.name).some((above) => above.type !== 'part' || isBusy(machine, above));
 }
 
+/** a … z, aa, ab … */
+export const letters = (index: number): string =>
+  (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
+
 /** The first free names of SCSI disks: sda … sdz, sdaa … */
 export function freeScsiNames(machine: Machine, count: number): string[] {
-  const letters = (index: number): string =>
-    (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
   // A disk that went while it was in use keeps its name from the next one.
   const known = blockDevices(machine).flatMap(({ name, below }) => [name, ...below]);
   const taken = new Set([...known, ...Object.keys(machine.volumes ?? {})].map((name) => name.replace(/\d+$/, '')));

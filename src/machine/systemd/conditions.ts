@@ -143,12 +143,13 @@ export interface Unmet {
   text: string;
   /** It is one of several of which one would have been enough (`|`). */
   trigger: boolean;
+  /** The ones of those before it. */
+  others?: string[];
 }
 
 function unmet(machine: Machine, unit: string, prefix: 'Condition' | 'Assert'): Unmet | null {
-  let triggers = 0;
+  const triggers: string[] = [];
   let triggered = false;
-  let last = '';
   for (const [name, raw] of unitDefinition(machine, unit).sections.Unit ?? []) {
     if (!name.startsWith(prefix)) continue;
     const trigger = raw.startsWith('|');
@@ -157,12 +158,12 @@ function unmet(machine: Machine, unit: string, prefix: 'Condition' | 'Assert'): 
     if (met === undefined) continue;
     const text = `${name}=${trigger ? '|' : ''}${value}`;
     if (trigger) {
-      triggers++;
+      triggers.push(text);
       triggered ||= met;
-      last = text;
     } else if (!met) return { text, trigger };
   }
-  return triggers > 0 && !triggered ? { text: last, trigger: true } : null;
+  const last = triggers.pop();
+  return last && !triggered ? { text: last, trigger: true, others: triggers } : null;
 }
 
 /** The condition that isn't met; null when the unit may start. */

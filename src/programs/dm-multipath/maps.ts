@@ -2,7 +2,7 @@ import { FileError, readFileIfThere, writeFile } from '../../machine/files';
 import { kernelLog, logTo } from '../../machine/log';
 import { withSession } from '../../servers/iscsid/state';
 import { showSession } from '../../servers/iscsid/sysfs';
-import { blockDevices, devicesOn, freeMapperDevice, isBusy } from '../../storage/devices';
+import { blockDevices, devicesOn, freeMapperDevice, isBusy, letters } from '../../storage/devices';
 import { ioFailure, type Place, placeOf } from '../../storage/io';
 import { addDevices, changeDevice, partitionName, removeDevices, rereadPartitions } from '../../storage/udev';
 import type { Machine } from '../../world/machine';
@@ -44,9 +44,6 @@ export function remember(world: World, machine: Machine, path: string, line: str
     say(world, machine, `Cannot open file [${path}] : ${error.text}`);
   }
 }
-
-const letters = (index: number): string =>
-  (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
 
 /** Friendly names are given in the order in which disks come: two machines may well call one disk differently. */
 function wantedName(world: World, machine: Machine, config: Config, disk: BlockDevice): string {

@@ -4,6 +4,8 @@ import type { Process } from '../../shell/process';
 import { findDevice } from '../../storage/devices';
 import { letters } from '../kit/options';
 import { refuse, tool } from '../kit/refusal';
+import { table } from '../kit/table';
+import { filled } from '../kit/table-styles';
 import { CONFIG, Config, wwidOf } from './config';
 import { assemble, flush, isKnown, type MapDevice, mapsOf, pathsOf, reconfigure, remember, UNIT, WWIDS } from './maps';
 import { pathState, topology } from './topology';
@@ -91,18 +93,14 @@ export const multipath = tool(
   },
 );
 
-function columns(rows: readonly (readonly string[])[]): string {
-  const width = (at: number) => Math.max(...rows.map((row) => row[at]?.length ?? 0));
-  return rows.map((row) => `${row.map((cell, at) => cell.padEnd(width(at))).join(' ')}\n`).join('');
-}
-
 const REPORTS: Readonly<Record<string, (process: Process) => string>> = {
   topology: (process) => drawn(process, mapsOf(process.machine)),
   maps: ({ machine }) =>
-    columns([
+    table(
+      filled,
       ['name', 'sysfs', 'uuid'],
-      ...mapsOf(machine).map(({ mapping = '', name, backing }) => [mapping, name, backing.wwid]),
-    ]),
+      mapsOf(machine).map(({ mapping = '', name, backing }) => [mapping, name, backing.wwid]),
+    ),
   paths({ world, machine }) {
     const rows = pathsOf(machine).map((device) => {
       const { mapper, checker, priority } = pathState({ world, machine, device });
@@ -118,7 +116,7 @@ const REPORTS: Readonly<Record<string, (process: Process) => string>> = {
         'running',
       ];
     });
-    return columns([['hcil', 'dev', 'dev_t', 'pri', 'dm_st', 'chk_st', 'dev_st'], ...rows]);
+    return table(filled, ['hcil', 'dev', 'dev_t', 'pri', 'dm_st', 'chk_st', 'dev_st'], rows);
   },
 };
 

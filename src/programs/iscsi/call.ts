@@ -4,6 +4,7 @@ import { Status } from '../../servers/iscsid/state';
 import type { Process } from '../../shell/process';
 import type { Settings } from '../../world/lio';
 import { type Given, optionList } from '../kit/options';
+import { Refusal } from '../kit/refusal';
 
 export const OPTIONS = optionList(
   '-m, --mode=MODE',
@@ -51,17 +52,9 @@ const ERRORS: Readonly<Record<number, string>> = {
 
 export const errorText = (status: number): string => ERRORS[status] ?? 'unknown error';
 
-/** Ends iscsiadm with a status and these complaints. */
-export class Refusal extends Error {
-  readonly lines: readonly string[];
-
-  constructor(
-    readonly status: number,
-    ...lines: string[]
-  ) {
-    super(lines[0]);
-    this.lines = lines;
-  }
+/** Thrown, it ends iscsiadm with a status and these complaints. */
+export function complaint(status: number, ...lines: string[]): Refusal {
+  return new Refusal(lines.map((line) => `iscsiadm: ${line}`).join('\n'), status);
 }
 
 /** One run of iscsiadm. */
@@ -87,7 +80,7 @@ export class Call {
   level(highest: number): number {
     const level = Number.parseInt(this.given.value('print') ?? '', 10) || 0;
     if (level > highest)
-      throw new Refusal(Status.invalid, `Invalid info level ${level}. Try 0 ${highest === 1 ? 'or' : '-'} ${highest}.`);
+      throw complaint(Status.invalid, `Invalid info level ${level}. Try 0 ${highest === 1 ? 'or' : '-'} ${highest}.`);
     return Math.max(0, level);
   }
 
@@ -103,7 +96,7 @@ export class Call {
   get changes(): Settings {
     const [names, values] = [this.given.values('name'), this.given.values('value')];
     if (names.length === 0 || names.length !== values.length)
-      throw new Refusal(Status.invalid, 'update requires name and value');
+      throw complaint(Status.invalid, 'update requires name and value');
     return Object.fromEntries(names.map((name, at) => [name, values[at] as string]));
   }
 

@@ -20,7 +20,7 @@ import type { Process } from '../../shell/process';
 import type { Session } from '../../world/iscsi';
 import type { Portal, Settings } from '../../world/lio';
 import type { Machine } from '../../world/machine';
-import { errorText, Refusal } from './call';
+import { complaint, errorText } from './call';
 
 // The initiator's records are files, and nothing else: what is edited or removed there counts. Writing throws FileError.
 
@@ -55,7 +55,7 @@ export function recordLines(
 /** Settings with changes made. `failure`: what is said last of one that can't be. */
 export function updated(fields: Readonly<Settings>, settings: Settings, changes: Settings, failure: string): Settings {
   for (const [name, value] of Object.entries(changes)) {
-    const refusal = (reason: string) => new Refusal(Status.invalid, reason, `${failure}: ${errorText(Status.invalid)}`);
+    const refusal = (reason: string) => complaint(Status.invalid, reason, `${failure}: ${errorText(Status.invalid)}`);
     if (!Object.hasOwn(fields, name)) throw refusal(`Cannot modify ${name}. Invalid param name.`);
     if (/^(?!iface).*[._](name|tpgt|address|port|type)$|iscsi_ifacename/.test(name))
       throw refusal(`Cannot modify ${name}. It is used to look up the record and cannot be changed.`);

@@ -7,7 +7,7 @@ import { type Offer, sendTargets } from '../../servers/lio/login';
 import { ISCSI_PORT, portalText, samePortal } from '../../servers/lio/sockets';
 import type { Portal, Settings } from '../../world/lio';
 import type { Machine } from '../../world/machine';
-import { type Call, errorText, Refusal } from './call';
+import { type Call, complaint, errorText } from './call';
 import {
   deleteDiscovery,
   deleteNode,
@@ -25,7 +25,7 @@ import { deleteNodes, recordsFor } from './node';
 import { nodeLines } from './reports';
 
 const failed = (status: number, ...lines: string[]) =>
-  new Refusal(status, ...lines, `Could not perform SendTargets discovery: ${errorText(status)}`);
+  complaint(status, ...lines, `Could not perform SendTargets discovery: ${errorText(status)}`);
 const nodesFrom = (machine: Machine, portal: Portal) =>
   nodeRecords(machine).filter((record) => samePortal(originOf(record), portal));
 
@@ -101,7 +101,7 @@ async function discover(call: Call, portal: Portal, settings: Settings): Promise
     const isAsked = !given.has('interface') || given.values('interface').includes(old.iface);
     if (isAsked && !kept.some((record) => sameNode(record, old))) deleteNode(process, old);
   }
-  if (found.length === 0) throw new Refusal(Status.nothingFound, 'No portals found');
+  if (found.length === 0) throw complaint(Status.nothingFound, 'No portals found');
   for (const record of found) {
     const old = nodeRecords(process.machine).find((other) => sameNode(other, record));
     if (!may(old ? 'update' : 'new')) continue;
@@ -129,7 +129,7 @@ async function list(call: Call): Promise<void> {
     for (const [title, lines] of Object.entries(sections))
       await call.print(`${title}:`, lines.join('\n') || 'No targets found.');
   }
-  if (portals.length === 0) throw new Refusal(Status.nothingFound);
+  if (portals.length === 0) throw complaint(Status.nothingFound);
 }
 
 /** `discovery` asks at once, by iscsid.conf; `discoverydb` only with `-D`, by the portal's record. */
@@ -137,9 +137,9 @@ export async function discoveryMode(call: Call): Promise<void> {
   const { process, given } = call;
   const isDatabase = given.value('mode') === 'discoverydb';
   const type = given.value('type') ?? '';
-  if (['isns', 'slp', 'fw'].includes(type)) throw new Refusal(Status.nothingFound, 'No portals found');
+  if (['isns', 'slp', 'fw'].includes(type)) throw complaint(Status.nothingFound, 'No portals found');
   const isSendTargets = type === 'st' || type === 'sendtargets';
-  if (!call.portal && isSendTargets) throw new Refusal(Status.invalid, 'Please specify portal as <ipaddr>[:<ipport>]');
+  if (!call.portal && isSendTargets) throw complaint(Status.invalid, 'Please specify portal as <ipaddr>[:<ipport>]');
   if (!call.portal) return list(call);
   const portal = { address: call.portal.address, port: call.portal.port ?? ISCSI_PORT };
   const label = `[${portal.address},${portal.port}]`;
@@ -148,7 +148,7 @@ export async function discoveryMode(call: Call): Promise<void> {
   if (isSendTargets && !isDatabase) return discover(call, portal, fresh);
   if (given.has('discover') && (isSendTargets || stored)) return discover(call, portal, stored ?? fresh);
   if (!isDatabase && (call.does('new') || call.does('update')))
-    throw new Refusal(
+    throw complaint(
       Status.invalid,
       'Operations new and update for discovery mode is not supported. Use discoverydb mode.',
     );
@@ -156,7 +156,7 @@ export async function discoveryMode(call: Call): Promise<void> {
     saveDiscovery(process, portal, fresh);
     return call.print(`New discovery record for ${label} added.`);
   }
-  if (!stored) throw new Refusal(Status.invalid, `Discovery record ${label} not found${isDatabase ? '.' : '!'}`);
+  if (!stored) throw complaint(Status.invalid, `Discovery record ${label} not found${isDatabase ? '.' : '!'}`);
   if (given.has('login')) return discover(call, portal, stored);
   if (call.does('update'))
     return saveDiscovery(process, portal, updated(DISCOVERY_FIELDS, stored, call.changes, 'Could not update record'));

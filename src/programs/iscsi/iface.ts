@@ -1,6 +1,6 @@
 import { IFACE_FIELDS } from '../../servers/iscsid/settings';
 import { Status } from '../../servers/iscsid/state';
-import { type Call, Refusal } from './call';
+import { type Call, complaint } from './call';
 import { BUILT_IN, ifaceRecords, nodeRecords, recordLines, saveIface, saveNode, updated } from './database';
 import { deleteNodes } from './node';
 import { indented, nodeLines } from './reports';
@@ -28,14 +28,14 @@ export async function ifaceMode(call: Call): Promise<void> {
   const operation = ['new', 'delete', 'update'].find((each) => call.does(each));
   if (!name && !operation) return list(call);
   if (!name)
-    throw new Refusal(
+    throw complaint(
       Status.invalid,
       operation === 'update'
         ? 'Update requires name, value, and iface.'
         : `Could not ${operation === 'new' ? 'add' : 'delete'} interface. No interface passed in.`,
     );
   if (operation && BUILT_IN.has(name))
-    throw new Refusal(
+    throw complaint(
       Status.invalid,
       `iface ${name} is a special interface and cannot be ${operation === 'delete' ? 'deleted' : 'modified'}.`,
     );
@@ -44,7 +44,7 @@ export async function ifaceMode(call: Call): Promise<void> {
     return call.print(`New interface ${name} added`);
   }
   const settings = ifaceRecords(process.machine).get(name);
-  if (!settings) throw new Refusal(Status.database, `Could not read iface ${name} (${Status.database}).`);
+  if (!settings) throw complaint(Status.database, `Could not read iface ${name} (${Status.database}).`);
   if (!operation) return call.print(...recordLines(process.machine, IFACE_FIELDS, settings, 'open'));
   if (operation === 'delete') {
     deleteNodes(call, boundTo(call, name));

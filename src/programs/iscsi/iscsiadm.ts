@@ -2,7 +2,8 @@ import { FileError } from '../../machine/files';
 import { Status } from '../../servers/iscsid/state';
 import type { Program } from '../../shell/process';
 import { readCall } from '../kit/program';
-import { Call, errorText, OPERATIONS, OPTIONS, Refusal } from './call';
+import { attempt } from '../kit/refusal';
+import { Call, complaint, errorText, OPERATIONS, OPTIONS } from './call';
 import { versionOf } from './database';
 import { discoveryMode } from './discovery';
 import { ifaceMode } from './iface';
@@ -21,7 +22,7 @@ iscsiadm -k priority
 const TRY_HELP = "Try `iscsiadm --help' for more information.\n";
 
 async function firmwareMode(): Promise<void> {
-  throw new Refusal(Status.nothingFound, 'Could not get list of targets from firmware. (err 21)');
+  throw complaint(Status.nothingFound, 'Could not get list of targets from firmware. (err 21)');
 }
 
 /** Each with the letters of the options that it takes. */
@@ -40,23 +41,23 @@ const notAllowed = (mode: string, letter?: string) => `${mode} mode: option '-${
 async function run(call: Call, name: string): Promise<void> {
   const { given, process } = call;
   const strange = given.values('op').find((operation) => !OPERATIONS.includes(operation));
-  if (strange !== undefined) throw new Refusal(Status.invalid, `can not recognize operation: '${strange}'`);
+  if (strange !== undefined) throw complaint(Status.invalid, `can not recognize operation: '${strange}'`);
   const mode = MODES.get(name);
-  if (!mode) throw new Refusal(Status.invalid, 'mode -1 is not yet supported');
+  if (!mode) throw complaint(Status.invalid, 'mode -1 is not yet supported');
   const foreign = OPTIONS.find(({ key, short = '' }) => given.has(key) && !mode.takes.includes(short));
-  if (foreign) throw new Refusal(Status.invalid, notAllowed(name, foreign.short));
+  if (foreign) throw complaint(Status.invalid, notAllowed(name, foreign.short));
   if (Number(given.value('debug')) > 0) await call.complain('Max file limits 1024 524288');
   const onlyLooks =
     (name === 'session' || name === 'host') && given.given.every(({ key }) => key === 'mode' || key === 'print');
   if (process.credentials.uid !== 0 && !onlyLooks)
-    throw new Refusal(
+    throw complaint(
       Status.database,
       'Maybe you are not root?',
       'Could not lock discovery DB: /run/lock/iscsi/lock.write: Permission denied',
     );
   // These become names of files.
   if ((['portal', 'targetname', 'interface'] as const).some((key) => /\/|^\.+$/.test(given.value(key) ?? '')))
-    throw new Refusal(Status.invalid, errorText(Status.invalid));
+    throw complaint(Status.invalid, errorText(Status.invalid));
   await mode.run(call);
 }
 
@@ -76,15 +77,11 @@ export const iscsiadm: Program = async (process) => {
     await process.stderr.write(TRY_HELP);
     return Status.invalid;
   }
-  const call = new Call(process, given);
-  try {
-    await run(call, mode);
-    return 0;
-  } catch (error) {
-    const refusal =
-      error instanceof FileError ? new Refusal(Status.database, `Could not open ${error.message}`) : error;
-    if (!(refusal instanceof Refusal)) throw error;
-    await call.complain(...refusal.lines);
-    return refusal.status;
-  }
+  return attempt(process, async () => {
+    try {
+      await run(new Call(process, given), mode);
+    } catch (error) {
+      throw error instanceof FileError ? complaint(Status.database, `Could not open ${error.message}`) : error;
+    }
+  });
 };

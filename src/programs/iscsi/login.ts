@@ -8,7 +8,7 @@ import type { Session } from '../../world/iscsi';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
 import { counted } from '../kit/text';
-import { type Call, errorText, Refusal } from './call';
+import { type Call, complaint, errorText } from './call';
 import type { NodeRecord } from './database';
 
 export const nodeLabel = (record: NodeRecord): string => `[iface: ${record.iface}, ${destination(record)}]`;
@@ -69,7 +69,7 @@ export async function logInTo(call: Call, records: readonly NodeRecord[], furthe
     else await call.complain(`Could not login to ${nodeLabel(record)}.`, reported(status));
     failure ||= status;
   }
-  if (failure) throw new Refusal(failure, 'Could not log into all portals');
+  if (failure) throw complaint(failure, 'Could not log into all portals');
 }
 
 /** Whether `iscsid.safe_logout` keeps a session: a file system is mounted from its disks, or from what is made of them. */
@@ -84,7 +84,7 @@ function isKept(machine: Machine, { disks }: Session): boolean {
 
 async function logOutOf(call: Call, sessions: readonly Session[]): Promise<void> {
   const { process } = call;
-  if (sessions.length === 0) throw new Refusal(Status.nothingFound, 'No matching sessions found');
+  if (sessions.length === 0) throw complaint(Status.nothingFound, 'No matching sessions found');
   await call.print(...sessions.map((session) => `Logging out of session ${sessionLabel(session)}`));
   let failure = 0;
   for (const session of sessions) {
@@ -95,7 +95,7 @@ async function logOutOf(call: Call, sessions: readonly Session[]): Promise<void>
     } else await call.complain(`Could not logout of ${sessionLabel(session)}.`, reported(status));
     failure ||= status;
   }
-  if (failure) throw new Refusal(failure, 'Could not logout of all requested sessions');
+  if (failure) throw complaint(failure, 'Could not logout of all requested sessions');
 }
 
 /** Logs out of sessions or rescans them, if that is what was asked. Gives whether it was. */
@@ -103,8 +103,8 @@ export async function actOn(call: Call, sessions: readonly Session[]): Promise<b
   const { given, process } = call;
   if (given.has('logout') || given.has('logoutall')) await logOutOf(call, sessions);
   else if (!given.has('rescan') && !given.has('stats')) return false;
-  else if (sessions.length === 0) throw new Refusal(Status.nothingFound, 'No session found.');
-  else if (given.has('stats')) throw new Refusal(Status.invalid, 'Could not get stats: this lab counts no PDUs');
+  else if (sessions.length === 0) throw complaint(Status.nothingFound, 'No session found.');
+  else if (given.has('stats')) throw complaint(Status.invalid, 'Could not get stats: this lab counts no PDUs');
   else {
     for (const session of sessions) {
       await call.print(`Rescanning session ${sessionLabel(session)}`);

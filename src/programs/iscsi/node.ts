@@ -4,7 +4,7 @@ import { Status } from '../../servers/iscsid/state';
 import type { Offer } from '../../servers/lio/login';
 import { ISCSI_PORT } from '../../servers/lio/sockets';
 import type { Settings } from '../../world/lio';
-import { type Call, errorText, Refusal } from './call';
+import { type Call, complaint, errorText } from './call';
 import {
   BUILT_IN,
   deleteNode,
@@ -26,7 +26,7 @@ export function recordsFor({ process: { machine }, given }: Call, offer: Offer, 
   const made = [...known.keys()].filter((name) => !BUILT_IN.has(name));
   return (given.has('interface') ? given.values('interface') : made.length > 0 ? made : ['default']).map((iface) => {
     if (!known.has(iface) || iface === 'iser')
-      throw new Refusal(Status.database, `Could not read iface ${iface}. Error ${Status.database}`);
+      throw complaint(Status.database, `Could not read iface ${iface}. Error ${Status.database}`);
     return { ...offer, iface, settings: { ...configured(machine, NODE_FIELDS), ...known.get(iface), ...origin } };
   });
 }
@@ -35,7 +35,7 @@ export function recordsFor({ process: { machine }, given }: Call, offer: Offer, 
 export function deleteNodes({ process }: Call, records: readonly NodeRecord[]): void {
   const used = records.find((record) => activeSessions(process.machine).some((session) => sameNode(session, record)));
   if (used)
-    throw new Refusal(
+    throw complaint(
       Status.exists,
       `This command will remove the record ${nodeLabel(used)}, but a session is using it. Logout session then rerun command to remove record.`,
       `${NOT_ALL}: ${errorText(Status.exists)}`,
@@ -59,7 +59,7 @@ export async function operate(call: Call, records: readonly NodeRecord[]): Promi
 
 async function add(call: Call): Promise<void> {
   const target = call.given.value('targetname');
-  if (!target || !call.portal) throw new Refusal(Status.invalid, 'portal and target name required for new node record');
+  if (!target || !call.portal) throw complaint(Status.invalid, 'portal and target name required for new node record');
   const { address, port = ISCSI_PORT, tag = -1 } = call.portal;
   for (const record of recordsFor(call, { target, tag, portal: { address, port } })) {
     deleteNodes(
@@ -97,10 +97,10 @@ function isMeant({ given, portal, process }: Call, record: NodeRecord, startup: 
 export async function nodeMode(call: Call): Promise<void> {
   const { given, process } = call;
   if (given.has('login') && given.has('logout'))
-    throw new Refusal(Status.invalid, 'Invalid parameters. Both login and logout passed in');
+    throw complaint(Status.invalid, 'Invalid parameters. Both login and logout passed in');
   const startup = given.value('loginall') ?? given.value('logoutall') ?? 'all';
   if (!['all', 'manual', 'automatic', 'onboot'].includes(startup))
-    throw new Refusal(Status.invalid, `Invalid ${given.has('loginall') ? 'loginall' : 'logoutall'} option ${startup}.`);
+    throw complaint(Status.invalid, `Invalid ${given.has('loginall') ? 'loginall' : 'logoutall'} option ${startup}.`);
   if (call.does('new')) return add(call);
   if (
     await actOn(
@@ -110,7 +110,7 @@ export async function nodeMode(call: Call): Promise<void> {
   )
     return;
   const records = nodeRecords(process.machine).filter((record) => isMeant(call, record, startup));
-  if (records.length === 0) throw new Refusal(Status.nothingFound, 'No records found');
+  if (records.length === 0) throw complaint(Status.nothingFound, 'No records found');
   if (given.has('login') || given.has('loginall')) return logInTo(call, records);
   const isNamed = (['op', 'targetname', 'portal', 'interface'] as const).some((key) => given.has(key));
   return isNamed ? operate(call, records) : call.print(...nodeLines(records, call.level(1)));

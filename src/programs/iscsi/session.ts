@@ -1,6 +1,6 @@
 import { Status } from '../../servers/iscsid/state';
 import type { Session } from '../../world/iscsi';
-import { type Call, Refusal } from './call';
+import { type Call, complaint } from './call';
 import { nodeRecords, versionOf } from './database';
 import { activeSessions, actOn, logInTo, sameNode } from './login';
 import { operate } from './node';
@@ -17,14 +17,10 @@ function chosen({ process, given }: Call): Session[] {
   const word = given.value('sid');
   if (word === undefined) return activeSessions(process.machine);
   const sid = /^(?:\/sys\/.*session)?(\d+)/.exec(word)?.[1];
-  if (!sid) throw new Refusal(Status.invalid, `invalid sid '${word}'`);
+  if (!sid) throw complaint(Status.invalid, `invalid sid '${word}'`);
   const session = activeSessions(process.machine).find((each) => each.sid === Number(sid));
   if (!session)
-    throw new Refusal(
-      Status.sysfs,
-      'could not read session targetname: 5',
-      `Could not get session info for sid ${sid}`,
-    );
+    throw complaint(Status.sysfs, 'could not read session targetname: 5', `Could not get session info for sid ${sid}`);
   return [session];
 }
 
@@ -33,7 +29,7 @@ export async function sessionMode(call: Call): Promise<void> {
   const sessions = chosen(call);
   if (call.does('new')) {
     if (!given.has('sid'))
-      throw new Refusal(Status.invalid, "session mode: Operation 'new' only allowed with specific session IDs");
+      throw complaint(Status.invalid, "session mode: Operation 'new' only allowed with specific session IDs");
     return logInTo(call, sessions, true);
   }
   if (await actOn(call, sessions)) return;
@@ -43,7 +39,7 @@ export async function sessionMode(call: Call): Promise<void> {
       nodeRecords(process.machine).filter((record) => sessions.some((session) => sameNode(session, record))),
     );
   const level = call.level(3);
-  if (sessions.length === 0) throw new Refusal(Status.nothingFound, 'No active sessions.');
+  if (sessions.length === 0) throw complaint(Status.nothingFound, 'No active sessions.');
   await call.print(...(level === 3 ? versions(call) : []), ...report(call, sessions, level));
 }
 
@@ -53,7 +49,7 @@ export async function hostMode(call: Call): Promise<void> {
   const sessions = activeSessions(call.process.machine).filter(
     ({ host }) => host === Number(call.given.value('host') ?? host),
   );
-  if (sessions.length === 0) throw new Refusal(Status.nothingFound, 'No iSCSI hosts.');
+  if (sessions.length === 0) throw complaint(Status.nothingFound, 'No iSCSI hosts.');
   if (level === 4) await call.print(...versions(call));
   for (const session of sessions) {
     const address = session.wire?.from.address ?? '<empty>';

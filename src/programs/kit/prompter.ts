@@ -6,10 +6,12 @@ type Words = readonly string[] | ((before: readonly string[], current: string) =
 
 /** Asks for lines as programs with readline do: on a terminal with editing, history and Tab, else as they come. */
 export class Prompter {
-  readonly #history: string[] = [];
   #typedAhead = '';
 
-  constructor(readonly process: Process) {}
+  constructor(
+    readonly process: Process,
+    readonly history: string[] = [],
+  ) {}
 
   async ask(prompt: string, words: Words = []): Promise<EditorResult> {
     const { stdin, stdout, tty } = this.process;
@@ -22,9 +24,10 @@ export class Prompter {
       const start = line.slice(0, cursor).lastIndexOf(' ') + 1;
       const current = line.slice(start, cursor);
       const all = typeof words === 'function' ? words(line.slice(0, start).match(/\S+/g) ?? [], current) : words;
-      return { start, candidates: all.filter((word) => word.startsWith(current)) };
+      const candidates = all.filter((word) => word.startsWith(current));
+      return { start, candidates, suffix: /[/=]$/.test(candidates[0] ?? '') ? '' : ' ' };
     };
-    const editor = new LineEditor({ prompt, columns: tty.columns, history: this.#history, complete });
+    const editor = new LineEditor({ prompt, columns: tty.columns, history: this.history, complete });
     tty.setRaw(true);
     tty.setEcho(false);
     try {
@@ -35,7 +38,7 @@ export class Prompter {
         const { output, result, rest } = editor.feed(keys);
         this.#typedAhead = result ? rest : '';
         await stdout.write(output.replaceAll('\r\n', '\n'));
-        if (result?.kind === 'line' && result.text !== '') this.#history.push(result.text);
+        if (result?.kind === 'line' && result.text !== '') this.history.push(result.text);
         if (result) return result;
       }
     } finally {

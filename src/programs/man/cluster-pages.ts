@@ -133,22 +133,6 @@ corosync-keygen 8 make the key that nodes know each other by
 $ corosync-keygen [-k <filename>] [-s size] [-m <randomfile>] [-l] [-h]
 Writes /etc/corosync/authkey, which every node must have. pcs cluster setup does this by itself.
 
-targetcli 8 offer disks over iSCSI
-$ targetcli [ls|cd|create|delete|help] ...
-A shell over the kernel's target: backstores hold the disks, iscsi the targets with their LUNs and who may use them (acls).
-% targetcli /backstores/fileio create disk1 /srv/disk1.img 1G
-% targetcli ls
-> iscsiadm(8)
-
-iscsiadm 8 use disks of other machines over iSCSI
-$ iscsiadm -m discovery -t st -p ip[:port]
-$ iscsiadm -m node [-T targetname] [-p ip[:port]] [-l|-u]
--m discovery	ask a machine for its targets
--m node -l	log in: the disks appear
--m node -u	log out
--m session	what is connected
-> targetcli(8)
-
 virsh 1 manage virtual machines
 $ virsh [OPTION]... <command> <domain> [ARG]...
 Talks to libvirt on the hypervisor. Without a command it is a shell of its own.

@@ -194,7 +194,8 @@ function checkRows(process: Process, unit: string, state: UnitState): string {
   if (state.conditionMet === false) {
     const unmet = unmetCondition(process.machine, unit);
     const first = row('Condition', `start condition ${colour(process, ansi.yellow, 'failed')} at ${since}`);
-    return unmet === null ? first : first + row('', `└─ ${unmet.text} was not met`);
+    const others = (unmet?.others ?? []).map((text) => row('', `├─ ${text} was not met`)).join('');
+    return unmet === null ? first : first + others + row('', `└─ ${unmet.text} was not met`);
   }
   if (!state.assertFailed) return '';
   const failed = failedAssertion(process.machine, unit);
@@ -264,8 +265,11 @@ function tree(process: Process, processes: readonly ProcessRecord[]): string {
 function journalTail(process: Process, unit: string, options: StatusOptions): string {
   if (options.lines === 0) return '';
   const { machine } = process;
+  // Of a running unit only this run is shown.
+  const state = machine.units[unit];
+  const since = (state?.active === 'active' && state.starts.at(-1)) || 0;
   const entries = machine.log
-    .filter((entry) => entry.unit === unit && entry.boot === machine.boot)
+    .filter((entry) => entry.unit === unit && entry.time >= since && entry.boot === machine.boot)
     .slice(-options.lines);
   if (entries.length === 0) return '';
   const width = process.stdout.isTerminal && !options.full ? (process.tty?.columns ?? 80) : null;

@@ -1,5 +1,4 @@
 import { look } from '../../machine/files';
-import type { Completion } from '../../shell/readline/editor';
 import { commandsAt } from './commands';
 import { groupsOf } from './groups';
 import { isKeyword, parseLine, signature } from './line';
@@ -20,7 +19,8 @@ function files({ machine, absolute }: Context, typed: string): string[] {
   );
 }
 
-function candidates(context: Context, here: Trail, before: string, typed: string): readonly string[] {
+/** What Tab offers for the word that is being typed. */
+export function complete(context: Context, here: Trail, before: string, typed: string): readonly string[] {
   const { path, name, words } = parseLine(before);
   const { trail, missing } = follow(here, path ?? '.');
   const commands = missing ? {} : commandsAt(context, trail);
@@ -47,14 +47,4 @@ function candidates(context: Context, here: Trail, before: string, typed: string
     .filter((each) => !words.some((word) => word.startsWith(`${each}=`)));
   const next = values(open[0] ?? '', typed).filter((value) => value.startsWith(typed));
   return next.length > 0 ? next : open.map((each) => `${each}=`);
-}
-
-/** What Tab offers at the end of a begun line. */
-export function complete(context: Context, here: Trail, begun: string): Completion {
-  const start = begun.search(/\S*$/);
-  const typed = begun.slice(start);
-  const found = candidates(context, here, begun.slice(0, start), typed)
-    .filter((word) => word.startsWith(typed))
-    .sort();
-  return { start, candidates: found, suffix: /[/=]$/.test(found[0] ?? '') ? '' : ' ' };
 }

@@ -2,6 +2,8 @@ import { FileError, normalizePath, readFileIfThere } from '../../machine/files';
 import { loadModule } from '../../machine/modules';
 import { LioError, lioOf, openLio } from '../../servers/lio/state';
 import type { Process, Program } from '../../shell/process';
+import { Prompter } from '../kit/prompter';
+import { choose } from './chooser';
 import { complete } from './completion';
 import { Console } from './console';
 import { parseLine, runLine } from './line';
@@ -9,7 +11,6 @@ import { listing } from './listing';
 import { type Context, follow, pathOf, type Trail } from './node';
 import { keep, loadPreferences, ownFile, type Preferences, preference, prefers, savePreferences } from './preferences';
 import { rootNode, VERSION } from './root';
-import { choose, readLine } from './terminal';
 
 const USAGE = `Usage: /usr/bin/targetcli [--version|--help|CMD|--disable-daemon]
   --version\t\tPrint version
@@ -97,16 +98,20 @@ class Shell {
     const history =
       readFileIfThere(process.machine, ownFile(process, 'history.txt'))?.split('\n').filter(Boolean) ?? [];
     out.display(GREETING);
+    const prompter = new Prompter(process, history);
+    // A paste brings several lines at once.
+    const lines: string[] = [];
     for (;;) {
       await out.flush();
-      const typed = await readLine(process, {
-        prompt: this.prompt,
-        history,
-        complete: (line, cursor) => complete(this.context, this.here, line.slice(0, cursor)),
-      });
-      if (typed === null) out.raw('exit\n');
-      const text = (typed ?? 'exit').trim();
-      if (text !== '' && text !== history.at(-1)) history.push(text);
+      if (lines.length === 0) {
+        const answer = await prompter.ask(this.prompt, (before, typed) =>
+          complete(this.context, this.here, before.join(' '), typed).toSorted(),
+        );
+        if (answer.kind === 'interrupt') continue;
+        if (answer.kind === 'end') out.raw('exit\n');
+        lines.push(...(answer.kind === 'line' ? answer.text : 'exit').split('\n'));
+      }
+      const text = lines.shift()?.trim() ?? '';
       const complaint = await this.run(
         text === 'cd' && process.stdin.isTerminal ? await this.#chosenPath() : text,
         pathOf(this.here),
