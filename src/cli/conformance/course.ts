@@ -218,7 +218,9 @@ async function judge(world: World, command: CourseCommand): Promise<string | nul
     const result = await simulation.command(machine, withOwnDisk(world, command.run), { limit: LIMIT_MS });
     // A shell that isn't interactive says which line it was.
     const output = (result.stdout + result.stderr).replace(/^bash: line \d+: /gm, 'bash: ');
-    const failed = result.status !== 0;
+    // `reboot` ends the session that it was typed in: it has worked if the machine goes down.
+    const failed =
+      command.run === 'reboot' ? simulation.world.machines[machine]?.shutdown !== 'reboot' : result.status !== 0;
     // A pipe into grep that finds nothing is no error of the course's.
     const wantsFailure = command.expect === 'error';
     if (command.expect !== 'output-only' && failed !== wantsFailure) {

@@ -6,7 +6,7 @@ import type { Agents } from '../executor/agent';
 import { say } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partition } from '../peers';
 import { noteRecord, shareHistory, tellController } from './history';
-import { receive, sendWaiting } from './messages';
+import { awaitToken, receive, sendWaiting } from './messages';
 import { executionText, outcomeOf } from './outcome';
 import { hearPurge, hearRun, performFencing } from './perform';
 import { answerClient, refreshDevices } from './registry';
@@ -17,6 +17,7 @@ import { answerQuestion, hearDevice } from './search';
 /** Handlers of the fencers' events, given the agents that they run. */
 export function fencerHandlers(agents: Agents): EventHandlers {
   return {
+    'fencer.waited': (world, { machine }) => awaitToken(world, machine),
     'fencer.message': (world, payload) => {
       const parties = receive(world, payload);
       if (parties) hear(world, parties.from, parties.to, payload.message, agents);

@@ -10,10 +10,13 @@ declare module '../../kernel/events' {
   interface EventMap {
     /** A fencer's message has come to another (or to itself, which takes the same way). */
     'fencer.message': { from: string; to: string; message: FencerMessage };
+    /** A fencer with waiting messages looks whether the token is back. */
+    'fencer.waited': { machine: string };
   }
 }
 
 const TRAVEL = 2;
+const LOOK_MS = 100;
 
 export function send(world: World, from: PacemakerMachine, to: string, message: FencerMessage): void {
   schedule(world, TRAVEL, 'fencer.message', { from: from.name, to, message }, { machine: from.name });
@@ -42,10 +45,20 @@ export function receive(
   if (!hasPacemaker(from)) return null;
   if (!carries(from)) {
     fencerOf(from).outbox.push({ to: payload.to, message: payload.message });
+    awaitToken(world, from.name);
     return null;
   }
   const to = partition(world, from.name).find((machine) => machine.name === payload.to);
   return to ? { from, to } : null;
+}
+
+/** A token that is only late comes back without a new ring, and nobody tells of that. */
+export function awaitToken(world: World, name: string): void {
+  const machine = world.machines[name];
+  if (!hasPacemaker(machine)) return;
+  if (carries(machine)) sendWaiting(world, machine);
+  else if (machine.corosync?.totem.state === 'operational' && machine.corosync.frozenSince === null)
+    schedule(world, LOOK_MS, 'fencer.waited', { machine: name }, { machine: name, key: `fencer.waited:${name}` });
 }
 
 /** There is a new ring: what has waited is sent. */

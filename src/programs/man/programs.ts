@@ -6,6 +6,7 @@ import { clusterPages } from './cluster-pages';
 import { diskPages } from './disk-pages';
 import { filePages } from './file-pages';
 import { hypervisorPages } from './hypervisor-pages';
+import { iscsiPages } from './iscsi-pages';
 import { lvmPages } from './lvm-pages';
 import { nfsPages } from './nfs-pages';
 import { type Page, readPages, showPage } from './page';
@@ -14,7 +15,7 @@ import { systemPages } from './system-pages';
 let pages: readonly Page[] | null = null;
 
 function allPages(): readonly Page[] {
-  pages ??= [clusterPages, diskPages, filePages, hypervisorPages, lvmPages, nfsPages, systemPages]
+  pages ??= [clusterPages, diskPages, filePages, hypervisorPages, iscsiPages, lvmPages, nfsPages, systemPages]
     .flatMap(readPages)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   return pages;

@@ -101,7 +101,20 @@ export async function changeUnits(call: Call): Promise<number> {
     }
   }
   if (options.has('no-block')) return status;
-  return (await finish(process, pending)) || status;
+  status = (await finish(process, pending)) || status;
+  if (verb === 'stop' && !options.has('quiet')) for (const name of unitNames(call)) await warnOfTriggers(process, name);
+  return status;
+}
+
+/** A socket or a timer that is still active undoes a stop. */
+async function warnOfTriggers({ machine, stderr }: Process, name: string): Promise<void> {
+  if (loadStateOf(machine, realUnitName(machine, name)) !== 'loaded') return;
+  const graph = graphOf(machine);
+  const triggers = Object.keys(machine.units).filter(
+    (other) => isActive(machine, other) && graph.dependencies(machine, other, 'Triggers').includes(name),
+  );
+  if (triggers.length > 0)
+    await stderr.write(`Warning: Stopping ${name}, but it can still be activated by:\n  ${triggers.join('\n  ')}\n`);
 }
 
 /** Whether only other units may start or stop it. */
