@@ -65,7 +65,7 @@ const UNITS = {
   'iscsid.socket':
     '[Unit]\nDescription=Open-iSCSI iscsid Socket\nDocumentation=man:iscsid(8) man:iscsiadm(8)\n\n[Socket]\nListenStream=@ISCSIADM_ABSTRACT_NAMESPACE\n\n[Install]\nWantedBy=sockets.target\n',
   'iscsid.service':
-    '[Unit]\nDescription=Open-iSCSI\nDocumentation=man:iscsid(8) man:iscsiuio(8) man:iscsiadm(8)\nDefaultDependencies=no\nAfter=network-online.target\nBefore=remote-fs-pre.target\nWants=remote-fs-pre.target iscsi-shutdown.service\n\n[Service]\nType=notify\nExecStart=/usr/sbin/iscsid -f\nKillMode=mixed\nRestart=on-failure\n\n[Install]\nWantedBy=multi-user.target\nAlso=iscsid.socket\n',
+    '[Unit]\nDescription=Open-iSCSI\nDocumentation=man:iscsid(8) man:iscsiuio(8) man:iscsiadm(8)\nDefaultDependencies=no\nAfter=network-online.target\nBefore=remote-fs-pre.target\nWants=remote-fs-pre.target iscsid.socket iscsi-shutdown.service\n\n[Service]\nType=notify\nExecStart=/usr/sbin/iscsid -f\nKillMode=mixed\nRestart=on-failure\n\n[Install]\nWantedBy=multi-user.target\nAlso=iscsid.socket\n',
   'iscsi.service':
     '[Unit]\nDescription=Login and scanning of iSCSI devices\nDocumentation=man:iscsiadm(8) man:iscsid(8)\nDefaultDependencies=no\nBefore=remote-fs-pre.target\nAfter=network.target network-online.target iscsid.service\nWants=remote-fs-pre.target network-online.target\nConditionDirectoryNotEmpty=/var/lib/iscsi/nodes\n\n[Service]\nType=oneshot\nRemainAfterExit=true\nExecStart=-/usr/sbin/iscsiadm -m node --loginall=automatic -W\nExecReload=-/usr/sbin/iscsiadm -m node --loginall=automatic -W\nSuccessExitStatus=21\n\n[Install]\nWantedBy=remote-fs.target\n',
   'iscsi-shutdown.service':
