@@ -92,7 +92,8 @@ test('a prediction is asked for, held against what happened, and kept', async ({
 
   await button(page, 'Why this quorum?').click();
   await page.getByLabel('auto_tie_breaker').check();
-  await expect(page.locator('.quorum [role=status] .is-good')).toHaveCount(1);
+  await expect(page.locator('.quorum [role=status] .is-good')).toBeInViewport();
+  await expect.poll(() => overlaps(page)).toBe(0);
 
   await page.reload();
   await student.prompt('node1');

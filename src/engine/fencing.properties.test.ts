@@ -1,10 +1,10 @@
 /**
  * Random faults on a cluster whose fencing works: nothing may ever be active twice, and after healing all must run again. A schedule
  * that fails is shrunk, and printed as a transcript for `quorate run`. `SCHEDULES=100000 SEED=1 npx vitest run src/engine/fencing`
- * tries more of them, with `NODES=4` on four nodes.
+ * tries more of them, with `NODES=4` on four nodes, with `MINUTES=10` for so long at most.
  */
 import fc from 'fast-check';
-import { beforeAll, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { Fault } from '../faults/fault';
 import { startWorld } from '../lab/worlds';
 import { Simulation } from '../simulation/simulation';
@@ -12,6 +12,7 @@ import type { World } from '../world/world';
 import { injectFault } from './faults';
 
 const COUNT = Number(process.env.SCHEDULES ?? 200);
+const MINUTES = process.env.MINUTES;
 const SEED = Number(process.env.SEED ?? 1);
 
 const MACHINES = ['node1', 'node2', 'node3', 'node4'].slice(0, Number(process.env.NODES ?? 3));
@@ -162,10 +163,20 @@ it(
       const problem = await problemOf(lines);
       if (problem !== null) throw new Error(problem);
     });
-    const { failed, counterexample, errorInstance, numRuns } = await fc.check(property, { numRuns: COUNT, seed: SEED });
+    const { failed, counterexample, errorInstance, numRuns } = await fc.check(property, {
+      numRuns: COUNT,
+      seed: SEED,
+      ...(MINUTES && { interruptAfterTimeLimit: Number(MINUTES) * 60_000 }),
+    });
+    if (MINUTES) process.stdout.write(`${numRuns} schedules\n`);
     if (!failed) return;
     const [lines = []] = counterexample ?? [];
     throw new Error(`schedule ${numRuns}: ${errorInstance}\n${transcript(lines)}`);
   },
   Math.max(120_000, COUNT * 10_000),
 );
+
+it('a node that changes sides makes no second quorate partition', async () => {
+  const split = (...island: string[]): Line => ({ fault: { kind: 'split', island } });
+  expect(await problemOf([split('node2', 'node3'), { wait: 32 }, split('node2'), { wait: 5 }])).toBeNull();
+}, 60_000);

@@ -16,8 +16,8 @@ export function clusterOf({ settings }: CorosyncState): string {
 }
 
 /**
- * Quorate partitions of one cluster that leave each other out. A node that has lost the token and hasn't found another ring yet
- * carries nothing out, whatever it counted before.
+ * Quorate partitions of one cluster that leave each other out. A node that has lost the token and hasn't counted the votes of another ring
+ * yet carries nothing out, whatever it counted before.
  */
 export function twoPartitions(world: World): Found[] {
   const partitions = new Map<string, Map<string, { members: readonly number[]; nodes: Machine[] }>>();
@@ -25,7 +25,7 @@ export function twoPartitions(world: World): Found[] {
     if (!isAlive(machine)) continue;
     const { quorum, totem, settings } = machine.corosync;
     if (settings.quorum.provider === null || !quorum.quorate) continue;
-    if (totem.state !== 'operational' || totem.tokenMissingSince !== null) continue;
+    if (totem.state !== 'operational' || totem.tokenMissingSince !== null || totem.synchronizing) continue;
     const cluster = clusterOf(machine.corosync);
     const ofCluster = partitions.get(cluster) ?? new Map();
     partitions.set(cluster, ofCluster);

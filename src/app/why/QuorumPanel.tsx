@@ -91,6 +91,11 @@ function Vote({ label, votes, here }: { label: string; votes: number; here: bool
   );
 }
 
+/** On a low screen the answer lies below the switches' end. */
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
 function Supposed(props: {
   answers: readonly QuorumAnswer[];
   options: Partial<Record<Switch, boolean>>;
@@ -101,7 +106,7 @@ function Supposed(props: {
   const machine = answers[0]?.partition.machines[0] ?? 'node1';
   if (typeof refusal === 'string')
     return (
-      <p role="status">
+      <p role="status" ref={reveal}>
         {words.refused} <code>{refusal}</code>
       </p>
     );
@@ -109,7 +114,7 @@ function Supposed(props: {
   return (
     <div role="status">
       <p>{words.supposing}</p>
-      <div className="quorum-partitions">
+      <div className="quorum-partitions" key={settings.join()} ref={reveal}>
         {answers.map(({ supposed }) =>
           supposed === null || typeof supposed === 'string' ? null : (
             <Partition key={supposed.members[0]?.nodeId} explanation={supposed} words={words} />
