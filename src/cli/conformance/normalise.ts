@@ -14,6 +14,8 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   // How long a pass of fsck.gfs2 took (it tells its progress as a second turns), and how far a resync has come: the machine's speed.
   ['time of a check', /(?:\r?\d+ percent complete\.\r)*(\w+ completed in )[\d.]+s/g, '$1$$TIME'],
   ['resync so far', /(peer-disk:\w+ done:)[\d.]+/g, '$1$$PERCENT'],
+  // All that fuser writes to standard output: process ids in six cells, without a newline.
+  ['pid of fuser', /^(kernel)?(?=.{6}$) +\d+$/g, '$1 $$PID'],
   // Drawn for a GPT and each of its partitions. Those of types stay.
   ['guid', /(identifier: |\(GUID\): |GUID: |label-id: |uuid=)[\dA-F]{8}(-[\dA-F]{4}){3}-[\dA-F]{12}/g, '$1$$GUID'],
   ['weekday iso time', /\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d{4}-\d\d-\d\d \d\d:\d\d:\d\d( UTC)?/g, '$DATE'],

@@ -8,6 +8,7 @@ import { mountTable } from '../../storage/mounts';
 import { absolute } from '../coreutils/common';
 import { optionList } from '../kit/options';
 import { readCall } from '../kit/program';
+import { openFiles } from '../storage/lsof';
 
 const USAGE = `Usage: fuser [-fIMuvw] [-a|-s] [-4|-6] [-c|-m|-n SPACE]
              [-k [-i] [-SIGNAL]] NAME...
@@ -42,14 +43,17 @@ function socketUses({ machine }: Process, port: number, protocol: string): Use[]
     .map((pid) => ({ pid, access: 'F....' }));
 }
 
-function fileUses({ machine }: Process, path: string, isMount: boolean): Use[] {
+function fileUses(process: Process, path: string, isMount: boolean): Use[] {
   const root = `${path.replace(/\/$/, '')}/`;
   const isThere = (other: string) => other === path || (isMount && other.startsWith(root));
-  return Object.values(machine.processes).flatMap((record) => {
+  const open = openFiles(process).filter((file) => isThere(file.path));
+  return Object.values(process.machine.processes).flatMap((record) => {
     const cwd = record.cwd ?? '/';
     const executable = record.command.split(' ')[0] ?? '';
-    const access = isThere(cwd) ? '..c..' : isThere(executable) ? '...e.' : null;
-    return access === null ? [] : [{ pid: record.pid, access }];
+    const own = open.filter(({ pid }) => pid === record.pid);
+    const file = own.some(({ descriptor }) => !descriptor.endsWith('r')) ? 'F' : own.length > 0 ? 'f' : '.';
+    const access = `${file}.${isThere(cwd) ? 'c' : '.'}${isThere(executable) ? 'e' : '.'}.`;
+    return access === '.....' ? [] : [{ pid: record.pid, access }];
   });
 }
 
@@ -97,6 +101,7 @@ export const fuser: Program = async (process) => {
   for (const name of given.operands) {
     const [, port, protocol = given.value('namespace') ?? ''] = /^(\d+)(?:\/(tcp|udp))?$/.exec(name) ?? [];
     let uses: Use[];
+    let mountPoint: string | undefined;
     let label = `${name}:`;
     if (port !== undefined && /^(tcp|udp)$/.test(protocol)) {
       uses = socketUses(process, Number(port), protocol);
@@ -116,6 +121,7 @@ export const fuser: Program = async (process) => {
       }
       const mount = mounts.findLast(({ source, target }) => source === path || target === path);
       const isMount = given.has('mount') || given.has('c');
+      if (verbose && (isMount || isPoint)) mountPoint = mount?.target;
       uses = fileUses(process, isMount ? (mount?.target ?? path) : path, isMount);
     }
     uses = uses.filter(({ pid }, at) => pid !== process.pid && uses.findIndex((each) => each.pid === pid) === at);
@@ -124,20 +130,25 @@ export const fuser: Program = async (process) => {
     if (verbose && !isHeadShown) await process.stderr.write(`${' '.repeat(21)}USER        PID ACCESS COMMAND\n`);
     isHeadShown = true;
     await process.stderr.write(label.padEnd(verbose ? 21 : 20));
+    if (mountPoint) {
+      await process.stderr.write('root     ');
+      await process.stdout.write('kernel');
+      await process.stderr.write(` mount ${mountPoint}\n`);
+    }
     for (const [at, { pid, access }] of uses.entries()) {
       const record = machine.processes[pid];
       const user = record ? (findUser(machine, record.uid)?.name ?? String(record.uid)) : '?';
       if (verbose) {
-        await process.stderr.write(`${at > 0 ? ' '.repeat(21) : ''}${user.padEnd(8)} `);
+        await process.stderr.write(`${at > 0 || mountPoint ? ' '.repeat(21) : ''}${user.padEnd(8)} `);
         await process.stdout.write(String(pid).padStart(6));
         await process.stderr.write(` ${access} ${record ? processName(record) : '?'}\n`);
       } else {
         await process.stdout.write(String(pid).padStart(6));
-        const mark = access === '..c..' ? 'c' : access === '...e.' ? 'e' : '';
+        const mark = access.replace(/[^ce]/g, '');
         await process.stderr.write(mark + (given.has('user') ? `(${user})` : ''));
       }
     }
-    if (!verbose || uses.length === 0) await process.stderr.write('\n');
+    if (!verbose || (uses.length === 0 && !mountPoint)) await process.stderr.write('\n');
     if (given.has('kill')) {
       const { running } = boundProcess(process);
       for (const { pid } of uses) {
