@@ -10,7 +10,7 @@ import { isExtended, type Scheme } from './types';
 export const SECTOR = 512;
 /** Sectors at each end of a disk that a GPT keeps for itself, with the protective MBR. */
 export const GPT_SECTORS = 34;
-export const FIRST_LOGICAL = 5;
+const FIRST_LOGICAL = 5;
 
 /** Sectors, both ends included. */
 export interface Span {

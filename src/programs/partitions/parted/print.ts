@@ -38,13 +38,20 @@ function rowsOf(session: Session, label: Label | undefined, withFree: boolean) {
   });
   if (!label) return filesystemAt(disk, 0) ? [row({ first: 0, last: sectorsOf(disk) - 1 }, 1, 'primary')] : [];
   const kind = (entry: Entry) => (label.isLogical(entry) ? 'logical' : isExtended(entry) ? 'extended' : 'primary');
+  // A DOS partition is made with the flag lba, which only some types keep on the disk.
+  const flags = (entry: Entry) => [
+    ...new Set([
+      ...flagsOf(label, entry),
+      ...(label.scheme === 'dos' && session.intended.has(entry.first) ? ['lba'] : []),
+    ]),
+  ];
   const gaps = withFree ? [...label.gaps(), ...label.gaps(true, 0)] : [];
   const records = [1, label.extended?.first];
   const free = gaps.map((gap) =>
     records.includes(gap.first) ? { ...gap, first: alignUp(gap.first + 1, trackOf(disk)) } : gap,
   );
   return [
-    ...label.entries.map((entry) => row(entry, entry.number, kind(entry), entry.name, flagsOf(label, entry))),
+    ...label.entries.map((entry) => row(entry, entry.number, kind(entry), entry.name, flags(entry))),
     ...free.filter(({ first, last }) => first < last).map((gap) => row(gap, 0, 'free')),
   ].sort((a, b) => a.first - b.first);
 }
