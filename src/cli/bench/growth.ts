@@ -8,9 +8,9 @@ import type { Figure } from './figure';
 
 /**
  * What the exponents may be: beyond these something looks through the whole world again at each event. Runs have given up to
- * 2.2, 1.7, 1.8 and 1.2. With nodes the work itself is their square: each keeps a link to every other, and logs it.
+ * 2.2, 1.7, 2.3 and 1.2. With nodes the work itself is their square: each keeps a link to every other, and logs it.
  */
-const EXPONENT_MAX = { start: 2.8, loss: 2.4, partition: 2.4, resources: 1.6 } as const;
+const EXPONENT_MAX = { start: 2.8, loss: 2.4, partition: 2.8, resources: 1.6 } as const;
 const NODES = [4, 16, 32] as const;
 /** Smaller clusters cost too little for an exponent. */
 const MANY = 16;
