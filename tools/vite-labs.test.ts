@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { labCatalogue } from '../src/cli/labs';
 import { summaries } from './vite-labs';
 
-test('labs stand in the order of the exercises, those of none at the end: a fresh page opens the first', () => {
+test('labs stand in the order of the exercises, those of none at the end', () => {
   const ids = summaries('labs').map(({ id }) => id);
-  expect(ids[0]).toBe('cluster-lab');
+  expect(ids.slice(0, 2)).toEqual(['building', 'cluster-lab']);
   expect(ids.at(-1)).toBe('first-cluster');
   expect(labCatalogue().labs.map(({ id }) => id)).toEqual(ids);
 });
