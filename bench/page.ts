@@ -103,7 +103,8 @@ async function enterToPaint(browser: Browser, command: string): Promise<number[]
     if (!rows) throw new Error('the terminal is not drawn as text');
     const lastLine = () => [...rows.children].findLast(({ textContent }) => textContent.trim() !== '')?.textContent;
     new MutationObserver(() => {
-      if (begin !== null && /[#$]\s*$/.test(lastLine() ?? '')) frame.postMessage(null);
+      // The rows are made ahead of the frame that paints them. Those made within a frame count one frame late.
+      if (begin !== null && /[#$]\s*$/.test(lastLine() ?? '')) requestAnimationFrame(() => frame.postMessage(null));
     }).observe(rows, { subtree: true, childList: true, characterData: true });
   });
   for (let run = 1; run <= COMMANDS; run++) {
@@ -111,6 +112,8 @@ async function enterToPaint(browser: Browser, command: string): Promise<number[]
     // Fingers need some time to Enter, in which the last letter is painted.
     await page.waitForTimeout(HAND_MS + run);
     await page.keyboard.press('Enter');
+    // Playwright polls frame by frame: not before the answer is painted.
+    await new Promise((resolve) => setTimeout(resolve, HAND_MS));
     await page.waitForFunction(
       (count) => (window as unknown as { measuredTimes: number[] }).measuredTimes.length >= count,
       run,
@@ -128,6 +131,7 @@ async function measure(limit: number, round: () => Promise<number[]>): Promise<F
     const runs = await round();
     rounds.push({ median: Math.round(median(runs)), runs: runs.map(Math.round), limit });
   } while (rounds.length < ROUNDS && (rounds.at(-1) as Figure).median > limit);
+  console.error(`medians of all rounds: ${rounds.map((each) => each.median).join(', ')} (at most ${limit})`);
   return rounds.sort((a, b) => a.median - b.median)[0] as Figure;
 }
 

@@ -4,7 +4,7 @@ import { Student } from './student';
 
 test('a LUN in the picture shows who has it, with which key, and who sees an old partition table', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en', { lab: 'lvm' });
+  await student.arrive('en', { lab: 'lvm', machine: 'node3' });
   await student.sit('node1');
   const lun = page.getByRole('button', { name: /^Disk sdb/ });
   await expect(lun).toHaveAccessibleName(/node1 attached, node2 attached/);

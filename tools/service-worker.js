@@ -1,14 +1,31 @@
 // Keeps the page for the time without a network. FILES and VERSION are put in by tools/vite-offline.ts.
 const cache = (version) => `quorate-${version}`;
 
-self.addEventListener('install', (event) => {
-  event.waitUntil(
-    caches
-      .open(cache(VERSION))
-      .then((files) => files.addAll(FILES))
-      .then(() => self.skipWaiting()),
-  );
+/** Hundreds of files take processors and connections from a terminal: few come at a time, and none while somebody types. */
+const AT_ONCE = 4;
+const TYPING_MS = 500;
+/** Browsers give an installation five minutes. */
+const PATIENCE_MS = 120_000;
+
+let typedAt = 0;
+self.addEventListener('message', () => {
+  typedAt = Date.now();
 });
+
+async function keepAll() {
+  const files = await caches.open(cache(VERSION));
+  const latest = Date.now() + PATIENCE_MS;
+  const wanted = [...FILES];
+  while (wanted.length > 0) {
+    const pause = Math.min(typedAt + TYPING_MS, latest) - Date.now();
+    if (pause > 0) await new Promise((resolve) => setTimeout(resolve, pause));
+    // The page itself comes last, so that it is never kept without its parts.
+    else await files.addAll(wanted.splice(-AT_ONCE));
+  }
+  await self.skipWaiting();
+}
+
+self.addEventListener('install', (event) => event.waitUntil(keepAll()));
 
 self.addEventListener('activate', (event) => {
   // A page that is still open may ask for a part of the version before.

@@ -41,5 +41,5 @@ void import('./styles/interface-font');
 
 // Kept for the time without a network, once nobody waits for anything.
 if (import.meta.env.PROD && 'serviceWorker' in navigator && location.protocol !== 'file:') {
-  setTimeout(() => void navigator.serviceWorker.register('./service-worker.js').catch(() => {}), OFFLINE_AFTER_MS);
+  setTimeout(() => void import('./offline').then(({ keepPage }) => keepPage()).catch(() => {}), OFFLINE_AFTER_MS);
 }

@@ -23,6 +23,10 @@ import type { Wall } from './wall';
 
 /** Wall ms the simulation may run before messages get their turn. */
 const SLICE_MS = 8;
+/** The slice of an Enter is longer: most commands end within it, and their output is painted in one frame instead of two. */
+const ENTER_SLICE_MS = 24;
+/** So long after an Enter the page is painting its answer, and needs the processors. */
+const PAINTING_MS = 40;
 /** Goals, saving and the picture wait so long for a command that runs. */
 const UPKEEP_MS_MAX = 50;
 /** The loop looks around at least so often while the clock follows the wall. */
@@ -65,6 +69,8 @@ export class Engine {
   #upkeepDue: number | null = null;
   /** The lab of the first world: judging goals needs more code than a shell does, which is loaded behind the first prompt. */
   #labWanted: string | null = null;
+  /** Wall time of the Enter that began the latest command. */
+  #enteredAt = Number.NEGATIVE_INFINITY;
   #closed = false;
   #looping: Promise<void> | null = null;
 
@@ -207,7 +213,10 @@ export class Engine {
         // Terminals are of the present.
         if (this.timeline.shown || this.desk.screening) this.#show(null);
         const machine = this.terminals.startsCommand(notice.terminal, notice.data);
-        if (machine !== null) this.#keep(machine);
+        if (machine !== null) {
+          this.#keep(machine);
+          this.#enteredAt = this.#options.wall.now();
+        }
         this.#hurriedFrom = null;
         this.desk.postpone();
         this.terminals.input(notice.terminal, notice.data);
@@ -480,7 +489,7 @@ export class Engine {
   #mayKeepUp(busy: boolean): boolean {
     const now = this.#options.wall.now();
     this.#upkeepDue ??= now + UPKEEP_MS_MAX;
-    if (busy && now < this.#upkeepDue) return false;
+    if ((busy || now < this.#enteredAt + PAINTING_MS) && now < this.#upkeepDue) return false;
     this.#upkeepDue = null;
     return true;
   }
@@ -491,7 +500,7 @@ export class Engine {
     if (this.timeline.shown) return false;
     const simulation = this.simulation;
     const { runtime } = simulation;
-    const end = wall.now() + SLICE_MS;
+    const end = Math.max(wall.now() + SLICE_MS, this.#enteredAt + ENTER_SLICE_MS);
     const over = () => wall.now() >= end || this.#simulation !== simulation;
     const mayHurry = () => this.#mayHurry(runtime.world.now);
     this.#hurrying = mayHurry();
@@ -532,7 +541,8 @@ export class Engine {
     const { runtime } = this.simulation;
     const next = this.timeline.shown ? undefined : runtime.nextTime;
     const wait = next === undefined ? IDLE_MS_MAX : this.#pacer.wait(next, runtime.world.now);
-    const longest = this.#publisher.pending || this.#pacer.speed > 1 ? VIEW_MS : IDLE_MS_MAX;
+    const longest =
+      this.#publisher.pending || this.#upkeepDue !== null || this.#pacer.speed > 1 ? VIEW_MS : IDLE_MS_MAX;
     const { done, wake } = wall.sleep(Math.min(Math.max(wait, 1), longest));
     this.#wakeUp = wake;
     await done;

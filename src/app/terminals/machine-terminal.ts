@@ -11,6 +11,7 @@ import { useSettings } from '../state/settings';
 import { blink, mayBlink } from './blink';
 import { copyText } from './clipboard';
 import { graphicsAreFast } from './graphics';
+import { layOutEarly } from './lay-out';
 import { screens } from './screens';
 import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
 
@@ -57,6 +58,8 @@ export class MachineTerminal {
   confirmPaste: (text: string) => void = (text) => this.xterm.paste(text);
   onControlUsed: () => void = () => {};
   #control = false;
+  /** Enter was typed, and nothing has come back yet. */
+  #entered = false;
   /** Told of the line that was meant by one typed in Hangul; null when something else is typed. */
   offer: (offer: Offer | null) => void = () => {};
 
@@ -278,6 +281,7 @@ export class MachineTerminal {
       if (data === '\r') this.#again();
       return;
     }
+    this.#entered = data === '\r';
     engine().tell({ kind: 'terminal.input', terminal: this.#id, data });
   }
 
@@ -298,6 +302,8 @@ export class MachineTerminal {
   #write(data: string): void {
     this.xterm.write(data, () => {
       engine().tell({ kind: 'terminal.ack', terminal: this.#id, characters: data.length });
+      if (this.#entered && !this.#webgl) layOutEarly(this.xterm);
+      this.#entered = false;
       if (this.#id === FIRST_TERMINAL.id) afterPaint(firstPromptIsPast);
       this.#seePrompt();
     });

@@ -1,0 +1,12 @@
+import type { Terminal } from '@xterm/xterm';
+
+/** xterm has no public way to draw before its frame. Where a later version has none of this, it draws in the frame. */
+interface Inside {
+  readonly _core?: { _renderService?: { _renderDebouncer?: { _innerRefresh?(): void } } };
+}
+
+/** Makes the rows of what was written and lays them out while the next frame is awaited, which then only has to paint them. */
+export function layOutEarly(xterm: Terminal): void {
+  (xterm as Inside)._core?._renderService?._renderDebouncer?._innerRefresh?.();
+  xterm.element?.getBoundingClientRect();
+}
