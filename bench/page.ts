@@ -13,8 +13,9 @@ const FIRST_PROMPT_MS_MAX = 900;
 const ENTER_TO_PAINT_MS_MAX = 25;
 const RUNS = 7;
 /** What is over its limit is measured again, since another program may have been busy: a slow page is slow each time. */
-const ROUNDS = 3;
-const COMMANDS = 25;
+const ROUNDS = 5;
+/** The wait for a frame alone spreads over 17 ms, and the first dozen run while the browser still compiles: 25 gave no steady median. */
+const COMMANDS = 75;
 const HAND_MS = 60;
 /** What runs this file names functions through a helper that the page doesn't have. */
 const NAME_HELPER = 'globalThis.__name = (named) => named';
