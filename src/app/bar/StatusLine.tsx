@@ -56,16 +56,16 @@ export function StatusLine() {
         </span>
       )}
       <span className="bar-space" />
-      <span className={`status-item ${saving.state === 'off' || saving.state === 'failed' ? 'is-bad' : ''}`}>
-        {saved}
-        {saving.file &&
-          ` ${words.status.largestFile(`${saving.file.machine}:${saving.file.path}`, saving.file.megabytes)}`}
-      </span>
       {(mayPurge || saving.state === 'off' || saving.state === 'failed') && (
         <button type="button" className="status-item status-button" title={words.status.mayPurge} onClick={keepCopy}>
           {words.status.export}
         </button>
       )}
+      <span className={`status-item ${saving.state === 'off' || saving.state === 'failed' ? 'is-bad' : ''}`}>
+        {saved}
+        {saving.file &&
+          ` ${words.status.largestFile(`${saving.file.machine}:${saving.file.path}`, saving.file.megabytes)}`}
+      </span>
     </footer>
   );
 }
