@@ -1,6 +1,6 @@
 import type { Patches } from 'mutative';
 import type { Runtime } from '../kernel/runtime';
-import type { Visit } from '../programs/browser/page';
+import type { Visit } from '../programs/network/browser/page';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import type { Language, SimulationPort, TerminalEvents, TerminalPort } from './ports';

@@ -3,7 +3,7 @@ import type { Fault, PowerAction } from '../faults/fault';
 import type { LabFiles } from '../lab/files';
 import type { Problem } from '../lab/problem';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
-import type { Outcome, Visit } from '../programs/browser/page';
+import type { Outcome, Visit } from '../programs/network/browser/page';
 import type { Offer } from '../shell/tty';
 import type { HistoryEntry } from '../world/history';
 import type { Millis } from '../world/time';

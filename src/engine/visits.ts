@@ -1,5 +1,5 @@
-import { type Browsing, browse } from '../programs/browser/browse';
-import type { Outcome, Visit } from '../programs/browser/page';
+import { type Browsing, browse } from '../programs/network/browser/browse';
+import type { Outcome, Visit } from '../programs/network/browser/page';
 import type { Engine } from './engine';
 import type { SimulationPort } from './ports';
 

@@ -1,6 +1,6 @@
 import { baseName, readFileIfThere } from '../machine/files';
-import { nodeRecords } from '../programs/iscsi/database';
-import { savedText } from '../programs/target/saved-form';
+import { nodeRecords } from '../programs/storage/iscsi/database';
+import { savedText } from '../programs/storage/target/saved-form';
 import { configuredName, setting } from '../servers/iscsid/settings';
 import { allGroups, lioOf, saveFile } from '../servers/lio/state';
 import type { Machine } from '../world/machine';

@@ -1,7 +1,7 @@
 import { lastValue, parseCorosyncConf, sectionsOf } from '../corosync/config';
 import { enablementOf } from '../machine/enablement';
 import { readFileIfThere } from '../machine/files';
-import { loadState } from '../programs/firewall/permanent';
+import { loadState } from '../programs/network/firewall/permanent';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import type { Element } from '../world/xml';

@@ -5,7 +5,7 @@ import { makeMachine } from '../machine/image';
 import type { ImageNic } from '../machine/image/options';
 import { powerOn } from '../machine/power';
 import { offerPackages } from '../programs/families';
-import { adoptGuests } from '../programs/hypervisor/libvirt/adopt';
+import { adoptGuests } from '../programs/virt/hypervisor/libvirt/adopt';
 import { familyLoader } from '../simulation/families';
 import { makeKernel } from '../simulation/kernel';
 import type { Machine } from '../world/machine';

@@ -17,10 +17,10 @@ test('every program and every completer can be loaded, and belongs to one family
 }, 60_000);
 
 test('tables name each of their programs', async () => {
-  const modules = import.meta.glob<{ programs?: object; completions?: object }>('./*/{programs,completion}.ts');
+  const modules = import.meta.glob<{ programs?: object; completions?: object }>('./*/*/{programs,completion}.ts');
   for (const [path, load] of Object.entries(modules)) {
     const { programs, completions } = await load();
-    const family = families.find(({ name }) => path.startsWith(`./${name}/`));
+    const family = families.find(({ name }) => path.split('/')[2] === name);
     for (const name of Object.keys(programs ?? {})) expect(Object.keys(family?.programs ?? {}), path).toContain(name);
     for (const name of Object.keys(completions ?? {}))
       expect(Object.keys(family?.completions ?? {}), path).toContain(name);

@@ -6,11 +6,11 @@ export interface Family extends Manifest {
   readonly name: string;
 }
 
-const found = import.meta.glob<{ readonly manifest: Manifest }>('./*/manifest.ts', { eager: true });
+const found = import.meta.glob<{ readonly manifest: Manifest }>(['./*/*/manifest.ts', '!./kit/**'], { eager: true });
 
 /** Every family there is, in the order of their names. */
 export const families: readonly Family[] = Object.entries(found)
-  .map(([path, { manifest }]) => ({ ...manifest, name: path.split('/')[1] ?? path }))
+  .map(([path, { manifest }]) => ({ ...manifest, name: path.split('/')[2] ?? path }))
   .sort((a, b) => (a.name < b.name ? -1 : 1));
 
 let offered: Promise<void> | null = null;

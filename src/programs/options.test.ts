@@ -4,7 +4,7 @@ import { Runtime } from '../kernel/runtime';
 import { runCommand } from '../shell/command';
 import { ProcessTable } from '../shell/table';
 import { testWorld } from '../shell/testing';
-import { programs } from './coreutils/programs';
+import { programs } from './system/coreutils/programs';
 
 async function run(command: string) {
   const runtime = new Runtime(new Kernel(testWorld(programs), {}));

@@ -58,5 +58,7 @@ joinServices('', { handlers: { ...connectivityHandlers, ...faultHandlers } });
 joinServices('', { units: daemons, handlers: { ...powerHandlers, ...unitHandlers, ...daemonHandlers } });
 
 /** The daemons of a fresh installation. */
-const boot = import.meta.glob<{ readonly services: Services }>('../programs/*/boot.ts', { eager: true });
-for (const [path, { services }] of Object.entries(boot)) joinServices(path.split('/')[2] ?? path, services);
+const boot = import.meta.glob<{ readonly services: Services }>('../programs/*/*/boot.ts', { eager: true });
+const booting = Object.entries(boot).map(([path, { services }]) => ({ family: path.split('/')[3] ?? path, services }));
+for (const { family, services } of booting.sort((a, b) => (a.family < b.family ? -1 : 1)))
+  joinServices(family, services);

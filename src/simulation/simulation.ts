@@ -1,7 +1,7 @@
 import type { Patches } from 'mutative';
 import { Kernel } from '../kernel/kernel';
 import { Runtime } from '../kernel/runtime';
-import { UnitRunner } from '../programs/systemd/runner';
+import { UnitRunner } from '../programs/system/systemd/runner';
 import { type CommandResult, runCommand } from '../shell/command';
 import type { CompletionTable } from '../shell/completion';
 import type { ProgramTable } from '../shell/process';

@@ -86,17 +86,17 @@ describe('leftovers', () => {
 describe('manifests', () => {
   it.each([
     ['src/simulation/families.ts', "import.meta.glob('../programs/*/manifest.ts');"],
-    ['src/programs/ssh/ssh.ts', "import { manifest } from '../network/manifest';"],
-    ['src/programs/ssh/manifest.ts', "const load = () => import('../network/programs');"],
+    ['src/programs/network/ssh/ssh.ts', "import { manifest } from '../network/manifest';"],
+    ['src/programs/network/ssh/manifest.ts', "const load = () => import('../network/programs');"],
   ])('refuse in %s %s', (path, text) => {
     expect(lines(manifests, path, text)).toEqual([1]);
   });
 
   it.each([
     ['src/programs/families.ts', "import.meta.glob('./*/manifest.ts');"],
-    ['src/programs/ssh/ssh.test.ts', "import { manifest } from '../network/manifest';"],
+    ['src/programs/network/ssh/ssh.test.ts', "import { manifest } from '../network/manifest';"],
     [
-      'src/programs/ssh/manifest.ts',
+      'src/programs/network/ssh/manifest.ts',
       "import { together } from '../kit/family';\nconst load = () => import('./programs');",
     ],
   ])('allow in %s %s', (path, text) => {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { MachineView } from '../../engine/view';
-import type { Outcome } from '../../programs/browser/page';
+import type { Outcome } from '../../programs/network/browser/page';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { PageFrame } from './PageFrame';

@@ -1,5 +1,5 @@
 import { absoluteUrl } from '../../network/url';
-import type { Page } from '../../programs/browser/page';
+import type { Page } from '../../programs/network/browser/page';
 import { EMPTY_FRAME, own, render } from './render';
 
 interface Props {

@@ -1,5 +1,5 @@
 import { bytesOf } from '../../machine/bytes';
-import type { Content, Page } from '../../programs/browser/page';
+import type { Content, Page } from '../../programs/network/browser/page';
 
 /**
  * Pages are written by students, and come with shared worlds. Each of three things would keep them from running a script:

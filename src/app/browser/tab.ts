@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Outcome, Visit } from '../../programs/browser/page';
+import type { Outcome, Visit } from '../../programs/network/browser/page';
 import { report } from '../state/actions';
 import { engine } from '../state/engine';
 

@@ -1,4 +1,4 @@
-import type { Page, Trouble } from '../../programs/browser/page';
+import type { Page, Trouble } from '../../programs/network/browser/page';
 
 const en = {
   title: 'Browser',

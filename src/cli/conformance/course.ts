@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { parse } from 'yaml';
 import { startWorld } from '../../lab/worlds';
 import { writeFile } from '../../machine/files';
-import { browse } from '../../programs/browser/browse';
+import { browse } from '../../programs/network/browser/browse';
 import { TerminalSession } from '../../shell/terminal';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Agent, AgentAction, AgentParameter, AgentSource } from '../../programs/pcs/agents';
+import type { Agent, AgentAction, AgentParameter, AgentSource } from '../../programs/cluster/pcs/agents';
 import type { Element } from '../../world/xml';
 import { parseXml } from '../../xml/parse';
 import { childNamed } from '../../xml/walk';

@@ -20,7 +20,10 @@ export function exampleFiles(): ExampleFile[] {
     .sort()
     .map((path) => {
       const text = readFileSync(join(PROGRAMS, path), 'utf8');
-      const name = path.replace('/examples/', ' ').replace('.txt', '');
+      const name = path
+        .replace(/^[^/]+\//, '')
+        .replace('/examples/', ' ')
+        .replace('.txt', '');
       return { path: join(PROGRAMS, path), name, text, transcript: parseTranscript(text) };
     });
 }

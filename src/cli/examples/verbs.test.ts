@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { commands as virshCommands } from '../../programs/hypervisor/virsh/commands';
-import { commands as dnfCommands } from '../../programs/packages/dnf';
-import type { Router } from '../../programs/pcs/router';
-import { sections } from '../../programs/pcs/sections';
-import { chronyVerbs } from '../../programs/systemd/chronyc';
-import { hostVerbs, localeVerbs, timeVerbs } from '../../programs/systemd/host';
-import { loginVerbs } from '../../programs/systemd/logins';
-import { verbs as systemctlVerbs } from '../../programs/systemd/systemctl';
+import type { Router } from '../../programs/cluster/pcs/router';
+import { sections } from '../../programs/cluster/pcs/sections';
+import { commands as dnfCommands } from '../../programs/system/packages/dnf';
+import { chronyVerbs } from '../../programs/system/systemd/chronyc';
+import { hostVerbs, localeVerbs, timeVerbs } from '../../programs/system/systemd/host';
+import { loginVerbs } from '../../programs/system/systemd/logins';
+import { verbs as systemctlVerbs } from '../../programs/system/systemd/systemctl';
+import { commands as virshCommands } from '../../programs/virt/hypervisor/virsh/commands';
 import { exampleFiles } from './files';
 
 const typed = exampleFiles().flatMap(({ transcript }) =>

@@ -1,7 +1,7 @@
 import { makeDirectory, writeFile } from '../../machine/files';
 import { makeMachine } from '../../machine/image';
 import { powerOn } from '../../machine/power';
-import { formatPrivate, formatPublic, generateKey } from '../../programs/ssh/keys';
+import { formatPrivate, formatPublic, generateKey } from '../../programs/network/ssh/keys';
 import { makeKernel } from '../../simulation/kernel';
 import type { World } from '../../world/world';
 import fenceLab from './fence_lab.sh?raw';

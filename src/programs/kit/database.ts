@@ -6,8 +6,8 @@ import { StartFailure } from '../../servers/sql/server';
 import { type Dialect, piecesOf } from '../../servers/sql/tokens';
 import type { Process } from '../../shell/process';
 import type { World } from '../../world/world';
-import { askSecret } from '../accounts/passwd';
-import { askOnTerminal } from '../ssh/terminal';
+import { askOnTerminal } from '../network/ssh/terminal';
+import { askSecret } from '../system/accounts/passwd';
 import { refuse } from './refusal';
 
 const RETRY_MS = 1000;

@@ -1,9 +1,0 @@
-import { type Manifest, together } from '../kit/family';
-
-/** Users, groups and passwords. */
-export const manifest: Manifest = {
-  programs: together(
-    'adduser chage chpasswd deluser gpasswd groupadd groupdel groupmod groups id passwd useradd userdel usermod whoami',
-    async () => (await import('./programs')).programs,
-  ),
-};

@@ -1,0 +1,11 @@
+import { type Manifest, together } from '../../kit/family';
+
+/** The membership daemon and its tools. */
+export const manifest: Manifest = {
+  packages: () => import('./packages'),
+  programs: together(
+    'corosync corosync-cfgtool corosync-cmapctl corosync-cpgtool corosync-keygen corosync-quorumtool',
+    async () => (await import('./programs')).programs,
+  ),
+  services: [{ packages: ['corosync'], load: () => import('./services') }],
+};

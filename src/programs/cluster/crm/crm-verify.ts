@@ -1,0 +1,102 @@
+import { FileError, normalizePath, readFile } from '../../../machine/files';
+import { withoutUtf16 } from '../../../machine/utf16';
+import { CibError } from '../../../pacemaker/cib/errors';
+import { isValidCib } from '../../../pacemaker/cib/schema';
+import { runScheduler } from '../../../pacemaker/scheduler/index';
+import type { Program } from '../../../shell/process';
+import type { Element } from '../../../world/xml';
+import { parseXml, XmlError } from '../../../xml/parse';
+import { optionList } from '../../kit/options';
+import { configErrors, hasWarnings, stateErrors } from './config-problems';
+import { configMessages, messageLine } from './messages';
+import { type Source, schemaReport } from './schema-report';
+import { defineTool, EX, type Tool, ToolError } from './tool';
+
+async function readInput(tool: Tool): Promise<{ cib: Element; source: Source | null }> {
+  const file = tool.args.has('live-check') ? undefined : tool.args.value('xml-file');
+  if (file !== undefined) return readFileInput(tool, file);
+  return { cib: await readOther(tool), source: null };
+}
+
+async function readOther(tool: Tool): Promise<Element> {
+  const { args, process } = tool;
+  const live = args.has('live-check');
+  const text = live
+    ? undefined
+    : (args.value('xml-text') ?? (args.has('xml-pipe') ? await process.stdin.readAll() : undefined));
+  if (text !== undefined) {
+    try {
+      return parseXml(text, { comments: true });
+    } catch (error) {
+      if (!(error instanceof XmlError)) throw error;
+      if (error.partial) return error.partial;
+      throw new ToolError("Couldn't parse input string", EX.error);
+    }
+  }
+  if (!live) throw new ToolError('No configuration source specified.  Use --help for usage information.', EX.error);
+  try {
+    return tool.readCib();
+  } catch (error) {
+    if (!(error instanceof CibError)) throw error;
+    throw new ToolError('CIB query failed: Input file not available', EX.noInput);
+  }
+}
+
+function readFileInput(tool: Tool, file: string): { cib: Element; source: Source } {
+  const { process } = tool;
+  let text = '';
+  try {
+    text = withoutUtf16(readFile(process.machine, normalizePath(file, process.cwd), process.credentials));
+    return { cib: parseXml(text, { comments: true }), source: { file, text } };
+  } catch (error) {
+    if (error instanceof XmlError && error.partial) return { cib: error.partial, source: { file, text } };
+    if (error instanceof FileError || error instanceof XmlError)
+      throw new ToolError(`Couldn't parse input file: ${file}`, EX.error);
+    throw error;
+  }
+}
+
+/** `crm_verify`: whether a configuration is valid and sensible. */
+export const crmVerify: Program = defineTool({
+  name: 'crm_verify',
+  purpose: 'Checks a configuration for errors.',
+  formatted: true,
+  options: optionList(
+    '-L, --live-check  Of the running cluster',
+    '-x, --xml-file=FILE  Of a file',
+    '-p, --xml-pipe  Of standard input',
+    '-X, --xml-text=XML  Of a text',
+    '-S, --save-xml=FILE  File to write it to',
+  ),
+  async run(tool) {
+    const { cib, source } = await readInput(tool);
+    const verbose = tool.args.count('verbose') > 0;
+    if (cib.name !== 'cib')
+      throw new ToolError(
+        'This tool can only check complete configurations (i.e. those starting with <cib>).',
+        EX.protocol,
+      );
+    const isValid = isValidCib(cib);
+    tool.complain(schemaReport(cib, source));
+    if (!isValid && verbose)
+      tool.complain(messageLine({ level: 'error', source: 'main', text: 'CIB did not pass schema validation' }));
+    if ((cib.attributes['validate-with'] ?? 'none') === 'none')
+      tool.complain(
+        'Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)\n',
+      );
+    const { workingSet: ws } = isValid ? runScheduler(tool.modernize(cib), tool.now) : { workingSet: null };
+    const messages = ws ? [...configMessages(ws), ...configErrors(ws)] : [];
+    if (verbose)
+      for (const message of [...messages, ...(ws ? stateErrors(ws) : [])]) tool.complain(messageLine(message));
+    const more = verbose ? '' : '\n-V may provide more details';
+    if (!isValid || messages.some((message) => message.level === 'error' && !message.state)) {
+      tool.error(`Errors found during check: config not valid${more}`);
+      return EX.config;
+    }
+    if (ws && (messages.some((message) => !message.state) || hasWarnings(ws))) {
+      tool.error(`Warnings found during check: config may not be valid${more}`);
+      return EX.config;
+    }
+    return EX.ok;
+  },
+});

@@ -1,0 +1,106 @@
+import { isKnownSchema, type SchemaProblem, validateCib } from '../../../pacemaker/cib/schema';
+import { NEWEST_SCHEMA, SCHEMAS } from '../../../pacemaker/cib/version';
+import type { Element } from '../../../world/xml';
+import { childNamed, walk } from '../../../xml/walk';
+
+/** The file that a CIB was read from. */
+export interface Source {
+  file: string;
+  text: string;
+}
+
+interface Line {
+  /** The element that it is about; null: libxml2 names none. */
+  readonly at: Element | null;
+  readonly message: string;
+  readonly dangling?: boolean;
+}
+
+/** What libxml2 says of a CIB that doesn't fit its schema, on stderr; empty if it does. */
+export function schemaReport(cib: Element, source: Source | null): string {
+  return explain(cib, validateCib(cib))
+    .map((line) => text(line, cib, source))
+    .join('');
+}
+
+/**
+ * The validator gives up at the first part that doesn't fit, and says so once more for each element around it. What
+ * refers to nothing is looked for in documents that fit otherwise, twice.
+ */
+function explain(cib: Element, problems: readonly SchemaProblem[]): Line[] {
+  const [first] = problems;
+  if (!first) return [];
+  if (first.dangling) return [...problems, ...problems];
+  if (cib.attributes['validate-with'] === SCHEMAS[0]) return [...problems];
+  const configuration = childNamed(cib, 'configuration');
+  if (first.at === configuration)
+    return [
+      first,
+      { at: first.at, message: 'Invalid sequence in interleave' },
+      { at: first.at, message: 'Element configuration failed to validate content' },
+    ];
+  const section = configuration?.children.find((each) => [...walk(each)].includes(first.at));
+  const part = section?.children.find((each) => [...walk(each)].includes(first.at));
+  if (!section || !part) return [first];
+  const [start = part] = section.children;
+  return [...within(first, part), { at: start, message: `Element ${section.name} has extra content: ${start.name}` }];
+}
+
+/** The lines about a resource, constraint or node itself. */
+function within(problem: SchemaProblem, part: Element): Line[] {
+  const { at, message } = problem;
+  const failed = (line: Line): Line[] => [
+    line,
+    { at: line.at, message: `Element ${part.name} failed to validate content` },
+  ];
+  if (at !== part) {
+    const holder = part.children.find((each) => [...walk(each)].includes(at)) ?? part;
+    if (holder === at) return [{ at, message: `Element ${part.name} has extra content: ${at.name}` }];
+    const inner = at.name === 'op' ? 'Expecting an element meta_attributes, got nothing' : message;
+    return [
+      { at, message: inner },
+      { at: null, message: `Extra element ${holder.name} in interleave` },
+      { at: holder, message: `Element ${part.name} failed to validate content` },
+    ];
+  }
+  const isId = message === `Invalid attribute id for element ${at.name}`;
+  if (part.name === 'primitive' && isId)
+    return [
+      { at, message: `ID ${at.attributes.id} redefined` },
+      ...failed({ at, message: 'Invalid sequence in interleave' }),
+    ];
+  if (part.name === 'primitive' && message.endsWith('failed to validate attributes'))
+    return failed({ at, message: 'Invalid sequence in interleave' });
+  return isId ? [{ at: null, message: `Element ${at.name} failed to validate attributes` }, problem] : [problem];
+}
+
+function text({ at, message, dangling }: Line, cib: Element, source: Source | null): string {
+  const kind = dangling ? 'validity error' : 'Relax-NG validity error';
+  if (!at) return `${kind} : ${message}\n`;
+  const place = source ? `${source.file}:${lineOf(at, cib, source.text)}: ` : '';
+  return `${place}element ${at.name}: ${kind} : ${message}\n`;
+}
+
+/** The line at which an element's tag ends. */
+function lineOf(element: Element, cib: Element, text: string): number {
+  const same = [...walk(cib)].filter((each) => each.name === element.name);
+  let nth = same.indexOf(element);
+  for (const match of text.matchAll(new RegExp(`<${element.name}(?=[\\s/>])[^>]*>`, 'g'))) {
+    if (nth-- > 0) continue;
+    return text.slice(0, match.index + match[0].length).split('\n').length;
+  }
+  return 0;
+}
+
+/** Of an unknown schema: the tools try all that they know, one after the other. */
+export function unknownSchemaReport(cib: Element, source: Source | null): string {
+  if (isKnownSchema(cib)) return '';
+  const schema = cib.attributes['validate-with'];
+  const [first = ''] = SCHEMAS;
+  const tried = validateCib({ ...cib, attributes: { 'validate-with': first } });
+  const entity = (at: Element, message: string) =>
+    `Entity: line ${lineOf(at, cib, source?.text ?? '')}: element ${at.name}: Relax-NG validity error : ${message}\n`;
+  const refused = entity(cib, 'Invalid attribute validate-with for element cib').repeat(SCHEMAS.length);
+  const verdict = `Cannot upgrade configuration (claiming schema ${schema}) to at least pacemaker-3.0 because it does not validate with any schema from unknown to ${NEWEST_SCHEMA}\n`;
+  return tried.map(({ at, message }) => entity(at, message)).join('') + refused + verdict;
+}

@@ -1,0 +1,145 @@
+/** How dlm_controld begins and ends, under systemd or by itself. */
+import { schedule } from '../../../kernel/events';
+import type { DaemonBehaviour } from '../../../machine/daemon';
+import { exists, readFileIfThere } from '../../../machine/files';
+import { loadModule } from '../../../machine/modules';
+import type { ServiceBehaviour } from '../../../machine/service';
+import { addProcess } from '../../../machine/systemd/processes';
+import { serviceExited } from '../../../machine/units';
+import { resumeLockspaces } from '../../../storage/lockspaces';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { getopt } from '../../kit/dialects';
+import { type Given, optionList, readOptions, WrongCall } from '../../kit/options';
+import { program } from '../../kit/program';
+import { optionLines } from '../../kit/usage';
+import { isNode, lose, reviewRing, ringOf, say } from './peers';
+
+declare module '../../kernel/events' {
+  interface EventMap {
+    /** The daemon's helper process notices that it is alone, and ends. */
+    'dlm.orphaned': { machine: string; pid: number };
+  }
+}
+
+export const UNIT = 'dlm.service';
+export const NAME = 'dlm_controld';
+export const VERSION = '4.2.0';
+
+const options = optionList(
+  '-f, --enable_fencing=0|1  recovery waits until failed nodes are fenced',
+  '-s, --enable_startup_fencing=0  nodes that were never seen are not fenced',
+  '--enable_quorum_lockspace=0|1  recovery waits for quorum',
+  '--foreground  do not come back before the daemon ends',
+  '-h, --help  this text',
+  '-V, --version  the version',
+);
+const usage = `Usage:\n\n${NAME} [options]\n\n${optionLines(options)}`;
+
+function obstacle(machine: Machine): string | undefined {
+  const [left] = machine.dlm?.lockspaces ?? [];
+  if (machine.dlm?.daemon)
+    return 'lockfile setlk error /run/dlm_controld/dlm_controld.pid: Resource temporarily unavailable';
+  if (!machine.corosync) return 'corosync cfg init error 2';
+  if (left) return `found uncontrolled lockspace ${left.name}`;
+  return exists(machine, '/dev/misc/dlm-control') ? undefined : 'Is dlm missing from kernel? No misc devices found.';
+}
+
+/** False: it has ended at once, and the journal says why. */
+function begin(world: World, machine: Machine, pid: number, given: Given): boolean {
+  say(world, machine, `${NAME} ${VERSION} started`, pid);
+  const problem = obstacle(machine);
+  if (problem) say(world, machine, problem, pid);
+  if (problem || !machine.corosync) return false;
+  const file = readFileIfThere(machine, '/etc/dlm/dlm.conf') ?? '';
+  const isOn = (key: string) => (given.value(key) ?? new RegExp(`^${key}\\s*=\\s*(\\d)`, 'm').exec(file)?.[1]) !== '0';
+  const { nodeId, settings } = machine.corosync;
+  const needs = { needsFencing: isOn('enable_fencing'), needsQuorum: isOn('enable_quorum_lockspace') };
+  machine.dlm = {
+    daemon: { pid, startedAt: world.now, nodeId, cluster: settings.clusterName, ...needs, peers: {} },
+    lockspaces: [],
+  };
+  reviewRing(world, machine);
+  return true;
+}
+
+function end(world: World, machine: Machine, isKilled: boolean): void {
+  const { dlm } = machine;
+  if (!dlm?.daemon) return;
+  for (const { name } of dlm.lockspaces) say(world, machine, `abandoned lockspace ${name}`);
+  for (const node of isNode(machine) ? ringOf(world, machine) : [])
+    if (node.name !== machine.name) lose(world, node, dlm.daemon.nodeId, !isKilled && dlm.lockspaces.length === 0);
+  if (runsAlone(machine)) {
+    delete machine.processes[dlm.daemon.pid];
+    const helper = Object.values(machine.processes).find(({ daemon }) => daemon?.kind === NAME);
+    if (helper)
+      schedule(world, 1, 'dlm.orphaned', { machine: machine.name, pid: helper.pid }, { machine: machine.name });
+  }
+  delete dlm.daemon;
+  resumeLockspaces(world, machine);
+  reviewRing(world, machine);
+}
+
+/** Asked to end, it stays while there are lockspaces. */
+function agreesToEnd(world: World, machine: Machine): boolean {
+  if (!machine.dlm?.lockspaces.length) return true;
+  say(world, machine, 'shutdown ignored, active lockspaces');
+  return false;
+}
+
+const runsAlone = ({ dlm, processes }: Machine) => processes[dlm?.daemon?.pid ?? 0]?.daemon !== undefined;
+
+export function loseCorosync(world: World, machine: Machine): void {
+  say(world, machine, 'cluster is down, exiting');
+  if (runsAlone(machine)) end(world, machine, false);
+  else serviceExited(world, machine.name, UNIT, { kind: 'exited', status: 1 });
+}
+
+export const service: ServiceBehaviour = {
+  start(world, machine, pid) {
+    loadModule(world, machine, 'dlm');
+    try {
+      const words = machine.processes[pid]?.command.match(/\S+/g)?.slice(1) ?? [];
+      if (begin(world, machine, pid, readOptions(words, options, getopt))) return { kind: 'starting', readyAfter: 100 };
+    } catch (error) {
+      if (!(error instanceof WrongCall)) throw error;
+      say(world, machine, error.message, pid);
+    }
+    return { kind: 'failed', status: 1, after: 20 };
+  },
+  stop: (world, machine) => (agreesToEnd(world, machine) ? 20 : 'asynchronous'),
+  ended(world, machine, how) {
+    if (!runsAlone(machine)) end(world, machine, how.kind === 'signal' && !how.signal.endsWith('TERM'));
+  },
+  children: () => [`/usr/sbin/${NAME} --foreground`],
+};
+
+export const daemon: DaemonBehaviour = {
+  signal(world, machine, pid, signal) {
+    const isPolite = signal === 'TERM' || signal === 'INT';
+    if (!isPolite && !['KILL', 'QUIT', 'ABRT', 'SEGV'].includes(signal)) return;
+    if (pid !== machine.dlm?.daemon?.pid) delete machine.processes[pid];
+    else if (!isPolite || agreesToEnd(world, machine)) end(world, machine, !isPolite);
+  },
+};
+
+export const dlmControld = program(
+  { options, usage, answers: { help: usage, version: `${NAME} ${VERSION}\n` } },
+  async (process, given) => {
+    if (process.credentials.uid !== 0) return 1;
+    const hasBegun = process.transact((world, machine) => {
+      const pid = machine.nextPid++;
+      if (!begin(world, machine, pid, given)) return false;
+      for (const role of ['main', 'worker'] as const) {
+        const place = role === 'main' ? { pid } : { ppid: pid };
+        const record =
+          machine.processes[addProcess(world, machine, { command: process.argv.join(' '), unit: null, ...place })];
+        if (record) record.daemon = { kind: NAME, role };
+      }
+      return true;
+    });
+    if (hasBegun && given.has('foreground'))
+      await process.until(({ machines }) => !machines[process.machineName]?.dlm?.daemon || undefined);
+    return hasBegun ? 0 : 1;
+  },
+);

@@ -1,0 +1,87 @@
+import { lookup, readFileIfThere } from '../../../machine/files';
+import { powerOff, powerOn } from '../../../machine/power';
+import { connect } from '../../../network/reach';
+import type { Process } from '../../../shell/process';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { domains, domainUuid } from '../../virt/hypervisor/domains';
+import { stuckDomain } from '../../virt/hypervisor/stuck';
+import { type DaemonSettings, daemonSettings, UNIT } from './daemon';
+
+/** What a guest asks its host for. */
+export interface FenceRequest {
+  readonly action: string;
+  /** Name or UUID of a domain. */
+  readonly domain: string;
+  readonly port: number;
+  readonly address: string;
+  readonly key: string | undefined;
+}
+
+/** The daemon's answer, as a number on the wire. */
+export const ANSWER = { done: 0, failed: 1, off: 2 } as const;
+
+interface Host {
+  readonly machine: Machine;
+  /** Address at which the host's answer reaches the guest. */
+  readonly guest: string;
+}
+
+/** A host whose daemon hears the guest, and takes it for one of its own. */
+export function hostOf(world: World, guest: Machine, request: FenceRequest): Host | undefined {
+  for (const machine of Object.values(world.machines)) {
+    const settings = machine.units[UNIT]?.active === 'active' ? daemonSettings(machine) : null;
+    if (!settings || settings.port !== request.port || settings.address !== request.address) continue;
+    if (keyOf(machine, settings) !== request.key) continue;
+    const address = heardBy(world, guest, settings);
+    if (address !== undefined) return { machine, guest: address };
+  }
+  return undefined;
+}
+
+/** The key as the daemon read it when it was started: one that is newer is unknown to it. */
+function keyOf(host: Machine, { keyFile }: DaemonSettings): string | undefined {
+  const mtime = lookup(host, keyFile)?.mtime ?? 0;
+  return mtime > (host.units[UNIT]?.startedAt ?? 0) ? undefined : readFileIfThere(host, keyFile);
+}
+
+/** The guest's address on a bridge on which the daemon listens, if packets get there. */
+function heardBy(world: World, guest: Machine, { bridge, port }: DaemonSettings): string | undefined {
+  for (const nic of guest.network.nics) {
+    const network = nic.network === null ? undefined : world.networks[nic.network];
+    const address = network?.address?.split('/')[0];
+    if (!network || address === undefined || (bridge !== null && network.bridge !== bridge)) continue;
+    const own = nic.addresses.find((each) => !each.address.includes(':'))?.address;
+    if (own !== undefined && connect(world, guest.name, address, port, 'udp').kind === 'connected') return own;
+  }
+  return undefined;
+}
+
+const isOn = (machine: Machine): boolean => machine.power !== 'off';
+
+/** Lines of `list`: every domain with its UUID and state. */
+export function listing(world: World): string {
+  return domains(world)
+    .map((machine) => `${machine.name.padEnd(32)} ${domainUuid(machine)} ${isOn(machine) ? 'on' : 'off'}\n`)
+    .join('');
+}
+
+/** Carries out what the guest asked for; it is the host's libvirt that does it. */
+export async function carryOut(process: Process, { action, domain }: FenceRequest): Promise<number> {
+  const find = (world: World) =>
+    domains(world).find((machine) => machine.name === domain || domainUuid(machine) === domain);
+  const machine = find(process.world);
+  if (!machine) return ANSWER.failed;
+  if (action === 'status') return isOn(machine) ? ANSWER.done : ANSWER.off;
+  if (action !== 'on' && (await stuckDomain(process, machine)) !== null) return ANSWER.failed;
+  await process.sleep(300);
+  process.transact((world) => {
+    const now = find(world);
+    if (!now) return;
+    const wasOn = isOn(now);
+    if (wasOn && action !== 'on') powerOff(world, now.name);
+    // A reboot leaves off what was off.
+    if (action === 'on' || (action === 'reboot' && wasOn)) powerOn(world, now.name);
+  });
+  return ANSWER.done;
+}

@@ -1,0 +1,155 @@
+import { readFileIfThere } from '../../../machine/files';
+import { connect } from '../../../network/reach';
+import { closeSockets, listen } from '../../../network/sockets';
+import type { Process, Program } from '../../../shell/process';
+import { getopt } from '../../kit/dialects';
+import { readOptions, WrongCall } from '../../kit/options';
+import { programName } from '../../kit/program';
+import { factsOf } from '../fence/facts';
+import { metadata } from '../fence/usage';
+import { DEFAULT_KEY, DEFAULT_PORT } from './daemon';
+import { ANSWER, carryOut, type FenceRequest, hostOf, listing } from './request';
+import { usage } from './usage';
+
+const VERSION = 'fence_xvm 1.9.0\nfence release 4.12.1\n';
+const ACTIONS = ['null', 'off', 'on', 'reboot', 'status', 'list', 'list-status', 'monitor', 'validate-all', 'metadata'];
+const DIGESTS = ['none', 'sha1', 'sha256', 'sha512'];
+const MULTICAST = '225.0.0.12';
+
+/** Old names on standard input. */
+const OLD: Readonly<Record<string, string>> = {
+  port: 'plug',
+  domain: 'plug',
+  option: 'action',
+  ipaddr: 'multicast_address',
+};
+
+/** The call's own mistakes; what the program says of them goes to standard output. */
+interface Call {
+  readonly settings: ReadonlyMap<string, string>;
+  readonly mistakes: readonly string[];
+}
+
+async function readCall(process: Process, names: readonly string[]): Promise<Call> {
+  const settings = new Map<string, string>();
+  const mistakes: string[] = [];
+  const take = (name: string, value: string) => {
+    if (name === 'plug' && settings.has('plug')) mistakes.push('Domain/UUID may not be specified more than once');
+    settings.set(name, value);
+  };
+  if (process.argv.length > 1) {
+    const { options } = await factsOf('fence_xvm');
+    for (const { key, value } of readOptions(process.argv.slice(1), options, getopt).given) take(key, value ?? '1');
+    return { settings, mistakes };
+  }
+  for (const line of (await process.stdin.readAll()).split('\n').map((each) => each.trim())) {
+    const [, name = '', value = ''] = /^([^=#]+)(?:=(.*))?$/.exec(line) ?? [];
+    if (name === '') continue;
+    const known = OLD[name] ?? name;
+    if (names.includes(known)) take(known, value);
+    else if (name !== 'nodename') await process.stderr.write(`Parse error: Ignoring unknown option '${name}'\n`);
+  }
+  return { settings, mistakes };
+}
+
+/** What is wrong with the values, in the program's words. */
+function* valueMistakes(settings: ReadonlyMap<string, string>): Generator<string> {
+  const number = (name: string, least: number) => {
+    const value = settings.get(name);
+    return value === undefined || (/^\d+$/.test(value) && Number(value) >= least) ? null : value;
+  };
+  const port = number('ipport', 1);
+  if (port !== null) yield `Invalid port: '${port}'`;
+  const retrans = number('retrans', 1);
+  if (retrans !== null) yield `Invalid retransmit time: '${retrans}'`;
+  const { auth = 'sha256', hash = 'sha256', action = 'reboot' } = Object.fromEntries(settings);
+  if (!DIGESTS.includes(auth)) yield `Unsupported auth type: ${auth}`;
+  if (!DIGESTS.includes(hash)) yield `Unsupported hash: ${hash}`;
+  if (!ACTIONS.includes(action)) yield `Unsupported operation: ${action}`;
+  const timeout = number('timeout', 1);
+  if (timeout !== null) yield `Invalid timeout: '${timeout}'`;
+  const delay = number('delay', 0);
+  if (delay !== null) yield `Invalid delay: '${delay}'`;
+}
+
+const WITHOUT_DOMAIN = ['list', 'list-status', 'monitor'];
+
+/** fence_xvm: asks the host of this virtual machine, by multicast, to switch one. */
+export const fenceXvm: Program = async (process) => {
+  const facts = await factsOf('fence_xvm');
+  const say = async (text: string, status: number) => {
+    await process.stdout.write(text);
+    return status;
+  };
+  const screen = usage(programName(process), facts);
+  let call: Call;
+  try {
+    call = await readCall(
+      process,
+      facts.options.map(({ key }) => key),
+    );
+  } catch (error) {
+    if (!(error instanceof WrongCall)) throw error;
+    await process.stderr.write(`${process.argv[0]}: ${error.message}\n`);
+    return say(screen, 0);
+  }
+  const { settings } = call;
+  if (settings.has('help')) return say(screen, 0);
+  if (settings.has('version')) return say(VERSION, 0);
+  const action = settings.get('action') ?? 'reboot';
+  if (action === 'metadata') return say(metadata(facts), 0);
+  const mistakes = [...call.mistakes, ...valueMistakes(settings)];
+  const domain = settings.get('plug') ?? '';
+  if (domain === '' && !WITHOUT_DOMAIN.includes(action)) mistakes.push('No domain specified!');
+  if (mistakes.length > 0) return say(`${mistakes.join('\n')}\n${screen}`, 1);
+  if (action === 'validate-all' || action === 'null') return 0;
+  await process.sleep(1000 * Number(settings.get('delay') ?? 0));
+  const keyFile = settings.get('key_file') ?? DEFAULT_KEY;
+  const key = readFileIfThere(process.machine, keyFile);
+  if (key === undefined) await process.stdout.write(`Could not read ${keyFile}; trying without authentication\n`);
+  return ask(
+    process,
+    {
+      action,
+      domain,
+      key,
+      port: Number(settings.get('ipport') ?? DEFAULT_PORT),
+      address: settings.get('multicast_address') ?? MULTICAST,
+    },
+    1000 * Number(settings.get('timeout') ?? 30),
+  );
+};
+
+/** Sends the question again and again until a host connects back, and gives the exit status for its answer. */
+async function ask(process: Process, request: FenceRequest, patience: number): Promise<number> {
+  const { pid, machineName } = process;
+  const unit = `fence_xvm.${pid}`;
+  process.transact((_world, machine) =>
+    listen(machine, { protocol: 'tcp', address: '0.0.0.0', port: request.port, process: 'fence_xvm', pid, unit }),
+  );
+  try {
+    const host = await process.until((world) => {
+      const guest = world.machines[machineName];
+      const found = guest && hostOf(world, guest, request);
+      // The host answers by a connection of its own, which the guest's firewall has to let in.
+      const back = found && connect(world, found.machine.name, found.guest, request.port, 'tcp');
+      return back?.kind === 'connected' ? found : undefined;
+    }, patience);
+    if (!host) {
+      await process.stdout.write('Timed out waiting for response\nOperation failed\n');
+      return 1;
+    }
+    await process.sleep(20);
+  } finally {
+    process.transact((_world, machine) => closeSockets(machine, unit));
+  }
+  if (request.action === 'monitor') return 0;
+  if (WITHOUT_DOMAIN.includes(request.action)) {
+    await process.stdout.write(listing(process.world));
+    return 0;
+  }
+  const answer = await carryOut(process, request);
+  if (answer === ANSWER.failed) await process.stdout.write('Operation failed\n');
+  else if (request.action === 'status') await process.stdout.write(`Status: ${answer === ANSWER.off ? 'OFF' : 'ON'}\n`);
+  return answer;
+}

@@ -1,0 +1,59 @@
+import { lookup } from '../../../machine/files';
+import type { Process } from '../../../shell/process';
+import { fenceAgent } from './agent';
+import type { Settings } from './call';
+import type { PowerState } from './device';
+import { fail, seconds } from './device';
+import { Failed } from './log';
+
+/** ipmitool's words for a board, without the command. */
+function words(settings: Settings): string[] {
+  const given = (letter: string, key: string, change = (value: string) => value) => {
+    const value = settings.get(key);
+    return value === undefined ? [] : [letter, change(value)];
+  };
+  return [
+    '-I',
+    settings.has('lanplus') && settings.get('lanplus') !== '0' ? 'lanplus' : 'lan',
+    ...given('-H', 'ip'),
+    ...given('-p', 'ipport'),
+    ...given('-t', 'target'),
+    ...given('-U', 'username'),
+    ...given('-A', 'auth', (value) => value.toUpperCase()),
+    '-P',
+    settings.get('password') ?? '',
+    ...given('-C', 'cipher'),
+    ...given('-L', 'privlvl', (value) => value.toUpperCase()),
+    ...given('-y', 'hexadecimal_kg'),
+    ...given('-N', 'ipmitool_timeout'),
+  ];
+}
+
+/** fence_ipmilan and those that are it by another name: ask the management board of a server, by ipmitool. */
+export const fenceIpmilan = fenceAgent((process, settings) => {
+  const program = settings.get('ipmitool_path') ?? '/usr/bin/ipmitool';
+  if (lookup(process.machine, program)?.kind !== 'file') throw new Failed('Ipmitool not found or not accessible', true);
+  const call = async (action: string) => {
+    const result = await limited(process, settings, [program, ...words(settings), 'chassis', 'power', action]);
+    return result.status === 0 ? result.stdout : null;
+  };
+  return {
+    async state(): Promise<PowerState | null> {
+      const said = /Chassis Power is (on|off)/i.exec((await call('status')) ?? '')?.[1]?.toLowerCase();
+      return said === 'on' || said === 'off' ? said : null;
+    },
+    change: async (_plug, to) => {
+      await call(to);
+    },
+    cycle: async () => (await call('cycle')) !== null,
+  };
+});
+
+/** ipmitool has as long as the machine may take to change its power. */
+async function limited(process: Process, settings: Settings, argv: string[]) {
+  const patience = seconds(settings, 'power_timeout');
+  const began = process.world.now;
+  const result = await process.capture(patience > 0 ? ['timeout', String(patience), ...argv] : argv);
+  if (patience > 0 && result.status === 124 && process.world.now - began >= 1000 * patience) fail('timedOut');
+  return result;
+}

@@ -1,0 +1,59 @@
+import { logTo } from '../../../machine/log';
+import type { Process } from '../../../shell/process';
+import { formatDate } from '../../system/coreutils/dates';
+
+/** An agent has failed. `usage`: the call itself is wrong. */
+export class Failed extends Error {
+  constructor(
+    message: string,
+    readonly usage = false,
+    readonly status = 1,
+  ) {
+    super(message);
+  }
+}
+
+const PRIORITY = { DEBUG: 7, INFO: 6, WARNING: 4, ERROR: 3 } as const;
+
+/**
+ * What agents write to their error stream and to the journal. Before an agent has read its options, nothing is set up: what it
+ * says then goes out plainly, and from there on everything appears twice.
+ */
+export class AgentLog {
+  #plain = false;
+  #ready = false;
+  quiet = false;
+  verbose = false;
+
+  constructor(
+    private readonly process: Process,
+    private readonly type: string,
+  ) {}
+
+  /** The options are read: lines have a time from now on, and the journal gets them too. */
+  ready(): void {
+    this.#ready = true;
+  }
+
+  /** `message`: without line end; agents leave an empty line behind most of what they say. */
+  async say(level: keyof typeof PRIORITY, message: string): Promise<void> {
+    const { process } = this;
+    if (PRIORITY[level] > PRIORITY.WARNING && !this.verbose) return;
+    if (!this.#ready) this.#plain = true;
+    if (this.#plain) await process.stderr.write(`${level}:root:${message}\n`);
+    if (!this.#ready) return;
+    const { world } = process;
+    const now = world.epoch + world.now;
+    const clock = `${formatDate(process, now, '%Y-%m-%d %H:%M:%S')},${String(now % 1000).padStart(3, '0')}`;
+    const line = `${clock} ${level}: ${message}`;
+    process.transact((draft, machine) =>
+      logTo(draft, machine, {
+        identifier: this.type,
+        priority: PRIORITY[level],
+        message: line.trimEnd(),
+        pid: process.pid,
+      }),
+    );
+    if (!this.quiet) await process.stderr.write(`${line}\n`);
+  }
+}

@@ -1,0 +1,26 @@
+import type { Program } from '../../../shell/process';
+import type { Manifest } from '../../kit/family';
+
+const alike = (names: string, load: () => Promise<Program>) =>
+  Object.fromEntries(names.split(' ').map((name) => [name, { load }]));
+
+/** Fence agents: programs that people type, and that the cluster's fencer runs. */
+export const manifest: Manifest = {
+  programs: {
+    fence_sbd: { load: async () => (await import('./sbd')).fenceSbd },
+    fence_scsi: { load: async () => (await import('./scsi')).fenceScsi },
+    fence_virsh: { load: async () => (await import('./virsh')).fenceVirsh },
+    ...alike(
+      'fence_ipmilan fence_idrac fence_ilo3 fence_ilo4 fence_ilo5 fence_imm',
+      async () => (await import('./ipmilan')).fenceIpmilan,
+    ),
+    ...alike(
+      'fence_apc fence_bladecenter fence_cisco_ucs fence_eps fence_ilo fence_ilo2 fence_vmware_rest fence_vmware_soap',
+      async () => (await import('./out-of-reach')).unansweredLogin,
+    ),
+    ...alike(
+      'fence_apc_snmp fence_eaton_snmp fence_emerson fence_ibmblade fence_ifmib fence_ipdu fence_tripplite_snmp',
+      async () => (await import('./out-of-reach')).unansweredSnmp,
+    ),
+  },
+};

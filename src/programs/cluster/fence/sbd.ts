@@ -1,0 +1,55 @@
+import { lookup } from '../../../machine/files';
+import type { Process } from '../../../shell/process';
+import { fenceAgent } from './agent';
+import type { Settings } from './call';
+import type { Outlet, PowerState } from './device';
+import { Failed } from './log';
+
+/** What a message in a node's slot says of the node. */
+const STATES: Readonly<Record<string, PowerState>> = { clear: 'on', off: 'off', reset: 'off' };
+/** Actions for which nobody looks at the disks before. */
+const UNCHECKED = ['reboot', 'off', 'list'];
+
+async function check(process: Process, settings: Settings, disk: string): Promise<void> {
+  const kind = lookup(process.machine, disk)?.kind;
+  if (kind === undefined) throw new Failed(`"${disk}" does not exist`, false, 255);
+  if (kind !== 'block') throw new Failed(`"${disk}" is not a valid block device`, false, 254);
+  const { status } = await process.capture([program(settings), '-d', disk, 'dump']);
+  if (status !== 0) throw new Failed(`"${disk}" is not initialized`, false, 253);
+}
+
+/** fence_sbd: writes messages into the slots of shared disks, which the nodes' own daemons read. */
+export const fenceSbd = fenceAgent(async (process, settings, _facts, log) => {
+  const disks = (settings.get('devices') ?? '').split(/[ ,]+/).filter((disk) => disk !== '');
+  if (disks.length === 0)
+    throw new Failed('No SBD devices specified.                 At least one SBD device is required.', true);
+  if (!UNCHECKED.includes(settings.get('action') ?? '')) for (const disk of disks) await check(process, settings, disk);
+  const call = (...words: string[]) => process.capture([program(settings), ...words]);
+  const list = async (): Promise<Outlet[]> => {
+    const found = new Map<string, Outlet>();
+    for (const disk of disks) {
+      const { stdout } = await call('-d', disk, 'list');
+      for (const line of stdout.split('\n').filter((each) => each !== '')) {
+        const [, name = '', message = ''] = line.split('\t');
+        found.set(name, { name, alias: name, state: STATES[message] ?? null });
+      }
+    }
+    return [...found.values()];
+  };
+  const send = async (plug: string, message: string): Promise<boolean> =>
+    (await call(...disks.flatMap((disk) => ['-d', disk]), 'message', plug, message)).status === 0;
+  return {
+    list,
+    async state(plug) {
+      const found = (await list()).find(({ name }) => name === plug);
+      if (!found) await log.say('ERROR', `node "${plug}" not found in node list`);
+      return found?.state ?? null;
+    },
+    async change(plug, to) {
+      await send(plug, to === 'on' ? 'clear' : 'off');
+    },
+    cycle: (plug) => send(plug, 'reset'),
+  };
+});
+
+const program = (settings: Settings): string => settings.get('sbd_path') ?? '/usr/sbin/sbd';

@@ -1,0 +1,53 @@
+/** The daemons' own command lines. Starting them is systemd's. */
+import { deviceSettings, UnusableDevice } from '../../../servers/qnetd/settings';
+import type { Process, Program } from '../../../shell/process';
+import { letters } from '../../kit/options';
+import { programName, readCall } from '../../kit/program';
+
+const VERSION = '3.0.3';
+
+const MESSAGES = `Supported algorithms: Test (0), Fifty-Fifty split (1), 2 Node LMS (2), LMS (3)
+Supported message types: Preinit (0), Preinit reply (1), StartTLS (2), Init (3), Init reply (4), Server error (5), Set option (6), Set option reply (7), Echo request (8), Echo reply (9), Node list (10), Node list reply (11), Ask for vote (12), Ask for vote reply (13), Vote info (14), Vote info reply (15), Heuristics change (16), Heuristics change reply (17)
+`;
+
+async function usage(process: Process, synopsis: string): Promise<number> {
+  await process.stdout.write(`usage: ${programName(process)} ${synopsis}\n`);
+  return 1;
+}
+
+export const qdevice: Program = async (process) => {
+  const given = await readCall(process, { options: letters('dfhS:') });
+  if (typeof given === 'number' || given.has('h'))
+    return usage(process, '[-dfh] [-S option=value[,option2=value2,...]]');
+  if (process.machine.corosync === null) {
+    await process.stderr.write(`${programName(process)}: Failed to initialize the cmap API. Error CS_ERR_LIBRARY\n`);
+    return 1;
+  }
+  await process.stderr.write(`${programName(process)}: ${problemOf(process)}\n`);
+  return 1;
+};
+
+/** Why the daemon doesn't start by hand. */
+function problemOf({ machine }: Process): string {
+  if (machine.qdevice || machine.corosync === null) return 'Another instance is running';
+  try {
+    deviceSettings(machine.corosync.settings, false);
+  } catch (error) {
+    if (error instanceof UnusableDevice) return error.message;
+    throw error;
+  }
+  return "Can't acquire lock";
+}
+
+export const qnetd: Program = async (process) => {
+  const given = await readCall(process, { options: letters('46dfhvl:p:s:c:m:S:') });
+  if (typeof given === 'number' || given.has('h')) {
+    const rest = '[-c client_cert_required] [-m max_clients] [-S option=value[,option2=value2,...]]';
+    return usage(process, `[-46dfhv] [-l listen_addr] [-p listen_port] [-s tls]\n${' '.repeat(14)}${rest}`);
+  }
+  if (given.has('v')) {
+    await process.stdout.write(`Corosync Qdevice Network Daemon, version '${VERSION}'\n\n${MESSAGES}`);
+    return 0;
+  }
+  return 1;
+};

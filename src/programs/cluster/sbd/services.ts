@@ -1,0 +1,188 @@
+import { cancelEvent, schedule } from '../../../kernel/events';
+import { lookup } from '../../../machine/files';
+import { logTo } from '../../../machine/log';
+import { crash, powerOff, reset } from '../../../machine/power';
+import type { ServiceBehaviour } from '../../../machine/service';
+import { serviceExited } from '../../../machine/units';
+import type { Machine } from '../../../world/machine';
+import type { SbdState } from '../../../world/sbd';
+import type { World } from '../../../world/world';
+import type { Services } from '../../kit/family';
+import { isReadable, readDisk, slotOf, writeSlot } from './disk';
+import { clusterHealth, type Health, pacemakerHealth } from './health';
+import { type SbdSettings, sbdSettings } from './settings';
+
+declare module '../../kernel/events' {
+  interface EventMap {
+    /** sbd hears its watchers and feeds the watchdog. */
+    'sbd.loop': { machine: string };
+    /** Nobody has fed the watchdog for too long. */
+    'sbd.expired': { machine: string };
+  }
+}
+
+const UNIT = 'sbd.service';
+const LOOP_MS = 1000;
+/** A watcher that has said nothing for so long doesn't count any more: the time for a disk's answer, and a loop. */
+const PATIENCE_MS = 4000;
+
+type Watched = Machine & { sbd: SbdState };
+
+function say(world: World, machine: Machine, priority: 0 | 3 | 4 | 5, text: string): void {
+  const word = { 0: 'emerg', 3: 'error', 4: 'warning', 5: 'notice' }[priority];
+  const pid = machine.sbd?.pid ?? 0;
+  logTo(world, machine, { identifier: 'sbd', unit: UNIT, pid, priority, message: `${word.padStart(8)}: ${text}` });
+}
+
+const later = (world: World, machine: string, type: 'sbd.loop' | 'sbd.expired', delay: number) =>
+  schedule(world, delay, type, { machine }, { machine, key: `sbd:${machine}` });
+
+/** A fencing message that a former life of this machine got, where that forbids to start. */
+function findMessage(world: World, machine: Machine, { disks, node }: SbdSettings): boolean {
+  return disks.some((device) => {
+    const disk = readDisk(world, machine, device);
+    const message = disk && slotOf(disk, node)?.message;
+    return message !== undefined && ['reset', 'off', 'crashdump'].includes(message);
+  });
+}
+
+const sbd: ServiceBehaviour = {
+  start(world, machine, pid) {
+    const settings = sbdSettings(machine);
+    const { disks, node, watchdog, watchdogMs, delay, timeoutAction } = settings;
+    const fail = (text: string) => {
+      say(world, machine, 3, text);
+      return { kind: 'failed', status: 1, after: 20 } as const;
+    };
+    if (lookup(machine, watchdog)?.kind !== 'character')
+      return fail(`watchdog_init: Cannot open watchdog device '${watchdog}': No such file or directory (2)`);
+    const headers = disks.map((device) => readDisk(world, machine, device));
+    if (headers.some((header) => header === undefined))
+      return fail('open_any_device: No devices were available at start-up within 120 seconds.');
+    if (settings.cleanOnly && findMessage(world, machine, settings))
+      return fail('servant_md: Found fencing message - aborting start-up. Manual intervention required!');
+    for (const device of disks) writeSlot(world, machine, device, node);
+    const timeouts = headers[0]?.timeouts;
+    machine.sbd = {
+      pid,
+      startedAt: world.now,
+      node,
+      disks: [...disks],
+      watchdogMs: timeouts ? 1000 * timeouts.watchdog : watchdogMs,
+      timeoutAction,
+      troubled: {},
+    };
+    say(world, machine, 5, `watchdog_init: Using watchdog device '${watchdog}'`);
+    for (const device of disks) say(world, machine, 5, `servant_md: Monitoring slot of ${node} on disk ${device}`);
+    later(world, machine.name, 'sbd.loop', LOOP_MS);
+    const wait = delay === 'message' ? (timeouts ? 1000 * timeouts.msgwait : 2 * watchdogMs) : delay;
+    return { kind: 'starting', readyAfter: 100 + wait };
+  },
+  stop: () => 50,
+  ended(world, machine, how) {
+    const { sbd: state } = machine;
+    if (!state) return;
+    cancelEvent(world, `sbd:${machine.name}`);
+    // Killed, it hasn't told the watchdog that it goes.
+    if (how.kind === 'signal') later(world, machine.name, 'sbd.expired', state.watchdogMs);
+    else {
+      for (const device of state.disks) {
+        writeSlot(world, machine, device, state.node);
+      }
+    }
+    delete machine.sbd;
+  },
+  command: () => 'sbd: inquisitor',
+  children: (machine) => [
+    'sbd: watcher: Pacemaker',
+    'sbd: watcher: Cluster',
+    ...sbdSettings(machine).disks.map((device) => `sbd: watcher: ${device}`),
+  ],
+};
+
+function act(world: World, machine: Watched, action: string): void {
+  const { name } = machine;
+  if (action === 'off') powerOff(world, name);
+  else if (action === 'crashdump') crash(world, name);
+  else reset(world, name);
+}
+
+/** Does what a message in the machine's slot asks for. False: the daemon, or the machine, is no more. */
+function readSlots(world: World, machine: Watched): boolean {
+  for (const device of machine.sbd.disks) {
+    const disk = readDisk(world, machine, device);
+    const found = disk && slotOf(disk, machine.sbd.node);
+    if (!disk || !found || found.message === 'clear') continue;
+    const { message, from } = found;
+    say(world, machine, 4, `servant_md: Received command ${message} from ${from} on disk ${device}`);
+    if (message === 'test' || message === 'exit') {
+      writeSlot(world, machine, device, machine.sbd.node);
+      if (message === 'test') continue;
+      serviceExited(world, machine.name, UNIT, { kind: 'exited', status: 0 });
+      return false;
+    }
+    act(world, machine, message === 'reset' ? 'reboot' : message);
+    return false;
+  }
+  return true;
+}
+
+/** Notes what a watcher says, and gives whether it still counts as content. */
+function hear(world: World, machine: Watched, watcher: string, health: Health): boolean {
+  const { troubled } = machine.sbd;
+  const since = troubled[watcher];
+  if (health === 'healthy') {
+    if (since === undefined) return true;
+    if (world.now - since >= PATIENCE_MS)
+      say(world, machine, 5, `inquisitor_child: Servant ${watcher} is healthy (age: 0)`);
+    delete troubled[watcher];
+    return true;
+  }
+  if (since === undefined) {
+    if (health === 'unhealthy') say(world, machine, 4, `inquisitor_child: ${watcher} health check: UNHEALTHY`);
+    troubled[watcher] = health === 'unhealthy' ? world.now - PATIENCE_MS : world.now;
+    return health !== 'unhealthy';
+  }
+  const age = world.now - since;
+  if (age >= PATIENCE_MS && age < PATIENCE_MS + LOOP_MS && health === 'silent')
+    say(world, machine, 4, `inquisitor_child: Servant ${watcher} is outdated (age: ${Math.round(age / 1000)})`);
+  return age < PATIENCE_MS;
+}
+
+function loop(world: World, name: string): void {
+  const machine = world.machines[name];
+  if (!machine?.sbd || (machine.power !== 'running' && machine.power !== 'stopping')) return;
+  const watched = machine as Watched;
+  if (!readSlots(world, watched)) return;
+  const { disks } = watched.sbd;
+  const readable = disks.filter((device) =>
+    hear(world, watched, device, isReadable(world, machine, device) ? 'healthy' : 'silent'),
+  );
+  const pacemaker = hear(world, watched, 'pcmk', pacemakerHealth(world, watched));
+  const cluster = hear(world, watched, 'cluster', clusterHealth(machine));
+  const fed = readable.length * 2 > disks.length || (pacemaker && cluster);
+  if (fed) delete watched.sbd.starvingSince;
+  else watched.sbd.starvingSince ??= world.now - LOOP_MS;
+  const starved = world.now - (watched.sbd.starvingSince ?? world.now);
+  if (starved >= watched.sbd.watchdogMs) {
+    say(world, watched, 0, `do_exit: Rebooting system: ${watched.sbd.timeoutAction}`);
+    act(world, watched, watched.sbd.timeoutAction);
+    return;
+  }
+  if (starved >= 3000 && starved < 3000 + LOOP_MS)
+    say(
+      world,
+      watched,
+      4,
+      `inquisitor_child: Latency: No liveness for 4s exceeds watchdog warning timeout of 3s (healthy servants: ${readable.length})`,
+    );
+  later(world, name, 'sbd.loop', LOOP_MS);
+}
+
+export const services: Services = {
+  units: { [UNIT]: sbd },
+  handlers: {
+    'sbd.loop': (world, { machine }) => loop(world, machine),
+    'sbd.expired': (world, { machine }) => reset(world, machine),
+  },
+};

@@ -1,0 +1,6 @@
+import type { Manifest } from '../../kit/family';
+
+export const manifest: Manifest = {
+  packages: () => import('./packages'),
+  programs: { bc: { load: async () => (await import('./bc')).bc } },
+};

@@ -1,0 +1,137 @@
+import { FileError } from '../../../machine/files';
+import type { Process, Program } from '../../../shell/process';
+import { absolute, openOperand } from '../../system/coreutils/common';
+import { isUnfinished } from './lexer';
+import { VERSION } from './modules';
+import { parsePython } from './parse';
+import { serveFiles } from './server';
+import { Session } from './session';
+import { jsonTool } from './tool';
+
+const USAGE = (name: string) => `usage: ${name} [option] ... [-c cmd | -m mod | file | -] [arg] ...
+Options and arguments (and corresponding environment variables):
+-c cmd : program passed in as string (terminates option list)
+-h     : print this help message and exit (also --help)
+-i     : inspect interactively after running script
+-m mod : run library module as a script (terminates option list)
+-u     : force the stdout and stderr streams to be unbuffered
+-V     : print the Python version number and exit (also --version)
+file   : program read from script file
+-      : program read from stdin (default; interactive mode if a tty)
+arg ...: arguments passed to program in sys.argv[1:]
+`;
+
+/** Modules that are run by `-m`. */
+const TOOLS: Readonly<Record<string, (process: Process, argv: readonly string[]) => Promise<number>>> = {
+  'http.server': serveFiles,
+  'json.tool': jsonTool,
+};
+
+/** python3: the language's commonly used part, and what of its library scripts of administrators need. */
+export const python3: Program = async (process) => {
+  const [name = 'python3', ...words] = process.argv;
+  while (/^-[bBdEIOqsSuvxX]+$/.test(words[0] ?? '')) if (words.shift()?.endsWith('X')) words.shift();
+  const [option = '', ...rest] = words;
+  if (/^(-V|--version|-VV)$/.test(option)) {
+    await process.stdout.write(`Python ${VERSION}\n`);
+    return 0;
+  }
+  if (option === '-h' || option === '--help') {
+    await process.stdout.write(USAGE(name));
+    return 0;
+  }
+  if (option.startsWith('-c')) {
+    const [source, ...args] = option === '-c' ? rest : [option.slice(2), ...rest];
+    if (source === undefined) return wrong(process, name, 'Argument expected for the -c option');
+    return new Session(process, ['-c', ...args], '<string>', process.cwd).run(source);
+  }
+  if (option.startsWith('-m')) {
+    const [module, ...args] = option === '-m' ? rest : [option.slice(2), ...rest];
+    if (module === undefined) return wrong(process, name, 'Argument expected for the -m option');
+    return runModule(process, module, args);
+  }
+  if (option.startsWith('-') && option !== '-') return wrong(process, name, `unknown option ${option}`);
+  if ((option === '' || option === '-') && process.stdin.isTerminal) return prompt(process);
+  if (option === '' || option === '-') {
+    const source = await process.stdin.readAll();
+    return new Session(process, [option, ...rest], '<stdin>', process.cwd).run(source);
+  }
+  let source: string;
+  try {
+    source = await (await openOperand(process, option)).readAll();
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    const number = { ENOENT: 2, EACCES: 13, EISDIR: 21 }[error.code as string] ?? 5;
+    const text =
+      error.code === 'EISDIR'
+        ? `can't find '__main__' module in '${option}'`
+        : `can't open file '${absolute(process, option)}': [Errno ${number}] ${error.text}`;
+    await process.stderr.write(`${name}: ${text}\n`);
+    return error.code === 'EISDIR' ? 1 : 2;
+  }
+  const path = absolute(process, option);
+  return new Session(process, [option, ...rest], path, path.replace(/\/[^/]*$/, '')).run(source);
+};
+
+async function wrong(process: Process, name: string, message: string): Promise<number> {
+  await process.stderr.write(
+    `${message}\nusage: ${name} [option] ... [-c cmd | -m mod | file | -] [arg] ...\nTry \`python -h' for more information.\n`,
+  );
+  return 2;
+}
+
+async function runModule(process: Process, module: string, args: readonly string[]): Promise<number> {
+  const tool = TOOLS[module];
+  if (tool) return tool(process, [module, ...args]);
+  const path = absolute(process, `${module.replaceAll('.', '/')}.py`);
+  try {
+    const source = await (await openOperand(process, path)).readAll();
+    return await new Session(process, [path, ...args], path, process.cwd).run(source);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    await process.stderr.write(`/usr/bin/python3: No module named ${module}\n`);
+    return 1;
+  }
+}
+
+/** The prompt `>>>`. */
+async function prompt(process: Process): Promise<number> {
+  const session = new Session(process, [''], '<stdin>', process.cwd);
+  const { python, main } = session;
+  await process.stdout.write(
+    `Python ${VERSION} (main, Dec  8 2022, 00:00:00) \n[GCC 11.3.1 20221121 (Red Hat 11.3.1-4)] on linux\nType "help", "copyright", "credits" or "license" for more information.\n`,
+  );
+  let text = '';
+  for (;;) {
+    await process.stdout.write(text === '' ? '>>> ' : '... ');
+    const line = await process.stdin.readLine();
+    if (line === null) {
+      await process.stdout.write('\n');
+      return 0;
+    }
+    text += `${line}\n`;
+    if (text.trim() === '') {
+      text = '';
+      continue;
+    }
+    // A block goes on until an empty line.
+    const isBlock = /:\s*(#.*)?\n/.test(text.split(/(?<=\n)/)[0] ?? '') || text.startsWith('@');
+    if ((isBlock && line.trim() !== '') || isUnfinished(text)) continue;
+    const source = text;
+    text = '';
+    const status = await session.guard(async () => {
+      const block = parsePython(source);
+      const [only] = block;
+      if (block.length !== 1 || only?.kind !== 'expression') {
+        await python.run(block, main);
+        return;
+      }
+      main.line = 1;
+      const value = await python.evaluate(only.value, main);
+      if (value === null) return;
+      main.names.set('_', value);
+      await process.stdout.write(`${await python.repr(value)}\n`);
+    }, source);
+    if (session.hasLeft) return status;
+  }
+}

@@ -1,0 +1,66 @@
+import { writeFile } from '../../../machine/files';
+import type { Process } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { absolute, changing, openText } from '../../system/coreutils/common';
+import { exceptionClass } from './classes';
+import { jsonText, parseJson } from './json';
+import { Session } from './session';
+import { Raised } from './values';
+
+const HELP = `usage: python -m json.tool [-h] [--sort-keys] [--no-ensure-ascii]
+                           [--json-lines] [--indent INDENT | --tab |
+                           --no-indent | --compact]
+                           [infile] [outfile]
+
+A simple command line interface for json module to validate and pretty-print
+JSON objects.
+`;
+
+/** `python3 -m json.tool`: JSON, indented. */
+export async function jsonTool(process: Process, argv: readonly string[]): Promise<number> {
+  const call = {
+    name: 'python -m json.tool',
+    options: optionList(
+      '-h, --help',
+      '--sort-keys',
+      '--no-ensure-ascii',
+      '--json-lines',
+      '--indent=INDENT',
+      '--tab',
+      '--no-indent',
+      '--compact',
+    ),
+    status: 2,
+    answers: { help: HELP },
+  };
+  const given = await readCall(process, call, argv);
+  if (typeof given === 'number') return given;
+  const [from = '-', to] = given.operands;
+  const text = await openText(process, from);
+  if (text === undefined) return 2;
+  const { python } = new Session(process, [], '<string>', process.cwd);
+  const isFlat = given.has('no-indent') || given.has('compact');
+  const indent = given.has('tab') ? '\t' : ' '.repeat(Number(given.value('indent') ?? 4));
+  const style = {
+    indent: isFlat ? null : indent,
+    sortKeys: given.has('sort-keys'),
+    isAscii: !given.has('no-ensure-ascii'),
+    comma: given.has('compact') || !isFlat ? ',' : ', ',
+    colon: given.has('compact') ? ':' : ': ',
+    otherwise: null,
+  };
+  const parts = given.has('json-lines') ? text.split('\n').filter((line) => line.trim() !== '') : [text];
+  let out = '';
+  try {
+    for (const part of parts)
+      out += `${await jsonText(python, parseJson(part, exceptionClass('ValueError')), style)}\n`;
+  } catch (error) {
+    if (!(error instanceof Raised)) throw error;
+    await process.stderr.write(`${await python.text(error.value)}\n`);
+    return 1;
+  }
+  if (to === undefined || to === '-') await process.stdout.write(out);
+  else process.transact((_, machine) => writeFile(machine, absolute(process, to), out, changing(process)));
+  return 0;
+}

@@ -1,9 +1,0 @@
-import { scripted } from '../../agents/scripted';
-import type { Services } from '../../kit/family';
-
-export const services: Services = {
-  agents: {
-    'ocf:heartbeat:LVM-activate': scripted(() => import('./lvm-activate')),
-    'ocf:heartbeat:lvmlockd': scripted(() => import('./lvmlockd')),
-  },
-};

@@ -1,0 +1,65 @@
+import { logTo } from '../../../machine/log';
+import type { ServiceBehaviour } from '../../../machine/service';
+import { bindInterface } from '../../../network/firewall';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { profilesOf, settingOf } from '../network/manager/profile';
+import { configurationProblem, loadState, stockState } from './permanent';
+
+/** Python, D-Bus and the first set of rules. */
+const START_MS = 900;
+const STOP_MS = 350;
+
+/** Puts the devices of NetworkManager's active connections into their zones. */
+export function bindManaged(machine: Machine): void {
+  const profiles = profilesOf(machine);
+  for (const nic of machine.network.nics) {
+    const uuid = machine.network.activeConnections[nic.name];
+    if (uuid === undefined) continue;
+    const profile = profiles.find((candidate) => candidate.uuid === uuid);
+    bindInterface(machine, nic.name, (profile && settingOf(profile, 'connection', 'zone')) ?? null);
+  }
+}
+
+/** Reads the permanent configuration again; what was only in memory is gone. */
+export function reloadFirewall(machine: Machine): void {
+  machine.network.firewall = loadState(machine);
+  // Debian's build asks NetworkManager nothing: there the interfaces fall to the default zone unnamed.
+  if (machine.distribution !== 'debian-12') bindManaged(machine);
+}
+
+function complain(world: World, machine: Machine, message: string): void {
+  logTo(world, machine, {
+    unit: 'firewalld.service',
+    identifier: 'firewalld',
+    message: `ERROR: ${message}`,
+    priority: 3,
+  });
+}
+
+/** firewalld: from its start on it filters by zones, before that (and after) nothing is filtered. */
+export const firewalld: ServiceBehaviour = {
+  start(world, machine) {
+    const problem = configurationProblem(machine);
+    if (problem) {
+      complain(world, machine, problem.message);
+      complain(world, machine, 'Failed to load user configuration. Falling back to full stock configuration.');
+    }
+    machine.network.firewall = problem ? stockState(machine) : loadState(machine);
+    bindManaged(machine);
+    return { kind: 'starting', readyAfter: START_MS };
+  },
+  command: (machine) =>
+    `/usr/bin/python3${machine.distribution === 'debian-12' ? '' : ' -s'} /usr/sbin/firewalld --nofork --nopid`,
+  stop() {
+    return STOP_MS;
+  },
+  ended(_world, machine) {
+    machine.network.firewall = null;
+  },
+  reload(world, machine) {
+    const problem = configurationProblem(machine);
+    if (problem) complain(world, machine, problem.message);
+    else reloadFirewall(machine);
+  },
+};

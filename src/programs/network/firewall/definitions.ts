@@ -1,0 +1,85 @@
+import { look, removeFile } from '../../../machine/files';
+import { findService } from '../../../network/firewall';
+import { emptyService } from '../../../network/firewall-services';
+import { emptyZone } from '../../../network/firewall-zones';
+import type { Process } from '../../../shell/process';
+import type { Given } from '../../kit/options';
+import { MODIFIERS, needsPermanent, report, success, USAGE } from './answers';
+import { FirewallError, UsageFailure } from './errors';
+import { CONFIG_DIRECTORY, ownServices, permanentZones, structuredCopy, writeService, writeZone } from './permanent';
+
+export async function create(process: Process, args: Given, option: string, name: string): Promise<number> {
+  needsPermanent(args);
+  if (!/^[A-Za-z0-9_-]+$/.test(name)) throw new FirewallError('INVALID_NAME', name);
+  const { machine } = process;
+  if (option === 'new-zone') {
+    if (permanentZones(machine)[name]) throw new FirewallError('NAME_CONFLICT', `new_zone(): '${name}'`);
+    if (name.length > 17)
+      throw new FirewallError('INVALID_NAME', `Zone of '${name}' has ${name.length} chars, max is 17`);
+    process.transact((world, draft) =>
+      writeZone(world, draft, name, { zone: emptyZone(), short: '', description: '' }),
+    );
+  } else {
+    const taken = ownServices(machine)[name] ?? findService(null, name);
+    if (taken) throw new FirewallError('NAME_CONFLICT', `new_service(): '${name}'`);
+    process.transact((world, draft) => writeService(world, draft, name, emptyService()));
+  }
+  return success(process, args);
+}
+
+/** `--delete-zone=…`, `--path-service=…`: what is about the file of a zone, a service or a policy. */
+export async function fileOption(process: Process, args: Given, option: string, name: string): Promise<number> {
+  needsPermanent(args);
+  const [verb, kind = ''] = option.split('-');
+  const own = `${CONFIG_DIRECTORY}/${kind === 'policy' ? 'policies' : `${kind}s`}/${name}.xml`;
+  const packaged = own.replace(CONFIG_DIRECTORY, '/usr/lib/firewalld');
+  const { machine } = process;
+  const isOwn = look(machine, own) !== undefined;
+  const code = { zone: 'INVALID_ZONE', service: 'INVALID_SERVICE', policy: 'INVALID_POLICY' } as const;
+  const builtin = { zone: 'BUILTIN_ZONE', service: 'BUILTIN_SERVICE', policy: 'INVALID_POLICY' } as const;
+  const isPackaged = look(machine, packaged) !== undefined;
+  if (!isOwn && !isPackaged) throw new FirewallError(code[kind as keyof typeof code], name);
+  if (verb === 'path') {
+    await process.stdout.write(`${isOwn ? own : packaged}\n`);
+    return 0;
+  }
+  if (isPackaged) throw new FirewallError(builtin[kind as keyof typeof builtin], `'${name}' is built-in ${kind}`);
+  process.transact((world, draft) => removeFile(draft, own, { time: world.epoch + world.now }));
+  return success(process, args);
+}
+
+/** `--permanent --service=NAME --add-port=…`: the definition of a service. */
+export async function serviceOptions(process: Process, args: Given): Promise<number> {
+  needsPermanent(args);
+  const name = args.value('service') ?? '';
+  const own = ownServices(process.machine)[name];
+  const packaged = findService(null, name);
+  const service = structuredCopy(own ?? packaged);
+  if (!service) throw new FirewallError('INVALID_SERVICE', name);
+  const warnings: FirewallError[] = [];
+  const errors: FirewallError[] = [];
+  let changes = 0;
+  if (args.has('get-ports')) {
+    await process.stdout.write(`${service.ports.join(' ')}\n`);
+    return 0;
+  }
+  for (const option of args.given) {
+    if (MODIFIERS.has(option.key)) continue;
+    const given = option.value ?? '';
+    if (option.key === 'add-port') {
+      if (service.ports.includes(given)) warnings.push(new FirewallError('ALREADY_ENABLED', given.replace('/', ':')));
+      else {
+        service.ports.push(given);
+        changes++;
+      }
+    } else if (option.key === 'remove-port') {
+      if (!service.ports.includes(given)) warnings.push(new FirewallError('NOT_ENABLED', given.replace('/', ':')));
+      else {
+        service.ports = service.ports.filter((port) => port !== given);
+        changes++;
+      }
+    } else throw new UsageFailure(`${USAGE}Option --${option.key} can't be used here.`);
+  }
+  if (changes > 0) process.transact((world, machine) => writeService(world, machine, name, service));
+  return report(process, args, changes, warnings, errors);
+}

@@ -1,0 +1,531 @@
+import { bindInterface, findService, unbindInterface } from '../../../network/firewall';
+import type { ZoneFile } from '../../../network/firewall-files';
+import { emptyZone } from '../../../network/firewall-zones';
+import type { Process, Program } from '../../../shell/process';
+import type { Machine } from '../../../world/machine';
+import type { FirewallZone } from '../../../world/network';
+import type { World } from '../../../world/world';
+import { argparse } from '../../kit/dialects';
+import type { Given } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { MODIFIERS, needsPermanent, printError, report, success, USAGE } from './answers';
+import {
+  addTo,
+  ICMP_TYPES,
+  isIn,
+  kept,
+  LIST_WORDS,
+  listOfWord,
+  removeFrom,
+  setFlag,
+  type Target,
+  ZONE_FLAGS,
+} from './change';
+import { reloadFirewall } from './daemon';
+import { create, fileOption, serviceOptions } from './definitions';
+import { codes, FirewallError, UsageFailure } from './errors';
+import { compare, describeService, describeZone, serviceNames } from './listing';
+import { OPTIONS } from './options';
+import {
+  configurationProblem,
+  ownServices,
+  permanentDefaultZone,
+  permanentZones,
+  structuredCopy,
+  writeDefaultZone,
+  writeZone,
+} from './permanent';
+import { describePolicy, newPolicy, policiesOf, policyOptions } from './policies';
+import { setOptions } from './sets';
+import { expireLater, timeoutOf } from './timeouts';
+
+/** Python and the bus. */
+const STARTUP_MS = 180;
+
+const HELP = `
+Usage: firewall-cmd [OPTIONS...]
+
+General Options
+  -h, --help           this text
+  -V, --version        version of firewalld
+  -q, --quiet          no status messages
+
+Status Options
+  --state              whether firewalld runs
+  --reload             read the permanent configuration again; what is only in memory is lost
+  --complete-reload    the same, and established connections are cut too
+  --runtime-to-permanent
+                       write what is in memory to the permanent configuration
+
+Zone Options
+  --get-default-zone   --set-default-zone=<zone>   --get-active-zones   --get-zones [--permanent]
+  --list-all-zones [--permanent]   --info-zone=<zone> [--permanent]   --get-services [--permanent]
+  --new-zone=<zone> --permanent    --get-zone-of-interface=<interface>
+
+Options to Adapt and Query Zones (with [--permanent] [--zone=<zone>])
+  --list-all  --list-services  --list-ports  --list-rich-rules  --list-interfaces  --list-sources
+  --add-service=<service> [--timeout=<timeval>]   --remove-service=<service>   --query-service=<service>
+  --add-port=<portid>[-<portid>]/<protocol>       --remove-port=...            --query-port=...
+  --add-source=<source>                           --remove-source=...          --query-source=...
+  --add-interface=<interface>                     --remove-interface=...       --change-interface=...
+  --add-rich-rule='<rule>'                        --remove-rich-rule=...       --query-rich-rule=...
+  --add-masquerade  --remove-masquerade  --query-masquerade
+
+Options to Ask for Services
+  --info-service=<service>   --new-service=<service> --permanent
+  --service=<service> --permanent --add-port=<port>/<protocol>
+
+`;
+
+/** firewall-cmd: the command line of firewalld. */
+export const firewallCmd: Program = async (process) => {
+  const args = await readCall(process, { options: OPTIONS, dialect: argparse, order: 'none', usage: USAGE });
+  if (typeof args === 'number') return args;
+  await process.sleep(STARTUP_MS);
+  try {
+    return await run(process, args);
+  } catch (error) {
+    if (error instanceof UsageFailure) {
+      await process.stderr.write(`${error.message}\n`);
+      return 2;
+    }
+    if (!(error instanceof FirewallError)) throw error;
+    if (!error.isWarning) {
+      await printError(process, `Error: ${error.message}`);
+      return codes[error.code];
+    }
+    await process.stderr.write(`Warning: ${error.message}\n`);
+    return success(process, args);
+  }
+};
+
+async function run(process: Process, args: Given): Promise<number> {
+  const { machine } = process;
+  const state = machine.network.firewall;
+  if (args.has('help')) {
+    await process.stdout.write(HELP);
+    return 0;
+  }
+  if (args.has('version')) {
+    if (!state) return notRunning(process);
+    const version = machine.packages.firewalld?.version.replace(/-.*/, '') ?? '1.2.1';
+    await process.stdout.write(`${version}\n`);
+    return 0;
+  }
+  if (args.has('state')) {
+    if (args.has('permanent')) throw new UsageFailure(`${USAGE}Can't use stand-alone options with other options.`);
+    if (state?.failed) {
+      await printError(process, 'failed');
+      return codes.RUNNING_BUT_FAILED;
+    }
+    if (state) await process.stdout.write('running\n');
+    else await printError(process, 'not running');
+    return state ? 0 : codes.NOT_RUNNING;
+  }
+  const actions = args.given.filter(({ key }) => !MODIFIERS.has(key));
+  if (actions.length === 0) {
+    if (!state) return notRunning(process);
+    await process.stderr.write(`State: running\n\nNo options specified\n${USAGE}`);
+    return 2;
+  }
+  if (!state) return notRunning(process);
+  if (process.credentials.uid !== 0 && actions.some(({ key }) => !/^(get|list|info|query|path)-/.test(key))) {
+    await printError(
+      process,
+      'Authorization failed.\n    Make sure polkit agent is running or run the application as superuser.',
+    );
+    return codes.NOT_AUTHORIZED;
+  }
+  return (await general(process, args)) ?? zoneOptions(process, args);
+}
+
+async function notRunning(process: Process): Promise<number> {
+  await printError(process, 'FirewallD is not running');
+  return codes.NOT_RUNNING;
+}
+
+/** Files that can't be read stop a reload: what is in force stays. */
+function refuseBroken(machine: Machine): void {
+  const problem = configurationProblem(machine);
+  if (problem) throw problem;
+}
+
+/** Options that aren't about one zone. Null: none of them was given. */
+async function general(process: Process, args: Given): Promise<number | null> {
+  const permanent = args.has('permanent');
+  const { machine } = process;
+  const print = async (text: string) => {
+    await process.stdout.write(`${text}\n`);
+    return 0;
+  };
+  const state = machine.network.firewall;
+  if (!state) return notRunning(process);
+  const zones = permanent ? mapZones(permanentZones(machine)) : state.zones;
+  const names = Object.keys(zones).sort(compare);
+  const first = args.given.find(({ key }) => !MODIFIERS.has(key));
+  switch (first?.key) {
+    case 'reload':
+    case 'complete-reload':
+      refuseBroken(machine);
+      process.transact((_world, draft) => reloadFirewall(draft));
+      await process.sleep(400);
+      return success(process, args);
+    case 'runtime-to-permanent':
+      process.transact(runtimeToPermanent);
+      return success(process, args);
+    case 'check-config':
+      refuseBroken(machine);
+      return success(process, args);
+    case 'panic-on':
+    case 'panic-off': {
+      const panic = first.key === 'panic-on';
+      if (panic === (state.panic ?? false)) {
+        throw panic
+          ? new FirewallError('ALREADY_ENABLED', 'panic mode already enabled')
+          : new FirewallError('NOT_ENABLED', 'panic mode is not enabled');
+      }
+      process.transact((_world, draft) => {
+        if (draft.network.firewall) draft.network.firewall.panic = panic;
+      });
+      return success(process, args);
+    }
+    case 'query-panic':
+      await process.stdout.write(state.panic ? 'yes\n' : 'no\n');
+      return state.panic ? 0 : 1;
+    case 'get-default-zone':
+      return print(state.defaultZone);
+    case 'set-default-zone':
+      return setDefaultZone(process, args, first.value ?? '');
+    case 'get-zones':
+      return print(names.join(' '));
+    case 'get-services':
+      return print(serviceNames(permanent ? ownServices(machine) : (state.services ?? {})).join(' '));
+    case 'get-icmptypes':
+      return print(ICMP_TYPES.join(' '));
+    case 'get-log-denied':
+      return print(state.logDenied ?? 'off');
+    case 'set-log-denied': {
+      const value = first.value ?? '';
+      if (!['all', 'unicast', 'broadcast', 'multicast', 'off'].includes(value)) {
+        throw new FirewallError(
+          'INVALID_VALUE',
+          `'${value}', choose from 'all','unicast','broadcast','multicast','off'`,
+        );
+      }
+      if (value === (state.logDenied ?? 'off')) throw new FirewallError('ALREADY_SET', value);
+      process.transact((_world, draft) => {
+        if (draft.network.firewall) draft.network.firewall.logDenied = value;
+      });
+      return success(process, args);
+    }
+    case 'query-lockdown':
+      await process.stdout.write('no\n');
+      return 1;
+    case 'get-policies':
+      return print(Object.keys(policiesOf(machine, permanent)).sort(compare).join(' '));
+    case 'get-active-policies': {
+      const active = Object.entries(state.policies ?? {}).filter(
+        ([, { ingressZones, egressZones }]) => ingressZones.length > 0 && egressZones.length > 0,
+      );
+      const lines = active.map(
+        ([name, { ingressZones, egressZones }]) =>
+          `${name}\n  ingress-zones: ${ingressZones.join(' ')}\n  egress-zones: ${egressZones.join(' ')}\n`,
+      );
+      await process.stdout.write(lines.join(''));
+      return 0;
+    }
+    case 'list-all-policies': {
+      const policies = Object.entries(policiesOf(machine, permanent)).sort(([a], [b]) => compare(a, b));
+      await process.stdout.write(policies.map(([name, policy]) => `${describePolicy(name, policy)}\n`).join(''));
+      return 0;
+    }
+    case 'info-policy': {
+      const policy = policiesOf(machine, permanent)[first.value ?? ''];
+      if (!policy) throw new FirewallError('INVALID_POLICY', first.value ?? '');
+      await process.stdout.write(describePolicy(first.value ?? '', policy));
+      return 0;
+    }
+    case 'info-icmptype': {
+      const name = first.value ?? '';
+      if (!ICMP_TYPES.includes(name)) throw new FirewallError('INVALID_ICMPTYPE', name);
+      return print(`${name}\n  destination: ipv4 ipv6`);
+    }
+    case 'get-active-zones': {
+      let text = '';
+      for (const name of names) {
+        const zone = zones[name];
+        if (!zone || (zone.interfaces.length === 0 && zone.sources.length === 0)) continue;
+        text += `${name}\n`;
+        if (zone.interfaces.length > 0) text += `  interfaces: ${zone.interfaces.join(' ')}\n`;
+        if (zone.sources.length > 0) text += `  sources: ${zone.sources.join(' ')}\n`;
+      }
+      await process.stdout.write(text);
+      return 0;
+    }
+    case 'list-all-zones':
+      await process.stdout.write(names.map((name) => zoneText(machine, name, zones, permanent)).join('\n'));
+      return 0;
+    case 'info-zone': {
+      const name = first.value ?? '';
+      if (!zones[name]) throw new FirewallError('INVALID_ZONE', name);
+      await process.stdout.write(zoneText(machine, name, zones, permanent));
+      return 0;
+    }
+    case 'info-service': {
+      const name = first.value ?? '';
+      const own = permanent ? ownServices(machine)[name] : undefined;
+      const service = own ?? findService(permanent ? null : state, name);
+      if (!service) throw new FirewallError('INVALID_SERVICE', name);
+      await process.stdout.write(describeService(name, service));
+      return 0;
+    }
+    case 'get-zone-of-interface': {
+      const zone = names.find((name) => zones[name]?.interfaces.includes(first.value ?? ''));
+      if (zone !== undefined) return print(zone);
+      await printError(process, 'no zone');
+      return 2;
+    }
+    case 'get-zone-of-source': {
+      const zone = names.find((name) => zones[name]?.sources.includes(first.value ?? ''));
+      if (zone !== undefined) return print(zone);
+      await printError(process, 'no zone');
+      return 2;
+    }
+    case 'new-zone':
+    case 'new-service':
+      return create(process, args, first.key, first.value ?? '');
+    case 'new-policy':
+      needsPermanent(args);
+      newPolicy(process, first.value ?? '');
+      return success(process, args);
+    case 'delete-zone':
+    case 'delete-service':
+    case 'delete-policy':
+    case 'path-zone':
+    case 'path-service':
+      return fileOption(process, args, first.key, first.value ?? '');
+    default: {
+      const done = setOptions(process, args, USAGE);
+      if (done === null) return null;
+      if (done.text === undefined) return success(process, args);
+      await process.stdout.write(done.text);
+      return done.status ?? 0;
+    }
+  }
+}
+
+function mapZones(files: Record<string, ZoneFile>): Record<string, FirewallZone> {
+  return Object.fromEntries(Object.entries(files).map(([name, file]) => [name, file.zone]));
+}
+
+function zoneText(machine: Machine, name: string, zones: Record<string, FirewallZone>, permanent: boolean): string {
+  const zone = zones[name] ?? emptyZone();
+  const running = permanent ? machine.network.firewall?.zones[name] : zone;
+  const active = running !== undefined && (running.interfaces.length > 0 || running.sources.length > 0);
+  return describeZone(name, zone, active);
+}
+
+async function setDefaultZone(process: Process, args: Given, name: string): Promise<number> {
+  const state = process.machine.network.firewall;
+  if (!state?.zones[name]) throw new FirewallError('INVALID_ZONE', name);
+  if (state.defaultZone === name) {
+    await process.stderr.write(`Warning: ZONE_ALREADY_SET: ${name}\n`);
+    return success(process, args);
+  }
+  process.transact((world, machine) => {
+    const draft = machine.network.firewall;
+    if (!draft) return;
+    const moved = [...(draft.zones[draft.defaultZone]?.interfaces ?? [])];
+    draft.defaultZone = name;
+    for (const device of moved) bindInterface(machine, device, name);
+    writeDefaultZone(world, machine, name);
+  });
+  return success(process, args);
+}
+
+/** Writes every zone whose rules in memory differ from its file. Interfaces that NetworkManager holds stay out. */
+function runtimeToPermanent(world: World, machine: Machine): void {
+  const state = machine.network.firewall;
+  if (!state) return;
+  const files = permanentZones(machine);
+  for (const name of Object.keys(state.zones)) {
+    const running = state.zones[name];
+    const file = files[name] ?? { zone: emptyZone(), short: '', description: '' };
+    if (!running) continue;
+    const managed = Object.keys(machine.network.activeConnections);
+    const zone = structuredCopy(running);
+    zone.interfaces = zone.interfaces.filter((device) => !managed.includes(device));
+    if (JSON.stringify(sortedZone(zone)) === JSON.stringify(sortedZone(file.zone))) continue;
+    writeZone(world, machine, name, { ...file, zone });
+  }
+}
+
+function sortedZone(zone: FirewallZone): unknown {
+  const sorted = (list: readonly string[] | undefined) => [...(list ?? [])].sort(compare);
+  return [
+    zone.target,
+    sorted(zone.interfaces),
+    sorted(zone.sources),
+    sorted(zone.services),
+    sorted(zone.ports),
+    sorted(zone.richRules),
+    zone.masquerade,
+    zone.forward ?? false,
+    sorted(zone.protocols),
+    sorted(zone.sourcePorts),
+    sorted(zone.forwardPorts),
+    sorted(zone.icmpBlocks),
+    zone.icmpBlockInversion ?? false,
+  ];
+}
+
+/** Options that adapt or query a zone. */
+async function zoneOptions(process: Process, args: Given): Promise<number> {
+  const permanent = args.has('permanent');
+  if (args.has('service')) return serviceOptions(process, args);
+  const timeout = timeoutOf(args, USAGE);
+  if (args.has('policy')) {
+    if (args.has('zone')) throw new UsageFailure(`${USAGE}Can't use --zone with --policy.`);
+    const done = policyOptions(process, args, MODIFIERS, USAGE);
+    if ('problems' in done) {
+      const warnings = done.problems.filter((problem) => problem.isWarning);
+      return report(
+        process,
+        args,
+        done.changes,
+        warnings,
+        done.problems.filter((problem) => !problem.isWarning),
+      );
+    }
+    await process.stdout.write(done.text);
+    return done.status;
+  }
+  const zoneName =
+    args.value('zone') ??
+    (permanent ? permanentDefaultZone(process.machine) : (process.machine.network.firewall?.defaultZone ?? 'public'));
+  const lookUp = (machine: Machine): { file: ZoneFile | null; zone: FirewallZone } => {
+    const file = permanent ? (permanentZones(machine)[zoneName] ?? null) : null;
+    const zone = permanent ? file?.zone : machine.network.firewall?.zones[zoneName];
+    if (!zone) throw new FirewallError('INVALID_ZONE', zoneName);
+    return { file, zone };
+  };
+  const target = (machine: Machine, zone: FirewallZone): Target => ({
+    machine,
+    zoneName,
+    zone,
+    permanent,
+    state: permanent ? null : machine.network.firewall,
+  });
+  const { zone } = lookUp(process.machine);
+  const listed = await listOption(process, args, zoneName, zone, permanent);
+  if (listed !== null) return listed;
+  const queried = await queryOption(process, args, target(process.machine, structuredCopy(zone)));
+  if (queried !== null) return queried;
+  const warnings: FirewallError[] = [];
+  const errors: FirewallError[] = [];
+  let changes = 0;
+  process.transact((world, machine) => {
+    const { file, zone: draft } = lookUp(machine);
+    const own = target(machine, draft);
+    for (const option of args.given) {
+      if (MODIFIERS.has(option.key)) continue;
+      try {
+        change(own, option.key, option.value ?? '');
+        changes++;
+        if (timeout > 0) {
+          const word = option.key.replace(/^add-/, '');
+          const list = LIST_WORDS.find((candidate) => candidate === word);
+          const value = list ? kept(own, list, option.value ?? '') : '';
+          expireLater(world, machine, timeout, { zone: zoneName, word, value });
+        }
+      } catch (error) {
+        if (!(error instanceof FirewallError)) throw error;
+        (error.isWarning ? warnings : errors).push(error);
+      }
+    }
+    if (file && changes > 0) writeZone(world, machine, zoneName, { ...file, zone: draft });
+  });
+  return report(process, args, changes, warnings, errors);
+}
+
+async function listOption(
+  process: Process,
+  args: Given,
+  zoneName: string,
+  zone: FirewallZone,
+  permanent: boolean,
+): Promise<number | null> {
+  const option = args.given.find(({ key }) => key.startsWith('list-') || key === 'get-target');
+  if (!option) return null;
+  if (option.key === 'list-all') {
+    const running = process.machine.network.firewall?.zones[zoneName];
+    const active = running !== undefined && (running.interfaces.length > 0 || running.sources.length > 0);
+    await process.stdout.write(describeZone(zoneName, zone, active));
+    return 0;
+  }
+  if (option.key === 'get-target') {
+    if (!permanent) throw new UsageFailure(`${USAGE}Option can be used only with --permanent.`);
+    await process.stdout.write(`${zone.target === 'REJECT' ? '%%REJECT%%' : zone.target}\n`);
+    return 0;
+  }
+  const word = option.key.slice('list-'.length, -1);
+  const found = LIST_WORDS.find((candidate) => candidate === word);
+  const list = found ? [...listOfWord(structuredCopy(zone), found)] : [];
+  const separator = word === 'rich-rule' || word === 'forward-port' ? '\n' : ' ';
+  if (word !== 'port') list.sort(compare);
+  await process.stdout.write(`${list.join(separator)}\n`);
+  return 0;
+}
+
+async function queryOption(process: Process, args: Given, target: Target): Promise<number | null> {
+  const option = args.given.find(({ key }) => key.startsWith('query-'));
+  if (!option) return null;
+  const word = option.key.slice('query-'.length);
+  const found = LIST_WORDS.find((candidate) => candidate === word);
+  let yes = false;
+  if (found) yes = isIn(target, found, option.value ?? '');
+  else if (word === 'masquerade') yes = target.zone.masquerade;
+  else if (word === 'forward') yes = target.zone.forward ?? false;
+  else if (word === 'icmp-block-inversion') yes = target.zone.icmpBlockInversion ?? false;
+  if (!args.has('quiet')) await process.stdout.write(yes ? 'yes\n' : 'no\n');
+  return yes ? 0 : 1;
+}
+
+/** One `--add-…`, `--remove-…`, `--change-…` or `--set-target` on a draft. */
+function change(target: Target, option: string, given: string): void {
+  const dash = option.indexOf('-');
+  const verb = option.slice(0, dash);
+  const word = option.slice(dash + 1);
+  const list = LIST_WORDS.find((candidate) => candidate === word);
+  const flag = ZONE_FLAGS.find((candidate) => candidate === word);
+  if (list && verb === 'add') addTo(target, list, given);
+  else if (list && verb === 'remove') removeFrom(target, list, given);
+  else if (verb === 'change' && (word === 'interface' || word === 'zone')) changeInterface(target, given);
+  else if (verb === 'change' && word === 'source') target.zone.sources.push(given);
+  else if (flag) setFlag(target, flag, verb === 'add');
+  else if (option === 'set-target') setTarget(target, given);
+  else throw new UsageFailure(`${USAGE}Option --${option} can't be used here.`);
+}
+
+function changeInterface(target: Target, device: string): void {
+  if (target.permanent) {
+    target.zone.interfaces = [...target.zone.interfaces.filter((name) => name !== device), device];
+    return;
+  }
+  unbindInterface(target.machine, device);
+  target.zone.interfaces.push(device);
+}
+
+function setTarget(target: Target, given: string): void {
+  if (!target.permanent) throw new UsageFailure(`${USAGE}Option can be used only with --permanent.`);
+  const targets: Record<string, FirewallZone['target']> = {
+    default: 'default',
+    ACCEPT: 'ACCEPT',
+    DROP: 'DROP',
+    REJECT: 'REJECT',
+    '%%REJECT%%': 'REJECT',
+  };
+  const wanted = targets[given];
+  if (!wanted) throw new FirewallError('INVALID_TARGET', given);
+  target.zone.target = wanted;
+}

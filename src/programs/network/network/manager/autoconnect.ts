@@ -1,0 +1,32 @@
+import type { EventHandlers } from '../../../../kernel/events';
+import { plain } from '../../../../kernel/plain';
+import { hasCarrier } from '../../../../network/interfaces';
+import type { Machine } from '../../../../world/machine';
+import type { ManagerState } from '../../../../world/network';
+import type { World } from '../../../../world/world';
+import { activate } from './activate';
+import { connectDummies } from './dummy';
+import { profileFor } from './service';
+
+/** Connects the devices that have nothing active, unless the user has ended it there. */
+export function connectIfWanted(world: World, machine: Machine, manager: ManagerState): void {
+  connectDummies(world, machine, manager);
+  for (const nic of machine.network.nics) {
+    if (machine.network.activeConnections[nic.name] !== undefined || manager.blocked.includes(nic.name)) continue;
+    if (!nic.up || !hasCarrier(world, nic) || (nic.network === null && machine.kind === 'guest')) continue;
+    const profile = profileFor(machine, nic);
+    if (profile) activate(world, machine, manager, profile, nic);
+  }
+}
+
+/** A device without a carrier can't be connected at the daemon's start: it is when its cable is plugged in. */
+export const carrierHandlers: EventHandlers = {
+  'connectivity.changed'(world) {
+    for (const { name, network } of Object.values(plain(world.machines))) {
+      if (!network.manager?.networking) continue;
+      if (network.nics.every((nic) => network.activeConnections[nic.name] !== undefined)) continue;
+      const machine = world.machines[name];
+      if (machine?.network.manager) connectIfWanted(world, machine, machine.network.manager);
+    }
+  },
+};

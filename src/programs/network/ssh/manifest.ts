@@ -1,0 +1,15 @@
+import { type Manifest, together } from '../../kit/family';
+
+/** ssh and what comes with it. The server itself is in boot.ts. */
+export const manifest: Manifest = {
+  packages: () => import('./packages'),
+  programs: {
+    scp: { load: async () => (await import('./scp')).scp },
+    ssh: { load: async () => (await import('./ssh')).ssh },
+    'ssh-copy-id': { load: async () => (await import('./ssh-copy-id')).sshCopyId },
+    'ssh-keygen': { load: async () => (await import('./ssh-keygen')).sshKeygen },
+    'ssh-keyscan': { load: async () => (await import('./ssh-keyscan')).sshKeyscan },
+    sshpass: { load: async () => (await import('./sshpass')).sshpass },
+  },
+  completions: together('scp sftp ssh ssh-copy-id ssh-keyscan', async () => (await import('./completion')).completions),
+};

@@ -1,0 +1,28 @@
+import { credentialsFor, findUser } from '../../../machine/accounts';
+import { lookup } from '../../../machine/files';
+import { accountCredentials, findAccount, loginEnvironment } from '../../../shell/login';
+import type { Process, SpawnOptions } from '../../../shell/process';
+import { ClientError, type Session } from './client';
+
+/** What sshd gives to the process that it starts for a session: the account, its shell and its environment. */
+export function loginOptions(
+  process: Process,
+  session: Session,
+  terminal: string | null,
+): SpawnOptions & { executable: string } {
+  const remote = process.world.machines[session.machine];
+  const account = remote && findAccount(remote, session.user);
+  if (!remote || !account) throw new ClientError(`Connection closed by ${session.address} port ${session.port}`);
+  const ends = `${session.source} ${session.sourcePort}`;
+  return {
+    machine: session.machine,
+    credentials: credentialsFor(remote, session.user) ?? accountCredentials(remote, account),
+    env: {
+      ...loginEnvironment(account, terminal),
+      SSH_CLIENT: `${ends} ${session.port}`,
+      SSH_CONNECTION: `${ends} ${session.address} ${session.port}`,
+    },
+    cwd: lookup(remote, account.home) ? account.home : '/',
+    executable: findUser(remote, session.user)?.shell || '/bin/sh',
+  };
+}

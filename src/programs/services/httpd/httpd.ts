@@ -1,0 +1,180 @@
+import type { HttpdConfig } from '../../../servers/httpd/config';
+import { type Flavour, flavourOf } from '../../../servers/httpd/flavour';
+import { underRoot } from '../../../servers/httpd/log';
+import {
+  loadConfig,
+  nameWarning,
+  reloadHttpd,
+  runningMain,
+  startHttpd,
+  stopHttpd,
+} from '../../../servers/httpd/server';
+import { ConfigProblem } from '../../../servers/httpd/syntax';
+import type { Process, Program } from '../../../shell/process';
+import { bsd } from '../../kit/dialects';
+import { type Given, letters } from '../../kit/options';
+import { readCall } from '../../kit/program';
+
+const USAGE = (name: string) => `Usage: ${name} [-D name] [-d directory] [-f file]
+${' '.repeat(7 + name.length)} [-C "directive"] [-c "directive"]
+${' '.repeat(7 + name.length)} [-k start|restart|graceful|graceful-stop|stop]
+${' '.repeat(7 + name.length)} [-v] [-V] [-h] [-l] [-L] [-t] [-T] [-S] [-X]
+`;
+
+const VERBS = ['start', 'restart', 'graceful', 'graceful-stop', 'stop'];
+
+interface CommandLine {
+  readonly defines: readonly string[];
+  readonly config: string;
+  readonly pidFile: string | null;
+  readonly verb: string;
+  readonly show: 'version' | 'build' | 'test' | 'hosts' | 'modules' | null;
+}
+
+/** Options that ask for something to be shown; the last one counts. */
+const SHOWS: Readonly<Record<string, CommandLine['show']>> = {
+  v: 'version',
+  V: 'build',
+  t: 'test',
+  S: 'hosts',
+  M: 'modules',
+  l: 'modules',
+};
+
+/** What a call asks for; null: how it is to be called. */
+function parse(given: Given, flavour: Flavour): CommandLine | null {
+  const verb = given.value('k') ?? 'start';
+  if (given.has('h') || given.operands.length > 0 || !VERBS.includes(verb)) return null;
+  const defines = given.values('D');
+  const asked = given.given.findLast(({ key }) => SHOWS[key])?.key ?? '';
+  const dumped = defines.includes('DUMP_VHOSTS') ? 'hosts' : defines.includes('DUMP_MODULES') ? 'modules' : 'test';
+  const directives = [...given.values('C'), ...given.values('c')].map((text) => text.split(/\s+/));
+  const path = given.value('f') ?? flavour.config;
+  return {
+    defines,
+    config: path.startsWith('/') ? path : `${flavour.root}/${path}`,
+    pidFile: directives.findLast(([name]) => name?.toLowerCase() === 'pidfile')?.[1] ?? null,
+    verb,
+    show: asked === 't' ? dumped : (SHOWS[asked] ?? null),
+  };
+}
+
+/** The server's program: tells of itself, tests its configuration, and starts and stops the server. */
+export const httpd: Program = async (process) => {
+  const flavour = flavourOf(process.machine);
+  const usage = USAGE(process.argv[0] ?? flavour.name);
+  const given = await readCall(process, {
+    options: letters('C:D:E:LMSTVXc:d:e:f:hk:ltv'),
+    dialect: { ...bsd, complaint: () => usage },
+  });
+  if (typeof given === 'number') return given;
+  const line = parse(given, flavour);
+  if (!line) {
+    await process.stderr.write(usage);
+    return 1;
+  }
+  if (line.show === 'version' || line.show === 'build') {
+    const built = 'Server built:   Apr 28 2023 00:00:00\n';
+    const build = `Server's Module Magic Number: 20120211:124\nArchitecture:   64-bit\nServer MPM:     event\n -D HTTPD_ROOT="${flavour.root}"\n -D SERVER_CONFIG_FILE="conf/httpd.conf"\n`;
+    await process.stdout.write(`Server version: ${flavour.product}\n${built}${line.show === 'build' ? build : ''}`);
+    return 0;
+  }
+  await process.sleep(30);
+  let config: HttpdConfig;
+  try {
+    config = loadConfig(process.machine, line.config, line.defines);
+  } catch (error) {
+    if (!(error instanceof ConfigProblem)) throw error;
+    await process.stderr.write(error.text(flavour.name));
+    return 1;
+  }
+  if (line.show !== null) return tell(process, line.show, config);
+  return control(process, line, config, flavour);
+};
+
+async function tell(process: Process, what: 'test' | 'hosts' | 'modules', config: HttpdConfig): Promise<number> {
+  const warning = nameWarning(process.machine, config);
+  if (what === 'test') {
+    await process.stderr.write(`${warning}Syntax OK\n`);
+    return 0;
+  }
+  await process.stderr.write(warning);
+  if (what === 'modules') {
+    await process.stdout.write('Loaded Modules:\n core_module (static)\n so_module (static)\n http_module (static)\n');
+    return 0;
+  }
+  const hosts = config.virtual.map(
+    ({ address, names }) => `${(address ?? '').padEnd(22)} ${names[0] ?? process.machine.hostname} (${'conf'}:1)\n`,
+  );
+  await process.stdout.write(
+    `VirtualHost configuration:\n${hosts.join('')}ServerRoot: "${config.root}"\nMain DocumentRoot: "${config.host.documentRoot}"\nMain ErrorLog: "${underRoot(config, config.host.errorLog)}"\nPidFile: "${underRoot(config, config.pidFile)}"\nUser: name="${config.user}"\n`,
+  );
+  return 0;
+}
+
+async function control(process: Process, line: CommandLine, config: HttpdConfig, flavour: Flavour): Promise<number> {
+  const { name } = flavour;
+  const main = runningMain(process.machine, line.pidFile ?? underRoot(config, config.pidFile));
+  if (process.credentials.uid !== 0) {
+    await process.stderr.write(
+      '(13)Permission denied: AH00072: make_sock: could not bind to address [::]:80\n(13)Permission denied: AH00072: make_sock: could not bind to address 0.0.0.0:80\nno listening sockets available, shutting down\nAH00015: Unable to open logs\n',
+    );
+    return 1;
+  }
+  if (line.verb === 'stop' || line.verb === 'graceful-stop') {
+    if (main === undefined) {
+      await process.stderr.write(`${name} (no pid file) not running\n`);
+      return 0;
+    }
+    process.transact((world, machine) => stopHttpd(world, machine, main, line.verb === 'stop' ? 'TERM' : 'WINCH'));
+    await process.sleep(300);
+    return 0;
+  }
+  if (main !== undefined) {
+    if (line.verb === 'start') {
+      await process.stdout.write(`${name} (pid ${main}) already running\n`);
+      return 0;
+    }
+    process.transact((world, machine) => reloadHttpd(world, machine, main, line.config));
+    return 0;
+  }
+  if (line.verb !== 'start') await process.stderr.write(`${name} not running, trying to start\n`);
+  const command = [`/usr/sbin/${name}`, ...process.argv.slice(1)].join(' ');
+  const begun = process.transact((world, machine) =>
+    startHttpd(world, machine, {
+      command,
+      config: line.config,
+      defines: line.defines,
+      unit: null,
+      ...(line.pidFile === null ? {} : { pidFile: line.pidFile }),
+    }),
+  );
+  await process.stderr.write(begun.kind === 'failed' ? begun.text : begun.warning);
+  return begun.kind === 'failed' ? 1 : 0;
+}
+
+/** The front end of administrators: on CentOS it hands starts and stops to systemd. */
+export const apachectl: Program = async (process) => {
+  const { name } = flavourOf(process.machine);
+  const [verb = '', ...rest] = process.argv.slice(1);
+  switch (verb) {
+    case 'start':
+    case 'stop':
+    case 'restart':
+    case 'status':
+      return process.run(['/usr/bin/systemctl', verb, `${name}.service`]);
+    case 'graceful':
+      return process.run(['/usr/bin/systemctl', 'reload', `${name}.service`]);
+    case 'graceful-stop':
+      return process.run(['/usr/bin/systemctl', 'stop', `${name}.service`]);
+    case 'configtest':
+      return process.run([`/usr/sbin/${name}`, '-t']);
+    case '':
+    case '-h':
+    case 'help':
+      await process.stderr.write(USAGE(`/usr/sbin/${name}`));
+      return 1;
+    default:
+      return process.run([`/usr/sbin/${name}`, verb, ...rest]);
+  }
+};

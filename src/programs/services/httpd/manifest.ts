@@ -1,0 +1,15 @@
+import type { Manifest } from '../../kit/family';
+
+/** The web server. */
+export const manifest: Manifest = {
+  packages: () => import('./packages'),
+  programs: {
+    apache2: { load: async () => (await import('./httpd')).httpd },
+    apachectl: { load: async () => (await import('./httpd')).apachectl },
+    httpd: { load: async () => (await import('./httpd')).httpd },
+  },
+  services: [
+    { packages: ['httpd', 'apache2'], load: () => import('./services') },
+    { packages: ['resource-agents'], load: () => import('./agent') },
+  ],
+};

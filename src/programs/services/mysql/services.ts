@@ -1,0 +1,17 @@
+import { mysql } from '../../../agents/ocf/mysql';
+import { shutDown } from '../../../servers/mysql/server';
+import { service } from '../../../servers/mysql/service';
+import { daemonOf } from '../../../servers/sql/server';
+import { loadSqlite } from '../../../servers/sql/sqlite';
+import type { Services } from '../../kit/family';
+
+const services: Services = {
+  units: { 'mariadb.service': service, 'mysqld.service': service },
+  daemons: { mysql: daemonOf('mysql', shutDown) },
+  agents: { 'ocf:heartbeat:mysql': mysql },
+};
+
+export async function load(): Promise<{ services: Services }> {
+  await loadSqlite();
+  return { services };
+}

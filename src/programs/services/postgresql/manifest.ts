@@ -1,0 +1,13 @@
+import { type Manifest, together } from '../../kit/family';
+
+/** PostgreSQL. */
+export const manifest: Manifest = {
+  packages: () => import('./packages'),
+  programs: together(
+    'psql pg_isready pg_dump pg_dumpall createdb dropdb createuser dropuser initdb postgresql-setup pg_ctl postgres pg_lsclusters',
+    async () => (await import('./programs')).programs,
+  ),
+  services: [
+    { packages: ['postgresql-server', 'postgresql-15'], load: async () => (await import('./services')).load() },
+  ],
+};

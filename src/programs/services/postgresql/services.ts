@@ -1,0 +1,17 @@
+import { pgsql } from '../../../agents/ocf/pgsql';
+import { reload, shutDown } from '../../../servers/postgresql/server';
+import { units } from '../../../servers/postgresql/service';
+import { daemonOf } from '../../../servers/sql/server';
+import { loadSqlite } from '../../../servers/sql/sqlite';
+import type { Services } from '../../kit/family';
+
+export async function load(): Promise<{ services: Services }> {
+  await loadSqlite();
+  return {
+    services: {
+      units,
+      daemons: { postgres: daemonOf('postgres', shutDown, reload) },
+      agents: { 'ocf:heartbeat:pgsql': pgsql },
+    },
+  };
+}

@@ -1,0 +1,9 @@
+import { respond } from '../../../servers/tomcat/respond';
+import { daemon, service } from '../../../servers/tomcat/server';
+import type { Services } from '../../kit/family';
+
+export const services: Services = {
+  units: { 'tomcat.service': service },
+  daemons: { tomcat: daemon },
+  responders: { java: { respond } },
+};

@@ -1,0 +1,108 @@
+import { readFileIfThere } from '../../../machine/files';
+import type { Machine } from '../../../world/machine';
+import type { BlockDevice } from '../../../world/storage';
+
+export const CONFIG = '/etc/multipath.conf';
+
+const TUNING = `user_friendly_names path_grouping_policy no_path_retry path_selector prio prio_args features failback rr_weight
+  rr_min_io rr_min_io_rq flush_on_last_del reservation_key skip_kpartx max_sectors_kb deferred_remove`;
+const HARDWARE = `${TUNING} path_checker fast_io_fail_tmo dev_loss_tmo uid_attribute detect_prio detect_checker alias_prefix`;
+const FILTERS = 'devnode wwid property protocol device';
+
+/** What may stand in each section; the empty name is the file's. */
+const KEYWORDS: Readonly<Record<string, string>> = {
+  '': 'defaults blacklist blacklist_exceptions devices overrides multipaths',
+  defaults: `${HARDWARE} find_multipaths polling_interval max_polling_interval verbosity max_fds queue_without_daemon checker_timeout enable_foreign`,
+  blacklist: FILTERS,
+  blacklist_exceptions: FILTERS,
+  devices: 'device',
+  device: `${HARDWARE} vendor product revision hardware_handler`,
+  overrides: HARDWARE,
+  multipaths: 'multipath',
+  multipath: `${TUNING} wwid alias`,
+};
+
+interface Section {
+  /** With that of the section around it: `devices/device`. */
+  readonly path: string;
+  readonly lines: [keyword: string, value: string][];
+}
+
+export const wwidOf = ({ drive }: BlockDevice): string => `3${drive?.wwn}`;
+
+const valueIn = ({ lines }: Section, keyword: string) => lines.findLast(([name]) => name === keyword)?.[1];
+
+function matches(pattern = '', text = ''): boolean {
+  try {
+    return pattern === '*' || new RegExp(pattern.replace(/^!/, '')).test(text) !== pattern.startsWith('!');
+  } catch (error) {
+    if (error instanceof SyntaxError) return false;
+    throw error;
+  }
+}
+
+/** multipath.conf. What is wrong in it is told and passed over. */
+export class Config {
+  readonly problems: string[] = [];
+  readonly exists: boolean;
+  readonly #sections: Section[] = [];
+
+  constructor(machine: Machine) {
+    const text = readFileIfThere(machine, CONFIG);
+    this.exists = text !== undefined;
+    const open: Section[] = [];
+    for (const [index, line] of (text ?? '').split('\n').entries()) {
+      const [, keyword, quoted, bare = ''] = /^\s*([^\s#!{]+)\s*(?:"([^"]*)"|([^\s#]*))/.exec(line) ?? [];
+      const section = open.at(-1);
+      const name = section?.path.replace(/.*\//, '') ?? '';
+      if (keyword === undefined) continue;
+      if (keyword === '}' && section) open.pop();
+      else if (!KEYWORDS[name]?.split(/\s+/).includes(keyword))
+        this.problems.push(
+          `${CONFIG} line ${index + 1}, invalid keyword${name && ` in the ${name} section`}: ${keyword}`,
+        );
+      else if (keyword in KEYWORDS) {
+        const inner = { path: name ? `${name}/${keyword}` : keyword, lines: [] };
+        this.#sections.push(inner);
+        if (!/\{\s*\}/.test(line)) open.push(inner);
+      } else section?.lines.push([keyword, quoted ?? bare]);
+    }
+  }
+
+  /** The sections of a kind that are about a disk. */
+  #about(disk: BlockDevice, path: string): Section[] {
+    return this.#sections.filter((section) => {
+      if (section.path !== path) return false;
+      if (path.endsWith('/multipath')) return valueIn(section, 'wwid') === wwidOf(disk);
+      return (
+        matches(valueIn(section, 'vendor'), disk.drive?.vendor) &&
+        matches(valueIn(section, 'product'), disk.drive?.model)
+      );
+    });
+  }
+
+  /** The most particular setting for a disk. */
+  value(disk: BlockDevice, keyword: string): string | undefined {
+    const sections = ['defaults', 'devices/device', 'overrides', 'multipaths/multipath'].flatMap((path) =>
+      this.#about(disk, path),
+    );
+    return sections.map((section) => valueIn(section, keyword)).findLast(Boolean);
+  }
+
+  isBlacklisted(disk: BlockDevice): boolean {
+    const facts: Record<string, string> = {
+      devnode: disk.name,
+      wwid: wwidOf(disk),
+      protocol: 'scsi:iscsi',
+      property: 'ID_WWN',
+    };
+    const kinds = (list: string) => [
+      ...this.#about(disk, `${list}/device`).map(() => 'device'),
+      ...this.#about(disk, list).flatMap(({ lines }) =>
+        lines.flatMap(([kind, pattern]) => (matches(pattern, facts[kind]) ? kind : [])),
+      ),
+    ];
+    // An exception lifts only entries of its own kind.
+    return !this.exists || kinds('blacklist').some((kind) => !kinds('blacklist_exceptions').includes(kind));
+  }
+}

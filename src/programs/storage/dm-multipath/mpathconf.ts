@@ -1,0 +1,82 @@
+import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
+import { isActive } from '../../../machine/units';
+import { optionList } from '../../kit/options';
+import { refuse, tool } from '../../kit/refusal';
+import { CONFIG } from './config';
+import { UNIT } from './maps';
+
+const USAGE = `usage: /usr/sbin/mpathconf <command>
+
+Commands:
+Enable: --enable
+Disable: --disable
+Set user_friendly_names (Default y): --user_friendly_names <y|n>
+Set find_multipaths (Default y): --find_multipaths <yes|no|strict|greedy|smart>
+start/stop/reload multipathd (Default n): --with_multipathd <y|n>
+`;
+const FRESH = `# After a change: systemctl reload multipathd
+
+defaults {
+\tuser_friendly_names yes
+\tfind_multipaths yes
+}
+
+blacklist {
+}
+`;
+const EVERY_DEVICE = /^\s*devnode "\.\?\*"\n/m;
+
+const options = optionList(
+  '--enable',
+  '--disable',
+  '--user_friendly_names=WORD',
+  '--find_multipaths=WORD',
+  '--with_multipathd=WORD',
+  '--help',
+);
+
+function withLine(text: string, section: string, line: string): string {
+  const opening = new RegExp(`^${section}\\s*\\{\\n`, 'm');
+  return opening.test(text) ? text.replace(opening, `$&\t${line}\n`) : `${text}\n${section} {\n\t${line}\n}\n`;
+}
+
+function status(text: string | undefined, runs: boolean): string {
+  const value = (name: string) => new RegExp(`^\\s*${name}\\s+"?(\\w+)`, 'm').exec(text ?? '')?.[1] ?? 'no';
+  return `multipath is ${text === undefined || EVERY_DEVICE.test(text) ? 'disabled' : 'enabled'}
+find_multipaths is ${value('find_multipaths')}
+user_friendly_names is ${value('user_friendly_names') === 'yes' ? 'enabled' : 'disabled'}
+multipathd is ${runs ? '' : 'not '}running
+`;
+}
+
+/** Makes multipath.conf, and changes its few main settings. */
+export const mpathconf = tool({ options, usage: USAGE, answers: { help: USAGE } }, async (process, given) => {
+  const present = readFileIfThere(process.machine, CONFIG);
+  if (given.operands.length > 0) refuse(USAGE.trimEnd());
+  if (given.given.length === 0) return process.stdout.write(status(present, isActive(process.machine, UNIT)));
+  let text = present ?? FRESH;
+  for (const { key, value } of given.given) {
+    if (value === null) text = text.replace(EVERY_DEVICE, '');
+    else if (!(key === 'find_multipaths' ? /^(y|n|yes|no|on|off|strict|greedy|smart)$/ : /^[yn]$/).test(value))
+      refuse(`--${key} must be either 'y' or 'n'`);
+    else if (key !== 'with_multipathd')
+      text = withLine(
+        text.replace(new RegExp(`^\\s*${key}\\s.*\\n`, 'm'), ''),
+        'defaults',
+        `${key} ${{ y: 'yes', n: 'no' }[value] ?? value}`,
+      );
+    if (key === 'disable') text = withLine(text, 'blacklist', 'devnode ".?*"');
+  }
+  try {
+    process.transact(
+      (world, machine) =>
+        void writeFile(machine, CONFIG, text, { time: world.epoch + world.now, as: process.credentials }),
+    );
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    refuse(`failed to write ${error.message}`);
+  }
+  return given.value('with_multipathd') === 'y'
+    ? process.run(['systemctl', given.has('disable') ? 'stop' : 'reload-or-restart', UNIT])
+    : 0;
+});

@@ -1,0 +1,40 @@
+import { ioFailure, type Place, placeOf } from '../../../storage/io';
+import { activePath, isQueueing } from '../../../storage/multipath';
+import { gnuBinary, showSize } from '../../kit/size';
+
+/** ALUA's priority of a path that is active and optimized. */
+const PRIORITY = 50;
+
+/** A path as the device mapper and the path checker see it. */
+export function pathState(path: Place): { mapper: string; checker: string; priority: number } {
+  const failure = ioFailure(path, 'read');
+  if (failure === 'EIO') return { mapper: 'failed', checker: 'faulty', priority: 0 };
+  return { mapper: 'active', checker: failure === 'blocked' ? 'i/o pending' : 'ready', priority: PRIORITY };
+}
+
+/** A map as `multipath -ll` draws it; `checks` false, as `-l` does, which asks no path. */
+export function topology(place: Place<'multipath'>, checks = true): string {
+  const { world, machine, device } = place;
+  const { wwid, grouped } = device.backing;
+  const paths = device.below.flatMap((name) => placeOf(world, machine, name) ?? []);
+  const { vendor = '##', model = '##' } = paths[0]?.device.drive ?? {};
+  const active = activePath(place)?.device.name;
+  const groups = grouped && paths.length > 0 ? [paths] : paths.map((path) => [path]);
+  const lines = groups.flatMap((group) => {
+    const isLast = group === groups.at(-1);
+    const priority = checks ? Math.max(...group.map((path) => pathState(path).priority)) : 0;
+    const status = group.some((path) => path.device.name === active) ? 'active' : 'enabled';
+    const members = group.map((path) => {
+      const { drive, name, major, minor } = path.device;
+      const { mapper, checker } = pathState(path);
+      return `${isLast ? ' ' : '|'} ${path === group.at(-1) ? '`' : '|'}- ${drive?.address} ${name} ${major}:${minor} ${mapper} ${checks ? checker : 'undef'} running`;
+    });
+    return [`${isLast ? '`' : '|'}-+- policy='service-time 0' prio=${priority} status=${status}`, ...members];
+  });
+  return [
+    `${device.mapping}${device.mapping === wwid ? '' : ` (${wwid})`} ${device.name} ${vendor},${model}`,
+    `size=${showSize(device.size, gnuBinary)} features='${isQueueing(place) ? '1 queue_if_no_path' : '0'}' hwhandler='1 alua' wp=${device.readOnly ? 'ro' : 'rw'}`,
+    ...lines,
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,180 @@
+import { agentLog } from '../../../agents/ocf/agent-log';
+import { setAttribute } from '../../../pacemaker/attributes/attributes';
+import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../../pacemaker/executor/agent';
+import { demote, down, type Outcome, promote } from '../../../storage/drbd/requests';
+import type { Side } from '../../../storage/drbd/side';
+import { statesOf } from '../../../storage/drbd/states';
+import { Refusal } from '../../kit/refusal';
+import { CONFIG_FILE, type Plan, plansFor, readConfig } from './config';
+import { loadDrbd } from './module';
+import { adjust, ask, type Result, sideFor } from './steps';
+
+const RUN_MS = 100;
+/** The agent tries until the operation's time is up. */
+const AGAIN = { again: 1000 };
+type Answer = AgentResult | typeof AGAIN;
+
+function caught<T>(work: () => T): T | Refusal {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof Refusal) return error;
+    throw error;
+  }
+}
+
+/** One action of ocf:linbit:drbd. */
+class Action {
+  readonly name: string;
+  readonly file: string;
+
+  constructor(readonly call: AgentCall) {
+    this.name = call.parameters.drbd_resource ?? '';
+    this.file = call.parameters.drbdconf ?? CONFIG_FILE;
+  }
+
+  get side(): Side | undefined {
+    return sideFor(this.call.world, this.call.machine, this);
+  }
+
+  /** It has a logger of its own, which names it also when it is run by hand. */
+  log(level: 'WARNING' | 'ERROR', text: string): void {
+    const { log, resource, machine } = this.call;
+    if (log) log(`drbd(${resource.id})[${machine.nextPid}]: ${level}: ${text}\n`);
+    else agentLog(this.call, level, text);
+  }
+
+  #report(verb: string, { status, message }: Refusal): void {
+    if (this.call.scratch.reported === message) return;
+    this.call.scratch.reported = message;
+    for (const line of [
+      `Called drbdadm -c ${this.file} ${verb} ${this.name}`,
+      `Exit code ${status}`,
+      'Command output: ',
+      `Command stderr: ${message}`,
+    ])
+      this.log('ERROR', `${this.name}: ${line}`);
+  }
+
+  #ask(verb: string, request: (side: Side) => Outcome): Result {
+    const { side } = this;
+    const result = side && ask(side, verb, request);
+    if (result instanceof Refusal) this.#report(verb, result);
+    return result;
+  }
+
+  /** The better its data, the more a node wants to be promoted: consistent only, good at the peer only, good but alone, good. */
+  #score(): AgentResult {
+    const { world, machine, resource, parameters } = this.call;
+    const { side } = this;
+    const { role, disk, pdsk } = side ? statesOf(side.resource) : {};
+    const good = role === 'Secondary' && pdsk === 'DUnknown' ? 2 : 3;
+    const rank = disk === 'UpToDate' ? good : pdsk === 'UpToDate' ? 1 : disk === 'Consistent' ? 0 : -1;
+    const score = Number((parameters.adjust_master_score ?? '0 10 1000 10000').split(/\s+/)[rank]);
+    if (machine.pacemaker)
+      setAttribute(
+        world,
+        machine.name,
+        machine.pacemaker.nodeName,
+        `master-${resource.id}`,
+        score ? String(score) : null,
+      );
+    return { rc: OCF.ok };
+  }
+
+  /** What is wrong with the clone that it runs in. */
+  #misconfiguration(): string | undefined {
+    const { parameters, action } = this.call;
+    const meta = (name: string) => parameters[`CRM_meta_${name.replaceAll('-', '_')}`];
+    const limits = [
+      ['clone-max', '-le', 2],
+      ['clone-node-max', '=', 1],
+      ['master-node-max', '=', 1],
+      ['master-max', '-le', 2],
+    ] as const;
+    const wrong = limits.find(([name, , most]) => !(Number(meta(name)) <= most));
+    if (wrong)
+      return `meta parameter misconfigured, expected ${wrong.join(' ')}, but found ${meta(wrong[0]) ?? 'unset'}.`;
+    const isNotified = [meta('notify'), parameters.ignore_missing_notifications].some((value) =>
+      /^(true|yes|on|1)$/i.test(value ?? ''),
+    );
+    return action === 'start' && !isNotified
+      ? 'you really should enable notify when using this RA (or set ignore_missing_notifications=true)'
+      : undefined;
+  }
+
+  #start(plan: Plan): Answer {
+    const { world, machine, scratch, parameters } = this.call;
+    if (!loadDrbd(world, machine)) return { rc: OCF.notInstalled, reason: 'Cannot load the drbd module.' };
+    const result = scratch.since ? undefined : caught(() => adjust(world, machine, plan));
+    if (result === 'blocked') return AGAIN;
+    if (result) {
+      this.#report('adjust', result);
+      return { rc: OCF.error };
+    }
+    // The peer may have newer data: give it a moment before asking to be promoted.
+    scratch.since ??= String(world.now);
+    const isPatient = world.now < Number(scratch.since) + 1000 * Number(parameters.wfc_timeout ?? 5);
+    return isPatient && !this.side?.resource.peer ? AGAIN : this.#score();
+  }
+
+  #stop(): Answer {
+    return this.#ask('down', down) ? AGAIN : this.#score();
+  }
+
+  #withoutConfiguration(refusal: Refusal): Answer {
+    const reason = `DRBD resource ${this.name} not found in configuration file ${this.file}.`;
+    if (this.call.action !== 'stop') return { rc: OCF.notInstalled, reason };
+    this.call.log?.(`ocf-exit-reason:${reason}\n`);
+    this.log(
+      'ERROR',
+      `validate error '${OCF.notInstalled}' on stop! Trying 'drbdsetup down ${this.name}' directly to avoid fencing...`,
+    );
+    if ('again' in this.#stop()) return AGAIN;
+    this.log('ERROR', 'fencing of this node narrowly avoided. FIX YOUR SETUP!');
+    this.#report('down', refusal);
+    return { rc: OCF.ok };
+  }
+
+  run(): Answer {
+    const { machine, action, intervalMs, log } = this.call;
+    // The cluster probes every node, also those that are never to have a copy.
+    if (action === 'monitor' && intervalMs === 0 && !log && !this.side) return { rc: OCF.notRunning };
+    const isChecked = action === 'start' || (action === 'monitor' && !this.side);
+    const reason = this.name === '' ? 'No resource name specified!' : isChecked && this.#misconfiguration();
+    if (reason && action !== 'stop') return { rc: OCF.notConfigured, reason };
+    const plan = caught(() => plansFor(machine, readConfig(machine, this.file), this.name)[0] as Plan);
+    if (plan instanceof Refusal) return this.#withoutConfiguration(plan);
+    switch (action) {
+      case 'start':
+      case 'reload':
+        return this.#start(plan);
+      case 'stop':
+        return this.#stop();
+      case 'promote': {
+        const result = this.#ask('primary', (side) => promote(side));
+        if (!this.side || (result instanceof Refusal && result.status === 17)) return { rc: OCF.error };
+        return result ? AGAIN : this.#score();
+      }
+      case 'demote':
+        return this.#ask('secondary', demote) ? AGAIN : this.#score();
+      case 'monitor':
+        this.#score();
+        return { rc: this.side ? (this.side.resource.role === 'Primary' ? OCF.promoted : OCF.ok) : OCF.notRunning };
+      case 'notify':
+        return this.#score();
+      default:
+        return { rc: action === 'validate-all' ? OCF.ok : OCF.unimplemented };
+    }
+  }
+}
+
+/** ocf:linbit:drbd: started is secondary, promoted is primary. */
+export const agent: AgentBehaviour = {
+  begin(call) {
+    if (call.log && !call.parameters.crm_feature_set)
+      new Action(call).log('WARNING', 'You may be disappointed: This RA is intended for pacemaker 1.0 or better!');
+    return RUN_MS;
+  },
+  finish: (call) => new Action(call).run(),
+};

@@ -1,0 +1,121 @@
+import { live, type Process } from '../../../shell/process';
+import { type Side, sidesOn } from '../../../storage/drbd/side';
+import { deviceName, isNine } from '../../../storage/drbd/states';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { type Given, optionList } from '../../kit/options';
+import { refuse, tool } from '../../kit/refusal';
+import { patiently } from '../storage/access';
+import { needModule } from './module';
+import { objectsOf, shortStates, status } from './status';
+import { ask, isRequest, REQUESTS, type Result, SetupFailure, sideFor } from './steps';
+
+export const SETUP_OPTIONS = optionList(
+  '--force, --overwrite-data-of-peer',
+  '--clear-bitmap',
+  '-v, --verbose',
+  '-s, --statistics',
+  '--wfc-timeout=SECONDS',
+);
+
+export function needRoot({ credentials }: Process): void {
+  if (credentials.uid !== 0) refuse('Failure: (152) Permission denied. CAP_SYS_ADMIN necessary', 10);
+}
+
+/** Asks the kernel until it has an answer, and throws that if it is a refusal. */
+export async function request(process: Process, change: (world: World, machine: Machine) => Result): Promise<void> {
+  needRoot(process);
+  needModule(process);
+  const refusal = await patiently(process, change);
+  if (refusal) throw refusal;
+}
+
+type Query = (process: Process, side: Side, given: Given) => Promise<void>;
+
+/** Nobody waits for a side that has stopped calling. */
+const waiting =
+  (forResync: boolean): Query =>
+  async (process, { resource: { name, options } }, given) => {
+    const seconds = Number(given.value('wfc-timeout') ?? options['wfc-timeout']);
+    const isOver = ({ machines }: World) => {
+      const { link, peer, sync } = machines[process.machineName]?.drbd?.[name] ?? {};
+      return !link || (peer && !(forResync && sync)) || undefined;
+    };
+    if (!(await process.until(isOver, seconds > 0 ? 1000 * seconds : undefined))) refuse('', 5);
+  };
+
+/** Commands that change nothing. */
+export const QUERIES = new Map<string, Query>([
+  ['status', ({ stdout }, side, given) => stdout.write(status(side, given.has('verbose'), given.has('statistics')))],
+  ...(['role', 'cstate', 'dstate'] as const).map((verb): [string, Query] => [
+    verb,
+    ({ stdout }, side) => stdout.write(`${shortStates(side)[verb]}\n`),
+  ]),
+  ['wait-connect', waiting(false)],
+  ['wait-sync', waiting(true)],
+]);
+
+function sidesNamed({ world, machine }: Process, object: string): Side[] {
+  return sidesOn(world, machine).filter(({ resource }) =>
+    ['all', resource.name, String(resource.minor), `/dev/${deviceName(resource)}`].includes(object),
+  );
+}
+
+export async function showAll(process: Process, given: Given): Promise<void> {
+  const shown = sidesNamed(process, 'all').map((side) => status(side, given.has('verbose'), given.has('statistics')));
+  await process.stdout.write(
+    shown.join('') || (isNine(process.machine) ? '# No currently configured DRBD found.\n' : ''),
+  );
+}
+
+async function events(process: Process, object: string, follows: boolean): Promise<void> {
+  let old: Map<string, string[]> | undefined;
+  do {
+    const { drbd } = process.machine;
+    const now = new Map(sidesNamed(process, object).flatMap(objectsOf));
+    const lines = [...now].flatMap(([name, fields]) => {
+      const changed = fields.filter((field) => !old?.get(name)?.includes(field));
+      return changed.length === 0
+        ? []
+        : `${old ? (old.has(name) ? 'change' : 'create') : 'exists'} ${name} ${changed.join(' ')}\n`;
+    });
+    const last = old
+      ? [...old.keys()].reverse().flatMap((name) => (now.has(name) ? [] : `destroy ${name}\n`))
+      : ['exists -\n'];
+    await process.stdout.write([...lines, ...last].join(''));
+    old = now;
+    if (follows) await process.until(({ machines }) => machines[process.machineName]?.drbd !== drbd || undefined);
+  } while (follows);
+}
+
+const USAGE = `USAGE: drbdsetup command {arguments} [options]\n\nCommands:\n${[...Object.keys(REQUESTS), ...QUERIES.keys(), 'events2'].map((verb) => `    ${verb}\n`).join('')}`;
+
+const run = tool<string>(
+  { options: [...SETUP_OPTIONS, ...optionList('-n, --now', '-h, --help')], status: 20, answers: { help: USAGE } },
+  async (process, given) => {
+    const [typed = refuse(USAGE, 20), named] = given.operands;
+    const verb = typed.replace(/^(wait-\w+)-resource$/, '$1');
+    if (verb === 'help') return process.stdout.write(USAGE);
+    if (!QUERIES.has(verb) && !isRequest(verb) && verb !== 'events2') refuse(`${USAGE}\ninvalid command`, 20);
+    needModule(process);
+    if (verb === 'events2') return events(process, named ?? 'all', !given.has('now'));
+    if (verb === 'status' && (named ?? 'all') === 'all') return showAll(process, given);
+    const sides = sidesNamed(process, named ?? refuse("Missing argument 'resource'", 20));
+    if (sides.length === 0 && verb !== 'down') refuse(`${named}: No such resource`, 10);
+    try {
+      for (const side of sides) {
+        await QUERIES.get(verb)?.(process, side, given);
+        if (!isRequest(verb)) continue;
+        await request(process, (world, machine) => {
+          const present = sideFor(world, machine, side.resource);
+          return present && ask(present, verb, () => REQUESTS[verb](present, given.has));
+        });
+      }
+    } catch (error) {
+      if (error instanceof SetupFailure) refuse(error.said, error.status);
+      throw error;
+    }
+  },
+);
+
+export const drbdsetup = live(run, (argv) => argv.includes('events2') && !argv.includes('--now'));

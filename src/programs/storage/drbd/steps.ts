@@ -1,0 +1,203 @@
+import { holdsAddress } from '../../../network/interfaces';
+import { deviceNamed, findDevice, isBusy } from '../../../storage/devices';
+import { layoutOf } from '../../../storage/drbd/metadata';
+import * as kernel from '../../../storage/drbd/requests';
+import { partnerOf, publish, type Side, sideAt } from '../../../storage/drbd/side';
+import { deviceName, isNine } from '../../../storage/drbd/states';
+import { readContent } from '../../../storage/io';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { Refusal, refuse } from '../../kit/refusal';
+import type { Plan } from './config';
+import { BAD_CONFIG } from './tokens';
+
+/** Whether an option was given. */
+type Flags = (name: string) => boolean;
+
+/** What can be asked of a resource that the kernel has, by drbdsetup and drbdadm alike. */
+export const REQUESTS = {
+  primary: (side, has) => kernel.promote(side, has('force')),
+  secondary: kernel.demote,
+  down: kernel.down,
+  detach: kernel.detach,
+  disconnect: (side) => kernel.disconnect(side),
+  outdate: kernel.outdate,
+  invalidate: kernel.invalidate,
+  'invalidate-remote': (side) => kernel.invalidate(partnerOf(side)),
+  verify: kernel.verify,
+  resize: kernel.resize,
+  'pause-sync': (side) => kernel.pauseResync(side, true),
+  'resume-sync': (side) => kernel.pauseResync(side, false),
+  'resume-io': ({ resource }) => void delete resource.fencing,
+  'new-current-uuid': (side, has) => kernel.newGeneration(side, has('clear-bitmap')),
+} satisfies Record<string, (side: Side, has: Flags) => kernel.Outcome>;
+
+export const isRequest = (verb: string): verb is keyof typeof REQUESTS => Object.hasOwn(REQUESTS, verb);
+
+interface Subject {
+  readonly name: string;
+  readonly minor: number;
+}
+
+/** drbdsetup names a resource, or a minor number. */
+function objectOf(machine: Machine, verb: string, { name, minor }: Subject): string {
+  const byName = isNine(machine)
+    ? /^(?!attach|detach|resize|outdate|invalidate$|dstate)/
+    : /^(down|status|connect|disconnect)$/;
+  return byName.test(verb) ? name : String(minor);
+}
+
+/** drbdsetup has failed. drbdadm adds which command that was. */
+export class SetupFailure extends Refusal {
+  readonly said: string;
+
+  constructor(machine: Machine, verb: string, subject: Subject, text: string, status: number) {
+    const object = objectOf(machine, verb, subject);
+    super(
+      `${object}: ${text}\nCommand 'drbdsetup${isNine(machine) ? '' : '-84'} ${verb} ${object}' terminated with exit code ${status}`,
+      status,
+    );
+    this.said = `${object}: ${text}`;
+  }
+}
+
+function denied(machine: Machine, verb: string, subject: Subject, denial: kernel.Denial): SetupFailure {
+  const [code, text] = kernel.DENIALS[denial];
+  return new SetupFailure(
+    machine,
+    verb,
+    subject,
+    `${code < 0 ? 'State change failed' : 'Failure'}: (${code}) ${text}`,
+    code > 0 ? 10 : denial === 'noGoodData' ? 17 : 11,
+  );
+}
+
+/** A refusal is given, not thrown: what the kernel did before it stays done. */
+export type Result = Refusal | 'blocked' | undefined;
+
+export function ask(side: Side, verb: string, request: (side: Side) => kernel.Outcome): Result {
+  const outcome = kernel.isSilent(side) ? 'blocked' : request(side);
+  if (outcome === 'blocked') return outcome;
+  if (side.machine.drbd?.[side.resource.name]) publish(side);
+  return outcome ? denied(side.machine, verb, side.resource, outcome) : undefined;
+}
+
+const subjectOf = ({ name, own }: Plan): Subject => ({ name, minor: own.device });
+export const sideFor = (world: World, machine: Machine, { name }: { readonly name: string }): Side | undefined =>
+  sideAt(world, { machine: machine.name, resource: name });
+
+export function knownSide(world: World, machine: Machine, plan: Plan, verb: string): Side {
+  const side = sideFor(world, machine, plan);
+  if (side) return side;
+  const isMinor = objectOf(machine, verb, subjectOf(plan)) !== plan.name;
+  const text = isMinor
+    ? 'Failure: (127) Device minor not allocated'
+    : /status|role|state/.test(verb)
+      ? 'No such resource'
+      : 'Failure: (158) Unknown resource';
+  throw new SetupFailure(machine, verb, subjectOf(plan), text, 10);
+}
+
+export const formatOf = (machine: Machine): string => (isNine(machine) ? 'v09' : 'v08');
+
+/** drbdmeta has failed. */
+export function metaFailure(machine: Machine, { own }: Plan, verb: string, text: string, code = 20): never {
+  const where = own['meta-disk'] === 'internal' ? `${own.disk} internal` : `${own['meta-disk']} flex-external`;
+  refuse(
+    `${text}\nCommand 'drbdmeta ${own.device} ${formatOf(machine)} ${where} ${verb}' terminated with exit code ${code}`,
+    verb === 'apply-al' ? 1 : code,
+  );
+}
+
+/** The devices of a resource that isn't attached, and the metadata on them. */
+export function openLower(world: World, machine: Machine, plan: Plan, verb: string) {
+  const { own } = plan;
+  if (sideFor(world, machine, plan)?.resource.disk)
+    metaFailure(machine, plan, verb, `Device '${own.device}' is configured!`);
+  const open = (path: string) => {
+    const found = findDevice(machine, path);
+    return found && !isBusy(machine, found)
+      ? found
+      : metaFailure(
+          machine,
+          plan,
+          verb,
+          `open(${path}) failed: ${found ? 'Device or resource busy' : 'No such file or directory'}`,
+        );
+  };
+  const device = open(own.disk);
+  const metaDevice = own['meta-disk'] === 'internal' ? device : open(own['meta-disk']);
+  const layout = layoutOf(device, metaDevice.name);
+  return {
+    device,
+    metaDevice,
+    ...layout,
+    meta: readContent({ world, machine, device: metaDevice }, 'drbd', layout.metaOffset),
+  };
+}
+
+export const NO_METADATA = 'No valid meta data found';
+
+export function attach(side: Side, plan: Plan): Result {
+  const {
+    device,
+    metaDevice,
+    room,
+    metaOffset,
+    meta = refuse(NO_METADATA),
+  } = openLower(side.world, side.machine, plan, 'apply-al');
+  return ask(side, 'attach', () =>
+    kernel.attach(side, {
+      device: device.name,
+      metaDevice: metaDevice.name,
+      room,
+      metaOffset,
+      meta: structuredClone(meta),
+    }),
+  );
+}
+
+function linkOf({ world, machine }: Side, { name, place, own, peer }: Plan, discardsData: boolean) {
+  if (!peer)
+    refuse(
+      `${place}: in resource ${name}:\n\tMissing section 'on <PEER> { ... }'.\nresource ${name}: cannot configure network without knowing my peer.`,
+      BAD_CONFIG,
+    );
+  if (!holdsAddress(world, machine, own.address.address))
+    refuse(
+      `${own.place}: in resource ${name}, on ${own.name}:\n\tIP ${own.address.address} not found on this host.`,
+      BAD_CONFIG,
+    );
+  return { local: { ...own.address }, remote: { ...peer.address }, discardsData };
+}
+
+export function connect(side: Side, plan: Plan, discardsData = false): Result {
+  if (!side.resource.link) side.resource.options = { ...plan.options };
+  return ask(side, 'connect', () => kernel.connect(side, linkOf(side, plan, discardsData)));
+}
+
+/** Brings the kernel into line with the configuration. `isNew`: it is a mistake if it has the disk already. */
+export function adjust(world: World, machine: Machine, plan: Plan, isNew = false): Result {
+  const subject = subjectOf(plan);
+  const known = sideFor(world, machine, plan);
+  if (!known && deviceNamed(machine, deviceName(subject))) return denied(machine, 'new-minor', subject, 'minorTaken');
+  const side = known ?? kernel.create(world, machine, { ...subject, peerName: plan.peer?.name ?? '' });
+  const { resource } = side;
+  resource.options = { ...plan.options };
+  const hasMoved =
+    resource.link && JSON.stringify(resource.link) !== JSON.stringify(linkOf(side, plan, resource.link.discardsData));
+  const steps = [
+    () => hasMoved && ask(side, 'disconnect', REQUESTS.disconnect),
+    () =>
+      resource.disk &&
+      resource.disk.device !== findDevice(machine, plan.own.disk)?.name &&
+      ask(side, 'detach', kernel.detach),
+    () => (isNew || !resource.disk) && attach(side, plan),
+    () => !resource.link && connect(side, plan),
+  ];
+  for (const step of steps) {
+    const result = step();
+    if (result) return result;
+  }
+  return undefined;
+}

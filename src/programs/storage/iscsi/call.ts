@@ -1,0 +1,116 @@
+import { isActive } from '../../../machine/units';
+import { configured } from '../../../servers/iscsid/settings';
+import { Status } from '../../../servers/iscsid/state';
+import type { Process } from '../../../shell/process';
+import type { Settings } from '../../../world/lio';
+import { type Given, optionList } from '../../kit/options';
+import { Refusal } from '../../kit/refusal';
+
+export const OPTIONS = optionList(
+  '-m, --mode=MODE',
+  '-p, --portal=PORTAL',
+  '-T, --targetname=NAME',
+  '-I, --interface=IFACE',
+  '-o, --op=OPERATION',
+  '-t, --type=TYPE',
+  '-n, --name=NAME',
+  '-v, --value=VALUE',
+  '-H, --host=HOST',
+  '-r, --sid=SID',
+  '-R, --rescan',
+  '-P, --print=LEVEL',
+  '-D, --discover',
+  '-l, --login',
+  '-L, --loginall=WHICH',
+  '-u, --logout',
+  '-U, --logoutall=WHICH',
+  '-s, --stats',
+  '-k, --killiscsid=PRIORITY',
+  '-d, --debug=LEVEL',
+  '-S, --show',
+  '-V, --version',
+  '-h, --help',
+  '-W, --no_wait',
+  '-C, --submode=MODE',
+  '-i, --interval=SECONDS',
+);
+
+export const OPERATIONS = ['new', 'delete', 'update', 'show', 'nonpersistent'];
+
+const ERRORS: Readonly<Record<number, string>> = {
+  [Status.connection]: 'encountered connection failure',
+  [Status.database]: 'encountered iSCSI database failure',
+  [Status.invalid]: 'invalid parameter',
+  [Status.timeout]: 'connection timed out',
+  [Status.pduTimeout]: 'iSCSI PDU timed out',
+  [Status.exists]: 'session exists',
+  [Status.fatalLogin]: 'encountered non-retryable iSCSI login failure',
+  [Status.noDaemon]: 'could not connect to iscsid',
+  [Status.authorization]: 'iSCSI login failed due to authorization failure',
+  [Status.busy]: 'device or resource in use',
+};
+
+export const errorText = (status: number): string => ERRORS[status] ?? 'unknown error';
+
+/** Thrown, it ends iscsiadm with a status and these complaints. */
+export function complaint(status: number, ...lines: string[]): Refusal {
+  return new Refusal(lines.map((line) => `iscsiadm: ${line}`).join('\n'), status);
+}
+
+/** One run of iscsiadm. */
+export class Call {
+  constructor(
+    readonly process: Process,
+    readonly given: Given<(typeof OPTIONS)[number]['key']>,
+  ) {}
+
+  print(...lines: string[]): Promise<void> {
+    return this.process.stdout.write(lines.map((line) => `${line}\n`).join(''));
+  }
+
+  complain(...lines: string[]): Promise<void> {
+    return this.process.stderr.write(lines.map((line) => `iscsiadm: ${line}\n`).join(''));
+  }
+
+  does(operation: string): boolean {
+    return this.given.values('op').includes(operation);
+  }
+
+  /** `-P`. */
+  level(highest: number): number {
+    const level = Number.parseInt(this.given.value('print') ?? '', 10) || 0;
+    if (level > highest)
+      throw complaint(Status.invalid, `Invalid info level ${level}. Try 0 ${highest === 1 ? 'or' : '-'} ${highest}.`);
+    return Math.max(0, level);
+  }
+
+  /** `-p ADDRESS[:PORT][,TAG]`. */
+  get portal(): { address: string; port?: number; tag?: number } | undefined {
+    const [text, tag] = this.given.value('portal')?.split(',') ?? [];
+    if (!text) return undefined;
+    const [, address = text, port] = /^\[(.*)\](?::(\d+))?$/.exec(text) ?? /^([^:]*):(\d+)$/.exec(text) ?? [];
+    return { address, ...(port && { port: Number(port) }), ...(tag && { tag: Number.parseInt(tag, 10) || 0 }) };
+  }
+
+  /** The pairs of `-n` and `-v`. */
+  get changes(): Settings {
+    const [names, values] = [this.given.values('name'), this.given.values('value')];
+    if (names.length === 0 || names.length !== values.length)
+      throw complaint(Status.invalid, 'update requires name and value');
+    return Object.fromEntries(names.map((name, at) => [name, values[at] as string]));
+  }
+
+  /** Whether iscsid answers. Its socket starts it, and iscsid.conf says how to get a socket. */
+  async reachDaemon(): Promise<boolean> {
+    const { process } = this;
+    if (process.machine.iscsi?.daemon) return true;
+    const startup = configured(process.machine, { 'iscsid.startup': '' })['iscsid.startup'];
+    if (!process.machine.shutdown) {
+      if (startup && !isActive(process.machine, 'iscsid.socket')) await process.run(['sh', '-c', startup]);
+      if (isActive(process.machine, 'iscsid.socket')) await process.capture(['systemctl', 'start', 'iscsid.service']);
+    }
+    if (process.machine.iscsi?.daemon) return true;
+    await this.complain('can not connect to iSCSI daemon (111)!');
+    return false;
+  }
+}

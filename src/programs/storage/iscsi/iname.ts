@@ -1,0 +1,18 @@
+import { randomHex } from '../../../kernel/random';
+import { optionList } from '../../kit/options';
+import { program } from '../../kit/program';
+
+const usage = 'Usage: iscsi-iname [-h | --help | -p <prefix>]\n';
+
+/** Makes up a name for an initiator. */
+export const iname = program(
+  { options: optionList('-p, --prefix=PREFIX', '-h, --help'), usage, answers: { help: usage } },
+  async (process, given) => {
+    const usual =
+      process.machine.distribution === 'debian-12' ? 'iqn.2016-04.com.open-iscsi' : 'iqn.1994-05.com.redhat';
+    await process.stdout.write(
+      `${given.value('prefix') ?? usual}:${process.transact((world) => randomHex(world, 12))}\n`,
+    );
+    return 0;
+  },
+);

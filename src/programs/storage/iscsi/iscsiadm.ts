@@ -1,0 +1,87 @@
+import { FileError } from '../../../machine/files';
+import { Status } from '../../../servers/iscsid/state';
+import type { Program } from '../../../shell/process';
+import { readCall } from '../../kit/program';
+import { attempt } from '../../kit/refusal';
+import { Call, complaint, errorText, OPERATIONS, OPTIONS } from './call';
+import { versionOf } from './database';
+import { discoveryMode } from './discovery';
+import { ifaceMode } from './iface';
+import { nodeMode } from './node';
+import { hostMode, sessionMode } from './session';
+
+const USAGE = `iscsiadm -m discoverydb [-hV] [-d debug_level] [-P printlevel] [-t type -p ip:port -I ifaceN ... [-Dl]] | [[-p ip:port -t type] [-o operation] [-n name] [-v value] [-lD]]\x20
+iscsiadm -m discovery [-hV] [-d debug_level] [-P printlevel] [-t type -p ip:port -I ifaceN ... [-l]] | [[-p ip:port] [-l | -D]] [-W]
+iscsiadm -m node [-hV] [-d debug_level] [-P printlevel] [-L all,manual,automatic,onboot] [-W] [-U all,manual,automatic,onboot] [-S] [[-T targetname -p ip:port -I ifaceN] [-l | -u | -R | -s]] [[-o operation ] [-n name] [-v value]]
+iscsiadm -m session [-hV] [-d debug_level] [-P printlevel] [-r sessionid | sysfsdir [-R | -u | -s] [-o operation] [-n name] [-v value]]
+iscsiadm -m iface [-hV] [-d debug_level] [-P printlevel] [-I ifacename | -H hostno|MAC] [[-o operation ] [-n name] [-v value]] [-C ping [-a ip] [-b packetsize] [-c count] [-i interval]]
+iscsiadm -m fw [-d debug_level] [-l] [-W] [[-n name] [-v value]]
+iscsiadm -m host [-P printlevel] [-H hostno|MAC] [[-C chap [-x chap_tbl_idx]] | [-C flashnode [-A portal_type] [-x flashnode_idx]] | [-C stats]] [[-o operation] [-n name] [-v value]]\x20
+iscsiadm -k priority
+`;
+const TRY_HELP = "Try `iscsiadm --help' for more information.\n";
+
+async function firmwareMode(): Promise<void> {
+  throw complaint(Status.nothingFound, 'Could not get list of targets from firmware. (err 21)');
+}
+
+/** Each with the letters of the options that it takes. */
+const MODES = new Map([
+  ['discovery', { run: discoveryMode, takes: 'DSIPdmntplovW' }],
+  ['discoverydb', { run: discoveryMode, takes: 'DSIPdmntplovW' }],
+  ['node', { run: nodeMode, takes: 'RsPIdmlSonvupTULW' }],
+  ['session', { run: sessionMode, takes: 'PRdrmusonSv' }],
+  ['host', { run: hostMode, takes: 'HdmP' }],
+  ['iface', { run: ifaceMode, takes: 'IdnvmPo' }],
+  ['fw', { run: firmwareMode, takes: 'dmlWnv' }],
+]);
+
+const notAllowed = (mode: string, letter?: string) => `${mode} mode: option '-${letter}' is not allowed/supported`;
+
+async function run(call: Call, name: string): Promise<void> {
+  const { given, process } = call;
+  const strange = given.values('op').find((operation) => !OPERATIONS.includes(operation));
+  if (strange !== undefined) throw complaint(Status.invalid, `can not recognize operation: '${strange}'`);
+  const mode = MODES.get(name);
+  if (!mode) throw complaint(Status.invalid, 'mode -1 is not yet supported');
+  const foreign = OPTIONS.find(({ key, short = '' }) => given.has(key) && !mode.takes.includes(short));
+  if (foreign) throw complaint(Status.invalid, notAllowed(name, foreign.short));
+  if (Number(given.value('debug')) > 0) await call.complain('Max file limits 1024 524288');
+  const onlyLooks =
+    (name === 'session' || name === 'host') && given.given.every(({ key }) => key === 'mode' || key === 'print');
+  if (process.credentials.uid !== 0 && !onlyLooks)
+    throw complaint(
+      Status.database,
+      'Maybe you are not root?',
+      'Could not lock discovery DB: /run/lock/iscsi/lock.write: Permission denied',
+    );
+  // These become names of files.
+  if ((['portal', 'targetname', 'interface'] as const).some((key) => /\/|^\.+$/.test(given.value(key) ?? '')))
+    throw complaint(Status.invalid, errorText(Status.invalid));
+  await mode.run(call);
+}
+
+export const iscsiadm: Program = async (process) => {
+  const named = process.argv.find((word) => MODES.has(word));
+  const given = await readCall(process, {
+    options: OPTIONS,
+    status: Status.invalid,
+    usage: named ? `iscsiadm: ${notAllowed(named, '?')}\n` : TRY_HELP,
+    answers: { help: USAGE, version: `iscsiadm version ${versionOf(process.machine)}\n` },
+  });
+  if (typeof given === 'number') return given;
+  if (given.has('killiscsid'))
+    return (await process.capture(['systemctl', 'stop', 'iscsid.service'])).status && Status.access;
+  const mode = given.value('mode');
+  if (mode === undefined) {
+    await process.stderr.write(TRY_HELP);
+    return Status.invalid;
+  }
+  return attempt(process, async () => {
+    try {
+      await run(new Call(process, given), mode);
+    } catch (error) {
+      throw error instanceof FileError ? complaint(Status.database, `Could not open ${error.message}`) : error;
+    }
+  });
+};

@@ -1,0 +1,118 @@
+import { rescan } from '../../../servers/iscsid/disks';
+import { changed, logIn, logOut } from '../../../servers/iscsid/session';
+import { configured, setting } from '../../../servers/iscsid/settings';
+import { destination, Status, sessionsOf, withSession } from '../../../servers/iscsid/state';
+import { samePortal } from '../../../servers/lio/sockets';
+import { deviceNamed, devicesOn, isMounted } from '../../../storage/devices';
+import type { Session } from '../../../world/iscsi';
+import type { Machine } from '../../../world/machine';
+import type { BlockDevice } from '../../../world/storage';
+import { counted } from '../../kit/text';
+import { type Call, complaint, errorText } from './call';
+import type { NodeRecord } from './database';
+
+export const nodeLabel = (record: NodeRecord): string => `[iface: ${record.iface}, ${destination(record)}]`;
+const sessionLabel = (session: Session) => `[sid: ${session.sid}, ${destination(session)}]`;
+const reported = (status: number) => `initiator reported error (${status} - ${errorText(status)})`;
+/** From a login to udev's having done with its disks. */
+const SETTLE_MS = 50;
+
+export const sameNode = (one: NodeRecord, other: NodeRecord): boolean =>
+  one.target === other.target && one.iface === other.iface && samePortal(one.portal, other.portal);
+
+/** The sessions that have ever been logged in. */
+export const activeSessions = (machine: Machine): Session[] =>
+  sessionsOf(machine).filter(({ state }) => state !== 'NEW');
+
+/** Waits for the end of a session's first login, and gives its status. */
+async function outcome({ process }: Call, sid: number): Promise<number> {
+  const status = await process.until((world) => {
+    const initiator = world.machines[process.machineName]?.iscsi;
+    const session = initiator?.sessions.find((each) => each.sid === sid);
+    if (!session) return initiator?.failures[sid] ?? Status.connection;
+    return session.state !== 'NEW' ? 0 : initiator?.daemon ? undefined : Status.noDaemon;
+  });
+  return status ?? Status.timeout;
+}
+
+/** Starts all logins, then waits for each. `further`: one more session, however many there are. */
+export async function logInTo(call: Call, records: readonly NodeRecord[], further = false): Promise<void> {
+  const { process } = call;
+  const begun: { record: NodeRecord; sid?: number }[] = [];
+  let failure = 0;
+  for (const record of records) {
+    const count = activeSessions(process.machine).filter((session) => sameNode(session, record)).length;
+    const wanted = further ? count + 1 : Math.min(64, Number(setting(record, 'session.nr_sessions')));
+    if (count >= wanted) {
+      await call.complain(`${record.iface}: ${counted(wanted, 'session')} requested, but ${count} already present.`);
+      failure ||= Status.exists;
+    }
+    // iscsid may still be trying what an interrupted iscsiadm, or the boot, has asked for.
+    const pending = sessionsOf(process.machine).filter(
+      (session) => session.state === 'NEW' && sameNode(session, record),
+    );
+    for (let made = count; made < wanted; made++) {
+      await call.print(`Logging in to ${nodeLabel(record)}${wanted > 1 ? ' (multiple)' : ''}`);
+      if (await call.reachDaemon())
+        begun.push({
+          record,
+          sid: pending.shift()?.sid ?? process.transact((world, machine) => logIn(world, machine, record)),
+        });
+      else begun.push({ record });
+    }
+  }
+  await process.sleep(SETTLE_MS);
+  for (const { record, sid } of begun) {
+    if (sid !== undefined && call.given.has('no_wait')) continue;
+    const status = sid === undefined ? Status.noDaemon : await outcome(call, sid);
+    if (status === 0) await call.print(`Login to ${nodeLabel(record)} successful.`);
+    else await call.complain(`Could not login to ${nodeLabel(record)}.`, reported(status));
+    failure ||= status;
+  }
+  if (failure) throw complaint(failure, 'Could not log into all portals');
+}
+
+/** Whether `iscsid.safe_logout` keeps a session: a file system is mounted from its disks, or from what is made of them. */
+function isKept(machine: Machine, { disks }: Session): boolean {
+  const isUsed = (device: BlockDevice | undefined): boolean =>
+    !!device && (isMounted(machine, device) || devicesOn(machine, device.name).some(isUsed));
+  return (
+    'iscsid.safe_logout' in configured(machine, { 'iscsid.safe_logout': 'No' }) &&
+    disks.some(({ device }) => isUsed(deviceNamed(machine, device)))
+  );
+}
+
+async function logOutOf(call: Call, sessions: readonly Session[]): Promise<void> {
+  const { process } = call;
+  if (sessions.length === 0) throw complaint(Status.nothingFound, 'No matching sessions found');
+  await call.print(...sessions.map((session) => `Logging out of session ${sessionLabel(session)}`));
+  let failure = 0;
+  for (const session of sessions) {
+    const status = !(await call.reachDaemon()) ? Status.noDaemon : isKept(process.machine, session) ? Status.busy : 0;
+    if (status === 0) {
+      process.transact((world, { name }) => withSession(world, name, session.sid, logOut));
+      await call.print(`Logout of ${sessionLabel(session)} successful.`);
+    } else await call.complain(`Could not logout of ${sessionLabel(session)}.`, reported(status));
+    failure ||= status;
+  }
+  if (failure) throw complaint(failure, 'Could not logout of all requested sessions');
+}
+
+/** Logs out of sessions or rescans them, if that is what was asked. Gives whether it was. */
+export async function actOn(call: Call, sessions: readonly Session[]): Promise<boolean> {
+  const { given, process } = call;
+  if (given.has('logout') || given.has('logoutall')) await logOutOf(call, sessions);
+  else if (!given.has('rescan') && !given.has('stats')) return false;
+  else if (sessions.length === 0) throw complaint(Status.nothingFound, 'No session found.');
+  else if (given.has('stats')) throw complaint(Status.invalid, 'Could not get stats: this lab counts no PDUs');
+  else {
+    for (const session of sessions) {
+      await call.print(`Rescanning session ${sessionLabel(session)}`);
+      process.transact((world, { name }) => {
+        for (const step of [rescan, changed]) withSession(world, name, session.sid, step);
+      });
+    }
+  }
+  await process.sleep(SETTLE_MS);
+  return true;
+}

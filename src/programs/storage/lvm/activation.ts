@@ -1,0 +1,80 @@
+import { isMounted } from '../../../storage/devices';
+import { isAutomatic, isListed } from '../../../storage/lvm/autoactivation';
+import { activateVolume, deviceOf, isNameTaken, isOpen, mappingOf, unload } from '../../../storage/lvm/mapper';
+import { familyOf, type Group, isPartial } from '../../../storage/lvm/metadata';
+import { hasDuplicates } from '../../../storage/lvm/scan';
+import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
+import { holdLock } from './locks';
+import { Failure, type Session } from './session';
+
+export const ACTIVATE =
+  '-a, --activate=y|n|ay|ey|sy|ly|en|ln|e|s  activate or not; a: as at boot; in a shared VG e: exclusively, s: shared';
+export const IGNORE_SKIP = '-K, --ignoreactivationskip  also LVs that are marked to be skipped';
+export const ACTIVATION = [
+  ACTIVATE,
+  IGNORE_SKIP,
+  '--activationmode=partial|degraded|complete  partial: also LVs whose PVs are missing',
+  '-P, --partial  as --activationmode partial',
+  '--refresh  load active LVs anew from the metadata',
+];
+
+export const isOff = (mode: string | undefined): boolean => mode?.endsWith('n') ?? false;
+
+export function requireClosed({ machine }: Session, vg: VolumeGroup, lv: LogicalVolume): void {
+  const device = deviceOf(machine, vg, lv);
+  if (!device || !isOpen(machine, vg, lv)) return;
+  const how = isMounted(machine, device)
+    ? 'contains a filesystem in use'
+    : device.holder
+      ? 'in use'
+      : 'is used by another device';
+  throw new Failure(`Logical volume ${vg.name}/${lv.name} ${how}.`);
+}
+
+function deactivate(lvm: Session, { vg }: Group, lv: LogicalVolume): void {
+  const family = familyOf(vg, lv);
+  for (const each of family) requireClosed(lvm, vg, each);
+  for (const each of family) lvm.change((host) => unload(host, vg, each));
+  holdLock(lvm, vg, lv, null);
+}
+
+function activate(lvm: Session, group: Group, lv: LogicalVolume, mode: string): void {
+  const { given, config } = lvm;
+  const { vg } = group;
+  const name = `${vg.name}/${lv.name}`;
+  if (lv.activationSkip && !given.has('ignoreactivationskip')) return;
+  if ((mode === 'ay' && !isAutomatic(config, vg, lv)) || !isListed(config, 'volume_list', vg, lv)) return;
+  if (hasDuplicates(lvm.scan(), group))
+    throw new Failure(`Cannot activate LVs in VG ${vg.name} while PVs appear on duplicate devices.`);
+  if (
+    isPartial(group, lv) &&
+    !given.has('partial') &&
+    (given.value('activationmode') ?? config.text('activation/activation_mode')) !== 'partial'
+  )
+    throw new Failure(`Refusing activation of partial LV ${name}.  Use '--activationmode partial' to override.`);
+  if (isNameTaken(lvm.machine, vg, lv))
+    throw new Failure(`device-mapper: create ioctl on ${mappingOf(vg.name, lv.name)} failed: Device or resource busy`);
+  const isShared = mode.startsWith('s');
+  if (isShared && vg.cluster && familyOf(vg, lv).length > 1)
+    throw new Failure(
+      `Shared activation not compatible with LV type snapshot of ${name}`,
+      `Failed to lock logical volume ${name}.`,
+    );
+  holdLock(lvm, vg, lv, isShared ? 'sh' : 'ex');
+  if (!deviceOf(lvm.machine, vg, lv)) lvm.change((host) => activateVolume(host, group, lv));
+}
+
+/** Does what a value of `--activate` asks for. */
+export function setActive(lvm: Session, group: Group, lv: LogicalVolume, mode: string): void {
+  if (isOff(mode)) deactivate(lvm, group, lv);
+  else activate(lvm, group, lv, mode);
+}
+
+export function refresh(lvm: Session, group: Group, lv: LogicalVolume): void {
+  if (!deviceOf(lvm.machine, group.vg, lv)) return;
+  if (isPartial(group, lv))
+    throw new Failure(
+      `Refusing refresh of partial LV ${group.vg.name}/${lv.name}. Use '--activationmode partial' to override.`,
+    );
+  lvm.change((host) => activateVolume(host, group, lv));
+}

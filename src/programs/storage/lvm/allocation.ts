@@ -1,0 +1,94 @@
+/** How many extents a command asks for, and where they are taken from. */
+import { extentsIn, freeAreas, freeExtents, type Group, volumeNamed } from '../../../storage/lvm/metadata';
+import type { Area, LogicalVolume, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
+import { Failure, Misuse, type Session } from './session';
+import { readSize } from './sizes';
+
+export function memberAt(lvm: Session, { vg }: Group, path: string): PhysicalVolume | undefined {
+  const uuid = lvm.deviceAt(path)?.label?.signature.uuid;
+  return vg.pvs.find((pv) => pv.uuid === uuid);
+}
+
+/** The free areas of the PVs that are named, or of all; on each PV the largest first. */
+export function spaceOn(lvm: Session, group: Group, paths: readonly string[]): Area[] {
+  const { vg, devices } = group;
+  const named = paths.map((path) => {
+    const pv = memberAt(lvm, group, path);
+    if (!pv) throw new Failure(`Physical Volume "${path}" not found in Volume Group "${vg.name}".`);
+    return pv;
+  });
+  return (named.length > 0 ? [...new Set(named)] : vg.pvs)
+    .filter(({ allocatable, uuid }) => allocatable && devices.has(uuid))
+    .flatMap((pv) => freeAreas(vg, pv).sort((a, b) => b.extents - a.extents));
+}
+
+export interface Amount {
+  readonly sign: '' | '+' | '-';
+  readonly extents: number;
+  readonly isRounded: boolean;
+  /** A percentage is an upper limit: less will do. */
+  readonly isShare: boolean;
+}
+
+/** What `--size` or `--extents` says; with neither, all of the space. */
+export function amountOf({ given }: Session, vg: VolumeGroup, lv: LogicalVolume, space: readonly Area[]): Amount {
+  const text = given.value('size') ?? given.value('extents') ?? '+100%PVS';
+  const sign = text.startsWith('+') ? '+' : text.startsWith('-') ? '-' : '';
+  if (given.has('size')) {
+    const exact = (readSize(text) ?? 0) / vg.extentSize;
+    return {
+      sign,
+      extents: sign === '-' ? Math.floor(exact) : Math.ceil(exact),
+      isRounded: !Number.isInteger(exact),
+      isShare: false,
+    };
+  }
+  const [count, of] = text.slice(sign.length).toUpperCase().split('%');
+  if (of === undefined) return { sign, extents: Number(count), isRounded: false, isShare: false };
+  const origin = volumeNamed(vg, lv.origin);
+  const wholes = {
+    V: extentsIn(vg.pvs),
+    F: freeExtents(vg),
+    P: extentsIn(space),
+    L: extentsIn(lv.segments),
+    O: origin && extentsIn(origin.segments),
+  };
+  const whole = wholes[of.charAt(0) as keyof typeof wholes];
+  if (whole === undefined) throw new Misuse('Specified LV does not have an origin LV.');
+  return { sign, extents: Math.floor((whole * Number(count)) / 100), isRounded: false, isShare: true };
+}
+
+/** Adds an area to segments, as part of the last one where it follows that. */
+export function append(segments: Area[], area: Area): void {
+  const last = segments.at(-1);
+  if (last?.pv === area.pv && last.start + last.extents === area.start) last.extents += area.extents;
+  else segments.push({ ...area });
+}
+
+/** Moves extents from free areas to the end of segments: right behind the last one, else on its PV, else in one piece where possible. */
+export function allocate(segments: Area[], wanted: number, space: readonly Area[]): void {
+  if (extentsIn(space) < wanted)
+    throw new Failure(`Insufficient free space: ${wanted} extents needed, but only ${extentsIn(space)} available`);
+  for (let left = wanted; left > 0; ) {
+    const last = segments.at(-1);
+    const free = space.filter(({ extents }) => extents > 0);
+    const near = free.filter(({ pv }) => pv === last?.pv);
+    const area =
+      near.find(({ start }) => last && start === last.start + last.extents) ??
+      near[0] ??
+      free.find(({ extents }) => extents >= left) ??
+      free.reduce((largest, each) => (each.extents > largest.extents ? each : largest));
+    const extents = Math.min(left, area.extents);
+    append(segments, { ...area, extents });
+    area.start += extents;
+    area.extents -= extents;
+    left -= extents;
+  }
+}
+
+/** The first so many extents of segments. */
+export function truncated(segments: readonly Area[], extents: number): Area[] {
+  return segments
+    .map((area, at) => ({ ...area, extents: Math.min(area.extents, extents - extentsIn(segments.slice(0, at))) }))
+    .filter((area) => area.extents > 0);
+}

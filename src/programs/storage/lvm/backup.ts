@@ -1,0 +1,178 @@
+/** A group's metadata as text, in /etc/lvm/backup as it is and in /etc/lvm/archive as it was before each change. */
+import { FileError, look, removeFileIfThere, writeFile } from '../../../machine/files';
+import { extentsIn, freeAreas, usedAreas, volumeNamed } from '../../../storage/lvm/metadata';
+import { listOf, ParseError, type Section, textLines, type Value } from '../../../storage/lvm/text';
+import type { LogicalVolume, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
+import { nameProblem, UUID } from './names';
+import type { Session } from './session';
+import { SECTOR } from './sizes';
+
+const ARCHIVE = '/etc/lvm/archive';
+const KEPT_ARCHIVES = 10;
+
+export const backupPath = (vg: string): string => `/etc/lvm/backup/${vg}`;
+
+/** The oldest first. */
+export function archivesOf({ machine }: Session, vg: string): string[] {
+  const directory = look(machine, ARCHIVE);
+  const names = directory?.kind === 'directory' ? Object.keys(directory.entries).sort() : [];
+  return names.filter((name) => /^(.*)_\d+-\d+\.vg$/.exec(name)?.[1] === vg).map((name) => `${ARCHIVE}/${name}`);
+}
+
+const section = (entries: Record<string, Value | Section>): Section => new Map(Object.entries(entries));
+const flags = (all: Record<string, unknown>) => Object.keys(all).filter((name) => all[name]);
+
+function volumeSection(vg: VolumeGroup, lv: LogicalVolume): Section {
+  const segments = lv.segments.map(({ pv, start, extents }, at) => [
+    `segment${at + 1}`,
+    section({
+      start_extent: extentsIn(lv.segments.slice(0, at)),
+      extent_count: extents,
+      type: 'striped',
+      stripe_count: 1,
+      stripes: [`pv${vg.pvs.findIndex(({ uuid }) => uuid === pv)}`, start],
+    }),
+  ]);
+  return section({
+    id: lv.uuid,
+    status: flags({ READ: true, WRITE: lv.writable, VISIBLE: true }),
+    flags: flags({ NOAUTOACTIVATE: !lv.autoactivation, ACTIVATION_SKIP: lv.activationSkip }),
+    tags: lv.tags,
+    creation_time: lv.createdAt,
+    creation_host: lv.createdOn,
+    ...(lv.origin && { origin: lv.origin }),
+    segment_count: segments.length,
+    ...Object.fromEntries(segments),
+  });
+}
+
+function groupSection(vg: VolumeGroup): Section {
+  const physical = ({ uuid, hint, allocatable, tags, size, dataStart, extents }: PhysicalVolume) =>
+    section({
+      id: uuid,
+      device: hint,
+      status: flags({ ALLOCATABLE: allocatable }),
+      tags,
+      dev_size: size / SECTOR,
+      pe_start: dataStart / SECTOR,
+      pe_count: extents,
+    });
+  return section({
+    id: vg.uuid,
+    seqno: vg.seqno,
+    format: 'lvm2',
+    status: flags({ EXPORTED: vg.exported, RESIZEABLE: true, READ: true, WRITE: true }),
+    flags: flags({ NOAUTOACTIVATE: !vg.autoactivation }),
+    tags: vg.tags,
+    ...(vg.systemId && { system_id: vg.systemId }),
+    ...(vg.cluster && { lock_type: 'dlm', lock_args: `1.0.0:${vg.cluster}` }),
+    extent_size: vg.extentSize / SECTOR,
+    physical_volumes: new Map(vg.pvs.map((pv, at) => [`pv${at}`, physical(pv)])),
+    logical_volumes: new Map(vg.lvs.map((lv) => [lv.name, volumeSection(vg, lv)])),
+  });
+}
+
+/** Throws FileError. */
+export function writeBackup(lvm: Session, path: string, vg: VolumeGroup, when: 'before' | 'after'): void {
+  const { time } = lvm;
+  const head = section({
+    contents: 'Text Format Volume Group',
+    version: 1,
+    description: `Created *${when}* executing '${lvm.process.argv.join(' ')}'`,
+    creation_host: lvm.machine.hostname,
+    creation_time: Math.floor(time / 1000),
+  });
+  const lines = [...textLines(head, ' = '), '', ...textLines(new Map([[vg.name, groupSection(vg)]]), ' = ')];
+  lvm.change(({ machine }) => writeFile(machine, path, `${lines.join('\n')}\n`, { time, mode: 0o600 }));
+}
+
+/** After a change; the group wasn't there before it, or isn't any more. */
+export function keepBackups(lvm: Session, before: VolumeGroup | undefined, after: VolumeGroup | undefined): void {
+  const { config, time } = lvm;
+  const remove = (path: string) => lvm.change(({ machine }) => removeFileIfThere(machine, path, time));
+  try {
+    if (before && config.isOn('backup/archive')) {
+      const older = archivesOf(lvm, before.name);
+      const number = Number(/_(\d+)-\d+\.vg$/.exec(older.at(-1) ?? '')?.[1] ?? -1) + 1;
+      writeBackup(
+        lvm,
+        `${ARCHIVE}/${before.name}_${`${number}`.padStart(5, '0')}-${time % 2 ** 31}.vg`,
+        before,
+        'before',
+      );
+      older.slice(0, 1 - KEPT_ARCHIVES).forEach(remove);
+    }
+    if (before && before.name !== after?.name) remove(backupPath(before.name));
+    if (after && config.isOn('backup/backup')) writeBackup(lvm, backupPath(after.name), after, 'after');
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    lvm.warnOnce('WARNING: This metadata update is NOT backed up.');
+  }
+}
+
+/** The sections in a section, each with readers that refuse what is missing. */
+function partsOf(parent: Value | Section | undefined) {
+  return [...(parent instanceof Map ? parent : [])].flatMap(([name, node]) => {
+    if (!(node instanceof Map)) return [];
+    const list = (key: string) => listOf(node.get(key));
+    const text = (key: string, form = /^/, at = 0) => {
+      const value = list(key)[at] ?? '';
+      if (!form.test(value) || nameProblem(name)) throw new ParseError(`Couldn't read '${key}' for ${name}.`);
+      return value;
+    };
+    const has = (flag: string) => [...list('status'), ...list('flags')].includes(flag);
+    return [{ name, node, list, text, has, number: (key: string, at = 0) => Number(text(key, /^\d+$/, at)) }];
+  });
+}
+
+/** The group of a backup, which somebody may have edited. Throws ParseError. */
+export function groupIn(tree: Section): VolumeGroup {
+  const [group] = partsOf(tree);
+  if (!group) throw new ParseError("Couldn't find volume group in file.");
+  const physical = partsOf(group.node.get('physical_volumes'));
+  const pvs = physical.map(({ text, number, has, list }) => ({
+    uuid: text('id', UUID),
+    hint: text('device'),
+    size: number('dev_size') * SECTOR,
+    dataStart: number('pe_start') * SECTOR,
+    extents: number('pe_count'),
+    allocatable: has('ALLOCATABLE'),
+    tags: list('tags'),
+  }));
+  const lvs = partsOf(group.node.get('logical_volumes')).map(({ name, node, text, number, has, list }) => ({
+    name,
+    uuid: text('id', UUID),
+    createdOn: text('creation_host'),
+    createdAt: number('creation_time'),
+    writable: has('WRITE'),
+    autoactivation: !has('NOAUTOACTIVATE'),
+    activationSkip: has('ACTIVATION_SKIP'),
+    tags: list('tags'),
+    ...(text('origin') && { origin: text('origin') }),
+    segments: partsOf(node).map((segment) => {
+      const pv = physical.find((each) => each.name === segment.text('stripes'));
+      if (!pv) throw new ParseError(`Couldn't find volume '${segment.text('stripes')}' for segment '${segment.name}'.`);
+      return { pv: pv.text('id'), start: segment.number('stripes', 1), extents: segment.number('extent_count') };
+    }),
+  }));
+  const vg = {
+    name: group.name,
+    uuid: group.text('id', UUID),
+    seqno: group.number('seqno'),
+    extentSize: group.number('extent_size') * SECTOR,
+    systemId: group.text('system_id'),
+    cluster: group.text('lock_args').replace(/^[^:]*:/, ''),
+    exported: group.has('EXPORTED'),
+    autoactivation: !group.has('NOAUTOACTIVATE'),
+    tags: group.list('tags'),
+    pvs,
+    lvs,
+  };
+  const addsUp = (pv: PhysicalVolume) =>
+    pv.dataStart > 0 && extentsIn([...usedAreas(vg, pv), ...freeAreas(vg, pv)]) === pv.extents;
+  const isWhole = (lv: LogicalVolume) =>
+    extentsIn(lv.segments) > 0 && (!lv.origin || (volumeNamed(vg, lv.origin) ?? lv).origin === undefined);
+  if (vg.extentSize === 0 || pvs.length === 0 || !pvs.every(addsUp) || !lvs.every(isWhole))
+    throw new ParseError(`Couldn't read all logical volumes for volume group ${vg.name}.`);
+  return vg;
+}

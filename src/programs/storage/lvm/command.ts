@@ -1,0 +1,191 @@
+/** What all of LVM's commands have in common: how they are called, and what happens before their own work. */
+import { errorText, FileError } from '../../../machine/files';
+import type { Process } from '../../../shell/process';
+import { ioFailure } from '../../../storage/io';
+import { isStopped } from '../../../storage/lockspaces';
+import { Config, ConfigError } from '../../../storage/lvm/config';
+import { overlay, ParseError, parseText, type Section } from '../../../storage/lvm/text';
+import { getopt } from '../../kit/dialects';
+import { type Dialect, type Given, type Option, optionList } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { optionLines } from '../../kit/usage';
+import { at } from '../storage/access';
+import { reportFindings } from './findings';
+import { lockdProcess, lvmLockspaces } from './lockd';
+import { FAILED, Failure, Misuse, Session } from './session';
+import { settingProblems } from './settings';
+import { readSize } from './sizes';
+
+export interface Command {
+  readonly summary: string;
+  /** Its forms, without its name. */
+  readonly synopsis: readonly string[];
+  /** As `optionList` reads them. */
+  readonly options?: readonly string[];
+  /** Whether a call is one of its forms. Absent: every call is. */
+  readonly fits?: (given: Given) => boolean;
+  /** It looks at no disk. */
+  readonly offline?: true;
+  run(lvm: Session): Promise<void> | void;
+}
+
+export type Commands = Readonly<Record<string, Command>>;
+
+const INVALID = 3;
+const NOT_STARTED = 4;
+const SCAN_MS = 30;
+const RETRY_MS = 500;
+
+export const VERSION = [
+  'LVM version:     2.03.16(2) (2022-05-18)',
+  'Library version: 1.02.185 (2022-05-18)',
+  'Driver version:  4.47.0',
+];
+export const FORCE = '-f, --force  ask less; twice: override protections';
+export const SELECT = '-S, --select=String  only what fits a condition on fields';
+export const ADD_TAG = '--addtag=Tag  add a tag';
+export const TAGS = [ADD_TAG, '--deltag=Tag  remove a tag'];
+export const AUTOACTIVATION = '--setautoactivation=y|n  whether it is activated when its disks appear';
+
+const COMMON = [
+  '--config=String  settings in the syntax of lvm.conf, for this run',
+  '--devicesfile=String  another devices file; "" for none',
+  '--nolocking  take no locks',
+  '-q, --quiet  twice: do not tell what was done',
+  '-v, --verbose  more columns in reports',
+  '-y, --yes  answer every question with yes',
+  '-h, --help, --longhelp  this text',
+  '--version  the version',
+];
+
+export const optionsOf = ({ options = [] }: Command): readonly Option[] => optionList(...options, ...COMMON);
+
+/** Fits calls with so many operands. */
+export const takes =
+  (least: number, most = Number.POSITIVE_INFINITY) =>
+  ({ operands: { length } }: Given): boolean =>
+    length >= least && length <= most;
+
+const UNPARSED = 'Error during parsing of command line.';
+const dialect: Dialect = { ...getopt, status: INVALID, complaint: (name, said) => `${name}: ${said}\n  ${UNPARSED}\n` };
+const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}\n`).join('');
+
+/** An option's placeholder says which values it takes. Gives what LVM says beside that it is invalid. */
+function valueProblem(placeholder: string, value: string): string[] | undefined {
+  const sign = /^[+-]/.exec(value)?.[0];
+  const kind = /Size|Number/.exec(placeholder)?.[0];
+  if (kind && sign === '-' && !placeholder.includes(sign))
+    return [`${kind === 'Size' ? 'Size' : 'Extents'} may not be negative.`];
+  if (kind && sign === '+' && placeholder.startsWith('[-]'))
+    return [`${kind === 'Size' ? 'Size' : 'Extents'} may not be positive.`];
+  if (kind === 'Size')
+    return readSize(value) !== undefined ? undefined : /^[+-]?\d/.test(value) ? ["Can't parse size argument."] : [];
+  if (kind === 'Number') return /^[+-]?\d+(%(VG?|LV?|P(VS?)?|F(R|REE)?|O(R|RIGIN)?))?$/i.test(value) ? undefined : [];
+  if (placeholder === 'Tag') return /^@?[\w+.\-/=!:&#]+$/.test(value) ? undefined : [];
+  return !placeholder.includes('|') || placeholder.split('|').includes(value) ? undefined : [];
+}
+
+async function readCommandLine(
+  process: Process,
+  name: string,
+  command: Command,
+  words: readonly string[],
+): Promise<Given | number> {
+  const options = optionsOf(command);
+  const forms = indented(command.synopsis.map((form) => `${name} ${form}`.trim()));
+  const answers = {
+    help: `  ${name} - ${command.summary}\n\n${forms}\n${optionLines(options)}`,
+    version: indented(VERSION),
+  };
+  // LVM takes --lock-start for --lockstart.
+  const joined = words.map((word) =>
+    word.replace(
+      /(?<=^--)[^=]+/,
+      (typed) => options.flatMap(({ long = [] }) => long).find((each) => each === typed.replaceAll('-', '')) ?? typed,
+    ),
+  );
+  const given = await readCall(process, { options, dialect, name, answers }, [name, ...joined]);
+  if (typeof given === 'number') return given;
+  for (const { key, value } of given.given) {
+    const problem =
+      value !== null && valueProblem(options.find((option) => option.key === key)?.placeholder ?? '', value);
+    if (!problem) continue;
+    await process.stderr.write(indented([...problem, `Invalid argument for --${key}: ${value}`, UNPARSED]));
+    return INVALID;
+  }
+  if (command.fits?.(given) ?? true) return given;
+  await process.stderr.write(
+    `  No command with matching syntax recognised.  Run '${name} --help' for more information.\n`,
+  );
+  if (command.synopsis.length === 1) {
+    await process.stderr.write('  Correct command syntax is:\n');
+    await process.stdout.write(`${forms}\n`);
+  }
+  return INVALID;
+}
+
+function overrides(given: Given): Section {
+  const tree: Section = new Map();
+  const file = given.value('devicesfile');
+  if (file?.includes('/')) throw new Misuse('Invalid devices file name.');
+  if (file !== undefined) tree.set('devices', parseText('use_devicesfile=1').set('devicesfile', file));
+  if (given.has('nolocking')) tree.set('global', parseText('use_lvmlockd=0'));
+  try {
+    return overlay(tree, parseText(given.values('config').join('\n')));
+  } catch (error) {
+    if (!(error instanceof ParseError)) throw error;
+    throw new Misuse(`${error.message}\nFailed to set overridden configuration entries.`);
+  }
+}
+
+/** A command hangs as long as one of its disks doesn't answer, or its locks are being recovered. */
+async function reachDisks(lvm: Session): Promise<void> {
+  const { process, config } = lvm;
+  if (process.credentials.uid !== 0)
+    throw new Failure(
+      'WARNING: Running as a non-root user. Functionality may be unavailable.',
+      '/run/lock/lvm/P_global:aux: open failed: Permission denied',
+    );
+  const takesLocks = config.isOn('global/use_lvmlockd') && !lvm.given.has('cache');
+  if (takesLocks && !lockdProcess(lvm.machine)) lvm.warn('WARNING: lvmlockd process is not running.');
+  const hangs = () =>
+    (takesLocks && lvmLockspaces(lvm.machine).some((space) => isStopped(lvm.machine, space))) ||
+    lvm
+      .scan()
+      .devices.some(({ device, excluded }) => !excluded && ioFailure(at(process, device), 'read') === 'blocked');
+  await process.sleep(SCAN_MS);
+  while (hangs()) await process.sleep(RETRY_MS);
+  reportFindings(lvm);
+}
+
+export async function runCommand(
+  process: Process,
+  name: string,
+  command: Command,
+  words: readonly string[],
+): Promise<number> {
+  const given = await readCommandLine(process, name, command, words);
+  if (typeof given === 'number') return given;
+  let lvm: Session | undefined;
+  const end = async (status: number, text = '') => {
+    await lvm?.flush();
+    if (text !== '') await process.stderr.write(text);
+    return status;
+  };
+  try {
+    const config = new Config(process.machine, overrides(given));
+    const problems = config.isOn('config/checks') ? settingProblems(config.given) : [];
+    for (const line of [...problems.map((problem) => `  ${problem}`), ...config.warnings])
+      await process.stderr.write(`${line}\n`);
+    lvm = new Session(process, name, given, config);
+    if (!command.offline) await reachDisks(lvm);
+    await command.run(lvm);
+    return await end(lvm.status);
+  } catch (error) {
+    if (error instanceof Failure) return end(FAILED, indented(error.lines));
+    if (error instanceof ConfigError) return end(NOT_STARTED, `${error.message}\n`);
+    if (error instanceof FileError) return end(FAILED, `  ${error.path}: open failed: ${errorText[error.code]}\n`);
+    if (!(error instanceof Misuse)) throw error;
+    return end(INVALID, indented([...error.message.split('\n'), `Run \`${name} --help' for more information.`]));
+  }
+}

@@ -1,0 +1,38 @@
+import { devicePath } from '../../../storage/devices';
+import { deviceOf, loadVolume } from '../../../storage/lvm/mapper';
+import { type Group, writeGroup } from '../../../storage/lvm/metadata';
+import { hasDuplicates } from '../../../storage/lvm/scan';
+import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
+import type { BlockDevice } from '../../../world/storage';
+import { keepBackups } from './backup';
+import { Failure, type Session } from './session';
+
+export const writeError = (device: BlockDevice): string =>
+  `Error writing device ${devicePath(device)} at 4096 length 512.`;
+
+/** Makes sure that a group is on its disks as it was read: somebody else may have changed it while this command waited. */
+export function requireUnchanged(lvm: Session, group: Group): VolumeGroup | undefined {
+  const { name, uuid, seqno } = group.vg;
+  const found = lvm.scan(true);
+  const present = found.groups.find(({ vg }) => vg.uuid === uuid)?.vg;
+  if (hasDuplicates(lvm.scan(), group))
+    throw new Failure(`Cannot update volume group ${name} with duplicate PV devices.`);
+  if ((present?.seqno ?? 0) !== seqno)
+    throw new Failure(`Volume group "${name}" was changed by another command.`, `Failed to write VG ${name}.`);
+  return present;
+}
+
+/** Writes a group's changed metadata, and loads these LVs anew where they are active here. */
+export function commit(lvm: Session, group: Group, changed: readonly LogicalVolume[] = []): void {
+  const { vg } = group;
+  const before = requireUnchanged(lvm, group);
+  const refusing = lvm.change((host) => writeGroup(host, group));
+  if (refusing)
+    throw new Failure(
+      writeError(refusing),
+      `Failed to write metadata to ${devicePath(refusing)}.`,
+      `Failed to write VG ${vg.name}.`,
+    );
+  for (const lv of changed) if (deviceOf(lvm.machine, vg, lv)) lvm.change((host) => loadVolume(host, group, lv));
+  keepBackups(lvm, before, vg);
+}

@@ -1,0 +1,86 @@
+/** How lvmlockd begins and ends, under systemd or by itself. */
+import { FileError, normalizePath, removeFileIfThere, writeFile } from '../../../machine/files';
+import { logTo } from '../../../machine/log';
+import { addProcess } from '../../../machine/systemd/processes';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import type { Services } from '../../kit/family';
+import { optionList } from '../../kit/options';
+import { refuse, tool } from '../../kit/refusal';
+import { optionLines } from '../../kit/usage';
+import { LOCKD, LOCKD_PID_FILE, LOCKD_SOCKET, leaveIdleLockspaces, lockdProcess } from './lockd';
+
+const TAKEN = `Failed to acquire lock on ${LOCKD_PID_FILE}. Already running?`;
+
+function say(world: World, machine: Machine, pid: number, message: string): void {
+  logTo(world, machine, { identifier: LOCKD, pid, unit: machine.processes[pid]?.unit ?? null, message });
+}
+
+function greet(world: World, machine: Machine, pid: number): void {
+  say(world, machine, pid, `[D] creating ${LOCKD_SOCKET}`);
+  say(world, machine, pid, `${Math.floor((world.epoch + world.now) / 1000)} lvmlockd started`);
+}
+
+const options = optionList(
+  '-p, --pid-file=path  where its process id is written',
+  '-s, --socket-path=path  its socket',
+  '-S, --syslog-priority=level  the least that is logged',
+  '-A, --adopt=0|1  take over the locks of an earlier lvmlockd',
+  '-g, --gl-type=dlm  the lock manager of the global lock',
+  '-h, --help  this text',
+  '-V, --version  the version',
+);
+const usage = `Usage:\nlvmlockd [options]\n\n${optionLines(options)}`;
+
+export const lvmlockd = tool(
+  { options, usage, answers: { help: usage, version: 'lvmlockd version: 2.03.16(2) (2022-05-18)\n' } },
+  async (process, given) => {
+    if ((given.value('gl-type') ?? 'dlm') !== 'dlm') refuse('invalid gl-type option');
+    if (lockdProcess(process.machine) || process.credentials.uid !== 0) refuse(TAKEN);
+    const path = normalizePath(given.value('pid-file') ?? LOCKD_PID_FILE, process.cwd);
+    try {
+      process.transact((world, machine) => {
+        const pid = addProcess(world, machine, { command: process.argv.join(' '), unit: null });
+        const record = machine.processes[pid];
+        if (record) record.daemon = { kind: LOCKD, role: 'main', memory: path };
+        writeFile(machine, path, `${pid}\n`, { time: world.epoch + world.now });
+        greet(world, machine, pid);
+      });
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      refuse(`Cannot open lockfile [${path}]`);
+    }
+  },
+);
+
+export const services: Services = {
+  units: {
+    'lvmlockd.service': {
+      start(world, machine, pid) {
+        if (lockdProcess(machine)?.daemon) {
+          say(world, machine, pid, TAKEN);
+          return { kind: 'failed', status: 1, after: 20 };
+        }
+        greet(world, machine, pid);
+        return { kind: 'starting', readyAfter: 50 };
+      },
+      stop(world, machine) {
+        leaveIdleLockspaces(world, machine);
+        return 20;
+      },
+      // Locks that it leaves behind are the kernel's.
+      ended() {},
+    },
+  },
+  daemons: {
+    [LOCKD]: {
+      signal(world, machine, pid, signal) {
+        if (signal === 'TERM' || signal === 'INT') {
+          leaveIdleLockspaces(world, machine);
+          removeFileIfThere(machine, machine.processes[pid]?.daemon?.memory ?? LOCKD_PID_FILE, world.epoch + world.now);
+        } else if (!['KILL', 'QUIT', 'ABRT', 'SEGV'].includes(signal)) return;
+        delete machine.processes[pid];
+      },
+    },
+  },
+};

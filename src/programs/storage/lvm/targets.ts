@@ -1,0 +1,155 @@
+/** Which VGs, LVs and PVs a command is about, and whether this host may touch them. */
+import { activeVolumes } from '../../../storage/lvm/mapper';
+import { type Group, missingPvs, volumeNamed } from '../../../storage/lvm/metadata';
+import { groupOf } from '../../../storage/lvm/scan';
+import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
+import { isStarted, lockGlobal, usesLockd } from './locks';
+import { splitName } from './names';
+import { type Row, rowsOf } from './report/rows';
+import { selection } from './report/selection';
+import { Failure, Misuse, type Session } from './session';
+
+/** What a command wants of a VG. */
+export interface Intent {
+  readonly writes?: boolean;
+  /** It may go on although the VG is exported; lacks PVs; is another host's with LVs active here; has no lockspace. */
+  readonly exported?: boolean;
+  readonly partial?: boolean;
+  readonly activeForeign?: boolean;
+  readonly unlocked?: boolean;
+}
+
+export const READ: Intent = { exported: true, activeForeign: true };
+export const WRITE: Intent = { writes: true };
+
+/** Why a VG is none of this host's business: said only to who names it. */
+function whyHidden(lvm: Session, vg: VolumeGroup, intent: Intent): string | undefined {
+  const { config, given } = lvm;
+  if (vg.cluster && !usesLockd(lvm) && !given.has('shared') && !intent.unlocked)
+    return `Cannot access VG ${vg.name} with lock type dlm that requires lvmlockd.`;
+  if (vg.exported && !intent.exported) return `Volume group ${vg.name} is exported`;
+  if (!config.isForeign(vg.systemId) || given.has('foreign')) return undefined;
+  const local = config.systemId ? `local system ID ${config.systemId}` : 'unknown local system ID';
+  const refusal = `Cannot access VG ${vg.name} with system ID ${vg.systemId} with ${local}.`;
+  if (activeVolumes(lvm.machine, vg).length > 0) {
+    lvm.warnOnce(
+      `WARNING: Found LVs active in VG ${vg.name} with foreign system ID ${vg.systemId}.  Possible data corruption.`,
+    );
+    return intent.activeForeign ? undefined : refusal;
+  }
+  if (!config.systemId) lvm.warnOnce(refusal);
+  return refusal;
+}
+
+export function admit(lvm: Session, group: Group, intent: Intent): Group {
+  const { vg } = group;
+  const hidden = whyHidden(lvm, vg, intent);
+  if (hidden) throw new Failure(hidden);
+  if (vg.cluster && usesLockd(lvm) && !intent.unlocked && !isStarted(lvm, vg)) {
+    if (intent.writes) throw new Failure(`Cannot access VG ${vg.name} due to failed lock.`);
+    lvm.warnOnce(`Reading VG ${vg.name} without a lock.`);
+  }
+  const missing = missingPvs(group);
+  for (const { uuid, hint } of missing)
+    lvm.warnOnce(
+      `WARNING: Couldn't find device with uuid ${uuid}.`,
+      `WARNING: VG ${vg.name} is missing PV ${uuid} (last written to ${hint}).`,
+    );
+  if (missing.length > 0 && intent.writes && !intent.partial)
+    throw new Failure(
+      `Cannot change VG ${vg.name} while PVs are missing.`,
+      'See vgreduce --removemissing and vgextend --restoremissing.',
+      `Cannot process volume group ${vg.name}`,
+    );
+  return group;
+}
+
+export function namedGroup(lvm: Session, operand: string, intent: Intent): Group {
+  const [name, volume] = splitName(operand);
+  if (volume !== undefined) throw new Misuse(`Invalid volume group name ${name}/${volume}.`);
+  const all = lvm.scan().groups.filter(({ vg }) => vg.name === name);
+  const own = all.filter(({ vg }) => !lvm.config.isForeign(vg.systemId));
+  if (own.length > 1)
+    throw new Failure(
+      `Multiple VGs found with the same name: skipping ${name}`,
+      'Use --select vg_uuid=<uuid> in place of the VG name.',
+    );
+  const group = own[0] ?? all[0];
+  if (!group) throw new Failure(`Volume group "${name}" not found`, `Cannot process volume group ${name}`);
+  return admit(lvm, group, intent);
+}
+
+function volumeIn({ vg }: Group, name: string): LogicalVolume {
+  const lv = volumeNamed(vg, name);
+  if (!lv) throw new Failure(`Failed to find logical volume "${vg.name}/${name}"`);
+  return lv;
+}
+
+export function namedVolume(lvm: Session, operand: string, intent: Intent): { group: Group; lv: LogicalVolume } {
+  const [vg, name] = splitName(operand);
+  if (name === undefined) throw new Misuse('Please specify a logical volume path.');
+  const group = namedGroup(lvm, vg, intent);
+  return { group, lv: volumeIn(group, name) };
+}
+
+async function visibleGroups(lvm: Session, intent: Intent): Promise<Group[]> {
+  await lockGlobal(lvm, 'sh');
+  return lvm.scan().groups.filter(({ vg }) => !whyHidden(lvm, vg, intent));
+}
+
+/** The operands, of which `@tag` stands for all that have the tag; none at all is a bare `@`, which stands for everything. */
+const operandsOf = ({ given }: Session) => new Set(given.operands.length > 0 ? given.operands : ['@']);
+const hasTag = (operand: string, tags: readonly string[]) => operand === '@' || tags.includes(operand.slice(1));
+
+export async function eachGroup(lvm: Session, intent: Intent, work: (group: Group) => unknown): Promise<void> {
+  const { fits, level } = selection(lvm, 'vg');
+  await lvm.each(operandsOf(lvm), async (operand) => {
+    const groups = operand.startsWith('@')
+      ? (await visibleGroups(lvm, intent)).filter(({ vg }) => hasTag(operand, vg.tags))
+      : [namedGroup(lvm, operand, intent)];
+    await lvm.each(groups, (group) => rowsOf({ group }, level).some(fits) && work(admit(lvm, group, intent)));
+  });
+}
+
+export async function eachVolume(
+  lvm: Session,
+  intent: Intent,
+  work: (group: Group, lv: LogicalVolume) => unknown,
+): Promise<void> {
+  const { fits, level } = selection(lvm, 'lv');
+  await lvm.each(operandsOf(lvm), async (operand) => {
+    const isTag = operand.startsWith('@');
+    const [groupName, name] = isTag ? ['', undefined] : splitName(operand);
+    await lvm.each(isTag ? await visibleGroups(lvm, intent) : [namedGroup(lvm, groupName, intent)], (group) => {
+      const { vg } = admit(lvm, group, intent);
+      const named =
+        name === undefined
+          ? vg.lvs.filter((lv) => !isTag || hasTag(operand, [...vg.tags, ...lv.tags]))
+          : [volumeIn(group, name)];
+      // A snapshot may have gone with its origin.
+      return lvm.each(named, (lv) => vg.lvs.includes(lv) && rowsOf({ group, lv }, level).some(fits) && work(group, lv));
+    });
+  });
+}
+
+/** PVs of groups first, missing ones too; then those in none, and with `--all` the devices that could be PVs. */
+export async function physicalRows(lvm: Session, operands = operandsOf(lvm)): Promise<Row[]> {
+  const groups = await visibleGroups(lvm, READ);
+  const found = lvm.scan();
+  const loose = lvm.given.has('all') ? found.devices.filter(({ excluded }) => !excluded) : found.pvs;
+  const all: Row[] = [
+    ...groups.flatMap((group) => rowsOf({ group: admit(lvm, group, READ) }, 'pv')),
+    ...loose.filter((each) => !groupOf(found, each)).map(({ device, label }) => ({ device, label })),
+  ];
+  const rows: Row[] = [];
+  await lvm.each(operands, (operand) => {
+    if (operand.startsWith('@')) return rows.push(...all.filter(({ pv }) => hasTag(operand, pv?.tags ?? [])));
+    const named = lvm.deviceAt(operand, found);
+    if (named?.excluded) throw new Failure(`Cannot use ${operand}: ${named.excluded}`);
+    const row = named && all.find(({ device }) => device?.name === named.device.name);
+    if (!row) throw new Failure(`Failed to find physical volume "${operand}".`);
+    return rows.push(row);
+  });
+  const { fits, level } = selection(lvm, 'pv');
+  return rows.filter((row) => rowsOf(row, level).some(fits));
+}

@@ -1,0 +1,166 @@
+import { errorText, exists, look, normalizePath, readFileIfThere, realPath, volumeAt } from '../../../machine/files';
+import { resolveHost } from '../../../network/resolve';
+import { clientNetwork } from '../../../servers/nfs/access';
+import {
+  byPrecedence,
+  clientKind,
+  commaList,
+  type Export,
+  etabLine,
+  givenFsid,
+  optionProblem,
+  readExports,
+  spelledOut,
+} from '../../../servers/nfs/exports';
+import { ETAB, isDebian, keepLines, NFSD, namesIn, STATE } from '../../../servers/nfs/state';
+import type { Process } from '../../../shell/process';
+import { type Given, letters } from '../../kit/options';
+import { refuse, tool } from '../../kit/refusal';
+
+const USAGE = 'usage: exportfs [-adfhioruvs] [host:/path]\n';
+const LOCK = `${STATE}/.etab.lock`;
+const PATH_WIDTH = 14;
+
+const nameOf = ({ client, path }: Export) => `${client || '*'}:${path}`;
+
+/** One run's reading of exports. It goes on after an error, which decides its exit status. */
+class Reading {
+  status = 0;
+
+  constructor(readonly process: Process) {}
+
+  async warn(text: string): Promise<[]> {
+    await this.process.stderr.write(`exportfs: ${text}\n`);
+    return [];
+  }
+
+  fail(text: string): Promise<[]> {
+    this.status = 1;
+    return this.warn(text);
+  }
+
+  async file(path: string): Promise<Export[]> {
+    const { machine } = this.process;
+    const { entries, warnings, error } = readExports(readFileIfThere(machine, path) ?? '', path, isDebian(machine));
+    for (const warning of warnings) await this.warn(warning);
+    if (error) await this.fail(error);
+    return entries;
+  }
+
+  /** /etc/exports and /etc/exports.d. */
+  async configured(): Promise<Export[]> {
+    const further = namesIn(this.process.machine, '/etc/exports.d').filter((name) => /^[^.].*\.exports$/.test(name));
+    const all: Export[] = [];
+    for (const path of ['/etc/exports', ...further.map((name) => `/etc/exports.d/${name}`)]) {
+      for (const entry of await this.file(path)) {
+        const name = nameOf(entry);
+        if (!all.some((other) => nameOf(other) === name)) all.push(...(await this.#resolved(entry)));
+        else for (const line of ['duplicated export entries:', `\t${name}`, `\t${name}`]) await this.fail(line);
+      }
+    }
+    return all;
+  }
+
+  async operands(given: Given): Promise<Export[]> {
+    const options = commaList(given.value('o'));
+    const problem = optionProblem(options, 'command line', 0);
+    if (problem) return this.fail(problem);
+    const all: Export[] = [];
+    for (const operand of given.operands) {
+      const [, client = '', path] = /^([^:\s()"#]*):(\/.*)$/.exec(operand) ?? [];
+      if (path === undefined) await this.fail(`Invalid export syntax: ${operand}`);
+      else all.push(...(await this.#resolved({ client, path: normalizePath(path), options }, given.has('u'))));
+    }
+    return all;
+  }
+
+  async #resolved(entry: Export, isLeaving = false): Promise<Export[]> {
+    const { world, machine } = this.process;
+    const { client, path } = entry;
+    const kind = !isLeaving && clientKind(client);
+    if (kind === 'host' && resolveHost(world, machine.name, client).length === 0)
+      return this.warn(`Failed to resolve ${client}`);
+    if (kind === 'network' && !clientNetwork(client)) {
+      const [address, mask = ''] = client.split('/');
+      if (!clientNetwork(`${address}/0`)) return this.fail(`Invalid IP address ${address}`);
+      return this.fail(`Invalid ${mask.includes('.') ? 'netmask' : 'prefix'} \`${mask}' for ${address}`);
+    }
+    return [{ ...entry, path: exists(machine, path) ? realPath(machine, path) : path }];
+  }
+
+  /** What can't be served is entered all the same: its directory may come later. */
+  async check(entry: Export): Promise<void> {
+    const { machine } = this.process;
+    const { path } = entry;
+    const kind = look(machine, path)?.kind;
+    const type = volumeAt(machine, path)?.type;
+    if (!kind) await this.fail(`Failed to stat ${path}: ${errorText.ENOENT}`);
+    else if (kind !== 'directory') await this.fail(`${path} is not a directory. Remote access will fail`);
+    else if (type === 'nfs') await this.fail(`${path} does not support NFS export`);
+    else if (type === 'tmpfs' && givenFsid(entry) === undefined)
+      await this.fail(`${path} requires fsid= for NFS export`);
+  }
+}
+
+function listed({ machine }: Process, entry: Export, given: Given): string {
+  const { path, client } = entry;
+  // Only a kernel that can be asked says that `secure` may differ from flavour to flavour.
+  const words = spelledOut(entry, true).filter((word) => word !== 'secure' || exists(machine, `${NFSD}/threads`));
+  const options = `(${words.join(',')})`;
+  if (given.has('s')) return `${path}  ${client || '*'}${options}\n`;
+  const head = path.length > PATH_WIDTH ? `${path}\n\t` : path.padEnd(PATH_WIDTH);
+  return `${head}\t${clientKind(client) === 'world' ? '<world>' : client}${given.has('v') ? options : ''}\n`;
+}
+
+async function withdrawn(reading: Reading, given: Given): Promise<Export[]> {
+  const table = await reading.file(ETAB);
+  if (given.has('a')) return [];
+  const names = (await reading.operands(given)).map(nameOf);
+  for (const name of names) {
+    if (!table.some((entry) => nameOf(entry) === name)) await reading.fail(`Could not find '${name}' to unexport.`);
+    else if (given.has('v')) await reading.process.stdout.write(`unexporting ${name}\n`);
+  }
+  return table.filter((entry) => !names.includes(nameOf(entry)));
+}
+
+async function extended(reading: Reading, given: Given): Promise<Export[]> {
+  const configured = given.has('i') ? [] : await reading.configured();
+  if (configured.length === 0 && given.has('v') && !given.has('i')) await reading.warn('No file systems exported!');
+  const withConfigured = (entry: Export) => ({
+    ...entry,
+    options: [...(configured.find((other) => nameOf(other) === nameOf(entry))?.options ?? []), ...entry.options],
+  });
+  const added =
+    given.operands.length > 0 ? (await reading.operands(given)).map(withConfigured) : byPrecedence(configured);
+  for (const entry of added) {
+    if (given.has('v')) await reading.process.stdout.write(`exporting ${entry.client}:${entry.path}\n`);
+    await reading.check(entry);
+  }
+  const kept = given.has('r') ? [] : await reading.file(ETAB);
+  return [...added, ...kept.filter((entry) => !added.map(nameOf).includes(nameOf(entry)))];
+}
+
+/** exportfs of nfs-utils: keeps the table of what is exported, whether a server runs or not. */
+export const exportfs = tool(
+  { options: letters('afhio:ruvs'), usage: USAGE, answers: { h: USAGE } },
+  async (process, given) => {
+    const isAll = given.has('a') || given.has('r');
+    if (isAll && given.operands.length > 0) refuse('exportfs: extra arguments are not permitted with -a or -r');
+    if (given.has('i') && (isAll || given.has('u'))) refuse('exportfs: -i not meaningful with -a, -r or -u');
+    if (given.has('r') && given.has('u')) refuse('exportfs: -r and -u are incompatible');
+    if (process.credentials.uid !== 0)
+      refuse(`exportfs: could not open ${LOCK} for locking: errno 13 (${errorText.EACCES})`);
+    const reading = new Reading(process);
+    if (!isAll && given.operands.length === 0) {
+      for (const entry of given.has('f') ? [] : await reading.file(ETAB))
+        await process.stdout.write(listed(process, entry, given));
+      return reading.status;
+    }
+    const table = await (given.has('u') ? withdrawn : extended)(reading, given);
+    process.transact((world, machine) => {
+      for (const lock of [LOCK, `${STATE}/export-lock`]) keepLines(world, machine, lock, []);
+      keepLines(world, machine, ETAB, byPrecedence(table).map(etabLine));
+    });
+    return reading.status;
+  },
+);

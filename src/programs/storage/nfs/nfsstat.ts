@@ -1,0 +1,12 @@
+import { mountTable } from '../../../storage/mounts';
+import { optionList } from '../../kit/options';
+import { refuse, tool } from '../../kit/refusal';
+
+const USAGE = "Usage: nfsstat -m\nShows the mounted shares. Calls aren't counted in this simulation.";
+
+/** nfsstat of nfs-utils, as far as it is about mounts. */
+export const nfsstat = tool({ options: optionList('-m, --mounts'), usage: `${USAGE}\n` }, async (process, given) => {
+  if (!given.has('mounts')) refuse(USAGE);
+  for (const { source, target, type, options } of mountTable(process.machine))
+    if (/^nfs4?$/.test(type)) await process.stdout.write(`${target} from ${source}\n Flags:\t${options}\n\n`);
+});

@@ -1,0 +1,13 @@
+import { handlers, mirroring } from '../../../servers/nfs/client';
+import { subsystem, units } from '../../../servers/nfs/daemons';
+import { shareMounter } from '../../../servers/nfs/mount';
+import { kernelMounters } from '../../../servers/nfs/nfsd';
+import type { Services } from '../../kit/family';
+
+export const services: Services = {
+  units,
+  handlers,
+  subsystem,
+  mounters: { nfs: shareMounter, ...kernelMounters },
+  reactions: [mirroring],
+};

@@ -1,0 +1,272 @@
+import { optionList } from '../../../kit/options';
+import { attempt, refuse } from '../../../kit/refusal';
+import { utilLinuxTool, utilLinuxVersion, wrongUsage } from '../../storage/util-linux';
+import { type Entry, holds, type Label, largest, SECTOR, type Span } from '../label';
+import { linuxType, type Scheme, typeName } from '../types';
+import {
+  alignedEnd,
+  alignmentOf,
+  changeType,
+  createdEntry,
+  createdLabel,
+  createLabel,
+  openDisk,
+  readLabel,
+  readSectors,
+  readType,
+  rooms,
+  save,
+  usualEnd,
+} from './editing';
+import { Questions } from './questions';
+import { describeAll, describeEntry, describeFree, describeTypes, listDisks, marked, verify } from './reports';
+
+const MENU: Readonly<Record<string, readonly string[]>> = {
+  'DOS (MBR)': ['a   toggle a bootable flag'],
+  Generic: [
+    'd   delete a partition',
+    'F   list free unpartitioned space',
+    'l   list known partition types',
+    'n   add a new partition',
+    'p   print the partition table',
+    't   change a partition type',
+    'v   verify the partition table',
+    'i   print information about a partition',
+  ],
+  Misc: ['m   print this menu'],
+  'Save & Exit': ['w   write table to disk and exit', 'q   quit without saving changes'],
+  'Create a new label': [
+    'g   create a new empty GPT partition table',
+    'o   create a new empty MBR (DOS) partition table',
+  ],
+};
+
+const wipeWarning = (type: string) =>
+  `The device contains '${type}' signature and it will be removed by a write command. See fdisk(8) man page and --wipe option for more details.`;
+
+/** fdisk at its prompt. Nothing reaches the disk before `w`. */
+class Editor {
+  /** New partitions whose old signatures are to go. */
+  readonly #toWipe = new Set<Entry>();
+  readonly #unchanged: string;
+
+  constructor(
+    public label: Label,
+    readonly ask: Questions,
+  ) {
+    this.#unchanged = this.#state();
+  }
+
+  #state(): string {
+    return JSON.stringify([this.label.id, this.label.entries]);
+  }
+
+  async run(): Promise<void> {
+    const { process } = this.ask;
+    for (;;) {
+      await process.stdout.write('\n');
+      const line = await this.ask.line('Command (m for help): ');
+      if (line === undefined ? await this.#mayLeave() : line[0] === 'q') break;
+      if (line?.[0] === 'w') {
+        await this.#write();
+        break;
+      }
+      if (line) await attempt(process, () => this.#obey(line.charAt(0)));
+    }
+    await process.stdout.write('\n');
+  }
+
+  async #mayLeave(): Promise<boolean> {
+    if (this.#state() === this.#unchanged) return true;
+    await this.ask.process.stdout.write('\n');
+    return /^y/i.test((await this.ask.line('Do you really want to quit? ')) ?? 'y');
+  }
+
+  async #obey(key: string): Promise<void> {
+    const { label, ask } = this;
+    const commands: Record<string, () => Promise<string | void> | string> = {
+      ...(label.scheme === 'dos' && { a: () => this.#toggleBoot() }),
+      d: () => this.#delete(),
+      F: () => describeFree(label),
+      g: () => this.#relabel('gpt'),
+      i: async () => describeEntry(label, await this.#existing()),
+      l: () => describeTypes(label),
+      m: () => this.#menu(),
+      n: () => this.#add(),
+      o: () => this.#relabel('dos'),
+      p: () => describeAll(label.disk, label),
+      t: () => this.#retype(),
+      v: () => verify(label),
+    };
+    const said = await (commands[key]?.() ?? ask.warn(`${key}: unknown command`));
+    if (said) await ask.tell(said);
+  }
+
+  #menu(): string {
+    const sections = Object.entries(MENU).slice(this.label.scheme === 'dos' ? 0 : 1);
+    return `\nHelp:\n${sections.map(([title, lines]) => `${marked(this.ask.process, `\n  ${title}\n`)}   ${lines.join('\n   ')}\n`).join('')}\n`;
+  }
+
+  async #fail(message: string): Promise<never> {
+    await this.ask.warn(message);
+    refuse();
+  }
+
+  async #existing(complaint = (number: number) => `Partition ${number} does not exist yet!`): Promise<Entry> {
+    const numbers = this.label.entries.map(({ number }) => number);
+    if (numbers.length === 0) refuse('No partition is defined yet!');
+    const number = await this.ask.partition(numbers, 'last');
+    return this.label.entry(number) ?? this.#fail(complaint(number));
+  }
+
+  async #relabel(scheme: Scheme): Promise<void> {
+    const old = this.label.disk.content();
+    this.label = createLabel(this.label.disk, scheme);
+    await this.ask.tell(createdLabel(this.label));
+    if (old?.kind === 'partitions' && old.scheme !== scheme) await this.ask.warn(wipeWarning(old.scheme));
+  }
+
+  async #toggleBoot(): Promise<string> {
+    const entry = await this.#existing();
+    entry.bootable = !entry.bootable;
+    return `The bootable flag on partition ${entry.number} is ${entry.bootable ? 'enabled' : 'disabled'} now.`;
+  }
+
+  async #delete(): Promise<string> {
+    const entry = await this.#existing((number) => `Could not delete partition ${number}`);
+    this.label.remove(entry);
+    return `Partition ${entry.number} has been deleted.`;
+  }
+
+  async #retype(): Promise<string> {
+    const { label, ask } = this;
+    const entry = await this.#existing();
+    const old = typeName(entry.type);
+    for (;;) {
+      const text = await ask.text(
+        `${label.scheme === 'dos' ? 'Hex code' : 'Partition type'} or alias (type L to list all): `,
+      );
+      if (/^l$/i.test(text)) await ask.tell(describeTypes(label));
+      else if (changeType(label, entry, readType(label, text)))
+        return `Changed type of partition '${old}' to '${typeName(entry.type)}'.`;
+      else return `Type of partition ${entry.number} is unchanged: ${old}.`;
+    }
+  }
+
+  /** Primary, extended or logical, by its first letter. */
+  async #kind(): Promise<string> {
+    const { label, ask } = this;
+    const free = label.freeNumbers().length;
+    const hasRoom = rooms(label).length > 0;
+    if (label.scheme === 'gpt') return free > 0 ? 'p' : this.#fail('All partitions are already in use.');
+    if (free === 0 || !hasRoom) {
+      if (label.extended || !hasRoom)
+        await ask.tell(
+          free === 0 ? 'All primary partitions are in use.' : 'All space for primary partitions is in use.',
+        );
+      else await ask.tell('To create more partitions, first replace a primary with an extended partition.');
+      return label.extended ? 'l' : refuse();
+    }
+    const extended = label.extended ? 1 : 0;
+    const other = extended ? 'l   logical (numbered from 5)' : 'e   extended (container for logical partitions)';
+    const usual = free === 1 && !extended ? 'e' : 'p';
+    await ask.process.stdout.write('Partition type\n');
+    for (;;) {
+      await ask.process.stdout.write(
+        `   p   primary (${4 - free - extended} primary, ${extended} extended, ${free} free)\n   ${other}\n`,
+      );
+      const kind = (await ask.text(`Select (default ${usual}): `)).charAt(0).toLowerCase();
+      if (kind === '') await ask.tell(`Using default response ${usual}.`);
+      if (['', 'p', other[0]].includes(kind)) return kind || usual;
+      await ask.warn('Value out of range.');
+    }
+  }
+
+  /** The free space from the first sector that is asked for. */
+  async #room(logical: boolean): Promise<Span> {
+    const { label, ask } = this;
+    const aligned = rooms(label, logical);
+    const usual =
+      (label.scheme === 'gpt' ? largest(aligned) : aligned[0]) ?? (await this.#fail('No free sectors available.'));
+    const gaps = label.gaps(logical, alignmentOf(label.disk));
+    const all = {
+      first: label.scheme === 'gpt' ? (gaps[0] ?? usual).first : usual.first,
+      last: (gaps.at(-1) ?? usual).last,
+    };
+    for (;;) {
+      const first = await ask.number('First sector', all, usual.first);
+      const gap = gaps.find((each) => holds(each, first));
+      if (gap) return { first, last: gap.last };
+      await ask.warn(`Sector ${first} ${label.scheme === 'gpt' ? 'already used' : 'is already allocated'}.`);
+    }
+  }
+
+  async #add(): Promise<void> {
+    const { label, ask } = this;
+    const kind = await this.#kind();
+    const number = kind === 'l' ? label.nextLogical() : await ask.partition(label.freeNumbers(), 'first');
+    if (kind === 'l') await ask.tell(`Adding logical partition ${number}`);
+    if (label.entry(number))
+      await this.#fail(`Partition ${number} is already defined.  Delete it before re-adding it.`);
+    const room = await this.#room(kind === 'l');
+    const last = await ask.number(
+      'Last sector, +/-sectors or +/-size{K,M,G,T,P}',
+      room,
+      usualEnd(label, room),
+      (text) => {
+        const sectors = readSectors(text.replace(/^[-+]/, ''));
+        if (sectors === undefined || !/^[-+]/.test(text)) return sectors;
+        const isSize = /\D$/.test(text);
+        const end = text.startsWith('+') ? room.first + sectors - (isSize ? 1 : 0) : room.last - sectors;
+        return isSize && holds(room, end) ? alignedEnd(label, room, end) : end;
+      },
+    );
+    const entry = label.add(number, { ...room, last }, kind === 'e' ? '05' : linuxType(label.scheme));
+    await ask.tell(createdEntry(entry));
+    const old = label.disk.signature(entry.first * SECTOR);
+    if (!old) return;
+    await ask.warn(`Partition #${number} contains a ${old.type} signature.`);
+    if (!ask.process.stdin.isTerminal) return;
+    await ask.process.stdout.write('\n');
+    if (!(await ask.yes('Do you want to remove the signature?'))) return;
+    this.#toWipe.add(entry);
+    await ask.tell('The signature will be removed by a write command.');
+  }
+
+  async #write(): Promise<void> {
+    const { label } = this;
+    for (const entry of label.entries) if (this.#toWipe.has(entry)) await label.disk.write(null, entry.first * SECTOR);
+    await save(label, 'fdisk', this.ask.tell);
+  }
+}
+
+export const fdisk = utilLinuxTool(
+  'fdisk [options] <disk>\n fdisk [options] -l [<disk>...]',
+  optionList(
+    '-l, --list  show the tables and leave',
+    '-s, --getsz  the size in KiB',
+    '-u  count in sectors, as always',
+  ),
+  async (process, given) => {
+    if (given.has('list')) return listDisks(process, 'fdisk', given.operands, describeAll);
+    const [path = wrongUsage('fdisk', 'bad usage'), ...more] = given.operands;
+    if (given.has('getsz'))
+      return listDisks(process, 'fdisk', given.operands, ({ device }) => `${Math.floor(device.size / 1024)}\n`, '');
+    if (more.length > 0) wrongUsage('fdisk', 'bad usage');
+    const ask = new Questions(process);
+    await ask.tell(
+      `${marked(process, `\nWelcome to fdisk (${utilLinuxVersion(process)}).\n`, 32)}Changes will remain in memory only, until you decide to write them.\nBe careful before using the write command.\n\n`,
+    );
+    const disk = await openDisk(process, 'fdisk', path);
+    if (disk.isBusy)
+      await ask.warn(
+        "This disk is currently in use - repartitioning is probably a bad idea.\nIt's recommended to umount all file systems, and swapoff all swap\npartitions on this disk.\n",
+      );
+    const old = disk.signature();
+    if (old) await ask.warn(wipeWarning(old.type));
+    const found = await readLabel(disk, true);
+    const label = found ?? createLabel(disk, 'dos');
+    if (!found) await ask.tell(`Device does not contain a recognized partition table.\n${createdLabel(label)}`);
+    return new Editor(label, ask).run();
+  },
+);

@@ -1,0 +1,112 @@
+import { optionList } from '../../../kit/options';
+import { attempt, refuse, tool } from '../../../kit/refusal';
+import { optionLines } from '../../../kit/usage';
+import { informKernel, Label, wholeDisks } from '../label';
+import { isExtended } from '../types';
+import { commandLines, commands, printAll, VERSION } from './commands';
+import { Dialogue, matching } from './dialogue';
+import { labelName } from './print';
+import { filesystemAt, openDisk, realPathOf, Session, type Settings, stillInUse } from './session';
+
+const OPTIONS = optionList(
+  '-h, --help',
+  '-l, --list  the tables of all disks',
+  '-m, --machine  print fields with colons between them',
+  '-j, --json  print JSON',
+  "-s, --script  don't ask",
+  '-f, --fix  with -s: let a GPT follow a disk that has grown',
+  '-v, --version',
+  '-a, --align=TYPE  none, minimal or optimal',
+);
+const HELP = `Usage: parted [OPTION]... [DEVICE [COMMAND [PARAMETERS]...]...]\n\nOPTIONs:\n${optionLines(OPTIONS)}\nCOMMANDs:\n${commandLines()}`;
+const NAMES = Object.keys(commands);
+
+async function runWords(session: Session): Promise<void> {
+  const { dialogue } = session;
+  while (dialogue.words.length > 0 && !dialogue.hasEnded) {
+    const command = commands[matching(dialogue.words.shift() ?? '', NAMES) ?? ''];
+    if (!command) return session.say(HELP);
+    await command.run(session);
+  }
+}
+
+async function converse(session: Session): Promise<void> {
+  const { dialogue } = session;
+  await session.say(
+    `GNU Parted ${VERSION}\nUsing ${session.path}\nWelcome to GNU Parted! Type 'help' to view a list of commands.\n`,
+  );
+  while (!dialogue.hasEnded) {
+    const word = await dialogue.word('(parted)', undefined, NAMES);
+    if (word === undefined) return session.say('\n');
+    const command = commands[matching(word, NAMES) ?? ''];
+    if (!command) await session.say(commandLines());
+    if (!command || (await attempt(dialogue.process, () => command.run(session))) !== 0) dialogue.words.length = 0;
+  }
+}
+
+export const parted = tool(
+  {
+    options: [...OPTIONS, { key: 'pretend', long: ['-pretend-input-tty'] }],
+    usage: 'Usage: parted [-hlmsfv] [-a<align>] [DEVICE [COMMAND [PARAMETERS]]...]\n',
+    answers: { help: HELP, version: `parted (GNU parted) ${VERSION}\n` },
+  },
+  async (process, given) => {
+    const asked = given.value('align') ?? 'optimal';
+    const settings: Settings = {
+      format: given.has('json') ? 'json' : given.has('machine') ? 'machine' : 'table',
+      alignment:
+        matching(asked, ['none', 'minimal', 'optimal']) ?? refuse(`parted: invalid argument ‘${asked}’ for ‘--align’`),
+      fixes: given.has('fix') && given.has('script'),
+    };
+    const dialogue = new Dialogue(process, given.has('script'), given.has('pretend') || process.stdin.isTerminal);
+    if (process.credentials.uid !== 0 && !dialogue.isScript)
+      await process.stdout.write('WARNING: You are not superuser.  Watch out for permissions.\n');
+    if (given.has('list')) return printAll(dialogue, settings);
+    const [path = wholeDisks(process)[0] ?? refuse('Error: No device found'), ...words] = given.operands;
+    const session = new Session(await openDisk(process, path), dialogue, settings);
+    for (const word of words) dialogue.push(word || '""');
+    await (words.length > 0 || dialogue.isScript ? runWords(session) : converse(session));
+    if (session.hasWritten && !dialogue.isScript && settings.format === 'table')
+      await dialogue.tell('Information: You may need to update /etc/fstab.\n');
+  },
+);
+
+function summary(label: Label): string {
+  const logical = label.siblings(true).map(({ number }) => number);
+  const numbers = label
+    .siblings(false)
+    .map((entry) => ` ${entry.number}${isExtended(entry) ? ` <${logical.join(' ')}>` : ''}`);
+  return `${labelName(label)} partitions${numbers.join('')}`;
+}
+
+const PROBE_OPTIONS = optionList(
+  "-d, --dry-run  don't tell the kernel",
+  '-s, --summary  list the partitions',
+  '-h, --help',
+  '-v, --version',
+);
+
+export const partprobe = tool(
+  {
+    options: PROBE_OPTIONS,
+    usage: "Try `partprobe --help' for more information.\n",
+    answers: {
+      help: `Usage: partprobe [OPTION] [DEVICE]...\n\n${optionLines(PROBE_OPTIONS)}`,
+      version: `partprobe (GNU parted) ${VERSION}\n`,
+    },
+  },
+  async (process, given) => {
+    let status = 0;
+    for (const path of given.operands.length > 0 ? given.operands : wholeDisks(process)) {
+      status |= await attempt(process, async () => {
+        const disk = await openDisk(process, path);
+        const busy = given.has('dry-run') ? [] : informKernel(disk);
+        if (busy.length > 0) refuse(`Error: ${stillInUse(disk, busy)}`);
+        const label = Label.read(disk);
+        const found = label ? summary(label) : filesystemAt(disk, 0) && 'loop partitions 1';
+        if (found && given.has('summary')) await process.stdout.write(`${realPathOf(disk)}: ${found}\n`);
+      });
+    }
+    return status;
+  },
+);

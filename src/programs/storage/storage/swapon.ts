@@ -1,0 +1,86 @@
+import { FileError, readFileIfThere } from '../../../machine/files';
+import type { Process, Program } from '../../../shell/process';
+import { readFstab } from '../../../storage/fstab';
+import type { Place } from '../../../storage/io';
+import { isSwapping, type SwapArea, swapAreas, swapOff, swapOn } from '../../../storage/swap';
+import { type Field, listing } from '../../kit/listing';
+import { optionList } from '../../kit/options';
+import { withOptions } from '../../options';
+import { complain } from '../../system/coreutils/common';
+import { openDevice } from './access';
+import { badUsage, canonical } from './findmnt';
+import { sizeText } from './listing';
+
+async function each(
+  process: Process,
+  names: readonly string[],
+  change: (place: Place) => string | undefined,
+): Promise<number> {
+  let status = 0;
+  for (const name of names) {
+    try {
+      const device = await openDevice(process, canonical(process, name), 'write');
+      const problem = process.transact((world, machine) => change({ world, machine, device }));
+      if (problem === undefined) continue;
+      await complain(process, `${name}: ${problem}`);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      await complain(process, `cannot open ${name}: ${error.text}`);
+    }
+    status = 255;
+  }
+  return status;
+}
+
+export const swapon: Program = (process) =>
+  withOptions(
+    process,
+    optionList('-a, --all', '-p, --priority=VALUE', '-s, --summary', '--show', '--bytes', '--noheadings'),
+    async (options) => {
+      const { machine } = process;
+      const priority = options.value('priority');
+      if (priority && !/^-?\d+$/.test(priority)) {
+        await complain(process, `failed to parse priority: '${priority}'`);
+        return 1;
+      }
+      if (options.operands.length > 0)
+        return each(process, options.operands, (place) => swapOn(place, priority ? Number(priority) : undefined));
+      if (options.has('all')) {
+        const wanted = readFstab(machine).entries.filter(
+          (entry) => entry.type === 'swap' && !entry.options.includes('noauto'),
+        );
+        return each(
+          process,
+          wanted.map(({ source }) => source),
+          (place) => (isSwapping(place.machine, place.device) ? undefined : swapOn(place)),
+        );
+      }
+      const fields: Field<SwapArea>[] = [
+        { name: 'NAME', value: ({ path }) => path },
+        { name: 'TYPE', value: ({ type }) => type },
+        { name: 'SIZE', align: 'right', value: ({ kib }) => sizeText(kib * 1024, options.has('bytes')) },
+        // No simulated process takes memory.
+        { name: 'USED', align: 'right', value: () => sizeText(0, options.has('bytes')) },
+        { name: 'PRIO', align: 'right', value: (area) => String(area.priority) },
+      ];
+      const rows = swapAreas(machine).map((item) => ({ item, below: [] }));
+      if (rows.length === 0) return 0;
+      await process.stdout.write(
+        options.has('summary')
+          ? (readFileIfThere(machine, '/proc/swaps') ?? '')
+          : listing('', fields, rows, 'table', !options.has('noheadings')),
+      );
+      return 0;
+    },
+  );
+
+export const swapoff: Program = (process) =>
+  withOptions(process, optionList('-a, --all'), async (options) => {
+    if (options.has('all'))
+      return each(
+        process,
+        swapAreas(process.machine).map(({ path }) => path),
+        swapOff,
+      );
+    return options.operands.length > 0 ? each(process, options.operands, swapOff) : badUsage(process, 'swapoff');
+  });

@@ -1,0 +1,69 @@
+import { exists } from '../../../../machine/files';
+import { OCF } from '../../../../pacemaker/executor/agent';
+import { groupAt, lioOf } from '../../../../servers/lio/state';
+import type { PortalGroup } from '../../../../world/lio';
+import type { Actions, AgentProcess } from '../../../cluster/agents/scripted';
+
+/** The tools of the other targets that the agents know. */
+const OTHER_TOOLS = new Map(Object.entries({ iet: 'ietadm', tgt: 'tgtadm', lio: 'tcm_node', scst: 'scstadmin' }));
+
+export const words = (text = ''): string[] => text.match(/\S+/g) ?? [];
+
+export const firstGroup = ({ process }: AgentProcess, target = ''): PortalGroup | undefined =>
+  groupAt(lioOf(process.machine), { target, tag: 1 });
+
+/** Ends the agent where the command fails. */
+export async function targetcli(run: AgentProcess, line: string): Promise<void> {
+  if (!(await run.logged('targetcli', line))) run.process.exit(OCF.error);
+}
+
+interface Agent {
+  readonly required: readonly string[];
+  /** Parameters that mean nothing to this target. */
+  readonly ignored: readonly string[];
+  monitor(run: AgentProcess): Promise<number> | number;
+  start(run: AgentProcess): Promise<void>;
+  stop(run: AgentProcess): Promise<void>;
+}
+
+async function validate(run: AgentProcess, { required, ignored }: Agent): Promise<void> {
+  const { parameters, process } = run;
+  const missing = required.find((name) => !parameters[name]);
+  if (missing) await run.exit(OCF.notConfigured, `Missing resource parameter "${missing}"!`);
+  const isInstalled = exists(process.machine, '/usr/bin/targetcli');
+  const implementation =
+    parameters.implementation ||
+    (isInstalled ? 'lio-t' : await run.exit(OCF.notInstalled, 'Undefined iSCSI target implementation'));
+  const other = OTHER_TOOLS.get(implementation);
+  if (!other && implementation !== 'lio-t')
+    await run.exit(OCF.notConfigured, `Unsupported iSCSI target implementation "${implementation}"!`);
+  if (process.argv[1] === 'monitor') return;
+  if (other || !isInstalled) await run.require(other ?? 'targetcli');
+  for (const name of ignored.filter((each) => parameters[each] && process.argv[1] !== 'stop'))
+    await run.log(
+      'WARNING',
+      `Configuration parameter "${name}" is not supported by the iSCSI implementation and will be ignored.`,
+    );
+}
+
+/** Every action checks the parameters and looks first; start and stop do nothing where that is done. */
+export function actionsOf(agent: Agent): Actions {
+  const monitor = async (run: AgentProcess) => {
+    await validate(run, agent);
+    return agent.monitor(run);
+  };
+  const change = (action: 'start' | 'stop', done: number) => async (run: AgentProcess) => {
+    if ((await monitor(run)) !== done) await agent[action](run);
+    return OCF.ok;
+  };
+  return {
+    start: change('start', OCF.ok),
+    stop: change('stop', OCF.notRunning),
+    status: monitor,
+    monitor,
+    async 'validate-all'(run) {
+      await validate(run, agent);
+      return OCF.ok;
+    },
+  };
+}

@@ -1,0 +1,84 @@
+import { LioError } from '../../../servers/lio/state';
+import { commandsAt, goTo } from './commands';
+import { sortedChildren } from './listing';
+import { type Arguments, type Command, type Context, endOf, pathOf, type Trail, walk } from './node';
+import { prefers } from './preferences';
+
+/** `[PATH] COMMAND [PARAMETER…]`. */
+export interface Line {
+  readonly path?: string;
+  readonly name?: string;
+  readonly words: readonly string[];
+}
+
+export const isKeyword = (word: string): boolean => /^[\w-]+=/.test(word);
+
+/** A first word is a path only if it looks like one: `iscsi create` is a command that doesn't exist. */
+export function parseLine(text: string): Line {
+  const words = text.trimStart().startsWith('#') ? [] : [...(text.match(/\S+/g) ?? [])];
+  const path = /\/|^(\.\.?|\*|@.*)$/.test(words[0] ?? '') ? words.shift() : undefined;
+  const name = words.shift();
+  return { ...(path && { path }), ...(name && { name }), words };
+}
+
+/** A command's parameters by their names, and which further words it takes. */
+export function signature({ parameters = '' }: Command) {
+  const fixed = parameters.split(' ').filter((word) => word !== '' && !word.includes('...'));
+  return {
+    names: fixed.map((word) => word.replace(/[[\]]/g, '')),
+    required: fixed.filter((word) => !word.startsWith('[')),
+    further: parameters.includes('=value...') ? 'keywords' : parameters.includes('...') ? 'words' : 'none',
+  };
+}
+
+function bind(command: Command, words: readonly string[]): [Arguments, string[]] {
+  const { names, required, further } = signature(command);
+  const positional = words.filter((word) => !isKeyword(word));
+  const given: Record<string, string> = Object.fromEntries(
+    positional.slice(0, names.length).map((word, at) => [names[at], word]),
+  );
+  const unexpected: string[] = [];
+  const nameOf = (word: string) => word.slice(0, word.indexOf('='));
+  for (const word of words.filter(isKeyword)) {
+    const name = nameOf(word);
+    if (!names.includes(name)) unexpected.push(word);
+    else if (name in given) throw new LioError(`Duplicate parameter ${name}.`);
+    else given[name] = word.slice(name.length + 1);
+  }
+  const quoted = (list: string[]) =>
+    list
+      .sort()
+      .map((name) => `'${name}'`)
+      .join(', ');
+  const missing = required.filter((name) => !(name in given));
+  if (missing.length > 0)
+    throw new LioError(`Missing required parameter${missing.length > 1 ? `s ${quoted(missing)}` : ` ${missing[0]}`}`);
+  if (unexpected.length > 0 && further !== 'keywords')
+    throw new LioError(
+      `Unexpected keyword parameter${unexpected.length > 1 ? 's' : ''} ${quoted(unexpected.map(nameOf))}.`,
+    );
+  if (positional.length > names.length && further !== 'words')
+    throw new LioError(
+      `Got ${positional.length} positionnal parameters, expected ${required.length === names.length ? 'exactly' : 'at most'} ${names.length}.`,
+    );
+  return [given, [...positional.slice(names.length), ...unexpected]];
+}
+
+/** Runs a line at the current object; a path that ends with `*` at each child. Throws LioError. */
+export function runLine(context: Context, here: Trail, line: Line): void {
+  const { path = '.', words } = line;
+  if (!line.path && !line.name) return;
+  const isEach = path.endsWith('*');
+  const { name = isEach ? 'ls' : 'cd' } = line;
+  const place = walk(context, here, path.replace(/\*$/, ''));
+  for (const trail of isEach ? sortedChildren(endOf(place)).map((child) => [...place, child]) : [place]) {
+    if (isEach) context.out.display(`[${pathOf(trail)}]`);
+    const commands = commandsAt(context, trail);
+    const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
+    if (!command) throw new LioError(`Command not found ${name}`);
+    const made = command.run(...bind(command, words));
+    if (!made || !prefers(context.preferences, 'auto_cd_after_create')) continue;
+    context.out.info(`Entering new node ${pathOf(trail)}/${made}`);
+    goTo(context, `${pathOf(trail)}/${made}`);
+  }
+}

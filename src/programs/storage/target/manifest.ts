@@ -1,0 +1,11 @@
+import type { Manifest } from '../../kit/family';
+
+/** The tools of the kernel's SCSI target. */
+export const manifest: Manifest = {
+  packages: () => import('./packages'),
+  programs: {
+    targetcli: { load: async () => (await import('./targetcli')).targetcli },
+    targetctl: { load: async () => (await import('./targetctl')).targetctl },
+  },
+  services: [{ packages: ['resource-agents'], load: () => import('./services') }],
+};

@@ -1,0 +1,50 @@
+import { targetService } from '../../../machine/packages/debian-iscsi';
+import { directory, type Package, programs, unitFile } from '../../../machine/packages/package';
+
+const python = { architecture: 'noarch', repository: 'appstream', license: 'ASL 2.0' } as const;
+
+export const packages: readonly Package[] = [
+  {
+    ...python,
+    name: 'targetcli',
+    version: '2.1.53-7.el9',
+    download: 75,
+    installed: 290,
+    summary: 'An administration shell for storage targets',
+    requires: ['python3-configshell', 'python3-rtslib', 'target-restore'],
+    files: programs('/usr/bin', 'targetcli'),
+  },
+  {
+    ...python,
+    name: 'python3-configshell',
+    version: '1:1.1.28-7.el9',
+    repository: 'baseos',
+    download: 72,
+    installed: 240,
+    summary: 'A framework for command shells',
+  },
+  {
+    ...python,
+    name: 'python3-rtslib',
+    version: '2.1.75-1.el9',
+    download: 98,
+    installed: 420,
+    summary: 'API for Linux kernel LIO SCSI target',
+  },
+  {
+    ...python,
+    name: 'target-restore',
+    version: '2.1.75-1.el9',
+    download: 15,
+    installed: 5,
+    summary: 'Systemd service for targetcli/rtslib',
+    requires: ['python3-rtslib'],
+    files: [
+      ...programs('/usr/bin', 'targetctl'),
+      directory('/etc/target'),
+      directory('/etc/target/backup', { mode: 0o600 }),
+      directory('/etc/target/pr'),
+      unitFile('target.service', targetService()),
+    ],
+  },
+];

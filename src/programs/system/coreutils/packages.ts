@@ -1,0 +1,28 @@
+import { type Package, programs } from '../../../machine/packages/package';
+
+const appstream = { architecture: 'x86_64', repository: 'appstream' } as const;
+
+/** Text tools that a minimal installation lacks. */
+export const packages: readonly Package[] = [
+  {
+    ...appstream,
+    name: 'jq',
+    version: '1.6-14.el9',
+    download: 187,
+    installed: 380,
+    summary: 'Command-line JSON processor',
+    license: 'MIT and ASL 2.0 and CC-BY and GPLv3',
+    files: programs('/usr/bin', 'jq'),
+  },
+  {
+    ...appstream,
+    name: 'tree',
+    version: '1.8.0-10.el9',
+    repository: 'baseos',
+    download: 56,
+    installed: 120,
+    summary: 'File system tree viewer',
+    license: 'GPLv2+',
+    files: programs('/usr/bin', 'tree'),
+  },
+];

@@ -1,0 +1,50 @@
+import { catalogue, packagesFor } from '../../../machine/packages/catalogue';
+import type { Package } from '../../../machine/packages/package';
+import { fnmatch } from '../../../shell/fnmatch';
+import type { Process } from '../../../shell/process';
+import type { Given } from '../../kit/options';
+import type { Repository } from './repositories';
+import { nvra } from './text';
+
+/** One call of dnf. */
+export interface Call {
+  process: Process;
+  options: Given;
+  operands: readonly string[];
+  /** Enabled repositories. */
+  enabled: readonly Repository[];
+}
+
+/** Ids of the enabled repositories. */
+export function repositoryIds(call: Call): string[] {
+  return call.enabled.map(({ id }) => id);
+}
+
+/** The packages that an argument means among the enabled repositories: by name, `name.arch`, `name-version`, or pattern. */
+export function matchOffered(call: Call, argument: string): Package[] {
+  const ids = repositoryIds(call);
+  const inForce = (entry: Package) => ids.includes(entry.repository);
+  const plain = argument.replace(/\.(x86_64|noarch)$/, '');
+  const named = packagesFor(plain).filter(inForce);
+  if (named.length > 0) return named.slice(0, 1);
+  if (argument.startsWith('/')) {
+    return [...catalogue.values()]
+      .filter((entry) => inForce(entry) && entry.files?.some((file) => file.path === argument))
+      .slice(0, 1);
+  }
+  if (/[*?[]/.test(argument)) {
+    return [...catalogue.values()].filter((entry) => inForce(entry) && isNamed(argument, entry.name));
+  }
+  return [...catalogue.values()].filter(
+    (entry) =>
+      inForce(entry) &&
+      (nvra(entry) === argument ||
+        argument === `${entry.name}-${entry.version}` ||
+        nvra(entry).startsWith(`${argument}.`)),
+  );
+}
+
+/** Whether a name is the one that was asked for; the case doesn't matter. */
+export function isNamed(pattern: string, name: string): boolean {
+  return fnmatch(pattern, name, { ignoreCase: true });
+}

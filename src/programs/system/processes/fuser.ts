@@ -1,0 +1,161 @@
+import { findUser } from '../../../machine/accounts';
+import { lookup } from '../../../machine/files';
+import { processName } from '../../../machine/systemd/processes';
+import { boundProcess } from '../../../shell/bound';
+import type { Process, Program } from '../../../shell/process';
+import { findSignal } from '../../../shell/signals';
+import { mountTable } from '../../../storage/mounts';
+import { optionList } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { openFiles } from '../../storage/storage/lsof';
+import { absolute } from '../coreutils/common';
+
+const USAGE = `Usage: fuser [-fIMuvw] [-a|-s] [-4|-6] [-c|-m|-n SPACE]
+             [-k [-i] [-SIGNAL]] NAME...
+       fuser -l
+       fuser -V
+Show which processes use the named files, sockets, or filesystems.
+
+  -a,--all              display unused files too
+  -k,--kill             kill processes accessing the named file
+  -m,--mount            show all processes using the named filesystems or
+                        block device
+  -M,--ismountpoint     fulfill request only if NAME is a mount point
+  -n,--namespace SPACE  search in this name space (file, udp, or tcp)
+  -s,--silent           silent operation
+  -SIGNAL               send this signal instead of SIGKILL
+  -u,--user             display user IDs
+  -v,--verbose          verbose output
+  -V,--version          display version information
+`;
+
+interface Use {
+  readonly pid: number;
+  /** `c` works there, `e` runs it, `F` has it open. */
+  readonly access: string;
+}
+
+/** Who listens on a port: `80/tcp`. */
+function socketUses({ machine }: Process, port: number, protocol: string): Use[] {
+  return machine.network.sockets
+    .filter((socket) => socket.port === port && socket.protocol === protocol)
+    .flatMap((socket) => [socket.pid, ...(socket.holders ?? [])])
+    .map((pid) => ({ pid, access: 'F....' }));
+}
+
+function fileUses(process: Process, path: string, isMount: boolean): Use[] {
+  const root = `${path.replace(/\/$/, '')}/`;
+  const isThere = (other: string) => other === path || (isMount && other.startsWith(root));
+  const open = openFiles(process).filter((file) => isThere(file.path));
+  return Object.values(process.machine.processes).flatMap((record) => {
+    const cwd = record.cwd ?? '/';
+    const executable = record.command.split(' ')[0] ?? '';
+    const own = open.filter(({ pid }) => pid === record.pid);
+    const file = own.some(({ descriptor }) => !descriptor.endsWith('r')) ? 'F' : own.length > 0 ? 'f' : '.';
+    const access = `${file}.${isThere(cwd) ? 'c' : '.'}${isThere(executable) ? 'e' : '.'}.`;
+    return access === '.....' ? [] : [{ pid: record.pid, access }];
+  });
+}
+
+/** fuser of psmisc: who uses a file, a file system or a port. */
+export const fuser: Program = async (process) => {
+  const signal = process.argv
+    .slice(1)
+    .find((word) => /^-[A-Z][A-Z0-9]+$|^-\d+$/.test(word) && findSignal(word.slice(1)));
+  const given = await readCall(
+    process,
+    {
+      options: optionList(
+        '-a, --all',
+        '-c',
+        '-f',
+        '-i, --interactive',
+        '-I, --inode',
+        '-k, --kill',
+        '-l, --list-signals',
+        '-m, --mount',
+        '-M, --ismountpoint',
+        '-n, --namespace=SPACE',
+        '-s, --silent',
+        '-u, --user',
+        '-v, --verbose',
+        '-w, --writeonly',
+        '-4, --ipv4',
+        '-6, --ipv6',
+        '-V, --version',
+      ),
+      usage: USAGE,
+      answers: { version: 'fuser (PSmisc) 23.4\n' },
+    },
+    process.argv.filter((word) => word !== signal),
+  );
+  if (typeof given === 'number') return given;
+  if (given.operands.length === 0) {
+    await process.stderr.write(`No process specification given\n${USAGE}`);
+    return 1;
+  }
+  const { machine } = process;
+  const verbose = given.has('verbose');
+  let isUsed = false;
+  let isHeadShown = false;
+  for (const name of given.operands) {
+    const [, port, protocol = given.value('namespace') ?? ''] = /^(\d+)(?:\/(tcp|udp))?$/.exec(name) ?? [];
+    let uses: Use[];
+    let mountPoint: string | undefined;
+    let label = `${name}:`;
+    if (port !== undefined && /^(tcp|udp)$/.test(protocol)) {
+      uses = socketUses(process, Number(port), protocol);
+      label = `${port}/${protocol}:`;
+    } else {
+      const path = absolute(process, name).replace(/(.)\/$/, '$1');
+      if (!lookup(machine, path, { as: process.credentials })) {
+        await process.stderr.write(`Specified filename ${name} does not exist.\n`);
+        continue;
+      }
+      label = `${path}:`;
+      const mounts = mountTable(machine);
+      const isPoint = mounts.some(({ target }) => target === path);
+      if (given.has('ismountpoint') && !isPoint) {
+        await process.stderr.write(`Specified filename ${name} is not a mountpoint.\n`);
+        continue;
+      }
+      const mount = mounts.findLast(({ source, target }) => source === path || target === path);
+      const isMount = given.has('mount') || given.has('c');
+      if (verbose && (isMount || isPoint)) mountPoint = mount?.target;
+      uses = fileUses(process, isMount ? (mount?.target ?? path) : path, isMount);
+    }
+    uses = uses.filter(({ pid }, at) => pid !== process.pid && uses.findIndex((each) => each.pid === pid) === at);
+    if (uses.length > 0) isUsed = true;
+    if (given.has('silent') || (uses.length === 0 && !given.has('all') && !verbose)) continue;
+    if (verbose && !isHeadShown) await process.stderr.write(`${' '.repeat(21)}USER        PID ACCESS COMMAND\n`);
+    isHeadShown = true;
+    await process.stderr.write(label.padEnd(verbose ? 21 : 20));
+    if (mountPoint) {
+      await process.stderr.write('root     ');
+      await process.stdout.write('kernel');
+      await process.stderr.write(` mount ${mountPoint}\n`);
+    }
+    for (const [at, { pid, access }] of uses.entries()) {
+      const record = machine.processes[pid];
+      const user = record ? (findUser(machine, record.uid)?.name ?? String(record.uid)) : '?';
+      if (verbose) {
+        await process.stderr.write(`${at > 0 || mountPoint ? ' '.repeat(21) : ''}${user.padEnd(8)} `);
+        await process.stdout.write(String(pid).padStart(6));
+        await process.stderr.write(` ${access} ${record ? processName(record) : '?'}\n`);
+      } else {
+        await process.stdout.write(String(pid).padStart(6));
+        const mark = access.replace(/[^ce]/g, '');
+        await process.stderr.write(mark + (given.has('user') ? `(${user})` : ''));
+      }
+    }
+    if (!verbose || (uses.length === 0 && !mountPoint)) await process.stderr.write('\n');
+    if (given.has('kill')) {
+      const { running } = boundProcess(process);
+      for (const { pid } of uses) {
+        const problem = running.table.kill(running, pid, findSignal(signal?.slice(1) ?? 'KILL')?.name ?? 'KILL');
+        if (problem !== null) await process.stderr.write(`Could not kill process ${pid}: ${problem}\n`);
+      }
+    }
+  }
+  return isUsed ? 0 : 1;
+};

@@ -1,0 +1,125 @@
+import { FileError, readFile, readFileIfThere, removeFileIfThere, writeFile } from '../../../machine/files';
+import type { Process, Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { program } from '../../kit/program';
+import { absolute } from '../coreutils/common';
+
+const USAGE = 'usage: visudo [-chOPqsV] [[-f] sudoers ]\n';
+
+const HELP = `visudo - safely edit the sudoers file
+
+${USAGE}
+Options:
+  -c, --check              check-only mode
+  -f, --file=sudoers       specify sudoers file location
+  -h, --help               display help message and exit
+  -q, --quiet              less verbose (quiet) syntax error messages
+  -s, --strict             strict syntax checking
+  -V, --version            display version information and exit
+`;
+
+const RIGHT: readonly RegExp[] = [
+  /^Defaults([@:!>]\S+)?\s+\S/,
+  /^(User|Runas|Host|Cmnd|Cmd)_Alias\s+[A-Z][A-Z0-9_]*\s*=\s*\S/,
+  /^[@#]include(dir)?\s+\S/,
+  /^(\S|\\ )+(\s*,\s*\S+)*\s+[^=\s]+(\s*,\s*[^=\s]+)*\s*=\s*(\([^)]*\)\s*)?([A-Z_]+:\s*)*\S/,
+];
+
+/** The first line that sudo couldn't read, from 1; null: there is none. */
+function wrongLine(text: string): number | null {
+  let whole = '';
+  let start = 1;
+  for (const [at, line] of text.split('\n').entries()) {
+    if (whole === '') start = at + 1;
+    if (line.endsWith('\\')) {
+      whole += line.slice(0, -1);
+      continue;
+    }
+    const rule = (whole + line).trim();
+    whole = '';
+    const isComment = rule === '' || (rule.startsWith('#') && !/^#include(dir)?\s/.test(rule));
+    if (!isComment && !RIGHT.some((pattern) => pattern.test(rule))) return start;
+  }
+  return null;
+}
+
+async function complain({ stderr }: Process, path: string, text: string, at: number): Promise<void> {
+  const line = text.split('\n')[at - 1] ?? '';
+  await stderr.write(`${path}:${at}:${line.length + 1}: syntax error\n${line}\n${' '.repeat(line.length)}^\n`);
+}
+
+/** visudo: edits the rules of sudo, and puts them in place only when sudo can read them. */
+export const visudo: Program = program(
+  {
+    options: optionList(
+      '-c, --check',
+      '-f, --file=SUDOERS',
+      '-h, --help',
+      '-q, --quiet',
+      '-s, --strict',
+      '-V, --version',
+    ),
+    usage: USAGE,
+    answers: { help: HELP, version: 'visudo version 1.9.5p2\nvisudo grammar version 48\n' },
+  },
+  async (process, given) => {
+    const path = absolute(process, given.value('file') ?? given.operands[0] ?? '/etc/sudoers');
+    let text: string;
+    try {
+      text = readFile(process.machine, path, process.credentials);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      await process.stderr.write(`visudo: ${path}: ${error.text}\n`);
+      return 1;
+    }
+    if (given.has('check')) {
+      const wrong = wrongLine(text);
+      if (wrong !== null && !given.has('quiet')) await complain(process, path, text, wrong);
+      if (wrong === null && !given.has('quiet')) await process.stdout.write(`${path}: parsed OK\n`);
+      return wrong === null ? 0 : 1;
+    }
+    const draft = `${path}.tmp`;
+    const write = (to: string, content: string) =>
+      process.transact((world, machine) => {
+        writeFile(machine, to, content, { as: process.credentials, mode: 0o440, time: world.epoch + world.now });
+      });
+    const { SUDO_EDITOR, VISUAL, EDITOR } = process.env;
+    const editor = (SUDO_EDITOR || VISUAL || EDITOR || '/bin/vi').split(/\s+/);
+    write(draft, text);
+    try {
+      for (;;) {
+        if ((await process.run([...editor, draft])) === 127) {
+          await process.stderr.write(`visudo: no editor found (editor path = ${editor[0]})\n`);
+          return 1;
+        }
+        const changed = readFileIfThere(process.machine, draft) ?? text;
+        const wrong = wrongLine(changed);
+        if (wrong !== null) {
+          await complain(process, path, changed, wrong);
+          const answer = await whatNow(process);
+          if (answer === 'e') continue;
+          if (answer === 'x') return 0;
+        }
+        if (changed !== text) write(path, changed);
+        else await process.stdout.write(`visudo: ${draft} unchanged\n`);
+        return 0;
+      }
+    } finally {
+      process.transact((world, machine) => removeFileIfThere(machine, draft, world.epoch + world.now));
+    }
+  },
+);
+
+async function whatNow({ stdin, stdout }: Process): Promise<'e' | 'x' | 'Q'> {
+  for (;;) {
+    await stdout.write('What now? ');
+    const line = await stdin.readLine();
+    const answer = line?.trim().charAt(0);
+    if (line === null || answer === 'x') return 'x';
+    if (answer === 'e' || answer === 'Q') return answer;
+    await stdout.write(
+      'Options are:\n  (e)dit sudoers file again\n  e(x)it without saving changes to sudoers file\n' +
+        '  (Q)uit and save changes to sudoers file (DANGER!)\n\n',
+    );
+  }
+}

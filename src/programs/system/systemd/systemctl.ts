@@ -1,0 +1,174 @@
+import { isManaged } from '../../../machine/units';
+import type { Process, Program } from '../../../shell/process';
+import { type Given, optionList } from '../../kit/options';
+import { programName, readCall } from '../../kit/program';
+import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
+import { type Call, type RunVerb, readVerb } from './call';
+import { changeFiles } from './enable';
+import { changeUnits } from './jobs';
+import { type ListOptions, listFiles, listSockets, listTimers, listUnits } from './lists';
+import { powerVerbs, shutdownProgram } from './poweroff';
+import { fileVerbs, managerVerbs, queryVerbs } from './queries';
+import { unitVerbStatus } from './statusverb';
+
+const specs = optionList(
+  '--now',
+  '--no-pager',
+  '--no-legend',
+  '--no-block',
+  '--no-reload',
+  '--no-wall',
+  '--no-warn',
+  '--no-ask-password',
+  '--plain',
+  '-q, --quiet',
+  '-a, --all',
+  '-l, --full',
+  '-f, --force',
+  '-r, --recursive',
+  '--reverse',
+  '--after',
+  '--before',
+  '--system',
+  '--user',
+  '--global',
+  '--runtime',
+  '--failed',
+  '--value',
+  '--wait',
+  '--dry-run',
+  '--version',
+  '-h, --help',
+  '--show-types',
+  '-i, --ignore-inhibitors',
+  '-t, --type=VALUE',
+  '--state=VALUE',
+  '-p, --property=VALUE',
+  '-n, --lines=VALUE',
+  '-o, --output=VALUE',
+  '-s, --signal=VALUE',
+  '--kill-whom, --kill-who=VALUE',
+  '--job-mode=VALUE',
+  '-H, --host=VALUE',
+  '-M, --machine=VALUE',
+  '--root=VALUE',
+  '--message=VALUE',
+  '--preset-mode=VALUE',
+);
+
+/** What a call over the bus takes, in ms. */
+const BUS_MS = 8;
+
+function listOptions({ operands, options }: Call): ListOptions {
+  const words = (key: string) => options.values(key).flatMap((value) => value.split(','));
+  return {
+    all: options.has('all'),
+    types: words('type').filter((word) => word !== 'help'),
+    states: [...words('state'), ...(options.has('failed') ? ['failed'] : [])],
+    patterns: operands,
+    legend: !options.has('no-legend') && !options.has('quiet'),
+    plain: options.has('plain'),
+  };
+}
+
+const print =
+  (make: (call: Call) => string): RunVerb =>
+  async (call) => {
+    await call.process.stdout.write(make(call));
+    return 0;
+  };
+
+/** The two modes' units conflict: starting one ends the other. */
+const enter =
+  (target: string): RunVerb =>
+  (call) =>
+    changeUnits({ ...call, verb: 'isolate', operands: [target] });
+
+/** `--host`: the same call on another machine, through ssh. */
+async function remotely(process: Process, host: string, { given, operands }: Given): Promise<number> {
+  const options = given
+    .filter(({ key }) => key !== 'host')
+    .map(({ key, value }) => `--${key}${value === null ? '' : `=${value}`}`);
+  const words = [...options, '--', ...operands].map((word) => `'${word.replaceAll("'", "'\\''")}'`);
+  const status = await process.run(['ssh', host, ['systemctl', ...words].join(' ')]);
+  if (status !== 255) return status;
+  await process.stderr.write('Failed to get properties: Transport endpoint is not connected\n');
+  return 1;
+}
+
+/** Every verb, as the usage screen groups them. */
+const GROUPS: Readonly<Record<string, Verbs<Verb<RunVerb>>>> = {
+  'Unit Commands': verbTable({
+    'list-units [PATTERN...]  Show units in memory': print((call) => listUnits(call.process, listOptions(call))),
+    'list-sockets [PATTERN...]  Show sockets and what they start': print((call) => listSockets(call.process)),
+    'list-timers [PATTERN...]  Show timers, the next one first': print((call) =>
+      listTimers(call.process, listOptions(call)),
+    ),
+    'status [PATTERN...|PID...]  Show how units are doing, with their last messages': unitVerbStatus,
+    ...queryVerbs,
+    'start UNIT...  Start units': changeUnits,
+    'stop UNIT...  Stop units': changeUnits,
+    'reload UNIT...  Let units read their configuration again': changeUnits,
+    'restart UNIT...  Stop and start units': changeUnits,
+    'try-restart UNIT...  Restart those that run': changeUnits,
+    "reload-or-restart UNIT...  Restart those that can't reload": changeUnits,
+    'try-reload-or-restart UNIT...  The same for those that run': changeUnits,
+    'force-reload UNIT...': changeUnits,
+    'condrestart UNIT...': changeUnits,
+    'isolate UNIT  Start a unit and stop all others': changeUnits,
+  }),
+  'Unit File Commands': verbTable({
+    'list-unit-files [PATTERN...]  Show unit files and whether they are enabled': print((call) =>
+      listFiles(call.process, listOptions(call)),
+    ),
+    'enable UNIT...  Start units at boot': changeFiles,
+    'disable UNIT...  Leave units out at boot': changeFiles,
+    'reenable UNIT...  Disable and enable units': changeFiles,
+    'preset UNIT...  Enable or disable units as the distribution does': changeFiles,
+    'mask UNIT...  Let nothing start units': changeFiles,
+    'unmask UNIT...  Allow it again': changeFiles,
+    'link PATH...  Add unit files from elsewhere': changeFiles,
+    'revert UNIT...  Go back to the files of the package': changeFiles,
+    ...fileVerbs,
+  }),
+  'Manager Commands': verbTable(managerVerbs),
+  'System Commands': verbTable({
+    'default  Go on into the usual mode': enter('default.target'),
+    'emergency  Stop all but a shell for root': enter('emergency.target'),
+    ...powerVerbs,
+  }),
+};
+
+export const verbs: Verbs<Verb<RunVerb>> = Object.assign({}, ...Object.values(GROUPS));
+
+const USAGE = `systemctl [OPTIONS...] COMMAND ...
+
+Query or send control commands to the system manager.
+${Object.entries(GROUPS)
+  .map(([title, group]) => `\n${title}:\n${verbLines(group, 38)}`)
+  .join('')}`;
+
+/** `systemctl`, and the names it has as halt, poweroff, reboot, shutdown … */
+export const systemctl: Program = async (process) => {
+  const name = programName(process);
+  if (name !== 'systemctl') return shutdownProgram(process);
+  const options = await readCall(process, { options: specs, answers: { help: USAGE } });
+  if (typeof options === 'number') return options;
+  if (options.has('version')) {
+    const version = process.machine.distribution === 'debian-12' ? '252.31-1~deb12u1' : '252-2.el9';
+    await process.stdout.write(
+      `systemd 252 (${version})\n+PAM +AUDIT +SELINUX -APPARMOR +IMA +SMACK +SECCOMP +GCRYPT +GNUTLS +OPENSSL +ACL +BLKID +CURL +ELFUTILS -FIDO2 +IDN2 -IDN -IPTC +KMOD +LIBCRYPTSETUP +LIBFDISK +PCRE2 -PWQUALITY +P11KIT -QRENCODE +TPM2 +BZIP2 +LZ4 +XZ +ZLIB +ZSTD -BPF_FRAMEWORK +XKBCOMMON +UTMP +SYSVINIT default-hierarchy=unified\n`,
+    );
+    return 0;
+  }
+  const called = await readVerb(process, verbs, options.operands);
+  if (typeof called === 'number') return called;
+  const host = options.value('host');
+  if (host !== undefined) return remotely(process, host, options);
+  if (!isManaged(process.machine)) {
+    await process.stderr.write('Failed to connect to bus: No such file or directory\n');
+    return 1;
+  }
+  await process.sleep(BUS_MS);
+  return called.run({ ...called, process, options });
+};

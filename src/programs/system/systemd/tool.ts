@@ -1,0 +1,40 @@
+import type { Process, Program } from '../../../shell/process';
+import { type Given, optionList } from '../../kit/options';
+import { programName, readCall } from '../../kit/program';
+import { type Verb, type Verbs, verbLines } from '../../kit/verbs';
+import { readVerb } from './call';
+
+const common = optionList(
+  '-h, --help',
+  '--no-ask-password',
+  '--no-pager',
+  '--static',
+  '--transient',
+  '--pretty',
+  '-a, --all',
+  '--value',
+  '--json=VALUE',
+  '-p, --property=VALUE',
+);
+
+export type RunTool = (process: Process, given: Given, operands: readonly string[], verb: string) => Promise<number>;
+
+/** A tool of systemd that asks or tells one of its services. */
+export function tool(title: string, verbs: Verbs<Verb<RunTool>>): Program {
+  return async (process) => {
+    const usage = `${programName(process)} [OPTIONS...] COMMAND ...\n\n${title}\n\nCommands:\n${verbLines(verbs, 27)}`;
+    const given = await readCall(process, { options: common, answers: { help: usage } });
+    if (typeof given === 'number') return given;
+    await process.sleep(20);
+    const called = await readVerb(process, verbs, given.operands);
+    return typeof called === 'number' ? called : called.run(process, given, called.operands, called.verb);
+  };
+}
+
+/** A verb that only prints a text. */
+export const print =
+  (text: (process: Process) => string): RunTool =>
+  async (process) => {
+    await process.stdout.write(text(process));
+    return 0;
+  };

@@ -1,0 +1,9 @@
+import { type Manifest, together } from '../../kit/family';
+
+/** Small helpers of coreutils, util-linux and hostname. */
+export const manifest: Manifest = {
+  programs: together(
+    'cal col colrm dnsdomainname domainname dracut getopt link nologin numfmt rename shred stdbuf tsort uuidgen whereis',
+    async () => (await import('./programs')).programs,
+  ),
+};

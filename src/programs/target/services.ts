@@ -1,9 +1,0 @@
-import { scripted } from '../agents/scripted';
-import type { Services } from '../kit/family';
-
-export const services: Services = {
-  agents: {
-    'ocf:heartbeat:iSCSITarget': scripted(() => import('./agents/target')),
-    'ocf:heartbeat:iSCSILogicalUnit': scripted(() => import('./agents/logical-unit')),
-  },
-};

@@ -1,0 +1,137 @@
+import { byteLength, textOf } from '../../../machine/bytes';
+import { FileError } from '../../../machine/files';
+import { openOutput } from '../../../shell/openpath';
+import type { Input, Program } from '../../../shell/process';
+import { Buffered, TextInput } from '../../kit/lines';
+import { absolute, complain, openOperand } from '../../system/coreutils/common';
+import { dotted, Rows } from './rows';
+
+const usage = `Usage:
+       xxd [options] [infile [outfile]]
+    or
+       xxd -r [-s [-]offset] [-c cols] [-ps] [infile [outfile]]
+Options:
+    -a          toggle autoskip: A single '*' replaces nul-lines. Default off.
+    -b          binary digit dump (incompatible with -ps,-i,-r). Default hex.
+    -c cols     format <cols> octets per line. Default 16 (-i: 12, -ps: 30).
+    -E          show characters in EBCDIC. Default ASCII.
+    -e          little-endian dump (incompatible with -ps,-i,-r).
+    -g bytes    number of octets per group in normal output. Default 2 (-e: 4).
+    -h          print this summary.
+    -i          output in C include file style.
+    -l len      stop after <len> octets.
+    -o off      add <off> to the displayed file position.
+    -ps         output in postscript plain hexdump style.
+    -r          reverse operation: convert (or patch) hexdump into binary.
+    -r -s off   revert with <off> added to file positions found in hexdump.
+    -d          show offset in decimal instead of hex.
+    -s [+][-]seek  start at <seek> bytes abs. (or +: rel.) infile offset.
+    -u          use upper case hex letters.
+    -v          show version: "xxd 2021-10-22 by Juergen Weigert et al.".
+`;
+
+/** xxd reads its options by their first letter, whatever follows. */
+export const xxd: Program = async (process) => {
+  const flags = new Set<string>();
+  const values: Record<string, number> = {};
+  const words = process.argv.slice(1);
+  while (/^-./.test(words[0] ?? '')) {
+    const word = (words.shift() as string).replace(/^--?/, '');
+    const letter = word.charAt(0);
+    if (/[cglso]/.test(letter)) {
+      const value = /\d/.test(word) ? word.slice(1) : (words.shift() ?? '');
+      values[letter] = Number(value.replace(/^\+/, '')) || 0;
+    } else if (/[abipru]/.test(letter)) flags.add(letter);
+    else {
+      await process.stderr.write(usage);
+      return 1;
+    }
+  }
+  const [file = '-', target] = words;
+  let input: Input;
+  try {
+    input = await openOperand(process, file);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    await complain(process, `${file}: ${error.text}`);
+    return 2;
+  }
+  const out = new Buffered(
+    target === undefined ? process.stdout : await openOutput(process, absolute(process, target)),
+  );
+  if (flags.has('r')) await out.write(textOf(reversed(await input.readAll(), flags.has('p'))));
+  else await dump(out, input, flags, values, file);
+  await out.flush();
+  return 0;
+};
+
+async function dump(
+  out: Buffered,
+  input: Input,
+  flags: ReadonlySet<string>,
+  values: Readonly<Record<string, number>>,
+  file: string,
+): Promise<void> {
+  const { s: seek = 0, l: length } = values;
+  // Only who has read it all knows where the end is.
+  const whole = seek < 0 ? await input.readAll() : null;
+  const skip = whole === null ? seek : Math.max(0, byteLength(whole) + seek);
+  const print = async (
+    width: number,
+    show: (row: Uint8Array, at: number) => string,
+    ending?: (at: number) => string,
+  ) => {
+    const rows = new Rows(out, { skip, length, width: Math.max(1, width), showsAll: true, show });
+    await rows.read(whole === null ? input : new TextInput(whole));
+    await rows.finish(ending);
+  };
+  const digits = (byte: number) => {
+    const hexadecimal = byte.toString(16).padStart(2, '0');
+    return flags.has('u') ? hexadecimal.toUpperCase() : hexadecimal;
+  };
+  if (flags.has('p')) return print(values.c || 30, (row) => `${[...row].map(digits).join('')}\n`);
+  if (flags.has('i')) {
+    const name = file.replace(/\W/g, '_');
+    if (file !== '-') await out.write(`unsigned char ${name}[] = {\n`);
+    return print(
+      values.c || 12,
+      (row, at) => `${at > skip ? ',\n' : ''}  ${[...row].map((byte) => `0x${digits(byte)}`).join(', ')}`,
+      (end) => (file === '-' ? '\n' : `\n};\nunsigned int ${name}_len = ${end - skip};\n`),
+    );
+  }
+  const binary = flags.has('b');
+  const columns = values.c || (binary ? 6 : 16);
+  const group = values.g ?? (binary ? 1 : 2);
+  const show = binary ? (byte: number) => byte.toString(2).padStart(8, '0') : digits;
+  const width = columns * (binary ? 8 : 2) + (group > 0 ? Math.ceil(columns / group) : 1);
+  await print(columns, (row, at) => {
+    let shown = '';
+    row.forEach((byte, i) => {
+      shown += (group > 0 && i > 0 && i % group === 0 ? ' ' : '') + show(byte);
+    });
+    const address = (at + (values.o ?? 0)).toString(16).padStart(8, '0');
+    return `${address}: ${shown.padEnd(width)} ${dotted(row)}\n`;
+  });
+}
+
+/** The bytes that a dump shows. */
+function reversed(text: string, isPlain: boolean): Uint8Array {
+  if (isPlain) return fromDigits(text);
+  const bytes: number[] = [];
+  for (const line of text.split('\n')) {
+    const match = /^\s*([\da-f]+):\s?(.*)$/i.exec(line);
+    if (!match) continue;
+    const at = Number.parseInt(match[1] as string, 16);
+    const shown = (match[2] as string).split('  ')[0] as string;
+    while (bytes.length < at) bytes.push(0);
+    fromDigits(shown).forEach((byte, i) => {
+      bytes[at + i] = byte;
+    });
+  }
+  return Uint8Array.from(bytes);
+}
+
+function fromDigits(text: string): Uint8Array {
+  const pairs = text.replace(/[^\da-f]/gi, '').match(/../g) ?? [];
+  return Uint8Array.from(pairs, (pair) => Number.parseInt(pair, 16));
+}

@@ -1,9 +1,0 @@
-import { respond } from '../../servers/tomcat/respond';
-import { daemon, service } from '../../servers/tomcat/server';
-import type { Services } from '../kit/family';
-
-export const services: Services = {
-  units: { 'tomcat.service': service },
-  daemons: { tomcat: daemon },
-  responders: { java: { respond } },
-};

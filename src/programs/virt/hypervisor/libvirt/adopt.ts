@@ -1,0 +1,44 @@
+import { plain } from '../../../../kernel/plain';
+import { hypervisorOf } from '../../../../machine/domain';
+import { exists, look, parentPath } from '../../../../machine/files';
+import type { Machine } from '../../../../world/machine';
+import type { World } from '../../../../world/world';
+import { domains } from '../domains';
+import { freeName, IMAGES, writeImage } from '../images';
+import { ensurePool } from './pool';
+
+/** What the course asks of virt-builder. */
+const CAPACITY = 30 * 2 ** 30;
+
+/** Guests that came with their world, or from an earlier release, and whose system no image file stands for yet. */
+export function strays(world: World): Machine[] {
+  const host = hypervisorOf(world);
+  if (!host || look(host, IMAGES)?.kind !== 'directory') return [];
+  return domains(world).filter(({ domain, disk, systemDisk, virtualization }) => {
+    const file = disk && look(host, disk.path);
+    return !domain && virtualization === 'kvm' && (!disk || !(systemDisk || (file?.kind === 'file' && file.image)));
+  });
+}
+
+/** The image that it was installed from, unless that is gone or another guest's by now. No other file is written over. */
+function pathFor(host: Machine, { name, disk }: Machine): string {
+  const file = disk && look(host, disk.path);
+  if (disk && file?.kind === 'file' && !file.image) return disk.path;
+  return `${freeName(`${IMAGES}/${name}`, (stem) => exists(host, `${stem}.qcow2`))}.qcow2`;
+}
+
+/** Gives those guests the image files that they would have been installed from. */
+export function adoptGuests(world: World): void {
+  const host = hypervisorOf(world) as Machine;
+  for (const guest of strays(world)) {
+    const isDebian = guest.distribution === 'debian-12';
+    const { name, size } =
+      guest.systemDisk ?? (isDebian ? { name: 'vda', size: 8 * 2 ** 30 } : { name: 'sda', size: CAPACITY });
+    guest.disk = { path: pathFor(host, guest), target: name };
+    guest.systemDisk = { name, size };
+    writeImage(world, host, guest.disk.path, { format: 'qcow2', capacity: size, system: { heldBy: guest.name } });
+    for (const snapshot of guest.snapshots)
+      snapshot.state = { ...plain(snapshot.state), disk: { ...guest.disk }, systemDisk: { name, size } };
+    ensurePool(world, host, parentPath(guest.disk.path));
+  }
+}

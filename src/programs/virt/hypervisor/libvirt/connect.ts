@@ -1,0 +1,121 @@
+import { Kernel } from '../../../../kernel/kernel';
+import { findGroup } from '../../../../machine/accounts';
+import { hypervisorOf } from '../../../../machine/domain';
+import { readFileIfThere } from '../../../../machine/files';
+import { isActive, startUnit } from '../../../../machine/units';
+import type { Process } from '../../../../shell/process';
+import type { Machine } from '../../../../world/machine';
+import type { World } from '../../../../world/world';
+import { offerPackages } from '../../../families';
+import { adoptGuests, strays } from './adopt';
+import type { Connection } from './connection';
+import { Failure } from './failure';
+import { mockWorld } from './mock';
+
+declare module '../../../world/world' {
+  interface World {
+    /** What libvirtd's test driver holds, once somebody has changed it: a world of its own, in which no time passes. */
+    mock?: World;
+  }
+}
+
+const NO_SOCKET = "Failed to connect socket to '/var/run/libvirt/libvirt-sock': No such file or directory";
+
+interface Store {
+  readonly world: World;
+  transact<R>(change: (world: World) => R): R;
+}
+
+/** Opens `qemu:///system`, the same through ssh, or the test driver. Throws Failure. */
+export async function connect(process: Process, wanted?: string, readOnly = false): Promise<Connection> {
+  const configured = /^uri_default *= *"(.*)"/m.exec(
+    readFileIfThere(process.machine, '/etc/libvirt/libvirt.conf') ?? '',
+  )?.[1];
+  const uri = wanted || process.env.LIBVIRT_DEFAULT_URI || configured || 'qemu:///system';
+  const [, driver, transport, remote, path] = /^(qemu|test)(?:\+(ssh|unix))?:\/\/([^/]*)(\/[^?]*)/.exec(uri) ?? [];
+  const isMock = driver === 'test';
+  if (!driver || !remote !== (transport !== 'ssh') || (isMock && path !== '/default'))
+    throw new Failure(`no connection driver available for ${uri}`);
+  if (!isMock && path !== '/system')
+    throw new Failure(`internal error: unexpected qemu URI path '${path}', try qemu:///system`);
+  if (remote) await reachOverSsh(process, remote);
+  else if (transport || !isMock) checkLocal(process, readOnly);
+  if (transport || !isMock) await wakeDaemon(process);
+  if (!isMock) return directly(process, uri, readOnly);
+  return over(
+    process,
+    transport ? daemonsMock(process) : new Kernel(mockWorld(process.world, process.machine), {}),
+    uri,
+    readOnly,
+  );
+}
+
+/** The world's hypervisor, for who needn't ask libvirtd. */
+export async function directly(process: Process, uri = '', readOnly = false): Promise<Connection> {
+  // An image may have a system still to be unpacked.
+  await offerPackages();
+  if (strays(process.world).length > 0) process.transact(adoptGuests);
+  return over(process, process, uri, readOnly);
+}
+
+function over(process: Process, store: Store, uri: string, readOnly: boolean): Connection {
+  return {
+    process,
+    uri,
+    isMock: store !== process,
+    get world() {
+      return store.world;
+    },
+    get host() {
+      return hypervisorOf(store.world) as Machine;
+    },
+    transact(change) {
+      if (readOnly) throw new Failure('operation forbidden: read only access prevents changes');
+      return store.transact((world) => change(world, hypervisorOf(world) as Machine));
+    },
+  };
+}
+
+function daemonsMock(process: Process): Store {
+  const fresh = mockWorld(process.world, process.machine);
+  return {
+    get world() {
+      return { ...(process.world.mock ?? fresh), now: process.world.now };
+    },
+    transact(change) {
+      const kernel = new Kernel(this.world, {});
+      const result = kernel.transact(change);
+      process.transact((world) => {
+        world.mock = { ...kernel.world, queue: [], history: [] };
+      });
+      return result;
+    },
+  };
+}
+
+function checkLocal({ machine, credentials }: Process, readOnly: boolean): void {
+  if (machine.kind !== 'hypervisor') throw new Failure(NO_SOCKET);
+  if (credentials.uid === 0 || readOnly || credentials.groups.includes(findGroup(machine, 'libvirt')?.gid ?? -1))
+    return;
+  throw new Failure(
+    "authentication unavailable: no polkit agent available to authenticate action 'org.libvirt.unix.manage'",
+  );
+}
+
+async function reachOverSsh(process: Process, remote: string): Promise<void> {
+  const [target = '', port = '22'] = remote.split(':');
+  const { status, stdout, stderr } = await process.capture(['ssh', '-n', '-p', port, target, 'virsh -q uri']);
+  if (status === 255) throw new Failure(`Cannot recv data: ${stderr.trim()}: Connection reset by peer`);
+  if (!stdout.includes('qemu'))
+    throw new Failure(`End of file while reading data: ${stderr.trim()}: Input/output error`);
+}
+
+/** systemd starts libvirtd for the first who comes to its socket. */
+async function wakeDaemon(process: Process): Promise<void> {
+  const runs = (world: World) => isActive(hypervisorOf(world) as Machine, 'libvirtd.service') || undefined;
+  const host = hypervisorOf(process.world) as Machine;
+  if (runs(process.world)) return;
+  if (!isActive(host, 'libvirtd.socket')) throw new Failure(NO_SOCKET);
+  process.transact((world) => void startUnit(world, host.name, 'libvirtd.service'));
+  if (!(await process.until(runs, 5000))) throw new Failure(NO_SOCKET);
+}

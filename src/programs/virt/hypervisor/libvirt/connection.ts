@@ -1,0 +1,14 @@
+import type { Process } from '../../../../shell/process';
+import type { Machine } from '../../../../world/machine';
+import type { World } from '../../../../world/world';
+
+/** A program's line to a hypervisor. `world` and `host` are the present ones: read them anew after each await. */
+export interface Connection {
+  readonly process: Process;
+  readonly uri: string;
+  /** libvirt's test driver: its domains run nothing, and need no images and networks. */
+  readonly isMock: boolean;
+  readonly world: World;
+  readonly host: Machine;
+  transact<R>(change: (world: World, host: Machine) => R): R;
+}

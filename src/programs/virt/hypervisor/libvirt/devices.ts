@@ -1,0 +1,122 @@
+import { normalizePath } from '../../../../machine/files';
+import type { DomainDisk, Hardware } from '../../../../world/libvirt';
+import type { World } from '../../../../world/world';
+import type { Element } from '../../../../world/xml';
+import { element } from '../../../../xml/new';
+import { childNamed } from '../../../../xml/walk';
+import { arrange, attributesOf, childrenNamed, given, isMac, part } from './definition';
+import { Failure, notSimulated } from './failure';
+
+/* The disks and interfaces in a domain's definition. */
+
+export const DEVICE_PARTS =
+  'driver mac source backingStore target model link readonly shareable serial wwn alias address';
+const BUSES: Readonly<Record<string, string>> = { v: 'virtio', s: 'scsi', h: 'sata' };
+
+export const devicesOf = (domain: Element, kind: string): Element[] =>
+  childrenNamed(childNamed(domain, 'devices'), kind);
+export const targetOf = (device: Element): string => attributesOf(device, 'target').dev ?? '';
+export const macOf = (device: Element): string => attributesOf(device, 'mac').address ?? '';
+
+export function sourceOf(device: Element): string | undefined {
+  const { file, network, bridge } = attributesOf(device, 'source');
+  return file ?? network ?? bridge;
+}
+
+type Settings<Names extends string> = { readonly [Name in Names]?: string | undefined };
+
+export function diskElement(
+  disk: Settings<'source' | 'target' | 'format' | 'bus' | 'cache' | 'io' | 'device' | 'mode'>,
+): Element {
+  return element('disk', { type: 'file', device: disk.device ?? 'disk' }, [
+    element('driver', given({ name: 'qemu', type: disk.format, cache: disk.cache, io: disk.io })),
+    ...(disk.source ? [element('source', { file: disk.source })] : []),
+    element('target', given({ dev: disk.target, bus: disk.bus })),
+    ...(disk.mode ? [element(disk.mode)] : []),
+  ]);
+}
+
+export function interfaceElement({
+  type = 'network',
+  source,
+  mac,
+  model,
+}: Settings<'type' | 'source' | 'mac' | 'model'>): Element {
+  return element('interface', { type }, [
+    ...(mac ? [element('mac', { address: mac })] : []),
+    ...(source ? [element('source', { [type]: source })] : []),
+    ...(model ? [element('model', { type: model })] : []),
+  ]);
+}
+
+/** Checks a disk and fills in what was left out. Throws Failure. */
+export function completeDisk(disk: Element, earlier: readonly Element[]): void {
+  disk.attributes = { type: 'file', device: 'disk', ...disk.attributes };
+  const [dev, source] = [targetOf(disk), sourceOf(disk)];
+  const isDrive = disk.attributes.device === 'cdrom';
+  if (disk.attributes.type !== 'file') throw notSimulated(`a disk of type '${disk.attributes.type}'`);
+  if (dev === '') throw new Failure(`missing target information${source ? ` for device ${source}` : ''}`);
+  if (!source && !isDrive) throw new Failure(`missing source information for device ${dev}`);
+  if (!/^[vsh]d[a-z]{1,3}$/.test(dev))
+    throw new Failure(`XML error: Unknown disk name '${dev}' and no address specified`);
+  const twin = earlier.find((other) => targetOf(other) === dev);
+  if (twin)
+    throw new Failure(`XML error: target '${dev}' duplicated for disk sources '${sourceOf(twin)}' and '${source}'`);
+  const { type, cache = 'none' } = part(disk, 'driver', { name: 'qemu', type: 'raw' }).attributes;
+  if (type !== 'raw' && type !== 'qcow2')
+    throw new Failure(`unsupported configuration: unknown driver format value '${type}'`);
+  if (!/^(default|none|writethrough|writeback|directsync|unsafe)$/.test(cache))
+    throw badValue('cache', 'driver', cache);
+  if (type !== 'raw' && childNamed(disk, 'shareable'))
+    throw new Failure(
+      `unsupported configuration: shared access for disk '${dev}' requires use of supported storage format`,
+    );
+  const { bus = '' } = part(disk, 'target', { dev, bus: BUSES[dev.charAt(0)] ?? '' }).attributes;
+  if (!/^(virtio|scsi|sata|ide|usb)$/.test(bus)) throw badValue('bus', 'target', bus);
+  if (isDrive) part(disk, 'readonly');
+  else if (childNamed(disk, 'readonly')) throw notSimulated('a read-only disk');
+  arrange(disk, DEVICE_PARTS);
+}
+
+export function badValue(attribute: string, name: string, value: string): Failure {
+  return new Failure(`XML error: Invalid value for attribute '${attribute}' in element '${name}': '${value}'.`);
+}
+
+/** Checks an interface, which has its MAC by now, and fills in what was left out. Throws Failure. */
+export function completeInterface(nic: Element): void {
+  const { type = '' } = nic.attributes;
+  const mac = macOf(nic);
+  if (/^(direct|ethernet|hostdev|vhostuser)$/.test(type)) throw notSimulated(`an interface of type '${type}'`);
+  if (!/^(network|bridge|user)$/.test(type)) throw badValue('type', 'interface', type);
+  if (type !== 'user' && !sourceOf(nic))
+    throw new Failure(`XML error: interface type='${type}' requires a 'source' element`);
+  if (!isMac(mac)) throw new Failure(`XML error: unable to parse mac address '${mac}'`);
+  if (Number.parseInt(mac, 16) % 2 === 1)
+    throw new Failure(`XML error: expected unicast mac address, found multicast '${mac}'`);
+  part(nic, 'mac').attributes.address = mac.toLowerCase();
+  part(nic, 'model', { type: 'rtl8139' });
+  arrange(nic, DEVICE_PARTS);
+}
+
+/** The disks that a guest gets: it sees nothing of optical drives. */
+export function disksOf(domain: Element): DomainDisk[] {
+  return devicesOf(domain, 'disk')
+    .filter(({ attributes }) => attributes.device !== 'cdrom')
+    .map((disk) => ({
+      target: targetOf(disk),
+      source: normalizePath(sourceOf(disk) ?? ''),
+      format: attributesOf(disk, 'driver').type ?? 'raw',
+      ...(childNamed(disk, 'shareable') && { shared: true as const }),
+    }));
+}
+
+export function nicsOf(world: World, domain: Element): Hardware['nics'] {
+  return devicesOf(domain, 'interface').map((nic) => {
+    const source = sourceOf(nic) ?? null;
+    const bridged = Object.values(world.networks).find(
+      ({ bridge }) => nic.attributes.type === 'bridge' && bridge === source,
+    );
+    const { state } = attributesOf(nic, 'link');
+    return { mac: macOf(nic), network: bridged?.name ?? source, ...(state && { plugged: state !== 'down' }) };
+  });
+}

@@ -1,0 +1,208 @@
+import { plain } from '../../../../kernel/plain';
+import {
+  diskOf,
+  fitHardware,
+  forgetIfUndefined,
+  isLocked,
+  networkProblem,
+  newNic,
+  nextDomainId,
+  nextTap,
+  startProblem,
+} from '../../../../machine/domain';
+import { emptyMachine } from '../../../../machine/image';
+import { powerOff, powerOn } from '../../../../machine/power';
+import { restoreState, stateOf } from '../../../../machine/snapshots';
+import { dropRoutes } from '../../../../network/links';
+import { plugDisk, unplugDisk } from '../../../../storage/disks';
+import type { Domain, Hardware } from '../../../../world/libvirt';
+import type { Machine } from '../../../../world/machine';
+import type { World } from '../../../../world/world';
+import type { Element } from '../../../../world/xml';
+import { domains, domainUuid, isOn } from '../domains';
+import { imageAt, unpackImage } from '../images';
+import { stuckDomain } from '../stuck';
+import type { Connection } from './connection';
+import { identify, keepFile, part, randomMac, textOf } from './definition';
+import { devicesOf } from './devices';
+import { completeDomain, definitionOf, hardwareOf } from './domain-xml';
+import { Failure, invalid, notSimulated } from './failure';
+
+/** As many as a cluster has nodes at most. */
+const MOST_GUESTS = 32;
+
+/** A guest with its world and its host; drafts within a transaction. */
+export interface Site {
+  readonly world: World;
+  readonly host: Machine;
+  readonly guest: Machine;
+}
+
+/** A domain by name, number or UUID. Throws Failure. */
+export function findDomain(world: World, key: string): Machine {
+  const all = domains(world);
+  const found =
+    all.find(({ name }) => name === key) ??
+    all.find((each) => each.domainId === Number(key) || domainUuid(each) === key);
+  if (!found) throw new Failure(`failed to get domain '${key}'`);
+  return found;
+}
+
+/** One transaction on a domain, which may have gone while its caller waited. */
+export function onDomain<R>(connection: Connection, name: string, change: (site: Site) => R): R {
+  return connection.transact((world, host) => change({ world, host, guest: findDomain(world, name) }));
+}
+
+export const isPersistent = (guest: Machine): boolean => guest.domain?.config !== null;
+
+export function mustRun(guest: Machine): void {
+  if (!isOn(guest)) throw invalid('domain is not running');
+}
+
+/** A guest's definitions, to change: while it runs it has a live one of its own. */
+export function domainOf({ world, host, guest }: Site): Domain {
+  const present = definitionOf(host, guest);
+  guest.domain ??= { config: present, hardware: hardwareOf(world, present) };
+  for (const { source, format } of guest.domain.hardware.disks) unpackImage(world, host, source, format);
+  if (isOn(guest)) guest.domain.live ??= present;
+  return guest.domain;
+}
+
+/** Sets what a domain is started from. Throws Failure. */
+export function setConfig(site: Site, definition: Element): void {
+  const { world, host, guest } = site;
+  const config = completeDomain(host, definition);
+  const hardware = hardwareOf(world, config);
+  Object.assign(domainOf(site), { config, hardware });
+  for (const { source, format } of hardware.disks) unpackImage(world, host, source, format);
+  keepFile(world, host, 'domain', guest.name, config);
+  if (!isOn(guest)) fitHardware(host, guest);
+}
+
+/** Changes a running domain: what the definition has more or less is plugged in or pulled out. Throws Failure. */
+export function setLive(site: Site, definition: Element): void {
+  const { world, host, guest } = site;
+  const before = hardwareOf(world, definitionOf(host, guest));
+  const after = hardwareOf(world, completeDomain(host, definition));
+  const added = after.disks.filter(({ target }) => !before.disks.some((disk) => disk.target === target));
+  const absent = added.find(({ source }) => !imageAt(host, source));
+  if (absent) throw new Failure(`Cannot access storage file '${absent.source}': No such file or directory`);
+  if (devicesOf(definition, 'controller').length > devicesOf(definitionOf(host, guest), 'controller').length)
+    throw new Failure('internal error: No more available PCI slots');
+  const domain = domainOf(site);
+  // A device goes when the guest's kernel has let go of it.
+  if (guest.blank && after.disks.length + after.nics.length < before.disks.length + before.nics.length) return;
+  if (guest.disk && after.disks[0]?.target !== guest.disk.target)
+    throw notSimulated("pulling a running guest's system disk");
+  domain.live = definition;
+  for (const { target } of before.disks)
+    if (!after.disks.some((disk) => disk.target === target)) unplugDisk(world, guest, target);
+  for (const disk of added) {
+    const refused = 'internal error: unable to execute QEMU command';
+    if (isLocked(world, disk.source, disk.shared))
+      throw new Failure(`${refused} 'device_add': Failed to get "write" lock`);
+    if (disk.format === 'qcow2' && imageAt(host, disk.source)?.format !== 'qcow2')
+      throw new Failure(`${refused} 'blockdev-add': Image is not in qcow2 format`);
+    unpackImage(world, host, disk.source, disk.format);
+    plugDisk(world, guest, disk.target, diskOf(host, disk));
+  }
+  replugNics(site, after.nics);
+  Object.assign(guest, { cpus: after.cpus, memoryMib: after.memoryMib });
+}
+
+function replugNics({ world, host, guest }: Site, wanted: Hardware['nics']): void {
+  const { network } = guest;
+  for (const { name } of network.nics.filter(({ mac, dummy }) => !dummy && !wanted.some((nic) => nic.mac === mac))) {
+    dropRoutes(guest, name);
+    delete network.activeConnections[name];
+    delete network.manager?.activating[name];
+    delete network.manager?.leases[name];
+    network.nics = network.nics.filter((nic) => nic.name !== name);
+  }
+  for (const nic of wanted.filter(({ mac }) => !network.nics.some((own) => own.mac === mac))) {
+    const problem = networkProblem(world, nic.network);
+    if (problem) throw new Failure(problem);
+    let number = 0;
+    while (network.nics.some(({ name }) => name === `eth${number}`)) number++;
+    // NetworkManager takes up every link that appears.
+    network.nics.push({ ...newNic(`eth${number}`, nic), up: network.manager !== undefined, tap: nextTap(host) });
+  }
+}
+
+/** Makes a domain, or gives the one of this name and UUID another definition. Throws Failure. */
+export function defineDomain(world: World, host: Machine, definition: Element): Site {
+  const name = textOf(definition, 'name');
+  const others = domains(world);
+  identify(
+    world,
+    definition,
+    others.map((other) => definitionOf(host, other)),
+  );
+  if (name === host.name) throw new Failure(`operation failed: '${name}' is the name of the hypervisor itself`);
+  if (!world.machines[name] && others.length >= MOST_GUESTS)
+    throw notSimulated(`a host with more than ${MOST_GUESTS} domains`);
+  for (const nic of devicesOf(definition, 'interface')) part(nic, 'mac').attributes.address ??= randomMac(world);
+  world.machines[name] ??= {
+    ...emptyMachine({ name, time: world.epoch + world.now }),
+    uuid: textOf(definition, 'uuid'),
+    blank: true,
+  };
+  const site = { world, host, guest: world.machines[name] };
+  setConfig(site, definition);
+  return site;
+}
+
+/** A domain that runs goes on as a transient one. */
+export function undefineDomain(site: Site): void {
+  const { world, host, guest } = site;
+  domainOf(site).config = null;
+  guest.autostart = false;
+  keepFile(world, host, 'domain', guest.name, null);
+  forgetIfUndefined(world, guest.name);
+}
+
+/** Starts a domain, from its saved memory if it has one. Gives why not: a start that fails uses up a number too. */
+export function tryStart({ world, host, guest }: Site, isMock = false): string | undefined {
+  if (isOn(guest)) return invalid('domain is already running').message;
+  const problem = isMock ? undefined : startProblem(world, host, guest);
+  if (problem) {
+    nextDomainId(host);
+    return problem;
+  }
+  if (guest.saved) {
+    const [saved, domain] = [plain(guest.saved), plain(guest.domain)];
+    restoreState(world, guest, { ...saved, ...(domain && { domain: { ...domain, live: definitionOf(host, saved) } }) });
+  } else {
+    if (guest.disk) unpackImage(world, host, guest.disk.path);
+    powerOn(world, guest.name);
+  }
+  return undefined;
+}
+
+/** Throws Failure. */
+export async function startDomain(connection: Connection, name: string): Promise<void> {
+  await connection.process.sleep(700);
+  const problem = onDomain(connection, name, (site) => tryStart(site, connection.isMock));
+  if (problem) throw new Failure(problem);
+}
+
+/** Pulls the plug. Throws Failure. */
+export async function destroyDomain(connection: Connection, guest: Machine): Promise<void> {
+  mustRun(guest);
+  const problem = await stuckDomain(connection.process, guest);
+  if (problem !== null) throw new Failure(problem);
+  await connection.process.sleep(300);
+  onDomain(connection, guest.name, ({ world }) => {
+    powerOff(world, guest.name);
+    forgetIfUndefined(world, guest.name);
+  });
+}
+
+/** Stops a domain so that its next start goes on where it was. Throws Failure. */
+export function saveDomain({ world, guest }: Site): void {
+  mustRun(guest);
+  if (!isPersistent(guest)) throw invalid('cannot do managed save for transient domain');
+  const saved = Object.freeze(stateOf(world, guest));
+  powerOff(world, guest.name);
+  Object.assign(guest, { saved, offReason: 'saved' });
+}

@@ -1,0 +1,89 @@
+import { plain } from '../../../../kernel/plain';
+import { baseName, listDirectory, look, normalizePath, parentPath } from '../../../../machine/files';
+import type { Pool } from '../../../../world/libvirt';
+import type { Machine } from '../../../../world/machine';
+import type { World } from '../../../../world/world';
+import type { Element } from '../../../../world/xml';
+import { element, textElement } from '../../../../xml/new';
+import { childNamed, copyElement } from '../../../../xml/walk';
+import { uuidFrom } from '../domains';
+import { IMAGES } from '../images';
+import { identify, keepFile, part, textOf } from './definition';
+import { badValue } from './devices';
+import { Failure, invalid, notSimulated, onFiles } from './failure';
+
+export function newPool(name: string, path: string | undefined, type = 'dir'): Element {
+  return element('pool', { type }, [
+    textElement('name', name),
+    ...(path ? [element('target', {}, [textElement('path', path)])] : []),
+  ]);
+}
+
+export function poolDefinition(pool: Pool, which: 'live' | 'config' = 'live'): Element {
+  return copyElement(plain(pool[which] ?? pool.config ?? pool.live) as Element);
+}
+
+const pathIn = (root: Element) => textOf(childNamed(root, 'target'), 'path');
+
+export const poolPath = (pool: Pool): string => normalizePath(pathIn(poolDefinition(pool)));
+
+/** Makes a pool, or sets what the one of this name and UUID is started from. Throws Failure. */
+export function definePool(world: World, host: Machine, root: Element): Pool {
+  const [name, path, type = ''] = [textOf(root, 'name'), pathIn(root), root.attributes.type];
+  if (/^(fs|netfs|logical|disk|iscsi|iscsi-direct|scsi|mpath|rbd|gluster|zfs)$/.test(type))
+    throw notSimulated(`a pool of type '${type}'`);
+  if (type !== 'dir') throw badValue('type', 'pool', type);
+  if (path === '') throw new Failure('XML error: missing storage pool target path');
+  host.pools ??= [];
+  identify(
+    world,
+    root,
+    host.pools.map((other) => poolDefinition(other)),
+  );
+  const twin = host.pools.find((other) => other.name !== name && poolPath(other) === normalizePath(path));
+  if (twin) throw new Failure(`operation failed: Storage source conflict with pool: '${twin.name}'`);
+  const pool = host.pools.find((other) => other.name === name) ?? {
+    name,
+    config: root,
+    active: false,
+    autostart: false,
+  };
+  if (!host.pools.some((other) => other.name === name)) host.pools.push(pool);
+  if (pool.active) pool.live = poolDefinition(pool);
+  pool.config = root;
+  keepFile(world, host, 'pool', name, root);
+  return pool;
+}
+
+export function startPool(host: Machine, pool: Pool): void {
+  if (pool.active) throw invalid(`storage pool '${pool.name}' is already active`);
+  onFiles(`cannot open directory '${poolPath(pool)}'`, () => listDirectory(host, poolPath(pool)));
+  pool.active = true;
+}
+
+/** Paths of the images in a pool. Throws Failure. */
+export function volumesOf(host: Machine, pool: Pool): string[] {
+  if (!pool.active) throw invalid(`storage pool '${pool.name}' is not active`);
+  const folder = poolPath(pool);
+  const names = onFiles(`cannot open directory '${folder}'`, () => listDirectory(host, folder));
+  return names
+    .toSorted()
+    .map((name) => normalizePath(name, folder))
+    .filter((path) => look(host, path)?.kind === 'file');
+}
+
+/** The active pool that has a file. */
+export function poolWith(host: Machine, path: string): Pool | undefined {
+  return host.pools?.find(
+    (pool) => pool.active && poolPath(pool) === parentPath(path) && look(host, path)?.kind === 'file',
+  );
+}
+
+/** virt-install makes a pool of each directory that it takes an image from. */
+export function ensurePool(world: World, host: Machine, folder: string): void {
+  const name = folder === IMAGES ? 'default' : baseName(folder).replace('/', 'dirpool');
+  if (host.pools?.some((pool) => poolPath(pool) === folder || pool.name === name)) return;
+  const root = newPool(name, folder);
+  part(root, 'uuid').text = uuidFrom(folder, 'b');
+  Object.assign(definePool(world, host, root), { active: true, autostart: true });
+}

@@ -1,0 +1,351 @@
+import { isLocked } from '../../../machine/domain';
+import { look, normalizePath, parentPath, readFile } from '../../../machine/files';
+import { readQuantity } from '../../../machine/quantity';
+import { holderOf } from '../../../machine/system';
+import type { Process, Program } from '../../../shell/process';
+import { reserve } from '../../../storage/space';
+import type { Image } from '../../../world/image';
+import { offerPackages } from '../../families';
+import { getopt } from '../../kit/dialects';
+import { type Dialect, type Given, optionList } from '../../kit/options';
+import { imageSize, qemuSize, showSize } from '../../kit/size';
+import { type Column, table } from '../../kit/table';
+import { findVerb, verbLines, verbTable } from '../../kit/verbs';
+import { absolute } from '../../system/coreutils/common';
+import { formatDate } from '../../system/coreutils/dates';
+import { changeImage, contentsOf, footprint, imageAt, writeImage } from './images';
+import { Failure, onFiles } from './libvirt/failure';
+import { virtTool } from './tool';
+
+const TRY = "\nTry 'qemu-img --help' for more information";
+const CLUSTER = 65536;
+const INVALID_SIZE =
+  'Invalid image size specified. You may use k, M, G, T, P or E suffixes for \nqemu-img: kilobytes, megabytes, gigabytes, terabytes, petabytes and exabytes.';
+
+/** What every image in this format has that was made without options. */
+const QCOW2 = {
+  compat: '1.1',
+  'compression-type': 'zlib',
+  'lazy-refcounts': false,
+  'refcount-bits': 16,
+  corrupt: false,
+  'extended-l2': false,
+};
+
+const dialect: Dialect = {
+  ...getopt,
+  operand: /^-\d/,
+  say: ({ kind, word }) => `${kind === 'missing' ? 'missing argument for' : 'unrecognized'} option '${word}'`,
+  complaint: (program, said) => `${program}: ${said}${TRY}\n`,
+};
+
+/** A command with its options; `run` gives what it prints. */
+function command(
+  options: string[],
+  run: (process: Process, given: Given, files: string[]) => string | Promise<string>,
+): Program {
+  return virtTool(
+    { options: optionList('-f, --format=FMT', '-q, --quiet', ...options), dialect },
+    (reason) => `qemu-img: ${reason}`,
+    async (process, given) => {
+      const text = await run(process, given, given.operands.slice(1));
+      if (!given.has('quiet')) await process.stdout.write(text);
+    },
+  );
+}
+
+function formatOf(name = 'raw', before = ''): Image['format'] {
+  if (name !== 'raw' && name !== 'qcow2') throw new Failure(`${before}Unknown file format '${name}'`);
+  return name;
+}
+
+function checkLock(process: Process, name: string, before: string, lock = '"write"'): void {
+  if (process.machine.kind === 'hypervisor' && isLocked(process.world, absolute(process, name)))
+    throw new Failure(`${before}: Failed to get ${lock} lock\nIs another process using the image [${name}]?`);
+}
+
+function open(process: Process, given: Given, files: readonly string[], writes = false) {
+  const [name] = files;
+  if (name === undefined || files.length > 1) throw new Failure(`Expecting one image file name${TRY}`);
+  const [path, failed] = [absolute(process, name), `Could not open '${name}'`];
+  if ((look(process.machine, path)?.kind ?? 'file') !== 'file')
+    throw new Failure(`${failed}: 'file' driver requires '${name}' to be a regular file`);
+  onFiles(`${failed}: ${failed}`, () => readFile(process.machine, path, process.credentials));
+  if (writes || !given.has('force-share')) checkLock(process, name, failed, writes ? undefined : 'shared "write"');
+  const image = imageAt(process.machine, path) as Image;
+  if (formatOf(given.value('format') ?? image.format, `${failed}: `) !== image.format)
+    throw new Failure(`${failed}: Image is not in ${given.value('format')} format`);
+  return { name, path, image };
+}
+
+function write(
+  process: Process,
+  name: string,
+  image: Parameters<typeof writeImage>[3],
+  before: string,
+  isAllocated = false,
+): void {
+  checkLock(process, name, before);
+  onFiles(`${before}: Could not create '${name}'`, () =>
+    process.transact((world, host) => {
+      writeImage(world, host, absolute(process, name), image, process.credentials);
+      if (isAllocated) reserve(host, absolute(process, name), image.capacity, { time: world.epoch + world.now });
+    }),
+  );
+}
+
+function change(process: Process, name: string, changes: Partial<Image>): void {
+  onFiles(`Could not open '${name}'`, () =>
+    process.transact((world, host) => changeImage(world, host, absolute(process, name), changes, process.credentials)),
+  );
+}
+
+function sectorsOf(text: string, complaint: string): number {
+  const bytes = readQuantity(text, imageSize);
+  if (bytes === undefined || bytes > 2 ** 53) throw new Failure(complaint);
+  return Math.ceil(bytes / 512) * 512;
+}
+
+function backingOf(process: Process, name: string, file: string, format: string | undefined) {
+  const path = normalizePath(file, parentPath(absolute(process, name)));
+  const image = imageAt(process.machine, path);
+  if (path === absolute(process, name))
+    throw new Failure(`${name}: Error: Trying to create an image with the same filename as the backing file`);
+  if (!image)
+    throw new Failure(`${name}: Could not open '${file}': No such file or directory\nCould not open backing image.`);
+  if (!format)
+    throw new Failure(`${name}: Backing file specified without backing format\nDetected format of ${image.format}.`);
+  return { ...contentsOf(process.world, process.machine, path), backing: { path, format } };
+}
+
+const create = command(['-o OPTIONS', '-b FILE', '-F FMT'], async (process, given, [name, size, extra]) => {
+  if (name === undefined) throw new Failure(`Expecting image file name${TRY}`);
+  if (extra !== undefined) throw new Failure(`Unexpected argument: ${extra}${TRY}`);
+  const format = formatOf(given.value('format'), `${name}: `);
+  const settings: Record<string, string> = Object.fromEntries(
+    given.values('o').flatMap((text) => text.split(',').map((each) => each.split('='))),
+  );
+  const {
+    preallocation,
+    backing_file = given.value('b'),
+    backing_fmt = given.value('F'),
+    size: sizeText = size,
+    ...others
+  } = settings;
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) throw new Failure(`${name}: Invalid parameter '${unknown}'`);
+  if (backing_file && format === 'raw') throw new Failure(`${name}: Backing file not supported for file format 'raw'`);
+  const below = backing_file ? backingOf(process, name, backing_file, backing_fmt) : undefined;
+  const capacity = sizeText === undefined ? below?.capacity : sectorsOf(sizeText, INVALID_SIZE);
+  if (capacity === undefined) throw new Failure(`${name}: Image creation needs a size parameter`);
+  const shown =
+    format === 'raw'
+      ? { size: capacity, preallocation }
+      : {
+          cluster_size: CLUSTER,
+          extended_l2: 'off',
+          preallocation,
+          compression_type: 'zlib',
+          size: capacity,
+          backing_file,
+          backing_fmt,
+          lazy_refcounts: 'off',
+          refcount_bits: 16,
+        };
+  const words = Object.entries(shown).flatMap(([key, value]) => (value === undefined ? [] : `${key}=${value}`));
+  if (!given.has('quiet')) await process.stdout.write(`Formatting '${name}', fmt=${format} ${words.join(' ')}\n`);
+  write(process, name, { ...below, format, capacity }, name, preallocation === 'full' || preallocation === 'falloc');
+  return '';
+});
+
+const SNAPSHOT_COLUMNS: readonly Column[] = [
+  { heading: 'ID', width: 9 },
+  { heading: 'TAG', width: 16 },
+  ...Object.entries({ 'VM SIZE': 8, DATE: 19, 'VM CLOCK': 12, ICOUNT: 10 }).map(([heading, width]) => ({
+    heading,
+    width,
+    align: 'right' as const,
+  })),
+];
+
+/** The snapshots of an image: its own, and those that libvirt has taken of the guest that boots from it. */
+function snapshotList(process: Process, image: Image): string {
+  const { machines, epoch } = process.world;
+  const own = (image.snapshots ?? []).map((each) => ({ ...each, memory: 0, clock: 0 }));
+  const taken = (machines[holderOf(image) ?? '']?.snapshots ?? [])
+    .filter(({ external }) => !external)
+    .map(({ name, createdAt, state }, at) => ({
+      id: (own.at(-1)?.id ?? 0) + at + 1,
+      tag: name,
+      time: epoch + createdAt,
+      ...(state.power === 'off'
+        ? { memory: 0, clock: 0 }
+        : { memory: state.memoryMib * 2 ** 20, clock: createdAt - state.bootedAt }),
+    }));
+  const rows = [...own, ...taken].map(({ id, tag, time, memory, clock }) => [
+    String(id),
+    tag,
+    showSize(memory, qemuSize),
+    formatDate(process, time, '%F %T'),
+    new Date(clock).toISOString().slice(11, 23),
+    '0',
+  ]);
+  return rows.length === 0 ? '' : `Snapshot list:\n${table({ between: ' ' }, SNAPSHOT_COLUMNS, rows)}`;
+}
+
+function describe(process: Process, given: Given, { name, path, image }: ReturnType<typeof open>): string {
+  const { format, capacity, backing } = image;
+  const { allocation } = footprint(process.machine, path);
+  const isQcow2 = format === 'qcow2';
+  if (given.value('output') === 'json') {
+    const facts = {
+      'virtual-size': capacity,
+      filename: name,
+      ...(isQcow2 && { 'cluster-size': CLUSTER }),
+      format,
+      'actual-size': allocation,
+      ...(isQcow2 && { 'format-specific': { type: format, data: QCOW2 } }),
+      'backing-filename': backing?.path,
+      'dirty-flag': false,
+    };
+    return `${JSON.stringify(facts, null, 4)}\n`;
+  }
+  const head = `image: ${name}\nfile format: ${format}\nvirtual size: ${showSize(capacity, qemuSize)} (${capacity} bytes)\ndisk size: ${showSize(allocation, qemuSize)}\n`;
+  const below = backing ? `backing file: ${backing.path}\nbacking file format: ${backing.format}\n` : '';
+  const specific = Object.entries(QCOW2)
+    .map(([key, value]) => `    ${key.replace('-', ' ')}: ${value}\n`)
+    .join('');
+  return isQcow2
+    ? `${head}cluster_size: ${CLUSTER}\n${below}${snapshotList(process, image)}Format specific information:\n${specific}`
+    : head;
+}
+
+const SHARE = '-U, --force-share';
+
+const info = command([SHARE, '--output=OFMT', '--backing-chain'], (process, given, files) => {
+  if (!/^(human|json)$/.test(given.value('output') ?? 'human'))
+    throw new Failure('--output must be used with human or json as argument.');
+  const chain = [open(process, given, files)];
+  for (const {
+    image: { backing },
+  } of given.has('backing-chain') ? chain : []) {
+    if (chain.some(({ path }) => path === backing?.path))
+      throw new Failure(`Backing file '${backing?.path}' creates an infinite loop.`);
+    if (backing) chain.push(open(process, given, [backing.path]));
+  }
+  return chain.map((each) => describe(process, given, each)).join('\n');
+});
+
+const convert = command([SHARE, '-O FMT', '-p', '-c'], async (process, given, files) => {
+  const target = files.pop();
+  if (target === undefined || files.length === 0) throw new Failure('Must specify image file name');
+  const contents = contentsOf(process.world, process.machine, open(process, given, files).path);
+  const format = formatOf(given.value('O'));
+  if (given.has('c') && format === 'raw') throw new Failure('Compression not supported for this file format');
+  for (const percent of contents.system ? [0, 20, 40, 60, 80, 100] : [0, 100]) {
+    if (given.has('p')) await process.stdout.write(`    (${percent.toFixed(2)}/100%)\r`);
+    await process.sleep(contents.system ? 800 : 20);
+  }
+  write(process, target, { ...contents, format }, `${target}: error while converting ${format}`);
+  return given.has('p') ? '\n' : '';
+});
+
+async function warnOfGuess(process: Process, given: Given, name: string, { format }: Image): Promise<void> {
+  if (format !== 'raw' || given.has('format')) return;
+  await process.stderr.write(`WARNING: Image format was not specified for '${name}' and probing guessed raw.
+         Automatically detecting the format is dangerous for raw images, write operations on block 0 will be restricted.
+         Specify the 'raw' format explicitly to remove the restrictions.\n`);
+}
+
+const resize = command(['--shrink'], async (process, given, files) => {
+  if (files.length < 2) throw new Failure(`Not enough arguments${TRY}`);
+  const [, sign, amount = ''] = /^([+-]?)(.*)/.exec(files.pop() ?? '') ?? [];
+  const bytes = sectorsOf(
+    amount,
+    "Parameter 'size' expects a non-negative number below 2^64\nOptional suffix k, M, G, T, P or E means kilo-, mega-, giga-, tera-, peta-\nand exabytes, respectively.",
+  );
+  const { name, image } = open(process, given, files, true);
+  const capacity = sign ? image.capacity + (sign === '+' ? bytes : -bytes) : bytes;
+  await warnOfGuess(process, given, name, image);
+  if (capacity <= 0) throw new Failure('New image size must be positive');
+  if (capacity < image.capacity && !given.has('shrink'))
+    throw new Failure(
+      "Use the --shrink option to perform a shrink operation.\nqemu-img: warning: Shrinking an image will delete all data beyond the shrunken image's end. Before performing such an operation, make sure there is no important data there.",
+    );
+  change(process, name, { capacity });
+  return 'Image resized.\n';
+});
+
+const snapshot = command([SHARE, '-l', '-a NAME', '-c NAME', '-d NAME'], async (process, given, files) => {
+  const [action = 'l', second] = [...'lacd'].filter((letter) => given.has(letter));
+  if (second) throw new Failure(`Cannot mix '-l', '-a', '-c', '-d'${TRY}`);
+  const { name, path, image } = open(process, given, files, action !== 'l');
+  if (action === 'l') return snapshotList(process, image);
+  await warnOfGuess(process, given, name, image);
+  const { world, machine } = process;
+  const { snapshots = [], system: _present, ...header } = image;
+  const tag = given.value(action) ?? '';
+  const found = snapshots.find((each) => each.tag === tag || String(each.id) === tag);
+  if (action === 'c') {
+    if (image.format === 'raw') throw new Failure(`Could not create snapshot '${tag}': -95 (Operation not supported)`);
+    const { capacity: _same, ...contents } = contentsOf(world, machine, path);
+    change(process, name, {
+      snapshots: [
+        ...snapshots,
+        { ...contents, id: (snapshots.at(-1)?.id ?? 0) + 1, tag, time: world.epoch + world.now },
+      ],
+    });
+  } else if (!found) {
+    throw new Failure(
+      action === 'a'
+        ? `Could not apply snapshot '${tag}': Failed to load snapshot: No such file or directory`
+        : `Could not delete snapshot '${tag}': snapshot not found`,
+    );
+  } else if (action === 'd') change(process, name, { snapshots: snapshots.filter((each) => each !== found) });
+  else
+    write(
+      process,
+      name,
+      { ...header, snapshots, extents: found.extents, ...(found.system && { system: found.system }) },
+      name,
+    );
+  return '';
+});
+
+const check = command([SHARE], (process, given, files) => {
+  const { path, image } = open(process, given, files);
+  if (image.format === 'raw') throw new Failure('This image format does not support checks');
+  return `No errors were found on the image.\nImage end offset: ${Math.ceil(footprint(process.machine, path).physical / CLUSTER) * CLUSTER}\n`;
+});
+
+const verbs = verbTable({
+  'check [-f fmt] [-U] filename  Look for damage': check,
+  'convert [-c] [-p] [-U] [-f fmt] [-O output_fmt] filename output_filename  Copy an image into a format': convert,
+  'create [-f fmt] [-b backing_file -F backing_fmt] [-o options] filename [size]  Make an empty image, or one on top of another':
+    create,
+  'info [-f fmt] [--output=ofmt] [--backing-chain] [-U] filename  Show what an image is': info,
+  'resize [-f fmt] [--shrink] filename [+ | -]size  Change the size that a guest sees': resize,
+  'snapshot [-U] [-l | -a snapshot | -c snapshot | -d snapshot] filename  List, apply, create or delete snapshots':
+    snapshot,
+});
+
+const VERSION = 'qemu-img version 7.2.0 (qemu-kvm-7.2.0-14.el9)\n';
+const HELP = `${VERSION}usage: qemu-img [standard options] command [command options]\n\n${verbLines(verbs, 8)}\nSupported formats: qcow2 raw\n`;
+
+const withoutCommand = virtTool(
+  {
+    options: optionList('-h, --help', '-V, --version'),
+    dialect,
+    order: 'first',
+    answers: { help: HELP, version: VERSION },
+  },
+  (reason) => `qemu-img: ${reason}${TRY}`,
+  async (_process, { operands: [word] }) => {
+    throw new Failure(word === undefined ? 'Not enough arguments' : `Command not found: ${word}`);
+  },
+);
+
+export const qemuImg: Program = async (process) => {
+  await offerPackages();
+  return (findVerb(verbs, process.argv.slice(1, 2))?.entry.run ?? withoutCommand)(process);
+};

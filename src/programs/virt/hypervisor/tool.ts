@@ -1,0 +1,31 @@
+import type { Process, Program } from '../../../shell/process';
+import type { Given } from '../../kit/options';
+import { type Call, program } from '../../kit/program';
+import { Failure } from './libvirt/failure';
+
+/** A program that tells a failure of libvirt or of an image in its own `wording`. */
+export function virtTool<K extends string>(
+  call: Call<K>,
+  wording: (reason: string) => string,
+  run: (process: Process, given: Given<K>) => Promise<void>,
+): Program {
+  return program(call, async (process, given) => {
+    try {
+      await run(process, given);
+      return 0;
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      await process.stderr.write(`${wording(error.message)}\n`);
+      return 1;
+    }
+  });
+}
+
+/** The lines of a help screen for options that were described by such lines. */
+export function optionHelp(lines: readonly string[]): string {
+  return lines
+    .map((line) => line.split('  '))
+    .filter(([, help]) => help)
+    .map(([synopsis = '', help]) => `  ${synopsis.padEnd(34)}  ${help}\n`)
+    .join('');
+}

@@ -1,0 +1,65 @@
+import { findVerb, verbLines } from '../../../kit/verbs';
+import { Failure } from '../libvirt/failure';
+import { refusedIn } from './arguments';
+import { commands, type Group, groups } from './commands';
+
+function groupText({ title, keyword, verbs }: Group, colon = ':'): string {
+  const lines = verbLines(verbs, 35, { indent: '    ', withOperands: false });
+  return ` ${title} (help keyword '${keyword}')${colon}\n${lines}\n`;
+}
+
+/** `virsh help`, about everything, a group, or a command. Throws Failure. */
+export function help(about?: string): string {
+  if (about === undefined) return `Grouped commands:\n\n${groups.map((group) => groupText(group)).join('')}`;
+  const group = groups.find(({ keyword, title }) => keyword === about || title === about);
+  if (group) return groupText(group).slice(0, -1);
+  const verb = findVerb(commands, [about])?.entry;
+  if (!verb) throw new Failure(`command or command group '${about}' doesn't exist`);
+  const synopsis = `${about} ${verb.operands.replaceAll('!', '')}`.trimEnd();
+  const refused = refusedIn(verb.operands)
+    .map((name) => ` --${name}`)
+    .join('');
+  return `  NAME\n    ${about} - ${verb.help}\n\n  SYNOPSIS\n    ${synopsis}\n\n${refused && `  NOT SIMULATED\n   ${refused}\n\n`}`;
+}
+
+export const LONG_VERSION = `Virsh command line tool of libvirt 9.0.0
+See web site at https://libvirt.org/
+
+Compiled with support for:
+ Hypervisors: QEMU/KVM Test
+ Networking: Remote Network Bridging Interface
+ Storage: Dir
+ Miscellaneous: Daemon Readline
+`;
+
+/** `virsh --help`. */
+export function usage(): string {
+  return `
+virsh [options]... [<command_string>]
+virsh [options]... <command> [args...]
+
+  options:
+    -c | --connect=URI      what to connect to
+    -d | --debug=NUM        debug level [0-4]
+    -e | --escape <char>    what leaves a console
+    -h | --help             this help
+    -k | --keepalive-interval=NUM
+                            seconds between signs of life, 0 for none
+    -K | --keepalive-count=NUM
+                            how many of them may be missed
+    -l | --log=FILE         where to log to
+    -q | --quiet            say less
+    -r | --readonly         change nothing
+    -t | --timing           tell how long it took
+    -v                      short version
+    -V                      long version
+         --version[=TYPE]   version, TYPE is short or long (default short)
+  commands (non interactive mode):
+
+${groups.map((group) => groupText(group, '')).join('')}
+  (specify help <group> for details about the commands in the group)
+
+  (specify help <command> for details about the command)
+
+`;
+}

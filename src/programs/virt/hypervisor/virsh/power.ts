@@ -1,0 +1,164 @@
+import { pause, requestShutdown, reset, resume } from '../../../../machine/power';
+import { isOn } from '../domains';
+import { parseDefinition, textOf } from '../libvirt/definition';
+import {
+  defineDomain,
+  destroyDomain,
+  isPersistent,
+  mustRun,
+  onDomain,
+  type Site,
+  saveDomain,
+  setConfig,
+  startDomain,
+  tryStart,
+  undefineDomain,
+} from '../libvirt/domain';
+import { definitionOf } from '../libvirt/domain-xml';
+import { attempt, Failure, invalid } from '../libvirt/failure';
+import { type Answer, type Call, type Command, type Commands, done, fileText, ofDomain } from './command';
+import { openConsole } from './console';
+
+export const NO_AGENT = 'argument unsupported: QEMU guest agent is not configured';
+
+/** A command that does something to a domain that runs. */
+function control(verb: string, said: string, act: (site: Site, call: Call) => void): Command {
+  return ofDomain(async (guest, call) => {
+    const mode = call.args.value('mode') ?? 'acpi';
+    if (!/^((acpi|agent|initctl|signal|paravirt),?)+$/.test(mode))
+      throw new Failure(`Unknown mode ${mode} value, expecting 'acpi', 'agent', 'initctl', 'signal' or 'paravirt'`);
+    await attempt(`Failed to ${verb} domain '${guest.name}'`, async () => {
+      mustRun(guest);
+      if (!mode.includes('acpi')) throw new Failure(NO_AGENT);
+      await call.process.sleep(300);
+      onDomain(call.libvirt, guest.name, (site) => act(site, call));
+    });
+    return done(`Domain '${guest.name}' ${said}`);
+  });
+}
+
+async function started(call: Call, name: string, said: string): Promise<Answer> {
+  if (call.args.has('paused')) call.libvirt.transact((world) => pause(world, name));
+  if (!call.args.has('console')) return done(said);
+  await call.process.stdout.write(`${said}\n`);
+  return openConsole(call.libvirt, name, call.escape);
+}
+
+const dropSaved = ({ guest }: Site) => delete guest.saved;
+
+const start = ofDomain(async (guest, call) => {
+  if (isOn(guest)) throw new Failure('Domain is already active');
+  // A second domain's name lands here.
+  if (call.args.has('pass-fds')) throw new Failure(`Unable to parse FD number '${call.args.get('pass-fds')}'`);
+  if (call.args.has('force-boot')) onDomain(call.libvirt, guest.name, dropSaved);
+  await attempt(`Failed to start domain '${guest.name}'`, () => startDomain(call.libvirt, guest.name));
+  return started(call, guest.name, `Domain '${guest.name}' started`);
+});
+
+const create: Command = async (call) => {
+  const { process, libvirt, args } = call;
+  const text = fileText(process, args.get('file'));
+  const name = await attempt(`Failed to create domain from ${args.get('file')}`, () =>
+    libvirt.transact((world, host) => {
+      const root = parseDefinition(text, 'domain');
+      const known = world.machines[textOf(root, 'name')];
+      const config = known?.kind === 'guest' && definitionOf(host, known, 'config');
+      const site = defineDomain(world, host, root);
+      dropSaved(site);
+      const problem = tryStart(site, libvirt.isMock);
+      if (problem) throw new Failure(problem);
+      if (config) setConfig(site, config);
+      else undefineDomain(site);
+      return site.guest.name;
+    }),
+  );
+  return started(call, name, `Domain '${name}' created from ${args.get('file')}`);
+};
+
+const destroy = ofDomain(async (guest, { libvirt }) => {
+  await attempt(`Failed to destroy domain '${guest.name}'`, () => destroyDomain(libvirt, guest));
+  return done(`Domain '${guest.name}' destroyed`);
+});
+
+const shutdown = control('shutdown', 'is being shutdown', ({ world, guest }) => {
+  if (guest.power === 'paused') throw invalid('domain is not running');
+  requestShutdown(world, guest.name, 'poweroff');
+});
+
+const goOn = control('resume', 'resumed', ({ world, guest }) => {
+  if (guest.power !== 'paused') throw invalid('domain is already running');
+  resume(world, guest.name);
+});
+
+const autostart = ofDomain(async ({ name }, { libvirt, args }) => {
+  const mark = args.has('disable') ? 'unmark' : 'mark';
+  await attempt(`Failed to ${mark} domain '${name}' as autostarted`, () =>
+    onDomain(libvirt, name, ({ guest }) => {
+      if (!isPersistent(guest)) throw invalid('cannot set autostart for transient domain');
+      guest.autostart = mark === 'mark';
+    }),
+  );
+  return done(`Domain '${name}' ${mark}ed as autostarted`);
+});
+
+const save = ofDomain(async ({ name }, { process, libvirt, args }) => {
+  await process.sleep(1800);
+  await attempt(`Failed to save domain '${name}' state`, () =>
+    onDomain(libvirt, name, (site) => {
+      if (args.has('running')) resume(site.world, name);
+      if (args.has('paused')) pause(site.world, name);
+      saveDomain(site);
+    }),
+  );
+  return done(`${args.has('verbose') ? 'Managedsave: [100 %]' : ''}\nDomain '${name}' state saved by libvirt`);
+});
+
+const removeSaved = ofDomain(({ name, saved }, { libvirt }) => {
+  onDomain(libvirt, name, dropSaved);
+  return {
+    done: saved
+      ? `Removed managedsave image for domain '${name}'`
+      : `Domain '${name}' has no manage save image; removal skipped`,
+  };
+});
+
+/** Nobody is logged in at a guest's keyboard: only systemd listens there, for Ctrl-Alt-Del. */
+const sendKey = ofDomain((guest, { libvirt, args: { rest } }) => {
+  const wrong = rest.length === 0 ? '' : rest.find((key) => !/^KEY_[A-Z0-9]+$/.test(key));
+  if (wrong !== undefined) throw new Failure(`invalid keycode: '${wrong}'`);
+  mustRun(guest);
+  if (['CTRL', 'ALT', 'DELETE'].every((name) => rest.some((key) => key.endsWith(name))))
+    libvirt.transact((world) => requestShutdown(world, guest.name, 'reboot'));
+  return '';
+});
+
+export const powerCommands: Commands = {
+  'autostart <domain> [--disable]  Start a domain with the host, or not': autostart,
+  "console <domain> [!--devname <string>] [--force] [--safe]  Open a domain's console": ofDomain(({ name }, call) =>
+    openConsole(call.libvirt, name, call.escape),
+  ),
+  'create <file> [--console] [--paused] [!--autodestroy] [!--pass-fds <string>] [--validate] [--reset-nvram]  Start a transient domain from a file':
+    create,
+  'destroy <domain> [--graceful] [--remove-logs]  Pull the plug of a domain': destroy,
+  'managedsave <domain> [--bypass-cache] [--running] [--paused] [--verbose]  Stop a domain so that its next start goes on from here':
+    save,
+  'managedsave-remove <domain>  Have its next start be a boot after all': removeSaved,
+  'reboot <domain> [--mode <string>]  Ask a domain to restart': control(
+    'reboot',
+    'is being rebooted',
+    ({ world, guest }) => requestShutdown(world, guest.name, 'reboot'),
+  ),
+  "reset <domain>  Press a domain's reset button": control(
+    'reset',
+    'was reset',
+    ({ world, guest }, { libvirt }) => libvirt.isMock || reset(world, guest.name),
+  ),
+  'resume <domain>  Let a suspended domain go on': goOn,
+  "send-key <domain> [[--keycode] <string>]...  Press keys on a domain's keyboard": sendKey,
+  'shutdown <domain> [--mode <string>]  Ask a domain to shut down': shutdown,
+  'start <domain> [--console] [--paused] [!--autodestroy] [--bypass-cache] [--force-boot] [--pass-fds <string>] [--reset-nvram]  Start a domain':
+    start,
+  'suspend <domain>  Stop a domain where it is': control('suspend', 'suspended', ({ world, guest }) =>
+    pause(world, guest.name),
+  ),
+};

@@ -1,0 +1,79 @@
+import { forgetIfUndefined } from '../../../../machine/domain';
+import { powerOff, resume } from '../../../../machine/power';
+import { domainState } from '../domains';
+import { onDomain } from '../libvirt/domain';
+import { Failure, invalid } from '../libvirt/failure';
+import { type Call, type Command, ofDomain } from './command';
+
+/* Where libvirt's test driver answers otherwise than QEMU's: it can do less, has its own words, and its guests obey at once. */
+
+type Variant = (usual: Command) => Command;
+
+const unsupported = (heading: string, name: string) =>
+  new Failure(heading, `this function is not supported by the connection driver: ${name}`);
+
+const noAttaching =
+  (what: (call: Call) => string): Variant =>
+  () =>
+    ofDomain((_guest, call) => {
+      const hasFlags = ['persistent', 'config', 'live', 'current'].some(call.args.has);
+      throw unsupported(`Failed to attach ${what(call)}`, `virDomainAttachDevice${hasFlags ? 'Flags' : ''}`);
+    });
+
+const onlyWhile =
+  (state: string, verb: string): Variant =>
+  (usual) =>
+    ofDomain((guest, call) => {
+      if (domainState(guest) === state) return usual(call);
+      throw new Failure(
+        `Failed to ${verb} domain '${guest.name}'`,
+        `internal error: domain '${guest.name}' not ${state}`,
+      );
+    });
+
+const onlyInactive =
+  (verb: string, adverb: string): Variant =>
+  (usual) =>
+  (call) => {
+    const name = call.args.get('network');
+    if (!call.libvirt.world.networks[name]?.active) return usual(call);
+    throw new Failure(`Failed to ${verb} network ${name}`, invalid(`Network '${name}' is ${adverb} running`).message);
+  };
+
+export const testDriver: Readonly<Record<string, Variant>> = {
+  'attach-device': noAttaching(({ args }) => `device from ${args.get('file')}`),
+  'attach-disk': noAttaching(() => 'disk'),
+  'attach-interface': noAttaching(() => 'interface'),
+  'net-dhcp-leases':
+    () =>
+    ({ args }) => {
+      throw unsupported(`Failed to get leases info for ${args.get('network')}`, 'virNetworkGetDHCPLeases');
+    },
+  'net-start': onlyInactive('start', 'already'),
+  'net-undefine': onlyInactive('undefine', 'still'),
+  suspend: onlyWhile('running', 'suspend'),
+  resume: onlyWhile('paused', 'resume'),
+  reboot: (usual) =>
+    ofDomain(({ name }, call) => {
+      call.libvirt.transact((world) => resume(world, name));
+      return usual(call);
+    }),
+  shutdown: (usual) =>
+    ofDomain(async ({ name }, call) => {
+      const answer = await onlyWhile('running', 'shutdown')(usual)(call);
+      onDomain(call.libvirt, name, ({ world, guest }) => {
+        powerOff(world, name);
+        guest.offReason = 'shutdown';
+        forgetIfUndefined(world, name);
+      });
+      return answer;
+    }),
+  undefine: (usual) =>
+    ofDomain(({ name }, call) => {
+      if (!call.args.has('nvram')) return usual(call);
+      throw new Failure(
+        `Failed to undefine domain '${name}'`,
+        'unsupported flags (0x4) in function testDomainUndefineFlags',
+      );
+    }),
+};

@@ -1,0 +1,192 @@
+import { listDirectory, look } from '../../../../machine/files';
+import type { Process, Program } from '../../../../shell/process';
+import { getopt } from '../../../kit/dialects';
+import { type Dialect, type Given, optionList } from '../../../kit/options';
+import { program } from '../../../kit/program';
+import { Prompter } from '../../../kit/prompter';
+import { findVerb } from '../../../kit/verbs';
+import { absolute } from '../../../system/coreutils/common';
+import { connect } from '../libvirt/connect';
+import type { Connection } from '../libvirt/connection';
+import { attempt, Failure, notSimulated, onFiles } from '../libvirt/failure';
+import { type Arguments, readArguments, refusedIn, splitLine } from './arguments';
+import type { Answer, Command } from './command';
+import { commands } from './commands';
+import { proposals } from './completion';
+import { help, LONG_VERSION, usage } from './help';
+import { testDriver } from './test-driver';
+
+const OPTIONS = optionList(
+  '-c, --connect=URI',
+  '-d, --debug=NUM',
+  '-e, --escape=CHAR',
+  '-h, --help',
+  '-k, --keepalive-interval=NUM',
+  '-K, --keepalive-count=NUM',
+  '-l, --log=FILE',
+  '-q, --quiet',
+  '-r, --readonly',
+  '-t, --timing',
+  '-v, --version[=TYPE]',
+  '-V',
+);
+
+const dialect: Dialect = {
+  ...getopt,
+  say: ({ kind, word, names = [] }) =>
+    kind === 'missing'
+      ? `option ${names.map((name) => `'${name}'`).join('/')} requires an argument`
+      : `unsupported option '${word}'. See --help.`,
+  complaint: (_program, said) => `error: ${said}\n`,
+};
+
+const WELCOME =
+  "Welcome to virsh, the virtualization interactive terminal.\n\nType:  'help' for help with commands\n       'quit' to quit\n\n";
+
+interface Parsed {
+  readonly name: string;
+  readonly run: Command | null;
+  readonly args: Arguments;
+}
+
+/** Throws Failure. */
+function parse([name = '', ...words]: readonly string[]): Parsed {
+  const verb = findVerb(commands, [name])?.entry;
+  if (!verb) throw new Failure(`unknown command: '${name}'`);
+  if (words.includes('--help')) return parse(['help', name]);
+  const args = readArguments(name, verb.operands, words);
+  if ('error' in args) throw new Failure(args.error);
+  const refused = refusedIn(verb.operands).find(args.has);
+  if (refused) throw notSimulated(`option --${refused} of '${name}'`);
+  return { name, run: verb.run, args };
+}
+
+/** One run of virsh: it connects when a command first needs it. */
+class Session {
+  #libvirt: Connection | undefined;
+  #isOver = false;
+
+  constructor(
+    readonly process: Process,
+    readonly options: Given,
+  ) {}
+
+  /** Runs the commands of a line, unless one of them is written wrongly. Gives the last one's status. */
+  async run(line: ReturnType<typeof splitLine>): Promise<number> {
+    let status = 0;
+    const isRight = await this.#reporting(async () => {
+      if ('error' in line) throw new Failure(line.error);
+      for (const command of line.map(parse)) if (!this.#isOver) status = await this.#execute(command);
+    });
+    return isRight ? status : 1;
+  }
+
+  async converse(): Promise<number> {
+    const { process, options } = this;
+    const prompter = new Prompter(process);
+    if (!options.has('quiet')) await process.stdout.write(WELCOME);
+    while (!this.#isOver) {
+      const typed = await prompter.ask(options.has('readonly') ? 'virsh > ' : 'virsh # ', (before, current) =>
+        this.#complete(before, current),
+      );
+      if (typed.kind === 'interrupt') return 130;
+      if (typed.kind === 'end') return this.run([['quit']]);
+      // readline shows what doesn't come from a terminal as if it were typed.
+      if (!process.stdin.isTerminal) await process.stdout.write(`${typed.text}\n`);
+      await this.run(splitLine(typed.text));
+    }
+    return 0;
+  }
+
+  #complete(before: readonly string[], current: string): string[] {
+    const { process } = this;
+    const words = before.slice(before.findLastIndex((word) => word.endsWith(';')) + 1);
+    const path = current.replace(/[^/]*$/, '');
+    const folder = look(process.machine, absolute(process, path || '.'));
+    const files = folder?.kind === 'directory' ? Object.keys(folder.entries).map((name) => path + name) : [];
+    return proposals((this.#libvirt ?? process).world, words, current) ?? files;
+  }
+
+  async #execute(command: Parsed): Promise<number> {
+    const { process, options } = this;
+    const began = process.world.now;
+    const worked = await this.#reporting(async () => {
+      const answer = await this.#answer(command);
+      await process.stdout.write(typeof answer === 'string' ? answer : options.has('quiet') ? '' : answer.done);
+    });
+    if (options.has('timing')) await process.stdout.write(`\n(Time: ${(process.world.now - began).toFixed(3)} ms)\n\n`);
+    else if (!options.has('quiet')) await process.stdout.write('\n');
+    return worked ? 0 : 1;
+  }
+
+  async #answer({ name, run, args }: Parsed): Promise<Answer> {
+    const { process, options } = this;
+    if (!run) return this.#own(name, args);
+    const libvirt = this.#libvirt ?? (await this.#connect(options.value('connect'), options.has('readonly')));
+    await process.sleep(15);
+    const variant = libvirt.isMock ? testDriver[name] : undefined;
+    return (variant?.(run) ?? run)({
+      process,
+      libvirt,
+      args,
+      isQuiet: options.has('quiet'),
+      escape: options.value('escape') ?? '^]',
+    });
+  }
+
+  async #own(name: string, args: Arguments): Promise<string> {
+    const { process } = this;
+    if (name === 'help') return help(args.value('command'));
+    if (name === 'echo') return args.rest.join(' ');
+    if (name === 'pwd') return `${process.cwd}\n`;
+    if (name === 'connect') await this.#connect(args.value('name'), args.has('readonly'));
+    else if (name === 'cd') {
+      const folder = absolute(process, args.value('dir') ?? process.credentials.home);
+      onFiles(`cd: ${folder}`, () => listDirectory(process.machine, folder, process.credentials));
+      process.cwd = folder;
+    } else this.#isOver = true;
+    return '';
+  }
+
+  async #connect(uri: string | undefined, readOnly: boolean): Promise<Connection> {
+    this.#libvirt = await attempt('failed to connect to the hypervisor', () => connect(this.process, uri, readOnly));
+    return this.#libvirt;
+  }
+
+  /** A hypervisor that is named on the command line is connected to before anything else. */
+  async open(): Promise<boolean> {
+    const { options } = this;
+    return (
+      !options.has('connect') || this.#reporting(() => this.#connect(options.value('connect'), options.has('readonly')))
+    );
+  }
+
+  async #reporting(work: () => Promise<unknown>): Promise<boolean> {
+    try {
+      await work();
+      return true;
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      await this.process.stderr.write(error.lines.map((line) => `error: ${line}\n`).join(''));
+      return false;
+    }
+  }
+}
+
+/** `virsh COMMAND …`, `virsh 'COMMAND; COMMAND'`, or a shell of its own. */
+export const virsh: Program = program(
+  { options: OPTIONS, dialect, order: 'first', answers: { help: usage(), V: LONG_VERSION } },
+  async (process, options) => {
+    const session = new Session(process, options);
+    const { operands } = options;
+    if (options.has('version')) {
+      await process.stdout.write(options.value('version') === 'long' ? LONG_VERSION : '9.0.0\n');
+      return 0;
+    }
+    const key = options.value('escape') ?? '^]';
+    if (!/^\^[@-_a-z]$/.test(key)) return session.run({ error: `Invalid string '${key}' for escape sequence` });
+    if (!(await session.open())) return 1;
+    if (operands.length === 0) return session.converse();
+    return session.run(operands.length === 1 ? splitLine(operands[0] ?? '') : [operands]);
+  },
+);

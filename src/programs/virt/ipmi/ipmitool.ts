@@ -1,0 +1,169 @@
+import { hypervisorOf } from '../../../machine/domain';
+import { powerOff, requestShutdown, reset } from '../../../machine/power';
+import type { Process, Program } from '../../../shell/process';
+import type { Machine } from '../../../world/machine';
+import { offerPackages } from '../../families';
+import { getopt } from '../../kit/dialects';
+import { labels } from '../../kit/labels';
+import { type Given, letters, readOptions, WrongCall } from '../../kit/options';
+import { findVerb, type Verbs } from '../../kit/verbs';
+import { openConnection, resolve } from '../../network/network/client';
+import { askSecret } from '../../system/accounts/passwd';
+import { isOn } from '../hypervisor/domains';
+import { drop, part } from '../hypervisor/libvirt/definition';
+import { type Site, setConfig, tryStart } from '../hypervisor/libvirt/domain';
+import { definitionOf } from '../hypervisor/libvirt/domain-xml';
+import { type Board, boards } from './boards';
+import { USAGE } from './usage';
+
+const VERSION = 'ipmitool version 1.8.18\n';
+const OPTIONS = letters('hVvcd:I:H:p:U:f:z:S:D:46aYe:C:k:y:L:A:P:EKm:b:t:B:T:l:o:O:N:R:');
+
+/** What a board does, and what ipmitool says of it. */
+const CONTROLS: Readonly<Record<string, string>> = {
+  on: 'Up/On',
+  off: 'Down/Off',
+  cycle: 'Cycle',
+  reset: 'Reset',
+  diag: 'Diag',
+  soft: 'Soft',
+};
+
+class Failed extends Error {}
+
+type Call = Given<string>;
+
+const NO_SESSION = {
+  lan: 'Error: Unable to establish LAN session\nError: Unable to establish IPMI v1.5 / RMCP session',
+  lanplus: 'Error: Unable to establish IPMI v2 / RMCP+ session',
+} as const;
+
+/** Time in which nobody has answered: each try is a second longer than the one before, and there are two rounds. */
+function patience(call: Call): number {
+  const [first, tries] = [Number(call.value('N') ?? 1), Number(call.value('R') ?? 4)];
+  let seconds = 0;
+  for (let at = 0; at < tries; at++) seconds += first + at;
+  return 1000 * seconds * (call.value('I') === 'lanplus' ? 2 : 1);
+}
+
+/** The guest behind the board at an address; throws when there is none, or it doesn't know the caller. */
+async function login(process: Process, call: Call): Promise<{ host: Machine; board: Board }> {
+  const found = await resolve(process, call.value('H') ?? '');
+  const kind = call.value('I') === 'lanplus' ? 'lanplus' : 'lan';
+  const address = found.kind === 'found' ? found.addresses[0] : undefined;
+  if (address === undefined) throw new Failed(`Address lookup for ${call.value('H')} failed\n${NO_SESSION[kind]}`);
+  const port = Number(call.value('p') ?? 623);
+  const began = process.world.now;
+  const answer = await openConnection(process, address, port, 'udp', patience(call));
+  const host = answer.kind === 'connected' ? process.world.machines[answer.machine] : undefined;
+  const serves = host?.network.sockets.some((socket) => socket.port === port && socket.process === 'vbmcd');
+  const board =
+    host && serves
+      ? boards(host).find(
+          (each) => each.port === port && each.active && ['::', '0.0.0.0', address].includes(each.address),
+        )
+      : undefined;
+  // These boards speak the newer protocol only.
+  if (!host || !board || kind === 'lan') {
+    await process.sleep(Math.max(0, patience(call) - (process.world.now - began)));
+    throw new Failed(NO_SESSION[kind]);
+  }
+  await process.sleep(60);
+  if (call.value('U') !== board.username)
+    throw new Failed(`RAKP 2 message indicates an error : unauthorized name\n${NO_SESSION.lanplus}`);
+  const password = call.has('E')
+    ? process.env.IPMI_PASSWORD
+    : (call.value('P') ?? (await askSecret(process, 'Password: ')));
+  if (password !== board.password) throw new Failed(`RAKP 2 HMAC is invalid\n${NO_SESSION.lanplus}`);
+  return { host, board };
+}
+
+function power(site: Site, action = ''): string {
+  const { world, guest } = site;
+  if (action === 'status') return `Chassis Power is ${isOn(guest) ? 'on' : 'off'}\n`;
+  if (!Object.hasOwn(CONTROLS, action)) {
+    if (action) throw new Failed(`Invalid chassis power command: ${action}`);
+    return 'chassis power Commands: status, on, off, cycle, reset, diag, soft\n';
+  }
+  const starts = isOn(guest) ? action === 'cycle' : action === 'on';
+  if (action === 'off' || action === 'cycle') powerOff(world, guest.name);
+  if (action === 'soft') requestShutdown(world, guest.name, 'poweroff');
+  if (action === 'reset') reset(world, guest.name);
+  if (starts && tryStart(site)) throw new Failed(`Set Chassis Power Control to ${CONTROLS[action]} failed: Node busy`);
+  return `Chassis Power Control: ${CONTROLS[action]}\n`;
+}
+
+function status({ guest }: Site): string {
+  const faults = ['Main Power Fault', 'Power Control Fault'].map((name) => [name, 'false'] as const);
+  return labels(
+    [
+      ['System Power', isOn(guest) ? 'on' : 'off'],
+      ['Power Overload', 'false'],
+      ['Power Interlock', 'inactive'],
+      ...faults,
+      ['Power Restore Policy', 'always-off'],
+    ],
+    { width: 21, between: ': ' },
+  );
+}
+
+/** A board writes it into its domain's definition. */
+function bootDevice(site: Site, device = ''): string {
+  const dev = new Map([
+    ['pxe', 'network'],
+    ['disk', 'hd'],
+    ['cdrom', 'cdrom'],
+  ]).get(device);
+  if (!dev) throw new Failed(`Invalid argument: ${device}`);
+  const definition = definitionOf(site.host, site.guest, 'config');
+  drop(part(definition, 'os'), 'boot');
+  part(part(definition, 'os'), 'boot', { dev });
+  setConfig(site, definition);
+  return `Set Boot Device to ${device}\n`;
+}
+
+const COMMANDS: Verbs<(site: Site, word?: string) => string> = {
+  power,
+  'chassis power': power,
+  'chassis status': status,
+  'chassis bootdev': bootDevice,
+};
+
+/** ipmitool, as far as the boards of virtual machines understand it: their power, and what they boot from. */
+export const ipmitool: Program = async (process) => {
+  const fail = async (text: string) => {
+    await process.stderr.write(`${text}\n`);
+    return 1;
+  };
+  let call: Call;
+  try {
+    call = readOptions(process.argv.slice(1), OPTIONS, getopt, 'first');
+  } catch (error) {
+    if (!(error instanceof WrongCall)) throw error;
+    return fail(`${process.argv[0]}: ${error.message}\n${USAGE}`);
+  }
+  if (call.has('V')) {
+    await process.stdout.write(VERSION);
+    return 0;
+  }
+  if (call.has('h')) return fail(USAGE);
+  if (call.operands.length === 0) return fail(`No command provided!\n${USAGE}`);
+  if (!call.has('H'))
+    return fail('Could not open device at /dev/ipmi0 or /dev/ipmi/0 or /dev/ipmidev/0: No such file or directory');
+  const command = findVerb(COMMANDS, call.operands);
+  if (!command) return fail(`Invalid command: ${call.operands.join(' ')}`);
+  try {
+    const { board } = await login(process, call);
+    await offerPackages();
+    const answer = process.transact((world) => {
+      const [host, guest] = [hypervisorOf(world), world.machines[board.domain]];
+      if (!host || !guest) throw new Failed('Unable to get Chassis Power Status');
+      return command.entry({ world, host, guest }, command.operands[0]);
+    });
+    await process.stdout.write(answer);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof Failed)) throw error;
+    return fail(error.message);
+  }
+};

@@ -1,0 +1,31 @@
+import { addProcess } from '../../../machine/systemd/processes';
+import { argparse } from '../../kit/dialects';
+import { optionList } from '../../kit/options';
+import { refuse, tool } from '../../kit/refusal';
+import { daemonOf, listenForBoards } from './services';
+
+const USAGE = 'usage: vbmcd [-h] [--version] [--foreground]\n';
+
+/** `vbmcd` by hand: it goes into the background, and nothing starts it again after a reboot. */
+export const vbmcd = tool(
+  {
+    options: optionList('-h, --help', '--version', '--foreground'),
+    dialect: argparse,
+    usage: USAGE,
+    answers: { help: USAGE, version: '3.0.1\n' },
+  },
+  async (process, given) => {
+    await process.sleep(400);
+    const other = daemonOf(process.machine);
+    if (other) refuse(`server PID #${other} still running`);
+    process.transact((world, host) => {
+      const daemon = {
+        command: '/usr/bin/python3 /usr/local/bin/vbmcd',
+        unit: host.processes[process.pid]?.unit ?? null,
+        uid: process.credentials.uid,
+      };
+      listenForBoards(host, given.has('foreground') ? process.pid : addProcess(world, host, daemon));
+    });
+    if (given.has('foreground')) await process.until(() => undefined);
+  },
+);
