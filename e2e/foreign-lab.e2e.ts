@@ -5,8 +5,8 @@ import { resolve } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { zipSync } from 'fflate';
-import type { LabFiles } from '../src/lab/files';
-import { packLink, packZip } from '../src/lab/pack';
+import type { LabFiles } from '../src/lab/format/files';
+import { packLink, packZip } from '../src/lab/format/pack';
 import { readFolder } from '../tools/vite-labs';
 import { Student } from './student';
 

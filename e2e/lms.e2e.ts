@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type FrameLocator, type Page, test } from '@playwright/test';
 import type { Scorm12API } from 'scorm-again';
-import { packLink } from '../src/lab/pack';
+import { packLink } from '../src/lab/format/pack';
 import { checkResults, downloaded, rowOf } from './class';
 import { TestLms, verbOf } from './lms';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { foldWorld } from '../src/engine/folded-world';
+import { foldWorld } from '../src/engine/worlds/folded-world';
 import { Catalogue } from '../src/lab/catalogue';
-import { startWorld } from '../src/lab/worlds';
+import { startWorld } from '../src/lab/worlds/worlds';
 import { readFolder, summaries } from './vite-labs';
 
 /** Folded worlds by name: that of a first visit, whose five boots a slow processor would feel, and those of labs that have their own. */

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { refusalText } from '../app/class/refusal-words';
 import { useSettings } from '../app/state/settings';
-import { problemText } from '../lab/problem';
+import { problemText } from '../lab/format/problem';
 import { HandOut } from './HandOut';
 import { LabChoice, ResultChoice, takeDropped } from './Inputs';
 import { Overview } from './Overview';

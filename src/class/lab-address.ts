@@ -1,6 +1,6 @@
 import { fetchLab } from '../app/lab/fetched';
-import type { LabFiles } from '../lab/files';
-import { unpackLink } from '../lab/pack';
+import type { LabFiles } from '../lab/format/files';
+import { unpackLink } from '../lab/format/pack';
 
 /** The lab that a link opens: one of the course by its name, or its files. Throws LabError. */
 export function labAt(link: string): string | LabFiles | Promise<LabFiles> {

@@ -2,9 +2,9 @@ import { unzipSync } from 'fflate';
 import type { Confirmed } from '../engine/class/check';
 import { codesIn, TEXT_MAX } from '../engine/class/code-text';
 import type { Refused } from '../engine/class/refusal';
-import { decodeText, EncodingError } from '../lab/decode';
-import { isLitter } from '../lab/files';
-import { pathOf } from '../lab/pack';
+import { decodeText, EncodingError } from '../lab/format/decode';
+import { isLitter } from '../lab/format/files';
+import { pathOf } from '../lab/format/pack';
 
 /** Something that was handed in, and what is known of it so far. */
 export interface Paper {

@@ -2,8 +2,8 @@ import { create } from 'zustand';
 import type { CheckerRequests } from '../engine/class/checker';
 import { orRefused, Refusal, type Refused } from '../engine/class/refusal';
 import type { LabSummary } from '../engine/ports';
-import type { LabFiles } from '../lab/files';
-import { LabError, type Problem } from '../lab/problem';
+import type { LabFiles } from '../lab/format/files';
+import { LabError, type Problem } from '../lab/format/problem';
 import { Checker, errand } from './checkers';
 import type { Paper } from './papers';
 

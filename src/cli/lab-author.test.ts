@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { unpackLink } from '../lab/pack';
-import { TEMPLATES } from '../lab/templates';
+import { unpackLink } from '../lab/format/pack';
+import { TEMPLATES } from '../lab/format/templates';
 import { readLabFiles } from './labs';
 import { main } from './main';
 

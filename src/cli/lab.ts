@@ -1,12 +1,12 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Catalogue } from '../lab/catalogue';
-import { checkLab } from '../lab/check';
-import type { LabFiles } from '../lab/files';
-import type { Finding } from '../lab/finding';
-import { problemText } from '../lab/problem';
-import type { FindLab } from '../lab/start';
-import { studentSeed } from '../lab/variables';
+import type { LabFiles } from '../lab/format/files';
+import { problemText } from '../lab/format/problem';
+import { studentSeed } from '../lab/format/variables';
+import { checkLab } from '../lab/prover/check';
+import type { Finding } from '../lab/prover/finding';
+import type { FindLab } from '../lab/worlds/lab-world';
 import { parseArguments } from './arguments';
 import { CliError } from './failure';
 import { LANGUAGE, languageOf, newLab, packLab, serveLab } from './lab-author';

@@ -2,11 +2,11 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Catalogue } from '../lab/catalogue';
-import { contentOf, filesOf, isLitter, type LabFiles, tally } from '../lab/files';
-import { unpackZip } from '../lab/pack';
-import { LabError } from '../lab/problem';
-import { Source } from '../lab/reading/source';
-import type { LabFile } from '../lab/schema';
+import { contentOf, filesOf, isLitter, type LabFiles, tally } from '../lab/format/files';
+import { unpackZip } from '../lab/format/pack';
+import { LabError } from '../lab/format/problem';
+import { Source } from '../lab/format/reading/source';
+import type { LabFile } from '../lab/format/schema';
 
 /** The labs beside the sources. */
 const FOLDER = fileURLToPath(new URL('../../labs/', import.meta.url));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { reviewLab } from '../lab/check';
-import type { LabFiles } from '../lab/files';
-import { problemText } from '../lab/problem';
+import type { LabFiles } from '../lab/format/files';
+import { problemText } from '../lab/format/problem';
+import { reviewLab } from '../lab/prover/check';
 import { labCatalogue } from './labs';
 
 const catalogue = labCatalogue();

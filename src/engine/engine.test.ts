@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { realWall } from './clock/wall-clock';
 import { Engine } from './engine';
 import { fakeFactory, fakeLabs, fakeWorld } from './fake';
 import { EngineHost } from './host';
-import type { Kept, WorldStore } from './kept';
-import { HIGH_WATER } from './output';
+import { memoryStore } from './persistence/stores';
+import { unpackWorld } from './persistence/world-file';
+import type { Kept, WorldStore } from './persistence/world-store';
+import type { Seat } from './persistence/write-lock';
 import type { EngineNotice, FromEngine } from './protocol';
-import type { Seat } from './seat';
-import { memoryStore } from './stores';
-import { applyDiff, EMPTY_VIEW, type PublicView } from './view';
-import { realWall } from './wall';
-import { unpackWorld } from './world-file';
+import { HIGH_WATER } from './terminals/output';
+import { applyDiff, EMPTY_VIEW, type PublicView } from './views/view';
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 

@@ -1,25 +1,25 @@
-import type { LabHost } from '../lab/program';
-import { noteReached } from '../lab/reached';
+import { noteReached } from '../lab/grading/reached';
+import type { LabHost } from '../lab/lab-command';
 import type { World } from '../world/world';
-import type { Checkpoint } from './checkpoints';
-import { Desk } from './desk';
-import { faultLabel, injectFault } from './faults';
-import { Gate } from './gate';
-import { Keeper } from './keeper';
-import type { Work, WorldStore } from './kept';
-import type { Origin } from './log';
-import { Pacer } from './pacer';
+import { Gate } from './clock/input-gate';
+import { Pacer } from './clock/pacer';
+import type { Wall } from './clock/wall-clock';
+import { Desk } from './labs/lab-session';
+import { Keeper } from './persistence/persistence';
+import type { Work, WorldStore } from './persistence/world-store';
+import type { Seat } from './persistence/write-lock';
 import type { ExamResult, LabCatalogue, Language, SimulationFactory, SimulationPort } from './ports';
-import { Projector } from './project';
 import type { EngineNotice, FaultRequest, PageNotice, QuorumAnswer, ResourceAnswer, StartAnswer } from './protocol';
-import { Publisher, VIEW_MS } from './publisher';
-import type { Seat } from './seat';
-import { Starts } from './starts';
-import type { Strand } from './strand';
-import { Terminals } from './terminals';
-import { Timeline } from './timeline';
-import type { PublicView, Speed, StrandName } from './view';
-import type { Wall } from './wall';
+import type { Origin } from './replay/input-log';
+import { Terminals } from './terminals/terminals';
+import type { Strand } from './timeline/branch';
+import type { Checkpoint } from './timeline/checkpoints';
+import { faultLabel, injectFault } from './timeline/fault-label';
+import { Timeline } from './timeline/timeline';
+import { Projector } from './views/projector';
+import { Publisher, VIEW_MS } from './views/publisher';
+import type { PublicView, Speed, StrandName } from './views/view';
+import { Starts } from './worlds/start-worlds';
 
 /** Wall ms the simulation may run before messages get their turn. */
 const SLICE_MS = 8;
@@ -370,14 +370,14 @@ export class Engine {
 
   /** Why a resource is where it is, in the world that is shown; null when there is no cluster or no such resource. */
   async explain(resource: string): Promise<ResourceAnswer | null> {
-    const { answerWhy } = await import('./why');
+    const { answerWhy } = await import('./views/why');
     const world = this.#seen;
     return answerWhy(world, this.#projector.machines(world), resource);
   }
 
   /** What decided each partition's quorum. */
   async quorum(options: Readonly<Record<string, string | null>>): Promise<QuorumAnswer[]> {
-    const { answerQuorum } = await import('./why');
+    const { answerQuorum } = await import('./views/why');
     return answerQuorum(this.#seen, options);
   }
 

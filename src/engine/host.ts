@@ -61,7 +61,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
   };
   const shelf = async () => {
     await started;
-    return new (await import('./shelf')).Shelf(engine, store);
+    return new (await import('./persistence/imported-labs')).Shelf(engine, store);
   };
   let started: Promise<unknown> | null = null;
   return {
@@ -81,14 +81,14 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     speed: ({ speed }) => done(() => engine.setSpeed(speed))(),
     step: done(() => engine.step()),
     fault: (request) => engine.fault(request),
-    visit: async (visit) => (await import('./visits')).answerVisit(engine, visit),
+    visit: async (visit) => (await import('./terminals/page-loads')).answerVisit(engine, visit),
     undo: done(() => engine.undo()),
     look: ({ strand, time }) => done(() => engine.look(strand, time))(),
     fork: done(() => engine.fork()),
     courses: async () => engine.timeline.courses(engine.world),
-    glance: async ({ strand, time }) => (await import('./glance')).glanceAt(engine, strand, time),
-    share: async () => (await import('./shared-run')).shareRun(engine),
-    replay: async ({ run }) => (await import('./shared-run')).openRun(engine, run, factory),
+    glance: async ({ strand, time }) => (await import('./timeline/view-at')).glanceAt(engine, strand, time),
+    share: async () => (await import('./replay/shared-run')).shareRun(engine),
+    replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),
     class: async (request) => (await import('./class/requests')).answerClass(await shelf(), factory, request),
     reset: done(() => engine.reset()),
     async 'chapter.open'({ chapter }) {
@@ -102,7 +102,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.remove': async ({ lab }) => (await shelf()).remove(lab),
     'lab.files': async ({ lab }) => engine.desk.catalogue.files?.(lab) ?? {},
     'lab.handout': async ({ path }) => engine.desk.lab?.handout?.(engine.world, path) ?? null,
-    'lab.answer': async ({ goal, text }) => (await import('./answer')).answer(engine, goal, text),
+    'lab.answer': async ({ goal, text }) => (await import('./labs/answer')).answer(engine, goal, text),
     pulse: async () => null,
     'lab.text': async ({ language }) => {
       engine.language = language;
@@ -118,10 +118,10 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     explain: ({ resource }) => engine.explain(resource),
     quorum: ({ options }) => engine.quorum(options),
     export: async () =>
-      (await import('./world-file')).packWorld(await (await shelf()).enclose(engine.simulation.closed())),
+      (await import('./persistence/world-file')).packWorld(await (await shelf()).enclose(engine.simulation.closed())),
     import: async ({ bytes }) => {
       try {
-        const { unpackWorld } = await import('./world-file');
+        const { unpackWorld } = await import('./persistence/world-file');
         const world = factory.parse(await unpackWorld(bytes));
         await factory.tryOut(world);
         await engine.replace(await (await shelf()).takeOut(world), 'import');

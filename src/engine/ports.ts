@@ -1,9 +1,9 @@
 import type { Patches } from 'mutative';
 import type { Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
-import type { LabFiles } from '../lab/files';
-import type { LabHost } from '../lab/program';
-import type { Sheet, ShownGoal } from '../lab/sheet';
+import type { LabFiles } from '../lab/format/files';
+import type { Sheet, ShownGoal } from '../lab/grading/sheet';
+import type { LabHost } from '../lab/lab-command';
 import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';
 import type { Millis } from '../world/time';

@@ -1,14 +1,14 @@
 import type { PartitionExplanation, QuorumExplanation } from '../corosync/explanation';
 import type { Fault, PowerAction } from '../faults/fault';
-import type { LabFiles } from '../lab/files';
-import type { Problem } from '../lab/problem';
+import type { LabFiles } from '../lab/format/files';
+import type { Problem } from '../lab/format/problem';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
 import type { Offer } from '../shell/tty';
 import type { HistoryEntry } from '../world/history';
 import type { Millis } from '../world/time';
 import type { ExamResult, Hint, Language } from './ports';
-import type { PublicView, Speed, StrandName, ViewDiff } from './view';
+import type { PublicView, Speed, StrandName, ViewDiff } from './views/view';
 
 /**
  * What the page and the engine say to each other. Requests have an answer; notices have none. Everything is plain data

@@ -1,10 +1,10 @@
-import { builtLabs } from './built-labs';
+import { realWall } from './clock/wall-clock';
 import { Engine, type EngineOptions } from './engine';
 import { EngineHost } from './host';
+import { builtLabs } from './labs/built-labs';
 import type { FromEngine } from './protocol';
 import { simulations } from './simulations';
-import { FIRST_WORLD } from './start-worlds';
-import { realWall } from './wall';
+import { FIRST_WORLD } from './worlds/prebuilt-worlds';
 
 /** Runs the engine for the page behind a worker. */
 export function serve(send: (message: FromEngine) => void, kept: Pick<EngineOptions, 'store' | 'seat'>): EngineHost {

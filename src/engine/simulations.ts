@@ -3,7 +3,7 @@ import { TerminalSession } from '../shell/terminal';
 import { parseWorld } from '../simulation/saved-world';
 import { Simulation, withoutSessions } from '../simulation/simulation';
 import type { SimulationFactory, SimulationPort, TerminalEvents, TerminalPort } from './ports';
-import { fetchWorld, takeEarly } from './start-worlds';
+import { fetchWorld, takeEarly } from './worlds/prebuilt-worlds';
 
 /** A simulation for the engine. */
 class EngineSimulation extends Simulation implements SimulationPort {
@@ -18,7 +18,7 @@ class EngineSimulation extends Simulation implements SimulationPort {
   }
 }
 
-const labCommand = () => import('../lab/program');
+const labCommand = () => import('../lab/lab-command');
 
 /** Simulated ms in which a world from outside shows whether it can run. */
 const TRIAL_MS = 10_000;
@@ -28,7 +28,7 @@ export const simulations: SimulationFactory = {
   async fresh(name, seed) {
     const world = await fetchWorld(name);
     if (world) return { ...world, random: seedRandom(seed) };
-    return (await import('../lab/worlds')).startWorld(name, seed);
+    return (await import('../lab/worlds/worlds')).startWorld(name, seed);
   },
   async labStart(lab, seed) {
     const world = await fetchWorld(`lab/${lab}`);

@@ -1,15 +1,15 @@
 import type { World } from '../world/world';
-import { type ExamResult, runExam } from './exam';
-import type { LabFiles } from './files';
-import { judge, type Verdict } from './goals';
-import { type Hint, hintFor } from './hints';
-import { readLab } from './lab';
-import { unknown } from './mistakes';
-import type { Lab } from './model';
-import { withPictures } from './pictures';
-import { MistakeError } from './problem';
-import type { Translated } from './schema';
-import { labWorld } from './start';
+import type { LabFiles } from './format/files';
+import { unknown } from './format/mistakes';
+import type { Lab } from './format/model';
+import { withPictures } from './format/pictures';
+import { MistakeError } from './format/problem';
+import { readLab } from './format/read-lab';
+import type { Translated } from './format/schema';
+import { type ExamResult, runExam } from './grading/exam';
+import { judge, type Verdict } from './grading/goals';
+import { type Hint, hintFor } from './grading/hints';
+import { labWorld } from './worlds/lab-world';
 
 /** Where labs are read from: a folder, or the chunks of a built page. */
 export interface LabSource {

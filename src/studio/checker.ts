@@ -1,7 +1,7 @@
-import { checkLab, reviewLab } from '../lab/check';
-import type { LabFiles } from '../lab/files';
-import type { Finding } from '../lab/finding';
-import { problemsOf } from '../lab/lab';
+import type { LabFiles } from '../lab/format/files';
+import { problemsOf } from '../lab/format/read-lab';
+import { checkLab, reviewLab } from '../lab/prover/check';
+import type { Finding } from '../lab/prover/finding';
 import { find } from './built-in';
 
 export type Progress = { readonly finding: Finding } | { readonly done: number; readonly of: number };

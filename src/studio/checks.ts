@@ -1,7 +1,7 @@
 import { create } from 'zustand';
-import type { LabFiles } from '../lab/files';
-import type { Finding } from '../lab/finding';
-import type { Problem } from '../lab/problem';
+import type { LabFiles } from '../lab/format/files';
+import type { Problem } from '../lab/format/problem';
+import type { Finding } from '../lab/prover/finding';
 import { remote } from './calls';
 import type { Checker, Progress } from './checker';
 import { afterEdits, useDraft } from './drafts/draft';

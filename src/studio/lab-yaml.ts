@@ -1,8 +1,8 @@
 import { Document, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
-import { LIMITS } from '../lab/limits';
-import { isTooDeep } from '../lab/reading/depth';
-import { variablesSchema } from '../lab/schema';
-import { type Values, valuesOf } from '../lab/variables';
+import { LIMITS } from '../lab/format/limits';
+import { isTooDeep } from '../lab/format/reading/depth';
+import { variablesSchema } from '../lab/format/schema';
+import { type Values, valuesOf } from '../lab/format/variables';
 
 /** lab.yaml while it is being written: read as far as it goes, and added to without moving a character of the author's. */
 

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import { useSettings } from '../app/state/settings';
-import { LabError, problemText } from '../lab/problem';
+import { LabError, problemText } from '../lab/format/problem';
 
 /** The latest thing that the studio had to say; it stays until it is closed, or the next one comes. */
 export const useNotice = create<{ text: string; bad: boolean }>()(() => ({ text: '', bad: false }));

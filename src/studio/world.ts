@@ -7,7 +7,7 @@ import { connectSession, useSession } from '../app/state/session';
 import { useSettings } from '../app/state/settings';
 import { screenText, tendTerminals } from '../app/terminals/pool';
 import { screens } from '../app/terminals/screens';
-import type { Mistake } from '../lab/problem';
+import type { Mistake } from '../lab/format/problem';
 import type { Bench, Proposed, Standing } from './bench/bench';
 import { remote } from './calls';
 import { afterEdits, change, show, useDraft } from './drafts/draft';

@@ -17,7 +17,7 @@ describe('a catch', () => {
     'catch (e) { if (e instanceof FileError || e instanceof XmlError) throw e; }',
     'catch (e) { return e instanceof FileError ? refuse(e) : 1; }',
   ])('may not be %s', (text) => {
-    expect(lines('src/lab/lab.ts', `function f() {\ntry { g(); }\n${text} }`)).toEqual([3]);
+    expect(lines('src/lab/format/read-lab.ts', `function f() {\ntry { g(); }\n${text} }`)).toEqual([3]);
   });
 
   it.each([
@@ -30,11 +30,11 @@ describe('a catch', () => {
     'catch (e) { if (!(e instanceof Interrupted)) pool.failed(task, e); }',
     'catch (e) { failure ??= { error: e }; }',
   ])('may be %s', (text) => {
-    expect(lines('src/lab/lab.ts', `function f() { try { g(); } ${text} }`)).toEqual([]);
+    expect(lines('src/lab/format/read-lab.ts', `function f() { try { g(); } ${text} }`)).toEqual([]);
   });
 
   it('is no callback', () => {
-    expect(lines('src/lab/lab.ts', 'open().catch(() => undefined);')).toEqual([1]);
+    expect(lines('src/lab/format/read-lab.ts', 'open().catch(() => undefined);')).toEqual([1]);
   });
 });
 

@@ -55,12 +55,14 @@ describe('bans', () => {
     "'a'.localeCompare('b')",
     '(1).toLocaleString()',
   ])('refuse %s where the kernel has the clock', (expression) => {
-    expect(lines(bans, 'src/lab/goals.ts', `export const it = ${expression};`)).toEqual([1]);
-    expect(lines(bans, 'src/engine/wall.ts', `export const it = ${expression};`)).toEqual([]);
+    expect(lines(bans, 'src/lab/grading/goals.ts', `export const it = ${expression};`)).toEqual([1]);
+    expect(lines(bans, 'src/engine/clock/wall-clock.ts', `export const it = ${expression};`)).toEqual([]);
   });
 
   it('know words from code', () => {
-    expect(lines(bans, 'src/lab/goals.ts', "// Math.random()\nconst text = 'Date.now()';\nnew Date(0);")).toEqual([]);
+    expect(
+      lines(bans, 'src/lab/grading/goals.ts', "// Math.random()\nconst text = 'Date.now()';\nnew Date(0);"),
+    ).toEqual([]);
   });
 });
 
@@ -72,14 +74,14 @@ describe('leftovers', () => {
     ["x = a ? ' ' : ' ';", "x = a ? ' ' : '  ';"],
     ['// TO' + 'DO: more', '// more'],
   ])('refuse %j, not %j', (wrong, right) => {
-    expect(lines(leftovers, 'src/lab/goals.ts', wrong)).toEqual([1]);
-    expect(lines(leftovers, 'src/lab/goals.ts', right)).toEqual([]);
+    expect(lines(leftovers, 'src/lab/grading/goals.ts', wrong)).toEqual([1]);
+    expect(lines(leftovers, 'src/lab/grading/goals.ts', right)).toEqual([]);
   });
 
   it('refuse a long file that does not say why', () => {
     const long = 'a();\n'.repeat(600);
-    expect(lines(leftovers, 'src/lab/goals.ts', long)).toEqual([600]);
-    expect(lines(leftovers, 'src/lab/goals.ts', `// A table, hence its length.\n${long}`)).toEqual([]);
+    expect(lines(leftovers, 'src/lab/grading/goals.ts', long)).toEqual([600]);
+    expect(lines(leftovers, 'src/lab/grading/goals.ts', `// A table, hence its length.\n${long}`)).toEqual([]);
   });
 });
 

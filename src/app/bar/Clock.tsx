@@ -1,4 +1,4 @@
-import type { Speed } from '../../engine/view';
+import type { Speed } from '../../engine/views/view';
 import { useMessages } from '../messages';
 import { act } from '../state/actions';
 import { useSession } from '../state/session';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { MachineState } from '../../engine/view';
+import type { MachineState } from '../../engine/views/view';
 
 /** One shape a state, the same in the picture, the tabs, the list and the timeline. Drawn in a box of 12 × 12. */
 const STATE_SHAPES: Record<MachineState, ReactNode> = {

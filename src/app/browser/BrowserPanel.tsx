@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { MachineView } from '../../engine/view';
+import type { MachineView } from '../../engine/views/view';
 import type { Outcome } from '../../programs/network/browser/page';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import type { Film, Frame } from '../../engine/film';
+import type { Film, Frame } from '../../engine/labs/explainer-frames';
 import { useSettings } from '../state/settings';
 import { entryText, toneOf } from '../timeline/words';
 import { Screen, stillMotion } from './Screen';

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { PublicView } from '../../engine/view';
+import type { PublicView } from '../../engine/views/view';
 import { DiskRail } from '../disks/DiskRail';
 import { useMessages } from '../messages';
 import { textWidth } from '../picture/chips';

@@ -1,5 +1,5 @@
 import { type SyntheticEvent, useState } from 'react';
-import type { Film } from '../../engine/film';
+import type { Film } from '../../engine/labs/explainer-frames';
 import { agrees } from '../../lab/course/answers';
 import type { Explainer, Setting } from '../../lab/course/schema';
 import { stepsOf } from '../../lab/course/steps';

@@ -1,4 +1,4 @@
-import type { Film, FilmAnswer, FilmOrder } from '../../engine/film';
+import type { Film, FilmAnswer, FilmOrder } from '../../engine/labs/explainer-frames';
 import { startWorker } from '../state/worker';
 
 /** A second worker: nothing in it can reach the student's world, and no terminal waits while it builds a cluster. */

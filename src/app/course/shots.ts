@@ -1,4 +1,4 @@
-import type { Film, Frame } from '../../engine/film';
+import type { Film, Frame } from '../../engine/labs/explainer-frames';
 import type { Step } from '../../lab/course/steps';
 import type { HistoryEntry } from '../../world/history';
 import type { useCourseWords } from './words';

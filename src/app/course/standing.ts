@@ -1,4 +1,4 @@
-import type { Marks } from '../../engine/marks';
+import type { Marks } from '../../engine/persistence/marks';
 import { ENTRIES, TOPICS } from '../../lab/course/contents';
 import type { Entry } from '../../lab/course/schema';
 import type { Question } from '../state/predictions';

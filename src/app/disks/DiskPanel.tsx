@@ -1,4 +1,4 @@
-import type { DiskAccess, LayerView } from '../../engine/disk-view';
+import type { DiskAccess, LayerView } from '../../engine/views/disk-view';
 import { showSize, utilLinuxSize } from '../../programs/kit/size';
 import { useSession } from '../state/session';
 import { Explanation } from '../why/Explanation';

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import type { DiskAccess } from '../../engine/disk-view';
+import type { DiskAccess } from '../../engine/views/disk-view';
 import { RAIL } from '../picture/rails';
 import type { Scene } from '../picture/scene';
 import { useSession } from '../state/session';

@@ -1,4 +1,4 @@
-import type { DiskView } from '../../engine/disk-view';
+import type { DiskView } from '../../engine/views/disk-view';
 
 /** Height of a disk's row, and what reservation keys add below it. */
 const ROW = { height: 21, keys: 10 } as const;

@@ -1,5 +1,5 @@
 import type { Glance } from '../../engine/protocol';
-import type { ResourceView } from '../../engine/view';
+import type { ResourceView } from '../../engine/views/view';
 import type { HistoryEntry } from '../../world/history';
 import type { Question } from '../state/predictions';
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Goal } from '../../engine/ports';
-import type { LabView } from '../../engine/view';
+import type { LabView } from '../../engine/views/view';
 import { useTranslate } from '../messages';
 import { report } from '../state/actions';
 import { engine } from '../state/engine';

@@ -1,4 +1,4 @@
-import { CHAPTERS } from '../../lab/chapters';
+import { CHAPTERS } from '../../lab/worlds/chapters';
 import { MenuButton } from '../bar/MenuButton';
 import { useTranslate } from '../messages';
 import { act } from '../state/actions';

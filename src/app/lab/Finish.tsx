@@ -1,4 +1,4 @@
-import type { LabView } from '../../engine/view';
+import type { LabView } from '../../engine/views/view';
 import { HAND_IN, openExtra } from '../dock/extras';
 import { useMessages, useTranslate } from '../messages';
 import { act } from '../state/actions';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { Goal, Verdict } from '../../engine/ports';
-import type { LabView } from '../../engine/view';
-import { isScored, scoreOf } from '../../lab/score';
-import { HIDDEN, isVeiled } from '../../lab/sheet';
+import type { LabView } from '../../engine/views/view';
+import { isScored, scoreOf } from '../../lab/grading/score';
+import { HIDDEN, isVeiled } from '../../lab/grading/sheet';
 import { useMessages, useTranslate } from '../messages';
 import { act } from '../state/actions';
 import { Answer } from './Answer';

@@ -6,7 +6,10 @@ import { useWords } from './words';
 const nameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
 
 async function save(path: string): Promise<void> {
-  const [content, { bytesOf }] = await Promise.all([engine().ask('lab.handout', { path }), import('../../lab/files')]);
+  const [content, { bytesOf }] = await Promise.all([
+    engine().ask('lab.handout', { path }),
+    import('../../lab/format/files'),
+  ]);
   // Of no type that a browser would show, and run the scripts of.
   if (content !== null) download(nameOf(path), bytesOf(content), 'application/octet-stream');
 }

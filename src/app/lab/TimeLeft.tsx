@@ -1,4 +1,4 @@
-import { countdown } from '../../lab/sheet';
+import { countdown } from '../../lab/grading/sheet';
 import { useSession } from '../state/session';
 import { useWords } from './words';
 

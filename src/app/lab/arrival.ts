@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Problem } from '../../lab/problem';
+import type { Problem } from '../../lab/format/problem';
 
 /** Its key has a fingerprint behind its id. */
 export const isForeign = (lab: string | null | undefined): boolean => lab?.includes('@') ?? false;

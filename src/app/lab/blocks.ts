@@ -1,5 +1,5 @@
 import MarkdownIt from 'markdown-it';
-import { LIMITS } from '../../lab/limits';
+import { LIMITS } from '../../lab/format/limits';
 
 /** A lab's text in pieces: prose as HTML, and commands that get marks of their own. */
 export type Block =

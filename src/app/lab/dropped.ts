@@ -1,5 +1,5 @@
-import { filesOf, isLitter, type LabFiles, tally } from '../../lab/files';
-import { unpackZip } from '../../lab/pack';
+import { filesOf, isLitter, type LabFiles, tally } from '../../lab/format/files';
+import { unpackZip } from '../../lab/format/pack';
 
 type Named = readonly [path: string, file: File];
 

@@ -1,8 +1,8 @@
-import type { LabFiles } from '../../lab/files';
-import { LIMITS } from '../../lab/limits';
-import { FILES } from '../../lab/mistakes';
-import { unpackZip } from '../../lab/pack';
-import { LabError, type Mistake, problemIn } from '../../lab/problem';
+import type { LabFiles } from '../../lab/format/files';
+import { LIMITS } from '../../lab/format/limits';
+import { FILES } from '../../lab/format/mistakes';
+import { unpackZip } from '../../lab/format/pack';
+import { LabError, type Mistake, problemIn } from '../../lab/format/problem';
 
 const FETCH_MS = 60_000;
 

@@ -1,6 +1,6 @@
-import type { LabFiles } from '../../lab/files';
-import { unpackLink } from '../../lab/pack';
-import { LabError } from '../../lab/problem';
+import type { LabFiles } from '../../lab/format/files';
+import { unpackLink } from '../../lab/format/pack';
+import { LabError } from '../../lab/format/problem';
 import { report } from '../state/actions';
 import { engine } from '../state/engine';
 import { useSession } from '../state/session';

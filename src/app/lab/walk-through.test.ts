@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { judge } from '../../lab/goals';
-import { readLab } from '../../lab/lab';
-import { settled } from '../../lab/settle';
-import { labWorld } from '../../lab/start';
+import { readLab } from '../../lab/format/read-lab';
+import { judge } from '../../lab/grading/goals';
+import { settled } from '../../lab/grading/settle';
+import { labWorld } from '../../lab/worlds/lab-world';
 import { Simulation } from '../../simulation/simulation';
 import { blocksOf } from './blocks';
 

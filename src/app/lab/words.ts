@@ -1,4 +1,4 @@
-import type { Score } from '../../lab/score';
+import type { Score } from '../../lab/grading/score';
 import { useSettings } from '../state/settings';
 
 const en = {

@@ -1,4 +1,4 @@
-import type { PublicView } from '../../engine/view';
+import type { PublicView } from '../../engine/views/view';
 import type { MenuItem } from '../bar/PopupMenu';
 import type { Messages } from '../messages/en';
 import { act } from '../state/actions';

@@ -1,4 +1,4 @@
-import type { ResourceView } from '../../engine/view';
+import type { ResourceView } from '../../engine/views/view';
 import { useMessages } from '../messages';
 import { useSession } from '../state/session';
 import type { ChipState } from './chips';

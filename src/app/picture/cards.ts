@@ -1,4 +1,4 @@
-import type { MachineState, MachineView, PublicView } from '../../engine/view';
+import type { MachineState, MachineView, PublicView } from '../../engine/views/view';
 import { CHIP, type Stack, stackOn } from './chips';
 import type { Band } from './outline';
 import type { Point } from './point';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ResourceView } from '../../engine/view';
+import type { ResourceView } from '../../engine/views/view';
 import { stackOn, trayOf } from './chips';
 
 function resource(id: string, part: Partial<ResourceView> = {}): ResourceView {

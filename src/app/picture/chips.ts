@@ -1,4 +1,4 @@
-import type { IdleState, PlaceState, ResourceView } from '../../engine/view';
+import type { IdleState, PlaceState, ResourceView } from '../../engine/views/view';
 
 /** Sizes of chips in CSS pixels. */
 export const CHIP = { height: 20, tall: 33, gap: 3, inset: 7, tray: 24, more: 32 } as const;

@@ -1,6 +1,6 @@
 import { type Selection, select } from 'd3-selection';
 import 'd3-transition';
-import type { MachineState } from '../../engine/view';
+import type { MachineState } from '../../engine/views/view';
 import type { Card } from './cards';
 import { drawChips, drawTray } from './draw-chips';
 import { button, type DrawOptions, duration, type Group, layer } from './drawing';

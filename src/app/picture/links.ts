@@ -1,4 +1,4 @@
-import type { FaultView, MachineView, PublicView } from '../../engine/view';
+import type { FaultView, MachineView, PublicView } from '../../engine/views/view';
 import type { Fault, FaultOf } from '../../faults/fault';
 import { clusterNetwork } from '../state/cluster';
 import type { Card } from './cards';

@@ -1,5 +1,5 @@
 import type { PowerAction } from '../../engine/protocol';
-import type { MachineView } from '../../engine/view';
+import type { MachineView } from '../../engine/views/view';
 import type { MenuItem } from '../bar/PopupMenu';
 import type { Messages } from '../messages/en';
 import { act } from '../state/actions';

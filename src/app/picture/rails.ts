@@ -1,4 +1,4 @@
-import type { MachineView, PublicView } from '../../engine/view';
+import type { MachineView, PublicView } from '../../engine/views/view';
 import type { Point } from './point';
 
 /** Height of one network rail, and of the row of names above them. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { ClusterBelief, MachineView, PublicView } from '../../engine/view';
-import { EMPTY_VIEW } from '../../engine/view';
+import type { ClusterBelief, MachineView, PublicView } from '../../engine/views/view';
+import { EMPTY_VIEW } from '../../engine/views/view';
 import type { Point } from './point';
 import { sceneOf } from './scene';
 

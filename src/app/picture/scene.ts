@@ -1,4 +1,4 @@
-import type { PublicView } from '../../engine/view';
+import type { PublicView } from '../../engine/views/view';
 import { type DiskRows, diskRows } from '../disks/rows';
 import { clusterPicture } from '../state/cluster';
 import { type Card, placeCards } from './cards';

@@ -1,4 +1,4 @@
-import type { MachineView } from '../../engine/view';
+import type { MachineView } from '../../engine/views/view';
 import type { Island } from '../state/cluster';
 
 export interface Seat {

@@ -1,5 +1,5 @@
 import type { FaultRequest, PowerAction } from '../../engine/protocol';
-import type { Speed } from '../../engine/view';
+import type { Speed } from '../../engine/views/view';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
 import { askFirst } from './predictions';

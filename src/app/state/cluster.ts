@@ -1,4 +1,4 @@
-import type { ClusterBelief, MachineView, PublicView } from '../../engine/view';
+import type { ClusterBelief, MachineView, PublicView } from '../../engine/views/view';
 
 /** Machines that agree on one membership. */
 export interface Island {

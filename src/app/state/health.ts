@@ -1,4 +1,4 @@
-import type { PublicView, ResourceView } from '../../engine/view';
+import type { PublicView, ResourceView } from '../../engine/views/view';
 
 export interface Health {
   readonly running: number;

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { FaultRequest } from '../../engine/protocol';
-import type { PublicView } from '../../engine/view';
+import type { PublicView } from '../../engine/views/view';
 
 /** Who keeps quorum, who is fenced, where the service goes. */
 export type Question = 'quorate' | 'fenced' | 'place';

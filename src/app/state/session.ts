@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import type { ExamResult } from '../../engine/ports';
 import type { EngineNotice, StartAnswer } from '../../engine/protocol';
-import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../engine/view';
+import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../engine/views/view';
 import type { HistoryEntry } from '../../world/history';
 import { engine, engineStarted, onEngineDeath } from './engine';
 import { afterFirstPrompt, afterPaint } from './first-prompt';

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Courses } from '../../engine/protocol';
-import type { StrandName } from '../../engine/view';
+import type { StrandName } from '../../engine/views/view';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
 import { clockText } from '../bar/format';

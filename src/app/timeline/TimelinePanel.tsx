@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { StrandName } from '../../engine/view';
+import type { StrandName } from '../../engine/views/view';
 import type { HistoryEntry } from '../../world/history';
 import { clockText } from '../bar/format';
 import { ListIcon } from '../bar/icons';

@@ -1,4 +1,4 @@
-import type { StrandName } from '../../engine/view';
+import type { StrandName } from '../../engine/views/view';
 import type { Millis } from '../../world/time';
 import { engine } from '../state/engine';
 

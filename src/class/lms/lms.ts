@@ -1,4 +1,4 @@
-import type { Score } from '../../lab/score';
+import type { Score } from '../../lab/grading/score';
 
 export interface Report {
   readonly grade: Grade;

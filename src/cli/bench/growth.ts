@@ -1,6 +1,6 @@
 import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
-import { manyNodes } from '../../lab/worlds';
+import { manyNodes } from '../../lab/worlds/worlds';
 import { powerOff } from '../../machine/power';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';

@@ -1,8 +1,8 @@
 import { performance } from 'node:perf_hooks';
 import { fileURLToPath } from 'node:url';
-import { runTrial } from '../../lab/exam';
-import type { Trial } from '../../lab/model';
-import { startWorld } from '../../lab/worlds';
+import type { Trial } from '../../lab/format/model';
+import { runTrial } from '../../lab/grading/exam';
+import { startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import { parseArguments } from '../arguments';

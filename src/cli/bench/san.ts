@@ -1,6 +1,6 @@
-import { packWorld } from '../../engine/world-file';
-import { initiatorScript, mustRun, targetScript } from '../../lab/san';
-import { manyNodes, startWorld } from '../../lab/worlds';
+import { packWorld } from '../../engine/persistence/world-file';
+import { initiatorScript, mustRun, targetScript } from '../../lab/worlds/san';
+import { manyNodes, startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import type { Figure } from './figure';

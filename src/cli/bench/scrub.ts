@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { Strand } from '../../engine/strand';
+import { Strand } from '../../engine/timeline/branch';
 import { powerOff, powerOn } from '../../machine/power';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';

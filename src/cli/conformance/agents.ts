@@ -1,4 +1,4 @@
-import { startWorld } from '../../lab/worlds';
+import { startWorld } from '../../lab/worlds/worlds';
 import type { ConformanceResult } from './recording';
 import { recordedFiles, replaySittings } from './steps';
 

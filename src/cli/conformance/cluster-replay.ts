@@ -1,5 +1,5 @@
-import { failSwitching } from '../../lab/recording/fencing';
-import { startWorld } from '../../lab/worlds';
+import { failSwitching } from '../../lab/worlds/recording/fencing';
+import { startWorld } from '../../lab/worlds/worlds';
 import { powerOff, powerOn } from '../../machine/power';
 import { addFault, cutBetween, removeFaults } from '../../network/faults';
 import { setCable } from '../../network/links';

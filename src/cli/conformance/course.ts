@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { parse } from 'yaml';
-import { startWorld } from '../../lab/worlds';
+import { startWorld } from '../../lab/worlds/worlds';
 import { writeFile } from '../../machine/files';
 import { browse } from '../../programs/network/browser/browse';
 import { TerminalSession } from '../../shell/terminal';

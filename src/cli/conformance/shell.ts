@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startWorld } from '../../lab/worlds';
+import { startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import { lineDifferences } from './differences';

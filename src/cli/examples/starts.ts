@@ -1,4 +1,4 @@
-import { startWorld } from '../../lab/worlds';
+import { startWorld } from '../../lab/worlds/worlds';
 import { powerOn } from '../../machine/power';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { World } from '../../world/world';
-import type { Deed } from '../log';
 import type { LabPort } from '../ports';
+import type { Deed } from '../replay/input-log';
 import { Refusal } from './refusal';
 import type { Run } from './run';
 

@@ -1,11 +1,11 @@
-import { type LabFiles, labPrint } from '../../lab/files';
-import { labKey } from '../../lab/lab';
-import { type Score, scoreOf } from '../../lab/score';
-import { studentSeed } from '../../lab/variables';
+import { type LabFiles, labPrint } from '../../lab/format/files';
+import { labKey } from '../../lab/format/read-lab';
+import { studentSeed } from '../../lab/format/variables';
+import { type Score, scoreOf } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { ExamResult, LabPort, Verdict } from '../ports';
-import type { Stage } from '../replay';
+import type { Stage } from '../replay/replay';
 import { auditPatches, Witness } from './audit';
 import { play, type Spectator } from './play';
 import { Refusal } from './refusal';

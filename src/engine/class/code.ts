@@ -1,9 +1,9 @@
 import { gzipSync, strFromU8, strToU8 } from 'fflate';
 import * as z from 'zod/mini';
-import { fromBase64, toBase64 } from '../../lab/files';
-import { FILES } from '../../lab/mistakes';
-import { gunzip } from '../../lab/pack';
-import { LabError } from '../../lab/problem';
+import { fromBase64, toBase64 } from '../../lab/format/files';
+import { FILES } from '../../lab/format/mistakes';
+import { gunzip } from '../../lab/format/pack';
+import { LabError } from '../../lab/format/problem';
 import { CODE_MARK, TEXT_MAX } from './code-text';
 import { Refusal } from './refusal';
 

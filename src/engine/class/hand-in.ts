@@ -1,7 +1,7 @@
-import { labPrint } from '../../lab/files';
-import { type Score, scoreOf } from '../../lab/score';
+import { labPrint } from '../../lab/format/files';
+import { type Score, scoreOf } from '../../lab/grading/score';
 import type { Engine } from '../engine';
-import type { Stage } from '../replay';
+import type { Stage } from '../replay/replay';
 import { confirm } from './check';
 import { codeOf, readAs } from './code';
 import { play, timekeeper } from './play';

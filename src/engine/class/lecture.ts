@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
-import { bytesOf, filesOf, type LabFiles } from '../../lab/files';
+import { bytesOf, filesOf, type LabFiles } from '../../lab/format/files';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
-import type { Deed } from '../log';
-import type { Stage } from '../replay';
+import type { Deed } from '../replay/input-log';
+import type { Stage } from '../replay/replay';
 import { auditPatches } from './audit';
 import { codeOf, readAs } from './code';
 import { play, type Spectator, timekeeper } from './play';

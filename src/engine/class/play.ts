@@ -1,7 +1,7 @@
 import type { World } from '../../world/world';
-import type { Deed } from '../log';
 import type { SimulationPort } from '../ports';
-import { ReplayError, replay, type Stage } from '../replay';
+import type { Deed } from '../replay/input-log';
+import { ReplayError, replay, type Stage } from '../replay/replay';
 import { Refusal } from './refusal';
 import { momentOf, type Run } from './run';
 

@@ -1,9 +1,9 @@
-import { LabError } from '../../lab/problem';
+import { LabError } from '../../lab/format/problem';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
+import type { Shelf } from '../persistence/imported-labs';
 import type { SimulationFactory } from '../ports';
-import { stageOf } from '../shared-run';
-import type { Shelf } from '../shelf';
+import { stageOf } from '../replay/shared-run';
 import { handIn, resume } from './hand-in';
 import { type Lecture, readLecture, recordLecture } from './lecture';
 import { orRefused } from './refusal';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { fingerprint } from '../fingerprint';
 import type { Verdict } from '../ports';
+import { fingerprint } from '../replay/fingerprint';
 import { runSchema } from './run';
 
 export const NAME_MAX = 255;

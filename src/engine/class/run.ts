@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
-import type { Deed, Entry, Moment, Origin } from '../log';
+import type { Deed, Entry, Moment, Origin } from '../replay/input-log';
 
 /** The way from a start to a moment, flat and short: a log as it travels, and as it may come from anybody. */
 

@@ -1,6 +1,6 @@
-import type { Lab } from '../../lab/model';
-import { withPictures } from '../../lab/pictures';
-import { studentSeed } from '../../lab/variables';
+import type { Lab } from '../../lab/format/model';
+import { withPictures } from '../../lab/format/pictures';
+import { studentSeed } from '../../lab/format/variables';
 
 /** What is printed of a lab, with one student's values. */
 export function sheetOf(general: Lab, name: string) {

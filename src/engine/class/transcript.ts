@@ -1,7 +1,7 @@
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import { faultLabel } from '../faults';
-import type { Deed } from '../log';
+import type { Deed } from '../replay/input-log';
+import { faultLabel } from '../timeline/fault-label';
 import type { Spectator } from './play';
 
 /** A command line that a shell ran, or a fault. */

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { TerminalSession } from '../../shell/terminal';
 import { Simulation } from '../../simulation/simulation';
-import { startWorld } from '../worlds';
+import { startWorld } from '../worlds/worlds';
 import { agrees, formOf } from './answers';
 import { ENTRIES, loadChapter, TOPICS } from './contents';
 import { runExplainer } from './run';

@@ -1,4 +1,4 @@
-import { parseScript } from '../script';
+import { parseScript } from '../format/script';
 
 export interface Typed {
   readonly kind: 'type';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { checkLab } from '../../lab/check';
-import { problemText } from '../../lab/problem';
-import { startWorld } from '../../lab/worlds';
+import { problemText } from '../../lab/format/problem';
+import { checkLab } from '../../lab/prover/check';
+import { startWorld } from '../../lab/worlds/worlds';
 import { TerminalSession } from '../../shell/terminal';
 import { Simulation } from '../../simulation/simulation';
 import { adopt } from '../adoption';

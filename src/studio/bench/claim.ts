@@ -1,4 +1,4 @@
-import type { Translated } from '../../lab/schema';
+import type { Translated } from '../../lab/format/schema';
 
 /** Something that is so in a world, as a lab can ask for it. */
 export interface Claim {

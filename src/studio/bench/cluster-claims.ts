@@ -1,4 +1,4 @@
-import { type ClusterFacts, viewOf } from '../../lab/view';
+import { type ClusterFacts, viewOf } from '../../lab/facts/view';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { descendant, walk } from '../../xml/walk';

@@ -1,5 +1,5 @@
-import { lvmFacts } from '../../lab/lvm-facts';
-import { type MachineFacts, viewOf } from '../../lab/view';
+import { lvmFacts } from '../../lab/facts/lvm';
+import { type MachineFacts, viewOf } from '../../lab/facts/view';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { changedFiles } from './changes';

@@ -1,6 +1,6 @@
-import { compilePredicate, holds } from '../../lab/predicate';
-import type { Translated } from '../../lab/schema';
-import { viewOf } from '../../lab/view';
+import { compilePredicate, holds } from '../../lab/expressions/predicate';
+import { viewOf } from '../../lab/facts/view';
+import type { Translated } from '../../lab/format/schema';
 import type { World } from '../../world/world';
 import type { Step } from '../script-text';
 import type { Claim } from './claim';

@@ -1,6 +1,6 @@
-import { Copy } from '../../lab/copy';
-import { MistakeError } from '../../lab/problem';
-import type { Translated } from '../../lab/schema';
+import { MistakeError } from '../../lab/format/problem';
+import type { Translated } from '../../lab/format/schema';
+import { Copy } from '../../lab/grading/sandbox';
 import type { World } from '../../world/world';
 import { commentedOut, type Step, stepText } from '../script-text';
 import { differ } from './changes';

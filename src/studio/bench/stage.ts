@@ -1,8 +1,8 @@
 import { stringify } from 'yaml';
-import type { LabFiles } from '../../lab/files';
-import { readLab } from '../../lab/lab';
-import type { Lab } from '../../lab/model';
-import { LabError } from '../../lab/problem';
+import type { LabFiles } from '../../lab/format/files';
+import type { Lab } from '../../lab/format/model';
+import { LabError } from '../../lab/format/problem';
+import { readLab } from '../../lab/format/read-lab';
 import { fieldsOf } from '../lab-yaml';
 
 /** A draft is tried long before it is a lab: what the trial doesn't need is stood in for. */

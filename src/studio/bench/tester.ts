@@ -1,11 +1,11 @@
-import type { Allowance } from '../../lab/copy';
-import { judge, passes, probing, runProbe, type Verdict } from '../../lab/goals';
-import type { Check, HintLadder, Lab } from '../../lab/model';
-import { compileFormula, holds, PredicateError, plainValue } from '../../lab/predicate';
-import { MistakeError } from '../../lab/problem';
-import type { Translated } from '../../lab/schema';
-import { filled } from '../../lab/variables';
-import { viewOf } from '../../lab/view';
+import { compileFormula, holds, PredicateError, plainValue } from '../../lab/expressions/predicate';
+import { viewOf } from '../../lab/facts/view';
+import type { Check, HintLadder, Lab } from '../../lab/format/model';
+import { MistakeError } from '../../lab/format/problem';
+import type { Translated } from '../../lab/format/schema';
+import { filled } from '../../lab/format/variables';
+import { judge, passes, probing, runProbe, type Verdict } from '../../lab/grading/goals';
+import type { Allowance } from '../../lab/grading/sandbox';
 import type { World } from '../../world/world';
 
 export type Value = { readonly value: unknown } | { readonly error: Translated };

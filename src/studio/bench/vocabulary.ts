@@ -1,8 +1,8 @@
-import { labJsonSchema } from '../../lab/json-schema';
-import { FUNCTIONS } from '../../lab/predicate';
-import type { Translated } from '../../lab/schema';
-import { viewOf } from '../../lab/view';
-import { worldNames } from '../../lab/worlds';
+import { FUNCTIONS } from '../../lab/expressions/predicate';
+import { viewOf } from '../../lab/facts/view';
+import { labJsonSchema } from '../../lab/format/json-schema';
+import type { Translated } from '../../lab/format/schema';
+import { worldNames } from '../../lab/worlds/worlds';
 import type { World } from '../../world/world';
 import type { Vocabulary } from '../editor/completion';
 import type { Shape } from '../editor/shape';

@@ -1,4 +1,4 @@
-import type { LabFiles } from '../../lab/files';
+import type { LabFiles } from '../../lab/format/files';
 import { yamlText } from '../lab-yaml';
 
 export const FIRST_ID = 'my-lab';

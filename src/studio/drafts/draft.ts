@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { LabFiles } from '../../lab/files';
+import type { LabFiles } from '../../lab/format/files';
 import { say } from '../notices';
 import { words } from '../words';
 import { type Draft, newKey, shelf } from './shelf';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkLab } from '../../lab/check';
+import { checkLab } from '../../lab/prover/check';
 import { find } from '../built-in';
 import { fromKillercoda } from './killercoda';
 

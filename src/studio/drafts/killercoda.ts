@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { isBinary, type LabFiles } from '../../lab/files';
-import { LIMITS } from '../../lab/limits';
-import { FILES } from '../../lab/mistakes';
-import { LabError, problemIn } from '../../lab/problem';
+import { isBinary, type LabFiles } from '../../lab/format/files';
+import { LIMITS } from '../../lab/format/limits';
+import { FILES } from '../../lab/format/mistakes';
+import { LabError, problemIn } from '../../lab/format/problem';
 import { fnmatch } from '../../shell/fnmatch';
 import { freeId, yamlText } from '../lab-yaml';
 import { stepText, withInput } from '../script-text';

@@ -1,6 +1,6 @@
 import { download } from '../../app/state/download';
-import { bytesOf, contentOf, type LabFiles } from '../../lab/files';
-import { packZip } from '../../lab/pack';
+import { bytesOf, contentOf, type LabFiles } from '../../lab/format/files';
+import { packZip } from '../../lab/format/pack';
 import { freeId, textAt } from '../lab-yaml';
 import { say } from '../notices';
 import { words } from '../words';

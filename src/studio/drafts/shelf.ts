@@ -1,5 +1,5 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import type { LabFiles } from '../../lab/files';
+import type { LabFiles } from '../../lab/format/files';
 
 /** A lab in the making. */
 export interface Draft {

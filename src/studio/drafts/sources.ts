@@ -1,5 +1,5 @@
-import { bytesOf, contentOf, filesOf, type LabFiles } from '../../lab/files';
-import { unpackLink } from '../../lab/pack';
+import { bytesOf, contentOf, filesOf, type LabFiles } from '../../lab/format/files';
+import { unpackLink } from '../../lab/format/pack';
 import { complain, say } from '../notices';
 import { words } from '../words';
 import { bench, stopRecording } from '../world';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startWorld } from '../../lab/worlds';
+import { startWorld } from '../../lab/worlds/worlds';
 import { perform } from '../bench/rehearsal';
 import { evaluate } from '../bench/tester';
 import { vocabularyOf } from '../bench/vocabulary';

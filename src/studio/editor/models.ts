@@ -1,8 +1,8 @@
 import { editor, MarkerSeverity, Uri } from 'monaco-editor/editor';
-import type { LabFiles } from '../../lab/files';
-import { LIMITS } from '../../lab/limits';
-import type { Problem } from '../../lab/problem';
-import type { Translated } from '../../lab/schema';
+import type { LabFiles } from '../../lab/format/files';
+import { LIMITS } from '../../lab/format/limits';
+import type { Problem } from '../../lab/format/problem';
+import type { Translated } from '../../lab/format/schema';
 import { change, useDraft } from '../drafts/draft';
 import { fileOf, rangeIn } from './monaco';
 import { languageAt, wordsOf } from './place';

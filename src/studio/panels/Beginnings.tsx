@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { chosenFiles } from '../../app/lab/dropped';
 import { useTranslate } from '../../app/messages';
 import { useSettings } from '../../app/state/settings';
-import { TEMPLATES } from '../../lab/templates';
+import { TEMPLATES } from '../../lab/format/templates';
 import { blankLab, FIRST_ID } from '../drafts/blank';
 import { openDraft } from '../drafts/draft';
 import { type Draft, shelf } from '../drafts/shelf';

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { Dialog } from '../../app/bar/Dialog';
 import { useMessages } from '../../app/messages';
 import { copyText } from '../../app/terminals/clipboard';
-import { packLink } from '../../lab/pack';
+import { packLink } from '../../lab/format/pack';
 import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { useWords } from '../words';

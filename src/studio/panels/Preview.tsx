@@ -1,9 +1,9 @@
 import { type MouseEvent, useDeferredValue, useMemo } from 'react';
 import Markdown from '../../app/lab/Markdown';
 import { useSettings } from '../../app/state/settings';
-import { LIMITS } from '../../lab/limits';
-import { withPictures } from '../../lab/pictures';
-import { filled } from '../../lab/variables';
+import { LIMITS } from '../../lab/format/limits';
+import { withPictures } from '../../lab/format/pictures';
+import { filled } from '../../lab/format/variables';
 import { useDraft } from '../drafts/draft';
 import { valuesIn } from '../lab-yaml';
 import { useWords } from '../words';

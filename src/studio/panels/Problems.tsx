@@ -1,5 +1,5 @@
 import { useTranslate } from '../../app/messages';
-import type { Problem } from '../../lab/problem';
+import type { Problem } from '../../lab/format/problem';
 import { useChecks } from '../checks';
 import { show, useDraft } from '../drafts/draft';
 import { useWords } from '../words';

@@ -1,5 +1,5 @@
 import { useTranslate } from '../../app/messages';
-import type { Finding } from '../../lab/finding';
+import type { Finding } from '../../lab/prover/finding';
 import { cancelProof, useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { useWords } from '../words';

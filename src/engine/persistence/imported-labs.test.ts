@@ -1,0 +1,125 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { contentOf } from '../../lab/format/files';
+import { readLab } from '../../lab/format/read-lab';
+import { TEMPLATES } from '../../lab/format/templates';
+import { studentSeed } from '../../lab/format/variables';
+import { scoreOf } from '../../lab/grading/score';
+import { readFileIfThere } from '../../machine/files';
+import { realWall } from '../clock/wall-clock';
+import { Engine } from '../engine';
+import { answer } from '../labs/answer';
+import { labCatalogue } from '../labs/catalogue';
+import { openRun, shareRun } from '../replay/shared-run';
+import { simulations } from '../simulations';
+import { Shelf } from './imported-labs';
+import { memoryStore } from './stores';
+import { packWorld } from './world-file';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+const small = TEMPLATES[0]!.files('small');
+const timed = TEMPLATES[3]!.files('test');
+const numberOf = (student: string) => readLab(null, timed, studentSeed(student)).values.get('number');
+
+const engines: Engine[] = [];
+afterEach(() => Promise.all(engines.splice(0).map((engine) => engine.close())));
+
+/** A visit to a page that has `small` built in. */
+async function visit(store = memoryStore()) {
+  const engine = new Engine({
+    factory: simulations,
+    labs: labCatalogue(
+      [{ id: 'small', title: { ko: '', en: '' }, world: 'ready', prepared: false }],
+      async () => small,
+    ),
+    store,
+    wall: realWall(),
+    world: 'ready',
+    seed: () => 5,
+    emit: () => {},
+  });
+  engines.push(engine);
+  await engine.start(null, false);
+  const shelf = new Shelf(engine, store);
+  await shelf.recall();
+  let terminal = 0;
+  /** Gives what the line has printed. */
+  const type = async (line: string) => {
+    const done = `/tmp/said${++terminal}`;
+    await engine.openTerminal(terminal, 'node1', 80, 24);
+    engine.notice({ kind: 'terminal.input', terminal, data: `{ ${line}; } &>/tmp/o; mv /tmp/o ${done}\r` });
+    const said = () => readFileIfThere(engine.world.machines.node1!, done);
+    await expect.poll(said, { timeout: 30_000 }).toBeDefined();
+    return said();
+  };
+  const score = async () => scoreOf(engine.desk.lab!.goals, await engine.desk.lab!.judge(engine.world));
+  return { engine, shelf, store, type, score };
+}
+
+test('a built-in lab, its namesake and another version each keep their own work, also for the next visit', async () => {
+  const { engine, shelf, store, type } = await visit();
+  await type('hostname built-in');
+  const { lab: first } = await shelf.add({ files: small });
+  await type('hostname first');
+  const { lab: second } = await shelf.add({ files: { ...small, 'en.md': 'Second' } });
+  expect(await type('hostname')).toBe('node1.example.com\n');
+  await vi.waitFor(async () => expect(await store.read('current')).toContain(second), 10_000);
+  await engine.close();
+
+  const next = await visit(store);
+  expect(next.engine.desk.text('en')).toBe('Second');
+  expect((await next.shelf.add({ files: small })).lab).toBe(first);
+  expect(next.engine.world.machines.node1?.hostname).toBe('first');
+  await next.shelf.remove(first!);
+  expect(next.engine.world.machines.node1?.hostname).toBe('built-in');
+  expect(next.engine.desk.catalogue.labs.map(({ id }) => id)).toEqual(['small', second]);
+});
+
+test("a lab that can't begin changes nothing", async () => {
+  const { engine, shelf, store } = await visit();
+  const refusal = await shelf.add({ files: { ...small, 'before.sh': '\nnode1# false' } });
+  expect(refusal).toMatchObject({ lab: null, problems: [{ file: 'before.sh', line: 2 }] });
+  expect([engine.lab, engine.desk.catalogue.labs.length, await store.read('shelf')]).toEqual(['small', 1, null]);
+});
+
+test("a student's values, answers and points replay elsewhere; what comes after the time limit doesn't count", async () => {
+  const { engine, shelf, type, score } = await visit();
+  await shelf.add({ files: timed, student: 'S 2024001' });
+  const account = `op${numberOf('s2024001')}`;
+  expect(await type('cat order.txt')).toContain(account);
+  expect(await type(`useradd ${account}; lab answer address 10.0.0.1; lab grade`)).toMatch(
+    /\[unmet\] A hidden goal\nScore: 3 \/ 10\nTime left: /,
+  );
+  await answer(engine, 'address', ' 192.168.90.120 ');
+  const late = await type(`sleep 1200; userdel ${account}; rm -f order.txt; lab answer address x; lab grade`);
+  expect(late).toMatch(/^lab: Time is up.*\[unmet\] The work order was removed.*Score: 6 \/ 10/s);
+  const { run, print } = await shareRun(engine);
+
+  const other = await visit();
+  await other.shelf.add({ files: timed });
+  expect(await openRun(other.engine, run, simulations)).toEqual({ error: null, print });
+  expect(await other.score()).toEqual({ points: 6, of: 10, passed: false });
+  await other.engine.reset();
+  expect(await other.type('cat order.txt')).toContain(account);
+
+  await shelf.add({ files: timed, student: 's2024002' });
+  expect(await type('cat order.txt')).not.toContain(account);
+  expect((await score()).points).toBe(0);
+});
+
+test('an exported world takes its lab along, and can be the start of another', async () => {
+  const { engine, shelf, type } = await visit();
+  const { lab } = await shelf.add({ files: timed });
+  await type('echo kept > note');
+  const exported = await shelf.enclose(engine.simulation.closed());
+
+  const other = await visit();
+  await other.engine.replace(await other.shelf.takeOut(exported), 'import');
+  await expect.poll(() => other.engine.desk.lab?.id).toBe(lab);
+  const start = contentOf('start.json.gz', packWorld(exported));
+  await other.shelf.add({
+    files: { ...small, 'lab.yaml': small['lab.yaml']!.replace('ready', 'start.json.gz'), 'start.json.gz': start },
+  });
+  expect(readFileIfThere(other.engine.world.machines.node1!, '/root/note')).toBe('kept\n');
+  expect(other.engine.world.lab).toEqual({ id: expect.stringMatching(/^small@/), reached: {} });
+});

@@ -1,0 +1,32 @@
+import { gzipSync, strToU8 } from 'fflate';
+import { decodeText } from '../../lab/format/decode';
+import type { World } from '../../world/world';
+import { printWorld, WORLD_BYTES_MAX } from './world-size';
+
+export function packWorld(world: World): Uint8Array {
+  return gzipSync(strToU8(printWorld(world)));
+}
+
+/** Text of an exported world: gzipped or plain. Rejects with what the user may read. */
+export async function unpackWorld(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
+  const gzipped = bytes[0] === 0x1f && bytes[1] === 0x8b;
+  return decodeText(gzipped ? await gunzip(bytes) : bytes);
+}
+
+async function gunzip(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
+  const parts: Uint8Array<ArrayBuffer>[] = [];
+  let size = 0;
+  const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')).getReader();
+  for (;;) {
+    const { value } = await unpacked.read().catch((error: Error) => {
+      throw new Error(`the file is damaged: ${error.message}`);
+    });
+    if (!value) break;
+    parts.push(value);
+    size += value.length;
+    if (size <= WORLD_BYTES_MAX) continue;
+    await unpacked.cancel();
+    throw new Error('the file unpacks to more than a world can have');
+  }
+  return new Uint8Array(await new Blob(parts).arrayBuffer());
+}

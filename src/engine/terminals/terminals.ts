@@ -1,0 +1,103 @@
+import type { SimulationPort, TerminalPort, TerminalState } from '../ports';
+import type { EngineNotice } from '../protocol';
+import { OutputBuffer } from './output';
+
+interface OpenTerminal {
+  readonly port: TerminalPort;
+  readonly output: OutputBuffer;
+}
+
+const INTERRUPT = '\x03';
+
+/** The terminals that the page has open, by the numbers the page gave them. */
+export class Terminals {
+  readonly #open = new Map<number, OpenTerminal>();
+  readonly #emit: (notice: EngineNotice) => void;
+
+  constructor(emit: (notice: EngineNotice) => void) {
+    this.#emit = emit;
+  }
+
+  open(
+    simulation: Pick<SimulationPort, 'openTerminal'>,
+    terminal: number,
+    machine: string,
+    columns: number,
+    rows: number,
+  ): void {
+    this.close(terminal);
+    let entry: OpenTerminal | null = null;
+    const early: string[] = [];
+    const port = simulation.openTerminal(machine, columns, rows, {
+      output: (data) => (entry ? entry.output.write(data) : early.push(data)),
+      offer: (offer) => this.#emit({ kind: 'terminal.offer', terminal, offer }),
+    });
+    const output = new OutputBuffer(
+      (data) => this.#emit({ kind: 'terminal.output', terminal, data }),
+      (paused) => port.pauseOutput(paused),
+    );
+    entry = { port, output };
+    this.#open.set(terminal, entry);
+    for (const data of early) output.write(data);
+  }
+
+  close(terminal: number): void {
+    const entry = this.#open.get(terminal);
+    if (!entry) return;
+    this.#open.delete(terminal);
+    entry.port.close();
+  }
+
+  /** The world is being replaced, perhaps by another lab's: every shell is gone; the page opens new ones. */
+  dropAll(why: 'replaced' | 'lab', from: string | null, to: string | null): void {
+    for (const [terminal, entry] of this.#open) {
+      entry.output.discard();
+      entry.output.flush();
+      this.#emit({ kind: 'terminal.closed', terminal, why, ...(from !== to && { labs: { from, to } }) });
+    }
+    this.#open.clear();
+  }
+
+  /** Whether this input would run a command: Enter at a prompt. */
+  startsCommand(terminal: number, data: string): string | null {
+    const entry = this.#open.get(terminal);
+    if (entry?.port.state !== 'prompt') return null;
+    return /[\r\n]/.test(data) ? entry.port.machine : null;
+  }
+
+  input(terminal: number, data: string): void {
+    const entry = this.#open.get(terminal);
+    if (!entry) return;
+    if (data.includes(INTERRUPT)) entry.output.discard();
+    entry.port.input(data);
+  }
+
+  resize(terminal: number, columns: number, rows: number): void {
+    this.#open.get(terminal)?.port.resize(columns, rows);
+  }
+
+  ack(terminal: number, characters: number): void {
+    this.#open.get(terminal)?.output.ack(characters);
+  }
+
+  /** Sends what has gathered, and tells of shells that have ended. */
+  flush(isRunning: (machine: string) => boolean): void {
+    for (const [terminal, entry] of this.#open) {
+      entry.output.flush();
+      if (entry.port.state !== 'closed') continue;
+      this.#open.delete(terminal);
+      this.#emit({ kind: 'terminal.closed', terminal, why: isRunning(entry.port.machine) ? 'exit' : 'power' });
+    }
+  }
+
+  get states(): TerminalState[] {
+    return [...this.#open.values()].map((entry) => entry.port.state);
+  }
+
+  /** The commands that the clock hurries for. */
+  get working(): { machine: string; command: string }[] {
+    return [...this.#open.values()]
+      .filter((entry) => entry.port.state === 'work' && !entry.output.paused)
+      .map((entry) => ({ machine: entry.port.machine, command: entry.port.command }));
+  }
+}

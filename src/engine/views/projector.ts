@@ -1,0 +1,152 @@
+import type { Fault } from '../../faults/fault';
+import { standingFaults } from '../../faults/standing';
+import { familyLoader } from '../../simulation/families';
+import type { Machine } from '../../world/machine';
+import type { Network } from '../../world/network';
+import type { World } from '../../world/world';
+import { beliefOf, isUnclean, nodeState } from './cluster-state';
+import type { DiskView } from './disk-view';
+import type { disksOf } from './disks';
+import type { resourcesOf } from './resources';
+import type { FaultView, MachineState, MachineView, NetworkView, NicView } from './view';
+
+const NOT_RUNNING: Partial<Record<Machine['power'], MachineState>> = {
+  off: 'off',
+  booting: 'booting',
+  stopping: 'stopping',
+  paused: 'paused',
+  crashed: 'crashed',
+};
+
+/** Turns worlds into what the page shows of machines, resources and networks; what hasn't changed keeps its identity. */
+export class Projector {
+  #machines: Record<string, MachineView> = {};
+  #machinesFrom: World['machines'] | null = null;
+  #resources: ReturnType<typeof resourcesOf> = { resources: {}, hold: null };
+  #resourcesFrom: Record<string, MachineView> | null = null;
+  /** Reads resources out of CIBs: loaded with the first cluster. */
+  #read: typeof resourcesOf | null = null;
+  /** Loaded with the first shared disk. */
+  #readDisks: typeof disksOf | null = null;
+  #disks: readonly DiskView[] = [];
+  #disksFrom: readonly unknown[] = [];
+  #loading = false;
+  readonly #changed: () => void;
+  #networks: Record<string, NetworkView> = {};
+  #networksFrom: World['networks'] | null = null;
+  #repairs: readonly Fault[] = [];
+  #repairsFrom: Pick<World, 'machines' | 'faults'> | null = null;
+
+  /** `changed` is called when there is more to be seen of the same world. */
+  constructor(changed: () => void) {
+    this.#changed = changed;
+  }
+
+  machines(world: World): Record<string, MachineView> {
+    if (world.machines !== this.#machinesFrom) {
+      this.#machinesFrom = world.machines;
+      this.#machines = mapValues(world.machines, (machine) => viewOf(world, machine));
+    }
+    return this.#machines;
+  }
+
+  /** Resources of the cluster, and what keeps all of them from starting. */
+  resources(world: World) {
+    const machines = this.machines(world);
+    if (machines !== this.#resourcesFrom) {
+      if (this.#read) {
+        this.#resourcesFrom = machines;
+        this.#resources = this.#read(world, machines);
+      } else if (Object.values(world.machines).some(({ pacemaker }) => pacemaker?.cib))
+        void this.#load(async () => {
+          this.#read = (await import('./resources')).resourcesOf;
+        });
+    }
+    return this.#resources;
+  }
+
+  disks(world: World): readonly DiskView[] {
+    const machines = Object.values(world.machines);
+    if (!machines.some(({ lio, devices }) => lio || devices)) return [];
+    // A world that was just opened may still wait for the drivers of its disks.
+    const drivers = familyLoader.missing(world);
+    if (drivers || !this.#readDisks) {
+      void this.#load(async () => {
+        await drivers;
+        this.#readDisks = (await import('./disks')).disksOf;
+      });
+      return [];
+    }
+    const from = machines.flatMap(({ lio, iscsi, devices, volumes, mounts, root, kind }) => [
+      lio,
+      iscsi,
+      devices,
+      volumes,
+      mounts,
+      (lio || kind === 'hypervisor') && root,
+    ]);
+    if (from.length !== this.#disksFrom.length || from.some((part, at) => part !== this.#disksFrom[at]))
+      this.#disks = this.#readDisks(world);
+    this.#disksFrom = from;
+    return this.#disks;
+  }
+
+  async #load(load: () => Promise<void>): Promise<void> {
+    if (this.#loading) return;
+    this.#loading = true;
+    try {
+      await load();
+      this.#changed();
+    } finally {
+      this.#loading = false;
+    }
+  }
+
+  networks(world: World): Record<string, NetworkView> {
+    if (world.networks !== this.#networksFrom) {
+      this.#networksFrom = world.networks;
+      this.#networks = mapValues(world.networks, networkView);
+    }
+    return this.#networks;
+  }
+
+  faults(world: World): readonly FaultView[] {
+    return world.faults;
+  }
+
+  repairs(world: World): readonly Fault[] {
+    if (world.machines !== this.#repairsFrom?.machines || world.faults !== this.#repairsFrom.faults) {
+      const { machines, faults } = world;
+      this.#repairsFrom = { machines, faults };
+      this.#repairs = standingFaults(world);
+    }
+    return this.#repairs;
+  }
+}
+
+function mapValues<A, B>(record: Record<string, A>, map: (value: A) => B): Record<string, B> {
+  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value)]));
+}
+
+function viewOf(world: World, machine: Machine): MachineView {
+  const cluster = machine.power === 'running' ? beliefOf(world, machine) : null;
+  const state = NOT_RUNNING[machine.power] ?? (cluster ? nodeState(machine, cluster) : 'running');
+  return {
+    name: machine.name,
+    kind: machine.kind,
+    hostname: machine.hostname,
+    power: machine.power,
+    state: isUnclean(world, machine) ? 'unclean' : state,
+    nics: machine.network.nics.map(nicView),
+    cluster,
+  };
+}
+
+function nicView(nic: Machine['network']['nics'][number]): NicView {
+  const { name, network, plugged, up } = nic;
+  return { name, network, plugged, up, addresses: nic.addresses.map(({ address, prefix }) => `${address}/${prefix}`) };
+}
+
+function networkView({ name, bridge, address, active }: Network): NetworkView {
+  return { name, bridge, address, active };
+}

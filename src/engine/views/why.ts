@@ -1,0 +1,61 @@
+import { explainPartitions, supposeQuorum } from '../../corosync/explanation';
+import { causesOf } from '../../kernel/history';
+import { explainResource, type ResourceExplanation } from '../../pacemaker/explain/index';
+import type { HistoryEntry } from '../../world/history';
+import type { World } from '../../world/world';
+import type { Decision, QuorumAnswer, ResourceAnswer } from '../protocol';
+import { leadingCibs } from './resources';
+import type { MachineView } from './view';
+
+/** Decisions told: the newest. */
+const DECISIONS_MAX = 12;
+/** Links of a chain of causes. */
+const CAUSES_MAX = 6;
+
+/** Why a resource of the cluster is where it is, and what was decided about it last. */
+export function answerWhy(
+  world: World,
+  machines: Readonly<Record<string, MachineView>>,
+  resource: string,
+): ResourceAnswer | null {
+  const [id = '', cluster] = resource.split('@');
+  for (const cib of leadingCibs(world, machines, cluster)) {
+    const explanation = explainResource(cib, world.epoch + world.now, id);
+    if (!explanation) continue;
+    const isOwn = ({ entry }: Decision) =>
+      cluster === undefined || `${machines[entry.machine ?? '']?.cluster?.site ?? cluster} `.startsWith(`${cluster} `);
+    return { explanation, decisions: decisionsAbout(world, explanation).filter(isOwn) };
+  }
+  return null;
+}
+
+/** What decided each partition's quorum, and what would with other options. */
+export function answerQuorum(world: World, options: Readonly<Record<string, string | null>>): QuorumAnswer[] {
+  return explainPartitions(world).map((partition) => {
+    const corosync = world.machines[partition.machines[0] ?? '']?.corosync;
+    const isOtherwise = Object.keys(options).length > 0;
+    return { partition, supposed: corosync && isOtherwise ? supposeQuorum(corosync, { options }) : null };
+  });
+}
+
+const plain = (name: string): string => name.replace(/:\d+$/, '');
+
+/** Entries of the history that concern a resource or its parts, and decisions that changed it. */
+function decisionsAbout(world: World, explanation: ResourceExplanation): Decision[] {
+  const names = new Set([explanation.id, ...explanation.primitives]);
+  const found: Decision[] = [];
+  for (let at = world.history.length - 1; at >= 0 && found.length < DECISIONS_MAX; at--) {
+    const entry = world.history[at];
+    if (!entry || !concerns(entry, names)) continue;
+    found.push({ entry, causes: causesOf(world, entry.id).slice(1, CAUSES_MAX + 1) });
+  }
+  return found;
+}
+
+function concerns({ kind, facts }: HistoryEntry, names: ReadonlySet<string>): boolean {
+  if (kind === 'pacemaker.transition') {
+    const { changes } = facts;
+    return Array.isArray(changes) && changes.some((change) => names.has(plain(String(change).split(' ')[1] ?? '')));
+  }
+  return kind.startsWith('resource.') && names.has(plain(String(facts.resource ?? '')));
+}

@@ -1,0 +1,66 @@
+import { devicePath } from '../../storage/devices';
+import { readContent } from '../../storage/io';
+import { Config, ConfigError } from '../../storage/lvm/config';
+import { deviceOf, extentsPlace } from '../../storage/lvm/mapper';
+import { freeExtents, type Group, type Host } from '../../storage/lvm/metadata';
+import { scan } from '../../storage/lvm/scan';
+
+/** LVM as one machine finds it. */
+interface LvmFacts {
+  /** Empty: it has none. */
+  readonly systemId: string;
+  /** By name, those of other hosts too. None while lvm.conf can't be read. */
+  readonly vgs: Readonly<Record<string, GroupFacts>>;
+}
+
+interface GroupFacts {
+  readonly systemId: string;
+  readonly shared: boolean;
+  /** Extents. */
+  readonly free: number;
+  /** Paths. */
+  readonly pvs: readonly string[];
+  readonly lvs: Readonly<Record<string, VolumeFacts>>;
+}
+
+interface VolumeFacts {
+  /** On this machine. */
+  readonly active: boolean;
+  /** The type of what lies on it; empty: none. */
+  readonly filesystem: string;
+  /** Of GFS2: `lockproto`, `locktable`, `journals`. */
+  readonly superblock: Readonly<Record<string, string | number>>;
+}
+
+function groupFacts(host: Host, group: Group): GroupFacts {
+  const { vg, devices } = group;
+  const lvs = vg.lvs.map((lv): [string, VolumeFacts] => {
+    const found = readContent(extentsPlace(host, group, lv), 'filesystem');
+    return [
+      lv.name,
+      {
+        active: !!deviceOf(host.machine, vg, lv),
+        filesystem: found?.signature.type ?? '',
+        superblock: found?.superblock ?? {},
+      },
+    ];
+  });
+  return {
+    systemId: vg.systemId,
+    shared: vg.cluster !== '',
+    free: freeExtents(vg),
+    pvs: [...devices.values()].map(devicePath),
+    lvs: Object.fromEntries(lvs),
+  };
+}
+
+export function lvmFacts(host: Host): LvmFacts {
+  try {
+    const config = new Config(host.machine);
+    const groups = scan(host, config).groups.map((group) => [group.vg.name, groupFacts(host, group)]);
+    return { systemId: config.systemId, vgs: Object.fromEntries(groups) };
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return { systemId: '', vgs: {} };
+  }
+}

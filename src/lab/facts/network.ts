@@ -1,0 +1,21 @@
+import { parseIpv4 } from '../../network/addresses';
+import type { Network } from '../../world/network';
+
+export interface NetworkFacts {
+  readonly active: boolean;
+  readonly autostart: boolean;
+  /** The host's, with its prefix length; empty where it has none. */
+  readonly address: string;
+}
+
+export function networkFacts({ active, autostart, address }: Network): NetworkFacts {
+  return { active, autostart, address: address ?? '' };
+}
+
+/** Whether a network's DHCP server could give somebody this address. */
+export function mayLease(network: Network | undefined, address: string): boolean {
+  const [first = 0, wanted = 0, last = 0] = [network?.dhcp?.first, address, network?.dhcp?.last].map(
+    (text) => parseIpv4(text ?? '') ?? 0,
+  );
+  return (first <= wanted && wanted <= last) || (network?.reserved ?? []).some(({ ip }) => ip === address);
+}

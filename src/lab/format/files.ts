@@ -1,0 +1,114 @@
+import { digests } from '../../machine/digests';
+import { decodeText, EncodingError } from './decode';
+import { LIMITS } from './limits';
+import { FILES } from './mistakes';
+import { LabError, lineAt, problemIn } from './problem';
+
+/** Contents of a lab's folder by path (`lab.yaml`, `wrong/forgot-hosts.sh`). What isn't text is a `data:` address. */
+export type LabFiles = Readonly<Record<string, string>>;
+
+const BINARY_TYPES = new Map([
+  ['png', 'image/png'],
+  ['jpg', 'image/jpeg'],
+  ['jpeg', 'image/jpeg'],
+  ['gif', 'image/gif'],
+  ['webp', 'image/webp'],
+  ['gz', 'application/gzip'],
+  ['pdf', 'application/pdf'],
+  ['zip', 'application/zip'],
+]);
+
+const DATA = /^data:[\w/+-]+;base64,/;
+
+export function isBinary(content: string): boolean {
+  const head = DATA.exec(content)?.[0];
+  if (head === undefined || (content.length - head.length) % 4 !== 0) return false;
+  return !/[^A-Za-z0-9+/]/.test(content.slice(head.length).replace(/==?$/, ''));
+}
+
+/** What is read as a part of the lab, and not only carried along. */
+export const isSource = (path: string): boolean => /^(wrong\/.*\.sh|[^/]*\.(yaml|md|sh))$/.test(path);
+
+/** What file managers, editors and git leave in a folder. */
+export const isLitter = (path: string): boolean => /(^|\/)(\.[^./]|__MACOSX|Thumbs\.db$|desktop\.ini$)|~$/.test(path);
+
+export function toBase64(bytes: Uint8Array): string {
+  const parts: string[] = [];
+  for (let at = 0; at < bytes.length; at += 8192) parts.push(String.fromCharCode(...bytes.subarray(at, at + 8192)));
+  return btoa(parts.join(''));
+}
+
+export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
+  const raw = atob(text);
+  return new Uint8Array(raw.length).map((_, at) => raw.charCodeAt(at));
+}
+
+/** A file as it is saved. */
+export function bytesOf(content: string): Uint8Array<ArrayBuffer> {
+  return isBinary(content) ? fromBase64(content.replace(DATA, '')) : new TextEncoder().encode(content);
+}
+
+/** A file as people save it. Throws LabError. */
+export function contentOf(path: string, bytes: Uint8Array): string {
+  const type = BINARY_TYPES.get(path.slice(path.lastIndexOf('.') + 1).toLowerCase());
+  try {
+    const text = type === undefined ? decodeText(bytes) : null;
+    // Some systems take Hangul apart into its letters.
+    if (text !== null && !text.includes('\0')) return isSource(path) ? text.normalize('NFC') : text;
+    if (text !== null && isSource(path))
+      throw new LabError([problemIn(path, FILES.nul(), lineAt(text, text.indexOf('\0')))]);
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+  }
+  if (isSource(path)) throw new LabError([problemIn(path, FILES.encoding())]);
+  return `data:${type ?? 'application/octet-stream'};base64,${toBase64(bytes)}`;
+}
+
+/** Counts files before they are read. Throws LabError at the one that is too much. */
+export function tally(): (path: string, size: number) => void {
+  let [count, bytes] = [0, 0];
+  return (path, size) => {
+    bytes += size;
+    if (++count > LIMITS.files) throw new LabError([problemIn(path, FILES.tooMany(LIMITS.files))]);
+    if (bytes > LIMITS.bytes) throw new LabError([problemIn(path, FILES.tooLarge(LIMITS.bytes))]);
+  };
+}
+
+/** The files of a folder or a zip, without the folders around them all. Throws LabError. */
+export function filesOf(entries: readonly (readonly [path: string, bytes: Uint8Array])[]): LabFiles {
+  const count = tally();
+  const found = entries
+    .map(([path, bytes]) => ({ path: path.replaceAll('\\', '/').normalize('NFC'), bytes }))
+    .filter(({ path }) => !isLitter(path) && !path.endsWith('/'));
+  for (const { path, bytes } of found) {
+    count(path, bytes.length);
+    if (path.split('/').includes('..')) throw new LabError([problemIn(path, FILES.outside())]);
+  }
+  let outer = '';
+  for (const folder of found[0]?.path.split('/').slice(0, -1) ?? []) {
+    if (!found.every(({ path }) => path.startsWith(`${outer}${folder}/`))) break;
+    outer += `${folder}/`;
+  }
+  return Object.fromEntries(
+    found.map(({ path, bytes }) => {
+      // To Windows, SOLUTION.SH is the same name.
+      const inner = path
+        .slice(outer.length)
+        .replace(/^(lab\.yaml|(ko|en)\.md|(before|solution[^/]*)\.sh)$/i, (name) => name.toLowerCase());
+      return [inner, contentOf(inner, bytes)];
+    }),
+  );
+}
+
+/** Tells one version of a lab from every other, however its files were saved and packed. */
+export function labPrint(files: LabFiles): string {
+  const sorted = Object.keys(files)
+    .sort()
+    .map((path) => [path, files[path]?.replace(/\r\n?/g, '\n').normalize('NFC')]);
+  const sha256 = digests.sha256sum as (bytes: Uint8Array) => string;
+  return sha256(new TextEncoder().encode(JSON.stringify(sorted))).slice(0, 16);
+}
+
+/** About as many bytes as a file has, and never more. */
+export const sizeOf = (content: string): number =>
+  isBinary(content) ? Math.max(content.length * 0.75 - 32, 0) : content.length;

@@ -1,0 +1,82 @@
+import type { Pattern } from '../expressions/pattern';
+import type { Formula, Predicate } from '../expressions/predicate';
+import type { LabFiles } from './files';
+import type { Path, Source } from './reading/source';
+import type { ActionFile, HandoutFile, LabFile, ProbeFile, Translated, VariablesFile } from './schema';
+import type { ScriptStep } from './script';
+import type { Values } from './variables';
+
+export interface Check {
+  readonly predicate: Predicate | null;
+  readonly probe: (ProbeFile & { readonly pattern: Pattern | null }) | null;
+  readonly otherwise: Translated;
+}
+
+export interface Goal {
+  readonly id: string;
+  readonly level: 'required' | 'extended';
+  readonly text: Translated;
+  readonly checks: readonly Check[];
+  readonly settling: Predicate | null;
+  readonly latched: boolean;
+  readonly weight: number;
+  readonly partial: boolean;
+  readonly hidden: boolean;
+  /** Null where no answer is asked for. Without choices, it is typed. */
+  readonly question: { readonly choices: readonly string[] } | null;
+}
+
+export interface HintLadder {
+  readonly goal: string;
+  readonly when: Predicate | null;
+  readonly nudge: Translated;
+  readonly diagnosis: Translated;
+  readonly command: { readonly machine: string; readonly type: string };
+}
+
+/** One part of the exam: faults, and what must be seen after them. */
+export interface Trial {
+  readonly id: string;
+  readonly title: Translated;
+  readonly actions: readonly ActionFile[];
+  readonly expect: readonly { readonly text: Translated; readonly predicate: Predicate; readonly within: number }[];
+  readonly always: { readonly text: Translated; readonly predicate: Predicate } | null;
+}
+
+export interface Script {
+  readonly file: string;
+  readonly steps: readonly ScriptStep[];
+}
+
+/** A lab, read and compiled for one student's seed. */
+export interface Lab {
+  readonly id: string;
+  readonly exercise: string | null;
+  readonly title: Translated;
+  readonly world: string;
+  readonly after: string | null;
+  /** What was typed before the lab begins (`before.sh`). */
+  readonly before: Script | null;
+  readonly machines: readonly string[];
+  readonly goals: readonly Goal[];
+  readonly hints: readonly HintLadder[];
+  readonly exam: readonly Trial[];
+  readonly symptoms: readonly (NonNullable<LabFile['symptoms']>[number] & { readonly pattern: Pattern | null })[];
+  readonly handouts: readonly (HandoutFile & { readonly content: string })[];
+  readonly faults: readonly ActionFile[];
+  readonly minutes: number | null;
+  /** Markdown. */
+  readonly text: Translated;
+  readonly solutions: readonly Script[];
+  /** Plausible attempts that must not pass. */
+  readonly nearMisses: readonly Script[];
+  /** Every expression of `lab.yaml`, with its place there. */
+  readonly expressions: readonly { readonly path: Path; readonly formula: Formula; readonly predicate: Predicate }[];
+  readonly files: LabFiles;
+  readonly source: Source;
+  readonly variables: VariablesFile;
+  /** What stands for the variables in all of the above. */
+  readonly values: Values;
+  /** The same lab with another student's values. Throws LabError. */
+  variant(seed: number): Lab;
+}

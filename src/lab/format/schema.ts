@@ -1,0 +1,349 @@
+import * as z from 'zod/mini';
+import { faultSchema } from '../../faults/fault';
+import { LIMITS } from './limits';
+
+/** The shape of `lab.yaml`. What a field means is said here once; editors and messages take it from here. */
+
+export interface Translated {
+  readonly ko: string;
+  readonly en: string;
+}
+
+export const meanings = new WeakMap<object, Translated>();
+
+function field<Schema extends z.ZodMiniType>(schema: Schema, en: string, ko: string): Schema {
+  const own = schema.clone();
+  meanings.set(own, { ko, en });
+  return own;
+}
+
+const optional = <Schema extends z.ZodMiniType>(schema: Schema, en: string, ko: string) =>
+  z.optional(field(schema, en, ko));
+
+const list = <Schema extends z.ZodMiniType>(entry: Schema, least = 0) =>
+  z.array(entry).check(z.minLength(least), z.maxLength(LIMITS.entries));
+
+const translated = z.strictObject({
+  ko: field(z.string(), 'The text in Korean.', '한국어 글입니다.'),
+  en: field(z.string(), 'The text in English.', '영어 글입니다.'),
+});
+
+/** Editors see it before variables have their values. */
+const machineName = z.string().check(z.regex(/^([a-z]|\{\{ ?\w+ ?\}\})([a-z0-9-]|\{\{ ?\w+ ?\}\})*$/));
+const machine = field(
+  machineName,
+  "A machine's short name in lower case, such as node1.",
+  'node1처럼 소문자로 쓴 머신의 짧은 이름입니다.',
+);
+const expression = z.string().check(z.maxLength(LIMITS.expression));
+const seconds = z.number().check(z.minimum(0), z.maximum(LIMITS.seconds));
+const command = field(z.string(), 'A command line for bash.', 'bash 명령 줄입니다.');
+const condition = field(
+  expression,
+  "A CEL condition, such as machines.node1.hostname == 'web1'.",
+  "machines.node1.hostname == 'web1' 같은 CEL 조건입니다.",
+);
+const shows = field(
+  expression,
+  'A regular expression that the output must match; ^ and $ are the ends of a line.',
+  '출력과 맞아야 하는 정규 표현식입니다. ^와 $는 줄의 처음과 끝입니다.',
+);
+const id = field(
+  z.string(),
+  'A short name that no other entry of this list has.',
+  '이 목록에서 겹치지 않는 짧은 이름입니다.',
+);
+const word = z.union([z.string().check(z.regex(/^.{1,64}$/)), z.number()]);
+
+const probe = z.strictObject({
+  machine,
+  run: command,
+  user: optional(
+    z.string(),
+    'The account that types it; default root.',
+    '명령을 입력하는 계정입니다. 기본값은 root입니다.',
+  ),
+  status: optional(
+    z.number(),
+    'The exit status that is wanted; default 0.',
+    '기대하는 종료 코드입니다. 기본값은 0입니다.',
+  ),
+  shows: z.optional(shows),
+  limit: optional(
+    seconds,
+    'Simulated seconds after which it counts as failed; default 60.',
+    '이 시간(시뮬레이션 초)이 지나면 실패입니다. 기본값은 60입니다.',
+  ),
+});
+
+const check = z.strictObject({
+  holds: z.optional(condition),
+  probe: optional(
+    probe,
+    'A command, run in a copy of the world, so that looking changes nothing.',
+    '월드의 복사본에서 실행하는 명령입니다. 학생의 머신은 바뀌지 않습니다.',
+  ),
+  answer: optional(
+    expression,
+    "Makes the goal's text a question. A CEL expression computes the right answer: machines.node1.cluster.dc.",
+    '목표의 글을 질문으로 만듭니다. machines.node1.cluster.dc 같은 CEL 식이 정답을 계산합니다.',
+  ),
+  otherwise: field(
+    translated,
+    'What is missing, said when this is the first check that fails.',
+    '이 검사에서 처음 실패했을 때 무엇이 빠졌는지 알려 주는 글입니다.',
+  ),
+});
+
+const goal = z.strictObject({
+  id,
+  level: optional(
+    z.enum(['required', 'extended']),
+    'required (default) is needed to pass; extended is what a careful administrator adds.',
+    'required(기본값)는 통과에 필요하고, extended는 꼼꼼한 관리자가 더 하는 일입니다.',
+  ),
+  text: field(translated, 'What is to be true, or the question.', '이루어야 할 상태 또는 질문입니다.'),
+  checks: field(
+    list(check, 1),
+    'All must pass, in this order. Each has one of holds, probe and answer.',
+    '순서대로 모두 통과해야 합니다. 각각 holds, probe, answer 중 하나를 가집니다.',
+  ),
+  settling: optional(
+    expression,
+    "While this holds, a failing goal may still come true by itself: '!idle'.",
+    "이 조건이 참인 동안은 목표가 저절로 이루어지기를 기다립니다. 예: '!idle'",
+  ),
+  latched: optional(
+    z.boolean(),
+    'Once met it stays met. Default: true for a question, else false.',
+    '한 번 이루면 유지됩니다. 기본값은 질문이면 true, 아니면 false입니다.',
+  ),
+  weight: optional(
+    z.number().check(z.minimum(0), z.maximum(1000)),
+    'The points that it is worth; default 1.',
+    '배점입니다. 기본값은 1입니다.',
+  ),
+  partial: optional(
+    z.boolean(),
+    'Each check that passes earns its share of the weight.',
+    '통과한 검사의 비율만큼 부분 점수를 줍니다.',
+  ),
+  hidden: optional(
+    z.boolean(),
+    'Students learn what it asks when they have met it, or time is up. It has no hints.',
+    '이루거나 시간이 끝난 뒤에야 내용이 보입니다. 힌트는 없습니다.',
+  ),
+  choices: optional(
+    list(word, 2),
+    'Answers to choose one from, each up to 64 characters.',
+    '하나를 고르는 보기입니다. 각각 64자까지 씁니다.',
+  ),
+});
+
+const hint = z.strictObject({
+  goal: field(z.string(), 'The id of the goal that it helps with.', '이 힌트가 돕는 목표의 id입니다.'),
+  when: optional(
+    expression,
+    'The state in which it fits (CEL); the first that fits is taken. Default: always.',
+    '이 힌트가 맞는 상태(CEL)입니다. 처음 맞는 힌트를 씁니다. 없으면 항상 맞습니다.',
+  ),
+  nudge: field(translated, 'Where to look.', '어디를 볼지 알려 줍니다.'),
+  diagnosis: field(translated, 'What is wrong.', '무엇이 잘못되었는지 알려 줍니다.'),
+  command: field(
+    z.strictObject({ machine, type: command }),
+    'What to type, and where.',
+    '어디에 무엇을 입력할지 알려 줍니다.',
+  ),
+});
+
+const cable = z.string().check(z.regex(/^\S+ \S+$/));
+
+/** Any fault, and short forms of the frequent ones. */
+const action = z.union([
+  z.strictObject({
+    fault: field(
+      faultSchema,
+      'Any fault of the fault bench (docs/faults.md).',
+      '장애 주입 패널의 모든 장애를 쓸 수 있습니다(docs/faults.md).',
+    ),
+  }),
+  z.strictObject({
+    powerOff: field(machineName, "Pulls a machine's plug: node1.", '머신의 전원을 뽑습니다. 예: node1'),
+  }),
+  z.strictObject({ powerOn: field(machineName, 'Switches a machine on: node1.', '머신을 켭니다. 예: node1') }),
+  z.strictObject({
+    reset: field(machineName, "Presses a machine's reset button: node1.", '머신의 리셋 버튼을 누릅니다. 예: node1'),
+  }),
+  z.strictObject({
+    reboot: field(machineName, 'Reboots a machine in good order: node1.', '머신을 정상 재부팅합니다. 예: node1'),
+  }),
+  z.strictObject({
+    unplug: field(
+      cable,
+      'Pulls a cable, named by machine and interface: node3 eth1.',
+      '머신과 인터페이스로 지정한 케이블을 뽑습니다. 예: node3 eth1',
+    ),
+  }),
+  z.strictObject({
+    plug: field(
+      cable,
+      'Plugs in a cable, named by machine and interface: node3 eth1.',
+      '머신과 인터페이스로 지정한 케이블을 꽂습니다. 예: node3 eth1',
+    ),
+  }),
+  z.strictObject({ wait: field(seconds, 'Lets simulated seconds pass.', '시뮬레이션 초만큼 기다립니다.') }),
+  z.strictObject({ run: field(z.strictObject({ machine, command }), 'Types a command.', '명령을 입력합니다.') }),
+]);
+
+const expected = { text: field(translated, 'The condition in words.', '조건을 설명하는 글입니다.'), holds: condition };
+
+const trial = z.strictObject({
+  id,
+  title: field(translated, 'What is done to the cluster.', '클러스터에 일어나는 일입니다.'),
+  do: field(list(action, 1), 'Faults, waits and commands, in this order.', '순서대로 실행하는 장애, 대기, 명령입니다.'),
+  expect: field(
+    list(
+      z.strictObject({
+        ...expected,
+        within: field(
+          seconds,
+          'Simulated seconds after the last action by which it must hold.',
+          '마지막 동작 뒤 이 시간(시뮬레이션 초) 안에 참이 되어야 합니다.',
+        ),
+      }),
+    ),
+    'What must come true, and stay so.',
+    '참이 되어 유지되어야 하는 조건입니다.',
+  ),
+  always: optional(z.strictObject(expected), 'What must hold at every moment.', '매 순간 참이어야 하는 조건입니다.'),
+});
+
+const symptom = z.strictObject({
+  at: field(
+    z.enum(['start', 'end']),
+    'Before the solution (start) or after it (end).',
+    '풀이 전(start) 또는 풀이 후(end)입니다.',
+  ),
+  machine,
+  run: command,
+  shows,
+});
+
+const range = z
+  .strictObject({
+    from: field(z.int(), 'The least whole number.', '가장 작은 정수입니다.'),
+    to: field(z.int(), 'The greatest whole number; not less than from.', '가장 큰 정수입니다. from 이상이어야 합니다.'),
+  })
+  .check(z.refine(({ from, to }) => from <= to, { path: ['to'] }));
+
+export const variablesSchema = z.record(
+  z.string().check(z.regex(/^[A-Za-z]\w{0,40}$/)),
+  z.union([
+    z.strictObject({
+      oneOf: field(
+        list(word, 1),
+        'Values to draw one from, each up to 64 characters.',
+        '이 중 하나를 뽑습니다. 각각 64자까지 씁니다.',
+      ),
+    }),
+    range,
+  ]),
+);
+
+const handout = z.strictObject({
+  from: field(
+    z.string(),
+    "Its path in the lab's folder: files/httpd.conf.",
+    '실습 폴더 안의 경로입니다. 예: files/httpd.conf',
+  ),
+  machine: optional(
+    machineName,
+    'The machine that gets it. Without one it is a download beside the text.',
+    '파일을 둘 머신입니다. 없으면 본문 옆에서 내려받는 파일이 됩니다.',
+  ),
+  to: optional(
+    z.string().check(z.regex(/^\//)),
+    'Its whole path there, from /; default: its name in /root.',
+    '머신에서 /로 시작하는 전체 경로입니다. 기본값은 /root 아래의 같은 이름입니다.',
+  ),
+  mode: optional(
+    z.string().check(z.regex(/^[0-7]{3,4}$/)),
+    "Its permissions in octal, in quotes: '755'.",
+    "따옴표로 감싼 8진수 권한입니다. 예: '755'",
+  ),
+});
+
+export const labSchema = z.strictObject({
+  id: field(
+    z.string().check(z.regex(/^[a-z0-9-]+$/), z.maxLength(100)),
+    "The folder's name: lower-case letters, digits and hyphens.",
+    '폴더 이름입니다. 영문 소문자, 숫자, 하이픈을 씁니다.',
+  ),
+  exercise: optional(
+    z.string(),
+    'The exercise of the course (ex01) or the place in a series. Labs are listed in this order.',
+    '과정의 연습 번호(ex01)나 시리즈의 순서입니다. 실습은 이 순서로 나열됩니다.',
+  ),
+  title: field(translated, 'Its name in the list of labs.', '실습 목록에 보이는 이름입니다.'),
+  world: field(
+    z.string(),
+    "A start world (bare, ready, after-first-cluster …), or an exported world in the lab's folder (start.json.gz).",
+    '시작 월드(bare, ready, after-first-cluster …) 또는 실습 폴더에 내보낸 월드(start.json.gz)입니다.',
+  ),
+  after: optional(
+    z.string(),
+    'A lab whose solution is played before this one begins.',
+    '이 실습을 시작하기 전에 풀이를 실행해 둘 실습입니다.',
+  ),
+  machines: field(
+    list(machine, 1).check(z.maxLength(32)),
+    'Machines that get a terminal, first the one to type on.',
+    '터미널을 열 머신입니다. 주로 입력할 머신을 먼저 씁니다.',
+  ),
+  variables: optional(
+    variablesSchema,
+    'Values that differ by student; {{name}} stands for one in every file. Names have letters, digits and _.',
+    '학생마다 다른 값입니다. 모든 파일에서 {{name}}으로 씁니다. 이름에는 영문자, 숫자, _를 씁니다.',
+  ),
+  files: optional(
+    list(handout),
+    'Files that are handed out, before before.sh is typed.',
+    'before.sh를 실행하기 전에 나누어 주는 파일입니다.',
+  ),
+  faults: optional(
+    list(action),
+    'What is broken when the lab begins, after before.sh.',
+    'before.sh 다음에 주입해 두는 장애입니다.',
+  ),
+  minutes: optional(
+    z.number().check(z.positive(), z.maximum(LIMITS.seconds / 60)),
+    'A time limit on the simulated clock: the machines are graded as they are when it ends.',
+    '시뮬레이션 시계 기준의 제한 시간(분)입니다. 끝나는 순간의 상태로 채점합니다.',
+  ),
+  goals: field(list(goal, 1), 'What students are to reach.', '학생이 이루어야 할 목표입니다.'),
+  hints: optional(list(hint), 'Help for each goal.', '목표별 힌트입니다.'),
+  unaided: optional(
+    z.boolean(),
+    'It has no hints at all, and is meant so: a test.',
+    '평가처럼 일부러 힌트를 두지 않은 실습입니다.',
+  ),
+  exam: optional(
+    list(trial),
+    "Trials that break copies of the student's cluster.",
+    '학생 클러스터의 복사본에 장애를 일으키는 시험입니다.',
+  ),
+  symptoms: optional(
+    list(symptom),
+    'What the text promises that students see; the prover looks.',
+    '본문이 보인다고 한 출력입니다. 검증할 때 확인합니다.',
+  ),
+});
+
+export type LabFile = z.infer<typeof labSchema>;
+export type GoalFile = z.infer<typeof goal>;
+export type CheckFile = z.infer<typeof check>;
+export type TrialFile = z.infer<typeof trial>;
+export type ActionFile = z.infer<typeof action>;
+export type ProbeFile = z.infer<typeof probe>;
+export type HandoutFile = z.infer<typeof handout>;
+export type VariablesFile = z.infer<typeof variablesSchema>;

@@ -1,0 +1,43 @@
+import type { Fault } from '../../faults/fault';
+import { injectFault } from '../../faults/inject';
+import type { CommandResult } from '../../shell/command';
+import type { Millis } from '../../world/time';
+import { SCRIPTS } from '../format/mistakes';
+import { MistakeError } from '../format/problem';
+import type { ActionFile } from '../format/schema';
+import type { Copy } from './sandbox';
+
+/** Does one action of `faults` or of a trial; gives what a command has said. Throws MistakeError. */
+export async function act(
+  copy: Copy,
+  action: ActionFile,
+  wait = (ms: Millis) => copy.wait(ms),
+): Promise<CommandResult | null> {
+  if ('run' in action) return copy.type(action.run);
+  if ('wait' in action) await wait(Math.round(action.wait * 1000));
+  else {
+    const problem = copy.runtime.transact((world) => injectFault(world, faultOf(action)));
+    if (problem !== null) throw new MistakeError(SCRIPTS.impossible(problem));
+  }
+  return null;
+}
+
+export function machinesOf(action: ActionFile): string[] {
+  if ('wait' in action) return [];
+  const named = 'run' in action ? action.run : faultOf(action);
+  if ('island' in named) return named.island;
+  const names = 'from' in named ? [named.from, named.to] : 'machine' in named ? [named.machine] : [];
+  return names.filter((name) => name !== undefined);
+}
+
+/** The fault that a short form stands for. */
+function faultOf(action: Exclude<ActionFile, { wait: number } | { run: unknown }>): Fault {
+  if ('fault' in action) return action.fault;
+  if ('powerOff' in action) return { kind: 'power', machine: action.powerOff, action: 'off' };
+  if ('powerOn' in action) return { kind: 'power', machine: action.powerOn, action: 'on' };
+  if ('reset' in action) return { kind: 'power', machine: action.reset, action: 'reset' };
+  if ('reboot' in action) return { kind: 'power', machine: action.reboot, action: 'reboot' };
+  const plugged = 'plug' in action;
+  const [machine = '', nic = ''] = (plugged ? action.plug : action.unplug).split(' ');
+  return { kind: 'cable', machine, nic, plugged };
+}

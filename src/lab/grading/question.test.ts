@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { compileFormula } from '../expressions/predicate';
+import { viewOf } from '../facts/view';
+import { startWorld } from '../worlds/worlds';
+import { answered } from './question';
+
+const start = await startWorld('bare', 1);
+
+test.each([
+  ["'Node1'", 'ｎｏｄｅ1', 'node11'],
+  ['size(machines) * 200', '1,000', '1,00'],
+  ['0', '0.0', ''],
+  ['machines.node1.running', '예', 'no'],
+  ["['a', 'b']", 'B, a', 'a b c'],
+  ['machines.node1.cluster.online', 'none', 'node1'],
+])('%s is answered by %j, and not by %j', (source, right, wrong) => {
+  const passes = (text: string) =>
+    answered('q', compileFormula(source))(viewOf(start), {
+      ...start,
+      lab: { id: '', reached: {}, answers: { q: text } },
+    });
+  expect([passes(right), passes(wrong)]).toEqual([true, false]);
+});

@@ -1,0 +1,119 @@
+import { describe, expect, it } from 'vitest';
+import { readLab } from '../format/read-lab';
+import type { Proof } from './finding';
+import { prove } from './prover';
+
+const text = '{ko: 가, en: a}';
+const yaml = `
+id: tiny
+title: ${text}
+world: bare
+machines: [node1]
+goals:
+  - id: name
+    level: required
+    text: ${text}
+    checks:
+      - {holds: "machines.node1.hostname == 'node1.example.com'", otherwise: ${text}}
+  - id: file
+    level: required
+    text: ${text}
+    checks:
+      - {probe: {machine: node1, run: "cat /root/answer", shows: '^42$'}, otherwise: ${text}}
+  - id: moment
+    level: required
+    text: ${text}
+    latched: true
+    checks:
+      - {probe: {machine: node1, run: test -e /root/once}, otherwise: ${text}}
+hints: []
+exam:
+  - id: reboot
+    title: ${text}
+    do: [{reboot: node1}, {wait: 5}]
+    expect: [{text: ${text}, within: 60, holds: "machines.node1.running && machines.node1.hostname == 'node1.example.com'"}]
+symptoms:
+  - {at: end, machine: node1, run: hostname, shows: '^node1\\.example\\.com$'}
+`;
+const solution = `node1# hostnamectl set-hostname node1.example.com
+node1# touch /root/once
+node1# rm /root/once && echo 42 > /root/answer
+`;
+
+async function proof(changed: Record<string, string> = {}): Promise<Proof> {
+  const lab = readLab('tiny', { 'lab.yaml': yaml, 'ko.md': '가', 'en.md': 'a', 'solution.sh': solution, ...changed });
+  return prove(lab, { find: async () => lab });
+}
+
+const failures = (found: Proof) => found.findings.filter((finding) => !finding.holds).map((finding) => finding.demand);
+
+describe('prover', () => {
+  it('proves a lab whose solution passes, whose every step counts, and whose exam is survived', async () => {
+    const found = await proof({ 'wrong/other.sh': 'node1# hostnamectl set-hostname node2\n' });
+    expect(failures(found)).toEqual([]);
+    expect(found.holds).toBe(true);
+    expect(found.findings.map((finding) => finding.demand)).toContain('leaving out solution.sh:2 is noticed');
+  });
+
+  it('fails when a line of the solution is missing', async () => {
+    for (const line of [0, 1, 2]) {
+      const lines = solution.trimEnd().split('\n').toSpliced(line, 1);
+      expect(failures(await proof({ 'solution.sh': `${lines.join('\n')}\n` }))).toContain(
+        'solution.sh meets every goal',
+      );
+    }
+  });
+
+  it('fails when a step has no effect that anybody notices', async () => {
+    expect(failures(await proof({ 'solution.sh': `${solution}node1# true\n` }))).toEqual([
+      'leaving out solution.sh:4 is noticed',
+    ]);
+  });
+
+  it('names the command of a solution that failed, where goals are missed', async () => {
+    const found = await proof({ 'solution.sh': solution.replace('set-hostname', 'set-hostnam') });
+    expect(found.findings.find((finding) => !finding.holds)?.problems[0]).toMatchObject({
+      file: 'solution.sh',
+      line: 1,
+      message: { en: 'hostnamectl set-hostnam node1.example.com: exit status 1: Unknown command verb set-hostnam.' },
+    });
+  });
+
+  it('fails when a goal would be settling for ever', async () => {
+    const settling = (source: string) => yaml.replace('level: required', `level: required\n    settling: ${source}`);
+    expect(failures(await proof({ 'lab.yaml': settling('machines.node1.running') }))).toEqual([
+      'goals settle when nothing is done',
+    ]);
+    expect(failures(await proof({ 'lab.yaml': settling('machines.node1.booting') }))).toEqual([]);
+  });
+
+  it('fails when a goal is met from the start', async () => {
+    const easy = yaml.replace("machines.node1.hostname == 'node1.example.com'\"", 'machines.node1.running"');
+    expect(failures(await proof({ 'lab.yaml': easy }))).toContain('doing nothing meets no goal');
+  });
+
+  it('fails when a near miss passes, the exam is failed, or a symptom is not seen', async () => {
+    expect(failures(await proof({ 'wrong/same.sh': solution }))).toEqual(["wrong/same.sh doesn't pass"]);
+    const hard = yaml.replace('within: 60, holds: "machines.node1.running', 'within: 60, holds: "false');
+    expect(failures(await proof({ 'lab.yaml': hard }))).toEqual(["the exam's reboot is survived"]);
+    const silent = yaml.replace('run: hostname, shows', 'run: "true", shows');
+    expect(failures(await proof({ 'lab.yaml': silent }))).toEqual([expect.stringContaining('node1# true shows')]);
+  });
+
+  it('follows the hints from wherever a student may be, and names the one that leads nowhere', async () => {
+    const hint = (goal: string, type: string) =>
+      `\n  - {goal: ${goal}, nudge: ${text}, diagnosis: ${text}, command: {machine: node1, type: '${type}'}}`;
+    const [name, file] = [
+      hint('name', 'hostnamectl set-hostname node1.example.com'),
+      hint('file', 'echo 42 > /root/answer'),
+    ];
+    const withHints = (hints: string) => ({ 'lab.yaml': yaml.replace('hints: []', `hints:${hints}`) });
+    const leading = await proof(withHints(name + file + hint('moment', 'touch /root/once')));
+    expect(failures(leading)).toEqual([]);
+    expect(leading.findings.map((finding) => finding.demand)).toContain('hints lead from the start to every goal');
+    const astray = await proof(withHints(name + file + hint('moment', 'ls /root')));
+    expect(astray.findings.find((finding) => !finding.holds)?.detail).toBe(
+      "node1# ls /root doesn't help with moment: a",
+    );
+  });
+});

@@ -1,0 +1,350 @@
+import type { CommandResult } from '../../shell/command';
+import { allCommands } from '../../simulation/families';
+import type { World } from '../../world/world';
+import { plainValue } from '../expressions/predicate';
+import { viewOf } from '../facts/view';
+import { HINTS, PROOFS, SCRIPTS, unknown } from '../format/mistakes';
+import type { Goal, Lab, Script } from '../format/model';
+import { type Problem, placed, problemIn } from '../format/problem';
+import type { Translated } from '../format/schema';
+import type { ScriptStep } from '../format/script';
+import { otherSeeds } from '../format/variables';
+import { runTrial } from '../grading/exam';
+import { judge, openGoals, passes, runProbe, type Verdict } from '../grading/goals';
+import { helpable, hintFor, LAST_RUNG } from '../grading/hints';
+import { Copy, saidBy } from '../grading/sandbox';
+import { noteMoment, settled } from '../grading/settle';
+import { type FindLab, labWorld } from '../worlds/lab-world';
+import { type Finding, findingOf, type Observed, type Proof } from './finding';
+import { failures } from './review';
+
+export interface ProverOptions {
+  readonly seed?: number;
+  readonly find: FindLab;
+  readonly report?: (finding: Finding) => void;
+  /** Told after each part of the proof, and waited for; what it throws ends the proof. */
+  readonly progress?: (done: number, of: number) => void | Promise<void>;
+}
+
+/** Nobody follows more hints than that. */
+const HINTS_MAX = 60;
+
+/**
+ * Proves that a lab is solvable and that its grading can fail: the solution meets every goal; doing nothing meets none;
+ * leaving out any one step is noticed; near misses don't pass; from each of these, the hints lead to every goal; the exam
+ * is survived; promised symptoms are seen; other students' values can be solved too. Throws LabError for what can't be played.
+ */
+export async function prove(general: Lab, options: ProverOptions, begun?: World): Promise<Proof> {
+  const { seed = 1, find, report, progress } = options;
+  const lab = general.variant(seed);
+  const findings: Finding[] = [];
+  const note = (finding: Finding) => {
+    findings.push(finding);
+    report?.(finding);
+  };
+  const prover = new Prover(lab, begun ?? (await labWorld(lab, seed, find)), note);
+  const parts = [
+    () => prover.nothing(),
+    () => prover.hints(prover.start, { ko: '시작 상태', en: 'the start' }),
+    ...lab.solutions.flatMap((solution) => prover.partsOf(solution)),
+    ...lab.nearMisses.map((script) => () => prover.nearMiss(script)),
+    ...otherSeeds(lab.variables, seed).map((other) => async () => {
+      // What fails for one student would only be said again for the next.
+      if (findings.some(({ holds }) => !holds)) return;
+      const variant = lab.variant(other);
+      const values = [...variant.values].map(([name, value]) => `${name}=${value}`).join(', ');
+      const theirs = new Prover(variant, await labWorld(variant, other, find), note, ` (${values})`);
+      await theirs.nothing();
+      for (const solution of variant.solutions) await theirs.solution(solution);
+      await theirs.hints(theirs.start, { ko: '시작 상태', en: 'the start' });
+    }),
+  ];
+  for (const [at, part] of parts.entries()) {
+    await placed(lab.source.place(['goals']), part);
+    await progress?.(at + 1, parts.length);
+  }
+  return { lab: lab.id, holds: findings.every((finding) => finding.holds), findings };
+}
+
+/** The demands on a lab with one student's values; `whose` says which. */
+class Prover {
+  /** Of each solution that passes: the worlds before each step, and the settled one after the last. */
+  readonly #played = new Map<Script, World[]>();
+  readonly #missed = new Map<Script, Problem[]>();
+
+  constructor(
+    readonly lab: Lab,
+    readonly start: World,
+    readonly note: (finding: Finding) => void,
+    readonly whose = '',
+  ) {}
+
+  #find(kind: Finding['kind'], en: string, ko: string, problems: readonly Problem[], observed?: Observed): void {
+    this.note(findingOf(kind, { ko: ko + this.whose, en: en + this.whose }, problems, observed));
+  }
+
+  async nothing(): Promise<void> {
+    const { lab } = this;
+    const verdicts = await judge(lab, await settled(lab, this.start));
+    const met = verdicts.flatMap(({ goal, verdict }, at) =>
+      verdict === 'met' ? { ...lab.source.place(['goals', at, 'checks']), ...PROOFS.metAtStart(goal) } : [],
+    );
+    this.#find('nothing', 'doing nothing meets no goal', '아무것도 하지 않으면 어떤 목표도 이루어지지 않습니다', met);
+    // Such a goal would never tell anybody that something is missing.
+    const restless = verdicts.flatMap(({ goal, verdict }, at) =>
+      verdict === 'unsettled' ? { ...lab.source.place(['goals', at, 'settling']), ...PROOFS.restless(goal) } : [],
+    );
+    if (restless.length > 0)
+      this.#find('nothing', 'goals settle when nothing is done', '가만히 두면 목표의 대기 상태가 끝납니다', restless);
+  }
+
+  /** The solution itself, and all that is demanded once it passes. */
+  partsOf(solution: Script): (() => Promise<void>)[] {
+    const isFirst = solution === this.lab.solutions[0];
+    const passed = (part: (end: World, states: World[]) => void | Promise<void>) => async () => {
+      const states = this.#played.get(solution);
+      if (states) await part(states.at(-1) as World, states);
+    };
+    return [
+      () => this.solution(solution),
+      ...(isFirst ? [passed((end) => this.#expressions(end))] : []),
+      ...solution.steps.map((_, at) => passed((_end, states) => this.#omission(solution, at, states[at] as World))),
+      passed((end) => this.#exam(end, isFirst ? '' : ` (${solution.file})`)),
+      passed((end) => this.#symptoms(end)),
+    ];
+  }
+
+  async solution(script: Script): Promise<void> {
+    const { file } = script;
+    this.#find('solution', `${file} meets every goal`, `${file}: 모든 목표를 이룹니다`, await this.#solve(script));
+  }
+
+  /** Plays a solution, once; gives why it doesn't pass. */
+  async #solve(script: Script): Promise<Problem[]> {
+    const known = this.#missed.get(script);
+    if (known) return known;
+    const { lab } = this;
+    const { file } = script;
+    const failed: Problem[] = [];
+    const states = await play(lab, this.start, script.steps, file, (step, result) =>
+      failed.push(failure(file, step, result)),
+    );
+    const end = await settled(lab, states.pop() as World);
+    const problems: Problem[] = [];
+    if (end.lab?.handedIn) problems.push(lab.source.problem(['minutes'], PROOFS.late(file)));
+    for (const [at, { verdict }] of (await judge(lab, end)).entries()) {
+      problems.push(...(verdict === 'met' ? unoffered(lab, at, end) : await whyUnmet(lab, at, end, file)));
+    }
+    // A solution may show a command that fails; it matters only where goals are missed.
+    if (problems.length > 0) problems.unshift(...failed);
+    else this.#played.set(script, [...states, end]);
+    this.#missed.set(script, problems);
+    return problems;
+  }
+
+  /** Where everything asked for is there, everything that is spoken of is, too. */
+  #expressions(solved: World): void {
+    const { lab } = this;
+    const there = Object.keys({ ...this.start.machines, ...solved.machines });
+    const absent = lab.machines.flatMap((name, at) =>
+      there.includes(name) ? [] : lab.source.problem(['machines', at], unknown('machine', name, there)),
+    );
+    this.#find(
+      'expressions',
+      'every expression has an answer at the end',
+      '풀이가 끝나면 모든 식을 계산할 수 있습니다',
+      [...absent, ...failures(lab, solved)],
+    );
+  }
+
+  async #omission({ file, steps }: Script, at: number, before: World): Promise<void> {
+    const { line, command } = steps[at] as ScriptStep;
+    const end = await this.#after(before, { file, steps: steps.slice(at + 1) });
+    const goals = ids((await judge(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
+    this.#find(
+      'omission',
+      `leaving out ${file}:${line} is noticed`,
+      `${file}:${line} 줄을 빼면 알아챕니다`,
+      goals.length > 0 ? [] : [problemIn(file, PROOFS.unnoticed(command), line)],
+      { detail: `by ${goals.join(', ')}`, step: { file, line, command }, goals },
+    );
+    await this.hints(end, { ko: `${file}:${line} 줄을 뺀 상태`, en: `${file} without line ${line}` });
+  }
+
+  async nearMiss(script: Script): Promise<void> {
+    const { file } = script;
+    // It must miss for the reason that its author means.
+    const slips: Problem[] = [];
+    const end = await this.#after(this.start, script, async (step, result) => {
+      if (await isSlip(result)) slips.push(failure(file, step, result));
+    });
+    const goals = ids(openGoals(this.lab, await judge(this.lab, end)));
+    this.#find(
+      'near-miss',
+      `${file} doesn't pass`,
+      `${file}: 통과하지 못합니다`,
+      goals.length > 0 ? slips : [problemIn(file, PROOFS.passes(), script.steps[0]?.line)],
+      { detail: `fails ${goals.join(', ')}`, goals },
+    );
+    await this.hints(end, { ko: `${file} 뒤의 상태`, en: file });
+  }
+
+  async #after(world: World, { file, steps }: Script, failed?: Failed): Promise<World> {
+    return settled(this.lab, (await play(this.lab, world, steps, file, failed)).at(-1) as World);
+  }
+
+  /**
+   * Types what the last rung of each hint says, as it comes, until every goal is met: once by hints for the first open goal,
+   * once by hints for the last one, since students ask about any. A lab without hints promises none.
+   */
+  async hints(world: World, from: Translated): Promise<void> {
+    if (this.lab.hints.length === 0) return;
+    // Where not even the solution gets through, the hints would be blamed for a wrong check.
+    if ((await this.#solve(this.lab.solutions[0] as Script)).length > 0) return;
+    const ways = [await follow(this.lab, world, 0), await follow(this.lab, world, -1)];
+    this.#find(
+      'hints',
+      `hints lead from ${from.en} to every goal`,
+      `${from.ko}에서 힌트를 따르면 모든 목표를 이룹니다`,
+      ways.flatMap(({ stuck }) => stuck ?? []).slice(0, 1),
+      { detail: `${Math.max(...ways.map((way) => way.typed))} typed` },
+    );
+  }
+
+  async #exam(solved: World, by: string): Promise<void> {
+    const { exam, source } = this.lab;
+    for (const [at, trial] of exam.entries()) {
+      const problems: Problem[] = [];
+      const { id, verdict, detail } = await placed(source.place(['exam', at, 'do']), () =>
+        runTrial(trial, solved, async (action, deed) => {
+          const place = source.place(['exam', at, 'do', trial.actions.indexOf(action)]);
+          const result = await placed(place, deed);
+          // A fault that never happened is always survived.
+          if (result && 'run' in action && (await isSlip(result)))
+            problems.push(failure(place.file, { ...action.run, ...place }, result));
+        }),
+      );
+      if (verdict === 'failed') problems.push({ ...source.place(['exam', at, 'expect']), ...PROOFS.trial(id, detail) });
+      this.#find('exam', `the exam's ${id} is survived${by}`, `${id} 시험을 통과합니다${by}`, problems, {
+        detail: detail.en,
+      });
+    }
+  }
+
+  async #symptoms(solved: World): Promise<void> {
+    for (const [index, { at, machine, run, shows, pattern }] of this.lab.symptoms.entries()) {
+      const place = this.lab.source.place(['symptoms', index, 'shows']);
+      const { stdout, stderr } = await placed(place, () =>
+        new Copy(at === 'start' ? this.start : solved).type({ machine, command: run }),
+      );
+      const shown = stdout + stderr;
+      this.#find(
+        'symptom',
+        `${machine}# ${run} shows ${shows}`,
+        `${machine}# ${run}: 출력이 맞습니다 (${shows})`,
+        pattern?.test(shown) ? [] : [{ ...place, ...PROOFS.symptom(shows, shown.trim().slice(0, 200)) }],
+      );
+    }
+  }
+}
+
+/** The check of a goal that a solution fails, and what that sees. */
+async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promise<Problem[]> {
+  const { id, checks } = lab.goals[goal] as Goal;
+  for (const [at, check] of checks.entries()) {
+    if (await passes(check, end)) continue;
+    const path = ['goals', goal, 'checks', at];
+    const isHere = (other: readonly PropertyKey[]) => path.every((key, depth) => other[depth] === key);
+    const errors = failures(lab, end, isHere);
+    if (errors.length > 0) return errors;
+    const { probe } = check;
+    const place = lab.source.place(path);
+    const result = probe && (await placed(place, () => runProbe(probe, end)));
+    const formula = lab.expressions.find((each) => isHere(each.path))?.formula;
+    const seen = formula
+      ? `${formula.source}: ${JSON.stringify(plainValue(formula.evaluate(viewOf(end), end)))}`
+      : `${probe?.machine}# ${probe?.run}: ${result ? `$? = ${result.status}, "${saidBy(result)}"` : 'power off'}`;
+    return [{ ...place, ...PROOFS.unmet(file, id, check.otherwise, seen) }];
+  }
+  // Each passes alone: time was up, or the probes are too much work together.
+  return end.lab?.handedIn ? [] : [lab.source.problem(['goals', goal], SCRIPTS.endless())];
+}
+
+/** A script can type an answer that the panel doesn't offer. */
+function unoffered({ goals, source }: Lab, at: number, end: World): Problem[] {
+  const { id, question } = goals[at] as Goal;
+  const given = end.lab?.answers?.[id] ?? '';
+  const isOffered =
+    !question?.choices.length || question.choices.some((choice) => choice.toLowerCase() === given.toLowerCase());
+  return isOffered ? [] : [source.problem(['goals', at, 'choices'], PROOFS.notOffered(given))];
+}
+
+interface Way {
+  /** How many hints were followed. */
+  readonly typed: number;
+  /** Why they lead no further; null at the goal. */
+  readonly stuck: Problem | null;
+}
+
+/** `ask`: which of the open goals is asked about. */
+async function follow(lab: Lab, start: World, ask: 0 | -1): Promise<Way> {
+  // That hints lead on has nothing to do with the time that a detour has cost.
+  let world: World =
+    start.lab?.deadline === undefined
+      ? start
+      : { ...start, lab: { ...start.lab, deadline: undefined, handedIn: undefined } };
+  let former = '';
+  for (let typed = 0; ; typed++) {
+    world = await settled(lab, world);
+    const open = (await helpable(lab, world)).at(ask);
+    if (!open) return { typed, stuck: null };
+    const { goal, reason } = open;
+    const hint = (await hintFor(lab, world, goal, LAST_RUNG))?.type;
+    if (!hint) {
+      const last = lab.hints.findLastIndex((each) => each.goal === goal);
+      return { typed, stuck: { ...lab.source.place(['hints', last, 'when']), ...HINTS.noneFits(goal, reason) } };
+    }
+    const { machine, text } = hint;
+    const at = lab.hints.findIndex(({ command }) => command.machine === machine && command.type === text);
+    const place = lab.source.place(['hints', at, 'command']);
+    const line = `${machine}# ${text}`;
+    if (line === former || typed === HINTS_MAX)
+      return { typed, stuck: { ...place, ...HINTS.useless(line, goal, reason) } };
+    former = line;
+    world = (await play(lab, world, [{ machine, user: 'root', command: text, line: place.line }], place.file)).at(
+      -1,
+    ) as World;
+  }
+}
+
+type Failed = (step: ScriptStep, result: CommandResult) => unknown;
+
+const failure = (file: string, { command, line }: Pick<ScriptStep, 'command' | 'line'>, result: CommandResult) =>
+  problemIn(file, SCRIPTS.failed(command, result.status, saidBy(result)), line);
+
+/** A command that no package has was misspelt; one that isn't installed may be the very point. */
+async function isSlip({ stderr }: CommandResult): Promise<boolean> {
+  const name = /: (\S+): command not found/.exec(stderr)?.[1];
+  return name !== undefined && !Object.hasOwn((await allCommands()).programs, name);
+}
+
+/** Types steps of a file one after the other; gives the world before each and after the last. Notes commands that fail. */
+export async function play(
+  lab: Lab,
+  start: World,
+  steps: readonly ScriptStep[],
+  file = 'solution.sh',
+  failed?: Failed,
+): Promise<World[]> {
+  const copy = new Copy(start);
+  const states = [start];
+  for (const step of steps) {
+    const result = await placed({ file, line: step.line }, () => copy.type(step));
+    if (result.status !== 0) await failed?.(step, result);
+    await noteMoment(lab, copy);
+    states.push(copy.world);
+  }
+  return states;
+}
+
+const ids = (verdicts: readonly Verdict[]) => verdicts.map(({ goal }) => goal);

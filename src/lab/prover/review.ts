@@ -1,0 +1,133 @@
+import type { World } from '../../world/world';
+import { ANY } from '../expressions/names';
+import { HeavyError, PredicateError } from '../expressions/predicate';
+import { viewOf } from '../facts/view';
+import { unknown } from '../format/mistakes';
+import type { Lab } from '../format/model';
+import { LabError, lineAt, type Mistake, MistakeError, type Place, type Problem, problemIn } from '../format/problem';
+import { doubtsOf, TEXTS } from '../format/reading/doubts';
+import type { Path } from '../format/reading/source';
+import { machinesOf } from '../grading/actions';
+import { probing, runProbe } from '../grading/goals';
+import type { FindLab } from '../worlds/lab-world';
+
+/** What an author most probably didn't mean, though the lab can be read and begun. */
+export async function review(lab: Lab, start: World, find: FindLab): Promise<Problem[]> {
+  const names = [...unknownMachines(lab, start), ...unknownFacts(lab, start)];
+  const found = [...names, ...doubtsOf(lab), ...(await deadLinks(lab, find)), ...(await excesses(lab, start))];
+  // Hints are asked for from the first moment on.
+  if (names.length === 0) found.push(...failures(lab, start, ([list]) => list === 'hints'));
+  return [
+    ...new Map(found.map((problem) => [`${problem.file}:${problem.line}:${problem.message.en}`, problem])).values(),
+  ];
+}
+
+/** The first expression or probe that is too much work already where the lab begins. No page opens such a lab. */
+export async function excesses(lab: Lab, start: World): Promise<Problem[]> {
+  for (const { path, predicate } of lab.expressions) {
+    const error = errorOf(() => predicate(viewOf(start), start));
+    if (error instanceof HeavyError) return [lab.source.problem(path, error.mistake)];
+  }
+  const allowance = probing();
+  for (const { path, probe } of probesOf(lab)) {
+    try {
+      await runProbe(probe, start, allowance);
+    } catch (error) {
+      if (!(error instanceof MistakeError)) throw error;
+      return [lab.source.problem([...path, 'run'], error.mistake)];
+    }
+  }
+  return [];
+}
+
+/** The expressions that have no answer in a world. */
+export function failures(lab: Lab, world: World, counts: (path: Path) => boolean = () => true): Problem[] {
+  return lab.expressions.flatMap(({ path, predicate }) => {
+    const error = counts(path) ? errorOf(() => predicate(viewOf(world), world)) : null;
+    return error ? lab.source.problem(path, error.mistake) : [];
+  });
+}
+
+function errorOf(evaluate: () => unknown): PredicateError | null {
+  try {
+    evaluate();
+    return null;
+  } catch (error) {
+    if (!(error instanceof PredicateError)) throw error;
+    return error;
+  }
+}
+
+const probesOf = ({ goals }: Lab) =>
+  goals.flatMap(({ checks }, goal) =>
+    checks.flatMap(({ probe }, at) => (probe ? { probe, path: ['goals', goal, 'checks', at, 'probe'] } : [])),
+  );
+
+function unknownMachines(lab: Lab, start: World): Problem[] {
+  // A lab lists also those that students make.
+  const known = [...new Set([...Object.keys(start.machines), ...lab.machines])];
+  const named = (name: string, place: () => Place): Problem[] =>
+    name === ANY || known.includes(name) ? [] : [{ ...place(), ...unknown('machine', name, known) }];
+  const inYaml = (name: string, ...path: Path) => named(name, () => lab.source.place(path, name));
+  return [
+    ...lab.expressions.flatMap(({ path, formula }) =>
+      formula.chains.flatMap(([first, name]) => (first === 'machines' && name ? inYaml(name, ...path) : [])),
+    ),
+    ...probesOf(lab).flatMap(({ probe, path }) => inYaml(probe.machine, ...path, 'machine')),
+    ...lab.hints.flatMap(({ command }, at) => inYaml(command.machine, 'hints', at, 'command', 'machine')),
+    ...lab.exam.flatMap(({ actions }, trial) =>
+      actions.flatMap((action, at) => machinesOf(action).flatMap((name) => inYaml(name, 'exam', trial, 'do', at))),
+    ),
+    ...lab.symptoms.flatMap(({ machine }, at) => inYaml(machine, 'symptoms', at, 'machine')),
+    ...[...lab.solutions, ...lab.nearMisses].flatMap(({ file, steps }) =>
+      steps.flatMap(({ machine, line }) => named(machine, () => ({ file, line }))),
+    ),
+    ...TEXTS.flatMap((file) => {
+      const text = file === 'ko.md' ? lab.text.ko : lab.text.en;
+      return [...text.matchAll(/^```(?:(?:sh|bash|shell|console) +(?:@|on=)?([\w.-]+)|(node\d+)) *$/gm)].flatMap(
+        ({ 1: name, 2: bare = '', index }) => named(name ?? bare, () => ({ file, line: lineAt(text, index) })),
+      );
+    }),
+  ];
+}
+
+async function deadLinks({ files }: Lab, find: FindLab): Promise<Problem[]> {
+  const problems: Problem[] = [];
+  for (const file of TEXTS) {
+    const text = files[file] ?? '';
+    for (const { 1: id = '', index } of [...text.matchAll(/\]\(#lab=([\w-]+)/g)].slice(0, 50)) {
+      try {
+        await find(id);
+      } catch (error) {
+        // What is wrong within another lab is that one's affair.
+        if (error instanceof MistakeError) problems.push(problemIn(file, error.mistake, lineAt(text, index)));
+        else if (!(error instanceof LabError)) throw error;
+      }
+    }
+  }
+  return problems;
+}
+
+/** The parts of a machine's facts that have the same fields in every world; in the others, keys come and go. */
+const FIXED = /^(cluster|firewall|target|initiator|units|units\.[^.]+)?$/;
+
+/** Misspelt facts, also where evaluation never gets to: behind `&&`, or in a loop over nothing. */
+function unknownFacts({ expressions, source }: Lab, start: World): Problem[] {
+  const [sample = {}] = Object.values(viewOf(start).machines);
+  return expressions.flatMap(({ path, formula }) =>
+    formula.chains.flatMap(([first, , ...fields]) => {
+      const found = first === 'machines' ? misspelt(fields, sample) : null;
+      return found ? source.problem(path, found.mistake, found.field) : [];
+    }),
+  );
+}
+
+function misspelt(fields: readonly string[], sample: object): { field: string; mistake: Mistake } | null {
+  let facts = sample as Record<string, unknown>;
+  for (const [at, field] of fields.entries()) {
+    if (field === ANY || !FIXED.test(fields.slice(0, at).join('.'))) return null;
+    if (!Object.hasOwn(facts, field)) return { field, mistake: unknown('fact', field, Object.keys(facts)) };
+    facts = facts[field] as Record<string, unknown>;
+  }
+  return null;
+}

@@ -1,0 +1,137 @@
+import { HandlerError } from '../../kernel/kernel';
+import { seedRandom } from '../../kernel/random';
+import { FileError } from '../../machine/errno';
+import { writeFile } from '../../machine/files';
+import type { CommandResult } from '../../shell/command';
+import { approachDeadline } from '../../simulation/deadline';
+import { parseWorld, SavedWorldError } from '../../simulation/saved-world';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { bytesOf } from '../format/files';
+import { LIMITS } from '../format/limits';
+import { FIELDS, FILES, SCRIPTS, unknown } from '../format/mistakes';
+import type { Lab, Script } from '../format/model';
+import { LabError, MistakeError, placed } from '../format/problem';
+import { act, machinesOf } from '../grading/actions';
+import { Copy, saidBy } from '../grading/sandbox';
+import { startWorld, UnknownWorldError, worldNames } from './worlds';
+
+const SETTLE_MS = 60_000;
+
+/** Finds a lab by id: for labs that begin where another ends. */
+export type FindLab = (id: string) => Promise<Lab>;
+
+/**
+ * The world a lab begins in: its start world, or where the first solution of the lab it follows ends; then its files, what its
+ * `before.sh` types, and its faults. `later`: the labs that wait for this one. Throws LabError.
+ */
+export async function labWorld(
+  general: Lab,
+  seed: number,
+  find: FindLab,
+  later: readonly string[] = [],
+): Promise<World> {
+  const lab = general.variant(seed);
+  const { source, after, minutes } = lab;
+  const ground = await placed(source.place([after === null ? 'world' : 'after']), () =>
+    after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, later),
+  );
+  const progress = { id: lab.id, reached: {}, ...(lab.values.size > 0 && { seed }) };
+  const world = { ...(await prepared(lab, ground)), lab: progress };
+  if (minutes === null) return world;
+  const timed = new Copy({ ...world, lab: { ...progress, deadline: world.now + Math.ceil(minutes * 60_000) } });
+  timed.runtime.transact(approachDeadline);
+  return timed.world;
+}
+
+async function namedWorld({ world: name, files }: Lab, seed: number): Promise<World> {
+  try {
+    if (!Object.hasOwn(files, name)) return await startWorld(name, seed);
+    const bytes = bytesOf(files[name] as string);
+    const { gunzip } = await import('../format/pack');
+    const text = bytes[0] === 0x1f ? gunzip(bytes, name, LIMITS.world, FILES.world('gzip')) : bytes;
+    const world = { ...parseWorld(new TextDecoder().decode(text)), random: seedRandom(seed) };
+    // A world from outside shows whether it can run.
+    await new Copy(world).wait(SETTLE_MS);
+    return new Copy(world).world;
+  } catch (error) {
+    if (error instanceof SavedWorldError || error instanceof HandlerError)
+      throw new MistakeError(FILES.world(error.message));
+    if (!(error instanceof UnknownWorldError)) throw error;
+    const saved = Object.keys(files).filter((path) => /\.json(\.gz)?$/.test(path));
+    throw new MistakeError(
+      name.includes('.') ? unknown('file', name, saved) : unknown('start world', name, worldNames),
+    );
+  }
+}
+
+async function solvedWorld(id: string, seed: number, find: FindLab, later: readonly string[]): Promise<World> {
+  if (later.includes(id)) throw new MistakeError(FIELDS.circle([...later, id]));
+  try {
+    const lab = (await find(id)).variant(seed);
+    const copy = new Copy(await labWorld(lab, seed, find, [...later, id]));
+    await type(copy, lab.solutions[0] as Script);
+    return copy.world;
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    throw new LabError(
+      error.problems.map((each) => (each.file.startsWith('../') ? each : { ...each, file: `../${id}/${each.file}` })),
+    );
+  }
+}
+
+async function prepared({ handouts, before, faults, source }: Lab, ground: World): Promise<World> {
+  if (handouts.length === 0 && !before && faults.length === 0) return ground;
+  const copy = new Copy(ground);
+  for (const [at, handout] of handouts.entries())
+    await placed(source.place(['files', at]), async () => handOut(copy, handout));
+  if (before) await type(copy, before, mustSucceed);
+  for (const [at, action] of faults.entries()) {
+    await placed(source.place(['faults', at]), async () => {
+      for (const machine of machinesOf(action)) mustExist(copy, machine);
+      const result = await act(copy, action);
+      if (result && 'run' in action) mustSucceed(action.run.command, result);
+    });
+  }
+  return copy.world;
+}
+
+function handOut(copy: Copy, { from, machine, to = '/root/', mode = '644', content }: Lab['handouts'][number]): void {
+  if (machine === undefined) return;
+  mustExist(copy, machine);
+  const path = to.endsWith('/') ? to + from.split('/').at(-1) : to;
+  try {
+    copy.runtime.transact(({ machines, epoch, now }) => {
+      writeFile(machines[machine] as Machine, path, content, {
+        time: epoch + now,
+        mode: Number.parseInt(mode, 8),
+        makeParents: true,
+      });
+    });
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    throw new MistakeError(SCRIPTS.impossible(`${path}: ${error.text}`));
+  }
+}
+
+function mustExist({ world: { machines } }: Copy, name: string): void {
+  if (!Object.hasOwn(machines, name)) throw new MistakeError(unknown('machine', name, Object.keys(machines)));
+}
+
+/** Or the lab wouldn't begin where its author thinks. */
+function mustSucceed(command: string, result: CommandResult): void {
+  if (result.status === 124) throw new MistakeError(SCRIPTS.endless());
+  if (result.status !== 0) throw new MistakeError(SCRIPTS.failed(command, result.status, saidBy(result)));
+}
+
+/** Types a script, and lets the world settle. */
+async function type(copy: Copy, { file, steps }: Script, check?: typeof mustSucceed): Promise<void> {
+  for (const step of steps) {
+    await placed({ file, line: step.line }, async () => {
+      mustExist(copy, step.machine);
+      const result = await copy.type(step);
+      check?.(step.command, result);
+    });
+  }
+  await placed({ file, line: steps.at(-1)?.line ?? 1 }, () => copy.wait(SETTLE_MS));
+}

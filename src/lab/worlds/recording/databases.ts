@@ -1,0 +1,25 @@
+import { credentialsFor } from '../../../machine/accounts';
+import { type Actor, parentPath, removeFile, rename } from '../../../machine/files';
+import { initialise as initialiseMysql } from '../../../servers/mysql/server';
+import { DEBIAN_CLUSTER } from '../../../servers/postgresql/flavour';
+import { initialise } from '../../../servers/postgresql/initdb';
+import { storeOf } from '../../../servers/postgresql/server';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+
+/** Debian's packages fill their data directories when they are installed. The world is one in the making. */
+export function withDatabases(world: World, name: string): World {
+  const machine = world.machines[name] as Machine;
+  const { datadir, config } = DEBIAN_CLUSTER;
+  const owner = (user: string) => credentialsFor(machine, user) as Actor;
+  const change = { time: world.epoch };
+  initialiseMysql(world, machine, '/var/lib/mysql', owner('mysql'));
+  initialise(storeOf(world, machine, { datadir, owner: owner('postgres') }), {
+    superuser: 'postgres',
+    local: 'peer',
+    host: 'scram-sha-256',
+  });
+  rename(machine, `${datadir}/pg_hba.conf`, `${parentPath(config)}/pg_hba.conf`, change);
+  removeFile(machine, `${datadir}/postgresql.conf`, change);
+  return world;
+}

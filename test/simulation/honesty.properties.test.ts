@@ -1,0 +1,184 @@
+/**
+ * Random work and faults on random stacks of LUN, paths, partition, LVM and file system. Whoever mounts it next finds the files as they
+ * were at some moment since the last sync: nothing synced is missing, and nothing appears that wasn't so.
+ * `SCHEDULES=500 SEED=2 npx vitest run src/lab/honesty` tries more.
+ */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { parseWorld } from '../../src/simulation/saved-world';
+import { Simulation } from '../../src/simulation/simulation';
+import { startWorld } from '../../src/lab/worlds/worlds';
+
+const NODES = ['node1', 'node2', 'node3'] as const;
+const PORTALS = ['192.168.90.140', '192.168.90.141'] as const;
+
+const stacks = fc.record({
+  multipath: fc.boolean(),
+  partition: fc.boolean(),
+  lvm: fc.boolean(),
+  type: fc.constantFrom('xfs', 'ext4'),
+});
+type Stack = typeof stacks extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** One node at a time has the file system, as under a cluster that works. */
+class Site {
+  owner: string = NODES[0];
+  /** What the files have been since the last sync, the present last. */
+  moments: Record<string, string>[] = [{}];
+  snapshot: Record<string, string> | null = null;
+  count = 0;
+  readonly disk: string;
+  readonly part: string;
+  readonly device: string;
+
+  constructor(
+    public simulation: Simulation,
+    readonly stack: Stack,
+  ) {
+    this.disk = stack.multipath ? '/dev/mapper/mpatha' : '/dev/sdb';
+    this.part = stack.partition ? `${this.disk}1` : this.disk;
+    this.device = stack.lvm ? '/dev/vg/lv' : this.part;
+  }
+
+  async run(command: string, machine = this.owner): Promise<string> {
+    const { status, stdout, stderr } = await this.simulation.command(machine, `set -e; ${command}`, { limit: 900_000 });
+    expect(status, `${machine}# ${command}\n${stderr}`).toBe(0);
+    return stdout;
+  }
+
+  async build(): Promise<void> {
+    const { multipath, partition, lvm, type } = this.stack;
+    if (multipath) await this.run(`nmcli con mod eth1 +ipv4.addresses ${PORTALS[1]}/24; nmcli con up eth1`, 'node4');
+    for (const node of NODES) {
+      await this.run('dnf -y install sg3_utils device-mapper-multipath', node);
+      if (multipath)
+        await this.run(
+          `iscsiadm -m discovery -t st -p ${PORTALS[1]} -l; mpathconf --enable --with_multipathd y; sleep 5`,
+          node,
+        );
+    }
+    if (partition) await this.run(`parted -s ${this.disk} mklabel gpt mkpart data 0% 100%`);
+    if (lvm) await this.run(`vgcreate --setautoactivation n vg ${this.part}; lvcreate -n lv -L 500M vg`);
+    await this.run(`mkfs.${type} ${this.device}; mount ${this.device} /mnt`);
+  }
+
+  get present(): Record<string, string> {
+    return this.moments.at(-1) ?? {};
+  }
+
+  async files(directory: string): Promise<Record<string, string>> {
+    const listed = await this.run(`cd ${directory}; grep -r . || test $? = 1`);
+    return Object.fromEntries([...listed.matchAll(/(\w+):(.*)/g)].map(([, name, text]) => [name, text]));
+  }
+
+  async synced(by: string): Promise<void> {
+    await this.run(by);
+    this.moments = [this.present];
+  }
+
+  async release(): Promise<void> {
+    await this.synced(`umount /mnt${this.stack.lvm ? '; vgchange -an vg' : ''}`);
+  }
+
+  async takeOver(node: string): Promise<void> {
+    this.owner = node;
+    await this.run(`partprobe ${this.disk}`);
+    if (this.stack.lvm) await this.run(`lvmdevices -y --adddev ${this.part}; vgchange -ay vg`);
+    await this.run(`mount ${this.device} /mnt`);
+    const found = await this.files('/mnt');
+    expect(this.moments).toContainEqual(found);
+    this.moments = [found];
+    if (!this.snapshot) return;
+    await this.run(`mount -o ro${this.stack.type === 'xfs' ? ',nouuid' : ''} /dev/vg/snap /srv`);
+    expect(await this.files('/srv')).toEqual(this.snapshot);
+    await this.run('umount /srv');
+  }
+
+  cutPower = (node: string) => this.run(`virsh destroy ${node}; virsh start ${node}; sleep 40`, 'host');
+}
+
+/** Each gets a node, and a file of that name. */
+const DEEDS = {
+  async write(site, name) {
+    site.moments.push({ ...site.present, [name]: `${++site.count}` });
+    await site.run(`echo ${site.count} > /mnt/${name}`);
+  },
+  async remove(site, name) {
+    site.moments.push(Object.fromEntries(Object.entries(site.present).filter(([other]) => other !== name)));
+    await site.run(`rm -f /mnt/${name}`);
+  },
+  sync: (site) => site.synced('sync'),
+  wait: (site) => site.synced('sleep 31'),
+  async move(site, node) {
+    await site.release();
+    await site.takeOver(node);
+  },
+  async reboot(site, node) {
+    await site.run(`virsh reboot ${site.owner}; sleep 60`, 'host');
+    await site.synced(':');
+    await site.takeOver(node);
+  },
+  async powerCut(site, node) {
+    await site.cutPower(site.owner);
+    await site.takeOver(node);
+  },
+  targetLosesPower: (site) => site.cutPower('node4'),
+  async fence(site, node) {
+    const victim = site.owner;
+    if (node === victim) return;
+    const persist = 'sg_persist -n -o -d /dev/sdb';
+    await site.run(`${persist} -I -S 1; ${persist} -R -T 5 -K 1`, node);
+    await site.run('echo late > /mnt/fenced; timeout 60 sync || true');
+    await site.cutPower(victim);
+    await site.run(`${persist} -C -K 1`, node);
+    await site.takeOver(node);
+  },
+  /** With a second path the sync comes back while the first is gone; without, once that is back. */
+  async losePath(site) {
+    const rule = `rich-rule='rule family=ipv4 destination address=${PORTALS[0]} drop'`;
+    await site.run(`firewall-cmd --add-${rule} --timeout=50`, 'node4');
+    await site.synced('sync');
+    await site.run('sleep 80');
+  },
+  async snapshot(site) {
+    if (!site.stack.lvm) return;
+    await site.synced(`${site.snapshot ? 'lvremove -y vg/snap; ' : ''}lvcreate -s -n snap -L 200M vg/lv`);
+    site.snapshot = site.present;
+  },
+  grow: async (site) => site.stack.lvm && !site.snapshot && site.run('lvextend -r -L +40M vg/lv'),
+  async saveAndOpen(site) {
+    site.simulation = new Simulation(parseWorld(site.simulation.save()));
+  },
+} satisfies Record<string, (site: Site, node: string) => Promise<unknown>>;
+
+const names = Object.keys(DEEDS) as (keyof typeof DEEDS)[];
+const deeds = fc.tuple(
+  fc.oneof(fc.constant('write' as const), fc.constantFrom(...names), fc.constantFrom(...names)),
+  fc.constantFrom(...NODES),
+);
+
+async function built(stack: Stack): Promise<Site> {
+  const site = new Site(new Simulation(await startWorld('san', 1)), stack);
+  await site.build();
+  return site;
+}
+
+const numRuns = Number(process.env.SCHEDULES ?? 16);
+
+it('what was synced is there from every side, and nothing else appears', { timeout: numRuns * 20_000 }, async () => {
+  const honest = fc.asyncProperty(stacks, fc.array(deeds, { minLength: 4, maxLength: 14 }), async (stack, schedule) => {
+    const site = await built(stack);
+    for (const [deed, node] of schedule) await DEEDS[deed](site, node);
+    for (const node of NODES) await DEEDS.move(site, node);
+  });
+  await fc.assert(honest, { numRuns, seed: Number(process.env.SEED ?? 1) });
+});
+
+it('what was not synced goes with the power', { timeout: 60_000 }, async () => {
+  const site = await built({ multipath: false, partition: true, lvm: true, type: 'xfs' });
+  await DEEDS.write(site, 'kept');
+  await DEEDS.sync(site);
+  await DEEDS.write(site, 'lost');
+  await DEEDS.powerCut(site, 'node2');
+  expect(await site.files('/mnt')).toEqual({ kept: '1' });
+});
