@@ -10,9 +10,9 @@ import { packLink, packZip } from '../src/lab/format/pack';
 import { readFolder } from '../tools/vite-labs';
 import { Student } from './student';
 
-const SMALL = resolve('src/lab/templates/small');
+const SMALL = resolve('content/templates/small');
 const small = readFolder(SMALL);
-const timed = readFolder('src/lab/templates/test');
+const timed = readFolder('content/templates/test');
 
 const follow = (page: Page, files: LabFiles) => page.goto(`./#${packLink(files)}`);
 

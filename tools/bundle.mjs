@@ -20,7 +20,7 @@ import { pathToFileURL } from 'node:url';
 
 const ROOT = resolve(import.meta.dirname, '..');
 /** What a bundle can be made of. */
-const SOURCES = ['src', 'bench', 'tools', 'package-lock.json'];
+const SOURCES = ['src', 'content', 'test', 'bench', 'tools', 'package-lock.json'];
 /** A bundle is one file, read when its process starts: one that nobody started for so long is in nobody's way. */
 const UNUSED_MS = 600_000;
 

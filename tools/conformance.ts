@@ -4,12 +4,12 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { areaRunner } from '../src/cli/conformance';
+import { areaRunner } from '../test/conformance';
 
 /** Failing case -> why it fails. */
 type Baseline = Record<string, string>;
 
-const BASELINES = fileURLToPath(new URL('../src/cli/conformance/baseline/', import.meta.url));
+const BASELINES = fileURLToPath(new URL('../test/conformance/baseline/', import.meta.url));
 const UNEXPLAINED = 'not looked into yet';
 
 /** The recordings of a cluster in trouble. */

@@ -64,7 +64,7 @@ serve shows a folder's lab in the page, as it is at each reload.
   --data DIR     where the recordings are
   --failures N   shows so many differences
   --filter TEXT  only cases whose name contains it`,
-    run: async (args) => (await import('./conformance')).conformanceCommand(args),
+    run: async (args) => (await import('../../test/conformance')).conformanceCommand(args),
   },
   bench: {
     synopsis: ['bench [NAME...] [--data DIR] [--json]'],

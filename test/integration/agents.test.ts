@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { powerOff } from '../../src/machine/power';
 import { parseWorld } from '../../src/simulation/saved-world';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 const NODES = ['node1', 'node2', 'node3'];
 const names = NODES.map((name) => `${name}.example.com`).join(' ');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 /** A terminal on the host. `type` gives what is shown in the seconds after the keys. */
 async function sitDown() {

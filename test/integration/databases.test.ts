@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 const VIP = '192.168.90.210';
 

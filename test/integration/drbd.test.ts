@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 const NODES = ['node1', 'node2'] as const;
 const RESOURCE = `resource r0 { device /dev/drbd0; disk /dev/vdb; meta-disk internal;

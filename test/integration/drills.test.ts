@@ -1,8 +1,8 @@
 /** What administrators type to see whether their cluster survives. */
 import { beforeAll, beforeEach, expect, test } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 const NODES = 'node1.example.com node2.example.com';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 /** node1's terminal after a boot with one more line in fstab. */
 async function bootWith(line: string) {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { type Family, families } from '../../src/programs/families';
 import { manifest } from '../../src/programs/kit/example/manifest';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 // As if its folder stood among the others.
 (families as Family[]).push({ ...manifest, name: 'example' });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Simulation } from '../../src/simulation/simulation';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { Simulation } from '../../src/simulation/simulation';
 
 /** In a file of its own: the first run must be the one that loads the initiator. */
 test('a run comes out the same where its code was loaded before', async () => {

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 let world: World;
 

@@ -1,9 +1,9 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { injectFault } from '../../src/faults/inject';
-import { Simulation } from '../../src/simulation/simulation';
-import type { World } from '../../src/world/world';
 import { mustRun } from '../../src/lab/worlds/san';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { Simulation } from '../../src/simulation/simulation';
+import type { World } from '../../src/world/world';
 
 const VIP = '192.168.90.250';
 const INFODIR = 'OCF_RESKEY_nfs_shared_infodir=/srv/info';

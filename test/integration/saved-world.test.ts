@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseWorld } from '../../src/simulation/saved-world';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { parseWorld } from '../../src/simulation/saved-world';
 
 const text = JSON.stringify(await startWorld('bare', 1));
 

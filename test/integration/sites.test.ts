@@ -1,4 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { Projector } from '../../src/engine/views/projector';
+import { resourcesOf } from '../../src/engine/views/resources';
+import { answerQuorum, answerWhy } from '../../src/engine/views/why';
 import type { Fault } from '../../src/faults/fault';
 import { injectFault } from '../../src/faults/inject';
 import { randomInteger } from '../../src/kernel/random';
@@ -6,9 +9,6 @@ import { startWorld } from '../../src/lab/worlds/worlds';
 import { grantedTickets } from '../../src/pacemaker/cib/tickets';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { Projector } from '../../src/engine/views/projector';
-import { resourcesOf } from '../../src/engine/views/resources';
-import { answerQuorum, answerWhy } from '../../src/engine/views/why';
 
 const SITES = [['node1', 'node2'], ['node3', 'node4'], ['arbitrator']];
 const SEEDS = Array.from({ length: Number(process.env.QUORATE_SEEDS ?? 8) }, (_, at) => at + 1);

@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
 import { randomInteger } from '../../src/kernel/random';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { readFile } from '../../src/machine/files';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
 import type { Machine } from '../../src/world/machine';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { powerOff, powerOn } from '../../src/machine/power';
 import { parseWorld } from '../../src/simulation/saved-world';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { startWorld } from '../../src/lab/worlds/worlds';
 
 const nodes = ['node1', 'node2', 'node3'].map((name) => `${name}.example.com`).join(' ');
 

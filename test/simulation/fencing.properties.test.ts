@@ -5,11 +5,11 @@
  */
 import fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
+import { injectFault } from '../../src/engine/timeline/fault-label';
 import type { Fault } from '../../src/faults/fault';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { injectFault } from '../../src/engine/timeline/fault-label';
 
 const COUNT = Number(process.env.SCHEDULES ?? 200);
 const MINUTES = process.env.MINUTES;

@@ -1,11 +1,15 @@
 import { mayImport, roomOf } from './rooms';
 import type { Rule } from './source';
 
-/** A room imports only from rooms before it, and nothing from outside src/. */
+/** `quorate conformance` is a released command, so it loads the replay harness on demand. */
+const CONFORMANCE = 'test/conformance';
+
+/** A room imports only from rooms before it, and from outside src/ only content. */
 export const borders: Rule = (source) => {
   const room = roomOf(source.path);
   if (room === undefined) return [];
   return source.imports().flatMap(({ path, name }) => {
+    if (path.startsWith('content/') || (room === 'cli' && path === CONFORMANCE)) return [];
     const other = roomOf(path);
     if (other === undefined) return [source.finding(name, `${room}/ imports ${path}, which isn't in src/`)];
     if (mayImport(room, other)) return [];

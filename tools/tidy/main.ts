@@ -12,7 +12,7 @@ import { manifests } from './manifests';
 import { Source } from './source';
 
 const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
-const FOLDERS = ['src', 'tools', 'bench', 'e2e'];
+const FOLDERS = ['src', 'test', 'tools', 'bench', 'e2e'];
 
 const files = FOLDERS.flatMap((folder) =>
   readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })

@@ -1,5 +1,5 @@
 import { parse } from 'yaml';
-import source from './contents.yaml?raw';
+import source from '../../../content/course/contents.yaml?raw';
 import { type Chapter, chapterSchema, contentsSchema, type Entry } from './schema';
 
 export const { topics: TOPICS, parts: PARTS } = contentsSchema.parse(parse(source));
@@ -7,11 +7,11 @@ export const { topics: TOPICS, parts: PARTS } = contentsSchema.parse(parse(sourc
 /** All chapters in the order of the course. */
 export const ENTRIES: readonly Entry[] = PARTS.flatMap(({ chapters }) => chapters);
 
-const files = import.meta.glob<string>('./chapters/*.yaml', { query: '?raw', import: 'default' });
+const files = import.meta.glob<string>('../../../content/course/chapters/*.yaml', { query: '?raw', import: 'default' });
 
 /** Each is a chunk of its own. */
 export async function loadChapter(id: string): Promise<Chapter> {
-  const load = files[`./chapters/${id}.yaml`];
+  const load = files[`../../../content/course/chapters/${id}.yaml`];
   if (!load) throw new Error(`the course has no chapter "${id}"`);
   return chapterSchema.parse(parse(await load()));
 }

@@ -33,7 +33,7 @@ async function paste({ processes, runtime }: Simulation, machine: string, comman
 }
 
 test('the contents name every chapter and explainer once, the 15 exercises, and the 48 chapters of the slides', () => {
-  expect(ENTRIES.map(({ id }) => `${id}.yaml`).sort()).toEqual(readdirSync('src/lab/course/chapters').sort());
+  expect(ENTRIES.map(({ id }) => `${id}.yaml`).sort()).toEqual(readdirSync('content/course/chapters').sort());
   for (const { entry, explainers } of chapters) expect(entry.explainers).toEqual(explainers.map(({ id }) => id));
   expect(new Set(all('explainers')).size).toBe(all('explainers').length);
   expect(new Set(ENTRIES.map(({ topic }) => topic))).toEqual(new Set(Object.keys(TOPICS)));

@@ -3,7 +3,7 @@ import type { World } from '../../world/world';
 import { mustPerform } from './perform';
 import { stepsOf } from './steps';
 
-const scripts = import.meta.glob<string>('./stages/*.sh', {
+const scripts = import.meta.glob<string>('../../../content/course/stages/*.sh', {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -15,7 +15,7 @@ const SETTLE_MS = 10_000;
 
 /** What makes the start world `after-NAME`, where stages/ has a NAME.sh. Its line `# world:` says what it goes on from. */
 export function stageMaker(name: string, worldOf: (name: string, seed: number) => Promise<World>) {
-  const script = scripts[name.replace(/^after-(.+)/, './stages/$1.sh')];
+  const script = scripts[name.replace(/^after-(.+)/, '../../../content/course/stages/$1.sh')];
   const from = script?.match(/^# world: (\S+)$/m)?.[1];
   if (script === undefined || from === undefined) return undefined;
   return async (): Promise<World> => {

@@ -1,10 +1,10 @@
-import { cancelEvents, type EventMap, insertEvent } from '../../kernel/events';
-import type { Runtime } from '../../kernel/runtime';
-import { REREAD_PAUSE } from '../../pacemaker/controller/decide';
-import type { PendingEvent } from '../../world/event';
-import type { Millis } from '../../world/time';
-import type { World } from '../../world/world';
-import { median } from '../bench/figure';
+import { median } from '../../src/cli/bench/figure';
+import { cancelEvents, type EventMap, insertEvent } from '../../src/kernel/events';
+import type { Runtime } from '../../src/kernel/runtime';
+import { REREAD_PAUSE } from '../../src/pacemaker/controller/decide';
+import type { PendingEvent } from '../../src/world/event';
+import type { Millis } from '../../src/world/time';
+import type { World } from '../../src/world/world';
 import { type AgentRun, agentRuns } from './journals';
 import type { JournalLine } from './recording';
 

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { Kernel } from '../../kernel/kernel';
-import { Runtime } from '../../kernel/runtime';
-import { lookup, makeDirectory, readFile, readFileIfThere, writeFile } from '../../machine/files';
-import type { AgentSource } from '../../programs/cluster/pcs/agents';
-import { installation } from '../../programs/cluster/pcs/installation';
-import { pcsProgram } from '../../programs/cluster/pcs/main';
-import { runProgram } from '../../shell/command';
-import { ProcessTable } from '../../shell/table';
-import type { World } from '../../world/world';
-import type { Element } from '../../world/xml';
-import { parseXml } from '../../xml/parse';
+import { Kernel } from '../../src/kernel/kernel';
+import { Runtime } from '../../src/kernel/runtime';
+import { lookup, makeDirectory, readFile, readFileIfThere, writeFile } from '../../src/machine/files';
+import type { AgentSource } from '../../src/programs/cluster/pcs/agents';
+import { installation } from '../../src/programs/cluster/pcs/installation';
+import { pcsProgram } from '../../src/programs/cluster/pcs/main';
+import { runProgram } from '../../src/shell/command';
+import { ProcessTable } from '../../src/shell/table';
+import type { World } from '../../src/world/world';
+import type { Element } from '../../src/world/xml';
+import { parseXml } from '../../src/xml/parse';
 import { mockAgents, recordedAgents } from './pcs-agents';
 import { programOf, programs, recordingWorld } from './pcs-world';
 

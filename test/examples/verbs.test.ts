@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Router } from '../../programs/cluster/pcs/router';
-import { sections } from '../../programs/cluster/pcs/sections';
-import { commands as dnfCommands } from '../../programs/system/packages/dnf';
-import { chronyVerbs } from '../../programs/system/systemd/chronyc';
-import { hostVerbs, localeVerbs, timeVerbs } from '../../programs/system/systemd/host';
-import { loginVerbs } from '../../programs/system/systemd/logins';
-import { verbs as systemctlVerbs } from '../../programs/system/systemd/systemctl';
-import { commands as virshCommands } from '../../programs/virt/hypervisor/virsh/commands';
+import type { Router } from '../../src/programs/cluster/pcs/router';
+import { sections } from '../../src/programs/cluster/pcs/sections';
+import { commands as dnfCommands } from '../../src/programs/system/packages/dnf';
+import { chronyVerbs } from '../../src/programs/system/systemd/chronyc';
+import { hostVerbs, localeVerbs, timeVerbs } from '../../src/programs/system/systemd/host';
+import { loginVerbs } from '../../src/programs/system/systemd/logins';
+import { verbs as systemctlVerbs } from '../../src/programs/system/systemd/systemctl';
+import { commands as virshCommands } from '../../src/programs/virt/hypervisor/virsh/commands';
 import { exampleFiles } from './files';
 
 const typed = exampleFiles().flatMap(({ transcript }) =>

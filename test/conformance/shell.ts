@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startWorld } from '../../lab/worlds/worlds';
-import { Simulation } from '../../simulation/simulation';
-import type { World } from '../../world/world';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import { Simulation } from '../../src/simulation/simulation';
+import type { World } from '../../src/world/world';
 import { lineDifferences } from './differences';
 import type { ConformanceResult } from './recording';
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { Kernel } from '../../kernel/kernel';
-import { Runtime } from '../../kernel/runtime';
-import { makeDirectory, readFileIfThere, writeFile } from '../../machine/files';
-import { runProgram } from '../../shell/command';
-import { ProcessTable } from '../../shell/table';
-import type { World } from '../../world/world';
+import { Kernel } from '../../src/kernel/kernel';
+import { Runtime } from '../../src/kernel/runtime';
+import { makeDirectory, readFileIfThere, writeFile } from '../../src/machine/files';
+import { runProgram } from '../../src/shell/command';
+import { ProcessTable } from '../../src/shell/table';
+import type { World } from '../../src/world/world';
 import { sameText } from './pcs';
 import { programOf, programs, recordingWorld } from './pcs-world';
 

@@ -1,4 +1,4 @@
-import { startWorld } from '../../lab/worlds/worlds';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import type { ConformanceResult } from './recording';
 import { recordedFiles, replaySittings } from './steps';
 

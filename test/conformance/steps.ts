@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { TerminalSession } from '../../shell/terminal';
-import { Simulation } from '../../simulation/simulation';
-import type { World } from '../../world/world';
+import { TerminalSession } from '../../src/shell/terminal';
+import { Simulation } from '../../src/simulation/simulation';
+import type { World } from '../../src/world/world';
 import { lineDifferences } from './differences';
 import { normalise } from './normalise';
 import type { ConformanceResult } from './recording';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { parseArguments } from '../arguments';
-import { CliError } from '../failure';
+import { parseArguments } from '../../src/cli/arguments';
+import { CliError } from '../../src/cli/failure';
 import type { ConformanceResult } from './recording';
 
 type Runner = (data: string, options: { filter?: string }) => Promise<ConformanceResult>;

@@ -1,4 +1,4 @@
-import { Simulation } from '../../simulation/simulation';
+import { Simulation } from '../../src/simulation/simulation';
 import { normalise } from '../conformance/normalise';
 import { sameText, synopsis } from '../conformance/pcs';
 import { startOf } from './starts';

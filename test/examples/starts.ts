@@ -1,7 +1,7 @@
-import { startWorld } from '../../lab/worlds/worlds';
-import { powerOn } from '../../machine/power';
-import { Simulation } from '../../simulation/simulation';
-import type { World } from '../../world/world';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import { powerOn } from '../../src/machine/power';
+import { Simulation } from '../../src/simulation/simulation';
+import type { World } from '../../src/world/world';
 
 /** Where examples begin: a start world, or another start, with machines switched on and commands typed. */
 interface Start {

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Agent, AgentAction, AgentParameter, AgentSource } from '../../programs/cluster/pcs/agents';
-import type { Element } from '../../world/xml';
-import { parseXml } from '../../xml/parse';
-import { childNamed } from '../../xml/walk';
+import type { Agent, AgentAction, AgentParameter, AgentSource } from '../../src/programs/cluster/pcs/agents';
+import type { Element } from '../../src/world/xml';
+import { parseXml } from '../../src/xml/parse';
+import { childNamed } from '../../src/xml/walk';
 
 /** How `agents/agents.json` holds an agent. */
 interface RecordedParameter {

@@ -1,10 +1,10 @@
-import { writeFile } from '../../machine/files';
-import { knownPackage, placePackage } from '../../machine/packages/install';
-import { offerPackages } from '../../programs/families';
-import type { Program, ProgramTable } from '../../shell/process';
-import { testWorld } from '../../shell/testing';
-import { allCommands, familyLoader } from '../../simulation/families';
-import type { World } from '../../world/world';
+import { writeFile } from '../../src/machine/files';
+import { knownPackage, placePackage } from '../../src/machine/packages/install';
+import { offerPackages } from '../../src/programs/families';
+import type { Program, ProgramTable } from '../../src/shell/process';
+import { testWorld } from '../../src/shell/testing';
+import { allCommands, familyLoader } from '../../src/simulation/families';
+import type { World } from '../../src/world/world';
 
 /** What can be typed; the packages of all families are known. */
 export const { programs } = await allCommands();

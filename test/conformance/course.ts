@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { parse } from 'yaml';
-import { startWorld } from '../../lab/worlds/worlds';
-import { writeFile } from '../../machine/files';
-import { browse } from '../../programs/network/browser/browse';
-import { TerminalSession } from '../../shell/terminal';
-import { Simulation } from '../../simulation/simulation';
-import type { World } from '../../world/world';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import { writeFile } from '../../src/machine/files';
+import { browse } from '../../src/programs/network/browser/browse';
+import { TerminalSession } from '../../src/shell/terminal';
+import { Simulation } from '../../src/simulation/simulation';
+import type { World } from '../../src/world/world';
 import { ALTERNATIVES, AMENDED, type ChapterStart, chapters } from './course-chapters';
 import type { ConformanceResult } from './recording';
 

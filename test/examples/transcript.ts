@@ -1,4 +1,4 @@
-import { promptLine, type ScriptStep, stepAt } from '../../lab/format/script';
+import { promptLine, type ScriptStep, stepAt } from '../../src/lab/format/script';
 
 /** What a command printed, and its exit status. */
 export interface Output {

@@ -1,5 +1,5 @@
-import { hasPacemaker, isDc, type PacemakerMachine, partition } from '../../pacemaker/peers';
-import type { World } from '../../world/world';
+import { hasPacemaker, isDc, type PacemakerMachine, partition } from '../../src/pacemaker/peers';
+import type { World } from '../../src/world/world';
 import type { RecordedLine } from './recording';
 
 /**

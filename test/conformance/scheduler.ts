@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { executionDate, simulationReport } from '../../pacemaker/scheduler/graph/report';
-import type { GraphAction } from '../../pacemaker/scheduler/graph/transition';
-import { runScheduler, type SchedulerResult } from '../../pacemaker/scheduler/index';
-import { unpack } from '../../pacemaker/scheduler/unpack';
-import type { Element } from '../../world/xml';
-import { parseXml } from '../../xml/parse';
+import { executionDate, simulationReport } from '../../src/pacemaker/scheduler/graph/report';
+import type { GraphAction } from '../../src/pacemaker/scheduler/graph/transition';
+import { runScheduler, type SchedulerResult } from '../../src/pacemaker/scheduler/index';
+import { unpack } from '../../src/pacemaker/scheduler/unpack';
+import type { Element } from '../../src/world/xml';
+import { parseXml } from '../../src/xml/parse';
 import type { ConformanceResult } from './recording';
 
 /** The clock of cases that don't bring one: when they were recorded. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseTranscript, type Transcript } from './transcript';
 
-const PROGRAMS = fileURLToPath(new URL('../../programs', import.meta.url));
+const PROGRAMS = fileURLToPath(new URL('../../src/programs', import.meta.url));
 
 export interface ExampleFile {
   readonly path: string;
