@@ -31,7 +31,9 @@ export default defineConfig({
     assetsInlineLimit: 2048,
     rolldownOptions: {
       checks,
-      output: { codeSplitting: { groups: [pieces(['terminal', 'app/boot.ts'], ['page', 'app/main.tsx'])] } },
+      output: {
+        codeSplitting: { groups: [pieces(['terminal', 'pages/student/boot.ts'], ['page', 'pages/student/main.tsx'])] },
+      },
     },
   },
   // Found late, these would make the development server reload the page.

@@ -43,7 +43,7 @@ function workerFiles(file: string, found = new Set<string>()): Set<string> {
 
 /** What index.html asks for at once; of the two languages the bigger one. */
 const page = new Set(
-  ['index.html', 'src/app/main.tsx', 'src/app/messages/ko.ts'].flatMap((key) => [...withImports(key)]),
+  ['index.html', 'src/pages/student/main.tsx', 'src/pages/messages/ko.ts'].flatMap((key) => [...withImports(key)]),
 );
 /** The worker, and the engine that it loads at once. */
 const engine = new Set<string>();

@@ -15,7 +15,7 @@ const inside: Plugin = {
   enforce: 'pre',
   resolveId(id, importer) {
     if (importer && resolve(importer, '..', id) === join(root, 'src/app/state/worker'))
-      return join(root, 'src/app/state/worker-inside.ts');
+      return join(root, 'src/pages/student/state/worker-inside.ts');
     // Five megabytes of Hangul for headings: the system's own face does.
     return id === './styles/interface-font' ? '\0nothing' : undefined;
   },

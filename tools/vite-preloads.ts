@@ -1,7 +1,7 @@
 import type { Plugin, Rolldown } from 'vite';
 
 /** What comes behind the first prompt. */
-const PAGE = '/src/app/main.tsx';
+const PAGE = '/src/pages/student/main.tsx';
 /** The page's words: a visitor reads one language, which index.html has found out. */
 const LANGUAGES = ['ko', 'en'];
 /** The engine's worker, which nothing has to wait for. */
@@ -46,7 +46,7 @@ function beginning(bundle: Rolldown.OutputBundle): string {
   };
   const first = withImports(chunkOf('/index.html'));
   const page = [...withImports(chunkOf(PAGE))].filter((chunk) => !first.has(chunk));
-  const words = LANGUAGES.map((language) => [language, chunkOf(`/src/app/messages/${language}.ts`).fileName]);
+  const words = LANGUAGES.map((language) => [language, chunkOf(`/src/pages/messages/${language}.ts`).fileName]);
   const [worker] = Object.keys(bundle).filter((name) => WORKER.test(name));
   if (!worker) throw new Error('the engine has no worker');
   const fonts = Object.keys(bundle).filter((name) => FONT.test(name));

@@ -11,7 +11,8 @@ const ownEngine: Plugin = {
   name: 'quorate-studio-engine',
   enforce: 'pre',
   resolveId(id, importer) {
-    if (id === './worker' && importer?.endsWith('/app/state/engine.ts')) return join(root, 'src/studio/workers.ts');
+    if (id === './worker' && importer?.endsWith('/pages/student/state/engine.ts'))
+      return join(root, 'src/pages/studio/workers.ts');
     return id === 'virtual:start-worlds' ? '\0no-worlds' : undefined;
   },
   load: (id) => (id === '\0no-worlds' ? 'export const prebuilt = () => {};' : undefined),

@@ -16,9 +16,7 @@ export const ROOMS = [
   'simulation',
   'lab',
   'engine',
-  'app',
-  'class',
-  'studio',
+  'pages',
   'cli',
 ];
 
@@ -33,7 +31,7 @@ export function roomOf(path: string): string | undefined {
 
 export function mayImport(room: string, other: string): boolean {
   // Other pages are made of the student's parts; the command has no page.
-  if (room === 'cli' && other === 'app') return false;
+  if (room === 'cli' && other === 'pages') return false;
   return ROOMS.indexOf(other) <= ROOMS.indexOf(room);
 }
 

@@ -28,7 +28,7 @@ describe('borders', () => {
     "const engines = import.meta.glob(['./a.ts', '../engine/*.ts']);",
   ])('refuse %s in a room below', (statement) => {
     expect(lines(borders, 'src/kernel/kernel.ts', `\n${statement}`)).toEqual([2]);
-    expect(lines(borders, 'src/app/App.tsx', `\n${statement}`)).toEqual([]);
+    expect(lines(borders, 'src/pages/student/App.tsx', `\n${statement}`)).toEqual([]);
   });
 
   it('say which rooms and which rule', () => {
@@ -39,7 +39,7 @@ describe('borders', () => {
   });
 
   it('keep the page and the command apart, and the tools out of both', () => {
-    expect(lines(borders, 'src/cli/main.ts', "import '../app/boot';")).toEqual([1]);
+    expect(lines(borders, 'src/cli/main.ts', "import '../pages/student/boot';")).toEqual([1]);
     expect(lines(borders, 'src/cli/main.ts', "import '../../tools/check';")).toEqual([1]);
     expect(lines(borders, 'tools/check.ts', "import '../src/cli/main';")).toEqual([]);
   });

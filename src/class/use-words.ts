@@ -1,7 +1,0 @@
-import { useSettings } from '../app/state/settings';
-import { WORDS } from './words';
-
-export function useWords() {
-  const language = useSettings((settings) => settings.language);
-  return { language, words: WORDS[language] };
-}

@@ -1,0 +1,83 @@
+import { useState } from 'react';
+import { problemText } from '../../lab/format/problem';
+import { useSettings } from '../student/state/settings';
+import { HandOut } from './HandOut';
+import { LabChoice, ResultChoice, takeDropped } from './Inputs';
+import { Overview } from './Overview';
+import { type Printout, Sheets } from './Sheets';
+import { showFailure, useClass } from './state';
+import { refusalText } from './student/refusal-words';
+import { useWords } from './use-words';
+
+/** The instructor's page: what comes in and goes out on the left, where the class stands on the right. */
+export function ClassPage() {
+  const { words, language } = useWords();
+  const { lab, papers, problems, failure, opening } = useClass();
+  const [printout, setPrintout] = useState<Printout | null>(null);
+  return (
+    <>
+      <title>{`${words.title} · Quorate`}</title>
+      {printout && <Sheets {...printout} close={() => setPrintout(null)} />}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: buttons take the same files */}
+      <div
+        className="class-page"
+        hidden={printout !== null}
+        onDragOver={(event) => event.preventDefault()}
+        onDrop={(event) => {
+          if (event.dataTransfer.files.length === 0) return;
+          event.preventDefault();
+          takeDropped(event.dataTransfer).catch(showFailure);
+        }}
+      >
+        <header className="top-bar">
+          <h1 className="brand">
+            <img src="favicon.svg" alt="" width={20} /> Quorate · {words.title}
+          </h1>
+          <span className="bar-space" />
+          <a className="bar-button" href="./" target="_blank" rel="noopener">
+            {words.toLab}
+          </a>
+          <button
+            type="button"
+            className="bar-button"
+            onClick={() => useSettings.setState({ language: language === 'ko' ? 'en' : 'ko' })}
+          >
+            {words.otherLanguage}
+          </button>
+        </header>
+        <aside className="class-panel">
+          <LabChoice />
+          <ResultChoice />
+          {lab && <HandOut lab={lab} print={setPrintout} />}
+        </aside>
+        <main>
+          {opening && (
+            <p role="status" className="status-wait">
+              <span className="spinner" /> {words.opening}
+            </p>
+          )}
+          {(failure || problems.length > 0) && (
+            <p role="alert" className="class-card class-problems">
+              {failure
+                ? failure.about || refusalText(failure, language)
+                : problems.map((problem) => problemText(problem, language)).join('\n')}
+            </p>
+          )}
+          {lab && (
+            <div className="class-lab">
+              <h2>{lab.title[language]}</h2>
+              <span>
+                {words.print} <code>{lab.print}</code>
+              </span>
+            </div>
+          )}
+          {lab && papers.length > 0 ? (
+            <Overview lab={lab} />
+          ) : (
+            <p className="class-empty">{papers.length > 0 ? words.needsLab(papers.length) : words.empty}</p>
+          )}
+        </main>
+      </div>
+    </>
+  );
+}

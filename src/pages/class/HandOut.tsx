@@ -1,0 +1,69 @@
+import { useState } from 'react';
+import { download } from '../student/state/download';
+import { errand } from './checkers';
+import { lmsPackage, STANDARDS, type Standard } from './lms/package';
+import type { Printout } from './Sheets';
+import { type ClassLab, showFailure } from './state';
+import { useWords } from './use-words';
+
+/** The lab for an LMS, and on paper. */
+export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Printout) => void }) {
+  const { words } = useWords();
+  const [names, setNames] = useState('');
+  const [packing, setPacking] = useState<{ share: number; abort: AbortController } | null>(null);
+
+  const pack = async (standard: Standard) => {
+    if (packing) return;
+    const abort = new AbortController();
+    const read = async (path: string) => {
+      const response = await fetch(path, { signal: abort.signal });
+      if (!response.ok) throw new Error(`${path}: HTTP ${response.status}`);
+      return new Uint8Array(await response.arrayBuffer());
+    };
+    await lmsPackage(standard, lab, read, (done, of) => setPacking({ share: done / of, abort })).then(
+      (zip) => download(`${lab.id}-${standard}.zip`, zip, 'application/zip'),
+      (error: Error) => abort.signal.aborted || showFailure(new Error(words.notPacked(error.message))),
+    );
+    setPacking(null);
+  };
+  const show = (withKey: boolean) => {
+    const listed = [...new Set(names.split('\n').map((name) => name.trim()))].filter(Boolean);
+    errand('sheets', lab.files, listed.length > 0 ? listed : ['']).then(
+      (sheets) => print({ sheets, withKey }),
+      showFailure,
+    );
+  };
+
+  return (
+    <>
+      <h2>{words.handOut}</h2>
+      <div className="class-buttons">
+        {STANDARDS.map((standard) => (
+          <button key={standard} type="button" className="button" onClick={() => void pack(standard)}>
+            {words.packages[standard]}
+          </button>
+        ))}
+      </div>
+      {packing && (
+        <div className="class-summary">
+          <progress aria-label={words.packing} value={packing.share} />
+          <button type="button" className="button" onClick={() => packing.abort.abort()}>
+            {words.stop}
+          </button>
+        </div>
+      )}
+      <label>
+        {words.names}
+        <textarea rows={2} value={names} onChange={({ target }) => setNames(target.value)} />
+      </label>
+      <div className="class-buttons">
+        <button type="button" className="button" onClick={() => show(false)}>
+          {words.sheets}
+        </button>
+        <button type="button" className="button" onClick={() => show(true)}>
+          {words.key}
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+import { useRef } from 'react';
+import { durationText } from '../student/bar/format';
+import { chosenFiles, filesBelow } from '../student/lab/dropped';
+import { labAt } from './lab-address';
+import { papersInFile, papersInText } from './papers';
+import { addPapers, allow, openLab, showFailure, useClass } from './state';
+import { useWords } from './use-words';
+import './student/class.css';
+
+const LIMITS_SECONDS = [10, 60, 300, 1800];
+
+export function LabChoice() {
+  const { words, language } = useWords();
+  const { course, lab } = useClass();
+  const take = (files: File[]) => void openLab(() => chosenFiles(files));
+  return (
+    <>
+      <h2>{words.lab}</h2>
+      <label>
+        {words.course}
+        <select value={lab?.isCourse ? lab.id : ''} onChange={({ target: { value } }) => void openLab(() => value)}>
+          <option value="" disabled>
+            {words.choose}
+          </option>
+          {course.map(({ id, title }) => (
+            <option key={id} value={id}>
+              {title[language]}
+            </option>
+          ))}
+        </select>
+      </label>
+      <form action={(form) => void openLab(() => labAt(String(form.get('link'))))}>
+        <label>
+          {words.link}
+          <input name="link" required autoComplete="off" />
+        </label>
+        <button type="submit" className="button">
+          {words.open}
+        </button>
+      </form>
+      <div className="class-buttons">
+        <FileButton name="lab" label={words.labZip} take={take} />
+        <FileButton name="lab-folder" label={words.labFolder} take={take} folder />
+      </div>
+    </>
+  );
+}
+
+export function ResultChoice() {
+  const { words, language } = useWords();
+  const { seconds } = useClass();
+  const take = (files: File[]) =>
+    void takeFiles(files.map((file) => [file.webkitRelativePath || file.name, file])).catch(showFailure);
+  return (
+    <>
+      <h2>{words.results}</h2>
+      <div className="class-buttons">
+        <FileButton name="results" label={words.files} take={take} />
+        <FileButton name="results-folder" label={words.folder} take={take} folder />
+      </div>
+      <form className="class-codes" action={(form) => addPapers(papersInText(words.pasted, String(form.get('codes'))))}>
+        <label>
+          {words.codes}
+          <textarea name="codes" required rows={2} placeholder="QR1.…" />
+        </label>
+        <button type="submit" className="button">
+          {words.add}
+        </button>
+      </form>
+      <label>
+        {words.limit}
+        <select value={seconds} onChange={({ target }) => allow(Number(target.value))}>
+          {LIMITS_SECONDS.map((limit) => (
+            <option key={limit} value={limit}>
+              {durationText(limit * 1000, language)}
+            </option>
+          ))}
+        </select>
+      </label>
+    </>
+  );
+}
+
+async function takeFiles(files: readonly (readonly [path: string, file: File])[]): Promise<void> {
+  for (const [path, file] of files) addPapers(await papersInFile(path, file));
+}
+
+/** Always results: the lab that grades them must not come out of a student's folder. */
+export const takeDropped = async (dropped: DataTransfer): Promise<void> =>
+  takeFiles(await filesBelow([...dropped.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())));
+
+function FileButton(props: { name: string; label: string; folder?: boolean; take: (files: File[]) => void }) {
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <button type="button" className="button" onClick={() => input.current?.click()}>
+        {props.label}
+      </button>
+      <input
+        ref={input}
+        name={props.name}
+        type="file"
+        multiple
+        hidden
+        {...(props.folder && { webkitdirectory: '' })}
+        onChange={({ target }) => {
+          if (target.files?.length) props.take([...target.files]);
+          target.value = '';
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,10 @@
+import type { LabFiles } from '../../lab/format/files';
+import { unpackLink } from '../../lab/format/pack';
+import { fetchLab } from '../student/lab/fetched';
+
+/** The lab that a link opens: one of the course by its name, or its files. Throws LabError. */
+export function labAt(link: string): string | LabFiles | Promise<LabFiles> {
+  const address = new URLSearchParams(link.trim().replace(/^[^#]*#/, ''));
+  const path = address.get('laburl');
+  return address.get('lab') ?? (path === null ? unpackLink(link) : fetchLab(path));
+}

@@ -1,0 +1,28 @@
+import { StrictMode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { applySettings } from '../student/state/settings';
+import { ClassPage } from './ClassPage';
+import { errand } from './checkers';
+import { labAt } from './lab-address';
+import { openLab, showFailure, useClass } from './state';
+import '../shared/styles/fonts.css';
+import '../shared/styles/tokens.css';
+import '../shared/styles/page.css';
+import '../shared/styles/panels.css';
+import './page.css';
+
+applySettings();
+void import('../shared/styles/interface-font');
+errand('labs').then((course) => useClass.setState({ course }), showFailure);
+
+function followAddress(): void {
+  if (location.hash.length > 1) void openLab(() => labAt(location.href));
+}
+followAddress();
+addEventListener('hashchange', followAddress);
+
+createRoot(document.getElementById('root') as HTMLElement).render(
+  <StrictMode>
+    <ClassPage />
+  </StrictMode>,
+);

@@ -1,0 +1,123 @@
+import { useState } from 'react';
+import type { HandedIn } from '../../../engine/class/hand-in';
+import { report } from '../../student/state/actions';
+import { download } from '../../student/state/download';
+import { useSession } from '../../student/state/session';
+import { useSettings } from '../../student/state/settings';
+import { copyText } from '../../student/terminals/clipboard';
+import { askClass } from './ask';
+import { useName } from './name';
+import { refusalText } from './refusal-words';
+import { useClassWords } from './words';
+import './class.css';
+
+/** The work in the open lab as a file or a code for the instructor. */
+export default function HandIn() {
+  const words = useClassWords().handIn;
+  const lab = useSession((session) => session.view.lab?.id);
+  return (
+    <section className="class-panel hand-in" aria-label={words.title}>
+      {lab ? <Form key={lab} /> : <p className="empty">{words.noLab}</p>}
+    </section>
+  );
+}
+
+interface Made extends HandedIn {
+  readonly name: string;
+  readonly deeds: number;
+}
+
+function Form() {
+  const words = useClassWords().handIn;
+  const { name } = useName();
+  const [made, setMade] = useState<Made | 'making' | null>(null);
+  const make = async () => {
+    if (made === 'making') return;
+    setMade('making');
+    const { deeds } = useSession.getState();
+    const handed = await askClass('handIn', name, true).catch(report);
+    setMade(handed ? { ...handed, name, deeds } : null);
+  };
+  return (
+    <>
+      <p>{words.about}</p>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          void make();
+        }}
+      >
+        <label>
+          {words.name}
+          <input
+            required
+            pattern=".*\S.*"
+            maxLength={100}
+            autoComplete="name"
+            value={name}
+            onChange={({ target }) => useName.setState({ name: target.value })}
+          />
+        </label>
+        <button type="submit" className="button primary">
+          {words.make}
+        </button>
+      </form>
+      <div role="status">
+        {made === 'making' ? (
+          <p className="status-wait">
+            <span className="spinner" /> {words.making}
+          </p>
+        ) : (
+          made?.name === name && <Standing made={made} />
+        )}
+      </div>
+      {made !== 'making' && made?.name === name && <Copies made={made} />}
+    </>
+  );
+}
+
+function Standing({ made: { score, refused, deeds } }: { made: Made }) {
+  const words = useClassWords().handIn;
+  const language = useSettings((settings) => settings.language);
+  const isStale = useSession((session) => session.deeds > deeds);
+  if (refused && refused.reason !== 'time') {
+    return (
+      <p>
+        <span className="is-bad">{words.refused}</span> {refusalText(refused, language)} {words.cure}
+      </p>
+    );
+  }
+  return (
+    <p>
+      <span className={score.passed ? 'is-good' : 'is-warn'}>{words.score(score.points, score.of)}</span>{' '}
+      {score.passed ? words.passed : words.open} {refused ? words.slow : words.replays}{' '}
+      {isStale && <span className="is-warn">{words.stale}</span>}
+    </p>
+  );
+}
+
+function Copies({ made: { lab, name, file, code } }: { made: Made }) {
+  const words = useClassWords().handIn;
+  const [copied, setCopied] = useState(false);
+  const fileName = `${lab}-${name.trim().replace(/[^\p{L}\p{N}]+/gu, '-')}.result.json`;
+  return (
+    <>
+      <div className="class-buttons">
+        <button
+          type="button"
+          className="button hand-in-save"
+          onClick={() => download(fileName, file, 'application/json')}
+        >
+          {words.save}
+        </button>
+        <button type="button" className="button" onClick={async () => setCopied(await copyText(code))}>
+          {copied ? words.copied : words.copy}
+        </button>
+      </div>
+      <label>
+        {words.code(code.length)}
+        <textarea readOnly rows={8} value={code} onFocus={({ target }) => target.select()} />
+      </label>
+    </>
+  );
+}

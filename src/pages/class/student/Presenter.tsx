@@ -1,0 +1,70 @@
+import { useEffect, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useSession } from '../../student/state/session';
+import { useSettings } from '../../student/state/settings';
+import { terminalOf } from '../../student/terminals/pool';
+import { KeyCast } from './KeyCast';
+import { usePresenting } from './presenting';
+import { useRemote } from './remote';
+import { useClassWords } from './words';
+import './presenter.css';
+
+/** Pixels more than the lecturer has at the desk. The setting itself stays as it is. */
+const LARGER = 6;
+
+/** The page for a projector: large type, no hints, and below it a strip with the key-cast and the remote's place. */
+export default function Presenter() {
+  const { presenter: words, follow } = useClassWords();
+  const [casting, setCasting] = useState(true);
+  const remote = useRemote();
+  useLargeType();
+
+  useEffect(() => {
+    const pressed = (event: KeyboardEvent) => {
+      const step = { PageDown: remote.next, PageUp: remote.back }[event.key];
+      if (!step || event.shiftKey || event.ctrlKey || document.querySelector('dialog[open]')) return;
+      // An editor or a pager keeps its keys.
+      if (terminalOf(useSession.getState().activeMachine).xterm.buffer.active.type === 'alternate') return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (!event.repeat) step();
+    };
+    addEventListener('keydown', pressed, { capture: true });
+    return () => removeEventListener('keydown', pressed, { capture: true });
+  }, [remote]);
+
+  return createPortal(
+    <aside className="presenter" aria-label={words.title}>
+      {casting ? <KeyCast /> : <span className="bar-space" />}
+      <button type="button" className="bar-button" onClick={remote.back}>
+        <kbd>PgUp</kbd> {follow.back}
+      </button>
+      <b role="status">
+        {remote.at} / {remote.of}
+      </b>
+      <button type="button" className="bar-button" onClick={remote.next}>
+        <kbd>PgDn</kbd> {words[remote.does]}
+      </button>
+      <button type="button" className="bar-button" aria-pressed={casting} onClick={() => setCasting(!casting)}>
+        {words.keys}
+      </button>
+      <button type="button" className="button" onClick={() => usePresenting.setState(false)}>
+        {words.leave}
+      </button>
+    </aside>,
+    document.body,
+  );
+}
+
+function useLargeType(): void {
+  const size = useSettings((settings) => settings.fontSize);
+  const machines = useSession((session) => Object.keys(session.view.machines).join(' '));
+  useEffect(() => {
+    const setType = (size: number, large: boolean) => {
+      document.body.classList.toggle('presenting', large);
+      for (const machine of machines.match(/\S+/g) ?? []) terminalOf(machine).setFontSize(size);
+    };
+    setType(size + LARGER, true);
+    return () => setType(size, false);
+  }, [size, machines]);
+}

@@ -1,0 +1,41 @@
+import { create } from 'zustand';
+import { codesIn } from '../../../engine/class/code-text';
+import type { Scene } from '../../../engine/class/lecture';
+import type { Refused } from '../../../engine/class/refusal';
+import { act, report } from '../../student/state/actions';
+import { askClass } from './ask';
+
+interface Following {
+  readonly scenes: readonly Scene[] | null;
+  /** How many of them have been seen. */
+  readonly at: number;
+  readonly playing: boolean;
+  readonly refused: Refused | null;
+}
+
+const NOBODY: Following = { scenes: null, at: 0, playing: false, refused: null };
+
+export const useFollowing = create<Following>()(() => NOBODY);
+
+/** Follows the lecture in a link, a file's text or a code. */
+export async function follow(text: string): Promise<void> {
+  useFollowing.setState({ ...NOBODY, playing: true });
+  const answer = await askClass('follow', codesIn(text)[0] ?? '').catch((error: Error) => ({
+    refused: { reason: 'crash', about: error.message } as const,
+  }));
+  useFollowing.setState({ ...NOBODY, ...answer });
+  goToStep(0);
+}
+
+export function goToStep(at: number): void {
+  const { scenes } = useFollowing.getState();
+  if (!scenes || at < 0 || at > scenes.length) return;
+  useFollowing.setState({ at });
+  void askClass('show', at).catch(report);
+}
+
+export function stopFollowing(): void {
+  useFollowing.setState(NOBODY);
+  act.watchTrial(null);
+  if (location.hash.includes('follow=')) history.replaceState(null, '', location.pathname + location.search);
+}

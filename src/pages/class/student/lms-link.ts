@@ -1,0 +1,44 @@
+import { create } from 'zustand';
+import { persist } from 'zustand/middleware';
+import type { HandedIn } from '../../../engine/class/hand-in';
+import { useArrival } from '../../student/lab/arrival';
+import { report } from '../../student/state/actions';
+import { engine } from '../../student/state/engine';
+import { useSession } from '../../student/state/session';
+import { askClass } from './ask';
+
+/** What the frame of a SCORM or cmi5 package offers the page inside it, as `quorateLms`. */
+export interface LmsFrame {
+  readonly learner: string;
+  /** The result that the LMS has. */
+  readonly code: string | null;
+  /** Gets the means to ask for a result at any time. */
+  ready(handIn: (rehearsed: boolean) => Promise<HandedIn | null>): void;
+  /** Told whenever the verdicts are others. */
+  changed(): void;
+}
+
+/** Who worked last in each lab, in this browser. */
+const useLearners = create<Record<string, string>>()(persist(() => ({}), { name: 'quorate.learners' }));
+
+/** Has the work in the lab that has just been opened reported to the LMS. */
+export async function joinLms(): Promise<void> {
+  const frame = (parent as { quorateLms?: LmsFrame }).quorateLms;
+  if (!frame || useArrival.getState().problems.length > 0) return;
+  const lab = await askClass('lab');
+  if (!lab?.includes('@')) return;
+  // In a classroom somebody else may have sat here.
+  const before = useLearners.getState()[lab] ?? frame.learner;
+  if (before !== frame.learner) await engine().ask('reset', null);
+  useLearners.setState({ [lab]: frame.learner });
+  if (frame.code) await askClass('resume', frame.code).catch(report);
+  const isOpen = () => useSession.getState().view.lab?.id === lab;
+  frame.ready(async (rehearsed) => (isOpen() ? askClass('handIn', frame.learner, rehearsed) : null));
+  let told = '';
+  useSession.subscribe(({ view }) => {
+    const verdicts = view.lab?.verdicts.map(({ verdict, credit }) => verdict === 'met' || credit || 0).join() ?? '';
+    if (!isOpen() || verdicts === '' || verdicts === told) return;
+    told = verdicts;
+    frame.changed();
+  });
+}

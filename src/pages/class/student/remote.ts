@@ -1,0 +1,71 @@
+import { useEffect, useState } from 'react';
+import { blocksOf } from '../../student/lab/blocks';
+import { act, report } from '../../student/state/actions';
+import { engine } from '../../student/state/engine';
+import { useSession } from '../../student/state/session';
+import { useSettings } from '../../student/state/settings';
+import { terminalOf } from '../../student/terminals/pool';
+import { goToStep, useFollowing } from './following';
+
+interface Command {
+  readonly machine: string;
+  readonly text: string;
+}
+
+/** To the end of the line, and away with all before it. */
+const CLEAR_LINE = '\x05\x15';
+
+/** What a remote's two keys step through: a lecture that is followed, else the commands of the lab's text, typed and then run. */
+export function useRemote() {
+  const lab = useSession((session) => session.view.lab?.id);
+  const { scenes, at: scene } = useFollowing();
+  const [commands, setCommands] = useState<readonly Command[]>([]);
+  const [{ at, typed }, setPlace] = useState({ at: 0, typed: false });
+  const command = commands[at];
+
+  useEffect(() => {
+    setPlace({ at: 0, typed: false });
+    if (!lab) return setCommands([]);
+    engine()
+      .ask('lab.text', { language: useSettings.getState().language })
+      .then((text) => setCommands(blocksOf(text).filter((block) => block.kind === 'command')), report);
+  }, [lab]);
+
+  // The lecturer may press Enter on the keyboard instead.
+  useEffect(() => {
+    if (!typed || !command) return;
+    const listener = terminalOf(command.machine).xterm.onData((data) => {
+      if (data === '\r') setPlace({ at: at + 1, typed: false });
+    });
+    return () => listener.dispose();
+  }, [typed, command, at]);
+
+  const next = () => {
+    if (!command) return;
+    if (typed) return terminalOf(command.machine).xterm.input('\r');
+    document.querySelectorAll('#lab-text .command')[at]?.scrollIntoView({ block: 'center' });
+    act.type(command.machine, command.text);
+    setPlace({ at, typed: true });
+  };
+  const back = () => {
+    if (typed && command) terminalOf(command.machine).press(CLEAR_LINE);
+    setPlace({ at: typed ? at : Math.max(0, at - 1), typed: false });
+  };
+  if (scenes) {
+    const does = scene < scenes.length ? 'next' : 'end';
+    return {
+      at: scene,
+      of: scenes.length,
+      does,
+      next: () => goToStep(scene + 1),
+      back: () => goToStep(scene - 1),
+    } as const;
+  }
+  return {
+    at: at + Number(typed),
+    of: commands.length,
+    does: typed ? 'run' : command ? 'type' : 'end',
+    next,
+    back,
+  } as const;
+}

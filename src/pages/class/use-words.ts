@@ -1,0 +1,7 @@
+import { useSettings } from '../student/state/settings';
+import { WORDS } from './words';
+
+export function useWords() {
+  const language = useSettings((settings) => settings.language);
+  return { language, words: WORDS[language] };
+}

@@ -1,0 +1,49 @@
+import { useId } from 'react';
+import { formOf } from '../../../lab/course/answers';
+import type { Explainer, Gauge } from '../../../lab/course/schema';
+import { useCourseWords } from './words';
+
+/** A reading or an answer in the page's words. */
+export function readingText({ kind }: Gauge, reading: string, words: ReturnType<typeof useCourseWords>): string {
+  if (kind === 'works') return reading === 'yes' ? words.yes : words.no;
+  if (kind === 'seconds') return words.seconds(reading);
+  return reading || (kind === 'prints' || kind === 'order' ? words.nothing : words.nobody);
+}
+
+interface Props {
+  readonly explainer: Explainer;
+  /** Null: none was given. Empty: no node. */
+  readonly answer: string | null;
+  readonly onChange: (answer: string | null) => void;
+}
+
+export function AnswerField({ explainer, answer, onChange }: Props) {
+  const words = useCourseWords();
+  const name = useId();
+  const { pick, choices } = formOf(explainer);
+  if (pick === 'number') {
+    return (
+      <label>
+        <input type="number" min={0} step="any" onChange={({ target }) => onChange(target.value || null)} />
+        {words.roughly}
+      </label>
+    );
+  }
+  const isChosen = (choice: string) =>
+    pick === 'one' ? answer === choice : answer?.split(' ').includes(choice) === true;
+  const choose = (choice: string) => {
+    if (pick === 'one' || choice === '') onChange(answer === choice ? null : choice);
+    else onChange(choices.filter((each) => isChosen(each) !== (each === choice)).join(' ') || null);
+  };
+  return (pick === 'one' ? choices : [...choices, '']).map((choice) => (
+    <label key={choice}>
+      <input
+        type={pick === 'one' ? 'radio' : 'checkbox'}
+        name={name}
+        checked={isChosen(choice)}
+        onChange={() => choose(choice)}
+      />
+      {readingText(explainer.gauge, choice, words)}
+    </label>
+  ));
+}

@@ -1,0 +1,35 @@
+import { stepsOf } from '../../../lab/course/steps';
+import { useMessages } from '../../messages';
+import { TypeIcon } from '../bar/icons';
+import { act } from '../state/actions';
+import { useSession } from '../state/session';
+import { useCourseWords } from './words';
+
+/** A chapter's commands, each with a button for every machine that it is meant for: it is typed there, and not run. */
+export function Commands({ script }: { script: string }) {
+  const words = useCourseWords();
+  const { app } = useMessages();
+  const present = useSession((session) => session.view.machines);
+  const steps = stepsOf(script).filter((step) => step.kind === 'type');
+  return steps.map(({ machines, command }) => (
+    <div key={`${machines} ${command}`} className="command">
+      <div className="command-head">
+        <span className="command-machine">{words.typeOn(machines.length)}</span>
+        {machines.map((machine) => (
+          <button
+            key={machine}
+            type="button"
+            className="quiet-button"
+            aria-label={app.typeForMeOn(machine)}
+            disabled={!present[machine]}
+            onClick={() => act.type(machine, command)}
+          >
+            {machine === machines[0] && <TypeIcon />}
+            {machine}
+          </button>
+        ))}
+      </div>
+      <pre>{command}</pre>
+    </div>
+  ));
+}

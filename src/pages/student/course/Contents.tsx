@@ -1,0 +1,55 @@
+import { ENTRIES, PARTS } from '../../../lab/course/contents';
+import { useTranslate } from '../../messages';
+import { useSession } from '../state/session';
+import { goTo } from './place';
+import { useProgress } from './progress';
+import { doneIn } from './standing';
+import { useCourseWords } from './words';
+
+export function Contents() {
+  const words = useCourseWords();
+  const translate = useTranslate();
+  const progress = useProgress();
+  const marks = useSession((session) => session.view.marks);
+  const whole = doneIn(ENTRIES, progress, marks);
+  const last = ENTRIES.find(({ id }) => id === progress.chapter);
+  const next = last ?? ENTRIES[0];
+  return (
+    <>
+      <label className="course-note">
+        {words.done(whole.done, whole.of)}
+        <progress value={whole.done} max={whole.of} />
+      </label>
+      {next && (
+        <button type="button" className="button primary" onClick={() => goTo(next)}>
+          {last ? words.resume : words.begin}: {translate(next.title)}
+        </button>
+      )}
+      {PARTS.map(({ title, chapters }) => (
+        <section key={title.en}>
+          <h3>{translate(title)}</h3>
+          {chapters.map((entry) => {
+            const { done, of } = doneIn([entry], progress, marks);
+            return (
+              <button
+                key={entry.id}
+                type="button"
+                className="course-row"
+                title={words.done(done, of)}
+                onClick={() => goTo(entry)}
+              >
+                <span>
+                  {ENTRIES.indexOf(entry) + 1}. {translate(entry.title)}
+                </span>
+                <small className={done === of ? 'is-good' : 'course-note'}>
+                  {done === of && '✓ '}
+                  {done}/{of}
+                </small>
+              </button>
+            );
+          })}
+        </section>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,48 @@
+import { useRef, useState } from 'react';
+import type { Explainer } from '../../../lab/course/schema';
+import { useTranslate } from '../../messages';
+import { variantOf } from './cards';
+import { noteAnswer, useProgress } from './progress';
+import { Trial } from './Trial';
+import { useCourseWords, whenText } from './words';
+
+/** An explainer with its knob set for the learner, who has to say what comes of it. */
+export function QuestionCard({ explainer }: { explainer: Explainer }) {
+  const words = useCourseWords();
+  const translate = useTranslate();
+  const { id, story, knob, settings } = explainer;
+  const card = useProgress(({ cards }) => cards[id]);
+  const [turn, setTurn] = useState(card?.turn ?? 0);
+  const [isAnswered, setAnswered] = useState(false);
+  const given = useRef<HTMLParagraphElement>(null);
+  const setting = variantOf(settings, turn);
+  const another = () => {
+    setTurn(turn + 1);
+    setAnswered(false);
+    given.current?.focus();
+  };
+  return (
+    <section className="course-card" data-question={id}>
+      <p>{translate(story)}</p>
+      <p ref={given} tabIndex={-1} className="course-given">
+        {translate(knob)}: <code>{setting.value || words.nothing}</code>
+      </p>
+      <Trial
+        key={turn}
+        explainer={explainer}
+        setting={setting}
+        isQuestion
+        onEnd={(right) => {
+          noteAnswer(id, turn, right === true);
+          setAnswered(true);
+        }}
+      />
+      {card && card.due > Date.now() && <p className="course-note">{words.comesAgain(whenText(card.due))}</p>}
+      {isAnswered && (
+        <button type="button" className="button" onClick={another}>
+          {words.another}
+        </button>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,54 @@
+import type { Marks } from '../../../engine/persistence/marks';
+import { ENTRIES, TOPICS } from '../../../lab/course/contents';
+import type { Entry } from '../../../lab/course/schema';
+import type { Question } from '../state/predictions';
+import type { Progress } from './progress';
+
+/** Questions answered right and labs finished. */
+export function doneIn(entries: readonly Entry[], { cards }: Progress, marks: Marks): { done: number; of: number } {
+  const tasks = entries.flatMap(({ explainers, labs }) => [
+    ...explainers.map((id) => cards[id]?.passed),
+    ...labs.map((id) => marks[id]?.done),
+  ]);
+  return { done: tasks.filter(Boolean).length, of: tasks.length };
+}
+
+/** The questions that will come again, the earliest first. */
+export function queueOf({ cards }: Progress): { entry: Entry; id: string; due: number }[] {
+  return ENTRIES.flatMap((entry) =>
+    entry.explainers.flatMap((id) => (cards[id] ? { entry, id, due: cards[id].due } : [])),
+  ).sort((a, b) => a.due - b.due);
+}
+
+/** What the predictions at the fault bench count for, and how many of the latest do. */
+const BENCH: Readonly<Record<string, Question>> = { quorum: 'quorate', fencing: 'fenced', placement: 'place' };
+const BENCH_MAX = 10;
+/** Fewer answers than this may be luck. */
+const ENOUGH = 3;
+
+function levelOf(right: number, of: number): 'unknown' | 'strong' | 'fair' | 'weak' {
+  if (of < ENOUGH) return 'unknown';
+  if (right / of >= 0.8) return 'strong';
+  return right / of >= 0.5 ? 'fair' : 'weak';
+}
+
+export function strengthsOf({ marks }: Progress, bench: readonly Partial<Record<Question, boolean>>[]) {
+  return Object.entries(TOPICS).map(([topic, title]) => {
+    const entries = ENTRIES.filter((entry) => entry.topic === topic);
+    const question = BENCH[topic];
+    const answers = [
+      ...entries.flatMap(({ explainers }) => explainers.flatMap((id) => marks[id] ?? [])),
+      ...(question ? bench.slice(-BENCH_MAX).flatMap((each) => each[question] ?? []) : []),
+    ];
+    const right = answers.filter(Boolean).length;
+    return {
+      topic,
+      title,
+      right,
+      of: answers.length,
+      level: levelOf(right, answers.length),
+      labs: entries.flatMap(({ labs }) => labs),
+      missed: entries.filter(({ explainers }) => explainers.some((id) => marks[id]?.at(-1) === false)),
+    };
+  });
+}

@@ -1,0 +1,97 @@
+import type { KeyboardEvent } from 'react';
+import type { DiskAccess } from '../../../engine/views/disk-view';
+import { RAIL } from '../picture/rails';
+import type { Scene } from '../picture/scene';
+import { useSession } from '../state/session';
+import { useDiskWords } from './words';
+import './disks.css';
+
+const CIRCLE = 'M0 -4.5a4.5 4.5 0 1 0 .01 0z';
+const SHAPES: Record<DiskAccess, string> = {
+  attached: CIRCLE,
+  mounted: CIRCLE,
+  waiting: 'M-4.5 -5h9L-4.5 5h9z',
+  fenced: `${CIRCLE}M-3 3L3 -3`,
+  lost: 'M-4 -4L4 4M4 -4L-4 4',
+};
+const CYLINDER = 'M-6 -4.5a6 2.4 0 0 1 12 0v9a6 2.4 0 0 1 -12 0zM-6 -4.5a6 2.4 0 0 0 12 0';
+/** A disk hangs beside its server's column, which may have an initiator's mark too. */
+const BESIDE = 17;
+/** Characters of a name, and pixels between columns for a whole key. */
+const NAME_MAX = 8;
+const KEY_WIDTH = 46;
+
+const asButton = (act: () => void) => ({
+  role: 'button',
+  tabIndex: 0,
+  onClick: act,
+  onKeyDown(event: KeyboardEvent) {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    act();
+  },
+});
+
+/** The shared disks below the networks: each hangs on its server's rail, with a line to the machines that see it. */
+export function DiskRail({ scene: { disks, columns, rails }, showList }: { scene: Scene; showList: () => void }) {
+  const words = useDiskWords();
+  const xOf = (name: string) => columns.find(({ machine }) => machine === name)?.x;
+  const step = (columns[1]?.x ?? Number.POSITIVE_INFINITY) - (columns[0]?.x ?? 0);
+  const right = (columns.at(-1)?.x ?? RAIL.label) + BESIDE;
+  return (
+    <g transform={`translate(0,${disks.top})`}>
+      {disks.rows.map(({ disk, y }) => {
+        const [x, rail] = [xOf(disk.server), rails.find(({ network }) => network === disk.network)];
+        return (
+          x !== undefined &&
+          rail && <path key={disk.id} className="disk-line" d={`M${x} ${rail.y - disks.top}h${BESIDE}V${y}`} />
+        );
+      })}
+      {disks.rows.map(({ disk: { id, name, server, users }, y }) => {
+        const home = xOf(server);
+        const ends = [
+          ...users.flatMap(({ machine }) => xOf(machine) ?? []),
+          ...(home === undefined ? [] : [home + BESIDE]),
+        ];
+        const label = [
+          words.disk(name),
+          ...users.map(({ machine, access }) => `${machine} ${words.access[access]}`),
+        ].join(', ');
+        return (
+          <g
+            key={id}
+            className="disk"
+            transform={`translate(0,${y})`}
+            aria-label={label}
+            {...asButton(() => useSession.setState({ selection: { kind: 'disk', disk: id } }))}
+          >
+            <title>{label}</title>
+            <rect className="disk-row" x={4} y={-10} width={right + 6} height={20} rx={4} />
+            <text className="disk-name" x={10} y={4}>
+              {name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 1)}…` : name}
+            </text>
+            {ends.length > 0 && <path className="disk-line" d={`M${Math.min(...ends)} 0H${Math.max(...ends)}`} />}
+            {home !== undefined && (
+              <path className="disk-body" transform={`translate(${home + BESIDE})`} d={CYLINDER} />
+            )}
+            {users.map(({ machine, access, key, holdsReservation }) => (
+              <g key={machine} transform={`translate(${xOf(machine) ?? RAIL.label})`}>
+                <path className={`disk-user is-${access}`} d={SHAPES[access]} />
+                {key !== null && step >= KEY_WIDTH && (
+                  <text className={`disk-key ${holdsReservation ? 'is-holder' : ''}`} y={17}>
+                    {key.slice(-8)}
+                  </text>
+                )}
+              </g>
+            ))}
+          </g>
+        );
+      })}
+      {disks.more > 0 && (
+        <text className="disk disk-name" x={10} y={disks.height - 6} {...asButton(showList)}>
+          {words.more(disks.more)}
+        </text>
+      )}
+    </g>
+  );
+}

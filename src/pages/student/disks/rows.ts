@@ -1,0 +1,24 @@
+import type { DiskView } from '../../../engine/views/disk-view';
+
+/** Height of a disk's row, and what reservation keys add below it. */
+const ROW = { height: 21, keys: 10 } as const;
+/** More disks are counted, and listed on a click. */
+const ROWS_MAX = 4;
+
+export interface DiskRows {
+  /** `y`: of its line, from the top of the first row. */
+  readonly rows: readonly { readonly disk: DiskView; readonly y: number }[];
+  readonly more: number;
+  readonly height: number;
+}
+
+export function diskRows(disks: readonly DiskView[]): DiskRows {
+  let height = 0;
+  const rows = disks.slice(0, disks.length > ROWS_MAX ? ROWS_MAX - 1 : ROWS_MAX).map((disk) => {
+    const y = height + ROW.height / 2;
+    height += ROW.height + (disk.users.some(({ key }) => key !== null) ? ROW.keys : 0);
+    return { disk, y };
+  });
+  const more = disks.length - rows.length;
+  return { rows, more, height: height + (more > 0 ? ROW.height : 0) };
+}

@@ -1,0 +1,45 @@
+import { Actions, DockLocation } from 'flexlayout-react';
+import { type ComponentType, lazy } from 'react';
+import { create } from 'zustand';
+import type { Translated } from '../../../engine/ports';
+import { useDock } from './presets';
+
+/** A panel that no layout has until somebody asks for it. */
+interface Extra {
+  readonly title: Translated;
+  /** The panel beside which it gets its tab. */
+  readonly beside: 'lab' | 'picture';
+  readonly Panel: ComponentType;
+}
+
+export const HAND_IN: Translated = { ko: '결과 제출', en: 'Hand in' };
+
+export const EXTRAS: Readonly<Record<string, Extra>> = {
+  course: { title: { ko: '과정', en: 'Course' }, beside: 'lab', Panel: lazy(() => import('../course/CoursePanel')) },
+  browser: {
+    title: { ko: '브라우저', en: 'Browser' },
+    beside: 'picture',
+    Panel: lazy(() => import('../browser/BrowserPanel')),
+  },
+  'hand-in': { title: HAND_IN, beside: 'lab', Panel: lazy(() => import('../../class/student/HandIn')) },
+  follow: {
+    title: { ko: '따라 하기', en: 'Follow me' },
+    beside: 'lab',
+    Panel: lazy(() => import('../../class/student/Follow')),
+  },
+};
+
+/** The one that was asked for last: a small page has a drawer for it. */
+export const useAskedExtra = create<{ asked: { name: string } | null }>()(() => ({ asked: null }));
+
+/** Brings such a panel to the front, with a new tab if it has none. */
+export function openExtra(name: string): void {
+  const extra = EXTRAS[name];
+  if (!extra) throw new Error(`no panel "${name}"`);
+  useAskedExtra.setState({ asked: { name } });
+  const { model } = useDock.getState();
+  const home = model.getNodeById(extra.beside)?.getParent() ?? model.getFirstTabSet();
+  const tab = { type: 'tab', id: name, name, component: 'extra', enableClose: true, config: extra.title };
+  if (model.getNodeById(name)) model.doAction(Actions.selectTab(name));
+  else if (home) model.doAction(Actions.addTab(tab, home.getId(), DockLocation.CENTER, -1, true));
+}

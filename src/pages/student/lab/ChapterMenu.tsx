@@ -1,0 +1,25 @@
+import { CHAPTERS } from '../../../lab/worlds/chapters';
+import { useTranslate } from '../../messages';
+import { MenuButton } from '../bar/MenuButton';
+import { act } from '../state/actions';
+import { useSession } from '../state/session';
+
+const NAME = { ko: '장', en: 'Chapter' };
+const PURPOSE = { ko: '장을 마친 상태에서 시작', en: 'Begin where a chapter ends' };
+
+/** For who follows the slides and has missed some: the machines as a chapter leaves them. The open lab's work is kept. */
+export function ChapterMenu() {
+  const translate = useTranslate();
+  const world = useSession((session) => session.view.world);
+  const items = () =>
+    Object.entries(CHAPTERS).map(([chapter, title]) => ({
+      label: translate(title),
+      checked: world === `after-${chapter}`,
+      act: () => act.openChapter(chapter),
+    }));
+  return (
+    <MenuButton label={translate(PURPOSE)} title={translate(PURPOSE)} items={items}>
+      {translate(NAME)} ▾
+    </MenuButton>
+  );
+}

@@ -1,0 +1,51 @@
+import { useState } from 'react';
+import { useMessages } from '../../messages';
+import { useSession } from '../state/session';
+import { isForeign, useArrival } from './arrival';
+import { ChapterMenu } from './ChapterMenu';
+import { ExamSection } from './ExamSection';
+import { Finish } from './Finish';
+import { Goals } from './Goals';
+import { Handouts } from './Handouts';
+import { LabMenu } from './LabMenu';
+import { LabText } from './LabText';
+import './lab.css';
+
+/** The lab: its text, the goals and what they say now, hints, and the exam. */
+export function LabPanel() {
+  const words = useMessages().lab;
+  const lab = useSession((session) => session.view.lab);
+  const unknownLab = useSession((session) => session.view.unknownLab);
+  const started = useSession((session) => session.start !== null);
+  const isSought = useArrival(({ sought }) => isForeign(unknownLab) && sought !== unknownLab);
+  const [goalsOnly, setGoalsOnly] = useState(false);
+  return (
+    <section className={`lab-panel ${goalsOnly ? 'goals-only' : ''}`} aria-label={words.title}>
+      <header className="lab-header">
+        <LabMenu />
+        <ChapterMenu />
+        {lab && (
+          <button
+            type="button"
+            className="bar-button"
+            aria-pressed={goalsOnly}
+            onClick={() => setGoalsOnly(!goalsOnly)}
+          >
+            {goalsOnly ? words.expand : words.collapse}
+          </button>
+        )}
+      </header>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
+      <section className="lab-scroll" id="lab-text" tabIndex={0} aria-label={words.text}>
+        {lab === null && started && !isSought && (
+          <p className="empty">{unknownLab ? words.unknown(unknownLab) : words.none}</p>
+        )}
+        {lab && !goalsOnly && <LabText lab={`${lab.id} ${lab.seed}`} />}
+        {lab?.downloads && <Handouts paths={lab.downloads} />}
+        {lab && !lab.without?.exam && <ExamSection taken={lab.exam} />}
+      </section>
+      {lab && <Finish lab={lab} />}
+      {lab && <Goals key={lab.id} lab={lab} />}
+    </section>
+  );
+}

@@ -1,0 +1,19 @@
+import { countdown } from '../../../lab/grading/sheet';
+import { useSession } from '../state/session';
+import { useWords } from './words';
+
+export function TimeLeft({ deadline, isOver }: { deadline: number; isOver: boolean }) {
+  const words = useWords();
+  const left = useSession(({ view }) => countdown(deadline - view.clock.now));
+  if (isOver)
+    return (
+      <p className="time-left time-over" role="alert">
+        {words.over}
+      </p>
+    );
+  return (
+    <p className="time-left" role="timer">
+      {words.left} <b>{left}</b>
+    </p>
+  );
+}

@@ -1,0 +1,38 @@
+import type { LabFiles } from '../../../lab/format/files';
+import { LIMITS } from '../../../lab/format/limits';
+import { FILES } from '../../../lab/format/mistakes';
+import { unpackZip } from '../../../lab/format/pack';
+import { LabError, type Mistake, problemIn } from '../../../lab/format/problem';
+
+const FETCH_MS = 60_000;
+
+/** From the page's own server only, also after redirects: a link makes nobody's browser ask another one. */
+export async function fetchLab(path: string): Promise<LabFiles> {
+  const refusal = (mistake: Mistake) => new LabError([problemIn(path, mistake)]);
+  try {
+    const url = new URL(path, location.href);
+    if (url.origin !== location.origin) throw refusal(FILES.elsewhere());
+    const response = await fetch(url, {
+      mode: 'same-origin',
+      cache: 'no-cache',
+      signal: AbortSignal.timeout(FETCH_MS),
+    });
+    if (!response.ok || !response.body) throw refusal(FILES.notFetched(`HTTP ${response.status}`));
+    const reader = response.body.getReader();
+    const bytes = new Uint8Array(LIMITS.bytes);
+    let size = 0;
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      if (size + part.value.length > bytes.length) {
+        await reader.cancel();
+        throw refusal(FILES.tooLarge(LIMITS.bytes));
+      }
+      bytes.set(part.value, size);
+      size += part.value.length;
+    }
+    return unpackZip(bytes.subarray(0, size), path);
+  } catch (error) {
+    throw error instanceof TypeError || error instanceof DOMException
+      ? refusal(FILES.notFetched(error.message))
+      : error;
+  }
+}

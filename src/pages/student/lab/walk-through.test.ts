@@ -1,0 +1,24 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readLab } from '../../../lab/format/read-lab';
+import { judge } from '../../../lab/grading/goals';
+import { settled } from '../../../lab/grading/settle';
+import { labWorld } from '../../../lab/worlds/lab-world';
+import { Simulation } from '../../../simulation/simulation';
+import { blocksOf } from './blocks';
+
+/** Whoever types what the text of the first lab says, in its order, has done all that is asked. */
+test.each(['ko', 'en'] as const)(
+  'the text of the first lab (%s) leaves no step out',
+  async (language) => {
+    const names = ['lab.yaml', 'ko.md', 'en.md', 'solution.sh'];
+    const files = names.map((name) => [name, readFileSync(`labs/cluster-lab/${name}`, 'utf8')]);
+    const lab = readLab('cluster-lab', Object.fromEntries(files));
+    const simulation = Simulation.ofFork(await labWorld(lab, 1, async () => lab));
+    for (const block of blocksOf(lab.text[language]))
+      if (block.kind === 'command') await simulation.command(block.machine, block.text, { limit: 600_000 });
+    const verdicts = await judge(lab, await settled(lab, simulation.world));
+    expect(verdicts.filter(({ verdict }) => verdict !== 'met')).toEqual([]);
+  },
+  120_000,
+);

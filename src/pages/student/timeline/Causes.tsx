@@ -1,0 +1,27 @@
+import { useMemo } from 'react';
+import { causesOf } from '../../../kernel/history';
+import type { HistoryEntry } from '../../../world/history';
+import { clockText } from '../bar/format';
+import { useSession } from '../state/session';
+import { useSettings } from '../state/settings';
+import { useTimelineWords } from './use-words';
+import { entryText } from './words';
+
+/** Why something happened, the nearest cause first. */
+export function Causes({ entry, history }: { entry: HistoryEntry; history: readonly HistoryEntry[] }) {
+  const words = useTimelineWords();
+  const epoch = useSession((session) => session.view.clock.epoch);
+  const language = useSettings((settings) => settings.language);
+  const causes = useMemo(() => causesOf({ history }, entry.id).slice(1), [history, entry]);
+  if (causes.length === 0) return <p className="event-because">{words.noCause}</p>;
+  return (
+    <ol className="event-causes">
+      {causes.map((cause) => (
+        <li key={cause.id}>
+          <span className="event-because">{words.because}</span> {clockText(epoch, cause.time).time}{' '}
+          {cause.machine ?? ''} {entryText(cause, language)}
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,99 @@
+import { memo, useEffect, useMemo, useRef, useState } from 'react';
+import type { HistoryEntry } from '../../../world/history';
+import { useMessages } from '../../messages';
+import type { Messages } from '../../messages/en';
+import { clockText } from '../bar/format';
+import { useSession } from '../state/session';
+import { useSettings } from '../state/settings';
+import { Causes } from './Causes';
+import { entryText, isNotable, toneOf } from './words';
+
+/** Entries drawn: the newest ones. */
+const SHOWN_MAX = 300;
+
+const Row = memo(function Row(props: {
+  entry: HistoryEntry;
+  epoch: number;
+  words: Messages;
+  open: boolean;
+  toggle: (id: number) => void;
+  history: readonly HistoryEntry[];
+}) {
+  const { entry, epoch, words } = props;
+  const language = useSettings((settings) => settings.language);
+  return (
+    <li className="event" data-kind={entry.kind}>
+      <time>{clockText(epoch, entry.time).time}</time>
+      <span className="event-machine">{entry.machine ?? words.timeline.cluster}</span>
+      <span className={`event-text event-${toneOf(entry)}`}>{entryText(entry, language)}</span>
+      {entry.cause !== null && (
+        <button
+          type="button"
+          className="quiet-button"
+          aria-expanded={props.open}
+          onClick={() => props.toggle(entry.id)}
+        >
+          {words.timeline.why}
+        </button>
+      )}
+      {props.open && <Causes entry={entry} history={props.history} />}
+    </li>
+  );
+});
+
+const NOTHING: readonly HistoryEntry[] = [];
+
+/** What happened in the world, newest last; each entry can say why. */
+export function EventList({ history }: { history: readonly HistoryEntry[] }) {
+  const words = useMessages();
+  const epoch = useSession((session) => session.view.clock.epoch);
+  const [open, setOpen] = useState<number | null>(null);
+  const list = useRef<HTMLOListElement>(null);
+  const following = useRef(true);
+  const [everything, setEverything] = useState(false);
+  const shown = useMemo(
+    () => (everything ? history : history.filter(isNotable)).slice(-SHOWN_MAX),
+    [history, everything],
+  );
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls when entries arrive
+  useEffect(() => {
+    const element = list.current;
+    if (element && following.current) element.scrollTop = element.scrollHeight;
+  }, [history]);
+
+  return (
+    <>
+      <label className="timeline-all">
+        <input type="checkbox" checked={everything} onChange={(event) => setEverything(event.target.checked)} />
+        {words.timeline.everything}
+      </label>
+      {shown.length === 0 ? (
+        <p className="empty">{words.timeline.empty}</p>
+      ) : (
+        <ol
+          className="events"
+          ref={list}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
+          tabIndex={0}
+          aria-label={words.landmarks.timeline}
+          onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
+            following.current = scrollHeight - scrollTop - clientHeight < 24;
+          }}
+        >
+          {shown.map((entry) => (
+            <Row
+              key={entry.id}
+              entry={entry}
+              epoch={epoch}
+              words={words}
+              open={open === entry.id}
+              toggle={(id) => setOpen((old) => (old === id ? null : id))}
+              history={open === entry.id ? history : NOTHING}
+            />
+          ))}
+        </ol>
+      )}
+    </>
+  );
+}

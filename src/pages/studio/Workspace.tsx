@@ -1,0 +1,63 @@
+import { I18nLabel, Layout } from 'flexlayout-react';
+import { type ComponentType, lazy, Suspense } from 'react';
+import { useMessages } from '../messages';
+import { PanelBoundary } from '../student/dock/PanelBoundary';
+import { onShowPicture, onShowTerminal } from '../student/state/actions';
+import { useChecks } from './checks';
+import { bringForward, layout, type PanelName } from './layout';
+import { Files } from './panels/Files';
+import { Preview } from './panels/Preview';
+import { Problems } from './panels/Problems';
+import { Proof } from './panels/Proof';
+import { Proposals } from './panels/Proposals';
+import { Terminals } from './panels/Terminals';
+import { Tester } from './panels/Tester';
+import { useWords } from './words';
+
+const PANELS: Record<PanelName, ComponentType> = {
+  files: Files,
+  problems: Problems,
+  proof: Proof,
+  preview: Preview,
+  tester: Tester,
+  proposals: Proposals,
+  picture: lazy(async () => ({ default: (await import('../student/picture/PicturePanel')).PicturePanel })),
+  world: Terminals,
+};
+
+onShowTerminal(() => bringForward('world'));
+onShowPicture(() => bringForward('picture'));
+
+function ProblemCount() {
+  const count = useChecks((checks) => checks.problems.length);
+  return count > 0 && <span className="count-badge">{count}</span>;
+}
+
+export function Workspace() {
+  const { dock } = useMessages();
+  const labels: Record<string, string> = {
+    ...dock.others,
+    ...useWords().panels,
+    [I18nLabel.Maximize]: dock.maximize,
+    [I18nLabel.Restore]: dock.restore,
+    [I18nLabel.Overflow_Menu_Tooltip]: dock.hiddenTabs,
+    [I18nLabel.Splitter]: dock.splitter,
+  };
+  return (
+    <Layout
+      model={layout}
+      i18nTranslator={(key) => labels[key] ?? key}
+      onRenderTab={(node, values) => node.getId() === 'problems' && values.buttons.push(<ProblemCount key="count" />)}
+      factory={(node) => {
+        const Panel = PANELS[node.getId() as PanelName];
+        return (
+          <PanelBoundary>
+            <Suspense>
+              <Panel />
+            </Suspense>
+          </PanelBoundary>
+        );
+      }}
+    />
+  );
+}

@@ -1,0 +1,159 @@
+import { describe, expect, it } from 'vitest';
+import { problemText } from '../../../lab/format/problem';
+import { checkLab } from '../../../lab/prover/check';
+import { startWorld } from '../../../lab/worlds/worlds';
+import { TerminalSession } from '../../../shell/terminal';
+import { Simulation } from '../../../simulation/simulation';
+import { adopt } from '../adoption';
+import { find } from '../built-in';
+import { blankLab } from '../drafts/blank';
+import { stepsOf } from '../script-text';
+import { propose } from './proposals';
+import { Recorder } from './recorder';
+import { rehearse } from './rehearsal';
+import { gradable } from './stage';
+import { testGoals } from './tester';
+
+const CLUSTER = 'after-first-cluster';
+
+/** Types each line on node1, with a while between them, and gives the script. */
+async function recorded(world: string, ...lines: string[]) {
+  const start = await startWorld(world, 1);
+  const simulation = Simulation.ofFork(start);
+  const recorder = new Recorder(start);
+  recorder.listen(simulation);
+  const terminal = new TerminalSession(simulation.processes, { machine: 'node1', columns: 80, rows: 24, output() {} });
+  for (const line of ['', ...lines]) {
+    terminal.input(`${line}\r`);
+    await simulation.runtime.run(simulation.world.now + 40_000);
+  }
+  return rehearse(start, recorder.takes, 'en');
+}
+
+const commands = (script: string) =>
+  stepsOf(script).map(({ user, machine, command }) => `${user}@${machine} ${command}`);
+
+describe('recording', { timeout: 60_000 }, () => {
+  it('makes comments of mistakes and of looks around', async () => {
+    const looks = [
+      'pcs status',
+      'pcs config',
+      'ls /',
+      'ping -c1 node2',
+      'systemctl status pcsd',
+      'firewall-cmd --list-all',
+      'lsblk',
+    ];
+    const script = await recorded(CLUSTER, ...looks, 'pcs resorce', 'ping node2', '\x03', 'pcs node standby');
+    expect(commands(script)).toEqual(['root@node1 pcs node standby']);
+    expect(script).toContain('# This failed:\n# node1# pcs resorce\n');
+    expect(script).toContain('# This changed nothing:\n# node1# pcs status\n');
+  });
+
+  it('gives each step its directory, variables and user', async () => {
+    const lines = [
+      'useradd kim',
+      'A=1',
+      'B=x$A',
+      'cd /tmp',
+      'touch $B',
+      'su - kim',
+      'touch own',
+      'exit',
+      'cd',
+      'for i in 1 2',
+      'do touch $i; done',
+    ];
+    expect(commands(await recorded('ready', ...lines))).toEqual([
+      'root@node1 useradd kim',
+      'root@node1 cd /tmp; A=1; B=x$A; touch $B',
+      'kim@node1 touch own',
+      "root@node1 bash <<'EOF'\nfor i in 1 2\ndo touch $i; done\nEOF",
+    ]);
+  });
+
+  it('keeps answers, and what an editor wrote', async () => {
+    const script = await recorded(
+      'ready',
+      'dnf install httpd',
+      'n\x7fy',
+      'vi note',
+      'iEOF',
+      'b\x1b',
+      ':wq',
+      'passwd',
+      'a secret 77',
+      'a secret 77',
+    );
+    expect(script).toBe(
+      "node1# dnf install httpd <<'EOF'\ny\nEOF\nnode1# cat > /root/note <<'EOF_'\nEOF\nb\nEOF_\nnode1# passwd <<'EOF'\na secret 77\na secret 77\nEOF\n",
+    );
+  });
+
+  it('waits where the author had to', async () => {
+    const script = await recorded(
+      CLUSTER,
+      'pcs cluster stop',
+      'pcs cluster start',
+      'crm_mon -1 | grep -q "with quorum" && touch up',
+    );
+    expect(commands(script).at(-1)).toMatch(/^root@node1 sleep \d+; crm_mon/);
+  });
+});
+
+async function proposedLab(world: string, solution: string) {
+  const start = await startWorld(world, 1);
+  const steps = stepsOf(solution);
+  const advised = (await propose(start, start, steps)).filter((proposal) => proposal.advised);
+  const blank = blankLab(world);
+  const files = { ...blank, 'solution.sh': solution, 'lab.yaml': adopt(blank['lab.yaml'] ?? '', advised, steps) ?? '' };
+  return { start, files, names: advised.map(({ name }) => name) };
+}
+
+describe('proposed goals', { timeout: 120_000 }, () => {
+  it.each([
+    {
+      world: 'ready',
+      solution: `node1# dnf -y install httpd
+node1# systemctl enable --now httpd
+node1# echo "it's 안녕" > /var/www/html/index.html
+node1# systemctl stop chronyd
+node2# systemctl stop chronyd
+node2# useradd kim`,
+      names: [
+        'package httpd',
+        'httpd active',
+        'httpd enabled',
+        'file /var/www/html/index.html',
+        'not chronyd active',
+        'file /etc/passwd',
+      ],
+    },
+    {
+      world: CLUSTER,
+      solution: `node1# pcs resource create my-ip IPaddr2 ip=192.168.90.200
+node1# pcs constraint location my-ip prefers node2.example.com=50
+node1# pcs property set stonith-enabled=false`,
+      names: ['resource my-ip', 'my-ip ip', 'location-my-ip-node2.example.com-50', 'stonith-enabled', 'my-ip runs'],
+    },
+  ])('make a lab in $world that is proved, hints and all', async ({ world, solution, names }) => {
+    const lab = await proposedLab(world, solution);
+    expect.soft(lab.names).toEqual(names);
+    const { findings, holds } = await checkLab(lab.files, { find });
+    expect(findings.flatMap(({ problems }) => problems.map((problem) => problemText(problem, 'en')))).toEqual([]);
+    expect(holds).toBe(true);
+  });
+
+  it('are none where somebody only looked', async () => {
+    const start = await startWorld(CLUSTER, 1);
+    expect(await propose(start, start, stepsOf('node1# pcs status'))).toEqual([]);
+  });
+
+  it('are tested with the facts that fail them, and the hint that is due', async () => {
+    const { files, start } = await proposedLab('ready', 'node1# hostnamectl set-hostname web1\nnode2# echo a > b');
+    const lab = gradable({ ...files, 'solution.sh': 'half a li' });
+    const [name, file] = lab ? await testGoals(lab, start) : [];
+    expect(name?.checks[0]?.seen.en).toBe('machines.node1.hostname = "node1.example.com"');
+    expect([name?.hints[0]?.given, file?.hints[0]?.given]).toEqual([true, false]);
+  });
+});

@@ -1,0 +1,166 @@
+import { type ClusterFacts, viewOf } from '../../../lab/facts/view';
+import type { World } from '../../../world/world';
+import type { Element } from '../../../world/xml';
+import { descendant, walk } from '../../../xml/walk';
+import { type Claim, celList, celMember, celText } from './claim';
+
+type Claims = Generator<Omit<Claim, 'machine'>>;
+
+/** What can be said of the cluster, as one of its machines knows it. */
+export function clusterClaims(world: World, witness: string): Claim[] {
+  const facts = viewOf(world).machines[witness]?.cluster;
+  const cib = world.machines[witness]?.pacemaker?.cib;
+  const configuration = cib && descendant(cib, 'configuration');
+  if (!facts || !configuration) return [];
+  const it = `machines${celMember(witness)}.cluster`;
+  const configured = [
+    ...options(configuration),
+    ...definitions(configuration),
+    ...constraints(configuration),
+    ...roles(configuration),
+  ].map((claim) => ({ ...claim, holds: `cib(${celText(witness)}, ${celText(claim.holds)})` }));
+  return [...configured, ...state(it, facts)].map((claim) => ({ ...claim, machine: null }));
+}
+
+function* state(it: string, facts: ClusterFacts): Claims {
+  yield {
+    name: 'online',
+    holds: `${it}.online == ${celList(facts.online)}`,
+    text: { ko: `온라인 노드는 ${facts.online.join(', ')}입니다.`, en: `Online are ${facts.online.join(', ')}.` },
+  };
+  for (const mode of ['standby', 'maintenance'] as const)
+    for (const node of facts[mode])
+      yield {
+        name: `${mode} ${node.split('.')[0]}`,
+        holds: `${celText(node)} in ${it}.${mode}`,
+        text: { ko: `${node} 노드는 ${mode} 상태입니다.`, en: `${node} is in ${mode}.` },
+        opposite: { ko: `${node} 노드는 ${mode} 상태가 아닙니다.`, en: `${node} is out of ${mode}.` },
+      };
+  for (const [id, { running, promoted }] of Object.entries(facts.resources)) {
+    if (running.length === 0) continue;
+    const resource = `${celText(id)} in ${it}.resources && ${it}.resources${celMember(id)}`;
+    yield {
+      name: `${id} runs`,
+      holds: `${resource}.running != []`,
+      text: { ko: `${id} 리소스가 실행 중입니다.`, en: `The resource ${id} runs.` },
+      opposite: { ko: `${id} 리소스가 실행되지 않습니다.`, en: `The resource ${id} doesn't run.` },
+    };
+    yield {
+      name: `${id} place`,
+      holds: `${resource}.running == ${celList(running)}`,
+      text: { ko: `${id} 리소스가 ${running.join(', ')}에서 실행됩니다.`, en: `${id} runs on ${running.join(', ')}.` },
+      minor: true,
+    };
+    if (promoted.length > 0)
+      yield {
+        name: `${id} promoted`,
+        holds: `${resource}.promoted != []`,
+        text: { ko: `${id} 리소스가 승격되어 있습니다.`, en: `${id} is promoted.` },
+      };
+  }
+}
+
+// From here on `holds` is an XPath into the CIB.
+
+const literal = (text: string) => (text.includes('"') ? `'${text}'` : `"${text}"`);
+const having = (attributes: Readonly<Record<string, string | undefined>>) =>
+  Object.entries(attributes)
+    .map(([name, value = '']) => `[@${name}=${literal(value)}]`)
+    .join('');
+const pairsIn = (element: Element | undefined) =>
+  (element ? [...walk(element)] : [])
+    .filter(({ name }) => name === 'nvpair')
+    .map(({ attributes: { name = '', value = '' } }) => ({ name, value }));
+
+/** What the cluster writes down by itself. */
+const OWN_OPTIONS = ['dc-version', 'have-watchdog', 'cluster-infrastructure', 'cluster-name', 'last-lrm-refresh'];
+const SECTIONS = {
+  crm_config: { ko: '클러스터 속성', en: 'cluster property' },
+  rsc_defaults: { ko: '리소스 기본값', en: 'resource default' },
+  op_defaults: { ko: '작업 기본값', en: 'operation default' },
+};
+
+function* options(configuration: Element): Claims {
+  for (const [section, { ko, en }] of Object.entries(SECTIONS))
+    for (const { name, value } of pairsIn(descendant(configuration, section)))
+      if (!OWN_OPTIONS.includes(name))
+        yield {
+          name,
+          holds: `//${section}//nvpair${having({ name, value })}`,
+          text: { ko: `${ko} ${name}의 값은 ${value}입니다.`, en: `The ${en} ${name} is ${value}.` },
+          opposite: { ko: `${ko} ${name}=${value} 설정이 없습니다.`, en: `The ${en} ${name} is no longer ${value}.` },
+        };
+}
+
+const RESOURCES = ['primitive', 'group', 'clone'];
+
+function* definitions(configuration: Element): Claims {
+  for (const { name: kind, attributes, children } of walk(configuration)) {
+    if (!RESOURCES.includes(kind)) continue;
+    const { id, type } = attributes;
+    const it = `//${kind}${having({ id })}`;
+    const members = children.filter(({ name }) => RESOURCES.includes(name)).map((each) => each.attributes.id);
+    const inOrder = members.map((member) => `*${having({ id: member })}`).join('/following-sibling::');
+    const what = type ?? members.join(', ');
+    yield {
+      name: `resource ${id}`,
+      holds: it + (members.length > 0 ? `/${inOrder}` : having({ type })),
+      text: type
+        ? { ko: `${id} 리소스(${what})가 있습니다.`, en: `There is a resource ${id} (${what}).` }
+        : {
+            ko: `${id} ${kind === 'group' ? '그룹' : '클론'}에 ${what} 리소스가 있습니다.`,
+            en: `The ${kind} ${id} holds ${what}.`,
+          },
+      opposite: { ko: `${id} 리소스가 없습니다.`, en: `The resource ${id} is gone.` },
+    };
+    for (const set of children.filter(({ name }) => /_attributes$|^utilization$/.test(name)))
+      for (const { name, value } of pairsIn(set))
+        yield {
+          name: `${id} ${name}`,
+          holds: `${it}/${set.name}/nvpair${having({ name, value })}`,
+          text: { ko: `${id}의 ${name} 값은 ${value}입니다.`, en: `${id} has ${name}=${value}.` },
+        };
+  }
+}
+
+const ENTRIES: Readonly<Record<string, Claim['text']>> = {
+  rsc_location: { ko: '위치 제약', en: 'location constraint' },
+  rsc_colocation: { ko: '코로케이션 제약', en: 'colocation constraint' },
+  rsc_order: { ko: '순서 제약', en: 'order constraint' },
+  rsc_ticket: { ko: '티켓 제약', en: 'ticket constraint' },
+  'fencing-level': { ko: '펜싱 레벨', en: 'fencing level' },
+  alert: { ko: '알림', en: 'alert' },
+  acl_permission: { ko: 'ACL 권한', en: 'ACL permission' },
+};
+
+/** By what they say: students give them other ids. */
+function* constraints(configuration: Element): Claims {
+  for (const element of walk(configuration)) {
+    const kind = ENTRIES[element.name];
+    if (!kind) continue;
+    const { id = element.name, ...says } = element.attributes;
+    const inSets = [...walk(element)].filter(({ name }) => name === 'resource_ref').map((each) => each.attributes.id);
+    const said = [...Object.entries(says).map((pair) => pair.join('=')), ...inSets].join(' ');
+    yield {
+      name: id,
+      holds: `//${element.name}${having(says)}${inSets.map((each) => `[*/resource_ref${having({ id: each })}]`).join('')}`,
+      text: { ko: `${kind.ko}(${said})이 있습니다.`, en: `The ${kind.en} ${said} is there.` },
+      opposite: { ko: `${kind.ko}(${said})이 없습니다.`, en: `The ${kind.en} ${said} is gone.` },
+    };
+  }
+}
+
+function* roles(configuration: Element): Claims {
+  for (const {
+    name,
+    attributes: { id },
+    children,
+  } of descendant(configuration, 'acls')?.children ?? [])
+    for (const role of children.flatMap((child) => (child.name === 'role' && child.attributes.id) || []))
+      yield {
+        name: `${id} ${role}`,
+        holds: `//${name}${having({ id })}/role${having({ id: role })}`,
+        text: { ko: `${id}에게 ${role} 역할이 있습니다.`, en: `${id} has the role ${role}.` },
+        opposite: { ko: `${id}에게 ${role} 역할이 없습니다.`, en: `${id} no longer has the role ${role}.` },
+      };
+}

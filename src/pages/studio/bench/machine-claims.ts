@@ -1,0 +1,230 @@
+import { lvmFacts } from '../../../lab/facts/lvm';
+import { type MachineFacts, viewOf } from '../../../lab/facts/view';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { changedFiles } from './changes';
+import { type Claim, celList, celMember, celText } from './claim';
+
+type Claims = Generator<Omit<Claim, 'machine'>>;
+
+/** What can be said of one machine. */
+export function machineClaims(world: World, machine: Machine): Claim[] {
+  const facts = viewOf(world).machines[machine.name] as MachineFacts;
+  const it = `machines${celMember(machine.name)}`;
+  const power = {
+    name: 'running',
+    holds: `${celText(machine.name)} in machines && ${it}.running`,
+    text: { ko: '머신이 켜져 있습니다.', en: 'The machine runs.' },
+    opposite: { ko: '머신이 꺼져 있습니다.', en: 'The machine is off.' },
+  };
+  const claims = facts.running
+    ? [
+        power,
+        ...system(it, facts, machine),
+        ...network(it, facts),
+        ...iscsi(it, facts),
+        ...lvm(world, machine),
+        ...(machine.kind === 'hypervisor' ? virtualNetworks(world) : []),
+      ]
+    : [];
+  return claims.map((claim) => ({ ...claim, machine: machine.name }));
+}
+
+function* system(it: string, { hostname, units, cluster, mounted }: MachineFacts, machine: Machine): Claims {
+  yield {
+    name: `hostname ${hostname}`,
+    holds: `${it}.hostname == ${celText(hostname)}`,
+    text: { ko: `호스트 이름은 ${hostname}입니다.`, en: `The host name is ${hostname}.` },
+  };
+  for (const { name } of Object.values(machine.packages).filter(({ wanted }) => wanted))
+    yield {
+      name: `package ${name}`,
+      holds: `${celText(name)} in ${it}.packages`,
+      text: { ko: `${name} 패키지가 설치되어 있습니다.`, en: `The package ${name} is installed.` },
+      opposite: { ko: `${name} 패키지가 없습니다.`, en: `The package ${name} is removed.` },
+    };
+  for (const [unit, { active, enabled }] of Object.entries(units)) {
+    if (active)
+      yield {
+        name: `${unit} active`,
+        holds: `${it}.units${celMember(unit)}.active`,
+        text: { ko: `${unit} 서비스가 실행 중입니다.`, en: `${unit} runs.` },
+        opposite: { ko: `${unit} 서비스가 멈춰 있습니다.`, en: `${unit} is stopped.` },
+      };
+    if (enabled)
+      yield {
+        name: `${unit} enabled`,
+        holds: `${it}.units${celMember(unit)}.enabled`,
+        text: { ko: `${unit} 서비스가 부팅할 때 시작됩니다.`, en: `${unit} starts at boot.` },
+        opposite: { ko: `${unit} 서비스가 부팅할 때 시작되지 않습니다.`, en: `${unit} doesn't start at boot.` },
+      };
+  }
+  if (cluster.configured)
+    yield {
+      name: `cluster ${cluster.name}`,
+      holds: `${it}.cluster.name == ${celText(cluster.name)} && ${it}.cluster.nodes == ${celList(cluster.nodes)}`,
+      text: {
+        ko: `${cluster.name} 클러스터의 노드는 ${cluster.nodes.join(', ')}입니다.`,
+        en: `The cluster ${cluster.name} consists of ${cluster.nodes.join(', ')}.`,
+      },
+    };
+  for (const device of mounted)
+    yield {
+      name: `mounted ${device}`,
+      holds: `${celText(device)} in ${it}.mounted`,
+      text: { ko: `${device} 장치가 마운트되어 있습니다.`, en: `${device} is mounted.` },
+      opposite: { ko: `${device} 장치가 마운트되어 있지 않습니다.`, en: `${device} isn't mounted.` },
+      minor: cluster.running,
+    };
+}
+
+function* network(it: string, { firewall, addresses, cluster }: MachineFacts): Claims {
+  for (const service of firewall.permanent)
+    yield {
+      name: `firewall ${service} permanent`,
+      holds: `${celText(service)} in ${it}.firewall.permanent`,
+      text: {
+        ko: `방화벽이 ${service} 서비스를 영구히 허용합니다.`,
+        en: `The firewall allows ${service} permanently.`,
+      },
+      opposite: {
+        ko: `방화벽의 영구 설정에 ${service} 서비스가 없습니다.`,
+        en: `The firewall's permanent rules lack ${service}.`,
+      },
+    };
+  for (const service of firewall.runtime)
+    yield {
+      name: `firewall ${service}`,
+      holds: `${celText(service)} in ${it}.firewall.runtime`,
+      text: { ko: `방화벽이 지금 ${service} 서비스를 허용합니다.`, en: `The firewall allows ${service} now.` },
+    };
+  for (const [nic, each] of Object.entries(addresses))
+    for (const address of each)
+      yield {
+        name: `address ${address}`,
+        holds: `${celText(nic)} in ${it}.addresses && ${celText(address)} in ${it}.addresses${celMember(nic)}`,
+        text: { ko: `${nic}에 ${address} 주소가 있습니다.`, en: `${nic} has the address ${address}.` },
+        // A cluster moves addresses as it likes.
+        minor: cluster.running,
+      };
+}
+
+function* virtualNetworks(world: World): Claims {
+  for (const [name, { active, autostart }] of Object.entries(viewOf(world).networks)) {
+    const it = `${celText(name)} in networks && networks${celMember(name)}`;
+    if (active)
+      yield {
+        name: `network ${name}`,
+        holds: `${it}.active`,
+        text: { ko: `${name} 네트워크가 활성 상태입니다.`, en: `The network ${name} is active.` },
+      };
+    if (autostart)
+      yield {
+        name: `network ${name} autostart`,
+        holds: `${it}.autostart`,
+        text: { ko: `${name} 네트워크가 자동으로 시작됩니다.`, en: `The network ${name} starts by itself.` },
+      };
+  }
+}
+
+function* iscsi(it: string, { target, initiator }: MachineFacts): Claims {
+  for (const name of target.names)
+    yield {
+      name: `target ${name}`,
+      holds: `${celText(name)} in ${it}.target.names`,
+      text: { ko: `${name} 타깃이 있습니다.`, en: `The target ${name} exists.` },
+    };
+  for (const { name } of target.backstores.filter(({ exported }) => exported))
+    yield {
+      name: `lun ${name}`,
+      holds: `${it}.target.backstores.exists(b, b.name == ${celText(name)} && b.exported)`,
+      text: { ko: `${name} 백스토어를 LUN으로 내보냅니다.`, en: `The backstore ${name} is a LUN.` },
+    };
+  for (const name of Object.keys(target.acls))
+    yield {
+      name: `acl ${name}`,
+      holds: `${celText(name)} in ${it}.target.acls`,
+      text: { ko: `${name}의 로그인을 허용합니다.`, en: `${name} may log in.` },
+    };
+  if (initiator.sessions.length > 0)
+    yield {
+      name: 'iscsi session',
+      holds: `size(${it}.initiator.sessions) > 0`,
+      text: { ko: 'iSCSI 타깃에 로그인되어 있습니다.', en: 'It is logged in to an iSCSI target.' },
+      opposite: { ko: 'iSCSI 세션이 없습니다.', en: 'There is no iSCSI session.' },
+    };
+}
+
+function* lvm(world: World, machine: Machine): Claims {
+  const vgs = `lvm(${celText(machine.name)}).vgs`;
+  for (const [vg, facts] of Object.entries(lvmFacts({ world, machine }).vgs)) {
+    const group = `${celText(vg)} in ${vgs}`;
+    yield {
+      name: `vg ${vg}`,
+      holds: group,
+      text: { ko: `${vg} 볼륨 그룹이 있습니다.`, en: `The volume group ${vg} exists.` },
+    };
+    for (const [lv, { filesystem }] of Object.entries(facts.lvs)) {
+      const lvs = `${vgs}${celMember(vg)}.lvs`;
+      const volume = `${group} && ${celText(lv)} in ${lvs}`;
+      const name = `${vg}/${lv}`;
+      yield {
+        name: `lv ${name}`,
+        holds: volume,
+        text: { ko: `${name} 논리 볼륨이 있습니다.`, en: `The logical volume ${name} exists.` },
+      };
+      if (filesystem !== '')
+        yield {
+          name: `${filesystem} ${name}`,
+          holds: `${volume} && ${lvs}${celMember(lv)}.filesystem == ${celText(filesystem)}`,
+          text: { ko: `${name}의 파일 시스템은 ${filesystem}입니다.`, en: `${name} is formatted as ${filesystem}.` },
+        };
+    }
+  }
+}
+
+/** Where only programs write, or write what is different in each run. */
+const KEPT_BY_PROGRAMS =
+  /^\/(?:proc|sys|dev|run|usr\/(?!local)\w+|var\/(?:lib|cache|spool)|etc\/lvm\/\w+)\/|shadow|authkey|\/\.ssh\/|(?:-|\.old)$/;
+/** Of a file's new lines so many are asked for. */
+const LINES_MAX = 3;
+
+/** What is new in a machine's files. `typed`: commands; a file that none of them names was probably written by the way. */
+export function fileClaims(before: Machine, after: Machine, typed: string): Claim[] {
+  const words = typed.split(/[\s<>;'"]+/).map((word) => word.replace(/^[.~]\//, ''));
+  const installed = Object.keys(after.packages).length !== Object.keys(before.packages).length;
+  return changedFiles(before, after).flatMap((change): Claim[] => {
+    const { path } = change;
+    const minor = !words.some((word) => path === word || path.endsWith(`/${word}`));
+    const cameOrWent = change.before === undefined || change.after === undefined;
+    if ((KEPT_BY_PROGRAMS.test(path) && !words.includes(path)) || (minor && installed && cameOrWent)) return [];
+    const file = `file(${celText(after.name)}, ${celText(path)})`;
+    const about = { name: `file ${path}`, machine: after.name, minor };
+    if (!change.after)
+      return [
+        {
+          ...about,
+          holds: `${file} == ''`,
+          text: { ko: `${path} 파일이 없거나 비어 있습니다.`, en: `${path} is gone or empty.` },
+        },
+      ];
+    const added = onlyIn(change.after, change.before);
+    const lines = added.length > 0 ? added : onlyIn(change.before, change.after);
+    const holds = lines.map((line) => `${added.length > 0 ? '' : '!'}${file}.contains(${celText(line)})`).join(' && ');
+    const said = lines.map((line) => `"${line}"`).join(', ');
+    const text =
+      added.length > 0
+        ? { ko: `${path} 파일에 ${said} 내용이 있습니다.`, en: `${path} says ${said}.` }
+        : { ko: `${path} 파일에 ${said} 내용이 없습니다.`, en: `${path} no longer says ${said}.` };
+    return lines.length > 0 ? [{ ...about, holds, text }] : [];
+  });
+}
+
+function onlyIn(text = '', other = ''): string[] {
+  const found: string[] = [];
+  for (const line of new Set(text.split('\n').map((each) => each.trim()))) {
+    if (/^[^#].{0,200}$/.test(line) && !other.includes(line)) found.push(line);
+    if (found.length === LINES_MAX) break;
+  }
+  return found;
+}

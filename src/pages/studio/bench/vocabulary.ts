@@ -1,0 +1,27 @@
+import { FUNCTIONS } from '../../../lab/expressions/predicate';
+import { viewOf } from '../../../lab/facts/view';
+import { labJsonSchema } from '../../../lab/format/json-schema';
+import type { Translated } from '../../../lab/format/schema';
+import { worldNames } from '../../../lab/worlds/worlds';
+import type { World } from '../../../world/world';
+import type { Vocabulary } from '../editor/completion';
+import type { Shape } from '../editor/shape';
+
+/** What the format and a world have names for. */
+export function vocabularyOf(world: World, language: keyof Translated): Omit<Vocabulary, 'labs' | 'variables'> {
+  const view = viewOf(world);
+  const machines = Object.entries(view.machines);
+  return {
+    schema: labJsonSchema(language) as Shape,
+    roots: Object.keys(view),
+    functions: FUNCTIONS,
+    worlds: worldNames,
+    machines: Object.keys(view.machines),
+    networks: Object.keys(view.networks),
+    cables: machines.flatMap(([name, { networks }]) =>
+      Object.keys(networks).flatMap((nic) => (networks[nic] ? `${name} ${nic}` : [])),
+    ),
+    nodes: machines.flatMap(([, { cluster }]) => cluster.nodes),
+    resources: machines.flatMap(([, { cluster }]) => Object.keys(cluster.resources)),
+  };
+}

@@ -1,0 +1,41 @@
+import { type MouseEvent, useDeferredValue, useMemo } from 'react';
+import { LIMITS } from '../../../lab/format/limits';
+import { withPictures } from '../../../lab/format/pictures';
+import { filled } from '../../../lab/format/variables';
+import Markdown from '../../student/lab/Markdown';
+import { useSettings } from '../../student/state/settings';
+import { useDraft } from '../drafts/draft';
+import { valuesIn } from '../lab-yaml';
+import { useWords } from '../words';
+import { Pane } from './Pane';
+
+/** Links lead where they lead from the student's page, and never away from the studio. */
+function followBeside(event: MouseEvent): void {
+  const address = (event.target as Element).closest('a')?.getAttribute('href');
+  if (!address) return;
+  event.preventDefault();
+  event.stopPropagation();
+  open(new URL(address, new URL('./', location.href)), '_blank', 'noopener');
+}
+
+/** The text that is being written, else that of the page's language, as students see it. */
+export function Preview() {
+  const words = useWords();
+  const ofPage = useSettings((settings) => settings.language);
+  const language = useDraft(({ shown }) => /^(ko|en)\.md$/.exec(shown.file)?.[1] ?? ofPage);
+  const files = useDeferredValue(useDraft((draft) => draft.files));
+  const text = files[`${language}.md`]?.slice(0, LIMITS.text);
+  const source = text?.includes('{{') ? files['lab.yaml'] : '';
+  const values = useMemo(() => valuesIn(source), [source]);
+  return (
+    <Pane name="preview">
+      {text ? (
+        <div lang={language} onClickCapture={followBeside}>
+          <Markdown text={withPictures(filled(text, values), files)} />
+        </div>
+      ) : (
+        <p className="soft">{words.noText(`${language}.md`)}</p>
+      )}
+    </Pane>
+  );
+}

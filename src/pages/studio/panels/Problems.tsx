@@ -1,0 +1,42 @@
+import type { Problem } from '../../../lab/format/problem';
+import { useTranslate } from '../../messages';
+import { useChecks } from '../checks';
+import { show, useDraft } from '../drafts/draft';
+import { useWords } from '../words';
+import { Pane } from './Pane';
+
+export function LineLink({ at }: { at: Pick<Problem, 'file' | 'line' | 'column'> }) {
+  return (
+    <button type="button" className="line-link" onClick={() => show(at)}>
+      {at.file}:{at.line}
+    </button>
+  );
+}
+
+export function ProblemList({ problems }: { problems: readonly Problem[] }) {
+  const translate = useTranslate();
+  return (
+    <ul className="rows">
+      {problems.map((problem) => (
+        <li key={`${problem.file}:${problem.line} ${problem.message.en}`}>
+          <LineLink at={problem} /> {translate(problem.message)}
+          <p className="soft cure">{translate(problem.cure)}</p>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function Problems() {
+  const words = useWords();
+  const { problems, reviewed } = useChecks();
+  const through = useDraft(({ files }) => files === reviewed);
+  const unwritten = useDraft(({ files }) => files['solution.sh'] === '');
+  return (
+    <Pane name="problems">
+      {unwritten && <p className="advice">{words.firstSteps}</p>}
+      <ProblemList problems={problems} />
+      {problems.length === 0 && <p className="soft">{through ? words.noProblems : words.reviewing}</p>}
+    </Pane>
+  );
+}
