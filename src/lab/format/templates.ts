@@ -9,10 +9,14 @@ export interface Template {
   files(id: string): LabFiles;
 }
 
-const sources = import.meta.glob<string>('./templates/**', { query: '?raw', import: 'default', eager: true });
+const sources = import.meta.glob<string>('../../../content/templates/**', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
 
 export const TEMPLATES: readonly Template[] = ['small', 'failover', 'repair', 'test'].map((name) => {
-  const folder = `./templates/${name}/`;
+  const folder = `../../../content/templates/${name}/`;
   const own = Object.entries(sources).filter(([path]) => path.startsWith(folder));
   const files = Object.fromEntries(own.map(([path, text]) => [path.slice(folder.length), text]));
   const yaml = files['lab.yaml'] as string;

@@ -15,7 +15,7 @@ import { program } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 import { isNode, lose, reviewRing, ringOf, say } from './peers';
 
-declare module '../../kernel/events' {
+declare module '../../../kernel/events' {
   interface EventMap {
     /** The daemon's helper process notices that it is alone, and ends. */
     'dlm.orphaned': { machine: string; pid: number };

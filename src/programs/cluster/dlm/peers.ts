@@ -11,7 +11,7 @@ import type { Machine } from '../../../world/machine';
 import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
 
-declare module '../../kernel/events' {
+declare module '../../../kernel/events' {
   interface EventMap {
     /** dlm_controld sees to the fencing of failed nodes, where Pacemaker hasn't. */
     'dlm.fence': { machine: string };

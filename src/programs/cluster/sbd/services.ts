@@ -12,7 +12,7 @@ import { isReadable, readDisk, slotOf, writeSlot } from './disk';
 import { clusterHealth, type Health, pacemakerHealth } from './health';
 import { type SbdSettings, sbdSettings } from './settings';
 
-declare module '../../kernel/events' {
+declare module '../../../kernel/events' {
   interface EventMap {
     /** sbd hears its watchers and feeds the watchdog. */
     'sbd.loop': { machine: string };

@@ -7,7 +7,7 @@ import type { Given } from '../../kit/options';
 import { LIST_WORDS, removeFrom, setFlag, ZONE_FLAGS } from './change';
 import { FirewallError, UsageFailure } from './errors';
 
-declare module '../../kernel/events' {
+declare module '../../../kernel/events' {
   interface EventMap {
     /** `--timeout` is over for something that was added to a zone. */
     'firewall.expired': { machine: string; zone: string; word: string; value: string };

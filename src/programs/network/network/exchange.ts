@@ -5,7 +5,7 @@ import type { Target } from '../../../network/url';
 import type { Process } from '../../../shell/process';
 import { outsidePage } from './internet';
 
-declare module '../../network/http' {
+declare module '../../../network/http' {
   interface Responder {
     /** Instead of `respond`, for a server that runs programs while its client waits. */
     readonly serve?: (client: Process, machine: string, request: HttpRequest) => Promise<HttpResponse | null>;

@@ -11,7 +11,7 @@ import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { type Entry, minutesIn, readTable, splitCommand } from './table';
 
-declare module '../../kernel/events' {
+declare module '../../../kernel/events' {
   interface EventMap {
     /** cron wakes up: something is due, an hour is over, or tables have changed (true: it had read them before). */
     'cron.wake': { machine: string; changed: Record<string, boolean> };

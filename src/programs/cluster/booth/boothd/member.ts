@@ -10,7 +10,7 @@ import type { BoothDaemon, ElectionReason, Lease, Round, Ticket } from '../../..
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 
-declare module '../../../kernel/events' {
+declare module '../../../../kernel/events' {
   interface EventMap {
     'booth.timer': Whom & { timer: Timer };
     'booth.packet': Whom & { from: string; key: number; known: Lease; message: Message };

@@ -13,7 +13,7 @@ import type { World } from '../../../../world/world';
 import { listsDevice } from './configuration';
 import { addressesOf, isTrue, listOf, type Profile, profilesOf, routesOf, settingOf } from './profile';
 
-declare module '../../../kernel/events' {
+declare module '../../../../kernel/events' {
   interface EventMap {
     /** A DHCP server's answer arrives, or the wait for one ends. */
     'network.dhcp': { machine: string; device: string; uuid: string; deadline: boolean };

@@ -12,7 +12,7 @@ import type { Connection } from './connection';
 import { Failure } from './failure';
 import { mockWorld } from './mock';
 
-declare module '../../../world/world' {
+declare module '../../../../world/world' {
   interface World {
     /** What libvirtd's test driver holds, once somebody has changed it: a world of its own, in which no time passes. */
     mock?: World;
