@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { FILE_LIST, lmsPackage, STANDARDS } from '../lab/format/lms-package';
 import { LabError } from '../lab/format/problem';
 import { readLab } from '../lab/format/read-lab';
 import { reviewLab } from '../lab/prover/check';
-import { FILE_LIST, lmsPackage, STANDARDS } from '../pages/class/lms/package';
 import { parseArguments } from './arguments';
 import { CliError } from './failure';
 import { locate } from './lab';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { lmsPackage, STANDARDS, type Standard } from '../../lab/format/lms-package';
 import { download } from '../student/state/download';
 import { errand } from './checkers';
-import { lmsPackage, STANDARDS, type Standard } from './lms/package';
 import type { Printout } from './Sheets';
 import { type ClassLab, showFailure } from './state';
 import { useWords } from './use-words';

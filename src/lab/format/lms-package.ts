@@ -1,7 +1,7 @@
 import { strFromU8, strToU8, type Zippable, zipSync } from 'fflate';
-import { type LabFiles, labPrint } from '../../../lab/format/files';
-import { packZip } from '../../../lab/format/pack';
-import type { Translated } from '../../../lab/format/schema';
+import { type LabFiles, labPrint } from './files';
+import { packZip } from './pack';
+import type { Translated } from './schema';
 
 export const STANDARDS = ['scorm', 'cmi5'] as const;
 export type Standard = (typeof STANDARDS)[number];
