@@ -6,7 +6,7 @@ import { LabChoice, ResultChoice, takeDropped } from './Inputs';
 import { Overview } from './Overview';
 import { type Printout, Sheets } from './Sheets';
 import { showFailure, useClass } from './state';
-import { refusalText } from './student/refusal-words';
+import { refusalText } from './student/refusal-messages';
 import { useWords } from './use-words';
 
 /** The instructor's page: what comes in and goes out on the left, where the class stands on the right. */

@@ -1,7 +1,7 @@
 import type { Goal, Language } from '../../engine/ports';
 import type { Paper } from './papers';
-import { refusalText } from './student/refusal-words';
-import { WORDS } from './words';
+import { refusalText } from './student/refusal-messages';
+import { WORDS } from './messages';
 
 type Goals = readonly Pick<Goal, 'id' | 'level' | 'text'>[];
 export type Standing = 'passed' | 'open' | 'refused' | 'waiting';

@@ -1,5 +1,5 @@
 import { useSettings } from '../student/state/settings';
-import { WORDS } from './words';
+import { WORDS } from './messages';
 
 export function useWords() {
   const language = useSettings((settings) => settings.language);

@@ -12,7 +12,7 @@ import { complain, say, useNotice } from './notices';
 import { Beginnings } from './panels/Beginnings';
 import { LinkDialog } from './panels/LinkDialog';
 import { Workspace } from './Workspace';
-import { useWords } from './words';
+import { useWords } from './messages';
 import { stopRecording } from './world';
 
 /** The whole page: where to begin, or a draft. */

@@ -12,7 +12,7 @@ import { Proof } from './panels/Proof';
 import { Proposals } from './panels/Proposals';
 import { Terminals } from './panels/Terminals';
 import { Tester } from './panels/Tester';
-import { useWords } from './words';
+import { useWords } from './messages';
 
 const PANELS: Record<PanelName, ComponentType> = {
   files: Files,

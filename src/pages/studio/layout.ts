@@ -1,5 +1,5 @@
 import { Actions, Model } from 'flexlayout-react';
-import type { Words } from './words';
+import type { Words } from './messages';
 
 export type PanelName = keyof Words['panels'];
 

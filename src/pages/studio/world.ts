@@ -13,7 +13,7 @@ import { remote } from './calls';
 import { afterEdits, change, show, useDraft } from './drafts/draft';
 import { textAt } from './lab-yaml';
 import { complain, say } from './notices';
-import { words } from './words';
+import { words } from './messages';
 import { startWorker } from './workers';
 
 const PAUSE_MS = 500;

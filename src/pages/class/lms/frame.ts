@@ -1,6 +1,6 @@
 import { applySettings, useSettings } from '../../student/state/settings';
 import type { LmsFrame } from '../student/lms-link';
-import { refusalText } from '../student/refusal-words';
+import { refusalText } from '../student/refusal-messages';
 import { cmi5Session, isCmi5 } from './cmi5';
 import { gradeOf, isWorse, type Lms } from './lms';
 import { findScormApi, scormSession } from './scorm';

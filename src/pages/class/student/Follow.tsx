@@ -9,9 +9,9 @@ import { copyText } from '../../student/terminals/clipboard';
 import { RUN_MAX } from '../../student/timeline/share';
 import { askClass } from './ask';
 import { follow, goToStep, stopFollowing, useFollowing } from './following';
-import { refusalText } from './refusal-words';
+import { refusalText } from './refusal-messages';
 import { sceneText } from './scene-text';
-import { useClassWords } from './words';
+import { useClassWords } from './messages';
 import './class.css';
 
 /** A lecturer's run, step by step beside one's own machines. */

@@ -7,8 +7,8 @@ import { useSettings } from '../../student/state/settings';
 import { copyText } from '../../student/terminals/clipboard';
 import { askClass } from './ask';
 import { useName } from './name';
-import { refusalText } from './refusal-words';
-import { useClassWords } from './words';
+import { refusalText } from './refusal-messages';
+import { useClassWords } from './messages';
 import './class.css';
 
 /** The work in the open lab as a file or a code for the instructor. */

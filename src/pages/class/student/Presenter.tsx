@@ -6,7 +6,7 @@ import { terminalOf } from '../../student/terminals/pool';
 import { KeyCast } from './KeyCast';
 import { usePresenting } from './presenting';
 import { useRemote } from './remote';
-import { useClassWords } from './words';
+import { useClassWords } from './messages';
 import './presenter.css';
 
 /** Pixels more than the lecturer has at the desk. The setting itself stays as it is. */

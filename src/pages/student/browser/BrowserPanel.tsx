@@ -7,7 +7,7 @@ import { useSettings } from '../state/settings';
 import { PageFrame } from './PageFrame';
 import { isShowable } from './render';
 import { go, step, stop, useTab } from './tab';
-import { browserWords } from './words';
+import { browserWords } from './messages';
 import './browser.css';
 
 const ICONS = {

@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { formOf } from '../../../lab/course/answers';
 import type { Explainer, Gauge } from '../../../lab/course/schema';
-import { useCourseWords } from './words';
+import { useCourseWords } from './messages';
 
 /** A reading or an answer in the page's words. */
 export function readingText({ kind }: Gauge, reading: string, words: ReturnType<typeof useCourseWords>): string {

@@ -11,7 +11,7 @@ import { Commands } from './Commands';
 import { ExplainerCard } from './ExplainerCard';
 import { goTo, useChapter } from './place';
 import { QuestionCard } from './QuestionCard';
-import { useCourseWords } from './words';
+import { useCourseWords } from './messages';
 
 export function ChapterPage({ entry }: { entry: Entry }) {
   const words = useCourseWords();

@@ -3,7 +3,7 @@ import { useMessages } from '../../messages';
 import { TypeIcon } from '../bar/icons';
 import { act } from '../state/actions';
 import { useSession } from '../state/session';
-import { useCourseWords } from './words';
+import { useCourseWords } from './messages';
 
 /** A chapter's commands, each with a button for every machine that it is meant for: it is typed there, and not run. */
 export function Commands({ script }: { script: string }) {

@@ -4,7 +4,7 @@ import { useSession } from '../state/session';
 import { goTo } from './place';
 import { useProgress } from './progress';
 import { doneIn } from './standing';
-import { useCourseWords } from './words';
+import { useCourseWords } from './messages';
 
 export function Contents() {
   const words = useCourseWords();

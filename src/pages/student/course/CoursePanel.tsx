@@ -9,7 +9,7 @@ import { useProgress } from './progress';
 import { Review } from './Review';
 import { Strengths } from './Strengths';
 import { queueOf } from './standing';
-import { useCourseWords } from './words';
+import { useCourseWords } from './messages';
 import './course.css';
 
 /** Questions fall due while the panel is open. */

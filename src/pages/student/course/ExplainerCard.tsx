@@ -3,7 +3,7 @@ import type { Explainer } from '../../../lab/course/schema';
 import { useTranslate } from '../../messages';
 import { noteMark, useProgress } from './progress';
 import { Trial } from './Trial';
-import { useCourseWords } from './words';
+import { useCourseWords } from './messages';
 
 /** A story with a knob. What each setting came to stays beside it, for comparing. */
 export function ExplainerCard({ explainer }: { explainer: Explainer }) {

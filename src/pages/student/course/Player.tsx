@@ -1,10 +1,10 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { Film, Frame } from '../../../engine/labs/explainer-frames';
 import { useSettings } from '../state/settings';
-import { entryText, toneOf } from '../timeline/words';
+import { entryText, toneOf } from '../timeline/entry-text';
 import { Screen, stillMotion } from './Screen';
 import { shotsOf, stepText } from './shots';
-import { useCourseWords } from './words';
+import { useCourseWords } from './messages';
 
 /** Wall ms for which a frame stands: long waits are cut, and what takes milliseconds is slowed until it can be followed. */
 const STANDS = { least: 400, most: 1300 };

@@ -4,7 +4,7 @@ import { useTranslate } from '../../messages';
 import { variantOf } from './cards';
 import { noteAnswer, useProgress } from './progress';
 import { Trial } from './Trial';
-import { useCourseWords, whenText } from './words';
+import { useCourseWords, whenText } from './messages';
 
 /** An explainer with its knob set for the learner, who has to say what comes of it. */
 export function QuestionCard({ explainer }: { explainer: Explainer }) {

@@ -4,7 +4,7 @@ import { goTo, useChapter } from './place';
 import { useProgress } from './progress';
 import { QuestionCard } from './QuestionCard';
 import { queueOf } from './standing';
-import { useCourseWords, whenText } from './words';
+import { useCourseWords, whenText } from './messages';
 
 type Due = ReturnType<typeof queueOf>[number];
 

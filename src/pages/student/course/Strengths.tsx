@@ -4,7 +4,7 @@ import { useSession } from '../state/session';
 import { goTo } from './place';
 import { forgetProgress, useProgress } from './progress';
 import { strengthsOf } from './standing';
-import { useCourseWords } from './words';
+import { useCourseWords } from './messages';
 
 const TONES = { unknown: 'course-note', strong: 'is-good', fair: 'is-warn', weak: 'is-bad' };
 

@@ -8,7 +8,7 @@ import { AnswerField, readingText } from './AnswerField';
 import { cancelFilms, orderFilm } from './films';
 import { Player } from './Player';
 import { stepText } from './shots';
-import { useCourseWords } from './words';
+import { useCourseWords } from './messages';
 
 const YEAR_SECONDS = 365 * 86_400;
 

@@ -1,7 +1,7 @@
 import type { Film, Frame } from '../../../engine/labs/explainer-frames';
 import type { Step } from '../../../lab/course/steps';
 import type { HistoryEntry } from '../../../world/history';
-import type { useCourseWords } from './words';
+import type { useCourseWords } from './messages';
 
 /** What belongs to a story; a boot's units and the single links would bury it. */
 const TOLD =

@@ -1,5 +1,5 @@
 import { useSession } from '../state/session';
-import { useDiskWords } from './words';
+import { useDiskWords } from './messages';
 
 /** The shared disks, for the picture as a list. */
 export function DiskList() {

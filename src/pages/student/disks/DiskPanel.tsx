@@ -2,7 +2,7 @@ import type { DiskAccess, LayerView } from '../../../engine/views/disk-view';
 import { showSize, utilLinuxSize } from '../../../programs/kit/size';
 import { useSession } from '../state/session';
 import { Explanation } from '../why/Explanation';
-import { useDiskWords } from './words';
+import { useDiskWords } from './messages';
 
 const TONES: Record<DiskAccess, string> = {
   attached: '',

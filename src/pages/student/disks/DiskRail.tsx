@@ -3,7 +3,7 @@ import type { DiskAccess } from '../../../engine/views/disk-view';
 import { RAIL } from '../picture/rails';
 import type { Scene } from '../picture/scene';
 import { useSession } from '../state/session';
-import { useDiskWords } from './words';
+import { useDiskWords } from './messages';
 import './disks.css';
 
 const CIRCLE = 'M0 -4.5a4.5 4.5 0 1 0 .01 0z';

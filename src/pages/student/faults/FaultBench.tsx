@@ -7,7 +7,7 @@ import { usePredictions } from '../state/predictions';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { Sheet, type SheetPlace } from './Sheet';
-import { type FaultWords, faultWords } from './words';
+import { type FaultWords, faultWords } from './messages';
 
 const DAY_MS = 86_400_000;
 const DAEMONS = ['corosync', 'pacemakerd', 'pacemaker-controld'] as const;

@@ -7,9 +7,9 @@ import { type Question, usePredictions } from '../state/predictions';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { isRight, type Outcome, outcomeOf, serviceOf } from './outcome';
-import { type PredictionWords, predictionWords } from './prediction-words';
+import { type PredictionWords, predictionWords } from './prediction-messages';
 import { Sheet, type SheetPlace } from './Sheet';
-import { faultText, faultWords } from './words';
+import { faultText, faultWords } from './messages';
 
 /** Long enough for the token, a fencing with its delay, and a recovery. */
 const WATCH_MS = 60_000;

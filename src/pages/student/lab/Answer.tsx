@@ -4,7 +4,7 @@ import type { LabView } from '../../../engine/views/view';
 import { useTranslate } from '../../messages';
 import { report } from '../state/actions';
 import { engine } from '../state/engine';
-import { useWords } from './words';
+import { useWords } from './messages';
 
 /** Where a goal's question is answered. */
 export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: boolean }) {

@@ -4,7 +4,7 @@ import { HAND_IN, openExtra } from '../dock/extras';
 import { act } from '../state/actions';
 import { useSession } from '../state/session';
 import { isForeign } from './arrival';
-import { useWords } from './words';
+import { useWords } from './messages';
 
 /** What comes when everything that is required is met: the exam, then the next lab. */
 export function Finish({ lab }: { lab: LabView }) {

@@ -7,7 +7,7 @@ import { engine } from '../state/engine';
 import { useSession } from '../state/session';
 import { isForeign, useArrival } from './arrival';
 import { stopLab, tellOfStop, watchEngine } from './watchdog';
-import { useWords } from './words';
+import { useWords } from './messages';
 import './lab.css';
 
 /** Opens what is dropped on the page; gives whether files are held over it. */

@@ -8,7 +8,7 @@ import { act } from '../state/actions';
 import { Answer } from './Answer';
 import { Hints } from './Hints';
 import { TimeLeft } from './TimeLeft';
-import { useWords } from './words';
+import { useWords } from './messages';
 
 /** A shape for each verdict, so that colour isn't all that tells. */
 function VerdictMark({ verdict, label }: { verdict: Verdict['verdict']; label: string }) {

@@ -1,7 +1,7 @@
 import { report } from '../state/actions';
 import { download } from '../state/download';
 import { engine } from '../state/engine';
-import { useWords } from './words';
+import { useWords } from './messages';
 
 const nameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
 

@@ -6,7 +6,7 @@ import { act, report } from '../state/actions';
 import { engine } from '../state/engine';
 import { useSession } from '../state/session';
 import { isForeign } from './arrival';
-import { useWords } from './words';
+import { useWords } from './messages';
 
 function choose(what: 'zip' | 'folder'): void {
   const input = document.createElement('input');

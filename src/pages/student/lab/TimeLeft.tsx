@@ -1,6 +1,6 @@
 import { countdown } from '../../../lab/grading/sheet';
 import { useSession } from '../state/session';
-import { useWords } from './words';
+import { useWords } from './messages';
 
 export function TimeLeft({ deadline, isOver }: { deadline: number; isOver: boolean }) {
   const words = useWords();

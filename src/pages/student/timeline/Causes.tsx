@@ -5,7 +5,7 @@ import { clockText } from '../bar/format';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { useTimelineWords } from './use-words';
-import { entryText } from './words';
+import { entryText } from './entry-text';
 
 /** Why something happened, the nearest cause first. */
 export function Causes({ entry, history }: { entry: HistoryEntry; history: readonly HistoryEntry[] }) {

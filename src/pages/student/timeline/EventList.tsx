@@ -6,7 +6,7 @@ import { clockText } from '../bar/format';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { Causes } from './Causes';
-import { entryText, isNotable, toneOf } from './words';
+import { entryText, isNotable, toneOf } from './entry-text';
 
 /** Entries drawn: the newest ones. */
 const SHOWN_MAX = 300;

@@ -10,7 +10,7 @@ import { type Range, within, zoomed } from './axis';
 import { type Lane, lanesOf, type Mark, ticksOf } from './lanes';
 import { awaitedLook, lookAt } from './look';
 import { useTimelineWords } from './use-words';
-import { entryText } from './words';
+import { entryText } from './entry-text';
 
 const LANE = 26;
 const AXIS = 20;

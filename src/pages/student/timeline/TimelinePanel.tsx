@@ -16,7 +16,7 @@ import { lookAt } from './look';
 import { shareRun, useShared } from './share';
 import { useCourses } from './use-courses';
 import { useTimelineWords } from './use-words';
-import { entryText, toneOf } from './words';
+import { entryText, toneOf } from './entry-text';
 import './timeline.css';
 
 interface Selected {

@@ -1,4 +1,4 @@
-import type { TimelineWords } from './en';
+import type { TimelineWords } from './messages';
 
 /** 타임라인의 말, 한국어. */
 export const ko: TimelineWords = {

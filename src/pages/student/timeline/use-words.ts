@@ -1,5 +1,5 @@
 import { useSettings } from '../state/settings';
-import { en, type TimelineWords } from './en';
+import { en, type TimelineWords } from './messages';
 import { ko } from './ko';
 
 /** The timeline's own words: they come with it. */

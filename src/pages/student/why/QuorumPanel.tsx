@@ -6,7 +6,7 @@ import { engine } from '../state/engine';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { Explanation } from './Explanation';
-import { type QuorumWords, quorumWords } from './quorum-words';
+import { type QuorumWords, quorumWords } from './quorum-messages';
 import './quorum.css';
 
 /** Options that can be tried out; the others need values of their own. */

@@ -1,6 +1,6 @@
 import type { NodeScore, ResourceExplanation } from '../../../pacemaker/explain/index';
 import type { ScoreTerm } from '../../../pacemaker/scheduler/model/score-terms';
-import type { WhyWords } from './en';
+import type { WhyWords } from './messages';
 import { shortNode, termValue } from './sentence';
 
 const keyOf = ({ kind, from, other }: ScoreTerm): string => `${kind} ${from} ${other}`;

@@ -1,4 +1,4 @@
-import type { WhyWords } from './en';
+import type { WhyWords } from './messages';
 
 const list = (names: readonly string[]): string => names.join(', ');
 

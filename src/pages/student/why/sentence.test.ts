@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { explainResource } from '../../../pacemaker/explain/index';
 import { dummy, ran, type TestCluster, testCib } from '../../../pacemaker/scheduler/testcib';
-import { en } from './en';
+import { en } from './messages';
 import { ko } from './ko';
 import { accountOf } from './sentence';
 

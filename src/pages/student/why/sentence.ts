@@ -8,7 +8,7 @@ import type {
   Why,
 } from '../../../pacemaker/explain/index';
 import type { ScoreTerm } from '../../../pacemaker/scheduler/model/score-terms';
-import type { WhyWords } from './en';
+import type { WhyWords } from './messages';
 
 const INFINITY = 1_000_000;
 

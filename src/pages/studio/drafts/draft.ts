@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import type { LabFiles } from '../../../lab/format/files';
 import { say } from '../notices';
-import { words } from '../words';
+import { words } from '../messages';
 import { type Draft, newKey, shelf } from './shelf';
 
 interface OpenDraft {

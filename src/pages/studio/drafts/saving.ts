@@ -3,7 +3,7 @@ import { packZip } from '../../../lab/format/pack';
 import { download } from '../../student/state/download';
 import { freeId, textAt } from '../lab-yaml';
 import { say } from '../notices';
-import { words } from '../words';
+import { words } from '../messages';
 import { useDraft } from './draft';
 
 declare global {

@@ -1,7 +1,7 @@
 import { bytesOf, contentOf, filesOf, type LabFiles } from '../../../lab/format/files';
 import { unpackLink } from '../../../lab/format/pack';
 import { complain, say } from '../notices';
-import { words } from '../words';
+import { words } from '../messages';
 import { bench, stopRecording } from '../world';
 import { blankLab } from './blank';
 import { beginDraft, change, openDraft, show, useDraft } from './draft';

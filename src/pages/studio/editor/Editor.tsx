@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useSettings } from '../../student/state/settings';
 import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 import { followFiles, markProblems, modelOf } from './models';
 
 const OPTIONS: editor.IStandaloneEditorConstructionOptions = {

@@ -10,7 +10,7 @@ import { type Draft, shelf } from '../drafts/shelf';
 import { bringIn, choose, fromLink, fromStudentsPage } from '../drafts/sources';
 import { textAt } from '../lab-yaml';
 import { complain } from '../notices';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 
 function Choice({ title, note, pick }: { title: string; note?: string; pick: () => unknown }) {
   return (

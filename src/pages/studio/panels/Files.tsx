@@ -8,7 +8,7 @@ import { change, show, useDraft } from '../drafts/draft';
 import { attach, choose } from '../drafts/sources';
 import { bringForward } from '../layout';
 import { complain } from '../notices';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 
 const Editor = lazy(async () => {
   // Monaco reads its own words once, as it is loaded.

@@ -5,7 +5,7 @@ import { Dialog } from '../../student/bar/Dialog';
 import { copyText } from '../../student/terminals/clipboard';
 import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 
 /** Mail and messengers begin to cut links off at about so many characters. */
 const SAFE_LENGTH = 8_000;

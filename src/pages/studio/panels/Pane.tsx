@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { PanelName } from '../layout';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 
 /** A panel's body, which scrolls below its head. */
 export function Pane({ name, head, children }: { name: PanelName; head?: ReactNode; children: ReactNode }) {

@@ -6,7 +6,7 @@ import Markdown from '../../student/lab/Markdown';
 import { useSettings } from '../../student/state/settings';
 import { useDraft } from '../drafts/draft';
 import { valuesIn } from '../lab-yaml';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 import { Pane } from './Pane';
 
 /** Links lead where they lead from the student's page, and never away from the studio. */

@@ -2,7 +2,7 @@ import type { Problem } from '../../../lab/format/problem';
 import { useTranslate } from '../../messages';
 import { useChecks } from '../checks';
 import { show, useDraft } from '../drafts/draft';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 import { Pane } from './Pane';
 
 export function LineLink({ at }: { at: Pick<Problem, 'file' | 'line' | 'column'> }) {

@@ -2,7 +2,7 @@ import type { Finding } from '../../../lab/prover/finding';
 import { useTranslate } from '../../messages';
 import { cancelProof, useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 import { Mark, Pane } from './Pane';
 import { LineLink, ProblemList } from './Problems';
 

@@ -5,7 +5,7 @@ import type { Proposal } from '../bench/proposals';
 import { change, show, useDraft } from '../drafts/draft';
 import { bringForward } from '../layout';
 import { complain } from '../notices';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 import { useWorld } from '../world';
 import { Pane } from './Pane';
 

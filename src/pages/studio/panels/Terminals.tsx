@@ -8,7 +8,7 @@ import { TerminalPanel } from '../../student/terminals/TerminalPanel';
 import { useDraft } from '../drafts/draft';
 import { bringIn, fromBench } from '../drafts/sources';
 import { bringForward } from '../layout';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 import { play, propose, record, restart, scriptFor, stopRecording, useWorld } from '../world';
 
 /** The world beside the editor. */

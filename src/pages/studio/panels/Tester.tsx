@@ -3,7 +3,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { CommandLine } from '../../student/lab/CommandLine';
 import type { GoalTest, Outcome, Test } from '../bench/tester';
 import { complain } from '../notices';
-import { useWords } from '../words';
+import { useWords } from '../messages';
 import { bench, useWorld } from '../world';
 import { Mark, Pane } from './Pane';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { HistoryEntry } from '../../../world/history';
-import { eventWords } from '../../messages/events';
-import { entryText, isNotable } from './words';
+import { eventWords } from './event-messages';
+import { entryText, isNotable } from './entry-text';
 
 const entry = (kind: string, facts: HistoryEntry['facts'] = {}): HistoryEntry => ({
   id: 1,

@@ -1,6 +1,6 @@
 import type { Language } from '../../../engine/ports';
 import type { HistoryEntry } from '../../../world/history';
-import { changeWords, eventWords } from '../../messages/events';
+import { changeWords, eventWords } from './event-messages';
 
 /** Units whose starts and stops belong to a cluster's story; the others are a boot's noise. */
 const CLUSTER_UNITS =

@@ -1,4 +1,4 @@
-import type { Language } from '../../engine/ports';
+import type { Language } from '../../../engine/ports';
 
 /**
  * Kinds of history entries in words. `{fact}` stands for a fact of the entry. Kinds that aren't here show their name and
