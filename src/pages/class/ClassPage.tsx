@@ -1,17 +1,19 @@
 import { useState } from 'react';
 import { problemText } from '../../lab/format/problem';
+import { useMessages } from '../messages';
 import { useSettings } from '../student/state/settings';
 import { HandOut } from './HandOut';
 import { LabChoice, ResultChoice, takeDropped } from './Inputs';
+import { classMessages } from './messages';
 import { Overview } from './Overview';
 import { type Printout, Sheets } from './Sheets';
 import { showFailure, useClass } from './state';
 import { refusalText } from './student/refusal-messages';
-import { useWords } from './use-words';
 
 /** The instructor's page: what comes in and goes out on the left, where the class stands on the right. */
 export function ClassPage() {
-  const { words, language } = useWords();
+  const words = useMessages(classMessages);
+  const language = useSettings((settings) => settings.language);
   const { lab, papers, problems, failure, opening } = useClass();
   const [printout, setPrintout] = useState<Printout | null>(null);
   return (

@@ -1,14 +1,15 @@
 import { useState } from 'react';
 import { lmsPackage, STANDARDS, type Standard } from '../../lab/format/lms-package';
+import { useMessages } from '../messages';
 import { download } from '../student/state/download';
 import { errand } from './checkers';
+import { classMessages } from './messages';
 import type { Printout } from './Sheets';
 import { type ClassLab, showFailure } from './state';
-import { useWords } from './use-words';
 
 /** The lab for an LMS, and on paper. */
 export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Printout) => void }) {
-  const { words } = useWords();
+  const words = useMessages(classMessages);
   const [names, setNames] = useState('');
   const [packing, setPacking] = useState<{ share: number; abort: AbortController } | null>(null);
 

@@ -1,16 +1,19 @@
 import { useRef } from 'react';
+import { useMessages } from '../messages';
 import { durationText } from '../student/bar/format';
 import { chosenFiles, filesBelow } from '../student/lab/dropped';
+import { useSettings } from '../student/state/settings';
 import { labAt } from './lab-address';
+import { classMessages } from './messages';
 import { papersInFile, papersInText } from './papers';
 import { addPapers, allow, openLab, showFailure, useClass } from './state';
-import { useWords } from './use-words';
 import './student/class.css';
 
 const LIMITS_SECONDS = [10, 60, 300, 1800];
 
 export function LabChoice() {
-  const { words, language } = useWords();
+  const words = useMessages(classMessages);
+  const language = useSettings((settings) => settings.language);
   const { course, lab } = useClass();
   const take = (files: File[]) => void openLab(() => chosenFiles(files));
   return (
@@ -47,7 +50,8 @@ export function LabChoice() {
 }
 
 export function ResultChoice() {
-  const { words, language } = useWords();
+  const words = useMessages(classMessages);
+  const language = useSettings((settings) => settings.language);
   const { seconds } = useClass();
   const take = (files: File[]) =>
     void takeFiles(files.map((file) => [file.webkitRelativePath || file.name, file])).catch(showFailure);

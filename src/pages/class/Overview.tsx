@@ -1,14 +1,17 @@
 import { useMemo } from 'react';
+import { useMessages } from '../messages';
 import { download } from '../student/state/download';
+import { useSettings } from '../student/state/settings';
 import { GoalText } from './GoalText';
+import { classMessages } from './messages';
 import { csvOf, hurdlesOf, rollOf } from './roll';
 import { StandingMark, StudentRow } from './StudentRow';
 import { type ClassLab, isChecked, setPapers, stop, useClass } from './state';
-import { useWords } from './use-words';
 
 /** Which goal holds people up, and who stands where. */
 export function Overview({ lab }: { lab: ClassLab }) {
-  const { words, language } = useWords();
+  const words = useMessages(classMessages);
+  const language = useSettings((settings) => settings.language);
   const { papers, stopped } = useClass();
   const roll = useMemo(() => rollOf(papers), [papers]);
   const checked = papers.filter(isChecked).length;

@@ -1,7 +1,9 @@
 import type { SheetFacts } from '../../engine/class/sheet';
+import { useMessages } from '../messages';
 import { blocksOf } from '../student/lab/blocks';
+import { useSettings } from '../student/state/settings';
 import { GoalText } from './GoalText';
-import { useWords } from './use-words';
+import { classMessages } from './messages';
 import './sheets.css';
 
 export interface Printout {
@@ -12,7 +14,7 @@ export interface Printout {
 
 /** A lab on paper; each name begins a new page. */
 export function Sheets({ sheets, withKey, close }: Printout & { close: () => void }) {
-  const { words } = useWords();
+  const words = useMessages(classMessages);
   return (
     <main className="printout">
       <div className="top-bar">
@@ -31,7 +33,8 @@ export function Sheets({ sheets, withKey, close }: Printout & { close: () => voi
 }
 
 function Sheet({ sheet, withKey }: { sheet: SheetFacts; withKey: boolean }) {
-  const { words, language } = useWords();
+  const words = useMessages(classMessages);
+  const language = useSettings((settings) => settings.language);
   return (
     <article className="paper prose">
       <header>

@@ -1,10 +1,12 @@
 import { useState } from 'react';
 import type { Confirmed } from '../../engine/class/check';
+import { useMessages } from '../messages';
 import { durationText } from '../student/bar/format';
+import { useSettings } from '../student/state/settings';
 import { GoalText } from './GoalText';
+import { classMessages } from './messages';
 import { notesOf, type Row, type Standing, verdictOf } from './roll';
 import { type ClassLab, setPapers, useClass } from './state';
-import { useWords } from './use-words';
 
 const STANDINGS = {
   passed: ['✓', 'is-good'],
@@ -18,14 +20,15 @@ export function StandingMark({ standing }: { standing: Standing }) {
   const [mark, className] = STANDINGS[standing];
   return (
     <span className={className}>
-      <span aria-hidden="true">{mark}</span> {useWords().words.standings[standing]}
+      <span aria-hidden="true">{mark}</span> {useMessages(classMessages).standings[standing]}
     </span>
   );
 }
 
 /** One result; its name opens what the replay has shown. */
 export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] }) {
-  const { words, language } = useWords();
+  const words = useMessages(classMessages);
+  const language = useSettings((settings) => settings.language);
   const { busy, papers, stopped } = useClass();
   const [open, setOpen] = useState(false);
   const { paper, name, standing } = row;
@@ -92,7 +95,8 @@ export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] 
 }
 
 function Replayed({ verdicts, exam, steps }: Confirmed) {
-  const { words, language } = useWords();
+  const words = useMessages(classMessages);
+  const language = useSettings((settings) => settings.language);
   return (
     <>
       {verdicts.map(

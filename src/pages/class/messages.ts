@@ -1,3 +1,5 @@
+import type { Catalog } from '../messages/catalog';
+
 const en = {
   title: 'Class',
   toLab: 'The student’s page',
@@ -138,4 +140,4 @@ const ko: typeof en = {
   solution: '풀이',
 };
 
-export const WORDS = { ko, en };
+export const classMessages: Catalog<typeof en> = { en, ko };

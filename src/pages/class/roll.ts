@@ -1,7 +1,7 @@
 import type { Goal, Language } from '../../engine/ports';
+import { classMessages } from './messages';
 import type { Paper } from './papers';
 import { refusalText } from './student/refusal-messages';
-import { WORDS } from './messages';
 
 type Goals = readonly Pick<Goal, 'id' | 'level' | 'text'>[];
 export type Standing = 'passed' | 'open' | 'refused' | 'waiting';
@@ -71,7 +71,7 @@ export function hurdlesOf(goals: Goals, roll: readonly Row[]) {
 
 /** What the instructor should know of a row. */
 export function notesOf({ paper: { refused }, twins, otherValues, superseded }: Row, language: Language): string {
-  const words = WORDS[language];
+  const words = classMessages[language];
   const notes = [
     refused && refusalText(refused, language),
     twins.length > 0 && words.twins(twins.join(', ')),
@@ -83,7 +83,7 @@ export function notesOf({ paper: { refused }, twins, otherValues, superseded }: 
 
 /** With a byte order mark, by which Excel knows UTF-8. */
 export function csvOf(goals: Goals, roll: readonly Row[], language: Language): string {
-  const words = WORDS[language];
+  const words = classMessages[language];
   const { name, standing, points, of, exam, minutes, date, source, notes } = words.columns;
   const head = [name, standing, points, of, ...goals.map(({ id }) => id), exam, minutes, date, source, notes];
   const lines = roll.map((row) => {

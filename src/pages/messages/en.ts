@@ -1,4 +1,4 @@
-/** What the page says, in English. The Korean catalogue has the same keys; the compiler checks. */
+/** The core catalog in English: the text of the page frame and of the panels that are visible at start. */
 export const en = {
   app: {
     name: 'Quorate',
@@ -303,8 +303,4 @@ export const en = {
   },
 };
 
-type Widen<T> = {
-  [K in keyof T]: T[K] extends string ? string : T[K] extends (...args: never[]) => string ? T[K] : Widen<T[K]>;
-};
-
-export type Messages = Widen<typeof en>;
+export type Messages = typeof en;

@@ -1,35 +1,36 @@
 import { create } from 'zustand';
-import type { Language, Translated } from '../../engine/ports';
+import type { Translated } from '../../engine/ports';
 import { useSettings } from '../student/state/settings';
+import type { Catalog } from './catalog';
 import type { Messages } from './en';
 
-/** A visitor reads one language: the other is loaded when it is chosen. */
-const catalogues: Record<Language, () => Promise<Messages>> = {
+/** The core catalog delays the first paint, so only the selected language is downloaded. */
+const loadCore: Catalog<() => Promise<Messages>> = {
   ko: async () => (await import('./ko')).ko,
   en: async () => (await import('./en')).en,
 };
 
-/** The words the page shows: those of the chosen language, as soon as they are there. */
-const first = await catalogues[useSettings.getState().language]();
-const useWords = create<{ words: Messages }>()(() => ({ words: first }));
+const initial = await loadCore[useSettings.getState().language]();
+const useCore = create<{ messages: Messages }>()(() => ({ messages: initial }));
 
-useSettings.subscribe(async ({ language }, before) => {
-  if (language === before.language) return;
-  const words = await catalogues[language]();
-  if (useSettings.getState().language === language) useWords.setState({ words });
+useSettings.subscribe(async ({ language }, previous) => {
+  if (language === previous.language) return;
+  const messages = await loadCore[language]();
+  if (useSettings.getState().language === language) useCore.setState({ messages });
 });
 
-/** The page's words in the chosen language. */
-export function useMessages(): Messages {
-  return useWords((state) => state.words);
+/** The messages of `catalog` in the selected language. Without an argument, those of the core catalog. */
+export function useMessages<M = Messages>(catalog?: Catalog<M>): M {
+  const core = useCore((state) => state.messages);
+  return useSettings(({ language }) => catalog?.[language]) ?? (core as M);
 }
 
-/** Outside of React. */
-export function messages(): Messages {
-  return useWords.getState().words;
+/** `useMessages` for code outside React components. */
+export function getMessages<M = Messages>(catalog?: Catalog<M>): M {
+  return catalog?.[useSettings.getState().language] ?? (useCore.getState().messages as M);
 }
 
-/** Picks one of a lab's translations. */
+/** Returns a function that picks the selected language from a lab's or chapter's text, falling back to English. */
 export function useTranslate(): (text: Translated) => string {
   const language = useSettings((settings) => settings.language);
   return (text) => text[language] || text.en;

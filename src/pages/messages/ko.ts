@@ -1,6 +1,5 @@
 import type { Messages } from './en';
 
-/** 페이지의 말, 한국어. */
 export const ko: Messages = {
   app: {
     name: 'Quorate',

@@ -8,16 +8,16 @@ import { Trouble } from '../student/bar/Trouble';
 import { closeDraft, useDraft } from './drafts/draft';
 import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
 import { hearKeys, startProof } from './keys';
+import { studioMessages } from './messages';
 import { complain, say, useNotice } from './notices';
 import { Beginnings } from './panels/Beginnings';
 import { LinkDialog } from './panels/LinkDialog';
 import { Workspace } from './Workspace';
-import { useWords } from './messages';
 import { stopRecording } from './world';
 
 /** The whole page: where to begin, or a draft. */
 export function Studio() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const opening = useDraft((draft) => draft.opening);
   return (
     <div className="app studio">
@@ -40,7 +40,7 @@ export function Studio() {
 }
 
 function DraftTools() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const saving = useDraft((draft) => draft.saving);
   const [linking, setLinking] = useState(false);
   useEffect(() => {

@@ -5,6 +5,7 @@ import { PanelBoundary } from '../student/dock/PanelBoundary';
 import { onShowPicture, onShowTerminal } from '../student/state/actions';
 import { useChecks } from './checks';
 import { bringForward, layout, type PanelName } from './layout';
+import { studioMessages } from './messages';
 import { Files } from './panels/Files';
 import { Preview } from './panels/Preview';
 import { Problems } from './panels/Problems';
@@ -12,7 +13,6 @@ import { Proof } from './panels/Proof';
 import { Proposals } from './panels/Proposals';
 import { Terminals } from './panels/Terminals';
 import { Tester } from './panels/Tester';
-import { useWords } from './messages';
 
 const PANELS: Record<PanelName, ComponentType> = {
   files: Files,
@@ -37,7 +37,7 @@ export function Workspace() {
   const { dock } = useMessages();
   const labels: Record<string, string> = {
     ...dock.others,
-    ...useWords().panels,
+    ...useMessages(studioMessages).panels,
     [I18nLabel.Maximize]: dock.maximize,
     [I18nLabel.Restore]: dock.restore,
     [I18nLabel.Overflow_Menu_Tooltip]: dock.hiddenTabs,

@@ -1,7 +1,7 @@
 import { Actions, Model } from 'flexlayout-react';
-import type { Words } from './messages';
+import type { StudioMessages } from './messages';
 
-export type PanelName = keyof Words['panels'];
+export type PanelName = keyof StudioMessages['panels'];
 
 const tabs = (weight: number, ...names: PanelName[]) => ({
   type: 'tabset' as const,

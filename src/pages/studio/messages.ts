@@ -1,4 +1,4 @@
-import { useSettings } from '../student/state/settings';
+import type { Catalog } from '../messages/catalog';
 
 const en = {
   name: 'Quorate Studio',
@@ -121,9 +121,9 @@ const en = {
   givenNow: 'given now',
 };
 
-export type Words = typeof en;
+export type StudioMessages = typeof en;
 
-const ko: Words = {
+const ko: StudioMessages = {
   name: 'Quorate 스튜디오',
   panels: {
     files: '파일',
@@ -244,9 +244,4 @@ const ko: Words = {
   givenNow: '지금 제공됨',
 };
 
-const WORDS = { ko, en };
-
-export const useWords = (): Words => WORDS[useSettings((settings) => settings.language)];
-
-/** Outside of React. */
-export const words = (): Words => WORDS[useSettings.getState().language];
+export const studioMessages: Catalog<typeof en> = { en, ko };

@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import type { Mistake } from '../../lab/format/problem';
+import { getMessages } from '../messages';
 import { act } from '../student/state/actions';
 import { engine, launchEngine } from '../student/state/engine';
 import { firstPromptIsPast } from '../student/state/first-prompt';
@@ -12,8 +13,8 @@ import type { Bench, Proposed, Standing } from './bench/bench';
 import { remote } from './calls';
 import { afterEdits, change, show, useDraft } from './drafts/draft';
 import { textAt } from './lab-yaml';
+import { studioMessages } from './messages';
 import { complain, say } from './notices';
-import { words } from './messages';
 import { startWorker } from './workers';
 
 const PAUSE_MS = 500;
@@ -96,7 +97,7 @@ export async function stopRecording(): Promise<void> {
     if (file === null) return;
     const added = await bench.stop(useSettings.getState().language);
     useWorld.setState({ recording: null });
-    if (added === '') return say(words().nothingRecorded);
+    if (added === '') return say(getMessages(studioMessages).nothingRecorded);
     const former = (useDraft.getState().files[file] ?? '').replace(/[^\n]$/, '$&\n');
     change({ [file]: former + added });
     show({ file, line: former.split('\n').length });

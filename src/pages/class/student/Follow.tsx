@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { TEXT_MAX } from '../../../engine/class/code-text';
 import type { Scene } from '../../../engine/class/lecture';
+import { useMessages } from '../../messages';
 import { CommandLine } from '../../student/lab/CommandLine';
 import { act, report } from '../../student/state/actions';
 import { download } from '../../student/state/download';
@@ -9,14 +10,14 @@ import { copyText } from '../../student/terminals/clipboard';
 import { RUN_MAX } from '../../student/timeline/share';
 import { askClass } from './ask';
 import { follow, goToStep, stopFollowing, useFollowing } from './following';
+import { classroomMessages } from './messages';
 import { refusalText } from './refusal-messages';
 import { sceneText } from './scene-text';
-import { useClassWords } from './messages';
 import './class.css';
 
 /** A lecturer's run, step by step beside one's own machines. */
 export default function Follow() {
-  const words = useClassWords().follow;
+  const words = useMessages(classroomMessages).follow;
   const scenes = useFollowing((following) => following.scenes);
   return (
     <section className="class-panel follow" aria-label={words.title}>
@@ -33,7 +34,7 @@ export default function Follow() {
 }
 
 function Opening() {
-  const words = useClassWords().follow;
+  const words = useMessages(classroomMessages).follow;
   const language = useSettings((settings) => settings.language);
   const { playing, refused } = useFollowing();
   if (playing)
@@ -68,7 +69,7 @@ function Opening() {
 }
 
 function Recording() {
-  const words = useClassWords().follow;
+  const words = useMessages(classroomMessages).follow;
   const language = useSettings((settings) => settings.language);
   const [said, say] = useState('');
   const record = async (asLink: boolean) => {
@@ -98,7 +99,7 @@ function Recording() {
 }
 
 function Steps({ scenes }: { scenes: readonly Scene[] }) {
-  const words = useClassWords().follow;
+  const words = useMessages(classroomMessages).follow;
   const at = useFollowing((following) => following.at);
   const scene = scenes[at - 1];
   const takeOver = () => askClass('takeOver', at).then(() => act.watchTrial(null), report);
@@ -143,7 +144,7 @@ function Steps({ scenes }: { scenes: readonly Scene[] }) {
 }
 
 function Shown({ scene }: { scene: Scene }) {
-  const words = useClassWords().follow;
+  const words = useMessages(classroomMessages).follow;
   const [text, setText] = useState('');
   useEffect(() => void sceneText(scene).then(setText), [scene]);
   if (scene.machine === null)

@@ -1,19 +1,20 @@
 import { useState } from 'react';
 import type { HandedIn } from '../../../engine/class/hand-in';
+import { useMessages } from '../../messages';
 import { report } from '../../student/state/actions';
 import { download } from '../../student/state/download';
 import { useSession } from '../../student/state/session';
 import { useSettings } from '../../student/state/settings';
 import { copyText } from '../../student/terminals/clipboard';
 import { askClass } from './ask';
+import { classroomMessages } from './messages';
 import { useName } from './name';
 import { refusalText } from './refusal-messages';
-import { useClassWords } from './messages';
 import './class.css';
 
 /** The work in the open lab as a file or a code for the instructor. */
 export default function HandIn() {
-  const words = useClassWords().handIn;
+  const words = useMessages(classroomMessages).handIn;
   const lab = useSession((session) => session.view.lab?.id);
   return (
     <section className="class-panel hand-in" aria-label={words.title}>
@@ -28,7 +29,7 @@ interface Made extends HandedIn {
 }
 
 function Form() {
-  const words = useClassWords().handIn;
+  const words = useMessages(classroomMessages).handIn;
   const { name } = useName();
   const [made, setMade] = useState<Made | 'making' | null>(null);
   const make = async () => {
@@ -77,7 +78,7 @@ function Form() {
 }
 
 function Standing({ made: { score, refused, deeds } }: { made: Made }) {
-  const words = useClassWords().handIn;
+  const words = useMessages(classroomMessages).handIn;
   const language = useSettings((settings) => settings.language);
   const isStale = useSession((session) => session.deeds > deeds);
   if (refused && refused.reason !== 'time') {
@@ -97,7 +98,7 @@ function Standing({ made: { score, refused, deeds } }: { made: Made }) {
 }
 
 function Copies({ made: { lab, name, file, code } }: { made: Made }) {
-  const words = useClassWords().handIn;
+  const words = useMessages(classroomMessages).handIn;
   const [copied, setCopied] = useState(false);
   const fileName = `${lab}-${name.trim().replace(/[^\p{L}\p{N}]+/gu, '-')}.result.json`;
   return (

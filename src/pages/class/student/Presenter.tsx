@@ -1,12 +1,13 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { useMessages } from '../../messages';
 import { useSession } from '../../student/state/session';
 import { useSettings } from '../../student/state/settings';
 import { terminalOf } from '../../student/terminals/pool';
 import { KeyCast } from './KeyCast';
+import { classroomMessages } from './messages';
 import { usePresenting } from './presenting';
 import { useRemote } from './remote';
-import { useClassWords } from './messages';
 import './presenter.css';
 
 /** Pixels more than the lecturer has at the desk. The setting itself stays as it is. */
@@ -14,7 +15,7 @@ const LARGER = 6;
 
 /** The page for a projector: large type, no hints, and below it a strip with the key-cast and the remote's place. */
 export default function Presenter() {
-  const { presenter: words, follow } = useClassWords();
+  const { presenter: words, follow } = useMessages(classroomMessages);
   const [casting, setCasting] = useState(true);
   const remote = useRemote();
   useLargeType();

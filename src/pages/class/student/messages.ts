@@ -1,4 +1,4 @@
-import { useSettings } from '../../student/state/settings';
+import type { Catalog } from '../../messages/catalog';
 
 const en = {
   handIn: {
@@ -115,4 +115,4 @@ const ko: typeof en = {
   },
 };
 
-export const useClassWords = (): typeof en => (useSettings((settings) => settings.language) === 'ko' ? ko : en);
+export const classroomMessages: Catalog<typeof en> = { en, ko };

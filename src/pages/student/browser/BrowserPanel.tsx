@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { MachineView } from '../../../engine/views/view';
 import type { Outcome } from '../../../programs/network/browser/page';
+import { useMessages } from '../../messages';
 import { useSession } from '../state/session';
-import { useSettings } from '../state/settings';
+import { browserMessages } from './messages';
 import { PageFrame } from './PageFrame';
 import { isShowable } from './render';
 import { go, step, stop, useTab } from './tab';
-import { browserWords } from './messages';
 import './browser.css';
 
 const ICONS = {
@@ -17,8 +17,6 @@ const ICONS = {
   stop: 'M4 4l8 8m0-8l-8 8',
 };
 
-const useWords = () => browserWords[useSettings((settings) => settings.language)];
-
 /** A guest outside the cluster makes the best client: nobody is going to pull its plug. */
 function bystander(machines: readonly MachineView[]): string {
   const running = machines.filter(({ power }) => power === 'running');
@@ -27,7 +25,7 @@ function bystander(machines: readonly MachineView[]): string {
 
 /** What a machine of the lab gets at an address. */
 export default function BrowserPanel() {
-  const words = useWords();
+  const words = useMessages(browserMessages);
   const { machine: chosen, address, history, at, loading, outcome, shown } = useTab();
   const names = useSession(useShallow(({ view }) => Object.keys(view.machines)));
   const usual = useSession(({ view }) => bystander(Object.values(view.machines)));
@@ -86,7 +84,7 @@ export default function BrowserPanel() {
 }
 
 function Tool({ name, disabled, use }: { name: keyof typeof ICONS; disabled: boolean; use: () => void }) {
-  const label = useWords()[name];
+  const label = useMessages(browserMessages)[name];
   return (
     <button type="button" className="bar-button" aria-label={label} title={label} disabled={disabled} onClick={use}>
       <svg className="icon" viewBox="0 0 16 16" aria-hidden="true">
@@ -117,7 +115,7 @@ function Start({ machine }: { machine: string }) {
     ]),
   );
   return (
-    <Notice words={useWords().start}>
+    <Notice words={useMessages(browserMessages).start}>
       {urls.map((url) => (
         <button type="button" key={url} onClick={() => void go({ machine, url })}>
           {url}
@@ -128,7 +126,7 @@ function Start({ machine }: { machine: string }) {
 }
 
 function Shown({ machine, outcome }: { machine: string; outcome: Outcome }) {
-  const words = useWords();
+  const words = useMessages(browserMessages);
   const { url } = outcome;
   if ('trouble' in outcome) {
     const trust = outcome.trouble === 'self-signed';

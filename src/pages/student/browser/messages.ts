@@ -1,4 +1,5 @@
 import type { Page, Trouble } from '../../../programs/network/browser/page';
+import type { Catalog } from '../../messages/catalog';
 
 const en = {
   title: 'Browser',
@@ -95,4 +96,4 @@ const ko: typeof en = {
   },
 };
 
-export const browserWords = { ko, en };
+export const browserMessages: Catalog<typeof en> = { en, ko };

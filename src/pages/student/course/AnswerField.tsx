@@ -1,10 +1,11 @@
 import { useId } from 'react';
 import { formOf } from '../../../lab/course/answers';
 import type { Explainer, Gauge } from '../../../lab/course/schema';
-import { useCourseWords } from './messages';
+import { useMessages } from '../../messages';
+import { type CourseMessages, courseMessages } from './messages';
 
 /** A reading or an answer in the page's words. */
-export function readingText({ kind }: Gauge, reading: string, words: ReturnType<typeof useCourseWords>): string {
+export function readingText({ kind }: Gauge, reading: string, words: CourseMessages): string {
   if (kind === 'works') return reading === 'yes' ? words.yes : words.no;
   if (kind === 'seconds') return words.seconds(reading);
   return reading || (kind === 'prints' || kind === 'order' ? words.nothing : words.nobody);
@@ -18,7 +19,7 @@ interface Props {
 }
 
 export function AnswerField({ explainer, answer, onChange }: Props) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const name = useId();
   const { pick, choices } = formOf(explainer);
   if (pick === 'number') {

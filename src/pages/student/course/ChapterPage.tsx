@@ -2,19 +2,19 @@ import { Actions } from 'flexlayout-react';
 import { useState } from 'react';
 import { ENTRIES } from '../../../lab/course/contents';
 import type { Entry } from '../../../lab/course/schema';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { useDock } from '../dock/presets';
 import Markdown from '../lab/Markdown';
 import { act } from '../state/actions';
 import { useSession } from '../state/session';
 import { Commands } from './Commands';
 import { ExplainerCard } from './ExplainerCard';
+import { courseMessages } from './messages';
 import { goTo, useChapter } from './place';
 import { QuestionCard } from './QuestionCard';
-import { useCourseWords } from './messages';
 
 export function ChapterPage({ entry }: { entry: Entry }) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const translate = useTranslate();
   const { after, text, explainers } = useChapter(entry);
   const at = ENTRIES.indexOf(entry);
@@ -58,7 +58,7 @@ export function ChapterPage({ entry }: { entry: Entry }) {
 }
 
 function Machines({ after }: { after: string }) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   // Chapters share start worlds: its name alone doesn't say that another chapter hasn't changed it.
   const [asked, setAsked] = useState(false);
   const preparing = useSession((session) => session.preparing);
@@ -80,7 +80,7 @@ function Machines({ after }: { after: string }) {
 }
 
 function LabRow({ id }: { id: string }) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const translate = useTranslate();
   const lab = useSession(({ view }) => view.labs.find((each) => each.id === id));
   const mark = useSession(({ view }) => view.marks[id]);

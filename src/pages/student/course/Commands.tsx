@@ -3,11 +3,11 @@ import { useMessages } from '../../messages';
 import { TypeIcon } from '../bar/icons';
 import { act } from '../state/actions';
 import { useSession } from '../state/session';
-import { useCourseWords } from './messages';
+import { courseMessages } from './messages';
 
 /** A chapter's commands, each with a button for every machine that it is meant for: it is typed there, and not run. */
 export function Commands({ script }: { script: string }) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const { app } = useMessages();
   const present = useSession((session) => session.view.machines);
   const steps = stepsOf(script).filter((step) => step.kind === 'type');

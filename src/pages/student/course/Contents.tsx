@@ -1,13 +1,13 @@
 import { ENTRIES, PARTS } from '../../../lab/course/contents';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../state/session';
+import { courseMessages } from './messages';
 import { goTo } from './place';
 import { useProgress } from './progress';
 import { doneIn } from './standing';
-import { useCourseWords } from './messages';
 
 export function Contents() {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const translate = useTranslate();
   const progress = useProgress();
   const marks = useSession((session) => session.view.marks);

@@ -1,15 +1,15 @@
 import { Suspense, useEffect, useReducer, useRef } from 'react';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { PanelBoundary } from '../dock/PanelBoundary';
 import { ChapterPage } from './ChapterPage';
 import { Contents } from './Contents';
 import { cancelFilms } from './films';
+import { courseMessages } from './messages';
 import { goTo, keepScroll, PAGES, usePlace } from './place';
 import { useProgress } from './progress';
 import { Review } from './Review';
 import { Strengths } from './Strengths';
 import { queueOf } from './standing';
-import { useCourseWords } from './messages';
 import './course.css';
 
 /** Questions fall due while the panel is open. */
@@ -17,7 +17,7 @@ const LOOK_EVERY_MS = 60_000;
 
 /** The whole course: contents, chapters, review and strengths. */
 export default function CoursePanel() {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const translate = useTranslate();
   const { place } = usePlace();
   const progress = useProgress();

@@ -1,13 +1,13 @@
 import { useId, useState } from 'react';
 import type { Explainer } from '../../../lab/course/schema';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
+import { courseMessages } from './messages';
 import { noteMark, useProgress } from './progress';
 import { Trial } from './Trial';
-import { useCourseWords } from './messages';
 
 /** A story with a knob. What each setting came to stays beside it, for comparing. */
 export function ExplainerCard({ explainer }: { explainer: Explainer }) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const translate = useTranslate();
   const name = useId();
   const { id, title, story, knob, settings } = explainer;

@@ -1,17 +1,18 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { Film, Frame } from '../../../engine/labs/explainer-frames';
+import { useMessages } from '../../messages';
 import { useSettings } from '../state/settings';
 import { entryText, toneOf } from '../timeline/entry-text';
+import { courseMessages } from './messages';
 import { Screen, stillMotion } from './Screen';
 import { shotsOf, stepText } from './shots';
-import { useCourseWords } from './messages';
 
 /** Wall ms for which a frame stands: long waits are cut, and what takes milliseconds is slowed until it can be followed. */
 const STANDS = { least: 400, most: 1300 };
 
 /** Plays a film in the picture, with what has happened so far below it. */
 export function Player({ film, fromEnd, onEnd }: { film: Film; fromEnd: boolean; onEnd: () => void }) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const shots = useMemo(() => shotsOf(film), [film]);
   const last = shots.length - 1;
   const [at, setAt] = useState(fromEnd || stillMotion.matches ? last : 0);
@@ -77,7 +78,7 @@ export function Player({ film, fromEnd, onEnd }: { film: Film; fromEnd: boolean;
 const secondsOf = ({ elapsed }: Frame) => (elapsed / 1000).toFixed(1);
 
 function Lines({ shot }: { shot: Frame }) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const language = useSettings((settings) => settings.language);
   const { entries, step, output } = shot;
   if (entries.length === 0 && !step && !output) return null;

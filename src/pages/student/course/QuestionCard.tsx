@@ -1,14 +1,15 @@
 import { useRef, useState } from 'react';
 import type { Explainer } from '../../../lab/course/schema';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { variantOf } from './cards';
+import { courseMessages } from './messages';
 import { noteAnswer, useProgress } from './progress';
 import { Trial } from './Trial';
-import { useCourseWords, whenText } from './messages';
+import { whenText } from './when-text';
 
 /** An explainer with its knob set for the learner, who has to say what comes of it. */
 export function QuestionCard({ explainer }: { explainer: Explainer }) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const translate = useTranslate();
   const { id, story, knob, settings } = explainer;
   const card = useProgress(({ cards }) => cards[id]);

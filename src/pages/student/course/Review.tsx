@@ -1,16 +1,17 @@
 import { useState } from 'react';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
+import { courseMessages } from './messages';
 import { goTo, useChapter } from './place';
 import { useProgress } from './progress';
 import { QuestionCard } from './QuestionCard';
 import { queueOf } from './standing';
-import { useCourseWords, whenText } from './messages';
+import { whenText } from './when-text';
 
 type Due = ReturnType<typeof queueOf>[number];
 
 /** The questions that are due, one after the other. */
 export function Review() {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const progress = useProgress();
   const [first] = queueOf(progress);
   // An answered question isn't due any more, and stays until its result has been read.

@@ -1,16 +1,16 @@
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { usePredictions } from '../state/predictions';
 import { useSession } from '../state/session';
+import { courseMessages } from './messages';
 import { goTo } from './place';
 import { forgetProgress, useProgress } from './progress';
 import { strengthsOf } from './standing';
-import { useCourseWords } from './messages';
 
 const TONES = { unknown: 'course-note', strong: 'is-good', fair: 'is-warn', weak: 'is-bad' };
 
 /** What the learner knows by topic, and where to read again. */
 export function Strengths() {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const translate = useTranslate();
   const marks = useSession((session) => session.view.marks);
   const bench = usePredictions((predictions) => predictions.marks);

@@ -3,12 +3,12 @@ import type { Film } from '../../../engine/labs/explainer-frames';
 import { agrees } from '../../../lab/course/answers';
 import type { Explainer, Setting } from '../../../lab/course/schema';
 import { stepsOf } from '../../../lab/course/steps';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { AnswerField, readingText } from './AnswerField';
 import { cancelFilms, orderFilm } from './films';
+import { courseMessages } from './messages';
 import { Player } from './Player';
 import { stepText } from './shots';
-import { useCourseWords } from './messages';
 
 const YEAR_SECONDS = 365 * 86_400;
 
@@ -23,7 +23,7 @@ interface Props {
 
 /** One setting of an explainer: what the learner expects, the run, and what came of it. */
 export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const translate = useTranslate();
   const [answer, setAnswer] = useState<string | null>(null);
   const [isRunning, setRunning] = useState(false);
@@ -91,7 +91,7 @@ const bringIntoSight = (element: HTMLElement | null) => {
 };
 
 function Verdict(props: Pick<Props, 'explainer' | 'setting'> & { right: boolean | null; reading: string }) {
-  const words = useCourseWords();
+  const words = useMessages(courseMessages);
   const translate = useTranslate();
   const { right, reading, setting } = props;
   const { gauge } = props.explainer;

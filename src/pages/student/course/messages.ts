@@ -1,4 +1,4 @@
-import { useSettings } from '../state/settings';
+import type { Catalog } from '../../messages/catalog';
 
 const en = {
   course: 'Course',
@@ -59,7 +59,9 @@ const en = {
   forgetNote: 'All answers in the course and their dates of review are deleted. Labs keep their work.',
 };
 
-const ko: typeof en = {
+export type CourseMessages = typeof en;
+
+const ko: CourseMessages = {
   course: '과정',
   pages: { contents: '목차', review: '복습', strengths: '나의 강점' },
   done: (done, of) => `문제와 랩 ${of}개 중 ${done}개 완료`,
@@ -118,13 +120,4 @@ const ko: typeof en = {
   forgetNote: '과정의 모든 답과 복습 일정을 지웁니다. 랩의 작업은 그대로 남습니다.',
 };
 
-export const useCourseWords = () => (useSettings((settings) => settings.language) === 'ko' ? ko : en);
-
-/** "in 10 minutes", "3일 후". */
-export function whenText(due: number): string {
-  const format = new Intl.RelativeTimeFormat(useSettings.getState().language);
-  const minutes = Math.max(1, Math.round((due - Date.now()) / 60_000));
-  const hours = Math.round(minutes / 60);
-  if (minutes < 60) return format.format(minutes, 'minute');
-  return hours < 24 ? format.format(hours, 'hour') : format.format(Math.round(hours / 24), 'day');
-}
+export const courseMessages: Catalog<typeof en> = { en, ko };

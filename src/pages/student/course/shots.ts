@@ -1,7 +1,7 @@
 import type { Film, Frame } from '../../../engine/labs/explainer-frames';
 import type { Step } from '../../../lab/course/steps';
 import type { HistoryEntry } from '../../../world/history';
-import type { useCourseWords } from './messages';
+import type { CourseMessages } from './messages';
 
 /** What belongs to a story; a boot's units and the single links would bury it. */
 const TOLD =
@@ -26,7 +26,7 @@ export function shotsOf({ frames }: Film): Frame[] {
     );
 }
 
-export function stepText(step: Step, words: ReturnType<typeof useCourseWords>): string {
+export function stepText(step: Step, words: CourseMessages): string {
   if (step.kind === 'wait') return words.wait(step.seconds);
   if (step.kind === 'panic') return words.panic(step.machine);
   return step.kind === 'split' ? words.split(step.island.join(', ')) : `${step.machines}# ${step.command}`;

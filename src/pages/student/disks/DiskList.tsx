@@ -1,9 +1,10 @@
+import { useMessages } from '../../messages';
 import { useSession } from '../state/session';
-import { useDiskWords } from './messages';
+import { diskMessages } from './messages';
 
 /** The shared disks, for the picture as a list. */
 export function DiskList() {
-  const words = useDiskWords();
+  const words = useMessages(diskMessages);
   const disks = useSession((session) => session.view.disks);
   if (disks.length === 0) return null;
   return (

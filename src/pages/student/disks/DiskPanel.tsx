@@ -1,8 +1,9 @@
 import type { DiskAccess, LayerView } from '../../../engine/views/disk-view';
 import { showSize, utilLinuxSize } from '../../../programs/kit/size';
+import { useMessages } from '../../messages';
 import { useSession } from '../state/session';
 import { Explanation } from '../why/Explanation';
-import { useDiskWords } from './messages';
+import { diskMessages } from './messages';
 
 const TONES: Record<DiskAccess, string> = {
   attached: '',
@@ -14,7 +15,7 @@ const TONES: Record<DiskAccess, string> = {
 
 /** What lies on a shared disk, and what each machine believes to lie there. */
 export default function DiskPanel({ id }: { id: string }) {
-  const words = useDiskWords();
+  const words = useMessages(diskMessages);
   const disk = useSession((session) => session.view.disks.find((each) => each.id === id));
   if (!disk) return null;
   return (
@@ -41,7 +42,7 @@ export default function DiskPanel({ id }: { id: string }) {
 }
 
 function Layers({ layers }: { layers: readonly LayerView[] }) {
-  const words = useDiskWords();
+  const words = useMessages(diskMessages);
   if (layers.length === 0) return null;
   return (
     <ul className="disk-layers">

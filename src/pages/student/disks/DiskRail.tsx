@@ -1,9 +1,10 @@
 import type { KeyboardEvent } from 'react';
 import type { DiskAccess } from '../../../engine/views/disk-view';
+import { useMessages } from '../../messages';
 import { RAIL } from '../picture/rails';
 import type { Scene } from '../picture/scene';
 import { useSession } from '../state/session';
-import { useDiskWords } from './messages';
+import { diskMessages } from './messages';
 import './disks.css';
 
 const CIRCLE = 'M0 -4.5a4.5 4.5 0 1 0 .01 0z';
@@ -34,7 +35,7 @@ const asButton = (act: () => void) => ({
 
 /** The shared disks below the networks: each hangs on its server's rail, with a line to the machines that see it. */
 export function DiskRail({ scene: { disks, columns, rails }, showList }: { scene: Scene; showList: () => void }) {
-  const words = useDiskWords();
+  const words = useMessages(diskMessages);
   const xOf = (name: string) => columns.find(({ machine }) => machine === name)?.x;
   const step = (columns[1]?.x ?? Number.POSITIVE_INFINITY) - (columns[0]?.x ?? 0);
   const right = (columns.at(-1)?.x ?? RAIL.label) + BESIDE;

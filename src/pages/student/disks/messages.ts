@@ -1,4 +1,4 @@
-import { useSettings } from '../state/settings';
+import type { Catalog } from '../../messages/catalog';
 
 const en = {
   disks: 'Shared disks',
@@ -48,5 +48,4 @@ const ko: typeof en = {
   },
 };
 
-/** They come with the picture, not with the first prompt. */
-export const useDiskWords = (): typeof en => ({ en, ko })[useSettings((settings) => settings.language)];
+export const diskMessages: Catalog<typeof en> = { en, ko };

@@ -1,5 +1,5 @@
 import { Component, type ErrorInfo, type ReactNode } from 'react';
-import { messages } from '../../messages';
+import { getMessages } from '../../messages';
 
 /** Catches errors of ours in one panel: says what happened, what was kept, and what to do. */
 export class PanelBoundary extends Component<{ children: ReactNode }, { error: Error | null }> {
@@ -16,7 +16,7 @@ export class PanelBoundary extends Component<{ children: ReactNode }, { error: E
   override render(): ReactNode {
     const { error } = this.state;
     if (!error) return this.props.children;
-    const words = messages().trouble;
+    const words = getMessages().trouble;
     return (
       <div className="panel-trouble" role="alert">
         <h2>{words.pageTitle}</h2>

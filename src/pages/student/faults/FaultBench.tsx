@@ -1,13 +1,15 @@
 import { type ReactNode, useState } from 'react';
 import type { FaultRequest } from '../../../engine/protocol';
 import { dangerWords, presetWords } from '../../../faults/words';
+import { useMessages } from '../../messages';
 import { act } from '../state/actions';
 import { clusterNetwork } from '../state/cluster';
 import { usePredictions } from '../state/predictions';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
+import { faultTarget } from './fault-text';
+import { type FaultMessages, faultMessages } from './messages';
 import { Sheet, type SheetPlace } from './Sheet';
-import { type FaultWords, faultWords } from './messages';
 
 const DAY_MS = 86_400_000;
 const DAEMONS = ['corosync', 'pacemakerd', 'pacemaker-controld'] as const;
@@ -16,7 +18,7 @@ const SERVERS = /^(systemd|service):|:(apache|nginx)$/;
 
 /** Everything that can be broken, what is broken now, and how to mend it. */
 export default function FaultBench({ at, close }: { at: SheetPlace; close: () => void }) {
-  const words = faultWords(useSettings((settings) => settings.language));
+  const words = useMessages(faultMessages);
   const asking = usePredictions((predictions) => predictions.asking);
   return (
     <Sheet title={words.title} at={at} close={close}>
@@ -45,11 +47,11 @@ export function Dangers() {
 
 /** Beside an exam that was failed: what was broken before it began. No lab wants that. */
 export function BrokenBefore() {
-  const words = faultWords(useSettings((settings) => settings.language));
+  const words = useMessages(faultMessages);
   return <Broken words={words} title={words.before} />;
 }
 
-function Broken({ words, title = words.broken }: { words: FaultWords; title?: string }) {
+function Broken({ words, title = words.broken }: { words: FaultMessages; title?: string }) {
   const repairs = useSession((session) => session.view.repairs);
   if (repairs.length === 0) return null;
   return (
@@ -58,7 +60,7 @@ function Broken({ words, title = words.broken }: { words: FaultWords; title?: st
       <ul className="fault-list">
         {repairs.map((repair) => (
           <li key={JSON.stringify(repair)}>
-            <span>{words.wrong(repair)}</span>
+            <span>{faultTarget(repair, words)}</span>
             <button type="button" className="quiet-button" onClick={() => act.fault(repair)}>
               {words.mend}
             </button>
@@ -72,7 +74,7 @@ function Broken({ words, title = words.broken }: { words: FaultWords; title?: st
   );
 }
 
-function ByHand({ words }: { words: FaultWords }) {
+function ByHand({ words }: { words: FaultMessages }) {
   const language = useSettings((settings) => settings.language);
   const view = useSession((session) => session.view);
   const names = Object.values(view.machines).flatMap(({ kind, name }) => (kind === 'guest' ? name : []));

@@ -1,15 +1,17 @@
 import { useEffect, useState } from 'react';
 import type { FaultRequest } from '../../../engine/protocol';
 import type { Millis } from '../../../world/time';
+import { useMessages } from '../../messages';
 import { act } from '../state/actions';
 import { engine } from '../state/engine';
 import { type Question, usePredictions } from '../state/predictions';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
+import { faultText } from './fault-text';
+import { faultMessages } from './messages';
 import { isRight, type Outcome, outcomeOf, serviceOf } from './outcome';
-import { type PredictionWords, predictionWords } from './prediction-messages';
+import { type PredictionMessages, predictionMessages } from './prediction-messages';
 import { Sheet, type SheetPlace } from './Sheet';
-import { faultText, faultWords } from './messages';
 
 /** Long enough for the token, a fencing with its delay, and a recovery. */
 const WATCH_MS = 60_000;
@@ -22,7 +24,7 @@ const close = () => usePredictions.setState({ open: null });
 /** Asks what a fault will do, makes it, and holds the answers against what the cluster did. */
 export default function Prediction({ fault, at }: { fault: FaultRequest; at: SheetPlace }) {
   const language = useSettings((settings) => settings.language);
-  const words = predictionWords[language];
+  const words = useMessages(predictionMessages);
   const [before] = useState(() => useSession.getState().view);
   const [said, setSaid] = useState<Outcome>({ quorate: [], fenced: [], place: [] });
   const [since, setSince] = useState<Millis | null>(null);
@@ -82,7 +84,7 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: She
         </div>
       )}
       <div className="prediction-foot" role="status">
-        {refused && faultWords(language).refused}
+        {refused && faultMessages[language].refused}
         {!refused && since !== null && (outcome ? <Tally words={words} /> : <Watching since={since} words={words} />)}
       </div>
     </Sheet>
@@ -102,7 +104,7 @@ function Ticks({ nodes, ticked, set }: { nodes: string[]; ticked: readonly strin
   ));
 }
 
-function Verdict({ said, was, words }: { said: readonly string[]; was: readonly string[]; words: PredictionWords }) {
+function Verdict({ said, was, words }: { said: readonly string[]; was: readonly string[]; words: PredictionMessages }) {
   const right = isRight(said, was);
   return (
     <p>
@@ -113,7 +115,7 @@ function Verdict({ said, was, words }: { said: readonly string[]; was: readonly 
 }
 
 /** The clock may be hurried for the minute; afterwards it goes as it did. */
-function Watching({ since, words }: { since: Millis; words: PredictionWords }) {
+function Watching({ since, words }: { since: Millis; words: PredictionMessages }) {
   const passed = useSession(({ view }) => view.clock.now - since);
   const [hurried, setHurried] = useState(false);
   useEffect(() => {
@@ -134,7 +136,7 @@ function Watching({ since, words }: { since: Millis; words: PredictionWords }) {
 }
 
 /** How well the learner predicts, question by question. */
-function Tally({ words }: { words: PredictionWords }) {
+function Tally({ words }: { words: PredictionMessages }) {
   const marks = usePredictions((predictions) => predictions.marks);
   const parts = QUESTIONS.flatMap((question) => {
     const asked = marks.flatMap((mark) => mark[question] ?? []);

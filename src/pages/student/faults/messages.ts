@@ -1,5 +1,4 @@
-import type { FaultRequest } from '../../../engine/protocol';
-import { presetWords } from '../../../faults/words';
+import type { Catalog } from '../../messages/catalog';
 
 type Action = 'power' | 'processes' | 'disk' | 'link' | 'fence';
 
@@ -39,12 +38,11 @@ const en = {
   fails: "Can't switch it off",
   hangs: "Doesn't answer",
   everyone: 'all others',
-  wrong: (fault: FaultRequest): string => describe(fault, en),
 };
 
-export type FaultWords = typeof en;
+export type FaultMessages = typeof en;
 
-const ko: FaultWords = {
+const ko: FaultMessages = {
   title: '장애',
   askFirst: '장애를 일으키기 전에 결과 예측하기',
   refused: '바뀐 것이 없습니다. 이 머신에서 실행 중이 아닙니다.',
@@ -74,53 +72,6 @@ const ko: FaultWords = {
   fails: '전원 차단 실패',
   hangs: '응답 없음',
   everyone: '나머지 모두',
-  wrong: (fault) => describe(fault, ko),
 };
 
-/** What is broken, told by the request that mends it. */
-function describe(fault: FaultRequest, words: FaultWords): string {
-  switch (fault.kind) {
-    case 'link':
-      return `${fault.from} ${fault.oneWay ? '→' : '–'} ${fault.to ?? words.everyone}${fault.network === undefined ? '' : ` (${fault.network})`}`;
-    case 'cable':
-      return `${fault.machine} ${fault.nic}`;
-    case 'process':
-      return `${fault.machine}: ${fault.name ?? fault.resource}`;
-    case 'disk':
-      return `${fault.machine}: ${words.groups.disk} ${fault.path ?? '/'}`;
-    case 'fence':
-      return `${fault.machine}: ${words.groups.fence}`;
-    case 'power':
-      return `${fault.machine}: ${words.freeze}`;
-    case 'split':
-      return fault.island.join(', ');
-    case 'preset':
-    case 'heal':
-      return words.mendAll;
-  }
-}
-
-/** A fault that is about to be made. */
-export function faultText(fault: FaultRequest, language: 'ko' | 'en'): string {
-  const words = faultWords(language);
-  switch (fault.kind) {
-    case 'preset':
-      return [(fault.preset !== 'halves' && fault.machine) || [], presetWords[fault.preset][language].name]
-        .flat()
-        .join(': ');
-    case 'power': {
-      const action = (['off', 'crash', 'freeze', 'shutdown'] as const).find((each) => each === fault.action);
-      return `${fault.machine}: ${words[action ?? 'restart']}`;
-    }
-    case 'process':
-      return `${fault.machine}: ${words[fault.action === 'kill' ? 'kill' : 'stop'](fault.name ?? fault.resource ?? '')}`;
-    case 'disk':
-      return `${describe(fault, words)}: ${fault.action === 'fill' ? words.fill : words.slow}`;
-    case 'fence':
-      return `${describe(fault, words)}: ${fault.state === 'fails' ? words.fails : words.hangs}`;
-    default:
-      return `${describe(fault, words)}: ${words[(['loss', 'delay', 'flap'] as const).find((how) => how in fault) ?? 'cut']}`;
-  }
-}
-
-export const faultWords = (language: 'ko' | 'en'): FaultWords => (language === 'ko' ? ko : en);
+export const faultMessages: Catalog<typeof en> = { en, ko };

@@ -1,3 +1,5 @@
+import type { Catalog } from '../../messages/catalog';
+
 const en = {
   title: 'What will happen?',
   question: {
@@ -19,9 +21,9 @@ const en = {
   why: 'Why this quorum?',
 };
 
-export type PredictionWords = typeof en;
+export type PredictionMessages = typeof en;
 
-const ko: PredictionWords = {
+const ko: PredictionMessages = {
   title: '어떻게 되겠습니까?',
   question: {
     quorate: () => '어느 노드가 정족수를 유지합니까?',
@@ -42,4 +44,4 @@ const ko: PredictionWords = {
   why: '정족수 설명 보기',
 };
 
-export const predictionWords = { en, ko };
+export const predictionMessages: Catalog<typeof en> = { en, ko };

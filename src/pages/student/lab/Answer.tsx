@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { report } from '../state/actions';
 import { engine } from '../state/engine';
-import { useWords } from './messages';
+import { labMessages } from './messages';
 
 /** Where a goal's question is answered. */
 export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: boolean }) {
-  const words = useWords();
+  const words = useMessages(labMessages);
   const question = useTranslate()(goal.text);
   const kept = lab.answers?.[goal.id];
   const given = typeof kept === 'string' ? kept : '';

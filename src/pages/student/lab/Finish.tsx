@@ -4,12 +4,12 @@ import { HAND_IN, openExtra } from '../dock/extras';
 import { act } from '../state/actions';
 import { useSession } from '../state/session';
 import { isForeign } from './arrival';
-import { useWords } from './messages';
+import { labMessages } from './messages';
 
 /** What comes when everything that is required is met: the exam, then the next lab. */
 export function Finish({ lab }: { lab: LabView }) {
   const words = useMessages().lab;
-  const own = useWords();
+  const own = useMessages(labMessages);
   const translate = useTranslate();
   const labs = useSession((session) => session.view.labs);
   const marks = useSession((session) => session.view.marks);

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../bar/Dialog';
 import { report } from '../state/actions';
 import { engine } from '../state/engine';
 import { useSession } from '../state/session';
 import { isForeign, useArrival } from './arrival';
+import { labMessages } from './messages';
 import { stopLab, tellOfStop, watchEngine } from './watchdog';
-import { useWords } from './messages';
 import './lab.css';
 
 /** Opens what is dropped on the page; gives whether files are held over it. */
@@ -44,7 +44,7 @@ export function ForeignLabs() {
 }
 
 function Arrivals() {
-  const words = useWords();
+  const words = useMessages(labMessages);
   const translate = useTranslate();
   const isOver = useDrop();
   const { isOpening, problems, stall } = useArrival();

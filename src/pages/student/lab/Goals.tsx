@@ -7,8 +7,8 @@ import { useMessages, useTranslate } from '../../messages';
 import { act } from '../state/actions';
 import { Answer } from './Answer';
 import { Hints } from './Hints';
+import { labMessages } from './messages';
 import { TimeLeft } from './TimeLeft';
-import { useWords } from './messages';
 
 /** A shape for each verdict, so that colour isn't all that tells. */
 function VerdictMark({ verdict, label }: { verdict: Verdict['verdict']; label: string }) {
@@ -29,7 +29,7 @@ function GoalRow({ goal, verdict, lab }: { goal: Goal; verdict: Verdict | undefi
   const hints = lab.hints.filter((hint) => hint.goal === goal.id);
   const steps = hints.length;
   const last = hints.at(-1);
-  const own = useWords();
+  const own = useMessages(labMessages);
   const veiled = isVeiled(goal, state, lab);
   const hasHints = !goal.hidden && !lab.isOver && !lab.without?.hints;
   const more = async () => {
@@ -64,7 +64,7 @@ function GoalRow({ goal, verdict, lab }: { goal: Goal; verdict: Verdict | undefi
 /** Always in sight: what is asked, and what is missing now. */
 export function Goals({ lab }: { lab: LabView }) {
   const words = useMessages().lab;
-  const own = useWords();
+  const own = useMessages(labMessages);
   const verdicts = new Map(lab.verdicts.map((verdict) => [verdict.goal, verdict]));
   const met = lab.goals.filter(({ id }) => verdicts.get(id)?.verdict === 'met').length;
   return (

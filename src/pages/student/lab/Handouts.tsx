@@ -1,7 +1,8 @@
+import { useMessages } from '../../messages';
 import { report } from '../state/actions';
 import { download } from '../state/download';
 import { engine } from '../state/engine';
-import { useWords } from './messages';
+import { labMessages } from './messages';
 
 const nameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);
 
@@ -16,7 +17,7 @@ async function save(path: string): Promise<void> {
 
 /** The files that a lab gives students to keep. */
 export function Handouts({ paths }: { paths: readonly string[] }) {
-  const words = useWords();
+  const words = useMessages(labMessages);
   if (paths.length === 0) return null;
   return (
     <section className="handouts" aria-label={words.handouts}>

@@ -6,7 +6,7 @@ import { act, report } from '../state/actions';
 import { engine } from '../state/engine';
 import { useSession } from '../state/session';
 import { isForeign } from './arrival';
-import { useWords } from './messages';
+import { labMessages } from './messages';
 
 function choose(what: 'zip' | 'folder'): void {
   const input = document.createElement('input');
@@ -20,7 +20,7 @@ function choose(what: 'zip' | 'folder'): void {
 /** The open lab's title, and behind it all labs: the course's, then those that were handed out. */
 export function LabMenu() {
   const words = useMessages().lab;
-  const own = useWords();
+  const own = useMessages(labMessages);
   const translate = useTranslate();
   const open = useSession((session) => session.view.lab?.id);
   const labs = useSession((session) => session.view.labs);

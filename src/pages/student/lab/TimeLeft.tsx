@@ -1,9 +1,10 @@
 import { countdown } from '../../../lab/grading/sheet';
+import { useMessages } from '../../messages';
 import { useSession } from '../state/session';
-import { useWords } from './messages';
+import { labMessages } from './messages';
 
 export function TimeLeft({ deadline, isOver }: { deadline: number; isOver: boolean }) {
-  const words = useWords();
+  const words = useMessages(labMessages);
   const left = useSession(({ view }) => countdown(deadline - view.clock.now));
   if (isOver)
     return (

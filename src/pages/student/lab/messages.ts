@@ -1,5 +1,5 @@
 import type { Score } from '../../../lab/grading/score';
-import { useSettings } from '../state/settings';
+import type { Catalog } from '../../messages/catalog';
 
 const en = {
   points: ({ points, of }: Score) => `${points}/${of} pts`,
@@ -49,5 +49,4 @@ const ko: typeof en = {
   stoppedText: '시뮬레이터가 응답하지 않았습니다. 저장된 작업은 그대로 있습니다.',
 };
 
-/** Of what only some labs have, and of labs that are handed out. */
-export const useWords = (): typeof en => ({ ko, en })[useSettings((settings) => settings.language)];
+export const labMessages: Catalog<typeof en> = { en, ko };

@@ -3,7 +3,7 @@ import type { SerializeAddon } from '@xterm/addon-serialize';
 import { Terminal } from '@xterm/xterm';
 import type { EngineNotice } from '../../../engine/protocol';
 import type { Offer } from '../../../shell/tty';
-import { messages } from '../../messages';
+import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
 import { afterFirstPrompt, afterPaint, firstPromptIsPast } from '../state/first-prompt';
 import { useSession } from '../state/session';
@@ -117,7 +117,7 @@ export class MachineTerminal {
     if (former !== panel && former?.className === 'first-terminal') former.remove();
     if (!this.#opened) {
       this.xterm.open(this.element);
-      this.xterm.textarea?.setAttribute('aria-label', messages().terminal.title(this.#machine));
+      this.xterm.textarea?.setAttribute('aria-label', getMessages().terminal.title(this.#machine));
       this.#opened = true;
       blink(this.element);
     }
@@ -254,7 +254,7 @@ export class MachineTerminal {
   }
 
   /** Shows what was on the screen before, and says in grey why there is a new session below it. */
-  #restoreScreen(screen = screens.find(this.#machine), why = messages().terminal.reloaded): void {
+  #restoreScreen(screen = screens.find(this.#machine), why = getMessages().terminal.reloaded): void {
     if (screen) this.xterm.write(`${screen}\x1b[0m\r\n\x1b[90m${why}\x1b[0m\r\n`);
   }
 
@@ -318,7 +318,7 @@ export class MachineTerminal {
     this.offer(null);
     screens.keep(this.#machine, this.#screen, from);
     this.xterm.reset();
-    const words = messages().terminal;
+    const words = getMessages().terminal;
     if (why === 'lab') this.#restoreScreen(screens.find(this.#machine, to), words.returned);
     else this.xterm.write(`\x1b[90m${words.replaced}\x1b[0m\r\n`);
     this.#connection = 'none';
@@ -327,7 +327,7 @@ export class MachineTerminal {
 
   #closed(why: CloseReason): void {
     this.offer(null);
-    const words = messages().terminal;
+    const words = getMessages().terminal;
     const text = why === 'exit' ? words.ended : why === 'power' ? words.lostPower : words.replaced;
     // Leaves full-screen and raw modes of a program that is gone, then says in grey what happened. Leaving a screen that
     // isn't there would bring back a cursor of long ago, and the words would cover the text.

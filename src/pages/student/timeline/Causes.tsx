@@ -1,15 +1,16 @@
 import { useMemo } from 'react';
 import { causesOf } from '../../../kernel/history';
 import type { HistoryEntry } from '../../../world/history';
+import { useMessages } from '../../messages';
 import { clockText } from '../bar/format';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
-import { useTimelineWords } from './use-words';
 import { entryText } from './entry-text';
+import { timelineMessages } from './messages';
 
 /** Why something happened, the nearest cause first. */
 export function Causes({ entry, history }: { entry: HistoryEntry; history: readonly HistoryEntry[] }) {
-  const words = useTimelineWords();
+  const words = useMessages(timelineMessages);
   const epoch = useSession((session) => session.view.clock.epoch);
   const language = useSettings((settings) => settings.language);
   const causes = useMemo(() => causesOf({ history }, entry.id).slice(1), [history, entry]);

@@ -4,12 +4,12 @@ import { useMessages } from '../../messages';
 import { clockText } from '../bar/format';
 import { engine } from '../state/engine';
 import { useSession } from '../state/session';
-import { useTimelineWords } from './use-words';
+import { timelineMessages } from './messages';
 
 /** Two futures side by side: at the moment that is looked at, else each as far as it has come. What differs is marked. */
 export function Futures() {
   const page = useMessages();
-  const words = useTimelineWords();
+  const words = useMessages(timelineMessages);
   const epoch = useSession((session) => session.view.clock.epoch);
   const isPast = useSession((session) => session.view.past !== null);
   const glances = useGlances();

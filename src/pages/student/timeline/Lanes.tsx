@@ -3,14 +3,15 @@ import type { Courses } from '../../../engine/protocol';
 import type { StrandName } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
+import { useMessages } from '../../messages';
 import { clockText } from '../bar/format';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { type Range, within, zoomed } from './axis';
+import { entryText } from './entry-text';
 import { type Lane, lanesOf, type Mark, ticksOf } from './lanes';
 import { awaitedLook, lookAt } from './look';
-import { useTimelineWords } from './use-words';
-import { entryText } from './entry-text';
+import { timelineMessages } from './messages';
 
 const LANE = 26;
 const AXIS = 20;
@@ -33,7 +34,7 @@ interface LanesProps {
 
 /** A lane for each machine, for the present course of events and for the one beside it; and the moment that is shown. */
 export function Lanes({ courses, range, setRange, selected, select }: LanesProps) {
-  const words = useTimelineWords();
+  const words = useMessages(timelineMessages);
   const language = useSettings((settings) => settings.language);
   const machines = useSession((session) => session.view.machines);
   const past = useSession((session) => session.view.past);

@@ -10,13 +10,13 @@ import { useSettings } from '../state/settings';
 import { type Range, zoomed } from './axis';
 import { Causes } from './Causes';
 import { EventList } from './EventList';
+import { entryText, toneOf } from './entry-text';
 import { Futures } from './Futures';
 import { Lanes } from './Lanes';
 import { lookAt } from './look';
+import { timelineMessages } from './messages';
 import { shareRun, useShared } from './share';
 import { useCourses } from './use-courses';
-import { useTimelineWords } from './use-words';
-import { entryText, toneOf } from './entry-text';
 import './timeline.css';
 
 interface Selected {
@@ -27,7 +27,7 @@ interface Selected {
 /** What happened: a lane for each machine, or a list; the moment that is shown, and the way on from there. */
 export function TimelinePanel() {
   const page = useMessages();
-  const words = useTimelineWords();
+  const words = useMessages(timelineMessages);
   const courses = useCourses();
   const course = useSession((session) => session.view.course);
   const [asList, setAsList] = useState(false);
@@ -124,7 +124,7 @@ export function TimelinePanel() {
 
 /** Where the page looks: at the present, which can be shared, or at a moment from which one can go on. */
 function Present() {
-  const words = useTimelineWords();
+  const words = useMessages(timelineMessages);
   const past = useSession((session) => session.view.past);
   const epoch = useSession((session) => session.view.clock.epoch);
   const shared = useShared();
@@ -163,7 +163,7 @@ function Present() {
 /** One event with the chain of its causes. */
 function Chosen(props: Selected & { history: readonly HistoryEntry[]; close: () => void }) {
   const { entry, strand, history, close } = props;
-  const words = useTimelineWords();
+  const words = useMessages(timelineMessages);
   const language = useSettings((settings) => settings.language);
   const epoch = useSession((session) => session.view.clock.epoch);
   return (

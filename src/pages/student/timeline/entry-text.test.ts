@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { HistoryEntry } from '../../../world/history';
-import { eventWords } from './event-messages';
 import { entryText, isNotable } from './entry-text';
 
 const entry = (kind: string, facts: HistoryEntry['facts'] = {}): HistoryEntry => ({
@@ -20,10 +19,6 @@ test('an entry of a known kind is a sentence with its facts', () => {
 
 test('an entry of an unknown kind shows its name and facts', () => {
   expect(entryText(entry('ghost.seen', { room: 'cellar' }), 'en')).toBe('ghost seen: room cellar');
-});
-
-test('both languages know the same kinds', () => {
-  expect(Object.keys(eventWords.ko)).toEqual(Object.keys(eventWords.en));
 });
 
 test('the start of a unit is notable when a cluster has to do with it', () => {

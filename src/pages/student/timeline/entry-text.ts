@@ -1,6 +1,6 @@
 import type { Language } from '../../../engine/ports';
 import type { HistoryEntry } from '../../../world/history';
-import { changeWords, eventWords } from './event-messages';
+import { eventMessages } from './event-messages';
 
 /** Units whose starts and stops belong to a cluster's story; the others are a boot's noise. */
 const CLUSTER_UNITS =
@@ -37,8 +37,9 @@ function changeText(change: string, language: Language): string {
     .join(' ')
     .replaceAll('->', '→')
     .replace(/\b([a-z][\w-]*)\.[\w.-]+/g, '$1');
-  const what = changeWords[language][word] ?? word;
-  return (language === 'ko' ? `${resource} ${what} ${where}` : `${what} ${resource} ${where}`).trim();
+  const messages = eventMessages[language];
+  const verbs: Record<string, string> = messages.verbs;
+  return messages.change(verbs[word] ?? word, resource, where).trim();
 }
 
 /** An entry in a sentence: `{fact}` in the catalogue's words is replaced; unknown kinds show their facts as they are. */
@@ -51,7 +52,8 @@ export function entryText(entry: HistoryEntry, language: Language): string {
     else facts.changes = changes.map((change) => changeText(String(change), language));
   }
   if (kind === 'pacemaker.fenced' && facts.ok === false) kind = 'pacemaker.not-fenced';
-  const pattern = eventWords[language][kind];
+  const templates: Record<string, string> = eventMessages[language].kinds;
+  const pattern = templates[kind];
   if (pattern !== undefined) {
     return pattern
       .replace(/\{(\w+)\}/g, (_, name: string) => (facts[name] === undefined ? '' : show(facts[name])))

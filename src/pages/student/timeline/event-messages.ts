@@ -1,11 +1,8 @@
-import type { Language } from '../../../engine/ports';
+import type { Catalog } from '../../messages/catalog';
 
-/**
- * Kinds of history entries in words. `{fact}` stands for a fact of the entry. Kinds that aren't here show their name and
- * their facts as they are.
- */
-export const eventWords: Record<Language, Readonly<Record<string, string>>> = {
-  en: {
+const en = {
+  /** Templates by kind of history entry. `{name}` is replaced with the entry's fact of that name. */
+  kinds: {
     'command.typed': '# {line}',
     'power.on': 'powered on',
     'power.booted': 'booted',
@@ -64,7 +61,24 @@ export const eventWords: Record<Language, Readonly<Record<string, string>>> = {
     'resource.promoted': '{resource} promoted',
     'resource.demoted': '{resource} demoted',
   },
-  ko: {
+  /** The scheduler's verbs in a transition summary. */
+  verbs: {
+    Start: 'start',
+    Stop: 'stop',
+    Move: 'move',
+    Migrate: 'migrate',
+    Restart: 'restart',
+    Recover: 'recover',
+    Reload: 'reload',
+    Promote: 'promote',
+    Demote: 'demote',
+    'Re-promote': 'promote again',
+  },
+  change: (verb: string, resource: string, where: string) => `${verb} ${resource} ${where}`,
+};
+
+const ko: typeof en = {
+  kinds: {
     'command.typed': '# {line}',
     'power.on': '전원 켜짐',
     'power.booted': '부팅 완료',
@@ -107,7 +121,7 @@ export const eventWords: Record<Language, Readonly<Record<string, string>>> = {
     'corosync.stopping': 'corosync가 링을 떠남',
     'corosync.ended': 'corosync 종료 ({how})',
     'pacemaker.started': 'pacemaker 시작',
-    'pacemaker.dc': '{node}이(가) DC가 됨',
+    'pacemaker.dc': '새 DC: {node}',
     'pacemaker.joined': '{node} 합류, DC는 {dc}',
     'pacemaker.membership': 'pacemaker가 보는 멤버가 바뀜',
     'pacemaker.stopping': 'pacemaker 정지 중',
@@ -123,23 +137,7 @@ export const eventWords: Record<Language, Readonly<Record<string, string>>> = {
     'resource.promoted': '{resource} 승격',
     'resource.demoted': '{resource} 강등',
   },
-};
-
-/** What a decision does to a resource, by the scheduler's word for it. */
-export const changeWords: Record<Language, Readonly<Record<string, string>>> = {
-  en: {
-    Start: 'start',
-    Stop: 'stop',
-    Move: 'move',
-    Migrate: 'migrate',
-    Restart: 'restart',
-    Recover: 'recover',
-    Reload: 'reload',
-    Promote: 'promote',
-    Demote: 'demote',
-    'Re-promote': 'promote again',
-  },
-  ko: {
+  verbs: {
     Start: '시작',
     Stop: '정지',
     Move: '이동',
@@ -151,4 +149,7 @@ export const changeWords: Record<Language, Readonly<Record<string, string>>> = {
     Demote: '강등',
     'Re-promote': '다시 승격',
   },
+  change: (verb, resource, where) => `${resource} ${verb} ${where}`,
 };
+
+export const eventMessages: Catalog<typeof en> = { en, ko };

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
 import type { QuorumExplanation, QuorumFlag } from '../../../corosync/explanation';
 import type { QuorumAnswer } from '../../../engine/protocol';
+import { useMessages } from '../../messages';
 import { CommandLine } from '../lab/CommandLine';
 import { engine } from '../state/engine';
 import { useSession } from '../state/session';
-import { useSettings } from '../state/settings';
 import { Explanation } from './Explanation';
-import { type QuorumWords, quorumWords } from './quorum-messages';
+import { type QuorumMessages, quorumMessages } from './quorum-messages';
 import './quorum.css';
 
 /** Options that can be tried out; the others need values of their own. */
@@ -15,7 +15,7 @@ type Switch = (typeof SWITCHES)[number];
 
 /** Why each partition has quorum or not, with the votes, and what other options would make of it. */
 export default function QuorumPanel() {
-  const words = quorumWords(useSettings((settings) => settings.language));
+  const words = useMessages(quorumMessages);
   const [supposed, setSupposed] = useState<Partial<Record<Switch, boolean>>>({});
   const answers = useQuorum(supposed);
   const isOn = (option: Switch) =>
@@ -52,7 +52,7 @@ export default function QuorumPanel() {
   );
 }
 
-function Partition({ explanation, words }: { explanation: QuorumExplanation; words: QuorumWords }) {
+function Partition({ explanation, words }: { explanation: QuorumExplanation; words: QuorumMessages }) {
   const { quorate, votes, expected, needed, members, missing, device, flags, next } = explanation;
   const decided = flags.flatMap((flag) => (flag.decided ? flag.option : []));
   return (
@@ -99,7 +99,7 @@ function reveal(element: HTMLElement | null): void {
 function Supposed(props: {
   answers: readonly QuorumAnswer[];
   options: Partial<Record<Switch, boolean>>;
-  words: QuorumWords;
+  words: QuorumMessages;
 }) {
   const { answers, options, words } = props;
   const refusal = answers.find((answer) => typeof answer.supposed === 'string')?.supposed;

@@ -1,6 +1,6 @@
 import type { NodeScore, ResourceExplanation } from '../../../pacemaker/explain/index';
 import type { ScoreTerm } from '../../../pacemaker/scheduler/model/score-terms';
-import type { WhyWords } from './messages';
+import type { WhyMessages } from './messages';
 import { shortNode, termValue } from './sentence';
 
 const keyOf = ({ kind, from, other }: ScoreTerm): string => `${kind} ${from} ${other}`;
@@ -12,7 +12,7 @@ interface Row {
 }
 
 /** One row a term, the nodes' scores of it beside each other. */
-function rowsOf(scores: readonly NodeScore[], words: WhyWords): Row[] {
+function rowsOf(scores: readonly NodeScore[], words: WhyMessages): Row[] {
   const rows = new Map<string, string>();
   for (const { terms } of scores)
     for (const term of terms) rows.set(keyOf(term), words.term[term.kind](term.from ?? '', term.other ?? ''));
@@ -23,14 +23,14 @@ function rowsOf(scores: readonly NodeScore[], words: WhyWords): Row[] {
   }));
 }
 
-function plainScore(score: number | null, words: WhyWords): string {
+function plainScore(score: number | null, words: WhyMessages): string {
   if (score === null) return '–';
   if (score >= 1_000_000) return words.infinity;
   return score <= -1_000_000 ? `−${words.infinity}` : String(score).replace('-', '−');
 }
 
 /** The score of every node with what it is made of; the chosen one is marked. */
-export function ScoreTable({ explanation, words }: { explanation: ResourceExplanation; words: WhyWords }) {
+export function ScoreTable({ explanation, words }: { explanation: ResourceExplanation; words: WhyMessages }) {
   const { scores, promotion, id, scoresOf } = explanation;
   const caption = scoresOf === id ? words.scores : words.scoresOf(scoresOf);
   if (scores.length === 0) return <p className="why-none">{words.noScores}</p>;

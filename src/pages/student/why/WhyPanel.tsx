@@ -8,8 +8,7 @@ import { ResourceMark } from '../picture/ResourceMark';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { entryText } from '../timeline/entry-text';
-import { en, type WhyWords } from './messages';
-import { ko } from './ko';
+import { type WhyMessages, whyMessages } from './messages';
 import { ScoreTable } from './ScoreTable';
 import { accountOf, countText, failureText, type Remedy, shortNode } from './sentence';
 import { useWhy } from './use-why';
@@ -26,7 +25,7 @@ function leave(resource: string): void {
 /** Why a resource is where it is: a sentence, what to do, the scores, constraints, failures and last decisions. */
 export default function WhyPanel({ resource }: { resource: string }) {
   const page = useMessages();
-  const words = useSettings((settings) => settings.language) === 'ko' ? ko : en;
+  const words = useMessages(whyMessages);
   const answer = useWhy(resource);
   const view = useSession((session) => session.view.resources[resource]);
   const state = view?.places[0]?.state ?? view?.idle;
@@ -56,7 +55,7 @@ export default function WhyPanel({ resource }: { resource: string }) {
   );
 }
 
-function Explained(props: { explanation: ResourceExplanation; decisions: readonly Decision[]; words: WhyWords }) {
+function Explained(props: { explanation: ResourceExplanation; decisions: readonly Decision[]; words: WhyMessages }) {
   const { explanation, decisions, words } = props;
   const { sentence, remedy } = useMemo(() => accountOf(explanation, words), [explanation, words]);
   return (
@@ -90,7 +89,7 @@ function useMachine(): string {
   });
 }
 
-function Todo({ remedy, words }: { remedy: Remedy; words: WhyWords }) {
+function Todo({ remedy, words }: { remedy: Remedy; words: WhyMessages }) {
   const machine = useMachine();
   return (
     <div className="why-todo">
@@ -109,7 +108,7 @@ function Todo({ remedy, words }: { remedy: Remedy; words: WhyWords }) {
 }
 
 /** What it belongs to, and what belongs to it. */
-function Family({ explanation, words }: { explanation: ResourceExplanation; words: WhyWords }) {
+function Family({ explanation, words }: { explanation: ResourceExplanation; words: WhyMessages }) {
   const { parents, parts } = explanation;
   const isClone = explanation.variant === 'clone';
   if (parents.length === 0 && (parts.length === 0 || isClone)) return null;
@@ -125,7 +124,7 @@ function Family({ explanation, words }: { explanation: ResourceExplanation; word
   );
 }
 
-function constraintText(constraint: ConstraintView, words: WhyWords): string {
+function constraintText(constraint: ConstraintView, words: WhyMessages): string {
   const { constraint: text } = words;
   switch (constraint.kind) {
     case 'location': {
@@ -160,7 +159,7 @@ function constraintText(constraint: ConstraintView, words: WhyWords): string {
   }
 }
 
-function Constraints({ explanation, words }: { explanation: ResourceExplanation; words: WhyWords }) {
+function Constraints({ explanation, words }: { explanation: ResourceExplanation; words: WhyMessages }) {
   const { constraints, id, scores } = explanation;
   return (
     <>
@@ -182,7 +181,7 @@ function Constraints({ explanation, words }: { explanation: ResourceExplanation;
   );
 }
 
-function Failures({ explanation, words }: { explanation: ResourceExplanation; words: WhyWords }) {
+function Failures({ explanation, words }: { explanation: ResourceExplanation; words: WhyMessages }) {
   const { failures, failCounts } = explanation;
   const epoch = useSession((session) => session.view.clock.epoch);
   return (
@@ -206,7 +205,7 @@ function Failures({ explanation, words }: { explanation: ResourceExplanation; wo
   );
 }
 
-function Decisions({ decisions, words }: { decisions: readonly Decision[]; words: WhyWords }) {
+function Decisions({ decisions, words }: { decisions: readonly Decision[]; words: WhyMessages }) {
   const epoch = useSession((session) => session.view.clock.epoch);
   const language = useSettings((settings) => settings.language);
   const timeline = useMessages().timeline;

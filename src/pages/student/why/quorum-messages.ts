@@ -1,4 +1,5 @@
 import type { QuorumExplanation, QuorumFlag } from '../../../corosync/explanation';
+import type { Catalog } from '../../messages/catalog';
 
 type Reason = QuorumExplanation['reason'];
 type Numbers = Pick<QuorumExplanation, 'votes' | 'expected' | 'needed'>;
@@ -39,9 +40,9 @@ const en = {
   none: 'No cluster runs.',
 };
 
-export type QuorumWords = typeof en;
+export type QuorumMessages = typeof en;
 
-const ko: QuorumWords = {
+const ko: QuorumMessages = {
   title: '정족수',
   quorate: '정족수 있음',
   inquorate: '정족수 없음',
@@ -76,4 +77,4 @@ const ko: QuorumWords = {
   none: '실행 중인 클러스터가 없습니다.',
 };
 
-export const quorumWords = (language: 'ko' | 'en'): QuorumWords => (language === 'ko' ? ko : en);
+export const quorumMessages: Catalog<typeof en> = { en, ko };

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { explainResource } from '../../../pacemaker/explain/index';
 import { dummy, ran, type TestCluster, testCib } from '../../../pacemaker/scheduler/testcib';
-import { en } from './messages';
-import { ko } from './ko';
+import { whyMessages } from './messages';
 import { accountOf } from './sentence';
+
+const { en, ko } = whyMessages;
 
 const NOW = Date.UTC(2024, 2, 1, 12);
 

@@ -8,7 +8,7 @@ import type {
   Why,
 } from '../../../pacemaker/explain/index';
 import type { ScoreTerm } from '../../../pacemaker/scheduler/model/score-terms';
-import type { WhyWords } from './messages';
+import type { WhyMessages } from './messages';
 
 const INFINITY = 1_000_000;
 
@@ -26,7 +26,7 @@ export interface Account {
 }
 
 /** `+50`, `−∞`: a term of a score. */
-export function termValue(value: number, words: WhyWords): string {
+export function termValue(value: number, words: WhyMessages): string {
   if (value >= INFINITY) return `+${words.infinity}`;
   if (value <= -INFINITY) return `−${words.infinity}`;
   return value < 0 ? `−${-value}` : `+${value}`;
@@ -38,7 +38,7 @@ export const countText = (count: number): string => (count >= INFINITY ? 'INFINI
 export const shortNode = (node: string): string => node.replace(/\..*$/, '');
 
 /** Puts an explanation into words. */
-export function accountOf(explanation: ResourceExplanation, words: WhyWords): Account {
+export function accountOf(explanation: ResourceExplanation, words: WhyMessages): Account {
   const { outcome } = explanation;
   const isRecovering =
     outcome.failed && SETTLED.includes(outcome.why.is) && outcome.running.includes(outcome.next ?? '');
@@ -52,7 +52,7 @@ export function accountOf(explanation: ResourceExplanation, words: WhyWords): Ac
 }
 
 /** Of what is recovered where it is, the failure is the reason. */
-function failureClause({ failures }: ResourceExplanation, words: WhyWords): string | null {
+function failureClause({ failures }: ResourceExplanation, words: WhyMessages): string | null {
   const [newest] = failures;
   return newest ? words.clause.failed(newest.operation, failureText(newest, words)) : null;
 }
@@ -60,7 +60,7 @@ function failureClause({ failures }: ResourceExplanation, words: WhyWords): stri
 const SETTLED: readonly Why['is'][] = ['placed', 'member', 'clone'];
 const HELD: readonly Why['is'][] = ['unmanaged', 'no-fencing', 'blocked'];
 
-function whereOf({ id, outcome }: ResourceExplanation, words: WhyWords): string {
+function whereOf({ id, outcome }: ResourceExplanation, words: WhyMessages): string {
   const { where } = words;
   const { running, next, why, promoted, pending, failed } = outcome;
   const settled = SETTLED.includes(why.is);
@@ -79,7 +79,7 @@ function whereOf({ id, outcome }: ResourceExplanation, words: WhyWords): string 
   return promoted ? where.promoted(subject, nodes) : where.runs(subject, nodes);
 }
 
-function promotedOr({ running }: Outcome, why: Extract<Why, { is: 'clone' }>, id: string, words: WhyWords): string {
+function promotedOr({ running }: Outcome, why: Extract<Why, { is: 'clone' }>, id: string, words: WhyMessages): string {
   const nodes = running.length > 0 ? running : why.instances.map(({ node }) => node);
   const promoted = why.instances.filter((each) => each.promoted).map(({ node }) => shortNode(node));
   if (promoted.length > 0 && running.length > 0) return words.where.promoted(id, words.list(promoted));
@@ -87,7 +87,7 @@ function promotedOr({ running }: Outcome, why: Extract<Why, { is: 'clone' }>, id
   return running.length > 0 ? words.where.runs(id, text) : words.where.toStart(id, text);
 }
 
-function clauseOf(explanation: ResourceExplanation, why: Why, words: WhyWords): string | null {
+function clauseOf(explanation: ResourceExplanation, why: Why, words: WhyMessages): string | null {
   const { clause } = words;
   switch (why.is) {
     case 'placed':
@@ -143,7 +143,7 @@ function clauseOf(explanation: ResourceExplanation, why: Why, words: WhyWords): 
   }
 }
 
-function unmanagedClause(why: Extract<Why, { is: 'unmanaged' }>, about: string, { clause }: WhyWords): string {
+function unmanagedClause(why: Extract<Why, { is: 'unmanaged' }>, about: string, { clause }: WhyMessages): string {
   switch (why.by) {
     case 'maintenance-mode':
       return clause.maintenanceMode;
@@ -158,7 +158,7 @@ function unmanagedClause(why: Extract<Why, { is: 'unmanaged' }>, about: string, 
 
 const failureCounts = (
   counts: readonly { node: string; count: number; threshold: number }[],
-  words: WhyWords,
+  words: WhyMessages,
 ): string =>
   counts
     .map(({ node, count, threshold }) =>
@@ -167,12 +167,12 @@ const failureCounts = (
     .join('; ');
 
 /** What an agent said of a failure, or the exit status. */
-export function failureText(failure: Failure, words: WhyWords): string {
+export function failureText(failure: Failure, words: WhyMessages): string {
   if (failure.reason !== '') return failure.reason;
   return failure.timedOut ? words.timedOut : words.exit(failure.rc);
 }
 
-function choiceClause(explanation: ResourceExplanation, choice: Choice, words: WhyWords): string {
+function choiceClause(explanation: ResourceExplanation, choice: Choice, words: WhyMessages): string {
   const { clause } = words;
   switch (choice.by) {
     case 'terms':
@@ -192,7 +192,7 @@ function isApart(constraints: readonly ConstraintView[], id: string | null): boo
   return found?.kind === 'colocation' && found.score.startsWith('-');
 }
 
-function termClause(explanation: ResourceExplanation, term: ScoreTerm, rival: string, words: WhyWords): string {
+function termClause(explanation: ResourceExplanation, term: ScoreTerm, rival: string, words: WhyMessages): string {
   const { clause } = words;
   const value = termValue(term.value, words);
   const [from, other, node] = [term.from ?? '', term.other ?? '', shortNode(rival)];
@@ -225,11 +225,11 @@ function termClause(explanation: ResourceExplanation, term: ScoreTerm, rival: st
 }
 
 /** Nodes that are out, each with its reason. */
-function outList(explanation: ResourceExplanation, ruledOut: readonly RuledOut[], words: WhyWords): string {
+function outList(explanation: ResourceExplanation, ruledOut: readonly RuledOut[], words: WhyMessages): string {
   return words.list(ruledOut.map((each) => outText(explanation, each, words)));
 }
 
-function outText({ constraints }: ResourceExplanation, { node, obstacle, term }: RuledOut, words: WhyWords): string {
+function outText({ constraints }: ResourceExplanation, { node, obstacle, term }: RuledOut, words: WhyMessages): string {
   const { out } = words;
   const name = shortNode(node);
   if (obstacle) return out[obstacle](name);
@@ -258,7 +258,7 @@ function outText({ constraints }: ResourceExplanation, { node, obstacle, term }:
 }
 
 /** What was ruled out besides: bans and failures that the first sentence hasn't told. */
-function furtherOf(explanation: ResourceExplanation, why: Why, words: WhyWords): string {
+function furtherOf(explanation: ResourceExplanation, why: Why, words: WhyMessages): string {
   if (why.is === 'clone') {
     const isLeaving = ({ node }: RuledOut) => explanation.outcome.running.includes(node);
     const [leaving, idle] = [why.idle.filter(isLeaving), why.idle.filter((each) => !isLeaving(each))];
@@ -285,7 +285,7 @@ function furtherOf(explanation: ResourceExplanation, why: Why, words: WhyWords):
 }
 
 /** What could be done about it; null where all is well. */
-function remedyOf(explanation: ResourceExplanation, why: Why, words: WhyWords): Remedy | null {
+function remedyOf(explanation: ResourceExplanation, why: Why, words: WhyMessages): Remedy | null {
   const { remedy } = words;
   const { about } = explanation.outcome;
   const run = (text: string, command: string): Remedy => ({ text, command, look: null });
@@ -328,7 +328,7 @@ function remedyOf(explanation: ResourceExplanation, why: Why, words: WhyWords): 
 /** Made by `pcs resource move` or `ban`. */
 const isBanByHand = (term: ScoreTerm | null): boolean => term?.kind === 'location' && /^cli-/.test(term.from ?? '');
 
-function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTerm, words: WhyWords): Remedy | null {
+function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTerm, words: WhyMessages): Remedy | null {
   const { remedy } = words;
   const ban = constraints.find(({ id }) => id === term.from);
   const banned = ban?.kind === 'location' ? ban.resource : outcome.about;
@@ -340,7 +340,7 @@ function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTer
   return null;
 }
 
-function unmanagedRemedy(why: Extract<Why, { is: 'unmanaged' }>, { remedy }: WhyWords): Remedy {
+function unmanagedRemedy(why: Extract<Why, { is: 'unmanaged' }>, { remedy }: WhyMessages): Remedy {
   const commands = {
     'maintenance-mode': [remedy.endMaintenance, 'pcs property set maintenance-mode=false'],
     'node-maintenance': [remedy.endMaintenance, `pcs node unmaintenance ${why.on}`],
@@ -351,7 +351,7 @@ function unmanagedRemedy(why: Extract<Why, { is: 'unmanaged' }>, { remedy }: Why
   return { text, command, look: null };
 }
 
-function nodeRemedy(ruledOut: readonly RuledOut[], { remedy }: WhyWords): Remedy | null {
+function nodeRemedy(ruledOut: readonly RuledOut[], { remedy }: WhyMessages): Remedy | null {
   const standby = ruledOut.find(({ obstacle }) => obstacle === 'standby');
   if (standby) return { text: remedy.unstandby, command: `pcs node unstandby ${standby.node}`, look: null };
   const maintained = ruledOut.find(({ obstacle }) => obstacle === 'maintenance');

@@ -1,7 +1,8 @@
 import { create } from 'zustand';
 import type { LabFiles } from '../../../lab/format/files';
+import { getMessages } from '../../messages';
+import { studioMessages } from '../messages';
 import { say } from '../notices';
-import { words } from '../messages';
 import { type Draft, newKey, shelf } from './shelf';
 
 interface OpenDraft {
@@ -33,7 +34,7 @@ async function write(): Promise<void> {
   const { files } = useDraft.getState();
   const { key } = kept;
   if (files !== kept.files) kept = await shelf.put({ ...kept, files });
-  if (kept.key !== key) say(words().parted);
+  if (kept.key !== key) say(getMessages(studioMessages).parted);
   // So that a reload comes back to it.
   if (location.hash !== `#draft=${kept.key}`) history.replaceState(null, '', `#draft=${kept.key}`);
   if (files === useDraft.getState().files) useDraft.setState({ saving: 'saved' });
@@ -42,7 +43,7 @@ async function write(): Promise<void> {
 /** Whether the open draft is safe, or its author gives it up. */
 async function mayLeave(): Promise<boolean> {
   if (useDraft.getState().saving !== 'saved') await save();
-  return useDraft.getState().saving !== 'failed' || confirm(words().leaveUnsaved);
+  return useDraft.getState().saving !== 'failed' || confirm(getMessages(studioMessages).leaveUnsaved);
 }
 
 async function open(former: typeof kept, files: LabFiles): Promise<void> {

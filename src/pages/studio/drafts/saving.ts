@@ -1,9 +1,10 @@
 import { bytesOf, contentOf, type LabFiles } from '../../../lab/format/files';
 import { packZip } from '../../../lab/format/pack';
+import { getMessages } from '../../messages';
 import { download } from '../../student/state/download';
 import { freeId, textAt } from '../lab-yaml';
+import { studioMessages } from '../messages';
 import { say } from '../notices';
-import { words } from '../messages';
 import { useDraft } from './draft';
 
 declare global {
@@ -50,10 +51,10 @@ export async function saveFolder(): Promise<void> {
     due.push(path);
     if (there !== undefined && there !== known?.files[path]) foreign.push(path);
   }
-  if (foreign.length > 0 && !confirm(words().replace(foreign.join(', ')))) return;
+  if (foreign.length > 0 && !confirm(getMessages(studioMessages).replace(foreign.join(', ')))) return;
   for (const path of due) await write(folder, path, files[path]);
   last = { opening, folder, files };
-  say(words().savedIn(id));
+  say(getMessages(studioMessages).savedIn(id));
 }
 
 async function descend(top: FileSystemDirectoryHandle, path: string, create: boolean) {

@@ -1,7 +1,8 @@
 import { bytesOf, contentOf, filesOf, type LabFiles } from '../../../lab/format/files';
 import { unpackLink } from '../../../lab/format/pack';
+import { getMessages } from '../../messages';
+import { studioMessages } from '../messages';
 import { complain, say } from '../notices';
-import { words } from '../messages';
 import { bench, stopRecording } from '../world';
 import { blankLab } from './blank';
 import { beginDraft, change, openDraft, show, useDraft } from './draft';
@@ -13,10 +14,10 @@ export async function bringIn(coming: LabFiles | Promise<LabFiles>): Promise<voi
   try {
     const files = await coming;
     const isLab = 'lab.yaml' in files;
-    if (!isLab && !('index.json' in files)) return complain(words().noLab);
+    if (!isLab && !('index.json' in files)) return complain(getMessages(studioMessages).noLab);
     await stopRecording();
     await beginDraft(isLab ? files : fromKillercoda(files));
-    if (!isLab) say(words().converted);
+    if (!isLab) say(getMessages(studioMessages).converted);
   } catch (error) {
     complain(error);
   }
@@ -39,7 +40,7 @@ const START = 'start.json.gz';
 
 async function fromWorld(whose: 'student' | 'bench'): Promise<LabFiles> {
   const world = await bench.pack(whose);
-  if (!world) throw new Error(words().noCluster);
+  if (!world) throw new Error(getMessages(studioMessages).noCluster);
   return { ...blankLab(START, world.machines), [START]: contentOf(START, world.bytes) };
 }
 
@@ -49,7 +50,7 @@ export const fromBench = () => fromWorld('bench');
 /** Adds pictures and files to hand out. Throws LabError, and adds none, when the lab would be too big with them. */
 export async function attach(chosen: readonly File[]): Promise<void> {
   const { files } = useDraft.getState();
-  const wanted = chosen.filter(({ name }) => !files[name] || confirm(words().replace(name)));
+  const wanted = chosen.filter(({ name }) => !files[name] || confirm(getMessages(studioMessages).replace(name)));
   const entries = new Map(Object.entries(files).map(([name, content]) => [name, bytesOf(content)]));
   for (const file of wanted) entries.set(file.name, new Uint8Array(await file.arrayBuffer()));
   const all = filesOf([...entries]);
@@ -64,7 +65,7 @@ export async function followAddress(): Promise<void> {
   const key = address.get('draft');
   if (key === null) return;
   const draft = await shelf.find(key).catch(() => undefined);
-  if (!draft) return complain(words().noSuchDraft);
+  if (!draft) return complain(getMessages(studioMessages).noSuchDraft);
   await stopRecording();
   await openDraft(draft);
 }

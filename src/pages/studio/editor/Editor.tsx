@@ -1,9 +1,10 @@
 import { editor } from 'monaco-editor/editor';
 import { useEffect, useRef, useState } from 'react';
+import { useMessages } from '../../messages';
 import { useSettings } from '../../student/state/settings';
 import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
-import { useWords } from '../messages';
+import { studioMessages } from '../messages';
 import { followFiles, markProblems, modelOf } from './models';
 
 const OPTIONS: editor.IStandaloneEditorConstructionOptions = {
@@ -26,7 +27,7 @@ const OPTIONS: editor.IStandaloneEditorConstructionOptions = {
 
 /** Monaco, for as long as one draft is open. `file` null: what is shown is no text. */
 export default function Editor({ file }: { file: string | null }) {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const { language, fontSize } = useSettings();
   const shown = useDraft((draft) => draft.shown);
   const problems = useChecks((checks) => checks.problems);

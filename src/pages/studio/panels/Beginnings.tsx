@@ -1,7 +1,7 @@
 import { labs, read } from 'virtual:labs';
 import { useEffect, useState } from 'react';
 import { TEMPLATES } from '../../../lab/format/templates';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { chosenFiles } from '../../student/lab/dropped';
 import { useSettings } from '../../student/state/settings';
 import { blankLab, FIRST_ID } from '../drafts/blank';
@@ -9,8 +9,8 @@ import { openDraft } from '../drafts/draft';
 import { type Draft, shelf } from '../drafts/shelf';
 import { bringIn, choose, fromLink, fromStudentsPage } from '../drafts/sources';
 import { textAt } from '../lab-yaml';
+import { studioMessages } from '../messages';
 import { complain } from '../notices';
-import { useWords } from '../messages';
 
 function Choice({ title, note, pick }: { title: string; note?: string; pick: () => unknown }) {
   return (
@@ -22,7 +22,7 @@ function Choice({ title, note, pick }: { title: string; note?: string; pick: () 
 
 /** All that a draft can begin with. */
 export function Beginnings() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const translate = useTranslate();
   return (
     <div className="beginnings">
@@ -57,7 +57,7 @@ export function Beginnings() {
 }
 
 function Drafts() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const language = useSettings((settings) => settings.language);
   const [drafts, setDrafts] = useState<readonly Draft[] | null>([]);
   useEffect(() => void shelf.list().then(setDrafts, () => setDrafts(null)), []);

@@ -1,4 +1,5 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
+import { useMessages } from '../../messages';
 import { Dialog } from '../../student/bar/Dialog';
 import { MoreIcon } from '../../student/bar/icons';
 import { MenuButton } from '../../student/bar/MenuButton';
@@ -7,8 +8,8 @@ import { useChecks } from '../checks';
 import { change, show, useDraft } from '../drafts/draft';
 import { attach, choose } from '../drafts/sources';
 import { bringForward } from '../layout';
+import { studioMessages } from '../messages';
 import { complain } from '../notices';
-import { useWords } from '../messages';
 
 const Editor = lazy(async () => {
   // Monaco reads its own words once, as it is loaded.
@@ -23,7 +24,7 @@ const NAME = /^[\p{L}\d][\p{L}\w.-]*(?:\/[\p{L}\d][\p{L}\w.-]*)*$/u;
 
 /** The draft's files, and the one that is open. */
 export function Files() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const { files, shown, opening } = useDraft();
   const problems = useChecks((checks) => checks.problems);
   const [naming, setNaming] = useState<{ former: string | null } | null>(null);
@@ -80,7 +81,7 @@ export function Files() {
 }
 
 function Naming({ former, taken, close }: { former: string | null; taken: readonly string[]; close: () => void }) {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const [name, setName] = useState(former ?? SUGGESTED.find((each) => !taken.includes(each)) ?? '');
   // A file can't be a folder too.
   const clashes = taken.some((each) => `${each}/`.startsWith(`${name}/`) || name.startsWith(`${each}/`));

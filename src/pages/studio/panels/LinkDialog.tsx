@@ -5,14 +5,14 @@ import { Dialog } from '../../student/bar/Dialog';
 import { copyText } from '../../student/terminals/clipboard';
 import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
-import { useWords } from '../messages';
+import { studioMessages } from '../messages';
 
 /** Mail and messengers begin to cut links off at about so many characters. */
 const SAFE_LENGTH = 8_000;
 
 /** The whole lab as one address of the student's page. */
 export function LinkDialog({ close }: { close: () => void }) {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const { app } = useMessages();
   const files = useDraft((draft) => draft.files);
   const { proof, problems } = useChecks();

@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react';
+import { useMessages } from '../../messages';
 import type { PanelName } from '../layout';
-import { useWords } from '../messages';
+import { studioMessages } from '../messages';
 
 /** A panel's body, which scrolls below its head. */
 export function Pane({ name, head, children }: { name: PanelName; head?: ReactNode; children: ReactNode }) {
   return (
-    <section className="pane" aria-label={useWords().panels[name]}>
+    <section className="pane" aria-label={useMessages(studioMessages).panels[name]}>
       {head && <div className="pane-head">{head}</div>}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div className="pane-body" tabIndex={0}>

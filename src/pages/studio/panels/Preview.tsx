@@ -2,11 +2,12 @@ import { type MouseEvent, useDeferredValue, useMemo } from 'react';
 import { LIMITS } from '../../../lab/format/limits';
 import { withPictures } from '../../../lab/format/pictures';
 import { filled } from '../../../lab/format/variables';
+import { useMessages } from '../../messages';
 import Markdown from '../../student/lab/Markdown';
 import { useSettings } from '../../student/state/settings';
 import { useDraft } from '../drafts/draft';
 import { valuesIn } from '../lab-yaml';
-import { useWords } from '../messages';
+import { studioMessages } from '../messages';
 import { Pane } from './Pane';
 
 /** Links lead where they lead from the student's page, and never away from the studio. */
@@ -20,7 +21,7 @@ function followBeside(event: MouseEvent): void {
 
 /** The text that is being written, else that of the page's language, as students see it. */
 export function Preview() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const ofPage = useSettings((settings) => settings.language);
   const language = useDraft(({ shown }) => /^(ko|en)\.md$/.exec(shown.file)?.[1] ?? ofPage);
   const files = useDeferredValue(useDraft((draft) => draft.files));

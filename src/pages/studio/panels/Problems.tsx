@@ -1,8 +1,8 @@
 import type { Problem } from '../../../lab/format/problem';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { useChecks } from '../checks';
 import { show, useDraft } from '../drafts/draft';
-import { useWords } from '../messages';
+import { studioMessages } from '../messages';
 import { Pane } from './Pane';
 
 export function LineLink({ at }: { at: Pick<Problem, 'file' | 'line' | 'column'> }) {
@@ -28,7 +28,7 @@ export function ProblemList({ problems }: { problems: readonly Problem[] }) {
 }
 
 export function Problems() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const { problems, reviewed } = useChecks();
   const through = useDraft(({ files }) => files === reviewed);
   const unwritten = useDraft(({ files }) => files['solution.sh'] === '');

@@ -1,14 +1,14 @@
 import type { Finding } from '../../../lab/prover/finding';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { cancelProof, useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
-import { useWords } from '../messages';
+import { studioMessages } from '../messages';
 import { Mark, Pane } from './Pane';
 import { LineLink, ProblemList } from './Problems';
 
 /** The prover's demands, those that fail first. */
 export function Proof() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const proof = useChecks((checks) => checks.proof);
   const outdated = useDraft(({ files }) => files !== proof?.files);
   if (!proof)
@@ -56,7 +56,7 @@ export function Proof() {
 }
 
 function Row({ finding: { kind, holds, title, step, goals, problems } }: { finding: Finding }) {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const translate = useTranslate();
   return (
     <tr data-holds={holds}>

@@ -1,17 +1,17 @@
 import { useState } from 'react';
-import { useTranslate } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { adopt } from '../adoption';
 import type { Proposal } from '../bench/proposals';
 import { change, show, useDraft } from '../drafts/draft';
 import { bringForward } from '../layout';
+import { studioMessages } from '../messages';
 import { complain } from '../notices';
-import { useWords } from '../messages';
 import { useWorld } from '../world';
 import { Pane } from './Pane';
 
 /** What has changed in the world, as goals to choose from. */
 export function Proposals() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const translate = useTranslate();
   const { proposed, task } = useWorld();
   const [decided, setDecided] = useState(new Map<Proposal, boolean>());

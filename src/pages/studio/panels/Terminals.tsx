@@ -8,7 +8,7 @@ import { TerminalPanel } from '../../student/terminals/TerminalPanel';
 import { useDraft } from '../drafts/draft';
 import { bringIn, fromBench } from '../drafts/sources';
 import { bringForward } from '../layout';
-import { useWords } from '../messages';
+import { studioMessages } from '../messages';
 import { play, propose, record, restart, scriptFor, stopRecording, useWorld } from '../world';
 
 /** The world beside the editor. */
@@ -39,7 +39,7 @@ function showProposals(): void {
 }
 
 function Controls() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const { undo } = useMessages();
   const translate = useTranslate();
   const { task, recording, standing, obstacle } = useWorld();

@@ -2,8 +2,8 @@ import { useEffect, useRef, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { CommandLine } from '../../student/lab/CommandLine';
 import type { GoalTest, Outcome, Test } from '../bench/tester';
+import { studioMessages } from '../messages';
 import { complain } from '../notices';
-import { useWords } from '../messages';
 import { bench, useWorld } from '../world';
 import { Mark, Pane } from './Pane';
 
@@ -11,7 +11,7 @@ const LOOK_EVERY_MS = 700;
 
 /** Every check and every hint of the draft, and any expression, against the world as it is. */
 export function Tester() {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const translate = useTranslate();
   const readable = useWorld(({ standing }) => standing.readable);
   const [expression, setExpression] = useState('');
@@ -64,7 +64,7 @@ export function Tester() {
 }
 
 function Condition({ outcome: { source, holds, seen } }: { outcome: Outcome }) {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const translate = useTranslate();
   return (
     <div className="condition">
@@ -75,7 +75,7 @@ function Condition({ outcome: { source, holds, seen } }: { outcome: Outcome }) {
 }
 
 function Goal({ goal }: { goal: GoalTest }) {
-  const words = useWords();
+  const words = useMessages(studioMessages);
   const verdicts = useMessages().lab;
   const translate = useTranslate();
   const { id, text, verdict, reason } = goal;

@@ -1,0 +1,7 @@
+import type { Language } from '../../engine/ports';
+
+/**
+ * The interface text of one panel or page in every language. Declare it as `Catalog<typeof en>`, so that the compiler
+ * rejects a Korean translation with a missing key.
+ */
+export type Catalog<Messages> = Readonly<Record<Language, Messages>>;
