@@ -14,8 +14,8 @@ const inside: Plugin = {
   name: 'quorate-inside',
   enforce: 'pre',
   resolveId(id, importer) {
-    if (importer && resolve(importer, '..', id) === join(root, 'src/pages/student/state/worker'))
-      return join(root, 'src/pages/student/state/worker-inside.ts');
+    if (importer && resolve(importer, '..', id) === join(root, 'src/pages/shared/state/worker'))
+      return join(root, 'src/pages/shared/state/worker-inside.ts');
     // Five megabytes of Hangul for headings: the system's own face does.
     return id === './styles/interface-font' ? '\0nothing' : undefined;
   },

@@ -11,7 +11,7 @@ const ownEngine: Plugin = {
   name: 'quorate-studio-engine',
   enforce: 'pre',
   resolveId(id, importer) {
-    if (id === './worker' && importer?.endsWith('/pages/student/state/engine.ts'))
+    if (id === './worker' && importer?.endsWith('/pages/shared/state/engine.ts'))
       return join(root, 'src/pages/studio/workers.ts');
     return id === 'virtual:start-worlds' ? '\0no-worlds' : undefined;
   },

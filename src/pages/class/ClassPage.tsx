@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { problemText } from '../../lab/format/problem';
 import { useMessages } from '../messages';
-import { useSettings } from '../student/state/settings';
+import { useSettings } from '../shared/state/settings';
 import { HandOut } from './HandOut';
 import { LabChoice, ResultChoice, takeDropped } from './Inputs';
 import { classMessages } from './messages';

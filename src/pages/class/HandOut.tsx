@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { lmsPackage, STANDARDS, type Standard } from '../../lab/format/lms-package';
 import { useMessages } from '../messages';
-import { download } from '../student/state/download';
+import { download } from '../shared/files/download';
 import { errand } from './checkers';
 import { classMessages } from './messages';
 import type { Printout } from './Sheets';

@@ -1,8 +1,8 @@
 import { useRef } from 'react';
 import { useMessages } from '../messages';
-import { durationText } from '../student/bar/format';
-import { chosenFiles, filesBelow } from '../student/lab/dropped';
-import { useSettings } from '../student/state/settings';
+import { chosenFiles, filesBelow } from '../shared/files/dropped-files';
+import { useSettings } from '../shared/state/settings';
+import { durationText } from '../shared/time-text';
 import { labAt } from './lab-address';
 import { classMessages } from './messages';
 import { papersInFile, papersInText } from './papers';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useMessages } from '../messages';
-import { download } from '../student/state/download';
-import { useSettings } from '../student/state/settings';
+import { download } from '../shared/files/download';
+import { useSettings } from '../shared/state/settings';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
 import { csvOf, hurdlesOf, rollOf } from './roll';

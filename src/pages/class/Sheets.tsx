@@ -1,7 +1,7 @@
 import type { SheetFacts } from '../../engine/class/sheet';
 import { useMessages } from '../messages';
-import { blocksOf } from '../student/lab/blocks';
-import { useSettings } from '../student/state/settings';
+import { blocksOf } from '../shared/markdown/blocks';
+import { useSettings } from '../shared/state/settings';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
 import './sheets.css';

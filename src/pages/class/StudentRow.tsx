@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { Confirmed } from '../../engine/class/check';
 import { useMessages } from '../messages';
-import { durationText } from '../student/bar/format';
-import { useSettings } from '../student/state/settings';
+import { useSettings } from '../shared/state/settings';
+import { durationText } from '../shared/time-text';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
 import { notesOf, type Row, type Standing, verdictOf } from './roll';

@@ -1,6 +1,6 @@
 import type { LabFiles } from '../../lab/format/files';
 import { unpackLink } from '../../lab/format/pack';
-import { fetchLab } from '../student/lab/fetched';
+import { fetchLab } from '../shared/files/fetch-lab';
 
 /** The lab that a link opens: one of the course by its name, or its files. Throws LabError. */
 export function labAt(link: string): string | LabFiles | Promise<LabFiles> {

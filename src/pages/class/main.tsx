@@ -1,6 +1,6 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { applySettings } from '../student/state/settings';
+import { applySettings } from '../shared/state/settings';
 import { ClassPage } from './ClassPage';
 import { errand } from './checkers';
 import { labAt } from './lab-address';

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import type { Translated } from '../../engine/ports';
-import { useSettings } from '../student/state/settings';
+import { useSettings } from '../shared/state/settings';
 import type { Catalog } from './catalog';
 import type { Messages } from './en';
 

@@ -1,8 +1,8 @@
 import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
 import { useMessages } from '../messages';
+import { PanelBoundary } from '../shared/ui/PanelBoundary';
 import { TopBar } from './bar/TopBar';
 import { Dock } from './dock/Dock';
-import { PanelBoundary } from './dock/PanelBoundary';
 import { listenForKeys } from './palette/keys';
 
 const SmallPage = lazy(async () => ({ default: (await import('./dock/SmallPage')).SmallPage }));

@@ -5,11 +5,11 @@ import '../shared/styles/tokens.css';
 import '../shared/styles/page.css';
 import '../shared/styles/panels.css';
 import '../shared/styles/picture.css';
-import { engine, FIRST_TERMINAL, firstTerminalOpened, onEngineDeath } from './state/engine';
-import { afterFirstPrompt, firstPromptIsPast } from './state/first-prompt';
-import { connectSession } from './state/session';
-import { applySettings } from './state/settings';
-import { latinFace, screenText, tendTerminals, terminalOf } from './terminals/pool';
+import { engine, FIRST_TERMINAL, firstTerminalOpened, onEngineDeath } from '../shared/state/engine';
+import { afterFirstPrompt, firstPromptIsPast } from '../shared/state/first-prompt';
+import { connectSession } from '../shared/state/session';
+import { applySettings } from '../shared/state/settings';
+import { latinFace, screenText, tendTerminals, terminalOf } from '../shared/terminals/pool';
 
 /*
  * The first terminal stands alone where the page will have it, and can be typed in; then comes the page around it.

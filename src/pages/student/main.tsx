@@ -1,10 +1,10 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { engineStarted } from '../shared/state/engine';
+import { afterFirstPrompt, afterPaint } from '../shared/state/first-prompt';
+import { askForPersistence } from '../shared/state/persistence';
+import { isKept, useSession } from '../shared/state/session';
 import { App } from './App';
-import { engineStarted } from './state/engine';
-import { afterFirstPrompt, afterPaint } from './state/first-prompt';
-import { askForPersistence } from './state/persistence';
-import { isKept, useSession } from './state/session';
 
 const OFFLINE_AFTER_MS = 5_000;
 

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { useMessages } from '../messages';
+import { MenuButton } from '../shared/ui/MenuButton';
 import { Clock } from '../student/bar/Clock';
 import { FaultMenu } from '../student/bar/FaultMenu';
-import { MenuButton } from '../student/bar/MenuButton';
 import { LanguageMenu, ThemeMenu } from '../student/bar/menus';
 import { Trouble } from '../student/bar/Trouble';
 import { closeDraft, useDraft } from './drafts/draft';

@@ -1,8 +1,8 @@
 import { I18nLabel, Layout } from 'flexlayout-react';
 import { type ComponentType, lazy, Suspense } from 'react';
 import { useMessages } from '../messages';
-import { PanelBoundary } from '../student/dock/PanelBoundary';
-import { onShowPicture, onShowTerminal } from '../student/state/actions';
+import { onShowPicture, onShowTerminal } from '../shared/state/actions';
+import { PanelBoundary } from '../shared/ui/PanelBoundary';
 import { useChecks } from './checks';
 import { bringForward, layout, type PanelName } from './layout';
 import { studioMessages } from './messages';

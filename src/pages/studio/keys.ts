@@ -1,5 +1,5 @@
-import { act } from '../student/state/actions';
-import { useSession } from '../student/state/session';
+import { act } from '../shared/state/actions';
+import { useSession } from '../shared/state/session';
 import { prove } from './checks';
 import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
 import { bringForward } from './layout';

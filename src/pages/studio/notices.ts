@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import { LabError, problemText } from '../../lab/format/problem';
-import { useSettings } from '../student/state/settings';
+import { useSettings } from '../shared/state/settings';
 
 /** The latest thing that the studio had to say; it stays until it is closed, or the next one comes. */
 export const useNotice = create<{ text: string; bad: boolean }>()(() => ({ text: '', bad: false }));

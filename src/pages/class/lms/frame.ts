@@ -1,4 +1,4 @@
-import { applySettings, useSettings } from '../../student/state/settings';
+import { applySettings, useSettings } from '../../shared/state/settings';
 import type { LmsFrame } from '../student/lms-link';
 import { refusalText } from '../student/refusal-messages';
 import { cmi5Session, isCmi5 } from './cmi5';

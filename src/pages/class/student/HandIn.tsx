@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import type { HandedIn } from '../../../engine/class/hand-in';
 import { useMessages } from '../../messages';
-import { report } from '../../student/state/actions';
-import { download } from '../../student/state/download';
-import { useSession } from '../../student/state/session';
-import { useSettings } from '../../student/state/settings';
-import { copyText } from '../../student/terminals/clipboard';
+import { download } from '../../shared/files/download';
+import { report } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { copyText } from '../../shared/terminals/clipboard';
 import { askClass } from './ask';
 import { classroomMessages } from './messages';
 import { useName } from './name';

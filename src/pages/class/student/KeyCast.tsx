@@ -1,7 +1,7 @@
 import type { IBuffer } from '@xterm/xterm';
 import { useEffect, useState } from 'react';
-import { useSession } from '../../student/state/session';
-import { terminalOf } from '../../student/terminals/pool';
+import { useSession } from '../../shared/state/session';
+import { terminalOf } from '../../shared/terminals/pool';
 import { keyName, withoutSecrets } from './key-cast';
 
 const KEY_SHOWN_MS = 2_000;

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useMessages } from '../../messages';
-import { useSession } from '../../student/state/session';
-import { useSettings } from '../../student/state/settings';
-import { terminalOf } from '../../student/terminals/pool';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { terminalOf } from '../../shared/terminals/pool';
 import { KeyCast } from './KeyCast';
 import { classroomMessages } from './messages';
 import { usePresenting } from './presenting';

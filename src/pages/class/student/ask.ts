@@ -1,5 +1,5 @@
 import type { ClassRequests } from '../../../engine/class/requests';
-import { engine } from '../../student/state/engine';
+import { engine } from '../../shared/state/engine';
 
 /** Asks the engine about results and lectures. */
 export function askClass<Name extends keyof ClassRequests>(name: Name, ...params: Parameters<ClassRequests[Name]>) {

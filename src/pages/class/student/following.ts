@@ -2,7 +2,7 @@ import { create } from 'zustand';
 import { codesIn } from '../../../engine/class/code-text';
 import type { Scene } from '../../../engine/class/lecture';
 import type { Refused } from '../../../engine/class/refusal';
-import { act, report } from '../../student/state/actions';
+import { act, report } from '../../shared/state/actions';
 import { askClass } from './ask';
 
 interface Following {

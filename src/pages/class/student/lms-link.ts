@@ -1,10 +1,10 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { HandedIn } from '../../../engine/class/hand-in';
+import { report } from '../../shared/state/actions';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
 import { useArrival } from '../../student/lab/arrival';
-import { report } from '../../student/state/actions';
-import { engine } from '../../student/state/engine';
-import { useSession } from '../../student/state/session';
 import { askClass } from './ask';
 
 /** What the frame of a SCORM or cmi5 package offers the page inside it, as `quorateLms`. */

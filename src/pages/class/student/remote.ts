@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
-import { blocksOf } from '../../student/lab/blocks';
-import { act, report } from '../../student/state/actions';
-import { engine } from '../../student/state/engine';
-import { useSession } from '../../student/state/session';
-import { useSettings } from '../../student/state/settings';
-import { terminalOf } from '../../student/terminals/pool';
+import { blocksOf } from '../../shared/markdown/blocks';
+import { act, report } from '../../shared/state/actions';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { terminalOf } from '../../shared/terminals/pool';
 import { goToStep, useFollowing } from './following';
 
 interface Command {

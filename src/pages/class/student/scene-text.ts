@@ -1,6 +1,6 @@
 import { Terminal } from '@xterm/xterm';
 import type { Scene } from '../../../engine/class/lecture';
-import { bufferText } from '../../student/terminals/pool';
+import { bufferText } from '../../shared/terminals/pool';
 
 /** A shell marks pasted text from its prompt on. */
 const PROMPT = '\x1b[?2004h';

@@ -1,9 +1,9 @@
 import type { Speed } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
-import { clockText } from './format';
-import { PauseIcon, PlayIcon, StepIcon } from './icons';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { clockText } from '../../shared/time-text';
+import { PauseIcon, PlayIcon, StepIcon } from '../../shared/ui/icons';
 
 const SPEEDS: readonly Speed[] = [1, 10, 60];
 

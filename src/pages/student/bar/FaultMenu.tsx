@@ -1,8 +1,8 @@
 import { lazy, Suspense, useRef, useState } from 'react';
 import { useMessages } from '../../messages';
-import { usePredictions } from '../state/predictions';
-import { useSession } from '../state/session';
-import { BoltIcon } from './icons';
+import { usePredictions } from '../../shared/state/predictions';
+import { useSession } from '../../shared/state/session';
+import { BoltIcon } from '../../shared/ui/icons';
 
 const FaultBench = lazy(() => import('../faults/FaultBench'));
 const Prediction = lazy(() => import('../faults/Prediction'));

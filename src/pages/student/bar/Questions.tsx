@@ -1,7 +1,7 @@
 import { useMessages } from '../../messages';
-import { act } from '../state/actions';
-import { closeQuestion, useQuestion } from '../state/questions';
-import { Dialog } from './Dialog';
+import { act } from '../../shared/state/actions';
+import { closeQuestion, useQuestion } from '../../shared/state/questions';
+import { Dialog } from '../../shared/ui/Dialog';
 
 /** Asked before something is destroyed. */
 export function Questions() {

@@ -1,9 +1,9 @@
 import { useMessages } from '../../messages';
-import { act } from '../state/actions';
-import { clusterPicture, partitionCount } from '../state/cluster';
-import { healthOf } from '../state/health';
-import { isKept, useSession } from '../state/session';
-import { exportWorld } from '../state/transfer';
+import { act } from '../../shared/state/actions';
+import { clusterPicture, partitionCount } from '../../shared/state/cluster';
+import { healthOf } from '../../shared/state/health';
+import { isKept, useSession } from '../../shared/state/session';
+import { exportWorld } from '../../shared/state/transfer';
 
 const keepCopy = () => void exportWorld();
 

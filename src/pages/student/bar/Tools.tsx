@@ -1,13 +1,13 @@
 import { lazy, Suspense } from 'react';
 import { usePresenting } from '../../class/student/presenting';
 import { useMessages } from '../../messages';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { SearchIcon, UndoIcon } from '../../shared/ui/icons';
 import { ForeignLabs } from '../lab/ForeignLabs';
 import type { PageKeys } from '../palette/keys';
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
 import { Clock } from './Clock';
 import { FaultMenu } from './FaultMenu';
-import { SearchIcon, UndoIcon } from './icons';
 import { GoMenu, LanguageMenu, LayoutMenu, MoreMenu, ThemeMenu } from './menus';
 
 const Presenter = lazy(() => import('../../class/student/Presenter'));

@@ -1,7 +1,7 @@
 import { lazy, Suspense } from 'react';
 import { useMessages } from '../../messages';
+import { useFirstPromptPast } from '../../shared/state/first-prompt';
 import type { PageKeys } from '../palette/keys';
-import { useFirstPromptPast } from '../state/first-prompt';
 
 const Tools = lazy(async () => ({ default: (await import('./Tools')).Tools }));
 

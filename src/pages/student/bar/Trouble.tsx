@@ -1,8 +1,8 @@
 import { useMessages } from '../../messages';
-import { act } from '../state/actions';
-import { type Trouble as TroubleState, useSession } from '../state/session';
-import { discardBroken, exportBroken, exportWorld } from '../state/transfer';
-import { Dialog } from './Dialog';
+import { act } from '../../shared/state/actions';
+import { type Trouble as TroubleState, useSession } from '../../shared/state/session';
+import { discardBroken, exportBroken, exportWorld } from '../../shared/state/transfer';
+import { Dialog } from '../../shared/ui/Dialog';
 
 const close = () => useSession.setState({ trouble: null });
 

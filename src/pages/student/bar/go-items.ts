@@ -1,7 +1,7 @@
 import type { Language, Translated } from '../../../engine/ports';
 import { usePresenting } from '../../class/student/presenting';
+import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { EXTRAS, openExtra } from '../dock/extras';
-import type { MenuItem } from './PopupMenu';
 
 interface Destination {
   readonly title: Translated;

@@ -1,11 +1,18 @@
 import { useMessages } from '../../messages';
+import { askReset } from '../../shared/state/questions';
+import {
+  FONT_SIZE_MAX,
+  FONT_SIZE_MIN,
+  FONT_SIZE_STEP,
+  type Preset,
+  type Theme,
+  useSettings,
+} from '../../shared/state/settings';
+import { exportWorld, importWorld } from '../../shared/state/transfer';
+import { BookIcon, GlobeIcon, LayoutIcon, MoreIcon, ThemeIcon } from '../../shared/ui/icons';
+import { MenuButton } from '../../shared/ui/MenuButton';
 import { resetLayout, usePreset } from '../dock/presets';
-import { askReset } from '../state/questions';
-import { FONT_SIZE_MAX, FONT_SIZE_MIN, FONT_SIZE_STEP, type Preset, type Theme, useSettings } from '../state/settings';
-import { exportWorld, importWorld } from '../state/transfer';
 import { GO, goItems } from './go-items';
-import { BookIcon, GlobeIcon, LayoutIcon, MoreIcon, ThemeIcon } from './icons';
-import { MenuButton } from './MenuButton';
 
 const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];

@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { MachineView } from '../../../engine/views/view';
 import type { Outcome } from '../../../programs/network/browser/page';
 import { useMessages } from '../../messages';
-import { useSession } from '../state/session';
+import { useSession } from '../../shared/state/session';
 import { browserMessages } from './messages';
 import { PageFrame } from './PageFrame';
 import { isShowable } from './render';

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import type { Outcome, Visit } from '../../../programs/network/browser/page';
-import { report } from '../state/actions';
-import { engine } from '../state/engine';
+import { report } from '../../shared/state/actions';
+import { engine } from '../../shared/state/engine';
 
 /** The browser's one tab. It outlives its panel, which comes and goes with the layout. */
 interface Tab {

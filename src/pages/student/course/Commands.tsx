@@ -1,8 +1,8 @@
 import { stepsOf } from '../../../lab/course/steps';
 import { useMessages } from '../../messages';
-import { TypeIcon } from '../bar/icons';
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { TypeIcon } from '../../shared/ui/icons';
 import { courseMessages } from './messages';
 
 /** A chapter's commands, each with a button for every machine that it is meant for: it is typed there, and not run. */

@@ -1,6 +1,6 @@
 import { ENTRIES, PARTS } from '../../../lab/course/contents';
 import { useMessages, useTranslate } from '../../messages';
-import { useSession } from '../state/session';
+import { useSession } from '../../shared/state/session';
 import { courseMessages } from './messages';
 import { goTo } from './place';
 import { useProgress } from './progress';

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useReducer, useRef } from 'react';
 import { useMessages, useTranslate } from '../../messages';
-import { PanelBoundary } from '../dock/PanelBoundary';
+import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { ChapterPage } from './ChapterPage';
 import { Contents } from './Contents';
 import { cancelFilms } from './films';

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { Film, Frame } from '../../../engine/labs/explainer-frames';
 import { useMessages } from '../../messages';
-import { useSettings } from '../state/settings';
+import { useSettings } from '../../shared/state/settings';
 import { entryText, toneOf } from '../timeline/entry-text';
 import { courseMessages } from './messages';
 import { Screen, stillMotion } from './Screen';

@@ -1,6 +1,6 @@
 import { useMessages, useTranslate } from '../../messages';
-import { usePredictions } from '../state/predictions';
-import { useSession } from '../state/session';
+import { usePredictions } from '../../shared/state/predictions';
+import { useSession } from '../../shared/state/session';
 import { courseMessages } from './messages';
 import { goTo } from './place';
 import { forgetProgress, useProgress } from './progress';

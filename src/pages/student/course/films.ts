@@ -1,5 +1,5 @@
 import type { Film, FilmAnswer, FilmOrder } from '../../../engine/labs/explainer-frames';
-import { startWorker } from '../state/worker';
+import { startWorker } from '../../shared/state/worker';
 
 /** A second worker: nothing in it can reach the student's world, and no terminal waits while it builds a cluster. */
 let worker: Worker | null = null;

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { create } from 'zustand';
-import { browserStorage } from '../state/browser-storage';
+import { browserStorage } from '../../shared/state/browser-storage';
 import { answered, cardSchema } from './cards';
 
 const KEY = 'quorate.course';

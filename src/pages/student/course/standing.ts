@@ -1,7 +1,7 @@
 import type { Marks } from '../../../engine/persistence/marks';
 import { ENTRIES, TOPICS } from '../../../lab/course/contents';
 import type { Entry } from '../../../lab/course/schema';
-import type { Question } from '../state/predictions';
+import type { Question } from '../../shared/state/predictions';
 import type { Progress } from './progress';
 
 /** Questions answered right and labs finished. */

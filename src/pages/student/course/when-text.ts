@@ -1,4 +1,4 @@
-import { useSettings } from '../state/settings';
+import { useSettings } from '../../shared/state/settings';
 
 /** "in 10 minutes", "3일 후". */
 export function whenText(due: number): string {

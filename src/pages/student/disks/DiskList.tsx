@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { useSession } from '../state/session';
+import { useSession } from '../../shared/state/session';
 import { diskMessages } from './messages';
 
 /** The shared disks, for the picture as a list. */

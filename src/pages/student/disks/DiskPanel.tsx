@@ -1,7 +1,7 @@
 import type { DiskAccess, LayerView } from '../../../engine/views/disk-view';
 import { showSize, utilLinuxSize } from '../../../programs/kit/size';
 import { useMessages } from '../../messages';
-import { useSession } from '../state/session';
+import { useSession } from '../../shared/state/session';
 import { Explanation } from '../why/Explanation';
 import { diskMessages } from './messages';
 

@@ -1,9 +1,9 @@
 import type { KeyboardEvent } from 'react';
 import type { DiskAccess } from '../../../engine/views/disk-view';
 import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
 import { RAIL } from '../picture/rails';
 import type { Scene } from '../picture/scene';
-import { useSession } from '../state/session';
 import { diskMessages } from './messages';
 import './disks.css';
 

@@ -2,13 +2,13 @@ import { Actions, DockLocation, I18nLabel, Layout, type Model, type TabNode } fr
 import { useEffect, useRef, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import type { Messages } from '../../messages/en';
-import { StateMark } from '../bar/StateMark';
-import { act, onShowPicture, onShowTerminal } from '../state/actions';
-import { FIRST_TERMINAL } from '../state/engine';
-import { useSession } from '../state/session';
-import { terminalOf } from '../terminals/pool';
-import { TerminalPanel } from '../terminals/TerminalPanel';
-import { PanelBoundary } from './PanelBoundary';
+import { act, onShowPicture, onShowTerminal } from '../../shared/state/actions';
+import { FIRST_TERMINAL } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
+import { terminalOf } from '../../shared/terminals/pool';
+import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
+import { PanelBoundary } from '../../shared/ui/PanelBoundary';
+import { StateMark } from '../../shared/ui/StateMark';
 import { keepLayout, type PanelKind, terminalTab, terminalTabId, useDock } from './presets';
 import { SidePanel } from './SidePanel';
 

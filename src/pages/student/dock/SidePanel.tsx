@@ -1,5 +1,5 @@
 import { type ComponentType, lazy, Suspense } from 'react';
-import { useFirstPromptPast } from '../state/first-prompt';
+import { useFirstPromptPast } from '../../shared/state/first-prompt';
 
 export type SideKind = 'lab' | 'picture' | 'timeline' | 'extra';
 

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
-import { StateMark } from '../bar/StateMark';
-import { onShowPicture, onShowTerminal } from '../state/actions';
-import { useSession } from '../state/session';
-import { TerminalPanel } from '../terminals/TerminalPanel';
+import { onShowPicture, onShowTerminal } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
+import { PanelBoundary } from '../../shared/ui/PanelBoundary';
+import { StateMark } from '../../shared/ui/StateMark';
 import { EXTRAS, useAskedExtra } from './extras';
-import { PanelBoundary } from './PanelBoundary';
 import { COURSE_MACHINES } from './presets';
 import { type SideKind, SidePanel } from './SidePanel';
 

@@ -1,6 +1,6 @@
 import { type IJsonModel, type IJsonTabNode, Model } from 'flexlayout-react';
 import { create } from 'zustand';
-import { type Preset, useSettings } from '../state/settings';
+import { type Preset, useSettings } from '../../shared/state/settings';
 
 export type PanelKind = 'lab' | 'picture' | 'timeline' | 'extra' | 'terminal';
 

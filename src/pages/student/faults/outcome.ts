@@ -1,7 +1,7 @@
 import type { Glance } from '../../../engine/protocol';
 import type { ResourceView } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
-import type { Question } from '../state/predictions';
+import type { Question } from '../../shared/state/predictions';
 
 /** The machines that answer each question. */
 export type Outcome = Readonly<Record<Question, readonly string[]>>;

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
 import { useMessages, useTranslate } from '../../messages';
-import { report } from '../state/actions';
-import { engine } from '../state/engine';
+import { report } from '../../shared/state/actions';
+import { engine } from '../../shared/state/engine';
 import { labMessages } from './messages';
 
 /** Where a goal's question is answered. */

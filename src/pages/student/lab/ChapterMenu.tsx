@@ -1,8 +1,8 @@
 import { CHAPTERS } from '../../../lab/worlds/chapters';
 import { useTranslate } from '../../messages';
-import { MenuButton } from '../bar/MenuButton';
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { MenuButton } from '../../shared/ui/MenuButton';
 
 const NAME = { ko: '장', en: 'Chapter' };
 const PURPOSE = { ko: '장을 마친 상태에서 시작', en: 'Begin where a chapter ends' };

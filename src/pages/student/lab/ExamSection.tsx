@@ -1,10 +1,10 @@
 import { lazy, Suspense, useEffect, useRef } from 'react';
 import type { ExamFault, ExamResult } from '../../../engine/ports';
 import { useMessages, useTranslate } from '../../messages';
-import { durationText } from '../bar/format';
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
-import { useSettings } from '../state/settings';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { durationText } from '../../shared/time-text';
 
 const BrokenBefore = lazy(async () => ({ default: (await import('../faults/FaultBench')).BrokenBefore }));
 

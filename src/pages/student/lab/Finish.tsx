@@ -1,8 +1,8 @@
 import type { LabView } from '../../../engine/views/view';
 import { useMessages, useTranslate } from '../../messages';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
 import { HAND_IN, openExtra } from '../dock/extras';
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
 import { isForeign } from './arrival';
 import { labMessages } from './messages';
 

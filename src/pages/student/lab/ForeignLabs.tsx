@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useMessages, useTranslate } from '../../messages';
-import { Dialog } from '../bar/Dialog';
-import { report } from '../state/actions';
-import { engine } from '../state/engine';
-import { useSession } from '../state/session';
+import { report } from '../../shared/state/actions';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
+import { Dialog } from '../../shared/ui/Dialog';
 import { isForeign, useArrival } from './arrival';
 import { labMessages } from './messages';
 import { stopLab, tellOfStop, watchEngine } from './watchdog';

@@ -4,7 +4,7 @@ import type { LabView } from '../../../engine/views/view';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { HIDDEN, isVeiled } from '../../../lab/grading/sheet';
 import { useMessages, useTranslate } from '../../messages';
-import { act } from '../state/actions';
+import { act } from '../../shared/state/actions';
 import { Answer } from './Answer';
 import { Hints } from './Hints';
 import { labMessages } from './messages';

@@ -1,7 +1,7 @@
 import { useMessages } from '../../messages';
-import { report } from '../state/actions';
-import { download } from '../state/download';
-import { engine } from '../state/engine';
+import { download } from '../../shared/files/download';
+import { report } from '../../shared/state/actions';
+import { engine } from '../../shared/state/engine';
 import { labMessages } from './messages';
 
 const nameOf = (path: string) => path.slice(path.lastIndexOf('/') + 1);

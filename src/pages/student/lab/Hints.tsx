@@ -1,6 +1,6 @@
 import type { Hint } from '../../../engine/ports';
 import { useMessages, useTranslate } from '../../messages';
-import { CommandLine } from './CommandLine';
+import { CommandLine } from '../../shared/markdown/CommandLine';
 
 /** The rungs of a ladder that were asked for, in order. */
 export function Hints({ hints }: { hints: readonly Hint[] }) {

@@ -1,10 +1,10 @@
 import type { LabSummary } from '../../../engine/ports';
 import { useMessages, useTranslate } from '../../messages';
-import { MenuButton } from '../bar/MenuButton';
-import type { MenuItem } from '../bar/PopupMenu';
-import { act, report } from '../state/actions';
-import { engine } from '../state/engine';
-import { useSession } from '../state/session';
+import { act, report } from '../../shared/state/actions';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
+import { MenuButton } from '../../shared/ui/MenuButton';
+import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { isForeign } from './arrival';
 import { labMessages } from './messages';
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useMessages } from '../../messages';
-import { useSession } from '../state/session';
+import { useSession } from '../../shared/state/session';
 import { isForeign, useArrival } from './arrival';
 import { ChapterMenu } from './ChapterMenu';
 import { ExamSection } from './ExamSection';

@@ -1,11 +1,11 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
 import type { Language } from '../../../engine/ports';
 import { useMessages } from '../../messages';
-import { engine } from '../state/engine';
-import { useSettings } from '../state/settings';
+import { engine } from '../../shared/state/engine';
+import { useSettings } from '../../shared/state/settings';
 
 /** markdown-it is no part of what the first prompt waits for. */
-const Markdown = lazy(() => import('./Markdown'));
+const Markdown = lazy(() => import('../../shared/markdown/Markdown'));
 
 /** The lab's text in the chosen language. */
 export function LabText({ lab }: { lab: string }) {

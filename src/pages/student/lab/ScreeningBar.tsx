@@ -1,8 +1,8 @@
 import { useMessages, useTranslate } from '../../messages';
-import { durationText } from '../bar/format';
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
-import { useSettings } from '../state/settings';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { durationText } from '../../shared/time-text';
 
 const LECTURE = { ko: '강사의 클러스터', en: 'The lecturer’s cluster' };
 

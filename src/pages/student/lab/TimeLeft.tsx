@@ -1,6 +1,6 @@
 import { countdown } from '../../../lab/grading/sheet';
 import { useMessages } from '../../messages';
-import { useSession } from '../state/session';
+import { useSession } from '../../shared/state/session';
 import { labMessages } from './messages';
 
 export function TimeLeft({ deadline, isOver }: { deadline: number; isOver: boolean }) {

@@ -1,12 +1,12 @@
 import type { LabFiles } from '../../../lab/format/files';
 import { unpackLink } from '../../../lab/format/pack';
 import { LabError } from '../../../lab/format/problem';
-import { report } from '../state/actions';
-import { engine } from '../state/engine';
-import { useSession } from '../state/session';
+import { chosenFiles, entryFiles } from '../../shared/files/dropped-files';
+import { fetchLab } from '../../shared/files/fetch-lab';
+import { report } from '../../shared/state/actions';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
 import { clearAddress, useArrival } from './arrival';
-import { chosenFiles, entryFiles } from './dropped';
-import { fetchLab } from './fetched';
 
 /** The ways by which a foreign lab comes into the page. */
 

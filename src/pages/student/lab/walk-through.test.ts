@@ -5,7 +5,7 @@ import { judge } from '../../../lab/grading/goals';
 import { settled } from '../../../lab/grading/settle';
 import { labWorld } from '../../../lab/worlds/lab-world';
 import { Simulation } from '../../../simulation/simulation';
-import { blocksOf } from './blocks';
+import { blocksOf } from '../../shared/markdown/blocks';
 
 /** Whoever types what the text of the first lab says, in its order, has done all that is asked. */
 test.each(['ko', 'en'] as const)(

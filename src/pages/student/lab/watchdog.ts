@@ -1,5 +1,5 @@
-import { engine } from '../state/engine';
-import { useSession } from '../state/session';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
 import { clearAddress, isForeign, useArrival } from './arrival';
 
 /**

@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { Dialog } from '../bar/Dialog';
+import { Dialog } from '../../shared/ui/Dialog';
 
 /** All keys of the page. */
 export default function KeyList({ close }: { close: () => void }) {

@@ -1,11 +1,11 @@
 import type { Messages } from '../../messages/en';
+import { act } from '../../shared/state/actions';
+import { askReset } from '../../shared/state/questions';
+import { type Session, useSession } from '../../shared/state/session';
+import { type Preset, useSettings } from '../../shared/state/settings';
+import { exportWorld, importWorld } from '../../shared/state/transfer';
 import { GO, goItems } from '../bar/go-items';
 import { choosePreset, resetLayout } from '../dock/presets';
-import { act } from '../state/actions';
-import { askReset } from '../state/questions';
-import { type Session, useSession } from '../state/session';
-import { type Preset, useSettings } from '../state/settings';
-import { exportWorld, importWorld } from '../state/transfer';
 import { faultItems } from './faults';
 
 export interface Command {

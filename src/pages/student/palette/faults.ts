@@ -1,8 +1,8 @@
 import type { PublicView } from '../../../engine/views/view';
 import type { Messages } from '../../messages/en';
-import type { MenuItem } from '../bar/PopupMenu';
-import { act } from '../state/actions';
-import { clusterNetwork } from '../state/cluster';
+import { act } from '../../shared/state/actions';
+import { clusterNetwork } from '../../shared/state/cluster';
+import type { MenuItem } from '../../shared/ui/PopupMenu';
 
 /** What the palette can break with one line. */
 export function faultItems(view: PublicView, words: Messages): MenuItem[] {

@@ -1,5 +1,5 @@
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
 
 export interface PageKeys {
   openPalette(): void;

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import type { FaultRequest } from '../../../engine/protocol';
 import { useMessages } from '../../messages';
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
 
 /** What a click in the picture has just cut, and how to take it back. */
 export type Cut =

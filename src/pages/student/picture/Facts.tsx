@@ -1,6 +1,6 @@
 import { useMessages } from '../../messages';
-import { act } from '../state/actions';
-import { useSession } from '../state/session';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
 import { ResourceButton } from './ResourceButton';
 
 /** What is known of the selected machine. */

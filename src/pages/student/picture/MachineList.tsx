@@ -1,10 +1,10 @@
 import { useMessages } from '../../messages';
-import { MenuButton } from '../bar/MenuButton';
-import { StateMark } from '../bar/StateMark';
+import { act } from '../../shared/state/actions';
+import { clusterPicture } from '../../shared/state/cluster';
+import { useSession } from '../../shared/state/session';
+import { MenuButton } from '../../shared/ui/MenuButton';
+import { StateMark } from '../../shared/ui/StateMark';
 import { DiskList } from '../disks/DiskList';
-import { act } from '../state/actions';
-import { clusterPicture } from '../state/cluster';
-import { useSession } from '../state/session';
 import { powerItems } from './power';
 import { ResourceButton } from './ResourceButton';
 

@@ -1,6 +1,6 @@
 import type { ResourceView } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
-import { useSession } from '../state/session';
+import { useSession } from '../../shared/state/session';
 import type { ChipState } from './chips';
 import { ResourceMark } from './ResourceMark';
 

@@ -1,6 +1,6 @@
 import type { FaultView, MachineView, PublicView } from '../../../engine/views/view';
 import type { Fault, FaultOf } from '../../../faults/fault';
-import { clusterNetwork } from '../state/cluster';
+import { clusterNetwork } from '../../shared/state/cluster';
 import type { Card } from './cards';
 import type { Point } from './point';
 

@@ -1,4 +1,4 @@
-import type { Island } from '../state/cluster';
+import type { Island } from '../../shared/state/cluster';
 import type { Point } from './point';
 import type { Seat } from './seats';
 

@@ -1,8 +1,8 @@
 import type { PowerAction } from '../../../engine/protocol';
 import type { MachineView } from '../../../engine/views/view';
 import type { Messages } from '../../messages/en';
-import type { MenuItem } from '../bar/PopupMenu';
-import { act } from '../state/actions';
+import { act } from '../../shared/state/actions';
+import type { MenuItem } from '../../shared/ui/PopupMenu';
 
 type Offered = Exclude<PowerAction, 'freeze' | 'thaw'>;
 

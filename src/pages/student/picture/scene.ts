@@ -1,6 +1,6 @@
 import type { PublicView } from '../../../engine/views/view';
+import { clusterPicture } from '../../shared/state/cluster';
 import { type DiskRows, diskRows } from '../disks/rows';
-import { clusterPicture } from '../state/cluster';
 import { type Card, placeCards } from './cards';
 import { type Chip, type More, type Stack, trayOf } from './chips';
 import { type Link, linksOf } from './links';

@@ -1,5 +1,5 @@
 import type { MachineView } from '../../../engine/views/view';
-import type { Island } from '../state/cluster';
+import type { Island } from '../../shared/state/cluster';
 
 export interface Seat {
   readonly machine: MachineView;

@@ -2,9 +2,9 @@ import { useMemo } from 'react';
 import { causesOf } from '../../../kernel/history';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
-import { clockText } from '../bar/format';
-import { useSession } from '../state/session';
-import { useSettings } from '../state/settings';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { clockText } from '../../shared/time-text';
 import { entryText } from './entry-text';
 import { timelineMessages } from './messages';
 

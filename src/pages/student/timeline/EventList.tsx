@@ -2,9 +2,9 @@ import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
 import type { Messages } from '../../messages/en';
-import { clockText } from '../bar/format';
-import { useSession } from '../state/session';
-import { useSettings } from '../state/settings';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { clockText } from '../../shared/time-text';
 import { Causes } from './Causes';
 import { entryText, isNotable, toneOf } from './entry-text';
 

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import type { Glance } from '../../../engine/protocol';
 import { useMessages } from '../../messages';
-import { clockText } from '../bar/format';
-import { engine } from '../state/engine';
-import { useSession } from '../state/session';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
+import { clockText } from '../../shared/time-text';
 import { timelineMessages } from './messages';
 
 /** Two futures side by side: at the moment that is looked at, else each as far as it has come. What differs is marked. */

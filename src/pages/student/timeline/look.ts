@@ -1,6 +1,6 @@
 import type { StrandName } from '../../../engine/views/view';
 import type { Millis } from '../../../world/time';
-import { engine } from '../state/engine';
+import { engine } from '../../shared/state/engine';
 
 interface Look {
   readonly strand: StrandName;

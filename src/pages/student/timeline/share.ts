@@ -1,7 +1,7 @@
 import { create } from 'zustand';
-import { engine } from '../state/engine';
-import { useSession } from '../state/session';
-import { copyText } from '../terminals/clipboard';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
+import { copyText } from '../../shared/terminals/clipboard';
 
 /** Browsers and messengers cut longer addresses. */
 export const RUN_MAX = 60_000;

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Course, Courses } from '../../../engine/protocol';
-import { engine } from '../state/engine';
-import { useSession } from '../state/session';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
 
 /** What happened in the present course and in the one beside it, up to now; null until the engine has told. */
 export function useCourses(): Courses | null {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { ResourceAnswer } from '../../../engine/protocol';
-import { engine } from '../state/engine';
-import { useSession } from '../state/session';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
 
 /** The scheduler isn't asked more often than this (wall ms): much changes at once. */
 const PAUSE_MS = 300;

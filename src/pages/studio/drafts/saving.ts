@@ -1,7 +1,7 @@
 import { bytesOf, contentOf, type LabFiles } from '../../../lab/format/files';
 import { packZip } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
-import { download } from '../../student/state/download';
+import { download } from '../../shared/files/download';
 import { freeId, textAt } from '../lab-yaml';
 import { studioMessages } from '../messages';
 import { say } from '../notices';

@@ -1,7 +1,7 @@
 import { editor } from 'monaco-editor/editor';
 import { useEffect, useRef, useState } from 'react';
 import { useMessages } from '../../messages';
-import { useSettings } from '../../student/state/settings';
+import { useSettings } from '../../shared/state/settings';
 import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';

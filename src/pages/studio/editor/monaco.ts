@@ -15,7 +15,7 @@ import 'monaco-editor/languages/definitions/markdown/register';
 import 'monaco-editor/languages/definitions/yaml/register';
 import { editor, languages, Range } from 'monaco-editor/editor';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
-import { useSettings } from '../../student/state/settings';
+import { useSettings } from '../../shared/state/settings';
 import { bench } from '../world';
 import { complete, explain, type Knowledge } from './completion';
 import { CEL, SHELL } from './grammars';

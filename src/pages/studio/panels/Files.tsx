@@ -1,9 +1,9 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
 import { useMessages } from '../../messages';
-import { Dialog } from '../../student/bar/Dialog';
-import { MoreIcon } from '../../student/bar/icons';
-import { MenuButton } from '../../student/bar/MenuButton';
-import { useSettings } from '../../student/state/settings';
+import { useSettings } from '../../shared/state/settings';
+import { Dialog } from '../../shared/ui/Dialog';
+import { MoreIcon } from '../../shared/ui/icons';
+import { MenuButton } from '../../shared/ui/MenuButton';
 import { useChecks } from '../checks';
 import { change, show, useDraft } from '../drafts/draft';
 import { attach, choose } from '../drafts/sources';

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import { packLink } from '../../../lab/format/pack';
 import { useMessages } from '../../messages';
-import { Dialog } from '../../student/bar/Dialog';
-import { copyText } from '../../student/terminals/clipboard';
+import { copyText } from '../../shared/terminals/clipboard';
+import { Dialog } from '../../shared/ui/Dialog';
 import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';

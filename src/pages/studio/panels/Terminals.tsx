@@ -1,10 +1,10 @@
 import { useMessages, useTranslate } from '../../messages';
-import { MoreIcon } from '../../student/bar/icons';
-import { MenuButton } from '../../student/bar/MenuButton';
-import { StateMark } from '../../student/bar/StateMark';
-import { act } from '../../student/state/actions';
-import { useSession } from '../../student/state/session';
-import { TerminalPanel } from '../../student/terminals/TerminalPanel';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
+import { MoreIcon } from '../../shared/ui/icons';
+import { MenuButton } from '../../shared/ui/MenuButton';
+import { StateMark } from '../../shared/ui/StateMark';
 import { useDraft } from '../drafts/draft';
 import { bringIn, fromBench } from '../drafts/sources';
 import { bringForward } from '../layout';

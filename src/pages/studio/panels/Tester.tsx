@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
-import { CommandLine } from '../../student/lab/CommandLine';
+import { CommandLine } from '../../shared/markdown/CommandLine';
 import type { GoalTest, Outcome, Test } from '../bench/tester';
 import { studioMessages } from '../messages';
 import { complain } from '../notices';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useMessages } from '../../messages';
-import { CopyIcon, TypeIcon } from '../bar/icons';
 import { act } from '../state/actions';
 import { copyText } from '../terminals/clipboard';
+import { CopyIcon, TypeIcon } from '../ui/icons';
 
 /** A command of the text: can be copied, and typed into its machine's terminal without being run. */
 export function CommandLine({ machine, text }: { machine: string; text: string }) {

@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { PopupMenu } from '../bar/PopupMenu';
+import { PopupMenu } from '../ui/PopupMenu';
 import { clipboardText, copyText } from './clipboard';
 import { terminalOf } from './pool';
 

@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { Dialog } from '../bar/Dialog';
+import { Dialog } from '../ui/Dialog';
 
 /** Asks before several lines run at once; where the browser doesn't tell what is on the clipboard, it is pasted here first. */
 export function PasteQuestion({ text, answer }: { text: string; answer: (text: string | null) => void }) {

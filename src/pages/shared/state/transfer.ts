@@ -1,5 +1,5 @@
+import { download } from '../files/download';
 import { report } from './actions';
-import { download } from './download';
 import { engine } from './engine';
 import { useSession } from './session';
 

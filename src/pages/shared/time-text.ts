@@ -1,4 +1,4 @@
-import type { Language } from '../../../engine/ports';
+import type { Language } from '../../engine/ports';
 
 /** A simulated moment as date and time of day, in UTC like the machines' journals. */
 export function clockText(epoch: number, now: number): { date: string; time: string } {
