@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { realWall } from './clock/wall-clock';
+import { realWallClock } from './clock/wall-clock';
 import { Engine } from './engine';
 import { fakeFactory, fakeLabs, fakeWorld } from './fake';
 import { EngineHost } from './host';
 import { memoryStore } from './persistence/stores';
 import { unpackWorld } from './persistence/world-file';
-import type { Kept, WorldStore } from './persistence/world-store';
-import type { Seat } from './persistence/write-lock';
+import type { StoredData, WorldStore } from './persistence/world-store';
+import type { WriteLock } from './persistence/write-lock';
 import type { EngineNotice, FromEngine } from './protocol';
 import { HIGH_WATER } from './terminals/output';
 import { applyDiff, EMPTY_VIEW, type PublicView } from './views/view';
@@ -27,17 +27,17 @@ class Page {
 
   constructor(
     readonly store: WorldStore = memoryStore(),
-    seat?: Seat,
+    writeLock?: WriteLock,
   ) {
     const options = {
       factory: fakeFactory,
       labs: fakeLabs,
       store,
-      wall: realWall(),
+      wallClock: realWallClock(),
       world: 'fake',
       seed: () => 1,
       emit: (notice: EngineNotice) => this.#see(notice),
-      ...(seat && { seat }),
+      ...(writeLock && { writeLock }),
     };
     this.engine = new Engine(options);
     this.host = new EngineHost(this.engine, options, (message) => this.answers.push(message));
@@ -81,14 +81,14 @@ test('the lab is opened behind the first prompt', async () => {
   const fresh = new Page();
   await fresh.engine.start(null, false);
   fresh.engine.openTerminal(1, 'node1', 80, 24);
-  expect(fresh.engine.desk.lab).toBeNull();
-  await expect.poll(() => fresh.engine.desk.lab?.id).toBe(fakeLabs.labs[0]?.id);
+  expect(fresh.engine.labSession.lab).toBeNull();
+  await expect.poll(() => fresh.engine.labSession.lab?.id).toBe(fakeLabs.labs[0]?.id);
   expect(fresh.shown).not.toBe('');
   await fresh.engine.close();
 });
 
 describe('the clock', () => {
-  test('follows the wall at a prompt', async () => {
+  test('follows the wall clock at a prompt', async () => {
     const before = page.engine.world.now;
     await pause(800);
     const elapsed = page.engine.world.now - before;
@@ -216,7 +216,7 @@ describe('saving', () => {
     let room = false;
     const full = {
       ...store,
-      write: (values: Partial<Kept>) => (room ? store.write(values) : Promise.reject(new Error('full'))),
+      write: (values: Partial<StoredData>) => (room ? store.write(values) : Promise.reject(new Error('full'))),
     };
     const second = new Page(full);
     await second.engine.start(null, false);
@@ -307,7 +307,7 @@ describe('work', () => {
     await second.engine.openLab('again');
     await pause(50);
     room = true;
-    await second.engine.keeper.flush('again');
+    await second.engine.persistence.flush('again');
     expect((await store.read('lab/names'))?.world.machines.node1?.hostname).toBe('left');
     await second.engine.close();
   });
@@ -316,14 +316,14 @@ describe('work', () => {
   async function survivor(lab: string | null, typed: string): Promise<Page> {
     const store = async (keys: string) => {
       await page.type(keys);
-      await page.engine.keeper.flush('names');
+      await page.engine.persistence.flush('names');
     };
     await store('name early\r');
     let free = () => {};
-    const mine = new Promise<void>((resolve) => {
+    const acquired = new Promise<void>((resolve) => {
       free = resolve;
     });
-    const second = new Page(page.store, { first: Promise.resolve(false), mine });
+    const second = new Page(page.store, { wasFree: Promise.resolve(false), acquired });
     await second.begin(lab);
     await second.type(typed);
     await store('name late\r');
@@ -357,10 +357,10 @@ describe('work', () => {
 
   test('of another tab goes on here when that one has gone', async () => {
     let free = () => {};
-    const mine = new Promise<void>((resolve) => {
+    const acquired = new Promise<void>((resolve) => {
       free = resolve;
     });
-    const second = new Page(page.store, { first: Promise.resolve(false), mine });
+    const second = new Page(page.store, { wasFree: Promise.resolve(false), acquired });
     await second.engine.start(null, false);
     await expect.poll(() => second.view.saving.reason).toBe('other-tab');
     await page.type('name theirs\r');

@@ -1,25 +1,25 @@
 import { noteReached } from '../lab/grading/reached';
 import type { LabHost } from '../lab/lab-command';
 import type { World } from '../world/world';
-import { Gate } from './clock/input-gate';
+import { InputGate } from './clock/input-gate';
 import { Pacer } from './clock/pacer';
-import type { Wall } from './clock/wall-clock';
-import { Desk } from './labs/lab-session';
-import { Keeper } from './persistence/persistence';
-import type { Work, WorldStore } from './persistence/world-store';
-import type { Seat } from './persistence/write-lock';
+import type { WallClock } from './clock/wall-clock';
+import { LabSession } from './labs/lab-session';
+import { Persistence } from './persistence/persistence';
+import type { LabState, WorldStore } from './persistence/world-store';
+import type { WriteLock } from './persistence/write-lock';
 import type { ExamResult, LabCatalogue, Language, SimulationFactory, SimulationPort } from './ports';
 import type { EngineNotice, FaultRequest, PageNotice, QuorumAnswer, ResourceAnswer, StartAnswer } from './protocol';
 import type { Origin } from './replay/input-log';
 import { Terminals } from './terminals/terminals';
-import type { Strand } from './timeline/branch';
+import type { TimelineBranch } from './timeline/branch';
 import type { Checkpoint } from './timeline/checkpoints';
 import { faultLabel, injectFault } from './timeline/fault-label';
 import { Timeline } from './timeline/timeline';
 import { Projector } from './views/projector';
 import { Publisher, VIEW_MS } from './views/publisher';
-import type { PublicView, Speed, StrandName } from './views/view';
-import { Starts } from './worlds/start-worlds';
+import type { BranchName, PublicView, Speed } from './views/view';
+import { StartWorlds } from './worlds/start-worlds';
 
 /** Wall ms the simulation may run before messages get their turn. */
 const SLICE_MS = 8;
@@ -38,25 +38,25 @@ export interface EngineOptions {
   readonly factory: SimulationFactory;
   readonly labs: LabCatalogue;
   readonly store: WorldStore;
-  readonly wall: Wall;
+  readonly wallClock: WallClock;
   /** Start world when no lab is open. */
   readonly world: string;
   readonly seed: () => number;
   readonly emit: (notice: EngineNotice) => void;
   /** This engine's turn to write to the store; absent: it is always its. */
-  readonly seat?: Seat;
+  readonly writeLock?: WriteLock;
 }
 
 /** Owns one simulation: drives its clock, carries its terminals, publishes what is to be seen, and keeps it safe. */
 export class Engine {
-  readonly desk: Desk;
+  readonly labSession: LabSession;
   readonly terminals: Terminals;
   readonly #options: EngineOptions;
-  readonly keeper: Keeper;
-  readonly #projector = new Projector(() => this.poke());
-  readonly starts: Starts;
+  readonly persistence: Persistence;
+  readonly #projector = new Projector(() => this.wake());
+  readonly startWorlds: StartWorlds;
   readonly timeline = new Timeline();
-  readonly #gate = new Gate();
+  readonly #gate = new InputGate();
   #language: Language = 'en';
   #simulation: SimulationPort | null = null;
   #pacer: Pacer;
@@ -76,26 +76,26 @@ export class Engine {
 
   constructor(options: EngineOptions) {
     this.#options = options;
-    this.#publisher = new Publisher(options.wall, options.emit);
+    this.#publisher = new Publisher(options.wallClock, options.emit);
     this.terminals = new Terminals(options.emit);
-    this.desk = new Desk(
+    this.labSession = new LabSession(
       options.labs,
-      options.wall,
-      () => this.poke(),
+      options.wallClock,
+      () => this.wake(),
       (lab, goals) => this.#note(lab.id, goals),
     );
-    this.starts = new Starts(options, (lab) => this.desk.load(lab));
-    this.#pacer = new Pacer(options.wall.now(), 0);
-    this.keeper = new Keeper({
+    this.startWorlds = new StartWorlds(options, (lab) => this.labSession.load(lab));
+    this.#pacer = new Pacer(options.wallClock.now(), 0);
+    this.persistence = new Persistence({
       store: options.store,
-      wall: options.wall,
+      wallClock: options.wallClock,
       closed: () => this.simulation.closed(),
       moment: () => this.timeline.log.moment,
-      between: (act) => this.#gate.between(act),
+      between: (act) => this.#gate.betweenTurns(act),
       recalled: (undo) => this.timeline.recall(undo, this.world),
       parse: (text) => this.#read(text).world,
       adopt: ({ world, moment }) => this.#run(world, moment ? { from: moment } : { world }),
-      changed: () => this.poke(),
+      changed: () => this.wake(),
     });
   }
 
@@ -110,7 +110,7 @@ export class Engine {
 
   /** What the page shows: the present world, a moment of the past, or one of the exam. */
   get #seen(): World {
-    return this.timeline.shown?.world ?? this.desk.screening?.world ?? this.world;
+    return this.timeline.shown?.world ?? this.labSession.playback?.world ?? this.world;
   }
 
   /** The lab that the present world belongs to. */
@@ -127,49 +127,49 @@ export class Engine {
     const known = this.#language === language;
     this.#language = language;
     if (!known && this.#simulation)
-      void this.#gate.between(() => this.timeline.log.write({ kind: 'language', language }));
+      void this.#gate.betweenTurns(() => this.timeline.log.write({ kind: 'language', language }));
   }
 
   /** Runs the saved world, or a fresh one when there is none, or when `fresh` asks for it. */
   async start(lab: string | null, fresh: boolean): Promise<StartAnswer> {
-    const { store, labs, seat } = this.#options;
-    const { saver, checkpoints } = this.keeper;
+    const { store, labs, writeLock } = this.#options;
+    const { autosave, checkpoints } = this.persistence;
     let saved: string | null = null;
     const way = store.read('way').catch(() => null);
     try {
       saved = await store.read('current');
     } catch {
-      saver.hinder('no-storage');
+      autosave.suspend('no-storage');
     }
     let { answer, world } = this.#read(saved);
     // Nothing may overwrite what can't be read before the user has decided.
-    if (answer.outcome === 'broken') saver.hinder('broken-world');
+    if (answer.outcome === 'broken') autosave.suspend('broken-world');
     if (fresh && world) {
-      checkpoints.keep('fresh', world);
+      checkpoints.push('fresh', world);
       [answer, world] = [FRESH, null];
     }
     // A newcomer finds the machines there: building them comes before that in the course, and is for who asks.
     const wanted = lab ?? (world ? world.lab?.id : labs.labs.find((each) => each.world !== 'empty')?.id);
-    for (const id of [wanted, world?.lab?.id]) if (id) await labs.meet?.(id);
+    for (const id of [wanted, world?.lab?.id]) if (id) await labs.loadSummary?.(id);
     const known = labs.labs.find(({ id }) => id === wanted)?.id ?? null;
     if (world) {
       const origin = { world };
       this.#run(world, origin);
-      saver.resume(this.world);
+      autosave.markStored(this.world);
       // Nobody waits for the way that led here.
       const { branch } = this.timeline.log;
       void way.then((kept) => {
         if (kept?.length === saved?.length && kept) branch.origin = { from: kept.moment };
       });
     } else {
-      const fresh = await this.starts.of(known);
+      const fresh = await this.startWorlds.of(known);
       this.#run(fresh.world, { start: fresh.start });
     }
     // The address asks for another lab.
     if (world && known !== null) await this.#goTo(known);
     this.#looping ??= this.#loop();
-    if (seat) void this.keeper.sit(seat, saved);
-    else saver.begin();
+    if (writeLock) void this.persistence.acquire(writeLock, saved);
+    else autosave.begin();
     return answer;
   }
 
@@ -185,14 +185,14 @@ export class Engine {
   /** Stops the loop; for tests and the command line. */
   async close(): Promise<void> {
     this.#closed = true;
-    this.poke();
+    this.wake();
     await this.#looping;
   }
 
   /** Does something to the simulation, and has the loop look at what comes of it. */
   act<R>(deed: () => R | Promise<R>): Promise<R> {
-    return this.#gate.between(() => {
-      this.poke();
+    return this.#gate.betweenTurns(() => {
+      this.wake();
       return deed();
     });
   }
@@ -206,21 +206,21 @@ export class Engine {
 
   notice(notice: PageNotice): void {
     if (notice.kind !== 'visibility') void this.act(() => this.#hear(notice));
-    else if (!notice.visible) void this.keeper.flush(this.lab);
+    else if (!notice.visible) void this.persistence.flush(this.lab);
   }
 
   #hear(notice: Exclude<PageNotice, { kind: 'visibility' }>): void {
     switch (notice.kind) {
       case 'terminal.input': {
         // Terminals are of the present.
-        if (this.timeline.shown || this.desk.screening) this.#show(null);
+        if (this.timeline.shown || this.labSession.playback) this.#show(null);
         const machine = this.terminals.startsCommand(notice.terminal, notice.data);
         if (machine !== null) {
           this.#keep(machine);
-          this.#enteredAt = this.#options.wall.now();
+          this.#enteredAt = this.#options.wallClock.now();
         }
         this.#hurriedFrom = null;
-        this.desk.postpone();
+        this.labSession.postpone();
         this.terminals.input(notice.terminal, notice.data);
         break;
       }
@@ -235,7 +235,7 @@ export class Engine {
 
   /** Makes the present world an undo step. */
   #keep(label: string): void {
-    this.keeper.checkpoints.keep(label, this.world, this.timeline.log.moment);
+    this.persistence.checkpoints.push(label, this.world, this.timeline.log.moment);
   }
 
   #note(lab: string, goals: readonly string[]): void {
@@ -246,8 +246,8 @@ export class Engine {
   }
 
   setSpeed(speed: Speed): void {
-    this.#pacer.setSpeed(speed, this.#options.wall.now(), this.world.now);
-    this.poke();
+    this.#pacer.setSpeed(speed, this.#options.wallClock.now(), this.world.now);
+    this.wake();
   }
 
   /** Pauses, and moves to just behind the next event. */
@@ -256,7 +256,7 @@ export class Engine {
     const { runtime } = this.simulation;
     const next = runtime.nextTime;
     if (next !== undefined) await this.#gate.run(runtime, next, () => false);
-    this.poke();
+    this.wake();
   }
 
   /** Gives why it couldn't be done; null: it was. In a past that is looked at it begins another future. */
@@ -268,7 +268,7 @@ export class Engine {
       const { moment } = log;
       log.write({ kind: 'fault', request });
       const problem = this.simulation.runtime.transact((world) => injectFault(world, request));
-      if (problem === null) this.keeper.checkpoints.keep(faultLabel(request), before, moment);
+      if (problem === null) this.persistence.checkpoints.push(faultLabel(request), before, moment);
       return problem;
     });
   }
@@ -277,33 +277,33 @@ export class Engine {
     return this.act(() => {
       if (this.timeline.shown) return this.#show(null);
       const present = this.world;
-      const checkpoint = this.keeper.checkpoints.undo(present);
+      const checkpoint = this.persistence.checkpoints.undo(present);
       if (!checkpoint) return;
-      const { strand, jumped } = this.timeline.before(checkpoint);
+      const { branch, jumped } = this.timeline.before(checkpoint);
       const { log } = this.timeline;
-      const left = { strand: this.timeline.strand, world: present, moment: log.moment };
-      this.#goBack(checkpoint, strand);
+      const left = { branch: this.timeline.branch, world: present, moment: log.moment };
+      this.#goBack(checkpoint, branch);
       // Both futures of a fork stay in sight.
       this.timeline.keepOther(jumped ? left : null, checkpoint.world);
     });
   }
 
   /** Looks at a moment of the past, or at the present again. */
-  async look(strand: StrandName, time: number | null): Promise<void> {
+  async look(branch: BranchName, time: number | null): Promise<void> {
     const { timeline } = this;
-    const from = strand === 'other' ? timeline.other?.strand : timeline.strand;
-    const end = strand === 'other' ? timeline.other?.world : this.world;
-    const isPresent = time === null || !from || !end || (strand === 'present' && time >= end.now);
+    const from = branch === 'other' ? timeline.other?.branch : timeline.branch;
+    const end = branch === 'other' ? timeline.other?.world : this.world;
+    const isPresent = time === null || !from || !end || (branch === 'present' && time >= end.now);
     const world = isPresent ? null : time >= end.now ? end : await from.at(time, this.simulation.runtime);
-    this.#show(world && { world, strand });
+    this.#show(world && { world, branch });
   }
 
   #show(shown: Timeline['shown']): void {
     this.timeline.shown = shown;
-    this.desk.endScreening();
+    this.labSession.endPlayback();
     this.#publisher.hurry();
-    this.#pacer.rebase(this.#options.wall.now(), this.world.now);
-    this.poke();
+    this.#pacer.rebase(this.#options.wallClock.now(), this.world.now);
+    this.wake();
   }
 
   /** Makes the moment that is looked at the present, and keeps the future that was. */
@@ -313,27 +313,27 @@ export class Engine {
       const { shown, other, log } = timeline;
       if (!shown) return;
       const { world } = shown;
-      const left = { strand: timeline.strand, world: this.world, moment: timeline.leave(this.world) };
-      const from = shown.strand === 'other' && other ? other : { strand: timeline.strand, moment: log.moment };
+      const left = { branch: timeline.branch, world: this.world, moment: timeline.leave(this.world) };
+      const from = shown.branch === 'other' && other ? other : { branch: timeline.branch, moment: log.moment };
       this.#keep('fork');
-      this.#goBack({ world, moment: timeline.momentOf(world, from.moment) }, from.strand.until(world));
+      this.#goBack({ world, moment: timeline.momentOf(world, from.moment) }, from.branch.until(world));
       timeline.keepOther(left, world);
     });
   }
 
   /** Puts a former moment in place; the shells of today still know what was typed since. */
-  #goBack(to: Pick<Checkpoint, 'world' | 'moment'>, strand: Strand): void {
+  #goBack(to: Pick<Checkpoint, 'world' | 'moment'>, branch: TimelineBranch): void {
     const { world, patches } = this.simulation.goneBack(to.world);
-    this.#run(world, to.moment ? { from: to.moment, patches } : { world }, 'replaced', strand);
+    this.#run(world, to.moment ? { from: to.moment, patches } : { world }, 'replaced', branch);
   }
 
   /** The lab's start world again, or that of the engine without a lab. */
   async reset(): Promise<void> {
-    const start = await this.starts.of(this.desk.lab?.id ?? null, this.world.name, this.world.lab?.seed);
+    const start = await this.startWorlds.of(this.labSession.lab?.id ?? null, this.world.name, this.world.lab?.seed);
     await this.act(() => {
       this.timeline.leave(this.world);
       this.#keep('reset');
-      this.keeper.setExam(null);
+      this.persistence.setExam(null);
       this.#run(start.world, { start: start.start });
     });
   }
@@ -346,25 +346,25 @@ export class Engine {
 
   async #goTo(lab: string): Promise<void> {
     if (lab === this.lab) return;
-    const left = await this.keeper.works.find(lab);
-    const { world, start } = left ? { world: left.world } : await this.starts.of(lab);
-    const work: Work = left ?? { world, undo: [], exam: null };
-    await this.keeper.recall(this.lab);
-    await this.act(() => this.keeper.change(this.lab, work));
+    const left = await this.persistence.progress.find(lab);
+    const { world, start } = left ? { world: left.world } : await this.startWorlds.of(lab);
+    const work: LabState = left ?? { world, undo: [], exam: null };
+    await this.persistence.restore(this.lab);
+    await this.act(() => this.persistence.switchLab(this.lab, work));
     this.#run(world, start ? { start } : work.moment ? { from: work.moment } : { world }, 'lab');
     this.timeline.recall(work.undo, work.world);
   }
 
   /** The exam of the open lab, on the world as it is now; terminals get their turns between the trials. */
   async exam(): Promise<ExamResult> {
-    const { emit, wall } = this.#options;
+    const { emit, wallClock } = this.#options;
     const examined = this.lab;
-    const result = await this.desk.exam(this.world, async (done, of) => {
+    const result = await this.labSession.exam(this.world, async (done, of) => {
       emit({ kind: 'exam.progress', done, of });
-      await wall.breathe();
+      await wallClock.yieldToEventLoop();
     });
-    if (this.lab === examined) this.keeper.setExam(result);
-    this.poke();
+    if (this.lab === examined) this.persistence.setExam(result);
+    this.wake();
     return result;
   }
 
@@ -382,7 +382,12 @@ export class Engine {
   }
 
   /** Puts a world from a file in place, with the lab that it belongs to. */
-  async replace(world: World, label: string, origin: Origin = { world }, strand: Strand | null = null): Promise<void> {
+  async replace(
+    world: World,
+    label: string,
+    origin: Origin = { world },
+    branch: TimelineBranch | null = null,
+  ): Promise<void> {
     const lab = world.lab?.id ?? null;
     if (lab === this.lab) {
       await this.act(() => {
@@ -390,46 +395,46 @@ export class Engine {
         this.#keep(label);
       });
     } else {
-      const former = await this.keeper.works.find(lab);
+      const former = await this.persistence.progress.find(lab);
       const undo = former ? [...former.undo, { label, world: former.world, moment: former.moment }] : [];
-      await this.keeper.recall(this.lab);
-      await this.act(() => this.keeper.change(this.lab, { undo, exam: null }));
+      await this.persistence.restore(this.lab);
+      await this.act(() => this.persistence.switchLab(this.lab, { undo, exam: null }));
     }
-    this.#run(world, origin, 'replaced', strand);
+    this.#run(world, origin, 'replaced', branch);
   }
 
   /** Lets the store be written again after a broken world was dealt with. */
   async discardBroken(): Promise<void> {
     await this.#options.store.remove('current');
-    this.keeper.saver.free('broken-world');
-    this.poke();
+    this.persistence.autosave.unsuspend('broken-world');
+    this.wake();
   }
 
   async #openDesk(id: string): Promise<void> {
     this.#labWanted = null;
     try {
-      await this.desk.catalogue.listAll?.();
-      await this.desk.open(id);
+      await this.labSession.catalogue.listAll?.();
+      await this.labSession.open(id);
     } catch (error) {
       this.#options.emit({ kind: 'failure', message: messageOf(error), detail: stackOf(error), kept: true });
     }
-    this.poke();
+    this.wake();
   }
 
-  #run(world: World, origin: Origin, why: 'replaced' | 'lab' = 'replaced', strand: Strand | null = null): void {
+  #run(world: World, origin: Origin, why: 'replaced' | 'lab' = 'replaced', branch: TimelineBranch | null = null): void {
     if (this.#simulation) this.terminals.dropAll(why, this.lab, world.lab?.id ?? null);
     const speed = this.#pacer.speed;
     this.#simulation = this.#options.factory.run(world, this.#labHost());
-    this.timeline.begin(this.#simulation, origin, strand);
+    this.timeline.begin(this.#simulation, origin, branch);
     this.timeline.log.write({ kind: 'language', language: this.#language });
-    this.#pacer = new Pacer(this.#options.wall.now(), world.now);
-    this.#pacer.setSpeed(speed, this.#options.wall.now(), world.now);
+    this.#pacer = new Pacer(this.#options.wallClock.now(), world.now);
+    this.#pacer.setSpeed(speed, this.#options.wallClock.now(), world.now);
     const id = this.#options.labs.labs.find((lab) => lab.id === world.lab?.id)?.id ?? null;
-    if (id === null) this.desk.close();
-    this.#labWanted = id === this.desk.lab?.id ? null : id;
+    if (id === null) this.labSession.close();
+    this.#labWanted = id === this.labSession.lab?.id ? null : id;
     this.#hurriedFrom = null;
     this.#publisher.restart();
-    this.poke();
+    this.wake();
   }
 
   /** What the `lab` command in a terminal can ask for; replacing the world ends that terminal's shell. */
@@ -446,26 +451,26 @@ export class Engine {
         return engine.language;
       },
       get labs() {
-        return engine.desk.catalogue.labs;
+        return engine.labSession.catalogue.labs;
       },
       get open() {
-        return engine.desk.lab;
+        return engine.labSession.lab;
       },
-      judge: async () => (await engine.desk.lab?.judge(engine.world)) ?? [],
-      hint: (goal, step) => engine.desk.hint(engine.world, goal, step),
+      judge: async () => (await engine.labSession.lab?.judge(engine.world)) ?? [],
+      hint: (goal, step) => engine.labSession.hint(engine.world, goal, step),
       start: (id) => replacing(() => (id === engine.lab ? engine.reset() : engine.openLab(id))),
       reset: () => replacing(() => engine.reset()),
     };
   }
 
   /** Something has happened that the loop should look at now. */
-  poke(): void {
+  wake(): void {
     this.#poked = true;
     this.#wakeUp?.();
   }
 
   async #loop(): Promise<void> {
-    const { wall, emit } = this.#options;
+    const { wallClock, emit } = this.#options;
     while (!this.#closed) {
       this.#poked = false;
       let more = false;
@@ -473,12 +478,12 @@ export class Engine {
         more = await this.#slice();
         const { machines } = this.world;
         this.terminals.flush((machine) => machines[machine]?.power === 'running');
-        this.desk.pass(this.world);
+        this.labSession.pass(this.world);
         // Keys that have come meanwhile go first.
-        await wall.breathe();
+        await wallClock.yieldToEventLoop();
         const busy = more || this.#poked;
         if (!busy && this.#labWanted !== null) void this.#openDesk(this.#labWanted);
-        if (!busy) void this.keeper.recall(this.lab);
+        if (!busy) void this.persistence.restore(this.lab);
         if (this.#mayKeepUp(busy)) this.#keepUp();
       } catch (error) {
         emit({ kind: 'failure', message: messageOf(error), detail: stackOf(error), kept: true });
@@ -490,7 +495,7 @@ export class Engine {
 
   /** Who typed a command waits for its prompt, and for nothing else: the rest comes behind it, or after a while. */
   #mayKeepUp(busy: boolean): boolean {
-    const now = this.#options.wall.now();
+    const now = this.#options.wallClock.now();
     this.#upkeepDue ??= now + UPKEEP_MS_MAX;
     if ((busy || now < this.#enteredAt + PAINTING_MS) && now < this.#upkeepDue) return false;
     this.#upkeepDue = null;
@@ -499,22 +504,22 @@ export class Engine {
 
   /** Runs the simulation for one slice. Gives whether there is more to do at once. */
   async #slice(): Promise<boolean> {
-    const { wall } = this.#options;
+    const { wallClock } = this.#options;
     if (this.timeline.shown) return false;
     const simulation = this.simulation;
     const { runtime } = simulation;
-    const end = Math.max(wall.now() + SLICE_MS, this.#enteredAt + ENTER_SLICE_MS);
-    const over = () => wall.now() >= end || this.#simulation !== simulation;
+    const end = Math.max(wallClock.now() + SLICE_MS, this.#enteredAt + ENTER_SLICE_MS);
+    const over = () => wallClock.now() >= end || this.#simulation !== simulation;
     const mayHurry = () => this.#mayHurry(runtime.world.now);
     this.#hurrying = mayHurry();
     if (!this.#hurrying) {
-      const outcome = await this.#gate.run(runtime, this.#pacer.due(wall.now(), runtime.world.now), over);
+      const outcome = await this.#gate.run(runtime, this.#pacer.due(wallClock.now(), runtime.world.now), over);
       if (outcome === 'stopped') return true;
       // A command that was typed just now runs at once: its output leaves with the line break that Enter has made.
       if (!mayHurry()) return false;
     }
     const outcome = await this.#gate.run(runtime, Number.POSITIVE_INFINITY, () => over() || !mayHurry());
-    this.#pacer.rebase(wall.now(), runtime.world.now);
+    this.#pacer.rebase(wallClock.now(), runtime.world.now);
     this.#hurrying = outcome === 'stopped' && mayHurry();
     return outcome === 'stopped';
   }
@@ -533,20 +538,20 @@ export class Engine {
 
   /** Judges, saves and shows the present world. */
   #keepUp(): void {
-    this.desk.watch(this.world);
-    this.keeper.watch(this.world, this.lab);
-    this.keeper.mark(this.desk.view);
+    this.labSession.watch(this.world);
+    this.persistence.watch(this.world, this.lab);
+    this.persistence.mark(this.labSession.view);
     this.#publisher.publish(this.world.history, () => this.#view());
   }
 
   async #rest(): Promise<void> {
-    const { wall } = this.#options;
+    const { wallClock } = this.#options;
     const { runtime } = this.simulation;
     const next = this.timeline.shown ? undefined : runtime.nextTime;
     const wait = next === undefined ? IDLE_MS_MAX : this.#pacer.wait(next, runtime.world.now);
     const longest =
       this.#publisher.pending || this.#upkeepDue !== null || this.#pacer.speed > 1 ? VIEW_MS : IDLE_MS_MAX;
-    const { done, wake } = wall.sleep(Math.min(Math.max(wait, 1), longest));
+    const { done, wake } = wallClock.sleep(Math.min(Math.max(wait, 1), longest));
     this.#wakeUp = wake;
     await done;
     this.#wakeUp = null;
@@ -556,9 +561,9 @@ export class Engine {
     const { past, course } = this.timeline;
     const world = this.#seen;
     const working = this.terminals.working[0];
-    const { checkpoints, works, exam } = this.keeper;
+    const { checkpoints, progress, exam } = this.persistence;
     const undo = checkpoints.newest;
-    const lab = this.desk.view;
+    const lab = this.labSession.view;
     return {
       world: world.name,
       clock: {
@@ -578,11 +583,11 @@ export class Engine {
       undo: undo ? { label: undo.label, count: checkpoints.count } : null,
       past,
       course,
-      saving: this.keeper.view,
-      labs: this.desk.catalogue.labs,
+      saving: this.persistence.view,
+      labs: this.labSession.catalogue.labs,
       lab: lab && { ...lab, exam },
-      unknownLab: this.desk.catalogue.labs.some(({ id }) => id === this.lab) ? null : this.lab,
-      marks: works.marks,
+      unknownLab: this.labSession.catalogue.labs.some(({ id }) => id === this.lab) ? null : this.lab,
+      marks: progress.marks,
     };
   }
 }

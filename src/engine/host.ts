@@ -1,5 +1,5 @@
 import type { Engine, EngineOptions } from './engine';
-import { type FromEngine, isDeed, type RequestName, type Requests, type ToEngine } from './protocol';
+import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 
@@ -22,9 +22,9 @@ export class EngineHost {
     const end = (listed: boolean) => () => {
       this.#listed = listed;
       this.#listing = undefined;
-      this.#engine.poke();
+      this.#engine.wake();
     };
-    this.#listing ??= this.#engine.desk.catalogue.listAll?.().then(end(true), end(false));
+    this.#listing ??= this.#engine.labSession.catalogue.listAll?.().then(end(true), end(false));
   }
 
   async receive(message: ToEngine): Promise<void> {
@@ -32,10 +32,10 @@ export class EngineHost {
       this.#listLabs();
     // All wait, so that none overtakes another.
     if (this.#listing) await this.#listing;
-    if (isDeed(message)) {
-      this.#engine.keeper.hear();
+    if (isUserAction(message)) {
+      this.#engine.persistence.noteAction();
       // Who does something wants to see what comes of it.
-      this.#engine.desk.endScreening();
+      this.#engine.labSession.endPlayback();
     }
     if ('notice' in message) {
       this.#engine.notice(message.notice);
@@ -59,9 +59,9 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     await act();
     return null;
   };
-  const shelf = async () => {
+  const importedLabs = async () => {
     await started;
-    return new (await import('./persistence/imported-labs')).Shelf(engine, store);
+    return new (await import('./persistence/imported-labs')).ImportedLabs(engine, store);
   };
   let started: Promise<unknown> | null = null;
   return {
@@ -83,48 +83,50 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     fault: (request) => engine.fault(request),
     visit: async (visit) => (await import('./terminals/page-loads')).answerVisit(engine, visit),
     undo: done(() => engine.undo()),
-    look: ({ strand, time }) => done(() => engine.look(strand, time))(),
+    look: ({ branch, time }) => done(() => engine.look(branch, time))(),
     fork: done(() => engine.fork()),
     courses: async () => engine.timeline.courses(engine.world),
-    glance: async ({ strand, time }) => (await import('./timeline/view-at')).glanceAt(engine, strand, time),
+    glance: async ({ branch, time }) => (await import('./timeline/view-at')).glanceAt(engine, branch, time),
     share: async () => (await import('./replay/shared-run')).shareRun(engine),
     replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),
-    class: async (request) => (await import('./class/requests')).answerClass(await shelf(), factory, request),
+    class: async (request) => (await import('./class/requests')).answerClass(await importedLabs(), factory, request),
     reset: done(() => engine.reset()),
     async 'chapter.open'({ chapter }) {
-      const { world, start } = await engine.starts.of(null, `after-${chapter}`);
+      const { world, start } = await engine.startWorlds.of(null, `after-${chapter}`);
       await engine.replace(world, 'reset', { start });
       return null;
     },
     'lab.open': ({ lab }) => done(() => engine.openLab(lab))(),
-    'lab.add': async (params) => (await shelf()).add(params),
-    'lab.recall': async () => (await shelf()).recall(),
-    'lab.remove': async ({ lab }) => (await shelf()).remove(lab),
-    'lab.files': async ({ lab }) => engine.desk.catalogue.files?.(lab) ?? {},
-    'lab.handout': async ({ path }) => engine.desk.lab?.handout?.(engine.world, path) ?? null,
+    'lab.add': async (params) => (await importedLabs()).add(params),
+    'lab.recall': async () => (await importedLabs()).restore(),
+    'lab.remove': async ({ lab }) => (await importedLabs()).remove(lab),
+    'lab.files': async ({ lab }) => engine.labSession.catalogue.files?.(lab) ?? {},
+    'lab.handout': async ({ path }) => engine.labSession.lab?.handout?.(engine.world, path) ?? null,
     'lab.answer': async ({ goal, text }) => (await import('./labs/answer')).answer(engine, goal, text),
     pulse: async () => null,
     'lab.text': async ({ language }) => {
       engine.language = language;
-      return engine.desk.text(language, engine.world);
+      return engine.labSession.text(language, engine.world);
     },
-    'lab.hint': ({ goal, step }) => engine.desk.hint(engine.world, goal, step),
+    'lab.hint': ({ goal, step }) => engine.labSession.hint(engine.world, goal, step),
     'lab.exam': () => engine.exam(),
     'lab.watch': ({ trial }) =>
       done(async () => {
         await engine.look('present', null);
-        if (trial !== null) await engine.desk.screen(engine.world, trial);
+        if (trial !== null) await engine.labSession.playTrial(engine.world, trial);
       })(),
     explain: ({ resource }) => engine.explain(resource),
     quorum: ({ options }) => engine.quorum(options),
     export: async () =>
-      (await import('./persistence/world-file')).packWorld(await (await shelf()).enclose(engine.simulation.closed())),
+      (await import('./persistence/world-file')).packWorld(
+        await (await importedLabs()).embedLab(engine.simulation.closed()),
+      ),
     import: async ({ bytes }) => {
       try {
         const { unpackWorld } = await import('./persistence/world-file');
         const world = factory.parse(await unpackWorld(bytes));
         await factory.tryOut(world);
-        await engine.replace(await (await shelf()).takeOut(world), 'import');
+        await engine.replace(await (await importedLabs()).extractLab(world), 'import');
         return { error: null };
       } catch (error) {
         return { error: error instanceof Error ? error.message : String(error) };

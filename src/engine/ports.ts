@@ -146,14 +146,14 @@ export interface LabCatalogue {
   files?(id: string): Promise<LabFiles>;
   /** Lists a foreign lab and gives its key. Rejects with LabError. */
   add?(files: LabFiles): Promise<string>;
-  room?(): Promise<LabRoomPort>;
+  registry?(): Promise<LabRegistryPort>;
   /** Where `labs` begins short: adds one of them, or all. */
-  meet?(id: string): Promise<void>;
+  loadSummary?(id: string): Promise<void>;
   listAll?(): Promise<void>;
 }
 
 /** What a catalogue can do once the lab room is loaded. */
-export interface LabRoomPort {
+export interface LabRegistryPort {
   readonly catalogue: Catalogue;
   load(id: string): Promise<LabPort>;
   /** Throws LabError. */

@@ -8,7 +8,7 @@ import type { Offer } from '../shell/tty';
 import type { HistoryEntry } from '../world/history';
 import type { Millis } from '../world/time';
 import type { ExamResult, Hint, Language } from './ports';
-import type { PublicView, Speed, StrandName, ViewDiff } from './views/view';
+import type { BranchName, PublicView, Speed, ViewDiff } from './views/view';
 
 /**
  * What the page and the engine say to each other. Requests have an answer; notices have none. Everything is plain data
@@ -34,12 +34,12 @@ export interface Requests {
   visit: { params: Visit | null; answer: Outcome | null };
   undo: { params: null; answer: null };
   /** Shows a moment of the past; without a time, the present again. */
-  look: { params: { strand: StrandName; time: Millis | null }; answer: null };
+  look: { params: { branch: BranchName; time: Millis | null }; answer: null };
   /** Makes the moment that is looked at the present; the future that was stays beside it. */
   fork: { params: null; answer: null };
   courses: { params: null; answer: Courses };
   /** The cluster at a moment that isn't shown; without a time, at the end of its course. */
-  glance: { params: { strand: StrandName; time: Millis | null }; answer: Glance };
+  glance: { params: { branch: BranchName; time: Millis | null }; answer: Glance };
   /** The way to the present world as text, for a link. */
   share: { params: null; answer: SharedRun };
   /** Plays such a way again, and puts its world in place. */
@@ -189,7 +189,7 @@ const QUESTIONS: readonly RequestName[] = [
 ];
 
 /** Whether a message may change what is worth keeping: both ends count these, so that the page knows what the store has. */
-export function isDeed(message: ToEngine): boolean {
+export function isUserAction(message: ToEngine): boolean {
   if ('request' in message) return !QUESTIONS.includes(message.request);
   const { notice } = message;
   // Control characters end a line or a program.

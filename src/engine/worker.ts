@@ -1,5 +1,5 @@
 import { indexedDbStore } from './persistence/stores';
-import { takeSeat } from './persistence/write-lock';
+import { requestWriteLock } from './persistence/write-lock';
 import type { FromEngine, ToEngine } from './protocol';
 import { expectWorld, FIRST_WORLD } from './worlds/prebuilt-worlds';
 
@@ -21,9 +21,9 @@ if (self.name === 'checker') {
   // The worlds, saved and new, and the engine come side by side; what the page says meanwhile waits.
   expectWorld(FIRST_WORLD);
   const store = indexedDbStore();
-  const seat = takeSeat();
+  const writeLock = requestWriteLock();
   const serving = import('./serve').then(({ serve }) =>
-    serve((message) => scope.postMessage(message), { store, seat }),
+    serve((message) => scope.postMessage(message), { store, writeLock }),
   );
   scope.onmessage = async ({ data }) => void (await serving).receive(data);
 }

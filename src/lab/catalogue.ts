@@ -19,7 +19,7 @@ export interface LabSource {
 }
 
 /** A loaded lab with all that can be asked of it. */
-export class LabSession {
+export class LoadedLab {
   constructor(
     readonly lab: Lab,
     readonly catalogue: Catalogue,
@@ -86,7 +86,7 @@ export class Catalogue {
     return this.#source.read(id);
   }
 
-  async load(id: string): Promise<LabSession> {
-    return new LabSession(await this.lab(id), this);
+  async load(id: string): Promise<LoadedLab> {
+    return new LoadedLab(await this.lab(id), this);
   }
 }

@@ -99,7 +99,7 @@ describe('manifests', () => {
     ['src/programs/network/ssh/ssh.test.ts', "import { manifest } from '../network/manifest';"],
     [
       'src/programs/network/ssh/manifest.ts',
-      "import { together } from '../kit/family';\nconst load = () => import('./programs');",
+      "import { lazyGroup } from '../kit/family';\nconst load = () => import('./programs');",
     ],
   ])('allow in %s %s', (path, text) => {
     expect(lines(manifests, path, text)).toEqual([]);

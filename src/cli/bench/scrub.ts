@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { Strand } from '../../engine/timeline/branch';
+import { TimelineBranch } from '../../engine/timeline/branch';
 import { powerOff, powerOn } from '../../machine/power';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
@@ -18,8 +18,8 @@ const COMMANDS = [
 export async function scrubBench(cluster: World): Promise<Figure[]> {
   const simulation = Simulation.ofFork(cluster);
   const { runtime } = simulation;
-  const strand = new Strand();
-  strand.follow(runtime);
+  const branch = new TimelineBranch();
+  branch.follow(runtime);
   const begin = runtime.world.now;
   for (const command of COMMANDS) await simulation.command('node1', command);
   for (let minute = 0; runtime.world.now < begin + HOUR; minute++) {
@@ -33,7 +33,7 @@ export async function scrubBench(cluster: World): Promise<Figure[]> {
     // Steps of the golden ratio fall everywhere.
     const time = begin + Math.round(HOUR * ((look * 0.618034) % 1));
     const start = performance.now();
-    await strand.at(time, runtime);
+    await branch.at(time, runtime);
     times.push(performance.now() - start);
   }
   times.sort((a, b) => a - b);
@@ -44,6 +44,6 @@ export async function scrubBench(cluster: World): Promise<Figure[]> {
       value: times[Math.ceil(LOOKS * 0.99) - 1] as number,
       limit: 50,
     },
-    { name: 'worlds kept of the hour', unit: 'worlds', value: strand.worlds.length },
+    { name: 'worlds kept of the hour', unit: 'worlds', value: branch.worlds.length },
   ];
 }

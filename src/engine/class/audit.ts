@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
-import type { Deed } from '../replay/input-log';
+import type { InputAction } from '../replay/input-log';
 import { Refusal } from './refusal';
 import type { Run } from './run';
 
@@ -59,7 +59,7 @@ export class Witness {
   }
 
   /** Throws Refusal. */
-  async hear(deed: Deed, present: World): Promise<void> {
+  async hear(deed: InputAction, present: World): Promise<void> {
     if (deed.kind !== 'reached') return;
     if (deed.lab !== this.#lab.id) throw new Refusal('other-lab', deed.lab);
     const doubted = new Set(deed.goals.filter((goal) => present.lab?.reached[goal] === undefined));

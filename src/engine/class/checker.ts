@@ -6,7 +6,7 @@ import { labCatalogue } from '../labs/catalogue';
 import { stageOf } from '../replay/shared-run';
 import { simulations } from '../simulations';
 import { FIRST_WORLD } from '../worlds/prebuilt-worlds';
-import { Starts } from '../worlds/start-worlds';
+import { StartWorlds } from '../worlds/start-worlds';
 import { checkResult } from './check';
 import { readAs } from './code';
 import { orRefused } from './refusal';
@@ -17,8 +17,8 @@ import { sheetOf } from './sheet';
 
 const catalogue = labCatalogue(labs, read);
 const load = (lab: string) => catalogue.load(lab);
-const starts = new Starts({ factory: simulations, labs: catalogue, world: FIRST_WORLD, seed: () => 1 }, load);
-const stage = stageOf({ starts, desk: { catalogue, load } }, simulations);
+const startWorlds = new StartWorlds({ factory: simulations, labs: catalogue, world: FIRST_WORLD, seed: () => 1 }, load);
+const stage = stageOf({ startWorlds, labSession: { catalogue, load } }, simulations);
 
 const answers = {
   labs: async () => labs,

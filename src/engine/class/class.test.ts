@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { labPrint } from '../../lab/format/files';
-import { realWall } from '../clock/wall-clock';
+import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { labCatalogue } from '../labs/catalogue';
-import { Shelf } from '../persistence/imported-labs';
+import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
 import type { WorldStore } from '../persistence/world-store';
 import { stageOf } from '../replay/shared-run';
@@ -45,22 +45,22 @@ const stage = (engine: Engine) => stageOf(engine, simulations);
 async function visit(
   store: WorldStore = memoryStore(),
   files = FILES,
-  seat?: ConstructorParameters<typeof Engine>[0]['seat'],
+  writeLock?: ConstructorParameters<typeof Engine>[0]['writeLock'],
 ): Promise<Engine> {
   const labs = labCatalogue([], async () => ({}));
   const engine = new Engine({
     factory: simulations,
     labs,
     store,
-    seat,
-    wall: realWall(),
+    writeLock,
+    wallClock: realWallClock(),
     world: 'bare',
     seed: () => 1,
     emit: () => {},
   });
   engines.push(engine);
   await engine.start(null, false);
-  expect((await new Shelf(engine, store).add({ files, student: '학생 1' })).problems).toEqual([]);
+  expect((await new ImportedLabs(engine, store).add({ files, student: '학생 1' })).problems).toEqual([]);
   return engine;
 }
 
@@ -77,8 +77,8 @@ async function type(engine: Engine, line: string): Promise<void> {
 
 async function leave(engine: Engine): Promise<void> {
   await pause(100);
-  await vi.waitFor(() => expect(engine.keeper.saver.view.state).toBe('saved'), PATIENT);
-  await engine.keeper.flush(engine.lab);
+  await vi.waitFor(() => expect(engine.persistence.autosave.view.state).toBe('saved'), PATIENT);
+  await engine.persistence.flush(engine.lab);
   await engine.close();
 }
 
@@ -101,9 +101,9 @@ beforeAll(async () => {
   await type(first, 'touch undone-tomorrow');
   await leave(first);
   student = await visit(store);
-  await student.keeper.recall(student.lab);
+  await student.persistence.restore(student.lab);
   await student.undo();
-  await student.desk.hint(student.world, null, 0);
+  await student.labSession.hint(student.world, null, 0);
   await type(student, 'echo 안녕 | tee note');
   await student.exam();
   await leave(student);
@@ -193,15 +193,15 @@ describe('a result', PATIENT, () => {
   test('replays when another tab has taken the work over', async () => {
     const store = memoryStore();
     const first = await visit(store);
-    let sit = () => {};
-    const mine = new Promise<void>((resolve) => {
-      sit = resolve;
+    let grant = () => {};
+    const acquired = new Promise<void>((resolve) => {
+      grant = resolve;
     });
-    const second = await visit(store, FILES, { first: Promise.resolve(false), mine });
+    const second = await visit(store, FILES, { wasFree: Promise.resolve(false), acquired });
     await type(first, 'touch note');
     await leave(first);
-    sit();
-    await expect.poll(() => second.keeper.saver.mayWrite).toBe(true);
+    grant();
+    await expect.poll(() => second.persistence.autosave.mayWrite).toBe(true);
     expect(await handIn(second, stage(second), 'x', true)).toMatchObject({ refused: null, score: { points: 2 } });
   });
 

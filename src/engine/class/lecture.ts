@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { bytesOf, filesOf, type LabFiles } from '../../lab/format/files';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
-import type { Deed } from '../replay/input-log';
+import type { InputAction } from '../replay/input-log';
 import type { Stage } from '../replay/replay';
 import { auditPatches } from './audit';
 import { codeOf, readAs } from './code';
@@ -100,7 +100,7 @@ class Camera implements Spectator {
     this.#before = world;
   }
 
-  hear(deed: Deed, world: World): void {
+  hear(deed: InputAction, world: World): void {
     this.see(world);
     this.#transcript.hear(deed, world);
     if (deed.kind !== 'open' && deed.kind !== 'size') return;

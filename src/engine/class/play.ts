@@ -1,6 +1,6 @@
 import type { World } from '../../world/world';
 import type { SimulationPort } from '../ports';
-import type { Deed } from '../replay/input-log';
+import type { InputAction } from '../replay/input-log';
 import { ReplayError, replay, type Stage } from '../replay/replay';
 import { Refusal } from './refusal';
 import { momentOf, type Run } from './run';
@@ -8,7 +8,7 @@ import { momentOf, type Run } from './run';
 /** Somebody who watches a replay. */
 export interface Spectator {
   see(world: World): void;
-  hear?(deed: Deed, world: World): void | Promise<void>;
+  hear?(deed: InputAction, world: World): void | Promise<void>;
   read?(terminal: number, data: string, world: World): void;
 }
 

@@ -1,7 +1,7 @@
 import { LabError } from '../../lab/format/problem';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
-import type { Shelf } from '../persistence/imported-labs';
+import type { ImportedLabs } from '../persistence/imported-labs';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/shared-run';
 import { handIn, resume } from './hand-in';
@@ -10,8 +10,8 @@ import { orRefused } from './refusal';
 
 const followed = new WeakMap<Engine, Lecture>();
 
-function answersOf(shelf: Shelf, factory: SimulationFactory) {
-  const { engine } = shelf;
+function answersOf(importedLabs: ImportedLabs, factory: SimulationFactory) {
+  const { engine } = importedLabs;
   const stage = stageOf(engine, factory);
   const worldAfter = (scenes: number): World => {
     const world = followed.get(engine)?.worlds[scenes];
@@ -26,7 +26,7 @@ function answersOf(shelf: Shelf, factory: SimulationFactory) {
     follow: (code: string) =>
       orRefused(async () => {
         const lecture = await readLecture(code, stage, async (files) => {
-          const { problems } = await shelf.add({ files });
+          const { problems } = await importedLabs.add({ files });
           if (problems.length > 0) throw new LabError(problems);
         });
         followed.set(engine, lecture);
@@ -37,8 +37,8 @@ function answersOf(shelf: Shelf, factory: SimulationFactory) {
     async show(scenes: number) {
       const world = worldAfter(scenes);
       await engine.look('present', null);
-      engine.desk.show({ world, view: { trial: '', elapsed: world.now - worldAfter(0).now, over: true } });
-      engine.poke();
+      engine.labSession.show({ world, view: { trial: '', elapsed: world.now - worldAfter(0).now, over: true } });
+      engine.wake();
     },
     /** Without the way there: the lecturer's work is nobody's result. */
     takeOver: (scenes: number) => engine.replace(factory.without(worldAfter(scenes)), 'shared run'),
@@ -49,10 +49,10 @@ function answersOf(shelf: Shelf, factory: SimulationFactory) {
 export type ClassRequests = ReturnType<typeof answersOf>;
 
 export function answerClass(
-  shelf: Shelf,
+  importedLabs: ImportedLabs,
   factory: SimulationFactory,
   [name, ...params]: readonly unknown[],
 ): Promise<unknown> {
-  const answer = answersOf(shelf, factory)[name as keyof ClassRequests];
+  const answer = answersOf(importedLabs, factory)[name as keyof ClassRequests];
   return (answer as (...params: unknown[]) => Promise<unknown>)(...params);
 }

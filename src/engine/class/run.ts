@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
-import type { Deed, Entry, Moment, Origin } from '../replay/input-log';
+import type { Entry, InputAction, Moment, Origin } from '../replay/input-log';
 
 /** The way from a start to a moment, flat and short: a log as it travels, and as it may come from anybody. */
 
@@ -86,7 +86,7 @@ function linesOf(entries: readonly Entry[]): Leg['log'] {
 export function entriesOf(log: Leg['log']): Entry[] {
   let [time, terminal] = [0, 0];
   return log.map(([wait, short, steps]) => {
-    const deed: Deed = typeof short === 'string' ? { kind: 'keys', terminal, data: short } : short;
+    const deed: InputAction = typeof short === 'string' ? { kind: 'keys', terminal, data: short } : short;
     time += wait;
     if (deed.kind === 'keys') terminal = deed.terminal;
     return { time, steps, deed };

@@ -1,6 +1,6 @@
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import type { Deed } from '../replay/input-log';
+import type { InputAction } from '../replay/input-log';
 import { faultLabel } from '../timeline/fault-label';
 import type { Spectator } from './play';
 
@@ -37,7 +37,7 @@ export class Transcript implements Spectator {
     }
   }
 
-  hear(deed: Deed, world: World): void {
+  hear(deed: InputAction, world: World): void {
     if (deed.kind === 'fault') this.#add(null, faultLabel(deed.request), world);
   }
 

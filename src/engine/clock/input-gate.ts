@@ -5,7 +5,7 @@ import type { Millis } from '../../world/time';
  * Keeps what comes from outside away from a simulation that runs: a message may arrive while code is being loaded in the
  * middle of a turn, and only moments between two turns have a name in the log.
  */
-export class Gate {
+export class InputGate {
   #running: Promise<RunEnd> | null = null;
   readonly #waiting: (() => void)[] = [];
 
@@ -22,7 +22,7 @@ export class Gate {
   }
 
   /** Does something at once, or as soon as no turn is in progress. */
-  between<R>(act: () => R | Promise<R>): Promise<R> {
+  betweenTurns<R>(act: () => R | Promise<R>): Promise<R> {
     return new Promise<R>((resolve) => {
       const turn = () => resolve(new Promise<R>((done) => done(act())));
       if (this.#running) this.#waiting.push(turn);

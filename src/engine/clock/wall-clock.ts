@@ -1,18 +1,18 @@
 /** The real clock and the real event loop, as far as the engine needs them. */
-export interface Wall {
+export interface WallClock {
   /** Milliseconds, monotonic. */
   now(): number;
   /** Lets waiting messages be handled, with as little delay as possible. */
-  breathe(): Promise<void>;
+  yieldToEventLoop(): Promise<void>;
   /** Resolves after `ms`, or as soon as `wake` is called. */
   sleep(ms: number): { done: Promise<void>; wake: () => void };
 }
 
 /** The wall of a worker, a page, or Node. */
-export function realWall(): Wall {
+export function realWallClock(): WallClock {
   return {
     now: () => performance.now(),
-    breathe: breather(),
+    yieldToEventLoop: breather(),
     sleep(ms) {
       let wake = () => {};
       const done = new Promise<void>((resolve) => {

@@ -5,7 +5,7 @@ import type { Engine } from '../engine';
 export function answer(engine: Engine, goal: string, text: string): Promise<null> {
   return engine.act(() => {
     const { log } = engine.timeline;
-    engine.keeper.checkpoints.keep(`lab answer ${goal}`, engine.world, log.moment);
+    engine.persistence.checkpoints.push(`lab answer ${goal}`, engine.world, log.moment);
     log.write({ kind: 'answer', goal, text });
     engine.simulation.runtime.transact((world) => noteAnswer(world, goal, text));
     return null;

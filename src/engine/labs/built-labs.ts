@@ -16,7 +16,7 @@ export function builtLabs(): LabCatalogue {
   };
   const knows = (id: string) => catalogue.labs.some((lab) => lab.id === id);
   catalogue.listAll = async () => list((await index()).labs);
-  catalogue.meet = async (id) => {
+  catalogue.loadSummary = async (id) => {
     // Foreign labs come from the shelf.
     if (knows(id) || id.includes('@')) return;
     const card = await fetchPrebuilt<LabSummary>(`card/${id}`);

@@ -1,17 +1,17 @@
-import { Catalogue, type LabSession } from '../../lab/catalogue';
+import { Catalogue, type LoadedLab } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import { labKey, readLab } from '../../lab/format/read-lab';
 import { filmTrial } from '../../lab/grading/exam';
 import { glimpse } from '../../lab/grading/goals';
 import type { Sheet } from '../../lab/grading/sheet';
-import type { LabPort, LabRoomPort, LabSummary } from '../ports';
+import type { LabPort, LabRegistryPort, LabSummary } from '../ports';
 
 /** The labs of an engine: those that are built in, and behind them the foreign ones, which it was given. */
-export class LabRoom implements LabRoomPort {
+export class LabRegistry implements LabRegistryPort {
   readonly catalogue: Catalogue;
   readonly #listed: { labs: readonly LabSummary[] };
-  readonly #foreign = new Map<string, () => Promise<LabFiles>>();
+  readonly #imported = new Map<string, () => Promise<LabFiles>>();
 
   constructor(listed: { labs: readonly LabSummary[] }, read: (id: string) => Promise<LabFiles>) {
     this.#listed = listed;
@@ -19,7 +19,7 @@ export class LabRoom implements LabRoomPort {
       get labs() {
         return listed.labs;
       },
-      read: (id) => this.#foreign.get(id)?.() ?? read(id),
+      read: (id) => this.#imported.get(id)?.() ?? read(id),
     });
   }
 
@@ -35,12 +35,12 @@ export class LabRoom implements LabRoomPort {
   }
 
   list(summary: LabSummary, read: () => Promise<LabFiles>): void {
-    if (!this.#foreign.has(summary.id)) this.#listed.labs = [...this.#listed.labs, summary];
-    this.#foreign.set(summary.id, read);
+    if (!this.#imported.has(summary.id)) this.#listed.labs = [...this.#listed.labs, summary];
+    this.#imported.set(summary.id, read);
   }
 
   remove(id: string): void {
-    if (this.#foreign.delete(id)) this.#listed.labs = this.#listed.labs.filter((lab) => lab.id !== id);
+    if (this.#imported.delete(id)) this.#listed.labs = this.#listed.labs.filter((lab) => lab.id !== id);
     this.catalogue.forget(id);
   }
 }
@@ -59,7 +59,7 @@ function sheetOf(lab: Lab): Sheet {
 }
 
 /** A lab as the engine needs it. */
-export function portOf(session: LabSession): LabPort {
+export function portOf(session: LoadedLab): LabPort {
   return {
     id: session.id,
     machines: session.lab.machines,

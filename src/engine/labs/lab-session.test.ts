@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { World } from '../../world/world';
-import { realWall } from '../clock/wall-clock';
+import { realWallClock } from '../clock/wall-clock';
 import { fakeLabs, fakeWorld } from '../fake';
 import type { Hint, LabCatalogue } from '../ports';
-import { Desk } from './lab-session';
+import { LabSession } from './lab-session';
 
 /** A lab whose hint names the next letter of node1's host name; it has nothing to say once that is `abc`. */
 const letters: LabCatalogue = {
@@ -27,9 +27,9 @@ function named(hostname: string): World {
 }
 
 test('a hint once given follows the world: another thing to do begins with its first rung, and none is left at the end', async () => {
-  const desk = new Desk(
+  const desk = new LabSession(
     letters,
-    realWall(),
+    realWallClock(),
     () => {},
     () => {},
   );

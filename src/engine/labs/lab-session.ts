@@ -1,9 +1,9 @@
 import type { World } from '../../world/world';
-import type { Wall } from '../clock/wall-clock';
+import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult, Hint, LabCatalogue, LabPort, Language, Verdict } from '../ports';
-import { sameButForTime } from '../timeline/checkpoints';
+import { sameExceptTime } from '../timeline/checkpoints';
 import type { LabView } from '../views/view';
-import type { Screening } from './exam-playback';
+import type { ExamPlayback } from './exam-playback';
 
 /** Goals are judged so long after the last change of the world ... */
 const QUIET_MS = 250;
@@ -18,12 +18,12 @@ interface Asked {
   readonly command: string;
 }
 
-type Shown = Pick<Screening, 'world' | 'view'>;
+type Shown = Pick<ExamPlayback, 'world' | 'view'>;
 
 /** The instructor's desk: the open lab, what its goals say of the present world, and the hints that were asked for. */
-export class Desk {
+export class LabSession {
   readonly catalogue: LabCatalogue;
-  readonly #wall: Wall;
+  readonly #wallClock: WallClock;
   readonly #changed: () => void;
   readonly #note: (lab: LabPort, goals: readonly string[]) => void;
   #lab: LabPort | null = null;
@@ -41,17 +41,17 @@ export class Desk {
   #firstChange = 0;
   #lastChange = 0;
   #judging = false;
-  #screening: Shown | null = null;
+  #playback: Shown | null = null;
 
   /** `changed` is told when `view` has changed, `note` when latched goals were met for the first time. */
   constructor(
     catalogue: LabCatalogue,
-    wall: Wall,
+    wallClock: WallClock,
     changed: () => void,
     note: (lab: LabPort, goals: readonly string[]) => void,
   ) {
     this.catalogue = catalogue;
-    this.#wall = wall;
+    this.#wallClock = wallClock;
     this.#changed = changed;
     this.#note = note;
   }
@@ -72,7 +72,7 @@ export class Desk {
       ...(world && this.#lab.sheet?.(world)),
       verdicts: this.#verdicts,
       hints: this.#hints,
-      screening: this.#screening?.view,
+      playback: this.#playback?.view,
     };
   }
 
@@ -113,9 +113,9 @@ export class Desk {
     if (!this.#lab) return;
     this.#glimpse(this.#lab);
     if (this.#judging) return;
-    const now = this.#wall.now();
+    const now = this.#wallClock.now();
     if (world !== this.#seen) {
-      if (this.#seen === null || !sameButForTime(this.#seen, world)) {
+      if (this.#seen === null || !sameExceptTime(this.#seen, world)) {
         if (this.#firstChange === 0) this.#firstChange = now;
         this.#lastChange = now;
       }
@@ -126,7 +126,7 @@ export class Desk {
 
   /** Somebody types: judging, which takes some milliseconds, waits for a pause. */
   postpone(): void {
-    this.#lastChange = this.#wall.now();
+    this.#lastChange = this.#wallClock.now();
   }
 
   async judge(world: World): Promise<void> {
@@ -141,7 +141,7 @@ export class Desk {
       await this.#refreshHints(lab, world);
     } finally {
       this.#judging = false;
-      this.#judgedAt = this.#wall.now();
+      this.#judgedAt = this.#wallClock.now();
       this.#changed();
     }
   }
@@ -162,26 +162,26 @@ export class Desk {
     return this.#lab.exam(world, progress);
   }
 
-  get screening(): Shown | null {
-    return this.#screening;
+  get playback(): Shown | null {
+    return this.#playback;
   }
 
   /** Has the picture show what a trial of the exam does to a copy of the world. */
-  async screen(world: World, trial: string): Promise<void> {
+  async playTrial(world: World, trial: string): Promise<void> {
     const lab = this.#lab;
-    const { Screening } = await import('./exam-playback');
+    const { ExamPlayback } = await import('./exam-playback');
     const moments = await lab?.film(world, trial);
-    if (moments && this.#lab === lab) this.#screening = new Screening(trial, moments, this.#wall);
+    if (moments && this.#lab === lab) this.#playback = new ExamPlayback(trial, moments, this.#wallClock);
     this.#changed();
   }
 
   /** The same of any other world: a lecturer's, which is of no trial. */
   show(shown: Shown): void {
-    this.#screening = shown;
+    this.#playback = shown;
   }
 
-  endScreening(): void {
-    this.#screening = null;
+  endPlayback(): void {
+    this.#playback = null;
   }
 
   #accept(lab: LabPort, verdicts: readonly Verdict[], world: World): void {
@@ -238,7 +238,7 @@ export class Desk {
   }
 
   #forget(): void {
-    this.#screening = null;
+    this.#playback = null;
     this.#passed = [];
     this.#lastPassed = null;
     this.#verdicts = [];

@@ -1,9 +1,9 @@
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import type { Wall } from '../clock/wall-clock';
+import type { WallClock } from '../clock/wall-clock';
 import type { SavingView } from '../views/view';
-import { hasShrunk, type LargeFile, largestFile, WorldTooLarge } from './world-size';
-import type { Kept, WorldStore } from './world-store';
+import { hasShrunk, type LargeFile, largestFile, WorldTooLargeError } from './world-size';
+import type { StoredData, WorldStore } from './world-store';
 
 /** A world is written so long after its last change ... */
 const QUIET_MS = 250;
@@ -22,20 +22,20 @@ interface Failure {
   readonly file: LargeFile | null;
 }
 
-export interface SaverOptions {
+export interface AutosaveOptions {
   readonly store: WorldStore;
-  readonly wall: Wall;
+  readonly wallClock: WallClock;
   /** What is written for the present world. */
-  readonly print: () => Promise<Partial<Kept>>;
+  readonly print: () => Promise<Partial<StoredData>>;
   /** Told of what the store has taken. */
-  readonly written: (values: Partial<Kept>) => void;
+  readonly written: (values: Partial<StoredData>) => void;
   /** Told when `view` has changed. */
   readonly changed: () => void;
 }
 
 /** Writes the present world to the store, continuously and not too often; "saved" is said of nothing but what was written. */
-export class Saver {
-  readonly #options: SaverOptions;
+export class Autosave {
+  readonly #options: AutosaveOptions;
   readonly #hindrances = new Set<Hindrance>();
   /** The present world, and the one in the store. */
   #present: World | null = null;
@@ -49,9 +49,9 @@ export class Saver {
   #kept = 0;
   /** Whether it has been found out who writes. */
   #begun = false;
-  #view: SavingView = { state: 'saved', reason: null, deeds: 0 };
+  #view: SavingView = { state: 'saved', reason: null, actions: 0 };
 
-  constructor(options: SaverOptions) {
+  constructor(options: AutosaveOptions) {
     this.#options = options;
   }
 
@@ -68,34 +68,34 @@ export class Saver {
   }
 
   /** Stops writing: another tab owns the store, or what is in it must be kept. */
-  hinder(reason: Hindrance): void {
+  suspend(reason: Hindrance): void {
     this.#hindrances.add(reason);
     this.#say();
   }
 
-  free(reason: Hindrance): void {
+  unsuspend(reason: Hindrance): void {
     if (this.#hindrances.delete(reason)) this.#say();
   }
 
   /** The store has this world already. */
-  resume(world: World): void {
+  markStored(world: World): void {
     this.#stored = world;
   }
 
   /** What the store has is another tab's. */
   takeOver(): void {
     this.#stored = null;
-    this.free('other-tab');
+    this.unsuspend('other-tab');
   }
 
   /** The page has done something that may change the world. */
-  hear(): void {
+  noteAction(): void {
     this.#heard++;
   }
 
   /** Tells which world is the present one; starts a write when it is time. */
   watch(world: World): void {
-    const now = this.#options.wall.now();
+    const now = this.#options.wallClock.now();
     if (this.#present === null || !sameWork(this.#present, world)) this.#lastChange = now;
     this.#present = world;
     if (this.#isStored()) this.#firstChange = null;
@@ -137,8 +137,8 @@ export class Saver {
     } catch (error) {
       // Whatever the browser's reason is (no room, a store closed behind our back): it may be over soon.
       if (!(error instanceof Error)) throw error;
-      const reason = error instanceof WorldTooLarge ? 'too-large' : 'error';
-      this.#failure = { reason, at: this.#options.wall.now(), world, file: largestFile(world) };
+      const reason = error instanceof WorldTooLargeError ? 'too-large' : 'error';
+      this.#failure = { reason, at: this.#options.wallClock.now(), world, file: largestFile(world) };
     }
   }
 
@@ -153,10 +153,10 @@ export class Saver {
     const state = hindrance ? 'off' : this.#failure ? 'failed' : this.#isStored() ? 'saved' : 'unsaved';
     const reason = hindrance ?? this.#failure?.reason ?? null;
     const file = this.#failure?.file ?? undefined;
-    const deeds = this.#kept;
+    const actions = this.#kept;
     const said = this.#view;
-    if (state === said.state && reason === said.reason && deeds === said.deeds && file === said.file) return;
-    this.#view = { state, reason, deeds, ...(file && { file }) };
+    if (state === said.state && reason === said.reason && actions === said.actions && file === said.file) return;
+    this.#view = { state, reason, actions, ...(file && { file }) };
     this.#options.changed();
   }
 }

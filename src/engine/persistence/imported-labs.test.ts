@@ -5,13 +5,13 @@ import { TEMPLATES } from '../../lab/format/templates';
 import { studentSeed } from '../../lab/format/variables';
 import { scoreOf } from '../../lab/grading/score';
 import { readFileIfThere } from '../../machine/files';
-import { realWall } from '../clock/wall-clock';
+import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { answer } from '../labs/answer';
 import { labCatalogue } from '../labs/catalogue';
 import { openRun, shareRun } from '../replay/shared-run';
 import { simulations } from '../simulations';
-import { Shelf } from './imported-labs';
+import { ImportedLabs } from './imported-labs';
 import { memoryStore } from './stores';
 import { packWorld } from './world-file';
 
@@ -33,15 +33,15 @@ async function visit(store = memoryStore()) {
       async () => small,
     ),
     store,
-    wall: realWall(),
+    wallClock: realWallClock(),
     world: 'ready',
     seed: () => 5,
     emit: () => {},
   });
   engines.push(engine);
   await engine.start(null, false);
-  const shelf = new Shelf(engine, store);
-  await shelf.recall();
+  const shelf = new ImportedLabs(engine, store);
+  await shelf.restore();
   let terminal = 0;
   /** Gives what the line has printed. */
   const type = async (line: string) => {
@@ -52,7 +52,7 @@ async function visit(store = memoryStore()) {
     await expect.poll(said, { timeout: 30_000 }).toBeDefined();
     return said();
   };
-  const score = async () => scoreOf(engine.desk.lab!.goals, await engine.desk.lab!.judge(engine.world));
+  const score = async () => scoreOf(engine.labSession.lab!.goals, await engine.labSession.lab!.judge(engine.world));
   return { engine, shelf, store, type, score };
 }
 
@@ -67,19 +67,19 @@ test('a built-in lab, its namesake and another version each keep their own work,
   await engine.close();
 
   const next = await visit(store);
-  expect(next.engine.desk.text('en')).toBe('Second');
+  expect(next.engine.labSession.text('en')).toBe('Second');
   expect((await next.shelf.add({ files: small })).lab).toBe(first);
   expect(next.engine.world.machines.node1?.hostname).toBe('first');
   await next.shelf.remove(first!);
   expect(next.engine.world.machines.node1?.hostname).toBe('built-in');
-  expect(next.engine.desk.catalogue.labs.map(({ id }) => id)).toEqual(['small', second]);
+  expect(next.engine.labSession.catalogue.labs.map(({ id }) => id)).toEqual(['small', second]);
 });
 
 test("a lab that can't begin changes nothing", async () => {
   const { engine, shelf, store } = await visit();
   const refusal = await shelf.add({ files: { ...small, 'before.sh': '\nnode1# false' } });
   expect(refusal).toMatchObject({ lab: null, problems: [{ file: 'before.sh', line: 2 }] });
-  expect([engine.lab, engine.desk.catalogue.labs.length, await store.read('shelf')]).toEqual(['small', 1, null]);
+  expect([engine.lab, engine.labSession.catalogue.labs.length, await store.read('shelf')]).toEqual(['small', 1, null]);
 });
 
 test("a student's values, answers and points replay elsewhere; what comes after the time limit doesn't count", async () => {
@@ -111,11 +111,11 @@ test('an exported world takes its lab along, and can be the start of another', a
   const { engine, shelf, type } = await visit();
   const { lab } = await shelf.add({ files: timed });
   await type('echo kept > note');
-  const exported = await shelf.enclose(engine.simulation.closed());
+  const exported = await shelf.embedLab(engine.simulation.closed());
 
   const other = await visit();
-  await other.engine.replace(await other.shelf.takeOut(exported), 'import');
-  await expect.poll(() => other.engine.desk.lab?.id).toBe(lab);
+  await other.engine.replace(await other.shelf.extractLab(exported), 'import');
+  await expect.poll(() => other.engine.labSession.lab?.id).toBe(lab);
   const start = contentOf('start.json.gz', packWorld(exported));
   await other.shelf.add({
     files: { ...small, 'lab.yaml': small['lab.yaml']!.replace('ready', 'start.json.gz'), 'start.json.gz': start },

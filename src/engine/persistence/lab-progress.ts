@@ -1,15 +1,15 @@
 import type { Mark, Marks } from './marks';
-import type { Kept, Work, WorldStore } from './world-store';
+import type { LabState, StoredData, WorldStore } from './world-store';
 
 const keyOf = (lab: string | null): `lab/${string}` => `lab/${lab ?? ''}`;
 
 /** The work in labs that aren't open now, and the marks of all. In memory first: not every browser keeps something. */
-export class Works {
+export class LabProgress {
   #marks: Marks = {};
   #marksRead = false;
-  readonly #away = new Map<string | null, Work>();
+  readonly #away = new Map<string | null, LabState>();
   /** What the store doesn't have yet. It goes there with the world that takes its place, all or nothing. */
-  readonly #unwritten = new Map<`lab/${string}`, Work>();
+  readonly #unwritten = new Map<`lab/${string}`, LabState>();
   readonly #store: WorldStore;
   readonly #mayWrite: () => boolean;
 
@@ -42,21 +42,21 @@ export class Works {
     return true;
   }
 
-  putAway(lab: string | null, work: Work): void {
+  putAway(lab: string | null, work: LabState): void {
     this.#away.set(lab, work);
     this.#unwritten.set(keyOf(lab), work);
   }
 
-  get unwritten(): Partial<Kept> {
+  get unwritten(): Partial<StoredData> {
     return { ...Object.fromEntries(this.#unwritten), ...(this.#marksRead && { marks: this.#marks }) };
   }
 
-  written(values: Partial<Kept>): void {
+  written(values: Partial<StoredData>): void {
     for (const [key, work] of this.#unwritten) if (values[key] === work) this.#unwritten.delete(key);
   }
 
   /** Gives up what was put away here, so that what another tab has written is found. */
-  takeAll(): Map<string | null, Work> {
+  takeAll(): Map<string | null, LabState> {
     const all = new Map(this.#away);
     this.#away.clear();
     this.#unwritten.clear();
@@ -64,7 +64,7 @@ export class Works {
   }
 
   /** The work in a lab; null when there is none. It stays where it is until it is put away again. */
-  async find(lab: string | null): Promise<Work | null> {
+  async find(lab: string | null): Promise<LabState | null> {
     const here = this.#away.get(lab);
     if (here) return here;
     try {

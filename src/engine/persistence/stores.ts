@@ -1,8 +1,8 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import type { Kept, WorldStore } from './world-store';
+import type { StoredData, WorldStore } from './world-store';
 
 interface Database extends DBSchema {
-  worlds: { key: string; value: Kept[keyof Kept] };
+  worlds: { key: string; value: StoredData[keyof StoredData] };
 }
 
 /**
@@ -32,7 +32,7 @@ export function indexedDbStore(name = 'quorate'): WorldStore {
     }
   };
   const read: WorldStore['read'] = (key) =>
-    use(async (database) => ((await database.get('worlds', key)) as Kept[typeof key] | undefined) ?? null);
+    use(async (database) => ((await database.get('worlds', key)) as StoredData[typeof key] | undefined) ?? null);
   let early: Promise<string | null> | null = read('current');
   // Whoever takes it hears of the failure.
   early.catch(() => {});
@@ -63,9 +63,9 @@ export function indexedDbStore(name = 'quorate'): WorldStore {
 
 /** Keeps worlds in memory: Node, tests, and browsers without storage. */
 export function memoryStore(): WorldStore {
-  const values = new Map<string, Kept[keyof Kept]>();
+  const values = new Map<string, StoredData[keyof StoredData]>();
   return {
-    read: async (key) => (structuredClone(values.get(key)) as Kept[typeof key] | undefined) ?? null,
+    read: async (key) => (structuredClone(values.get(key)) as StoredData[typeof key] | undefined) ?? null,
     write: async (changes) => {
       for (const [key, value] of Object.entries(changes))
         if (value !== undefined) values.set(key, structuredClone(value));

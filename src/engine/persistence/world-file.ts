@@ -1,10 +1,10 @@
 import { gzipSync, strToU8 } from 'fflate';
 import { decodeText } from '../../lab/format/decode';
 import type { World } from '../../world/world';
-import { printWorld, WORLD_BYTES_MAX } from './world-size';
+import { serializeWorld, WORLD_BYTES_MAX } from './world-size';
 
 export function packWorld(world: World): Uint8Array {
-  return gzipSync(strToU8(printWorld(world)));
+  return gzipSync(strToU8(serializeWorld(world)));
 }
 
 /** Text of an exported world: gzipped or plain. Rejects with what the user may read. */

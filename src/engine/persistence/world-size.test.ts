@@ -4,7 +4,7 @@ import { Runtime } from '../../kernel/runtime';
 import { writeFile } from '../../machine/files';
 import { testWorld } from '../../shell/testing';
 import type { Machine } from '../../world/machine';
-import { Strand } from '../timeline/branch';
+import { TimelineBranch } from '../timeline/branch';
 import { Checkpoints } from '../timeline/checkpoints';
 import { packWorld } from './world-file';
 
@@ -13,15 +13,15 @@ const MB = 2 ** 20;
 /** Writes files one after the other, an undo step and a second for each. */
 async function written(files: readonly (readonly [path: string, text: string])[]) {
   const runtime = new Runtime(new Kernel(testWorld({}), {}));
-  const [checkpoints, strand] = [new Checkpoints(), new Strand()];
-  strand.follow(runtime);
+  const [checkpoints, branch] = [new Checkpoints(), new TimelineBranch()];
+  branch.follow(runtime);
   for (const [path, text] of files) {
-    checkpoints.keep(path, runtime.world);
+    checkpoints.push(path, runtime.world);
     runtime.transact((world) => void writeFile(world.machines.node1 as Machine, path, text, { time: world.now }));
     await runtime.run(runtime.world.now + 1000);
     checkpoints.lighten();
   }
-  return { steps: checkpoints.count, moments: strand.worlds.length, world: runtime.world };
+  return { steps: checkpoints.count, moments: branch.worlds.length, world: runtime.world };
 }
 
 const forty = (path: string, size: number) =>

@@ -17,14 +17,14 @@ export interface LargeFile {
 }
 
 /** A world that could be written, but not read again. */
-export class WorldTooLarge extends Error {
+export class WorldTooLargeError extends Error {
   constructor(file: LargeFile | null) {
     super(`the world is too large${file ? `: ${file.machine}:${file.path} has ${file.megabytes} MB` : ''}`);
   }
 }
 
 /** Throws WorldTooLarge. */
-export function printWorld(world: World): string {
+export function serializeWorld(world: World): string {
   try {
     const text = JSON.stringify(world);
     // No character takes more than three bytes, which spares most worlds the counting.
@@ -32,7 +32,7 @@ export function printWorld(world: World): string {
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
   }
-  throw new WorldTooLarge(largestFile(world));
+  throw new WorldTooLargeError(largestFile(world));
 }
 
 /** The file whose removal would help most. What lies on a disk image counts as that image's. */

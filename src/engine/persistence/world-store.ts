@@ -6,7 +6,7 @@ import type { Checkpoint } from '../timeline/checkpoints';
 import type { Marks } from './marks';
 
 /** What somebody has done in one lab, or without one. */
-export interface Work {
+export interface LabState {
   readonly world: World;
   /** Newest last. Worlds share what didn't change, in the store too. */
   readonly undo: readonly Checkpoint[];
@@ -16,32 +16,32 @@ export interface Work {
 }
 
 /** The way to the saved world. */
-export interface KeptWay {
+export interface StoredLog {
   readonly moment: Moment;
   /** Characters of the world as text: an earlier release writes the world without its way. */
   readonly length: number;
 }
 
 /** What is kept between visits, by key. */
-export interface Kept {
+export interface StoredData {
   /** The present world as text: what every release has kept. */
   current: string;
-  way: KeptWay | null;
+  way: StoredLog | null;
   /** What belongs to the present world. */
-  beside: Omit<Work, 'world'> & { readonly lab: string | null };
+  beside: Omit<LabState, 'world'> & { readonly lab: string | null };
   marks: Marks;
   /** The foreign labs, and the files of each. */
   shelf: readonly LabSummary[];
   [files: `files/${string}`]: LabFiles;
   /** Work in a lab that isn't open now. */
-  [lab: `lab/${string}`]: Work;
+  [lab: `lab/${string}`]: LabState;
 }
 
 /** Where it is kept. Every method rejects where that isn't possible. */
 export interface WorldStore {
   /** Null when nothing was saved. */
-  read<K extends keyof Kept>(key: K): Promise<Kept[K] | null>;
+  read<K extends keyof StoredData>(key: K): Promise<StoredData[K] | null>;
   /** All of it or nothing. */
-  write(values: Partial<Kept>): Promise<void>;
-  remove(key: keyof Kept): Promise<void>;
+  write(values: Partial<StoredData>): Promise<void>;
+  remove(key: keyof StoredData): Promise<void>;
 }

@@ -10,7 +10,7 @@ import type { FaultRequest } from '../protocol';
  * All that reaches a simulation from outside. With the world it began in, the present world follows from these to the
  * byte (replay.ts). Terminals are numbered in the order in which they were opened.
  */
-export type Deed =
+export type InputAction =
   | {
       readonly kind: 'open';
       readonly terminal: number;
@@ -41,7 +41,7 @@ interface Instant {
 }
 
 export interface Entry extends Instant {
-  readonly deed: Deed;
+  readonly deed: InputAction;
 }
 
 /** How to make a start world anew. */
@@ -76,7 +76,7 @@ export interface Moment extends Instant {
 }
 
 /** Writes down what is done to a simulation. */
-export class Log {
+export class InputLog {
   readonly branch: Branch;
   readonly #simulation: SimulationPort;
   #terminals = 0;
@@ -102,7 +102,7 @@ export class Log {
   }
 
   /** Notes what is about to be done, between two turns. */
-  write(deed: Deed): void {
+  write(deed: InputAction): void {
     this.branch.entries.push({ ...this.#instant, deed });
     this.#steps = this.#runtime.steps;
   }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { realWall } from '../clock/wall-clock';
+import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { fakeLabs } from '../fake';
 import { memoryStore } from '../persistence/stores';
@@ -17,7 +17,7 @@ async function start(seed: number): Promise<Engine> {
     factory: simulations,
     labs: { ...fakeLabs, labs: [] },
     store: memoryStore(),
-    wall: realWall(),
+    wallClock: realWallClock(),
     world: 'ready',
     seed: () => seed,
     emit: (notice: EngineNotice) => {

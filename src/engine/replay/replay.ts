@@ -6,7 +6,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { LabCatalogue, LabPort, Language, SimulationFactory, SimulationPort, TerminalPort } from '../ports';
 import { injectFault } from '../timeline/fault-label';
-import type { Branch, Deed, Entry, Moment, Origin, Start } from './input-log';
+import type { Branch, Entry, InputAction, Moment, Origin, Start } from './input-log';
 
 /** The log doesn't fit the world: it was written by another release, or is damaged. */
 export class ReplayError extends Error {}
@@ -27,7 +27,7 @@ export interface ReplayOptions extends Stage {
   /** Sees the world between any two turns; what it throws ends the replay. */
   readonly between?: (world: World) => void;
   /** Told of a deed that is about to be done, and waited for. */
-  readonly deed?: (deed: Deed, world: World) => void | Promise<void>;
+  readonly deed?: (deed: InputAction, world: World) => void | Promise<void>;
   readonly output?: (terminal: number, data: string, world: World) => void;
 }
 

@@ -1,11 +1,11 @@
 import { gzipSync, strToU8 } from 'fflate';
 import type { Engine } from '../engine';
-import type { Desk } from '../labs/lab-session';
+import type { LabSession } from '../labs/lab-session';
 import { unpackWorld } from '../persistence/world-file';
 import type { SimulationFactory } from '../ports';
 import type { SharedRun } from '../protocol';
-import { Strand } from '../timeline/branch';
-import type { Starts } from '../worlds/start-worlds';
+import { TimelineBranch } from '../timeline/branch';
+import type { StartWorlds } from '../worlds/start-worlds';
 import { fingerprint } from './fingerprint';
 import type { Branch, Moment } from './input-log';
 import { replay, type Stage } from './replay';
@@ -34,15 +34,15 @@ export async function openRun(
 ): Promise<{ error: string | null; print: string }> {
   try {
     const { moment, print } = await read(run);
-    const strand = new Strand();
+    const branch = new TimelineBranch();
     const simulation = await replay(moment, {
       ...stageOf(engine, factory),
-      follow: ({ runtime }) => strand.goOn(runtime),
+      follow: ({ runtime }) => branch.goOn(runtime),
     });
     const world = simulation.closed();
     if (fingerprint(JSON.stringify(world)) !== print)
       throw new Error('this release of Quorate plays the run differently');
-    await engine.replace(world, 'shared run', { from: moment }, strand);
+    await engine.replace(world, 'shared run', { from: moment }, branch);
     return { error: null, print };
   } catch (error) {
     return { error: error instanceof Error ? error.message : String(error), print: '' };
@@ -78,13 +78,14 @@ function toBytes(text: string): Uint8Array<ArrayBuffer> {
 
 /** An engine's own worlds and labs, for a replay beside its present. */
 export function stageOf(
-  { starts, desk }: { starts: Starts; desk: Pick<Desk, 'catalogue' | 'load'> },
+  { startWorlds, labSession }: { startWorlds: StartWorlds; labSession: Pick<LabSession, 'catalogue' | 'load'> },
   factory: SimulationFactory,
 ): Stage {
   return {
     factory,
-    labs: desk.catalogue,
-    start: (start) => starts.make(start),
-    lab: async ({ lab }) => (lab && desk.catalogue.labs.some(({ id }) => id === lab.id) ? desk.load(lab.id) : null),
+    labs: labSession.catalogue,
+    start: (start) => startWorlds.make(start),
+    lab: async ({ lab }) =>
+      lab && labSession.catalogue.labs.some(({ id }) => id === lab.id) ? labSession.load(lab.id) : null,
   };
 }

@@ -21,9 +21,9 @@ export async function beginVisit(simulation: SimulationPort, visit: Visit | null
 export async function answerVisit(engine: Engine, visit: Visit | null): Promise<Outcome | null> {
   if (engine.timeline.shown) await engine.look('present', null);
   return engine.act(() => {
-    const { simulation, timeline, keeper, world } = engine;
+    const { simulation, timeline, persistence, world } = engine;
     if (visit?.form !== undefined)
-      keeper.checkpoints.keep(`${visit.machine}: POST ${visit.url}`, world, timeline.log.moment);
+      persistence.checkpoints.push(`${visit.machine}: POST ${visit.url}`, world, timeline.log.moment);
     timeline.log.write({ kind: 'visit', visit });
     let looking: ReturnType<typeof setInterval>;
     // A simulation that was replaced never runs again.

@@ -21,7 +21,7 @@ interface Frame {
  * One course of events: worlds on the way, kept as references, so that any moment can be looked at again. Events of the
  * world itself follow from the world before them; what was typed, and what processes did, doesn't: there a world is kept.
  */
-export class Strand {
+export class TimelineBranch {
   /** By time. */
   #frames: Frame[];
   /** All that has happened; the world itself forgets. */
@@ -144,11 +144,11 @@ export class Strand {
     return Math.max(0, low - 1);
   }
 
-  /** What lies before a moment of this strand: where another future begins. */
-  until(world: World): Strand {
-    const strand = new Strand(this.#frames, this.history);
-    strand.#forget(world);
-    return strand;
+  /** What lies before a moment of this branch: where another future begins. */
+  until(world: World): TimelineBranch {
+    const branch = new TimelineBranch(this.#frames, this.history);
+    branch.#forget(world);
+    return branch;
   }
 
   /** Forgets all that isn't before a moment. */

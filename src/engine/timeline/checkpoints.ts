@@ -26,7 +26,7 @@ export class Checkpoints {
     return this.#kept.length;
   }
 
-  keep(label: string, world: World, moment?: Moment): void {
+  push(label: string, world: World, moment?: Moment): void {
     if (this.newest?.world === world) return;
     this.#kept.push({ label, world, ...(moment && { moment }) });
     if (this.#kept.length > CHECKPOINTS_MAX) this.#kept.shift();
@@ -54,7 +54,7 @@ export class Checkpoints {
     for (;;) {
       const checkpoint = this.#kept.pop();
       if (!checkpoint) return null;
-      if (!sameButForTime(checkpoint.world, present)) return checkpoint;
+      if (!sameExceptTime(checkpoint.world, present)) return checkpoint;
     }
   }
 
@@ -72,7 +72,7 @@ export class Checkpoints {
 }
 
 /** Whether two worlds differ in nothing that a user did: machines apart from their sessions' processes, networks, faults. */
-export function sameButForTime(a: World, b: World): boolean {
+export function sameExceptTime(a: World, b: World): boolean {
   if (a.networks !== b.networks || a.faults !== b.faults) return false;
   if (a.lab?.answers !== b.lab?.answers || a.lab?.handedIn !== b.lab?.handedIn) return false;
   const names = Object.keys(a.machines);

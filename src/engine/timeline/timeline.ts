@@ -2,14 +2,14 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { SimulationPort } from '../ports';
 import type { Courses } from '../protocol';
-import { Log, type Moment, type Origin } from '../replay/input-log';
-import type { PastView, StrandName } from '../views/view';
-import { Strand } from './branch';
+import { InputLog, type Moment, type Origin } from '../replay/input-log';
+import type { BranchName, PastView } from '../views/view';
+import { TimelineBranch } from './branch';
 import type { Checkpoint } from './checkpoints';
 
 /** A future that somebody left by going back and on another way. */
 export interface Future {
-  readonly strand: Strand;
+  readonly branch: TimelineBranch;
   /** How it was when it was left. */
   readonly world: World;
   readonly moment: Moment;
@@ -19,40 +19,40 @@ export interface Future {
 
 /** The course that the present world has come, and the one that was left last. */
 export class Timeline {
-  log!: Log;
-  strand = new Strand();
+  log!: InputLog;
+  branch = new TimelineBranch();
   other: Future | null = null;
   /** A moment that is looked at instead of the present, which stands still meanwhile. */
-  shown: { readonly world: World; readonly strand: StrandName } | null = null;
+  shown: { readonly world: World; readonly branch: BranchName } | null = null;
   /** Counts the courses: another number, another timeline. */
   course = 0;
   /** Where kept worlds stand in the logs, and the courses of those that belong to another one. */
   readonly #moments = new WeakMap<World, Moment>();
-  readonly #strands = new WeakMap<World, Strand>();
+  readonly #branches = new WeakMap<World, TimelineBranch>();
 
   /** Another simulation is the present one. */
-  begin(simulation: SimulationPort, origin: Origin, strand: Strand | null): void {
-    this.log = new Log(simulation, origin);
-    if (!strand) this.other = null;
-    this.strand = strand ?? new Strand();
+  begin(simulation: SimulationPort, origin: Origin, branch: TimelineBranch | null): void {
+    this.log = new InputLog(simulation, origin);
+    if (!branch) this.other = null;
+    this.branch = branch ?? new TimelineBranch();
     this.course++;
     this.shown = null;
-    this.strand.follow(simulation.runtime);
+    this.branch.follow(simulation.runtime);
   }
 
   get past(): PastView | null {
-    return this.shown && { strand: this.shown.strand, time: this.shown.world.now };
+    return this.shown && { branch: this.shown.branch, time: this.shown.world.now };
   }
 
   /** What happened in the course of the present world, and in the one beside it. */
   courses(present: World): Courses {
-    const { strand, other } = this;
+    const { branch, other } = this;
     return {
-      present: { start: Math.min(strand.start, present.now), end: present.now, history: strand.historyUntil(present) },
+      present: { start: Math.min(branch.start, present.now), end: present.now, history: branch.historyUntil(present) },
       other: other && {
         start: other.parted,
         end: other.world.now,
-        history: other.strand.historyUntil(other.world),
+        history: other.branch.historyUntil(other.world),
       },
     };
   }
@@ -67,17 +67,17 @@ export class Timeline {
 
   /** A present world that is about to be left for another course. */
   leave(world: World): Moment {
-    this.#strands.set(world, this.strand);
+    this.#branches.set(world, this.branch);
     return this.log.moment;
   }
 
   /** What happened before a world that one goes back to. */
-  before({ world }: Pick<Checkpoint, 'world'>): { readonly strand: Strand; readonly jumped: boolean } {
-    const own = this.#strands.get(world);
-    return { strand: own ?? this.strand.until(world), jumped: own !== undefined };
+  before({ world }: Pick<Checkpoint, 'world'>): { readonly branch: TimelineBranch; readonly jumped: boolean } {
+    const own = this.#branches.get(world);
+    return { branch: own ?? this.branch.until(world), jumped: own !== undefined };
   }
 
-  /** The place of a moment of a strand in the logs. */
+  /** The place of a moment of a branch in the logs. */
   momentOf(world: World, end: Moment): Moment {
     return this.#moments.get(world) ?? momentAt(end, world.now);
   }
@@ -86,7 +86,7 @@ export class Timeline {
   recall(checkpoints: readonly Checkpoint[], present: World): void {
     const own = checkpoints.filter(({ world }) => isBefore(world, present));
     for (const { world, moment } of own) if (moment) this.#moments.set(world, moment);
-    this.strand.putBefore(own.map(({ world }) => world));
+    this.branch.putBefore(own.map(({ world }) => world));
   }
 }
 

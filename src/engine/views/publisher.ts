@@ -1,5 +1,5 @@
 import type { World } from '../../world/world';
-import type { Wall } from '../clock/wall-clock';
+import type { WallClock } from '../clock/wall-clock';
 import type { EngineNotice } from '../protocol';
 import { diffViews, type PublicView } from './view';
 
@@ -9,7 +9,7 @@ const HISTORY_FIRST = 400;
 
 /** Tells the page what has changed since it was told last. */
 export class Publisher {
-  readonly #wall: Wall;
+  readonly #wallClock: WallClock;
   readonly #emit: (notice: EngineNotice) => void;
   #published: PublicView | null = null;
   #publishedAt = Number.NEGATIVE_INFINITY;
@@ -18,8 +18,8 @@ export class Publisher {
   /** Something may have changed that was too early to tell. */
   pending = false;
 
-  constructor(wall: Wall, emit: (notice: EngineNotice) => void) {
-    this.#wall = wall;
+  constructor(wallClock: WallClock, emit: (notice: EngineNotice) => void) {
+    this.#wallClock = wallClock;
     this.#emit = emit;
   }
 
@@ -35,7 +35,7 @@ export class Publisher {
   }
 
   publish(history: World['history'], look: () => PublicView): void {
-    const now = this.#wall.now();
+    const now = this.#wallClock.now();
     this.pending = now - this.#publishedAt < VIEW_MS;
     if (this.pending) return;
     const view = look();

@@ -137,7 +137,7 @@ export interface LabView extends Sheet {
   readonly hints: readonly Hint[];
   /** The last one taken in this world. */
   readonly exam: ExamResult | null;
-  readonly screening?: ScreeningView;
+  readonly playback?: PlaybackView;
 }
 
 interface UndoView {
@@ -153,22 +153,22 @@ export interface SavingView {
   /** Where it has failed: the file that takes most room, if it is a large one. */
   readonly file?: LargeFile;
   /** How many of the page's deeds (see protocol.ts) the store has. */
-  readonly deeds: number;
+  readonly actions: number;
 }
 
 /** A trial of the exam that the picture shows instead of the present. */
-export interface ScreeningView {
+export interface PlaybackView {
   readonly trial: string;
   readonly elapsed: Millis;
   readonly over: boolean;
 }
 
 /** The course of events that the present world has come, or the one that was left for it. */
-export type StrandName = 'present' | 'other';
+export type BranchName = 'present' | 'other';
 
 /** A moment that is looked at instead of the present, which stands still meanwhile. */
 export interface PastView {
-  readonly strand: StrandName;
+  readonly branch: BranchName;
   readonly time: Millis;
 }
 
@@ -309,7 +309,7 @@ export const EMPTY_VIEW: PublicView = {
   undo: null,
   past: null,
   course: 0,
-  saving: { state: 'saved', reason: null, deeds: 0 },
+  saving: { state: 'saved', reason: null, actions: 0 },
   labs: [],
   lab: null,
   unknownLab: null,

@@ -11,7 +11,7 @@ export interface StartOptions {
 }
 
 /** The worlds that labs begin in. Worlds are values: each is made once, and a reset only puts it in place again. */
-export class Starts {
+export class StartWorlds {
   readonly #options: StartOptions;
   readonly #load: (lab: string) => Promise<LabPort>;
   readonly #made = new Map<string, { readonly world: World; readonly start: Start }>();

@@ -5,11 +5,11 @@ import type { Millis } from '../../world/time';
 import { SCRIPTS } from '../format/mistakes';
 import { MistakeError } from '../format/problem';
 import type { ActionFile } from '../format/schema';
-import type { Copy } from './sandbox';
+import type { Sandbox } from './sandbox';
 
 /** Does one action of `faults` or of a trial; gives what a command has said. Throws MistakeError. */
 export async function act(
-  copy: Copy,
+  copy: Sandbox,
   action: ActionFile,
   wait = (ms: Millis) => copy.wait(ms),
 ): Promise<CommandResult | null> {

@@ -6,7 +6,7 @@ import type { Lab, Trial } from '../format/model';
 import type { ActionFile, Translated } from '../format/schema';
 import { act } from './actions';
 import { graded, judge, openGoals } from './goals';
-import { Copy } from './sandbox';
+import { Sandbox } from './sandbox';
 import { settled } from './settle';
 
 /** What one trial of the exam showed. */
@@ -56,14 +56,14 @@ export async function runExam(
  * right after a fault the cluster may not know of it yet, and all looks well.
  */
 export async function runTrial(trial: Trial, world: World, oversee?: Overseer): Promise<TrialResult> {
-  return tryOn(new Copy(world), trial, oversee);
+  return tryOn(new Sandbox(world), trial, oversee);
 }
 
 /** The moments of a trial in which something happens, from before its first action to its end. */
 export async function filmTrial(lab: Lab, id: string, world: World): Promise<[World, ...World[]]> {
   const trial = lab.exam.find((each) => each.id === id);
   if (!trial) throw new Error(`the exam has no trial ${id}`);
-  const copy = new Copy(await settled(lab, graded(world)));
+  const copy = new Sandbox(await settled(lab, graded(world)));
   const moments: [World, ...World[]] = [copy.world];
   copy.runtime.onLeave = (moment) => {
     if (moment.history !== moments.at(-1)?.history) moments.push(moment);
@@ -72,7 +72,7 @@ export async function filmTrial(lab: Lab, id: string, world: World): Promise<[Wo
   return [...moments, copy.world];
 }
 
-async function tryOn(copy: Copy, trial: Trial, oversee: Overseer = (_, deed) => deed()): Promise<TrialResult> {
+async function tryOn(copy: Sandbox, trial: Trial, oversee: Overseer = (_, deed) => deed()): Promise<TrialResult> {
   const start = copy.world.now;
   const broken = { at: null as Millis | null };
   const watch = (until: Millis) => watchUntil(copy, trial, until, broken);
@@ -141,7 +141,7 @@ function outcome(
 }
 
 /** Runs the copy on, looking at what must always hold after each change. */
-async function watchUntil(copy: Copy, trial: Trial, until: Millis, broken: { at: Millis | null }): Promise<void> {
+async function watchUntil(copy: Sandbox, trial: Trial, until: Millis, broken: { at: Millis | null }): Promise<void> {
   const { always } = trial;
   if (!always) {
     await copy.runtime.run(until);

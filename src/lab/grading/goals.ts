@@ -5,7 +5,7 @@ import { viewOf } from '../facts/view';
 import type { Check, Goal, Lab } from '../format/model';
 import { MistakeError } from '../format/problem';
 import type { ProbeFile, Translated } from '../format/schema';
-import { type Allowance, Copy } from './sandbox';
+import { Sandbox, type TurnBudget } from './sandbox';
 
 /** A goal's state. `unsettled`: it fails now, and may come true by itself. */
 export interface Verdict {
@@ -21,7 +21,7 @@ const nothing: Translated = { ko: '', en: '' };
 const DEFAULT_LIMIT_SECONDS = 60;
 
 /** For all probes of one judging together. */
-export const probing = (): Allowance => ({ turns: 5_000 });
+export const probing = (): TurnBudget => ({ turns: 5_000 });
 
 /** The world that counts: the present one, or the one in which time was up. */
 export const graded = (world: World): World => world.lab?.handedIn ?? world;
@@ -49,7 +49,7 @@ async function judgeAll(lab: Lab, world: World): Promise<Verdict[]> {
 const isReached = (goal: Goal, lab: Lab, world: World) =>
   world.lab?.id === lab.id && Object.hasOwn(world.lab.reached, goal.id);
 
-async function judgeGoal(goal: Goal, lab: Lab, world: World, allowance: Allowance): Promise<Verdict> {
+async function judgeGoal(goal: Goal, lab: Lab, world: World, allowance: TurnBudget): Promise<Verdict> {
   const failed: Check[] = [];
   for (const check of goal.latched && isReached(goal, lab, world) ? [] : goal.checks) {
     if (await passes(check, world, allowance)) continue;
@@ -84,7 +84,7 @@ export async function passes({ predicate, probe }: Check, world: World, allowanc
 /** Null where its machine doesn't run. Throws MistakeError when the allowance is spent. */
 export async function runProbe(probe: ProbeFile, world: World, allowance = probing()): Promise<CommandResult | null> {
   if (world.machines[probe.machine]?.power !== 'running') return null;
-  return new Copy(world, allowance).command(probe.machine, probe.run, {
+  return new Sandbox(world, allowance).command(probe.machine, probe.run, {
     user: probe.user ?? 'root',
     limit: Math.round((probe.limit ?? DEFAULT_LIMIT_SECONDS) * 1000),
   });

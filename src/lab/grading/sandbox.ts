@@ -12,7 +12,7 @@ import { noteAnswer } from './answers';
 const STEP_LIMIT_MS = 600_000;
 
 /** Turns of programs and events of the world that may still be spent. Counted, not timed: every computer gives the same verdict. */
-export interface Allowance {
+export interface TurnBudget {
   turns: number;
 }
 
@@ -38,8 +38,8 @@ const lab: Program = async (process) => {
 };
 
 /** A copy of a world in which what a lab says is done. Running it throws MistakeError once the allowance is spent. */
-export class Copy extends Simulation {
-  constructor(world: World, allowance: Allowance = { turns: TURNS }) {
+export class Sandbox extends Simulation {
+  constructor(world: World, allowance: TurnBudget = { turns: TURNS }) {
     super(withoutSessions(world), { lab });
     const { runtime } = this;
     let counted = 0;
@@ -71,7 +71,8 @@ export class Copy extends Simulation {
 }
 
 /** The first line of what a command has said. */
-export const saidBy = ({ stderr, stdout }: CommandResult): string => (stderr || stdout).trim().split('\n', 1)[0] ?? '';
+export const firstOutputLine = ({ stderr, stdout }: CommandResult): string =>
+  (stderr || stdout).trim().split('\n', 1)[0] ?? '';
 
 function filesGrowth(before: World, after: World): number {
   const filesOf = (machine?: Machine) => [

@@ -12,7 +12,7 @@ import { otherSeeds } from '../format/variables';
 import { runTrial } from '../grading/exam';
 import { judge, openGoals, passes, runProbe, type Verdict } from '../grading/goals';
 import { helpable, hintFor, LAST_RUNG } from '../grading/hints';
-import { Copy, saidBy } from '../grading/sandbox';
+import { firstOutputLine, Sandbox } from '../grading/sandbox';
 import { noteMoment, settled } from '../grading/settle';
 import { type FindLab, labWorld } from '../worlds/lab-world';
 import { type Finding, findingOf, type Observed, type Proof } from './finding';
@@ -235,7 +235,7 @@ class Prover {
     for (const [index, { at, machine, run, shows, pattern }] of this.lab.symptoms.entries()) {
       const place = this.lab.source.place(['symptoms', index, 'shows']);
       const { stdout, stderr } = await placed(place, () =>
-        new Copy(at === 'start' ? this.start : solved).type({ machine, command: run }),
+        new Sandbox(at === 'start' ? this.start : solved).type({ machine, command: run }),
       );
       const shown = stdout + stderr;
       this.#find(
@@ -263,7 +263,7 @@ async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promi
     const formula = lab.expressions.find((each) => isHere(each.path))?.formula;
     const seen = formula
       ? `${formula.source}: ${JSON.stringify(plainValue(formula.evaluate(viewOf(end), end)))}`
-      : `${probe?.machine}# ${probe?.run}: ${result ? `$? = ${result.status}, "${saidBy(result)}"` : 'power off'}`;
+      : `${probe?.machine}# ${probe?.run}: ${result ? `$? = ${result.status}, "${firstOutputLine(result)}"` : 'power off'}`;
     return [{ ...place, ...PROOFS.unmet(file, id, check.otherwise, seen) }];
   }
   // Each passes alone: time was up, or the probes are too much work together.
@@ -320,7 +320,7 @@ async function follow(lab: Lab, start: World, ask: 0 | -1): Promise<Way> {
 type Failed = (step: ScriptStep, result: CommandResult) => unknown;
 
 const failure = (file: string, { command, line }: Pick<ScriptStep, 'command' | 'line'>, result: CommandResult) =>
-  problemIn(file, SCRIPTS.failed(command, result.status, saidBy(result)), line);
+  problemIn(file, SCRIPTS.failed(command, result.status, firstOutputLine(result)), line);
 
 /** A command that no package has was misspelt; one that isn't installed may be the very point. */
 async function isSlip({ stderr }: CommandResult): Promise<boolean> {
@@ -336,7 +336,7 @@ export async function play(
   file = 'solution.sh',
   failed?: Failed,
 ): Promise<World[]> {
-  const copy = new Copy(start);
+  const copy = new Sandbox(start);
   const states = [start];
   for (const step of steps) {
     const result = await placed({ file, line: step.line }, () => copy.type(step));

@@ -13,7 +13,7 @@ import { FIELDS, FILES, SCRIPTS, unknown } from '../format/mistakes';
 import type { Lab, Script } from '../format/model';
 import { LabError, MistakeError, placed } from '../format/problem';
 import { act, machinesOf } from '../grading/actions';
-import { Copy, saidBy } from '../grading/sandbox';
+import { firstOutputLine, Sandbox } from '../grading/sandbox';
 import { startWorld, UnknownWorldError, worldNames } from './worlds';
 
 const SETTLE_MS = 60_000;
@@ -39,7 +39,7 @@ export async function labWorld(
   const progress = { id: lab.id, reached: {}, ...(lab.values.size > 0 && { seed }) };
   const world = { ...(await prepared(lab, ground)), lab: progress };
   if (minutes === null) return world;
-  const timed = new Copy({ ...world, lab: { ...progress, deadline: world.now + Math.ceil(minutes * 60_000) } });
+  const timed = new Sandbox({ ...world, lab: { ...progress, deadline: world.now + Math.ceil(minutes * 60_000) } });
   timed.runtime.transact(approachDeadline);
   return timed.world;
 }
@@ -52,8 +52,8 @@ async function namedWorld({ world: name, files }: Lab, seed: number): Promise<Wo
     const text = bytes[0] === 0x1f ? gunzip(bytes, name, LIMITS.world, FILES.world('gzip')) : bytes;
     const world = { ...parseWorld(new TextDecoder().decode(text)), random: seedRandom(seed) };
     // A world from outside shows whether it can run.
-    await new Copy(world).wait(SETTLE_MS);
-    return new Copy(world).world;
+    await new Sandbox(world).wait(SETTLE_MS);
+    return new Sandbox(world).world;
   } catch (error) {
     if (error instanceof SavedWorldError || error instanceof HandlerError)
       throw new MistakeError(FILES.world(error.message));
@@ -69,7 +69,7 @@ async function solvedWorld(id: string, seed: number, find: FindLab, later: reado
   if (later.includes(id)) throw new MistakeError(FIELDS.circle([...later, id]));
   try {
     const lab = (await find(id)).variant(seed);
-    const copy = new Copy(await labWorld(lab, seed, find, [...later, id]));
+    const copy = new Sandbox(await labWorld(lab, seed, find, [...later, id]));
     await type(copy, lab.solutions[0] as Script);
     return copy.world;
   } catch (error) {
@@ -82,7 +82,7 @@ async function solvedWorld(id: string, seed: number, find: FindLab, later: reado
 
 async function prepared({ handouts, before, faults, source }: Lab, ground: World): Promise<World> {
   if (handouts.length === 0 && !before && faults.length === 0) return ground;
-  const copy = new Copy(ground);
+  const copy = new Sandbox(ground);
   for (const [at, handout] of handouts.entries())
     await placed(source.place(['files', at]), async () => handOut(copy, handout));
   if (before) await type(copy, before, mustSucceed);
@@ -96,7 +96,10 @@ async function prepared({ handouts, before, faults, source }: Lab, ground: World
   return copy.world;
 }
 
-function handOut(copy: Copy, { from, machine, to = '/root/', mode = '644', content }: Lab['handouts'][number]): void {
+function handOut(
+  copy: Sandbox,
+  { from, machine, to = '/root/', mode = '644', content }: Lab['handouts'][number],
+): void {
   if (machine === undefined) return;
   mustExist(copy, machine);
   const path = to.endsWith('/') ? to + from.split('/').at(-1) : to;
@@ -114,18 +117,18 @@ function handOut(copy: Copy, { from, machine, to = '/root/', mode = '644', conte
   }
 }
 
-function mustExist({ world: { machines } }: Copy, name: string): void {
+function mustExist({ world: { machines } }: Sandbox, name: string): void {
   if (!Object.hasOwn(machines, name)) throw new MistakeError(unknown('machine', name, Object.keys(machines)));
 }
 
 /** Or the lab wouldn't begin where its author thinks. */
 function mustSucceed(command: string, result: CommandResult): void {
   if (result.status === 124) throw new MistakeError(SCRIPTS.endless());
-  if (result.status !== 0) throw new MistakeError(SCRIPTS.failed(command, result.status, saidBy(result)));
+  if (result.status !== 0) throw new MistakeError(SCRIPTS.failed(command, result.status, firstOutputLine(result)));
 }
 
 /** Types a script, and lets the world settle. */
-async function type(copy: Copy, { file, steps }: Script, check?: typeof mustSucceed): Promise<void> {
+async function type(copy: Sandbox, { file, steps }: Script, check?: typeof mustSucceed): Promise<void> {
   for (const step of steps) {
     await placed({ file, line: step.line }, async () => {
       mustExist(copy, step.machine);

@@ -11,7 +11,7 @@ const OFFLINE_AFTER_MS = 5_000;
 // Ctrl+W is a key of the shell; and what was typed a moment ago may not be stored yet.
 window.addEventListener('beforeunload', (event) => {
   const session = useSession.getState();
-  if (session.deeds > 0 && !isKept(session)) event.preventDefault();
+  if (session.actions > 0 && !isKept(session)) event.preventDefault();
 });
 
 askForPersistence();

@@ -45,7 +45,7 @@ export const useWorld = create<Beside>()(() => UNTOUCHED);
 const worker = startWorker();
 export const bench = remote<Bench>(worker);
 
-/** The engine's count of deeds when the world began; null: something was played since. */
+/** The engine's count of actions when the world began; null: something was played since. */
 let begunAt: number | null = null;
 let tasks: Promise<unknown> = Promise.resolve();
 
@@ -69,7 +69,7 @@ async function begin(script: string | null): Promise<boolean> {
     standing: { ...standing, outdated: standing.outdated && !!obstacle },
   }));
   if (obstacle) return false;
-  begunAt = script === null ? engine().deeds : null;
+  begunAt = script === null ? engine().actions : null;
   return true;
 }
 
@@ -123,11 +123,11 @@ export function launchWorld(): void {
     if (another) {
       useWorld.setState(UNTOUCHED);
       useSession.setState({ activeMachine: textAt(files['lab.yaml'], 'machines', 0) ?? 'node1' });
-      begunAt = engine().deeds;
+      begunAt = engine().actions;
     }
     void run(another ? 'starting' : null, async () => {
       // A world that somebody has worked in is theirs to give up.
-      const follows = useWorld.getState().standing.outdated && begunAt === engine().deeds;
+      const follows = useWorld.getState().standing.outdated && begunAt === engine().actions;
       if (!another && !follows) return;
       useWorld.setState({ task: 'starting' });
       await begin(null);

@@ -56,7 +56,7 @@ export interface Services {
 }
 
 /** Entries that come together: their names, and how to load the table that has them. */
-export function together<Entry extends (...args: never[]) => unknown>(
+export function lazyGroup<Entry extends (...args: never[]) => unknown>(
   names: string,
   load: () => Promise<Readonly<Record<string, Entry | { readonly load: () => Promise<Entry> }>>>,
 ): Readonly<Record<string, { readonly load: () => Promise<Entry> }>> {

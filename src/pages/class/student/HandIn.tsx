@@ -25,7 +25,7 @@ export default function HandIn() {
 
 interface Made extends HandedIn {
   readonly name: string;
-  readonly deeds: number;
+  readonly actions: number;
 }
 
 function Form() {
@@ -35,9 +35,9 @@ function Form() {
   const make = async () => {
     if (made === 'making') return;
     setMade('making');
-    const { deeds } = useSession.getState();
+    const { actions } = useSession.getState();
     const handed = await askClass('handIn', name, true).catch(report);
-    setMade(handed ? { ...handed, name, deeds } : null);
+    setMade(handed ? { ...handed, name, actions } : null);
   };
   return (
     <>
@@ -77,10 +77,10 @@ function Form() {
   );
 }
 
-function Standing({ made: { score, refused, deeds } }: { made: Made }) {
+function Standing({ made: { score, refused, actions } }: { made: Made }) {
   const words = useMessages(classroomMessages).handIn;
   const language = useSettings((settings) => settings.language);
-  const isStale = useSession((session) => session.deeds > deeds);
+  const isStale = useSession((session) => session.actions > actions);
   if (refused && refused.reason !== 'time') {
     return (
       <p>

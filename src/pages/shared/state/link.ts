@@ -1,7 +1,7 @@
 import {
   type EngineNotice,
   type FromEngine,
-  isDeed,
+  isUserAction,
   type PageNotice,
   type RequestName,
   type Requests,
@@ -28,8 +28,8 @@ export class EngineLink {
   #early: EngineNotice[] | null = [];
   #next = 1;
   /** How many messages were sent that may have changed what is worth keeping. */
-  deeds = 0;
-  onDeed: () => void = () => {};
+  actions = 0;
+  onAction: () => void = () => {};
 
   constructor(port: Port) {
     this.#port = port;
@@ -51,9 +51,9 @@ export class EngineLink {
 
   #send(message: ToEngine): void {
     this.#port.postMessage(message);
-    if (!isDeed(message)) return;
-    this.deeds++;
-    this.onDeed();
+    if (!isUserAction(message)) return;
+    this.actions++;
+    this.onAction();
   }
 
   /** Calls `listener` with every notice from `begin` on. */

@@ -39,7 +39,7 @@ export interface Session {
   /** A world is being made: a lab was opened, or is started over. */
   readonly preparing: boolean;
   /** What was done here that is worth keeping; the engine says how much of it is kept. */
-  readonly deeds: number;
+  readonly actions: number;
   /** What is saved may be deleted by the browser when space is short. */
   readonly mayPurge: boolean;
   /** Machine whose terminal was used last. */
@@ -56,20 +56,20 @@ export const useSession = create<Session>()(() => ({
   trouble: null,
   selection: null,
   preparing: true,
-  deeds: 0,
+  actions: 0,
   mayPurge: false,
   activeMachine: 'node1',
   unseen: new Set<string>(),
 }));
 
 /** Whether the store has everything that was done. */
-export const isKept = ({ deeds, view }: Session): boolean =>
-  view.saving.state === 'saved' && view.saving.deeds >= deeds;
+export const isKept = ({ actions, view }: Session): boolean =>
+  view.saving.state === 'saved' && view.saving.actions >= actions;
 
 /** Listens to the engine for the rest of the page's life. */
 export function connectSession(): void {
   engine().listen(receive);
-  engine().onDeed = () => useSession.setState({ deeds: engine().deeds });
+  engine().onAction = () => useSession.setState({ actions: engine().actions });
   engineStarted().then(
     (start) => {
       const trouble: Trouble | null =

@@ -30,7 +30,7 @@ export function SmallPage() {
   useEffect(
     () =>
       useSession.subscribe(({ view }, before) => {
-        if (view.lab && view.lab.id !== before.view.lab?.id && before.deeds > 0) setDrawer((open) => open && 'lab');
+        if (view.lab && view.lab.id !== before.view.lab?.id && before.actions > 0) setDrawer((open) => open && 'lab');
       }),
     [],
   );

@@ -37,11 +37,11 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: She
   const nodes = Object.values(before.machines).flatMap(({ name, cluster }) => (cluster ? name : []));
 
   const begin = async () => {
-    setSince((await engine().ask('glance', { strand: 'present', time: null })).time);
+    setSince((await engine().ask('glance', { branch: 'present', time: null })).time);
     setRefused(!(await act.inject(fault)));
   };
   const judge = async (from: Millis) => {
-    const after = await engine().ask('glance', { strand: 'present', time: from + WATCH_MS });
+    const after = await engine().ask('glance', { branch: 'present', time: from + WATCH_MS });
     const { history } = (await engine().ask('courses', null)).present;
     const was = outcomeOf(
       before,

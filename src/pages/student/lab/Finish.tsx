@@ -3,7 +3,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { HAND_IN, openExtra } from '../dock/extras';
-import { isForeign } from './arrival';
+import { isImported } from './arrival';
 import { labMessages } from './messages';
 
 /** What comes when everything that is required is met: the exam, then the next lab. */
@@ -17,7 +17,7 @@ export function Finish({ lab }: { lab: LabView }) {
   if (!lab.goals.every(({ id, level }) => level !== 'required' || met.has(id))) return null;
   const here = labs.findIndex(({ id }) => id === lab.id);
   // A lab that was handed out is no step of the course.
-  const isAlone = isForeign(lab.id);
+  const isAlone = isImported(lab.id);
   const next = isAlone
     ? undefined
     : [...labs.slice(here + 1), ...labs.slice(0, here)].find(({ id }) => !marks[id]?.done);

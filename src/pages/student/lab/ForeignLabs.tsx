@@ -5,7 +5,7 @@ import { report } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { Dialog } from '../../shared/ui/Dialog';
-import { isForeign, useArrival } from './arrival';
+import { isImported, useArrival } from './arrival';
 import { labMessages } from './messages';
 import { stopLab, tellOfStop, watchEngine } from './watchdog';
 import './lab.css';
@@ -52,8 +52,8 @@ function Arrivals() {
   const isWatched = useSession(
     ({ view, preparing }) =>
       isOpening ||
-      isForeign(view.lab?.id ?? view.unknownLab) ||
-      (preparing && view.labs.some(({ id }) => isForeign(id))),
+      isImported(view.lab?.id ?? view.unknownLab) ||
+      (preparing && view.labs.some(({ id }) => isImported(id))),
   );
 
   useEffect(tellOfStop, []);

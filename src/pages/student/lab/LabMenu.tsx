@@ -5,7 +5,7 @@ import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
-import { isForeign } from './arrival';
+import { isImported } from './arrival';
 import { labMessages } from './messages';
 
 function choose(what: 'zip' | 'folder'): void {
@@ -29,7 +29,9 @@ export function LabMenu() {
   /** Labs of one title are told apart by their fingerprints. */
   const titleOf = ({ id, title }: LabSummary) => {
     const hasNamesake = labs.some((other) => other.id !== id && translate(other.title) === translate(title));
-    return translate(title).slice(0, 120) + (isForeign(id) && hasNamesake ? ` (${id.split('@')[1]?.slice(0, 6)})` : '');
+    return (
+      translate(title).slice(0, 120) + (isImported(id) && hasNamesake ? ` (${id.split('@')[1]?.slice(0, 6)})` : '')
+    );
   };
   const itemOf = (lab: LabSummary): MenuItem => {
     const mark = marks[lab.id];
@@ -42,14 +44,14 @@ export function LabMenu() {
   };
   const items = (): MenuItem[] => {
     const foreign: MenuItem[] = [
-      ...labs.filter(({ id }) => isForeign(id)).map(itemOf),
+      ...labs.filter(({ id }) => isImported(id)).map(itemOf),
       { label: own.openZip, act: () => choose('zip') },
       { label: own.openFolder, act: () => choose('folder') },
     ];
-    if (open && isForeign(open))
+    if (open && isImported(open))
       foreign.push({ label: own.remove, act: () => void engine().ask('lab.remove', { lab: open }).catch(report) });
     return [
-      ...labs.filter(({ id }) => !isForeign(id)).map(itemOf),
+      ...labs.filter(({ id }) => !isImported(id)).map(itemOf),
       ...foreign.map((item, at) => (at === 0 ? { ...item, heading: own.foreign } : item)),
     ];
   };

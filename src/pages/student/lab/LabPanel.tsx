@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { isForeign, useArrival } from './arrival';
+import { isImported, useArrival } from './arrival';
 import { ChapterMenu } from './ChapterMenu';
 import { ExamSection } from './ExamSection';
 import { Finish } from './Finish';
@@ -17,7 +17,7 @@ export function LabPanel() {
   const lab = useSession((session) => session.view.lab);
   const unknownLab = useSession((session) => session.view.unknownLab);
   const started = useSession((session) => session.start !== null);
-  const isSought = useArrival(({ sought }) => isForeign(unknownLab) && sought !== unknownLab);
+  const isSought = useArrival(({ sought }) => isImported(unknownLab) && sought !== unknownLab);
   const [goalsOnly, setGoalsOnly] = useState(false);
   return (
     <section className={`lab-panel ${goalsOnly ? 'goals-only' : ''}`} aria-label={words.title}>

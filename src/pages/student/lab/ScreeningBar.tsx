@@ -12,8 +12,8 @@ export function ScreeningBar() {
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const lab = useSession((session) => session.view.lab);
-  if (!lab?.screening) return null;
-  const { trial, elapsed, over } = lab.screening;
+  if (!lab?.playback) return null;
+  const { trial, elapsed, over } = lab.playback;
   const title = trial === '' ? LECTURE : lab.exam?.faults.find(({ id }) => id === trial)?.title;
   return (
     <div className="screening">

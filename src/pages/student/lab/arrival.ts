@@ -2,7 +2,7 @@ import { create } from 'zustand';
 import type { Problem } from '../../../lab/format/problem';
 
 /** Its key has a fingerprint behind its id. */
-export const isForeign = (lab: string | null | undefined): boolean => lab?.includes('@') ?? false;
+export const isImported = (lab: string | null | undefined): boolean => lab?.includes('@') ?? false;
 
 /** How foreign labs fare in this page. */
 interface Arrival {

@@ -1,6 +1,6 @@
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
-import { clearAddress, isForeign, useArrival } from './arrival';
+import { clearAddress, isImported, useArrival } from './arrival';
 
 /**
  * The last bound on a foreign lab. The engine counts what a lab's commands do turn by turn, but one turn can take for ever (grep
@@ -38,14 +38,14 @@ export function watchEngine(): () => void {
 /** Has a reload, also that of a tab which the browser has ended, come back in a lab of the course instead of the same trap. */
 function layWayBack(): void {
   const { lab, unknownLab, labs } = useSession.getState().view;
-  const safe = lab && !isForeign(lab.id) ? lab.id : labs.find(({ world }) => world !== 'empty')?.id;
+  const safe = lab && !isImported(lab.id) ? lab.id : labs.find(({ world }) => world !== 'empty')?.id;
   history.replaceState(null, '', (lab ?? unknownLab) && safe ? `${STOPPED}&lab=${safe}` : STOPPED);
 }
 
 /** Ends the engine with the page. */
 export function stopLab(): void {
   // Nothing more can be saved: no use in asking whether to leave.
-  useSession.setState({ deeds: 0 });
+  useSession.setState({ actions: 0 });
   location.reload();
 }
 

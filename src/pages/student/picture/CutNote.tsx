@@ -30,10 +30,10 @@ export function CutNote({ cut, close }: { cut: Cut; close: () => void }) {
     stood.current = stands;
   }, [stands, close]);
   // Even a second without the link can cost the token: mending it is second best, for when something else was done since.
-  const [deeds] = useState(() => useSession.getState().deeds);
+  const [actions] = useState(() => useSession.getState().actions);
   const takeBack = () => {
     const session = useSession.getState();
-    if (session.deeds === deeds && !session.view.past) act.undo();
+    if (session.actions === actions && !session.view.past) act.undo();
     else if (cut.kind === 'link') act.fault({ ...cut, cut: false });
     else act.fault({ kind: 'cable', machine: cut.machine, nic: cut.nic, plugged: true });
     close();

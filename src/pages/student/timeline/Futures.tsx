@@ -64,7 +64,7 @@ function useGlances(): readonly Glance[] {
   // biome-ignore lint/correctness/useExhaustiveDependencies: asked again when the cluster has changed
   useEffect(() => {
     let wanted = true;
-    const asked = (['present', 'other'] as const).map((strand) => engine().ask('glance', { strand, time }));
+    const asked = (['present', 'other'] as const).map((branch) => engine().ask('glance', { branch, time }));
     void Promise.all(asked).then((both) => wanted && setGlances(both));
     return () => {
       wanted = false;

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Courses } from '../../../engine/protocol';
-import type { StrandName } from '../../../engine/views/view';
+import type { BranchName } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
@@ -29,7 +29,7 @@ interface LanesProps {
   readonly range: Range | null;
   readonly setRange: (range: Range | null) => void;
   readonly selected: HistoryEntry | null;
-  readonly select: (entry: HistoryEntry, strand: StrandName) => void;
+  readonly select: (entry: HistoryEntry, branch: BranchName) => void;
 }
 
 /** A lane for each machine, for the present course of events and for the one beside it; and the moment that is shown. */
@@ -60,11 +60,11 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
   const timeAt = (clientX: number) =>
     Math.round(shown.from + (clientX - (box.current?.getBoundingClientRect().left ?? 0) - LABEL) / scale);
   const head = past?.time ?? now;
-  const look = (strand: StrandName, time: Millis) => {
-    const course = (strand === 'other' && other) || present;
+  const look = (branch: BranchName, time: Millis) => {
+    const course = (branch === 'other' && other) || present;
     void lookAt(
-      strand,
-      strand === 'present' && time >= present.end ? null : Math.min(Math.max(time, course.start), course.end),
+      branch,
+      branch === 'present' && time >= present.end ? null : Math.min(Math.max(time, course.start), course.end),
     );
   };
 
@@ -89,17 +89,17 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
   const press = (event: PointerEvent<HTMLElement>) => {
     if (event.button !== 0) return;
     const target = event.target as Element;
-    const strand = (target.closest('[data-strand]')?.getAttribute('data-strand') ?? 'present') as StrandName;
+    const branch = (target.closest('[data-branch]')?.getAttribute('data-branch') ?? 'present') as BranchName;
     const id = target.closest('[data-entry]')?.getAttribute('data-entry');
-    const entry = id && (strand === 'other' ? other : present)?.history.find((entry) => entry.id === Number(id));
+    const entry = id && (branch === 'other' ? other : present)?.history.find((entry) => entry.id === Number(id));
     if (entry) {
-      select(entry, strand);
+      select(entry, branch);
       return;
     }
     const element = event.currentTarget;
     element.setPointerCapture(event.pointerId);
-    look(strand, timeAt(event.clientX));
-    element.onpointermove = (move) => look(strand, state.current.timeAt(move.clientX));
+    look(branch, timeAt(event.clientX));
+    element.onpointermove = (move) => look(branch, state.current.timeAt(move.clientX));
     element.onpointerup = element.onpointercancel = () => {
       element.onpointermove = null;
     };
@@ -109,22 +109,22 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
     // Keys go on from the moment asked for last, even if it isn't shown yet.
     const awaited = awaitedLook();
     const head = awaited ? (awaited.time ?? now) : (past?.time ?? now);
-    const strand = (awaited ?? past)?.strand ?? 'present';
-    const marks = (strand === 'other' ? lanes.other : lanes.present)?.flatMap(({ marks }) => marks) ?? [];
+    const branch = (awaited ?? past)?.branch ?? 'present';
+    const marks = (branch === 'other' ? lanes.other : lanes.present)?.flatMap(({ marks }) => marks) ?? [];
     const at = selected && Math.abs(selected.time - head) < 1 ? selected : null;
     const isAfter = ({ entry }: Mark) => (at ? entry.id > at.id : entry.time > head);
     const isBefore = ({ entry }: Mark) => (at ? entry.id < at.id : entry.time < head);
     const go = (mark: Mark | null) => {
       if (!mark) return;
-      select(mark.entry, strand);
-      look(strand, mark.entry.time);
+      select(mark.entry, branch);
+      look(branch, mark.entry.time);
     };
     const keys: Record<string, () => void> = {
       ArrowRight: () => go(first(marks.filter(isAfter), 1)),
       ArrowLeft: () => go(first(marks.filter(isBefore), -1)),
-      PageDown: () => look(strand, head + MINUTE),
-      PageUp: () => look(strand, head - MINUTE),
-      Home: () => look(strand, whole.from),
+      PageDown: () => look(branch, head + MINUTE),
+      PageUp: () => look(branch, head - MINUTE),
+      Home: () => look(branch, whole.from),
       End: () => void lookAt('present', null),
       '+': () => setRange(zoomed(shown, whole, 0.5, head)),
       '-': () => setRange(zoomed(shown, whole, 2, head)),
@@ -170,9 +170,9 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
               <text y={AXIS - 7}>{clockText(epoch, time).time}</text>
             </g>
           ))}
-          <g data-strand="present">{draw(lanes.present, AXIS)}</g>
+          <g data-branch="present">{draw(lanes.present, AXIS)}</g>
           {lanes.other && other && (
-            <g data-strand="other" className="lanes-other">
+            <g data-branch="other" className="lanes-other">
               <rect x={0} y={otherTop - HEADING} width={width} height={HEADING + lanes.other.length * LANE} />
               <text className="lane-heading" x={4} y={otherTop - 5}>
                 {words.other}

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { StrandName } from '../../../engine/views/view';
+import type { BranchName } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
 import { engine } from '../../shared/state/engine';
@@ -21,7 +21,7 @@ import './timeline.css';
 
 interface Selected {
   readonly entry: HistoryEntry;
-  readonly strand: StrandName;
+  readonly branch: BranchName;
 }
 
 /** What happened: a lane for each machine, or a list; the moment that is shown, and the way on from there. */
@@ -107,14 +107,14 @@ export function TimelinePanel() {
             range={range}
             setRange={setRange}
             selected={selected?.entry ?? null}
-            select={(entry, strand) => setSelected({ entry, strand })}
+            select={(entry, branch) => setSelected({ entry, branch })}
           />
         </div>
       )}
       {!asList && selected && courses && (
         <Chosen
           {...selected}
-          history={(selected.strand === 'other' && courses.other?.history) || courses.present.history}
+          history={(selected.branch === 'other' && courses.other?.history) || courses.present.history}
           close={() => setSelected(null)}
         />
       )}
@@ -148,7 +148,7 @@ function Present() {
   return (
     <>
       <span className="timeline-said timeline-past">
-        {past.strand === 'other' ? words.otherPast(time) : words.past(time)}
+        {past.branch === 'other' ? words.otherPast(time) : words.past(time)}
       </span>
       <button type="button" className="button primary" onClick={() => void engine().ask('fork', null)}>
         {words.fork}
@@ -162,7 +162,7 @@ function Present() {
 
 /** One event with the chain of its causes. */
 function Chosen(props: Selected & { history: readonly HistoryEntry[]; close: () => void }) {
-  const { entry, strand, history, close } = props;
+  const { entry, branch, history, close } = props;
   const words = useMessages(timelineMessages);
   const language = useSettings((settings) => settings.language);
   const epoch = useSession((session) => session.view.clock.epoch);
@@ -171,7 +171,7 @@ function Chosen(props: Selected & { history: readonly HistoryEntry[]; close: () 
       <p>
         <time>{clockText(epoch, entry.time).time}</time> <b>{entry.machine}</b>{' '}
         <span className={`event-${toneOf(entry)}`}>{entryText(entry, language)}</span>
-        <button type="button" className="quiet-button" onClick={() => void lookAt(strand, entry.time)}>
+        <button type="button" className="quiet-button" onClick={() => void lookAt(branch, entry.time)}>
           {words.show}
         </button>
         <button type="button" className="quiet-button" onClick={close}>

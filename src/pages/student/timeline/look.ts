@@ -1,9 +1,9 @@
-import type { StrandName } from '../../../engine/views/view';
+import type { BranchName } from '../../../engine/views/view';
 import type { Millis } from '../../../world/time';
 import { engine } from '../../shared/state/engine';
 
 interface Look {
-  readonly strand: StrandName;
+  readonly branch: BranchName;
   readonly time: Millis | null;
 }
 
@@ -18,8 +18,8 @@ let asking = false;
 export const awaitedLook = (): Look | null => awaited;
 
 /** Shows a moment; while one is being made, only the last of those that were asked for meanwhile counts. */
-export async function lookAt(strand: StrandName, time: Millis | null): Promise<void> {
-  wanted = awaited = { strand, time };
+export async function lookAt(branch: BranchName, time: Millis | null): Promise<void> {
+  wanted = awaited = { branch, time };
   if (asking) return;
   asking = true;
   try {

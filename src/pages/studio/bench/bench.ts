@@ -1,4 +1,4 @@
-import { realWall } from '../../../engine/clock/wall-clock';
+import { realWallClock } from '../../../engine/clock/wall-clock';
 import { Engine, type EngineOptions } from '../../../engine/engine';
 import { EngineHost } from '../../../engine/host';
 import { portOf } from '../../../engine/labs/lab-registry';
@@ -7,8 +7,8 @@ import { packWorld } from '../../../engine/persistence/world-file';
 import type { LabPort, LabSummary, Language } from '../../../engine/ports';
 import type { FromEngine } from '../../../engine/protocol';
 import { simulations } from '../../../engine/simulations';
-import { sameButForTime } from '../../../engine/timeline/checkpoints';
-import { LabSession } from '../../../lab/catalogue';
+import { sameExceptTime } from '../../../engine/timeline/checkpoints';
+import { LoadedLab } from '../../../lab/catalogue';
 import type { LabFiles } from '../../../lab/format/files';
 import type { Lab } from '../../../lab/format/model';
 import { LabError, type Mistake } from '../../../lab/format/problem';
@@ -68,7 +68,7 @@ export class Bench {
       factory: { ...simulations, run: (world, lab) => this.#overheard(simulations.run(world, lab)) },
       labs: this.#labs,
       store: memoryStore(),
-      wall: realWall(),
+      wallClock: realWallClock(),
       world: 'empty',
       seed: () => SEED,
       emit: (notice) => send({ notice }),
@@ -93,9 +93,9 @@ export class Bench {
     const lab = gradable(files);
     [this.#files, this.#values, this.#lab] = [files, valuesIn(files['lab.yaml']), lab];
     this.#labs.labs = lab ? [{ id: DRAFT, title: lab.title, world: lab.world, prepared: true }] : [];
-    this.#engine.desk.close();
-    if (lab) this.#port = portOf(new LabSession(lab, builtIn));
-    if (lab && this.#engine.lab === DRAFT) await this.#engine.desk.open(DRAFT);
+    this.#engine.labSession.close();
+    if (lab) this.#port = portOf(new LoadedLab(lab, builtIn));
+    if (lab && this.#engine.lab === DRAFT) await this.#engine.labSession.open(DRAFT);
     return { outdated: this.#start?.stage !== JSON.stringify(stageOf(files)), readable: lab !== null };
   }
 
@@ -146,7 +146,7 @@ export class Bench {
   async test(expression: string): Promise<Test> {
     const [lab, { world }] = [this.#lab, this.#engine];
     const then = this.#tested?.lab === lab ? this.#tested.world : null;
-    if (!then || then.lab !== world.lab || world.now > then.now + RETEST_MS || !sameButForTime(then, world))
+    if (!then || then.lab !== world.lab || world.now > then.now + RETEST_MS || !sameExceptTime(then, world))
       this.#tested = lab && { lab, world, goals: testGoals(lab, world) };
     return {
       goals: (await this.#tested?.goals) ?? [],

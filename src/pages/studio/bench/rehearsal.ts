@@ -1,6 +1,6 @@
 import { MistakeError } from '../../../lab/format/problem';
 import type { Translated } from '../../../lab/format/schema';
-import { Copy } from '../../../lab/grading/sandbox';
+import { Sandbox } from '../../../lab/grading/sandbox';
 import type { World } from '../../../world/world';
 import { commentedOut, type Step, stepText } from '../script-text';
 import { differ } from './changes';
@@ -24,7 +24,7 @@ const REMARKS = {
 /** One step, in a copy of the world. What has no machine, or no end, fails and changes nothing. */
 export async function perform(world: World, step: Step): Promise<{ world: World; status: number }> {
   if (world.machines[step.machine]?.power !== 'running') return { world, status: 255 };
-  const copy = new Copy(world);
+  const copy = new Sandbox(world);
   try {
     const { status } = await copy.type(step);
     return { world: status === TIMED_OUT ? world : copy.world, status };
@@ -36,7 +36,7 @@ export async function perform(world: World, step: Step): Promise<{ world: World;
 
 /** What a world comes to by itself. */
 export async function later(world: World, millis: number): Promise<World> {
-  const copy = new Copy(world);
+  const copy = new Sandbox(world);
   await copy.wait(millis);
   return copy.world;
 }

@@ -5,7 +5,7 @@ import { MistakeError } from '../../../lab/format/problem';
 import type { Translated } from '../../../lab/format/schema';
 import { filled } from '../../../lab/format/variables';
 import { judge, passes, probing, runProbe, type Verdict } from '../../../lab/grading/goals';
-import type { Allowance } from '../../../lab/grading/sandbox';
+import type { TurnBudget } from '../../../lab/grading/sandbox';
 import type { World } from '../../../world/world';
 
 export type Value = { readonly value: unknown } | { readonly error: Translated };
@@ -98,7 +98,7 @@ function factsIn(source: string, world: World): string[] {
 async function probed(
   probe: NonNullable<Check['probe']>,
   world: World,
-  allowance: Allowance,
+  allowance: TurnBudget,
 ): Promise<Omit<Outcome, 'holds'>> {
   const source = `${probe.machine}# ${probe.run}`;
   try {

@@ -1,9 +1,9 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** The membership daemon and its tools. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: together(
+  programs: lazyGroup(
     'corosync corosync-cfgtool corosync-cmapctl corosync-cpgtool corosync-keygen corosync-quorumtool',
     async () => (await import('./programs')).programs,
   ),

@@ -1,9 +1,9 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Pacemaker and its own command line tools. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: together(
+  programs: lazyGroup(
     'attrd_updater cibadmin crm_attribute crm_diff crm_error crm_failcount crm_master crm_mon crm_node crm_resource crm_rule ' +
       'crm_shadow crm_standby crm_ticket crm_verify crmadmin iso8601 stonith_admin',
     async () => (await import('./programs')).programs,

@@ -1,6 +1,6 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** What the cluster would do. */
 export const manifest: Manifest = {
-  programs: together('crm_simulate', async () => (await import('./index')).programs),
+  programs: lazyGroup('crm_simulate', async () => (await import('./index')).programs),
 };

@@ -1,9 +1,9 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** The quorum device: its daemon on cluster nodes, the one that decides for them, and their tools. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: together(
+  programs: lazyGroup(
     'corosync-qdevice corosync-qdevice-net-certutil corosync-qdevice-tool corosync-qnetd corosync-qnetd-certutil corosync-qnetd-tool',
     async () => (await import('./programs')).programs,
   ),

@@ -1,5 +1,5 @@
 import { live } from '../../../shell/process';
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Interfaces, names, and programs that talk over the network. NetworkManager itself is in boot.ts. */
 export const manifest: Manifest = {
@@ -25,7 +25,7 @@ export const manifest: Manifest = {
     telnet: { load: async () => (await import('./telnet')).telnet },
     tracepath: { load: async () => (await import('./tracepath')).tracepath },
   },
-  completions: together(
+  completions: lazyGroup(
     'arping dig host ip nc ncat nmcli nslookup ping tracepath',
     async () => (await import('./completion')).completions,
   ),

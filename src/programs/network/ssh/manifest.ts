@@ -1,4 +1,4 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** ssh and what comes with it. The server itself is in boot.ts. */
 export const manifest: Manifest = {
@@ -11,5 +11,8 @@ export const manifest: Manifest = {
     'ssh-keyscan': { load: async () => (await import('./ssh-keyscan')).sshKeyscan },
     sshpass: { load: async () => (await import('./sshpass')).sshpass },
   },
-  completions: together('scp sftp ssh ssh-copy-id ssh-keyscan', async () => (await import('./completion')).completions),
+  completions: lazyGroup(
+    'scp sftp ssh ssh-copy-id ssh-keyscan',
+    async () => (await import('./completion')).completions,
+  ),
 };

@@ -1,9 +1,9 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** MariaDB and MySQL. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: together(
+  programs: lazyGroup(
     'mysql mysqladmin mysqldump mysqld mysqld_safe mysql_install_db mysql_secure_installation',
     async () => (await import('./programs')).programs,
   ),

@@ -1,9 +1,9 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** PostgreSQL. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: together(
+  programs: lazyGroup(
     'psql pg_isready pg_dump pg_dumpall createdb dropdb createuser dropuser initdb postgresql-setup pg_ctl postgres pg_lsclusters',
     async () => (await import('./programs')).programs,
   ),

@@ -1,10 +1,10 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Programs that send SCSI commands to disks. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
-    ...together('sg_inq sg_turs scsi_id', () => import('./inquiry')),
+    ...lazyGroup('sg_inq sg_turs scsi_id', () => import('./inquiry')),
     sg_persist: { load: async () => (await import('./persist')).sgPersist },
     lsscsi: { load: async () => (await import('./lsscsi')).lsscsi },
   },

@@ -1,8 +1,8 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Users, groups and passwords. */
 export const manifest: Manifest = {
-  programs: together(
+  programs: lazyGroup(
     'adduser chage chpasswd deluser gpasswd groupadd groupdel groupmod groups id passwd useradd userdel usermod whoami',
     async () => (await import('./programs')).programs,
   ),

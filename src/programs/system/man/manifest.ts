@@ -1,6 +1,6 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** man and short pages of the project's own. */
 export const manifest: Manifest = {
-  programs: together('apropos man whatis', async () => (await import('./programs')).programs),
+  programs: lazyGroup('apropos man whatis', async () => (await import('./programs')).programs),
 };

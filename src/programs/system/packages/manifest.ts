@@ -1,8 +1,8 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Package management. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: together('dnf dpkg dpkg-query rpm', async () => (await import('./load')).loadPrograms()),
-  completions: together('dnf rpm yum', async () => (await import('./load')).loadCompletions()),
+  programs: lazyGroup('dnf dpkg dpkg-query rpm', async () => (await import('./load')).loadPrograms()),
+  completions: lazyGroup('dnf rpm yum', async () => (await import('./load')).loadCompletions()),
 };

@@ -1,6 +1,6 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** What processes do, hold and wait for: procps-ng, psmisc and util-linux. */
 export const manifest: Manifest = {
-  programs: together('flock fuser pstree pwdx renice vmstat', async () => (await import('./programs')).programs),
+  programs: lazyGroup('flock fuser pstree pwdx renice vmstat', async () => (await import('./programs')).programs),
 };

@@ -1,10 +1,10 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** SELinux's booleans and the labels of files. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
-    ...together('getsebool setsebool', () => import('./booleans')),
-    ...together('restorecon semanage', () => import('./labels')),
+    ...lazyGroup('getsebool setsebool', () => import('./booleans')),
+    ...lazyGroup('restorecon semanage', () => import('./labels')),
   },
 };

@@ -1,11 +1,11 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** What makes files from elsewhere readable. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
-    ...together('dos2unix unix2dos', () => import('./line-ends')),
-    ...together('iconv', () => import('./iconv')),
-    ...together('xmllint', () => import('./xmllint')),
+    ...lazyGroup('dos2unix unix2dos', () => import('./line-ends')),
+    ...lazyGroup('iconv', () => import('./iconv')),
+    ...lazyGroup('xmllint', () => import('./xmllint')),
   },
 };

@@ -1,6 +1,6 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: together('cmp diff diff3 patch sdiff', async () => (await import('./programs')).programs),
+  programs: lazyGroup('cmp diff diff3 patch sdiff', async () => (await import('./programs')).programs),
 };

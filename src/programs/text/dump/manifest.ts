@@ -1,7 +1,7 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** What shows files byte by byte. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: together('hexdump od strings xxd', async () => (await import('./programs')).programs),
+  programs: lazyGroup('hexdump od strings xxd', async () => (await import('./programs')).programs),
 };

@@ -1,4 +1,4 @@
-import { type Manifest, together } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** The hypervisor's tools. libvirtd itself is in boot.ts. */
 export const manifest: Manifest = {
@@ -7,12 +7,12 @@ export const manifest: Manifest = {
     'qemu-img': { load: async () => (await import('./qemu-img')).qemuImg },
     virsh: { load: async () => (await import('./virsh/virsh')).virsh },
     'virt-builder': { load: async () => (await import('./guestfs/virt-builder')).virtBuilder },
-    ...together(
+    ...lazyGroup(
       'virt-cat virt-customize virt-ls virt-sysprep',
       async () => (await import('./guestfs/programs')).programs,
     ),
     'virt-clone': { load: async () => (await import('./virtinst/virt-clone')).virtClone },
     'virt-install': { load: async () => (await import('./virtinst/virt-install')).virtInstall },
   },
-  completions: together('virsh', async () => (await import('./virsh/completion')).completions),
+  completions: lazyGroup('virsh', async () => (await import('./virsh/completion')).completions),
 };
