@@ -1,12 +1,12 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import { pieces } from './tools/vite-chunks.ts';
+import { pieces } from './tools/build/chunks.ts';
+import { labs } from './tools/build/labs.ts';
+import { offline } from './tools/build/offline.ts';
+import { preloads } from './tools/build/preloads.ts';
+import { startWorlds } from './tools/build/worlds.ts';
 import { classPages } from './tools/vite-class.ts';
-import { labs } from './tools/vite-labs.ts';
-import { offline } from './tools/vite-offline.ts';
-import { preloads } from './tools/vite-preloads.ts';
 import { studio } from './tools/vite-studio.ts';
-import { startWorlds } from './tools/vite-worlds.ts';
 
 /** Rooms load each other lazily wherever the first prompt would wait; that others have them already is no mistake. */
 const checks = { ineffectiveDynamicImport: false, bundlerTimings: false };

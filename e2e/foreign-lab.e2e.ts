@@ -7,7 +7,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { zipSync } from 'fflate';
 import type { LabFiles } from '../src/lab/format/files';
 import { packLink, packZip } from '../src/lab/format/pack';
-import { readFolder } from '../tools/vite-labs';
+import { readFolder } from '../tools/build/labs';
 import { Student } from './student';
 
 const SMALL = resolve('content/templates/small');

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build, type InlineConfig, type Plugin } from 'vite';
-import { labs } from './vite-labs.ts';
+import { labs } from './build/labs.ts';
 
 const root = resolve(import.meta.dirname, '..');
 const checks = { ineffectiveDynamicImport: false, bundlerTimings: false };

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { expect, test } from 'vitest';
-import { pieces } from './vite-chunks';
-import { labs } from './vite-labs';
+import { pieces } from './chunks';
+import { labs } from './labs';
 
 /** Finds the example family as well, as if its folder stood among the others. */
 const withExample: Plugin = {

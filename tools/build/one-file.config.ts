@@ -3,10 +3,10 @@ import { join, resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
-import { labs } from './vite-labs.ts';
-import { startWorlds } from './vite-worlds.ts';
+import { labs } from './labs.ts';
+import { startWorlds } from './worlds.ts';
 
-const root = resolve(import.meta.dirname, '..');
+const root = resolve(import.meta.dirname, '../..');
 const FOLDER = 'dist-file';
 
 /** What the page asks other files for otherwise. */

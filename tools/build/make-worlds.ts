@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { foldWorld } from '../src/engine/worlds/folded-world';
-import { Catalogue } from '../src/lab/catalogue';
-import { startWorld } from '../src/lab/worlds/worlds';
-import { readFolder, summaries } from './vite-labs';
+import { foldWorld } from '../../src/engine/worlds/folded-world';
+import { Catalogue } from '../../src/lab/catalogue';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import { readFolder, summaries } from './labs';
 
 /** Folded worlds by name: that of a first visit, whose five boots a slow processor would feel, and those of labs that have their own. */
 export async function prebuiltWorlds(folder: string): Promise<[name: string, world: string][]> {

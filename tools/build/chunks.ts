@@ -28,7 +28,7 @@ function assign(wanted: readonly Piece[], bundle: Rolldown.ChunkingContext): Map
       found.set(id, name);
       bundle.getModuleInfo(id)?.importedIds.forEach(add);
     };
-    add(resolve(import.meta.dirname, '../src', first));
+    add(resolve(import.meta.dirname, '../../src', first));
   }
   return found;
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Plugin, Rolldown } from 'vite';
-import { load } from './bundle.mjs';
-import { cards } from './vite-labs.ts';
+import { load } from '../bundle.mjs';
+import { cards } from './labs.ts';
 
 const ID = 'virtual:start-worlds';
 
@@ -24,7 +24,7 @@ export function startWorlds({ folder = 'labs', inside = false } = {}): Plugin {
     async load(id) {
       if (id !== `\0${ID}`) return undefined;
       if (!building) return asData([]);
-      const { prebuiltWorlds } = await load<typeof import('./prebuilt-worlds')>('tools/prebuilt-worlds.ts');
+      const { prebuiltWorlds } = await load<typeof import('./make-worlds')>('tools/prebuilt-worlds.ts');
       const worlds = await prebuiltWorlds(folder);
       const listed = cards(folder).map((card) => [`card/${card.id}`, JSON.stringify(card)] as const);
       return inside ? asData(worlds) : asFiles(this, [...worlds, ...listed]);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { labCatalogue } from '../src/cli/labs';
-import { summaries } from './vite-labs';
+import { labCatalogue } from '../../src/cli/labs';
+import { summaries } from './labs';
 
 test('labs stand in the order of the exercises, those of none at the end', () => {
   const ids = summaries('labs').map(({ id }) => id);
