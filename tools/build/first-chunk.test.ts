@@ -12,7 +12,7 @@ const withExample: Plugin = {
   enforce: 'pre',
   transform: (code, id) =>
     id.endsWith('/programs/families.ts')
-      ? code.replace("'./*/manifest.ts'", "['./*/manifest.ts', './kit/*/manifest.ts']")
+      ? code.replace(", '!./kit/**'", '')
       : null,
 };
 
