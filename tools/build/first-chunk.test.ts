@@ -10,10 +10,7 @@ import { labs } from './labs';
 const withExample: Plugin = {
   name: 'with-example',
   enforce: 'pre',
-  transform: (code, id) =>
-    id.endsWith('/programs/families.ts')
-      ? code.replace(", '!./kit/**'", '')
-      : null,
+  transform: (code, id) => (id.endsWith('/programs/families.ts') ? code.replace(", '!./kit/**'", '') : null),
 };
 
 /** No worlds are made for it. */

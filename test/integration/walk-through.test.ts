@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readLab } from '../../../lab/format/read-lab';
-import { judge } from '../../../lab/grading/goals';
-import { settled } from '../../../lab/grading/settle';
-import { labWorld } from '../../../lab/worlds/lab-world';
-import { Simulation } from '../../../simulation/simulation';
-import { blocksOf } from '../../shared/markdown/blocks';
+import { readLab } from '../../src/lab/format/read-lab';
+import { judge } from '../../src/lab/grading/goals';
+import { settled } from '../../src/lab/grading/settle';
+import { labWorld } from '../../src/lab/worlds/lab-world';
+import { blocksOf } from '../../src/pages/shared/markdown/blocks';
+import { Simulation } from '../../src/simulation/simulation';
 
 /** Whoever types what the text of the first lab says, in its order, has done all that is asked. */
 test.each(['ko', 'en'] as const)(

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { unpackLink } from '../lab/format/pack';
-import { TEMPLATES } from '../lab/format/templates';
-import { readLabFiles } from './labs';
-import { main } from './main';
+import { readLabFiles } from '../../src/cli/labs';
+import { main } from '../../src/cli/main';
+import { unpackLink } from '../../src/lab/format/pack';
+import { TEMPLATES } from '../../src/lab/format/templates';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-labs-'));
 afterAll(() => rmSync(root, { recursive: true }));

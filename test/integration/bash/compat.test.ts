@@ -4,13 +4,13 @@ import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { Kernel } from '../../../../kernel/kernel';
-import { Runtime } from '../../../../kernel/runtime';
-import { runCommand } from '../../../../shell/command';
-import type { Program, ProgramTable } from '../../../../shell/process';
-import { ProcessTable } from '../../../../shell/table';
-import { testWorld } from '../../../../shell/testing';
-import { families } from '../../../families';
+import { Kernel } from '../../../src/kernel/kernel';
+import { Runtime } from '../../../src/kernel/runtime';
+import { families } from '../../../src/programs/families';
+import { runCommand } from '../../../src/shell/command';
+import type { Program, ProgramTable } from '../../../src/shell/process';
+import { ProcessTable } from '../../../src/shell/table';
+import { testWorld } from '../../../src/shell/testing';
 
 /** What bash did with each snippet. `COMPAT=record` records anew with the installed bash. */
 interface Case {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Simulation } from '../../simulation/simulation';
-import type { Chapter } from './chapters';
-import { startWorld } from './worlds';
+import type { Chapter } from '../../src/lab/worlds/chapters';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import { Simulation } from '../../src/simulation/simulation';
 
 /** What a student would try next, and what it must show. */
 const PROOFS: Readonly<Record<Chapter, readonly [machine: string, command: string, shows: RegExp]>> = {

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { TerminalSession } from '../../shell/terminal';
-import { Simulation } from '../../simulation/simulation';
-import { startWorld } from '../worlds/worlds';
-import { agrees, formOf } from './answers';
-import { ENTRIES, loadChapter, TOPICS } from './contents';
-import { runExplainer } from './run';
-import { stepsOf } from './steps';
+import { agrees, formOf } from '../../src/lab/course/answers';
+import { ENTRIES, loadChapter, TOPICS } from '../../src/lab/course/contents';
+import { runExplainer } from '../../src/lab/course/run';
+import { stepsOf } from '../../src/lab/course/steps';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import { TerminalSession } from '../../src/shell/terminal';
+import { Simulation } from '../../src/simulation/simulation';
 
 const chapters = await Promise.all(ENTRIES.map(async (entry) => ({ entry, ...(await loadChapter(entry.id)) })));
 const all = (field: 'slides' | 'explainers' | 'labs') => ENTRIES.flatMap((entry) => entry[field]);

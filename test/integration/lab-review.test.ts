@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { LabFiles } from '../lab/format/files';
-import { problemText } from '../lab/format/problem';
-import { reviewLab } from '../lab/prover/check';
-import { labCatalogue } from './labs';
+import { labCatalogue } from '../../src/cli/labs';
+import type { LabFiles } from '../../src/lab/format/files';
+import { problemText } from '../../src/lab/format/problem';
+import { reviewLab } from '../../src/lab/prover/check';
 
 const catalogue = labCatalogue();
 const find = (id: string) => catalogue.lab(id);
