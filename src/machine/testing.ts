@@ -1,3 +1,4 @@
+import { expect } from 'vitest';
 import type { EventHandlers } from '../kernel/events';
 import { Kernel } from '../kernel/kernel';
 import { seedRandom } from '../kernel/random';
@@ -47,8 +48,12 @@ export function imageWorld(...machines: Machine[]): World {
   };
 }
 
-/** A kernel with one machine `node1` that has booted. */
+/**
+ * A kernel with one machine `node1` that has booted. It replaces services for the whole process, so only `*.isolated.test.ts`
+ * files may call it.
+ */
 export function bootedKernel(options: Partial<ImageOptions> = {}): Kernel {
+  expect(expect.getState().testPath).toMatch(/\.isolated\.test\.ts$/);
   registerServices({ ...services, ...standIns });
   const machine = makeMachine({ name: 'node1', time: TEST_EPOCH, ...options });
   const kernel = new Kernel(imageWorld(machine), testHandlers);
