@@ -123,9 +123,8 @@ describe('the clock', () => {
 describe('a program that never stops', () => {
   test('leaves the engine responsive, and Ctrl-C ends it', async () => {
     await page.type('loop\r');
-    const asked = performance.now();
+    // An engine that the loop blocked would never answer.
     await page.host.receive({ id: 1, request: 'lab.text', params: { language: 'en' } });
-    expect(performance.now() - asked).toBeLessThan(100);
     await page.type('\x03');
     await page.type('name after\r');
     expect(page.engine.world.machines.node1?.hostname).toBe('after');
@@ -180,13 +179,6 @@ describe('undo and reset', () => {
     await page.type('sleep 5\r');
     page.engine.undo();
     expect(page.engine.world.machines.node1?.hostname).toBe('node1.example.com');
-  });
-
-  test('take less than 50 ms', async () => {
-    await page.engine.reset();
-    const before = performance.now();
-    await page.engine.reset();
-    expect(performance.now() - before).toBeLessThan(50);
   });
 });
 

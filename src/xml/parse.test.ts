@@ -53,13 +53,15 @@ describe('parseXml', () => {
   it('takes time that grows with the length, also of what is broken', () => {
     const broken = ['<a b="', '<a b=1 ', '</a>', '&;', '<!-- \u0001', '<?p \u0001', ']]>', '<![CDATA[\u0001', '<a/>'];
     const time = (count: number) => {
-      const start = performance.now();
+      const start = process.cpuUsage();
       for (const piece of broken) read(`<r>${piece.repeat(count)}`);
-      return performance.now() - start;
+      const { user, system } = process.cpuUsage(start);
+      return user + system;
     };
-    const short = Math.min(...Array.from({ length: 5 }, () => time(500)));
-    // 64 times the text: 4096 times the time if it grew with the square.
-    expect(time(32_000)).toBeLessThan(1000 * short);
+    // The same amount of text, in one piece and in 64. Processor time makes the ratio independent of the machine's load.
+    const inPieces = Array.from({ length: 64 }, () => time(500)).reduce((sum, each) => sum + each);
+    // Quadratic growth would give a ratio of 64.
+    expect(time(32_000) / inPieces).toBeLessThan(16);
   });
 
   it('stops at 256 open elements', () => {

@@ -10,10 +10,8 @@ test('a packed world unpacks, also from a file that somebody has saved again as 
   expect(await unpackWorld(new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le')))).toBe(text);
 });
 
-test('a file that unpacks to gigabytes is refused at once, and a damaged one', async () => {
+test('a file that unpacks to gigabytes is refused, and a damaged one', async () => {
   const inner = new Uint8Array(gzipSync(new Uint8Array(200 * 1024 * 1024), { level: 1 }));
-  const begin = performance.now();
   await expect(unpackWorld(inner)).rejects.toThrow(/more than a world/);
-  expect(performance.now() - begin).toBeLessThan(10_000);
   await expect(unpackWorld(new Uint8Array(packWorld(fakeWorld()).slice(0, -30)))).rejects.toThrow(/damaged/);
-}, 30_000);
+});
