@@ -16,9 +16,16 @@ export default defineConfig({
     maxWorkers: '100%',
     experimental: { fsModuleCache: true },
     projects: [
-      { extends: true, test: { name: 'unit', include: ['{src,tools}/**/*.test.ts'], exclude: [ISOLATED] } },
-      { extends: true, test: { name: 'integration', include: ['test/**/*.test.ts'], exclude: [ISOLATED] } },
-      { extends: true, test: { name: 'isolated', include: [`{src,test,tools}/${ISOLATED}`], isolate: true } },
+      {
+        extends: true,
+        test: { name: 'unit', include: ['{src,tools}/**/*.test.ts'], exclude: [ISOLATED, 'tools/build/**'] },
+      },
+      {
+        extends: true,
+        test: { name: 'integration', include: ['{test,tools/build}/**/*.test.ts'], exclude: [ISOLATED] },
+      },
+      { extends: true, test: { name: 'unit-isolated', include: [`src/${ISOLATED}`], isolate: true } },
+      { extends: true, test: { name: 'integration-isolated', include: [`test/${ISOLATED}`], isolate: true } },
     ],
   },
 });
