@@ -1,0 +1,71 @@
+import { existsSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { ensureChromium } from '../chromium.mjs';
+import { playwrightCounts, vitestCounts } from './reports';
+import type { Check } from './runner';
+
+const SHARED = fileURLToPath(new URL('../../../shared', import.meta.url));
+const RECORDINGS = join(SHARED, 'oracle', 'cluster');
+
+/** Every check, in the order in which each queue runs them. Test runners write their reports into the given folder. */
+export function allChecks(reports: string): Check[] {
+  const vitest = (kind: string): Check => {
+    const report = join(reports, `${kind}.json`);
+    return {
+      name: `${kind} tests`,
+      command: [
+        'npx',
+        'vitest',
+        'run',
+        `--project=${kind}*`,
+        '--reporter=default',
+        '--reporter=json',
+        `--outputFile.json=${report}`,
+      ],
+      setUp: async (): Promise<Record<string, string>> =>
+        existsSync(RECORDINGS) ? { QUORATE_RECORDINGS: RECORDINGS } : {},
+      count: () => vitestCounts(report),
+    };
+  };
+  const browserReport = join(reports, 'browser.json');
+  return [
+    { name: 'types', command: ['npx', 'tsc', '--noEmit'] },
+    { name: 'lint', command: ['npm', 'run', '-s', 'lint'] },
+    { name: 'unused code', command: ['npx', 'knip'] },
+    vitest('unit'),
+    { name: 'build', command: ['npx', 'vite', 'build', '--logLevel', 'warn'] },
+    { name: 'page in one file', command: ['npm', 'run', '-s', 'build:file', '--', '--logLevel', 'error'] },
+    { name: 'installation', command: ['node', 'tools/installation.mjs'] },
+    { name: 'size budget', command: ['node', 'tools/run.mjs', 'tools/budget.ts'] },
+    vitest('integration'),
+    {
+      name: 'browser tests',
+      command: ['npx', 'playwright', 'test'],
+      setUp: async () => ({
+        PORT: await freePort(),
+        CHROMIUM_PATH: ensureChromium() ?? '',
+        PLAYWRIGHT_JSON_OUTPUT_NAME: browserReport,
+      }),
+      count: () => playwrightCounts(browserReport),
+    },
+    { name: 'labs', command: ['node', 'bin/quorate.mjs', 'lab', 'check'], background: true },
+    {
+      name: 'conformance',
+      command: ['node', 'tools/run.mjs', 'tools/conformance.ts', SHARED],
+      background: true,
+      unavailable: existsSync(SHARED) ? undefined : 'the recordings of ../shared are not here',
+    },
+  ];
+}
+
+/** A port that nobody listens on, so that no other build is tested by mistake. */
+function freePort(): Promise<string> {
+  return new Promise((resolve) => {
+    const server = createServer().listen(0, '127.0.0.1', () => {
+      const { port } = server.address() as AddressInfo;
+      server.close(() => resolve(String(port)));
+    });
+  });
+}
