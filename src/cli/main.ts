@@ -1,3 +1,4 @@
+import { RELEASE } from '../kernel/release';
 import { CliError } from './failure';
 
 interface Command {
@@ -82,7 +83,7 @@ const synopses = (commands: readonly Command[]) =>
 
 function usage(): string {
   const lines = Object.entries(COMMANDS).map(([name, { does }]) => `  ${name.padEnd(12)} ${does}\n`);
-  return `${synopses(Object.values(COMMANDS))}\n${lines.join('')}\nquorate COMMAND --help says more of one.\n`;
+  return `${synopses(Object.values(COMMANDS))}\n${lines.join('')}\nquorate COMMAND --help explains a command. quorate --version prints the release.\n`;
 }
 
 const isHelp = (word: string | undefined) => word === '-h' || word === '--help';
@@ -93,6 +94,10 @@ export async function main(argv: readonly string[]): Promise<number> {
   if (name === undefined || isHelp(name)) {
     process.stdout.write(usage());
     return name === undefined ? 2 : 0;
+  }
+  if (name === '--version' || name === '-V') {
+    process.stdout.write(`quorate ${RELEASE}\n`);
+    return 0;
   }
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   try {

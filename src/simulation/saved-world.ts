@@ -48,6 +48,8 @@ export function parseWorld(text: string): World {
   for (const [at, event] of (value.queue as unknown[]).entries()) check(event, EVENT, `pending event ${at}`);
   for (const [name, network] of entries(value.networks)) check(network, NETWORK, `network ${name}`);
   for (const [name, machine] of entries(value.machines)) checkMachine(machine, `machine ${name}`);
+  // The release describes the file; it is no part of the simulated state.
+  delete value.release;
   return value.format === 2 ? fromFormat2(value) : (value as unknown as World);
 }
 

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
 import type { InputAction } from '../replay/input-log';
-import { Refusal } from './refusal';
+import { RefusalError } from './refusal';
 import type { Run } from './run';
 
 /** Two things in a log aren't input but what the student's engine says. They are checked, not believed. */
@@ -30,12 +30,12 @@ const UNDO_WRITES: readonly (readonly [place: RegExp, value: z.ZodMiniType])[] =
   ],
 ];
 
-/** Throws Refusal. */
+/** Throws RefusalError. */
 export function auditPatches({ legs }: Run): void {
   for (const { op, path, value } of legs.flatMap(({ patches = [] }) => patches)) {
     const place = path.map((name) => String(name).replaceAll('/', '%2F')).join('/');
     const fits = UNDO_WRITES.some(([where, what]) => where.test(place) && z.safeParse(what, value).success);
-    if (op === 'remove' || !fits) throw new Refusal('patch', place.replaceAll('/entries', ''));
+    if (op === 'remove' || !fits) throw new RefusalError('patch', place.replaceAll('/entries', ''));
   }
 }
 
@@ -58,16 +58,16 @@ export class Witness {
     if (this.#seen.push(world) > 2 * WORLDS_KEPT) this.#seen = this.#seen.slice(-WORLDS_KEPT);
   }
 
-  /** Throws Refusal. */
+  /** Throws RefusalError. */
   async hear(deed: InputAction, present: World): Promise<void> {
     if (deed.kind !== 'reached') return;
-    if (deed.lab !== this.#lab.id) throw new Refusal('other-lab', deed.lab);
+    if (deed.lab !== this.#lab.id) throw new RefusalError('other-lab', deed.lab);
     const doubted = new Set(deed.goals.filter((goal) => present.lab?.reached[goal] === undefined));
     for await (const met of this.#recall(present)) {
       for (const goal of met) doubted.delete(goal);
       if (doubted.size === 0) return;
     }
-    throw new Refusal('unwitnessed', [...doubted].join(', '));
+    throw new RefusalError('unwitnessed', [...doubted].join(', '));
   }
 
   /** The goals that were met, world by world, the likeliest first. */

@@ -8,7 +8,7 @@ import type { ExamResult, LabPort, Verdict } from '../ports';
 import type { Stage } from '../replay/replay';
 import { auditPatches, Witness } from './audit';
 import { play, type Spectator } from './play';
-import { Refusal } from './refusal';
+import { RefusalError } from './refusal';
 import { claimsOf, labIdOf, printOf, type Result, sealed } from './result';
 import { birthmarkOf } from './run';
 import { type Step, Transcript } from './transcript';
@@ -27,13 +27,13 @@ export interface Confirmed {
   readonly otherValues: boolean;
 }
 
-/** Plays a result again with the instructor's copy of the lab, and judges what comes of it. Throws Refusal. */
+/** Plays a result again with the instructor's copy of the lab, and judges what comes of it. Throws RefusalError. */
 export async function checkResult(result: Result, files: LabFiles, stage: Stage): Promise<Confirmed> {
   const { labs } = stage;
   const key = labKey(files);
   await labs.add?.(files);
-  if (result.lab !== labIdOf(key)) throw new Refusal('other-lab', result.lab);
-  if (result.labPrint !== labPrint(files)) throw new Refusal('altered-lab', result.labPrint);
+  if (result.lab !== labIdOf(key)) throw new RefusalError('other-lab', result.lab);
+  if (result.labPrint !== labPrint(files)) throw new RefusalError('altered-lab', result.labPrint);
   // A lab of the course has two names: its own, and the one that it gets when it is handed out.
   const isCourse =
     labs.labs.some(({ id }) => id === result.lab) &&
@@ -44,7 +44,7 @@ export async function checkResult(result: Result, files: LabFiles, stage: Stage)
   return { ...confirmed, exam: exam?.passed && exam.faults.length === 0 ? null : exam };
 }
 
-/** Whether a result's run leads to what it says. Throws Refusal. */
+/** Whether a result's run leads to what it says. Throws RefusalError. */
 export async function confirm(
   result: Result,
   keys: readonly string[],
@@ -52,11 +52,11 @@ export async function confirm(
   ...others: Spectator[]
 ): Promise<{ lab: LabPort; world: World; confirmed: Omit<Confirmed, 'exam'> }> {
   const { run } = result;
-  if (!run?.start.lab || !keys.includes(run.start.lab)) throw new Refusal('start');
+  if (!run?.start.lab || !keys.includes(run.start.lab)) throw new RefusalError('start');
   auditPatches(run);
   const start = await stage.start(run.start);
   const lab = await stage.lab(start);
-  if (!lab) throw new Refusal('start');
+  if (!lab) throw new RefusalError('start');
   const witness = new Witness(lab);
   const transcript = new Transcript(start);
   const simulation = await play(run, { ...stage, start: async () => start }, [witness, transcript, ...others]);
@@ -66,9 +66,9 @@ export async function confirm(
   const differing = Object.keys({ ...found, ...result.verdicts }).filter(
     (goal) => found[goal] !== result.verdicts[goal],
   );
-  if (differing.length > 0) throw new Refusal('verdicts', differing.join(', '));
-  if (printOf(simulation.closed()) !== result.worldPrint) throw new Refusal('world');
-  if (sealed(result).seal !== result.seal) throw new Refusal('edited');
+  if (differing.length > 0) throw new RefusalError('verdicts', differing.join(', '));
+  if (printOf(simulation.closed()) !== result.worldPrint) throw new RefusalError('world');
+  if (sealed(result).seal !== result.seal) throw new RefusalError('edited');
   const confirmed = {
     verdicts,
     score: scoreOf(lab.goals, verdicts),

@@ -5,7 +5,7 @@ import { FILES } from '../../lab/format/mistakes';
 import { gunzip } from '../../lab/format/pack';
 import { LabError } from '../../lab/format/problem';
 import { CODE_MARK, TEXT_MAX } from './code-text';
-import { Refusal } from './refusal';
+import { RefusalError } from './refusal';
 
 /** Data as one word for a chat, a form or an address. */
 export function codeOf(value: unknown): string {
@@ -13,14 +13,16 @@ export function codeOf(value: unknown): string {
   return `${CODE_MARK}${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}.Q`;
 }
 
-/** What a code or a JSON text holds. Throws Refusal. */
+/** What a code or a JSON text holds. Throws RefusalError. */
 export function readAs<Value>(schema: z.ZodMiniType<Value>, text: string): Value {
   const value = parse(text.trim());
   const { error } = z.safeParse(schema, value);
   // As it was written: the order of a fault's fields may reach the world.
   if (!error) return value as Value;
   const place = error.issues[0]?.path.join('.');
-  throw place === 'format' ? new Refusal('release') : new Refusal('unreadable', place === 'quorate' ? '' : place);
+  throw place === 'format'
+    ? new RefusalError('release')
+    : new RefusalError('unreadable', place === 'quorate' ? '' : place);
 }
 
 function parse(text: string): unknown {
@@ -30,7 +32,7 @@ function parse(text: string): unknown {
     return JSON.parse(strFromU8(gunzip(fromBase64(packed), 'code', TEXT_MAX, FILES.damaged())));
   } catch (error) {
     if (error instanceof SyntaxError || error instanceof DOMException || error instanceof LabError)
-      throw new Refusal('unreadable');
+      throw new RefusalError('unreadable');
     throw error;
   }
 }

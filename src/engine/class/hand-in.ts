@@ -5,7 +5,7 @@ import type { Stage } from '../replay/replay';
 import { confirm } from './check';
 import { codeOf, readAs } from './code';
 import { play, timekeeper } from './play';
-import { orRefused, type Refused } from './refusal';
+import { orRefused, type Refusal } from './refusal';
 import { claimsOf, labIdOf, NAME_MAX, printOf, type Result, resultSchema, sealed } from './result';
 import { birthmarkOf, hurried, momentOf, runOf } from './run';
 
@@ -15,7 +15,7 @@ export interface HandedIn {
   readonly code: string;
   readonly score: Score;
   /** What the instructor's page is going to say against it. */
-  readonly refused: Refused | null;
+  readonly refused: Refusal | null;
 }
 
 /** The present work as a result. `rehearsed`: it is played again here first, which also makes it shorter. */
@@ -39,7 +39,7 @@ export async function handIn(engine: Engine, stage: Stage, name: string, rehears
     worldPrint: printOf(closed),
     run,
   });
-  const handed = (result: Result, refused: Refused | null): HandedIn => ({
+  const handed = (result: Result, refused: Refusal | null): HandedIn => ({
     lab: result.lab,
     file: `${JSON.stringify(result)}\n`,
     code: codeOf(result),
@@ -57,7 +57,7 @@ export async function handIn(engine: Engine, stage: Stage, name: string, rehears
   return short.refused ? rehearse(whole) : short;
 }
 
-/** Goes on with a result of the open lab that was made elsewhere, unless something was typed here. Throws Refusal. */
+/** Goes on with a result of the open lab that was made elsewhere, unless something was typed here. Throws RefusalError. */
 export async function resume(engine: Engine, stage: Stage, code: string): Promise<void> {
   const { run } = readAs(resultSchema, code);
   const here = await engine.act(() => runOf(engine.timeline.log.moment));

@@ -7,7 +7,7 @@ import type { Stage } from '../replay/replay';
 import { auditPatches } from './audit';
 import { codeOf, readAs } from './code';
 import { play, type Spectator, timekeeper } from './play';
-import { Refusal } from './refusal';
+import { RefusalError } from './refusal';
 import { labIdOf, printOf } from './result';
 import { runOf, runSchema } from './run';
 import { type Step, Transcript } from './transcript';
@@ -35,13 +35,13 @@ export interface Lecture {
   readonly worlds: readonly World[];
 }
 
-/** The run up to now as a code for others to follow. Throws Refusal. */
+/** The run up to now as a code for others to follow. Throws RefusalError. */
 export async function recordLecture(engine: Engine, stage: Stage): Promise<string> {
   const { run, world } = await engine.act(() => ({
     run: runOf(engine.timeline.log.moment),
     world: engine.simulation.closed(),
   }));
-  if (!run) throw new Refusal('start');
+  if (!run) throw new RefusalError('start');
   const { lab } = run.start;
   const files = lab !== null && lab !== labIdOf(lab) ? await stage.labs.files?.(lab) : undefined;
   return codeOf({ quorate: 'lecture', format: 1, files, worldPrint: printOf(world), run } satisfies z.infer<
@@ -49,7 +49,7 @@ export async function recordLecture(engine: Engine, stage: Stage): Promise<strin
   >);
 }
 
-/** Plays a lecturer's run beside the student's own. Throws Refusal. */
+/** Plays a lecturer's run beside the student's own. Throws RefusalError. */
 export async function readLecture(
   code: string,
   stage: Stage,
@@ -61,7 +61,7 @@ export async function readLecture(
   const start = await stage.start(run.start);
   const camera = new Camera(start);
   const end = (await play(run, { ...stage, start: async () => start }, [camera, timekeeper()])).closed();
-  if (printOf(end) !== worldPrint) throw new Refusal('world');
+  if (printOf(end) !== worldPrint) throw new RefusalError('world');
   return { lab: run.start.lab, scenes: camera.scenes, worlds: [...camera.worlds, end] };
 }
 

@@ -2,7 +2,7 @@ import type { World } from '../../world/world';
 import type { SimulationPort } from '../ports';
 import type { InputAction } from '../replay/input-log';
 import { ReplayError, replay, type Stage } from '../replay/replay';
-import { Refusal } from './refusal';
+import { RefusalError } from './refusal';
 import { momentOf, type Run } from './run';
 
 /** Somebody who watches a replay. */
@@ -12,7 +12,7 @@ export interface Spectator {
   read?(terminal: number, data: string, world: World): void;
 }
 
-/** Plays a run for spectators. Throws Refusal. */
+/** Plays a run for spectators. Throws RefusalError. */
 export async function play(run: Run, stage: Stage, spectators: readonly Spectator[]): Promise<SimulationPort> {
   try {
     return await replay(momentOf(run), {
@@ -28,7 +28,7 @@ export async function play(run: Run, stage: Stage, spectators: readonly Spectato
       },
     });
   } catch (error) {
-    throw error instanceof ReplayError ? new Refusal('log', error.message) : error;
+    throw error instanceof ReplayError ? new RefusalError('log', error.message) : error;
   }
 }
 
@@ -38,7 +38,7 @@ export function timekeeper(): Spectator {
   const end = performance.now() + PATIENCE_MS;
   return {
     see() {
-      if (performance.now() > end) throw new Refusal('time');
+      if (performance.now() > end) throw new RefusalError('time');
     },
   };
 }

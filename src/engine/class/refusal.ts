@@ -14,15 +14,15 @@ export type RefusalReason =
   | 'crash';
 
 /** Why a result doesn't count. Pages have the words for each reason; `about` names goals, a lab or a place. */
-export interface Refused {
+export interface Refusal {
   readonly reason: RefusalReason;
   readonly about: string;
 }
 
 const ABOUT_MAX = 200;
 
-export class Refusal extends Error {
-  readonly refused: Refused;
+export class RefusalError extends Error {
+  readonly refused: Refusal;
 
   constructor(reason: RefusalReason, about = '') {
     super(`${reason}: ${about}`);
@@ -31,11 +31,11 @@ export class Refusal extends Error {
 }
 
 /** Gives a refusal as data, which can be posted. */
-export async function orRefused<R>(attempt: () => Promise<R>): Promise<R | { refused: Refused }> {
+export async function orRefused<R>(attempt: () => Promise<R>): Promise<R | { refused: Refusal }> {
   try {
     return await attempt();
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof RefusalError)) throw error;
     return { refused: error.refused };
   }
 }

@@ -1,3 +1,4 @@
+import { RELEASE } from '../../kernel/release';
 import type { Inode } from '../../world/file';
 import type { World } from '../../world/world';
 
@@ -26,7 +27,7 @@ export class WorldTooLargeError extends Error {
 /** Throws WorldTooLarge. */
 export function serializeWorld(world: World): string {
   try {
-    const text = JSON.stringify(world);
+    const text = JSON.stringify({ ...world, release: RELEASE });
     // No character takes more than three bytes, which spares most worlds the counting.
     if (text.length * 3 <= WORLD_BYTES_MAX || new Blob([text]).size <= WORLD_BYTES_MAX) return text;
   } catch (error) {

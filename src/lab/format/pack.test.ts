@@ -30,7 +30,7 @@ test('its fingerprint is that of what it says, however a file manager has zipped
 });
 
 test('what is cut short, or changed on its way, is refused', () => {
-  const [zip, link] = [packZip(files), packLink(files)];
+  const [zip, link] = [packZip(files), packLink(files).replace(/&.*/, '')];
   for (let length = 0; length < zip.length - 22; length += 37)
     expect(() => unpackZip(zip.slice(0, length))).toThrow(LabError);
   for (let length = 0; length < link.length - 12; length += 37)

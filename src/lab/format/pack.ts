@@ -1,4 +1,5 @@
 import { Gunzip, gzipSync, strFromU8, strToU8, Unzip, UnzipInflate, unzipSync, zipSync } from 'fflate';
+import { RELEASE } from '../../kernel/release';
 import { decodeText, EncodingError } from './decode';
 import { bytesOf, filesOf, fromBase64, isLitter, type LabFiles, tally, toBase64 } from './files';
 import { LIMITS } from './limits';
@@ -74,7 +75,7 @@ export function pathOf(name: string): string {
 /** What stands behind the `#` of the page's address. One stream for all files: they have many words in common. */
 export function packLink(files: LabFiles): string {
   const packed = toBase64(gzipSync(strToU8(JSON.stringify(files)), { level: 9, mtime: 0 }));
-  return `${LINK}=${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  return `${LINK}=${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}&release=${RELEASE}`;
 }
 
 /** Takes a whole address too. Throws LabError. */

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { RELEASE } from '../../kernel/release';
 import { problemText } from '../../lab/format/problem';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
@@ -33,7 +34,7 @@ export function ClassPage() {
       >
         <header className="top-bar">
           <h1 className="brand">
-            <img src="favicon.svg" alt="" width={20} /> Quorate · {words.title}
+            <img src="favicon.svg" alt="" width={20} /> Quorate {RELEASE} · {words.title}
           </h1>
           <span className="bar-space" />
           <a className="bar-button" href="./" target="_blank" rel="noopener">

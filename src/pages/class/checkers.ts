@@ -1,5 +1,5 @@
 import type { CheckerRequests } from '../../engine/class/checker';
-import { Refusal } from '../../engine/class/refusal';
+import { RefusalError } from '../../engine/class/refusal';
 
 /** The student's own worker file, which under this name checks results (tools/vite-class.ts). */
 const ADDRESS: string = import.meta.env.ENGINE_WORKER ?? 'src/engine/worker.ts?worker_file&type=module';
@@ -7,23 +7,23 @@ const ADDRESS: string = import.meta.env.ENGINE_WORKER ?? 'src/engine/worker.ts?w
 /** A worker that does one thing at a time, and is replaced by a new one when it takes too long or fails. */
 export class Checker {
   #worker: Worker | null = null;
-  #reject: (refusal: Refusal) => void = () => {};
+  #reject: (refusal: RefusalError) => void = () => {};
 
-  /** Rejects with Refusal. */
+  /** Rejects with RefusalError. */
   ask<Name extends keyof CheckerRequests>(seconds: number, name: Name, ...params: Parameters<CheckerRequests[Name]>) {
     this.#worker ??= new Worker(ADDRESS, { type: 'module', name: 'checker' });
     const worker = this.#worker;
-    const timer = setTimeout(() => this.end(new Refusal('time', `${seconds} s`)), seconds * 1000);
+    const timer = setTimeout(() => this.end(new RefusalError('time', `${seconds} s`)), seconds * 1000);
     return new Promise((resolve, reject) => {
       this.#reject = reject;
-      worker.onerror = ({ message }) => this.end(new Refusal('crash', message));
+      worker.onerror = ({ message }) => this.end(new RefusalError('crash', message));
       worker.onmessage = ({ data }) =>
-        'error' in data ? this.end(new Refusal('crash', data.error)) : resolve(data.answer);
+        'error' in data ? this.end(new RefusalError('crash', data.error)) : resolve(data.answer);
       worker.postMessage([name, ...params]);
     }).finally(() => clearTimeout(timer)) as ReturnType<CheckerRequests[Name]>;
   }
 
-  end(why = new Refusal('time')): void {
+  end(why = new RefusalError('time')): void {
     this.#worker?.terminate();
     this.#worker = null;
     this.#reject(why);
@@ -32,7 +32,7 @@ export class Checker {
 
 const ERRAND_SECONDS = 60;
 
-/** One question, in a worker of its own. Rejects with Refusal. */
+/** One question, in a worker of its own. Rejects with RefusalError. */
 export function errand<Name extends keyof CheckerRequests>(name: Name, ...params: Parameters<CheckerRequests[Name]>) {
   const checker = new Checker();
   return checker.ask(ERRAND_SECONDS, name, ...params).finally(() => checker.end()) as ReturnType<CheckerRequests[Name]>;

@@ -1,7 +1,7 @@
 import { unzipSync } from 'fflate';
 import type { Confirmed } from '../../engine/class/check';
 import { codesIn, TEXT_MAX } from '../../engine/class/code-text';
-import type { Refused } from '../../engine/class/refusal';
+import type { Refusal } from '../../engine/class/refusal';
 import { decodeText, EncodingError } from '../../lab/format/decode';
 import { isLitter } from '../../lab/format/files';
 import { pathOf } from '../../lab/format/pack';
@@ -13,7 +13,7 @@ export interface Paper {
   readonly text: string;
   readonly label?: { readonly name: string; readonly date: string; readonly lab: string };
   readonly confirmed?: Confirmed;
-  readonly refused?: Refused;
+  readonly refused?: Refusal;
 }
 
 const ZIP_MAX = 100_000_000;

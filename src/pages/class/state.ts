@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import type { CheckerRequests } from '../../engine/class/checker';
-import { orRefused, Refusal, type Refused } from '../../engine/class/refusal';
+import { orRefused, type Refusal, RefusalError } from '../../engine/class/refusal';
 import type { LabSummary } from '../../engine/ports';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError, type Problem } from '../../lab/format/problem';
@@ -15,7 +15,7 @@ interface ClassState {
   readonly opening: boolean;
   /** Of the lab that couldn't be opened. */
   readonly problems: readonly Problem[];
-  readonly failure: Refused | null;
+  readonly failure: Refusal | null;
   readonly papers: readonly Paper[];
   /** Papers in work, and who has them. */
   readonly busy: ReadonlyMap<Paper, Checker>;
@@ -44,7 +44,7 @@ const idle = Array.from({ length: Math.min(WORKERS_MAX, navigator.hardwareConcur
 
 export function showFailure(error: Error): void {
   if (error instanceof LabError) set({ problems: error.problems });
-  else set({ failure: error instanceof Refusal ? error.refused : { reason: 'crash', about: error.message } });
+  else set({ failure: error instanceof RefusalError ? error.refused : { reason: 'crash', about: error.message } });
 }
 
 export const isChecked = ({ confirmed, refused }: Paper): boolean => Boolean(confirmed ?? refused);

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import { codesIn } from '../../../engine/class/code-text';
 import type { Scene } from '../../../engine/class/lecture';
-import type { Refused } from '../../../engine/class/refusal';
+import type { Refusal } from '../../../engine/class/refusal';
 import { act, report } from '../../shared/state/actions';
 import { askClass } from './ask';
 
@@ -10,7 +10,7 @@ interface Following {
   /** How many of them have been seen. */
   readonly at: number;
   readonly playing: boolean;
-  readonly refused: Refused | null;
+  readonly refused: Refusal | null;
 }
 
 const NOBODY: Following = { scenes: null, at: 0, playing: false, refused: null };

@@ -1,4 +1,4 @@
-import type { RefusalReason, Refused } from '../../../engine/class/refusal';
+import type { Refusal, RefusalReason } from '../../../engine/class/refusal';
 import type { Language } from '../../../engine/ports';
 
 import type { Catalog } from '../../messages/catalog';
@@ -37,5 +37,5 @@ const ko: typeof en = {
 
 const refusalMessages: Catalog<typeof en> = { en, ko };
 
-export const refusalText = ({ reason, about }: Refused, language: Language): string =>
+export const refusalText = ({ reason, about }: Refusal, language: Language): string =>
   `${refusalMessages[language][reason]}${about && ` (${about})`}.`;

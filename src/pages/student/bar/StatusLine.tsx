@@ -1,3 +1,4 @@
+import { RELEASE } from '../../../kernel/release';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { clusterPicture, partitionCount } from '../../shared/state/cluster';
@@ -58,6 +59,7 @@ export function StatusLine() {
         </span>
       )}
       <span className="bar-space" />
+      <span className="status-name wide-only">Quorate {RELEASE}</span>
       {(mayPurge || saving.state === 'off' || saving.state === 'failed') && (
         <button type="button" className="status-item status-button" title={words.status.mayPurge} onClick={keepCopy}>
           {words.status.export}
