@@ -1,4 +1,5 @@
-import { digests } from '../../machine/digests';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { decodeText, EncodingError } from './decode';
 import { LIMITS } from './limits';
 import { FILES } from './mistakes';
@@ -105,8 +106,7 @@ export function labPrint(files: LabFiles): string {
   const sorted = Object.keys(files)
     .sort()
     .map((path) => [path, files[path]?.replace(/\r\n?/g, '\n').normalize('NFC')]);
-  const sha256 = digests.sha256sum as (bytes: Uint8Array) => string;
-  return sha256(new TextEncoder().encode(JSON.stringify(sorted))).slice(0, 16);
+  return bytesToHex(sha256(utf8ToBytes(JSON.stringify(sorted)))).slice(0, 16);
 }
 
 /** About as many bytes as a file has, and never more. */
