@@ -1,3 +1,5 @@
+import { diffArrays } from 'diff';
+
 /** Lines from `from` to before `to` of the old text that became those of the new one. */
 export interface Change {
   readonly from: number;
@@ -6,10 +8,7 @@ export interface Change {
   readonly newTo: number;
 }
 
-/**
- * The fewest changes that make one list of lines the other: Myers' algorithm, whose furthest paths are kept for the way
- * back. Lines are compared by what `key` makes of them.
- */
+/** The changes that turn one list of lines into the other. They are the fewest possible up to `EDITS_MAX` edits. */
 export function changesBetween(old: readonly string[], recent: readonly string[]): Change[] {
   let start = 0;
   while (start < old.length && start < recent.length && old[start] === recent[start]) start++;
@@ -29,61 +28,54 @@ export function changesBetween(old: readonly string[], recent: readonly string[]
   return slid(changes, old, recent);
 }
 
-type Pair = [number, number];
+/** A line and its index in the whole text. */
+type Line = readonly [index: number, text: string];
 
-/** The search costs the square of the changes: beyond so many it goes on from the best place so far, as diff's does. */
-const EDITS_MAX = 1_000;
+/** The search takes time in the square of the edits. It is bounded by their number, since a timeout wouldn't be deterministic. */
+const EDITS_MAX = 4_000;
+/** The bound for each part of a pair of texts that exceeded `EDITS_MAX`. */
+const PART_EDITS_MAX = 1_000;
+/** From this many lines on, lines that the other text lacks are dropped before the search, which saves most edits. */
+const LONG = 1_000;
 
-/** Pairs of places at which both have the same line. */
-function commonLines(a: readonly string[], b: readonly string[]): Pair[] {
-  // Of long texts, lines that the other one lacks are left out first.
+/** The indexes, in the old and in the new text, of each line that is kept. */
+function commonLines(a: readonly string[], b: readonly string[]): [number, number][] {
   const candidates = (own: readonly string[], other: ReadonlySet<string>) =>
-    [...own.keys()].filter((at) => a.length + b.length <= EDITS_MAX || other.has(own[at] as string));
-  let [left, right] = [candidates(a, new Set(b)), candidates(b, new Set(a))];
-  const pairs: Pair[] = [];
-  while (left.length > 0 && right.length > 0) {
-    const { paths, end } = search(
-      left.map((at) => a[at] as string),
-      right.map((at) => b[at] as string),
-    );
-    for (const [x, y] of wayBack(paths, end)) pairs.push([left[x] as number, right[y] as number]);
-    [left, right] = [left.slice(end[0]), right.slice(end[1])];
+    [...own.entries()].filter(([, text]) => a.length + b.length <= LONG || other.has(text));
+  return match(candidates(a, new Set(b)), candidates(b, new Set(a)), EDITS_MAX);
+}
+
+function match(left: Line[], right: Line[], maxEditLength = PART_EDITS_MAX): [number, number][] {
+  if (left.length === 0 || right.length === 0) return [];
+  const texts = (lines: Line[]) => lines.map(([, text]) => text);
+  const runs = diffArrays(texts(left), texts(right), { maxEditLength });
+  if (!runs) {
+    // Too different: match two parts separately. The result is still correct, but may not be minimal.
+    const [x, y] = splitPoint(left, right);
+    return [...match(left.slice(0, x), right.slice(0, y)), ...match(left.slice(x), right.slice(y))];
+  }
+  const pairs: [number, number][] = [];
+  let [x, y] = [0, 0];
+  for (const { added, removed, count } of runs) {
+    if (added) y += count;
+    else if (removed) x += count;
+    else for (let i = 0; i < count; i++) pairs.push([(left[x++] as Line)[0], (right[y++] as Line)[0]]);
   }
   return pairs;
 }
 
-/** `paths[edits][inserted]`: how far in the old text one gets with so many edits, of which so many insert a line. */
-function search(a: readonly string[], b: readonly string[]): { paths: Int32Array[]; end: Pair } {
-  const paths: Int32Array[] = [];
-  for (let edits = 0; ; edits++) {
-    const before = paths.at(-1);
-    const furthest = new Int32Array(edits + 1);
-    paths.push(furthest);
-    let end: Pair = [0, 0];
-    for (let inserted = edits; inserted >= 0; inserted--) {
-      const diagonal = edits - 2 * inserted;
-      let x = Math.max(before?.[inserted - 1] ?? 0, (before?.[inserted] ?? -1) + 1);
-      while (x < a.length && a[x] === b[x - diagonal]) x++;
-      furthest[inserted] = x;
-      if (x <= a.length && x - diagonal <= b.length && 2 * x - diagonal > end[0] + end[1]) end = [x, x - diagonal];
-    }
-    if (edits === EDITS_MAX || (end[0] === a.length && end[1] === b.length)) return { paths, end };
+/** Cuts near the middle of the old text, at a line that has moved by the same distance as most others. */
+function splitPoint(left: readonly Line[], right: readonly Line[]): [number, number] {
+  const places = new Map(right.map(([, text], at) => [text, at]));
+  const shifts = left.map(([, text], at) => (places.get(text) ?? Number.NaN) - at);
+  const votes = new Map<number, number>();
+  for (const shift of shifts) if (!Number.isNaN(shift)) votes.set(shift, (votes.get(shift) ?? 0) + 1);
+  let [best, most]: [[number, number], number] = [[left.length >> 1, right.length >> 1], 0];
+  for (const [at, shift] of shifts.entries()) {
+    const count = votes.get(shift) ?? 0;
+    if (count > most && Math.abs(at / left.length - 0.5) <= 0.25) [best, most] = [[at, at + shift], count];
   }
-}
-
-function wayBack(paths: readonly Int32Array[], [x, y]: Pair): Pair[] {
-  const pairs: Pair[] = [];
-  for (let edits = paths.length - 1; edits >= 0; edits--) {
-    const inserted = (edits - x + y) / 2;
-    const [afterInsertion, afterDeletion] = [
-      paths[edits - 1]?.[inserted - 1] ?? 0,
-      (paths[edits - 1]?.[inserted] ?? -1) + 1,
-    ];
-    while (x > Math.max(afterInsertion, afterDeletion)) pairs.push([--x, --y]);
-    if (afterInsertion >= afterDeletion) y--;
-    else x--;
-  }
-  return pairs.reverse();
+  return best;
 }
 
 /** A run of lines that could as well have been added or removed further down is shown there, as diff does it. */

@@ -1,3 +1,4 @@
+import { applyPatch } from 'diff';
 import {
   baseName,
   exists,
@@ -59,11 +60,33 @@ function readPatches(text: string, reverse: boolean): FilePatch[] {
   return patches;
 }
 
-/** The place nearest to `near` at which these lines stand. */
-function locate(lines: readonly string[], wanted: readonly string[], near: number): number | undefined {
-  return [...lines.keys(), lines.length]
-    .filter((at) => wanted.every((line, more) => lines[at + more] === line))
-    .sort((a, b) => Math.abs(a - near) - Math.abs(b - near))[0];
+/** The lines with one hunk applied as near as possible to `near`, and where that was. Undefined if it fits nowhere. */
+function applyHunk(lines: readonly string[], { old, recent }: Hunk, near: number) {
+  // The library treats a missing final newline loosely. Marking it makes it part of the line, as it is for GNU patch.
+  const marked = (line: string) => (line.endsWith('\n') ? `$${line.slice(0, -1)}` : `!${line}`);
+  const hunk = {
+    oldStart: near + 1,
+    oldLines: old.length,
+    newStart: near + 1,
+    newLines: recent.length,
+    lines: [...old.map((line) => `-${marked(line)}`), ...recent.map((line) => `+${marked(line)}`)],
+  };
+  // It doesn't report where the hunk went either, but the last line that it compares is the hunk's last.
+  let end = Math.min(near, lines.length);
+  const patched = applyPatch(
+    lines.map((line) => `${marked(line)}\n`).join(''),
+    { oldFileName: '', newFileName: '', oldHeader: '', newHeader: '', hunks: [hunk] },
+    {
+      autoConvertLineEndings: false,
+      compareLine(number, line, _operation, wanted) {
+        end = number;
+        return line === wanted;
+      },
+    },
+  );
+  if (patched === false) return undefined;
+  const unmarked = (patched.match(/[^\n]+/g) ?? []).map((line) => line.slice(1) + (line[0] === '$' ? '\n' : ''));
+  return { lines: unmarked, at: end - old.length };
 }
 
 /** Gives whether all of it fitted. */
@@ -88,19 +111,20 @@ async function patchFile(
   if (!isNew && !isThere(name)) refuse("can't find file to patch\nPerhaps you used the wrong -p or --strip option?");
   const path = absolute(process, name);
   const before = isNew ? '' : readFile(process.machine, path, process.credentials);
-  const lines: string[] = before.match(/[^\n]*\n|[^\n]+/g) ?? [];
+  let lines: string[] = before.match(/[^\n]*\n|[^\n]+/g) ?? [];
   let [said, rejected, failed, grown] = [`${has('dry-run') ? 'checking' : 'patching'} file ${name}\n`, '', 0, 0];
-  for (const [number, { at, old, recent, text }] of hunks.entries()) {
-    const found = names[0] === NONE && before !== '' ? undefined : locate(lines, old, at + grown);
+  for (const [number, hunk] of hunks.entries()) {
+    const { at, old, recent, text } = hunk;
+    const found = names[0] === NONE && before !== '' ? undefined : applyHunk(lines, hunk, at + grown);
     if (found === undefined) {
       said += `Hunk #${number + 1} FAILED at ${at + grown + 1}.\n`;
       rejected += text;
       failed++;
       continue;
     }
-    if (found !== at + grown)
-      said += `Hunk #${number + 1} succeeded at ${found + 1} (offset ${counted(found - at - grown, 'line')}).\n`;
-    lines.splice(found, old.length, ...recent);
+    if (found.at !== at + grown)
+      said += `Hunk #${number + 1} succeeded at ${found.at + 1} (offset ${counted(found.at - at - grown, 'line')}).\n`;
+    lines = found.lines;
     grown += recent.length - old.length;
   }
   if (failed)
