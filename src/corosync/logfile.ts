@@ -1,13 +1,13 @@
 /** The daemon's own log file, beside the journal. */
+
 import { look, writeFile } from '../machine/files';
+import { strftime } from '../machine/strftime';
 import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 
 /** Kept of a log file: no simulated logrotate comes by, and every change of a world carries the whole text. */
 const LIMIT = 64 * 1024;
-
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /** Appends `Nov 22 11:10:40 [746] node1.example.com corosync notice  [MAIN  ] …` where the configuration says so. */
 export function appendToLogfile(
@@ -37,9 +37,7 @@ export function zoneOffset(machine: Machine, time: number): number {
 
 /** `Nov 22 11:10:40` in the machine's time zone. */
 export function localStamp(machine: Machine, time: number): string {
-  const date = new Date(time + zoneOffset(machine, time));
-  const day = String(date.getUTCDate()).padStart(2, '0');
-  return `${MONTHS[date.getUTCMonth()]} ${day} ${date.toISOString().slice(11, 19)}`;
+  return strftime('%b %d %T', time + zoneOffset(machine, time));
 }
 
 /** Making one costs more than all else that a log line does. */

@@ -1,8 +1,8 @@
 import { logTo } from '../../machine/log';
+import { strftime } from '../../machine/strftime';
 import type { AgentCall } from '../../pacemaker/executor/agent';
 
 const PRIORITIES = { INFO: 6, WARNING: 4, ERROR: 3 } as const;
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /**
  * A line as `ocf_log` writes it: `apache(website)[4711]: INFO: text` in the journal where the executor runs the agent, else
@@ -15,7 +15,7 @@ export function agentLog(
 ): void {
   const { world, machine, resource } = call;
   if (call.log) {
-    call.log(`${call.atTerminal ? '' : `${stamp(world.epoch + world.now)} `}${level}: ${text}\n`);
+    call.log(`${call.atTerminal ? '' : `${strftime('%b %d %T', world.epoch + world.now)} `}${level}: ${text}\n`);
     return;
   }
   logTo(world, machine, {
@@ -31,11 +31,4 @@ export function agentLog(
 export function agentPrints(call: AgentCall, text: string): void {
   if (call.log) call.log(text);
   else call.scratch.stderr = (call.scratch.stderr ?? '') + text;
-}
-
-function stamp(time: number): string {
-  const date = new Date(time);
-  const two = (value: number) => String(value).padStart(2, '0');
-  const clock = [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(two).join(':');
-  return `${MONTHS[date.getUTCMonth()]} ${two(date.getUTCDate())} ${clock}`;
 }

@@ -1,3 +1,4 @@
+import { indexOfName, SHORT_WEEKDAYS, WEEKDAYS } from '../date-names';
 import { fromLocal, isZone, type LocalTime, localTime } from '../localtime';
 
 /** Values of one part of a calendar expression: `start`, `start..stop`, either with `/repeat`. */
@@ -28,7 +29,6 @@ export interface CalendarSpec {
 }
 
 const SECOND_US = 1_000_000;
-const DAYS = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'];
 
 const SHORTHANDS: Readonly<Record<string, string>> = {
   minutely: '*-*-* *:*:00',
@@ -112,8 +112,9 @@ function parseWeekdays(text: string): number | null | undefined {
 }
 
 function dayNumber(name: string): number {
-  const wanted = name.toLowerCase();
-  return DAYS.findIndex((day) => day === wanted || day.slice(0, 3) === wanted);
+  const day = Math.max(indexOfName(WEEKDAYS, name), indexOfName(SHORT_WEEKDAYS, name));
+  // systemd counts from Monday.
+  return day < 0 ? day : (day + 6) % 7;
 }
 
 function parseDate(spec: CalendarSpec, text: string): boolean {

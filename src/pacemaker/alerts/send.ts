@@ -1,5 +1,7 @@
 import { schedule } from '../../kernel/events';
 import { lookup } from '../../machine/files';
+import { machineZone } from '../../machine/localtime';
+import { strftimeExtended } from '../../machine/strftime';
 import { addProcess } from '../../machine/systemd/processes';
 import type { World } from '../../world/world';
 import { liveCib } from '../cib/live';
@@ -7,7 +9,6 @@ import { PACEMAKER_VERSION } from '../cib/version';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
 import { unixMs } from '../time';
 import { type AlertKind, type ConfiguredAlert, configuredAlerts } from './configured';
-import { timestamp } from './timestamp';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -51,7 +52,7 @@ function run(
   const variables: Record<string, string> = {
     version: PACEMAKER_VERSION.replace(/-.*/, ''),
     node_sequence: sequence,
-    timestamp: timestamp(machine, now, alert.timestampFormat),
+    timestamp: strftimeExtended(alert.timestampFormat, now, machineZone(machine)),
     timestamp_epoch: String(Math.floor(now / 1000)),
     timestamp_usec: String((now % 1000) * 1000),
   };

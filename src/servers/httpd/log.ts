@@ -1,15 +1,11 @@
 import { FileError, lookup, readFileIfThere, writeFile } from '../../machine/files';
+import { strftimeExtended } from '../../machine/strftime';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { HttpdConfig } from './config';
 
-const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-export const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
 /** A log is cut to its newer half beyond this length, so that a monitored server's world doesn't grow for ever. */
 const LOG_LIMIT = 64_000;
-
-const two = (value: number) => String(value).padStart(2, '0');
 
 /** Path of a file that a configuration names. */
 export function underRoot(config: Pick<HttpdConfig, 'root'>, path: string): string {
@@ -40,13 +36,7 @@ export function errorLog(
   module: string,
   text: string,
 ): void {
-  const now = new Date(world.epoch + world.now);
-  const clock = `${two(now.getUTCHours())}:${two(now.getUTCMinutes())}:${two(now.getUTCSeconds())}`;
-  const micros = String((world.epoch + world.now) % 1000)
-    .padStart(3, '0')
-    .padEnd(6, '0');
-  const day = `${DAYS[now.getUTCDay()]} ${MONTHS[now.getUTCMonth()]} ${two(now.getUTCDate())}`;
-  const stamp = `${day} ${clock}.${micros} ${now.getUTCFullYear()}`;
+  const stamp = strftimeExtended('%a %b %d %T.%6N %Y', world.epoch + world.now);
   const path = underRoot(config, config.host.errorLog);
   appendLog(world, machine, path, `[${stamp}] [${module}] [pid ${pid}:tid ${pid}] ${text}`);
 }

@@ -1,4 +1,5 @@
 import { fileSize } from '../../machine/files';
+import { strftime } from '../../machine/strftime';
 import type { HttpRequest } from '../../network/http';
 import type { Directory } from '../../world/file';
 import type { Machine } from '../../world/machine';
@@ -43,12 +44,7 @@ ${foot}</body></html>
 `;
 }
 
-const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
-
-function statusTime(time: number): string {
-  const date = new Date(time);
-  return date.toUTCString().replace(/^\w+, (\d+) (\w+) (.*) GMT/, `${DAYS[date.getUTCDay()]}, $1-$2-$3 UTC`);
-}
+const statusTime = (time: number): string => strftime('%A, %d-%b-%Y %T %Z', time);
 
 function inWords(seconds: number): string {
   return Object.entries({

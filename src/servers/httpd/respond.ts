@@ -1,6 +1,7 @@
 import { findUser } from '../../machine/accounts';
 import { byteLength } from '../../machine/bytes';
 import { baseName, FileError, readFile, stat } from '../../machine/files';
+import { strftime } from '../../machine/strftime';
 import type { HttpRequest, HttpResponse } from '../../network/http';
 import { listenerAt } from '../../network/sockets';
 import { fnmatch } from '../../shell/fnmatch';
@@ -9,7 +10,7 @@ import type { World } from '../../world/world';
 import { mediaType, pathOf, REASONS } from '../html';
 import type { Host, HttpdConfig, Section } from './config';
 import { flavourOf } from './flavour';
-import { appendLog, errorLog, MONTHS, underRoot } from './log';
+import { appendLog, errorLog, underRoot } from './log';
 import { errorPage, indexPage, statusPage } from './pages';
 import { type Relayed, toFastCgi, toHttp } from './proxy';
 import { configOf } from './server';
@@ -265,10 +266,7 @@ function note({ world, machine, config, pid, request }: Exchange, module: string
 }
 
 function logAccess({ world, machine, config, host, request }: Exchange, response: HttpResponse): void {
-  const now = new Date(world.epoch + world.now);
-  const two = (value: number) => String(value).padStart(2, '0');
-  const day = `${two(now.getUTCDate())}/${MONTHS[now.getUTCMonth()]}/${now.getUTCFullYear()}`;
-  const stamp = `${day}:${two(now.getUTCHours())}:${two(now.getUTCMinutes())}:${two(now.getUTCSeconds())} +0000`;
+  const stamp = strftime('%d/%b/%Y:%T %z', world.epoch + world.now);
   const size = response.headers['Content-Length'] ?? '-';
   const common = `${request.client} - - [${stamp}] "${request.method} ${request.path} HTTP/1.1" ${response.status} ${size}`;
   const agent = request.headers['User-Agent'] ?? '-';

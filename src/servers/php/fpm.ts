@@ -2,6 +2,7 @@ import { findUser, groupsOf } from '../../machine/accounts';
 import { FileError, parentPath, placeInode, readFile, removeFileIfThere } from '../../machine/files';
 import { logTo } from '../../machine/log';
 import type { ServiceBehaviour } from '../../machine/service';
+import { strftime } from '../../machine/strftime';
 import { unitProcesses } from '../../machine/systemd/processes';
 import type { HttpRequest, HttpResponder } from '../../network/http';
 import { closeSockets, listen } from '../../network/sockets';
@@ -107,7 +108,7 @@ export const respond: HttpResponder = (world, name, request) => {
     .set('$_POST', new Map(formOf(request)))
     .set('$_COOKIE', new Map(cookiesOf(request)));
   runPhp(script, file, source);
-  const stamp = new Date(script.now).toUTCString().replace(/^\w+, (\d+) (\w+) (.*) GMT/, '$1-$2-$3 UTC');
+  const stamp = strftime('%d-%b-%Y %T %Z', script.now);
   for (const line of script.log) appendLog(world, machine, '/var/log/php-fpm/www-error.log', `[${stamp}] ${line}`);
   return reply(script.status, script.output, { ...powered, ...script.headers });
 };

@@ -1,6 +1,7 @@
 /** Mail as text: headers and body, and mailboxes of many. */
+
 import { zoneOffset } from '../../corosync/logfile';
-import { formatTime } from '../../shell/bash/strftime';
+import { strftime } from '../../machine/strftime';
 import type { Machine } from '../../world/machine';
 
 /** The headers end at the first line that is none. */
@@ -22,11 +23,11 @@ export const addressesIn = (list: string): string[] =>
 
 /** A Unix time by a machine's clock. */
 export const stamp = (machine: Machine, time: number, format: string): string =>
-  formatTime(format, time + zoneOffset(machine, time));
+  strftime(format, time + zoneOffset(machine, time));
 
 export function mailDate(machine: Machine, time: number): string {
   const offset = zoneOffset(machine, time);
-  return `${stamp(machine, time, '%a, %e %b %Y %H:%M:%S')} ${offset < 0 ? '-' : '+'}${formatTime('%H%M', Math.abs(offset))}`;
+  return `${stamp(machine, time, '%a, %e %b %Y %H:%M:%S')} ${offset < 0 ? '-' : '+'}${strftime('%H%M', Math.abs(offset))}`;
 }
 
 /** Each with the `From ` line that begins it. */

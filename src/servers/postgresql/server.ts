@@ -1,6 +1,7 @@
 import { credentialsFor, findUser } from '../../machine/accounts';
 import { type Actor, exists, look, makeDirectory, normalizePath, readFileIfThere, realPath } from '../../machine/files';
 import { logTo } from '../../machine/log';
+import { strftime } from '../../machine/strftime';
 import { addProcess, commandName } from '../../machine/systemd/processes';
 import { closeSocketsOf } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
@@ -209,10 +210,7 @@ export function startPostgres(
       say(
         `LOG:  redirecting log output to logging collector process\nHINT:  Future log output will appear in directory "${directory}".`,
       );
-      log = normalizePath(
-        `${directory}/postgresql-${new Date(world.epoch + world.now).toUTCString().slice(0, 3)}.log`,
-        datadir,
-      );
+      log = normalizePath(`${directory}/postgresql-${strftime('%a', world.epoch + world.now)}.log`, datadir);
     }
     say(`LOG:  starting PostgreSQL ${flavourOf(machine).version}`);
     const sockets = openSockets(world, machine, server, say);

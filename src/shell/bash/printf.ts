@@ -1,8 +1,8 @@
 import { healed } from '../../machine/bytes';
+import { strftime } from '../../machine/strftime';
 import { holding } from '../memory';
 import { unescapeEcho } from './escapes';
 import { quoteBackslash } from './quote';
-import { formatTime } from './strftime';
 
 export interface Directive {
   readonly flags: string;
@@ -144,7 +144,7 @@ function convert(directive: Directive, state: State): string {
     case 'T': {
       const seconds =
         argument === undefined || argument === '-1' || argument === '-2' ? state.now / 1000 : Number(argument);
-      return pad(formatTime(directive.time === '' ? '%H:%M:%S' : directive.time, seconds * 1000), directive);
+      return pad(strftime(directive.time === '' ? '%H:%M:%S' : directive.time, seconds * 1000), directive);
     }
     case 'n':
       return '';

@@ -1,17 +1,11 @@
+import { strftime } from '../../machine/strftime';
 import type { Shell } from './shell';
-
-const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
 /** Backslash escapes of PS1 and its like; what they give isn't expanded here. */
 export function decodePrompt(shell: Shell, text: string): string {
   const home = shell.vars.get('HOME') ?? '';
   const { cwd } = shell.process;
-  const date = new Date(shell.process.world.epoch + shell.process.world.now);
-  const two = (n: number) => String(n).padStart(2, '0');
-  const hours = date.getUTCHours();
-  const time = `${two(hours)}:${two(date.getUTCMinutes())}:${two(date.getUTCSeconds())}`;
-  const twelve = two(hours % 12 || 12);
+  const time = (format: string) => strftime(format, shell.process.world.epoch + shell.process.world.now);
   const directory = home !== '' && (cwd === home || cwd.startsWith(`${home}/`)) ? `~${cwd.slice(home.length)}` : cwd;
   const replace = (whole: string, code: string): string => {
     switch (code) {
@@ -42,15 +36,15 @@ export function decodePrompt(shell: Shell, text: string): string {
       case ']':
         return '\x02';
       case 't':
-        return time;
+        return time('%T');
       case 'T':
-        return twelve + time.slice(2);
+        return time('%I:%M:%S');
       case 'A':
-        return time.slice(0, 5);
+        return time('%R');
       case '@':
-        return `${twelve}:${two(date.getUTCMinutes())} ${hours < 12 ? 'AM' : 'PM'}`;
+        return time('%I:%M %p');
       case 'd':
-        return `${DAYS[date.getUTCDay()]} ${MONTHS[date.getUTCMonth()]} ${two(date.getUTCDate())}`;
+        return time('%a %b %d');
       case 's':
         return shell.name.replace(/^-/, '').replace(/^.*\//, '');
       case 'v':

@@ -1,4 +1,5 @@
 /** corosync-cpgtool, corosync-keygen, and the daemon's own command line. */
+
 import { groupMembers } from '../../../corosync/groups';
 import { clusterDaemons } from '../../../corosync/nodes';
 import { AUTHKEY, CONFIG_EXIT_STATUS, configWarnings, loadConfig } from '../../../corosync/problems';
@@ -6,6 +7,7 @@ import { buildOf, COROSYNC_VERSION } from '../../../corosync/startup';
 import { randomInteger } from '../../../kernel/random';
 import { textOf } from '../../../machine/bytes';
 import { FileError, removeFileIfThere, writeFile } from '../../../machine/files';
+import { strftimeExtended } from '../../../machine/strftime';
 import type { Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { letters, optionList } from '../../kit/options';
@@ -171,8 +173,5 @@ export const corosync: Program = async (process) => {
 
 /** `Nov 22 13:20:31.462` */
 function logDate(unixMs: number): string {
-  const date = new Date(unixMs);
-  const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-  const day = String(date.getUTCDate()).padStart(2, '0');
-  return `${months[date.getUTCMonth()]} ${day} ${date.toISOString().slice(11, 23)}`;
+  return strftimeExtended('%b %d %T.%3N', unixMs);
 }

@@ -1,5 +1,5 @@
 /** The commands that show commits, and what lies between them. */
-import { formatTime } from '../../../shell/bash/strftime';
+import { strftime } from '../../../machine/strftime';
 import { type Given, optionList } from '../../kit/options';
 import { type Command, command, fatal } from './call';
 import { type Difference, differences, patchText, statistics } from './differences';
@@ -81,7 +81,7 @@ function decoration(repository: Repository, id: string): string {
 function person(letter: string, signature: string): Record<string, string> {
   const [, name = '', address = '', seconds = '0', zone = '+0000'] = /^(.*) <(.*)> (\d+) (\S+)/.exec(signature) ?? [];
   const minutes = Math.trunc(Number(zone) / 100) * 60 + (Number(zone) % 100);
-  const date = formatTime('%a %b %e %H:%M:%S %Y', (Number(seconds) + minutes * 60) * 1000).replace('  ', ' ');
+  const date = strftime('%a %b %e %H:%M:%S %Y', (Number(seconds) + minutes * 60) * 1000).replace('  ', ' ');
   return { [`${letter}n`]: name, [`${letter}e`]: address, [`${letter}t`]: seconds, [`${letter}d`]: `${date} ${zone}` };
 }
 

@@ -1,10 +1,10 @@
 import { readFileIfThere } from '../../../machine/files';
+import { strftime } from '../../../machine/strftime';
 import { boundProcess, textInput } from '../../../shell/bound';
 import type { Child, Process, Program, SpawnOptions, Tty } from '../../../shell/process';
 import { DeviceTty } from '../../../shell/tty';
 import { bsd } from '../../kit/dialects';
 import { letters, readOptions, WrongCall } from '../../kit/options';
-import { two } from '../../kit/text';
 import {
   ClientError,
   type ConnectSettings,
@@ -222,16 +222,6 @@ async function startRemote(
   return process.spawn(argv, options);
 }
 
-const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
-/** `Mon Apr  3 09:00:00 2023` */
-function clockText(unix: number): string {
-  const date = new Date(unix);
-  const clock = `${two(date.getUTCHours())}:${two(date.getUTCMinutes())}:${two(date.getUTCSeconds())}`;
-  return `${DAYS[date.getUTCDay()]} ${MONTHS[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2)} ${clock} ${date.getUTCFullYear()}`;
-}
-
 /** What a login prints before the shell: the message of the day and the last login. Notes the login itself. */
 async function greet(process: Process, session: Session, child: Child, command: string | null): Promise<void> {
   const { machines, epoch } = process.world;
@@ -246,7 +236,7 @@ async function greet(process: Process, session: Session, child: Child, command: 
   if (command !== null) return;
   const message = readFileIfThere(remote, '/etc/motd') ?? '';
   const from = last?.from ? ` from ${last.from}` : last ? ` on ${last.line}` : '';
-  const greeting = last ? `Last login: ${clockText(epoch + last.since)}${from}\n` : '';
+  const greeting = last ? `Last login: ${strftime('%c', epoch + last.since)}${from}\n` : '';
   await process.stdout.write(message + greeting);
 }
 

@@ -7,8 +7,8 @@ import {
   removeFile,
   writeFile,
 } from '../../../machine/files';
+import { strftime } from '../../../machine/strftime';
 import { configDirectory, LioError, lioOf, saveFile } from '../../../servers/lio/state';
-import { formatTime } from '../../../shell/bash/strftime';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { gzip } from '../../text/archive/gzip';
@@ -35,7 +35,7 @@ function backUp({ world, machine, out, preferences }: Context): void {
   if (old === undefined) return;
   const time = world.epoch + world.now;
   const folder = `${configDirectory(machine)}/backup/`;
-  const path = `${folder}saveconfig-${formatTime('%Y%m%d-%H:%M:%S', time)}-json.gz`;
+  const path = `${folder}saveconfig-${strftime('%Y%m%d-%H:%M:%S', time)}-json.gz`;
   const copies = () => listDirectory(machine, folder).filter((name) => name.startsWith('saveconfig-'));
   const packed = textOf(gzip.pack(bytesOf(old)));
   const kept = Number(preference(preferences, 'max_backup_files'));

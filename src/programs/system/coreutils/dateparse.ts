@@ -1,6 +1,12 @@
+import { indexOfName, SHORT_MONTHS, SHORT_WEEKDAYS } from '../../../machine/date-names';
 import { localTime } from '../../../machine/localtime';
 
-const monthNames = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
+const NAMED_MONTH = new RegExp(
+  `(\\d{1,2})? ?\\b(${SHORT_MONTHS.join('|').toLowerCase()})[a-z]*\\.?(?: +(\\d{1,2})(?!\\d))?(?:,? +(\\d{4}))?`,
+);
+const NAMED_WEEKDAY = new RegExp(
+  ` (?:(last|next|this) )?(${SHORT_WEEKDAYS.join('|').toLowerCase()})(?:day|s|sday|nes|nesday|r|rs|rsday|urday)?,?(?= )`,
+);
 const units: Record<string, number> = {
   sec: 1000,
   second: 1000,
@@ -69,17 +75,14 @@ export function parseDate(text: string, now: number, zone: string): number | und
     take(/ ?([+-]\d\d):?(\d\d) $/, (m) => {
       offset = Number(m[1]) * 60 + Math.sign(Number(m[1]) || 1) * Number(m[2]);
     }) &&
-    take(
-      /(\d{1,2})? ?\b(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\.?(?: +(\d{1,2})(?!\d))?(?:,? +(\d{4}))?/,
-      (m) => {
-        midnight();
-        Object.assign(local, {
-          month: monthNames.indexOf(m[2] as string),
-          day: Number(m[1] ?? m[3] ?? 1),
-          year: Number(m[4] ?? local.year),
-        });
-      },
-    ) &&
+    take(NAMED_MONTH, (m) => {
+      midnight();
+      Object.assign(local, {
+        month: indexOfName(SHORT_MONTHS, m[2] as string),
+        day: Number(m[1] ?? m[3] ?? 1),
+        year: Number(m[4] ?? local.year),
+      });
+    }) &&
     take(/ (today|now)(?= )/, () => true) &&
     take(/ yesterday(?= )/, () => {
       shift -= 86_400_000;
@@ -90,19 +93,16 @@ export function parseDate(text: string, now: number, zone: string): number | und
   if (!good) return undefined;
   // A day that the month doesn't have.
   if (new Date(Date.UTC(local.year, local.month, local.day)).getUTCDate() !== local.day) return undefined;
-  take(
-    / (?:(last|next|this) )?(sun|mon|tue|wed|thu|fri|sat)(?:day|s|sday|nes|nesday|r|rs|rsday|urday)?,?(?= )/,
-    (m) => {
-      // Behind a date the day's name says nothing new.
-      if (dated && m[1] === undefined) return;
-      const ordinal = m[1] === 'last' ? -1 : m[1] === 'next' ? 1 : 0;
-      const today = new Date(Date.UTC(local.year, local.month, local.day)).getUTCDay();
-      const wanted = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'].indexOf(m[2] as string);
-      const weeks = ordinal - (ordinal > 0 && today !== wanted ? 1 : 0);
-      midnight();
-      local.day += ((wanted - today + 7) % 7) + 7 * weeks;
-    },
-  );
+  take(NAMED_WEEKDAY, (m) => {
+    // Behind a date the day's name says nothing new.
+    if (dated && m[1] === undefined) return;
+    const ordinal = m[1] === 'last' ? -1 : m[1] === 'next' ? 1 : 0;
+    const today = new Date(Date.UTC(local.year, local.month, local.day)).getUTCDay();
+    const wanted = indexOfName(SHORT_WEEKDAYS, m[2] as string);
+    const weeks = ordinal - (ordinal > 0 && today !== wanted ? 1 : 0);
+    midnight();
+    local.day += ((wanted - today + 7) % 7) + 7 * weeks;
+  });
   for (;;) {
     const match =
       / ([+-]? ?\d+|next|last|a)? ?(sec|second|min|minute|hour|day|week|fortnight|month|year)s?( ago)?(?= )/.exec(rest);

@@ -1,4 +1,5 @@
 import { randomWord } from '../../../kernel/random';
+import { indexOfName, SHORT_MONTHS } from '../../../machine/date-names';
 import { FileError, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { type Given, optionList } from '../../kit/options';
@@ -333,10 +334,8 @@ function humanNumber(text: string): readonly [number, number] {
   return [Math.sign(number) * Math.max(0, ' KMGTPEZY'.indexOf(letter.toUpperCase() || ' ')), number];
 }
 
-const MONTHS = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC'];
-
 function monthOf(text: string): number {
-  return MONTHS.indexOf(text.trimStart().slice(0, 3).toUpperCase());
+  return indexOfName(SHORT_MONTHS, text.trimStart().slice(0, 3));
 }
 
 /** The same place for the same text, another one in each run. */

@@ -1,3 +1,4 @@
+import { indexOfName, SHORT_MONTHS, SHORT_WEEKDAYS } from '../../../machine/date-names';
 import type { LocalTime } from '../../../machine/localtime';
 
 /** A line of a crontab that runs something. */
@@ -21,13 +22,12 @@ export interface Mistake {
   readonly message: string;
 }
 
-const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec';
 const FIELDS = [
-  ['minute', 0, 59, ''],
-  ['hour', 0, 23, ''],
-  ['day-of-month', 1, 31, ''],
-  ['month', 1, 12, MONTHS],
-  ['day-of-week', 0, 7, 'sun mon tue wed thu fri sat'],
+  ['minute', 0, 59, []],
+  ['hour', 0, 23, []],
+  ['day-of-month', 1, 31, []],
+  ['month', 1, 12, SHORT_MONTHS],
+  ['day-of-week', 0, 7, SHORT_WEEKDAYS],
 ] as const;
 
 const SHORTCUTS: Readonly<Record<string, string>> = {
@@ -45,8 +45,7 @@ const unquoted = (text: string) => text.replace(/^(["'])(.*)\1$/, '$2');
 
 /** The values that a field stands for; null: it can't be read. */
 function valuesOf(field: string, [, low, high, names]: (typeof FIELDS)[number]): number[] | null {
-  const words = names.split(' ');
-  const number = (text: string) => (/^\d+$/.test(text) ? Number(text) : words.indexOf(text.toLowerCase() || '?') + low);
+  const number = (text: string) => (/^\d+$/.test(text) ? Number(text) : indexOfName(names, text) + low);
   const values: number[] = [];
   for (const part of field.split(',')) {
     const [, range = '', step] = /^([^/]*)(?:\/(\d+))?$/.exec(part) ?? [];

@@ -1,4 +1,5 @@
 import { findGroup, findUser } from '../../../machine/accounts';
+import { strftime } from '../../../machine/strftime';
 import { processName } from '../../../machine/systemd/processes';
 import type { Process, Program } from '../../../shell/process';
 import type { ProcessRecord } from '../../../world/unit';
@@ -30,19 +31,13 @@ function cut(text: string, width: number): string {
   return text.length > width ? `${text.slice(0, width - 1)}+` : text;
 }
 
-function started(record: ProcessRecord, process: Process): Date {
-  return new Date(process.world.epoch + record.startedAt);
+function started(record: ProcessRecord, process: Process, format: string): string {
+  return strftime(format, process.world.epoch + record.startedAt);
 }
-
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
 /** Start time: of the day while it is less than a day ago, else the date. */
 function startText(record: ProcessRecord, process: Process): string {
-  const date = started(record, process);
-  if (process.world.now - record.startedAt < 86_400_000)
-    return `${two(date.getUTCHours())}:${two(date.getUTCMinutes())}`;
-  return `${MONTHS[date.getUTCMonth()]}${two(date.getUTCDate())}`;
+  return started(record, process, process.world.now - record.startedAt < 86_400_000 ? '%R' : '%b%d');
 }
 
 function elapsed(record: ProcessRecord, process: Process): string {
@@ -82,11 +77,7 @@ const COLUMNS: Readonly<Record<string, Column>> = {
   etimes: column('ELAPSED', 7, (record, process) => String(Math.floor((process.world.now - record.startedAt) / 1000))),
   stime: column('STIME', -5, startText),
   start: column('START', -5, startText),
-  lstart: column('STARTED', 24, (record, process) => {
-    const date = started(record, process);
-    const clock = `${two(date.getUTCHours())}:${two(date.getUTCMinutes())}:${two(date.getUTCSeconds())}`;
-    return `${DAYS[date.getUTCDay()]} ${MONTHS[date.getUTCMonth()]} ${String(date.getUTCDate()).padStart(2)} ${clock} ${date.getUTCFullYear()}`;
-  }),
+  lstart: column('STARTED', 24, (record, process) => started(record, process, '%c')),
   cpu: column('%CPU', 4, () => '0.0'),
   mem: column('%MEM', 4, () => '0.1'),
   c: column('C', 2, () => '0'),

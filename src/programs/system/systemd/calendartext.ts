@@ -1,6 +1,8 @@
+import { SHORT_WEEKDAYS } from '../../../machine/date-names';
 import type { CalendarSpec, Span } from '../../../machine/systemd/calendar';
 
-const DAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
+/** systemd counts from Monday. */
+const dayName = (day: number): string => SHORT_WEEKDAYS[(day + 1) % 7] ?? '';
 const SECOND_US = 1_000_000;
 
 /** A calendar expression in full, as systemd writes it. */
@@ -49,9 +51,9 @@ function weekdays(bits: number | null): string {
     if ((bits & (1 << day)) === 0) continue;
     let last = day;
     while (last < 6 && (bits & (1 << (last + 1))) !== 0) last++;
-    const first = DAYS[day] ?? '';
+    const first = dayName(day);
     if (last === day) words.push(first);
-    else words.push(`${first}${last > day + 1 ? '..' : ','}${DAYS[last]}`);
+    else words.push(`${first}${last > day + 1 ? '..' : ','}${dayName(last)}`);
     day = last;
   }
   return words.join(',');

@@ -1,10 +1,9 @@
+import { MONTHS } from '../../../machine/date-names';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain, unixNow } from '../coreutils/common';
 import { formatDate } from '../coreutils/dates';
-
-const MONTHS = 'January February March April May June July August September October November December'.split(' ');
 
 /** A month as seven columns: a heading, the days' names, and six weeks. */
 function monthLines(year: number, month: number, monday: boolean, withYear: boolean, today: string): string[] {

@@ -1,4 +1,4 @@
-import { formatTime } from '../../../shell/bash/strftime';
+import { strftime } from '../../../machine/strftime';
 import { ITEM } from '../../../shell/memory';
 import { matchesIn } from '../../posix-regex';
 import type { Expression, Target } from './ast';
@@ -115,7 +115,7 @@ export function* callBuiltin(awk: AwkState, name: string, args: readonly Express
       return Math.floor(awk.now / 1000);
     case 'strftime': {
       const format = args[0] ? yield* text(0) : '%a %b %e %H:%M:%S %Z %Y';
-      return formatTime(format, args[1] ? (yield* number(1)) * 1000 : awk.now);
+      return strftime(format, args[1] ? (yield* number(1)) * 1000 : awk.now);
     }
     case 'mktime': {
       const [year = 0, month = 1, day = 1, hour = 0, minute = 0, second = 0] = (yield* text(0))

@@ -1,4 +1,4 @@
-import { formatTime } from '../../../shell/bash/strftime';
+import { strftime } from '../../../machine/strftime';
 import type { Item, Machine, Native, Scope } from './evaluate';
 import { compareJson, isArray, type Json, JsonError, JsonReader, jsonText, kindOf } from './json';
 import type { Ast } from './parse';
@@ -351,7 +351,7 @@ export function nativesWith(now: () => number): ReadonlyMap<string, Native> {
     'gmtime/0': plain((value) => brokenDown(need(value, 'number', 'gmtime() requires a number'))),
     'localtime/0': plain((value) => brokenDown(need(value, 'number', 'localtime() requires a number'))),
     'mktime/0': plain(secondsOf),
-    'strftime/1': plain((value, pattern = null) => formatTime(String(pattern), secondsOf(value) * 1000)),
+    'strftime/1': plain((value, pattern = null) => strftime(String(pattern), secondsOf(value) * 1000)),
     'strptime/1': plain((value, pattern = null) =>
       parseTime(need(value, 'string', 'cannot be parsed as a date'), String(pattern)),
     ),

@@ -131,7 +131,8 @@ class datetime(date):
             raise ValueError("time data %r does not match format %r" % (text, format))
         part = found.groupdict()
         if 'b' in part:
-            part['m'] = 'JanFebMarAprMayJunJulAugSepOctNovDec'.index(part['b'].title()) // 3 + 1
+            months = [cls(2000, month, 1).strftime('%b') for month in range(1, 13)]
+            part['m'] = months.index(part['b'].title()) + 1
         year = 2000 + int(part['y']) if 'y' in part else int(part.get('Y', 1900))
         rest = [int(part.get(name, 0)) for name in 'HMS'] + [int(part.get('f', '0').ljust(6, '0'))]
         return cls(year, int(part.get('m', 1)), int(part.get('d', 1)), *rest)

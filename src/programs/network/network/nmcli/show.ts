@@ -1,6 +1,6 @@
+import { strftime } from '../../../../machine/strftime';
 import { findInterface } from '../../../../network/interfaces';
 import type { Process } from '../../../../shell/process';
-import { two } from '../../../kit/text';
 import { deviceOf } from '../manager/devices';
 import { isTrue, type Profile, profilesOf, settingOf } from '../manager/profile';
 import { ACTIVE_PATH, type Context, deviceOfProfile, findProfile, managerOf, SETTINGS_PATH } from './context';
@@ -127,15 +127,7 @@ function row(process: Process, profile: Profile): Row {
   };
 }
 
-const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
-function realTime(unix: number): string {
-  const date = new Date(unix);
-  const clock = `${two(date.getUTCHours() % 12 || 12)}:${two(date.getUTCMinutes())}:${two(date.getUTCSeconds())}`;
-  const half = date.getUTCHours() < 12 ? 'AM' : 'PM';
-  return `${DAYS[date.getUTCDay()]} ${two(date.getUTCDate())} ${MONTHS[date.getUTCMonth()]} ${date.getUTCFullYear()} ${clock} ${half} UTC`;
-}
+const realTime = (unix: number): string => strftime('%a %d %b %Y %r %Z', unix);
 
 /** The full view of a profile, and while it is active of its connection. */
 function details(process: Process, style: Style, profile: Profile): string {
