@@ -118,7 +118,7 @@ export type FaultView = LinkFault;
 /** Simulated milliseconds a wall millisecond; 0 = paused. */
 export type Speed = 0 | 1 | 10 | 60;
 
-interface ClockView {
+export interface ClockView {
   readonly now: Millis;
   /** Unix ms of `now === 0`. */
   readonly epoch: number;

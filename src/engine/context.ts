@@ -1,0 +1,32 @@
+import type { World } from '../world/world';
+import type { RunLoop } from './clock/run-loop';
+import type { LabSession } from './labs/lab-session';
+import type { Persistence } from './persistence/persistence';
+import type { Language, SimulationPort } from './ports';
+import type { Origin } from './replay/input-log';
+import type { TimelineBranch } from './timeline/branch';
+import type { Timeline } from './timeline/timeline';
+import type { Projector } from './views/projector';
+import type { StartWorlds } from './worlds/start-worlds';
+
+/** The parts of `Engine` that its operations use (start-up, time travel, lab switching). Avoids an import cycle. */
+export interface EngineContext {
+  readonly loop: RunLoop;
+  readonly timeline: Timeline;
+  readonly labSession: LabSession;
+  readonly persistence: Persistence;
+  readonly startWorlds: StartWorlds;
+  readonly projector: Projector;
+  readonly simulation: SimulationPort;
+  readonly world: World;
+  readonly displayedWorld: World;
+  readonly lab: string | null;
+  readonly language: Language;
+  act<R>(action: () => R | Promise<R>): Promise<R>;
+  install(world: World, origin: Origin, why?: 'replaced' | 'lab', branch?: TimelineBranch | null): void;
+  show(shown: Timeline['shown']): void;
+  checkpoint(label: string): void;
+  reset(): Promise<void>;
+  openLab(id: string): Promise<void>;
+  reportFailure(error: unknown): void;
+}

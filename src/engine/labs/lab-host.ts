@@ -1,0 +1,24 @@
+import type { LabHost } from '../../lab/lab-command';
+import type { EngineContext } from '../context';
+
+/** Connects the `lab` command in a terminal to the engine. */
+export function labHostOf(engine: EngineContext): LabHost {
+  const { labSession } = engine;
+  // Replacing the world ends the shell that asked for it, so errors go to the page instead.
+  const detach = (change: Promise<void>) => void change.catch((error: unknown) => engine.reportFailure(error));
+  return {
+    get language() {
+      return engine.language;
+    },
+    get labs() {
+      return labSession.catalogue.labs;
+    },
+    get open() {
+      return labSession.lab;
+    },
+    judge: async () => (await labSession.lab?.judge(engine.world)) ?? [],
+    hint: (goal, step) => labSession.hint(engine.world, goal, step),
+    start: (id) => detach(id === engine.lab ? engine.reset() : engine.openLab(id)),
+    reset: () => detach(engine.reset()),
+  };
+}

@@ -1,0 +1,54 @@
+import type { World } from '../../world/world';
+import type { EngineContext } from '../context';
+import type { LabState } from '../persistence/world-store';
+import type { Origin } from '../replay/input-log';
+import type { TimelineBranch } from '../timeline/branch';
+
+/** Restores the start world of the open lab, or the default world if no lab is open. Can be undone. */
+export async function resetLab(engine: EngineContext): Promise<void> {
+  const { startWorlds, labSession, timeline, persistence } = engine;
+  const { world, start } = await startWorlds.of(labSession.lab?.id ?? null, engine.world.name, engine.world.lab?.seed);
+  await engine.act(() => {
+    timeline.leave(engine.world);
+    engine.checkpoint('reset');
+    persistence.setExam(null);
+    engine.install(world, { start });
+  });
+}
+
+/** Saves the current lab's state, then installs the other lab's saved world, or its start world on a first visit. */
+export async function switchLab(engine: EngineContext, lab: string): Promise<void> {
+  if (lab === engine.lab) return;
+  const { persistence } = engine;
+  const saved = await persistence.progress.find(lab);
+  const { world, start } = saved ? { world: saved.world } : await engine.startWorlds.of(lab);
+  const state: LabState = saved ?? { world, undo: [], exam: null };
+  await persistence.restore(engine.lab);
+  await engine.act(() => persistence.switchLab(engine.lab, state));
+  engine.install(world, start ? { start } : state.moment ? { from: state.moment } : { world }, 'lab');
+  engine.timeline.recall(state.undo, state.world);
+}
+
+/** Installs a world and switches to its lab. That lab's previous world becomes an undo step called `label`. */
+export async function replaceWorld(
+  engine: EngineContext,
+  world: World,
+  label: string,
+  origin: Origin,
+  branch: TimelineBranch | null,
+): Promise<void> {
+  const { persistence } = engine;
+  const lab = world.lab?.id ?? null;
+  if (lab === engine.lab) {
+    await engine.act(() => {
+      engine.timeline.leave(engine.world);
+      engine.checkpoint(label);
+    });
+  } else {
+    const saved = await persistence.progress.find(lab);
+    const undo = saved ? [...saved.undo, { label, world: saved.world, moment: saved.moment }] : [];
+    await persistence.restore(engine.lab);
+    await engine.act(() => persistence.switchLab(engine.lab, { undo, exam: null }));
+  }
+  engine.install(world, origin, 'replaced', branch);
+}

@@ -1,0 +1,50 @@
+import type { EngineContext } from '../context';
+import type { BranchName } from '../views/view';
+import type { TimelineBranch } from './branch';
+import type { Checkpoint } from './checkpoints';
+
+/** Restores the newest checkpoint. While the past is displayed, only returns to the present. */
+export function undo(engine: EngineContext): Promise<void> {
+  return engine.act(() => {
+    const { timeline, world: present } = engine;
+    if (timeline.shown) return engine.show(null);
+    const checkpoint = engine.persistence.checkpoints.undo(present);
+    if (!checkpoint) return;
+    const { branch, jumped } = timeline.before(checkpoint);
+    const left = { branch: timeline.branch, world: present, moment: timeline.log.moment };
+    rewind(engine, checkpoint, branch);
+    // Undoing a fork swaps the two branches, so both stay visible.
+    timeline.keepOther(jumped ? left : null, checkpoint.world);
+  });
+}
+
+/** Displays a past moment of either branch without changing the world. A null `time` displays the present. */
+export async function look(engine: EngineContext, name: BranchName, time: number | null): Promise<void> {
+  const { timeline } = engine;
+  const branch = name === 'other' ? timeline.other?.branch : timeline.branch;
+  const end = name === 'other' ? timeline.other?.world : engine.world;
+  const isPresent = time === null || !branch || !end || (name === 'present' && time >= end.now);
+  const world = isPresent ? null : time >= end.now ? end : await branch.at(time, engine.simulation.runtime);
+  engine.show(world && { world, branch: name });
+}
+
+/** Continues from the displayed past moment. The abandoned future becomes the timeline's other branch. */
+export function fork(engine: EngineContext): Promise<void> {
+  return engine.act(() => {
+    const { timeline } = engine;
+    const { shown, other, log } = timeline;
+    if (!shown) return;
+    const { world } = shown;
+    const left = { branch: timeline.branch, world: engine.world, moment: timeline.leave(engine.world) };
+    const from = shown.branch === 'other' && other ? other : { branch: timeline.branch, moment: log.moment };
+    engine.checkpoint('fork');
+    rewind(engine, { world, moment: timeline.momentOf(world, from.moment) }, from.branch.until(world));
+    timeline.keepOther(left, world);
+  });
+}
+
+/** Installs an earlier world. Shell histories keep the commands that were typed since. */
+function rewind(engine: EngineContext, to: Pick<Checkpoint, 'world' | 'moment'>, branch: TimelineBranch): void {
+  const { world, patches } = engine.simulation.goneBack(to.world);
+  engine.install(world, to.moment ? { from: to.moment, patches } : { world }, 'replaced', branch);
+}

@@ -1,0 +1,30 @@
+import type { EngineContext } from '../context';
+import type { PublicView } from './view';
+
+/** Collects everything that the page displays. */
+export function publicViewOf(engine: EngineContext): PublicView {
+  const { displayedWorld: world, projector, timeline, persistence, labSession } = engine;
+  const { checkpoints, progress, exam } = persistence;
+  const undo = checkpoints.newest;
+  const lab = labSession.view;
+  const { labs } = labSession.catalogue;
+  return {
+    world: world.name,
+    clock: { now: world.now, epoch: world.epoch, ...engine.loop.view },
+    machines: projector.machines(world),
+    networks: projector.networks(world),
+    ...projector.resources(world),
+    disks: projector.disks(world),
+    faults: projector.faults(world),
+    repairs: projector.repairs(world),
+    dangers: world.watch?.standing ?? [],
+    undo: undo ? { label: undo.label, count: checkpoints.count } : null,
+    past: timeline.past,
+    course: timeline.course,
+    saving: persistence.view,
+    labs,
+    lab: lab && { ...lab, exam },
+    unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
+    marks: progress.marks,
+  };
+}
