@@ -3,9 +3,11 @@ import type { Router } from '../../src/programs/cluster/pcs/router';
 import { sections } from '../../src/programs/cluster/pcs/sections';
 import { commands as dnfCommands } from '../../src/programs/system/packages/dnf';
 import { chronyVerbs } from '../../src/programs/system/systemd/chronyc';
-import { hostVerbs, localeVerbs, timeVerbs } from '../../src/programs/system/systemd/host';
-import { loginVerbs } from '../../src/programs/system/systemd/logins';
+import { hostVerbs } from '../../src/programs/system/systemd/hostnamectl';
+import { localeVerbs } from '../../src/programs/system/systemd/localectl';
+import { loginVerbs } from '../../src/programs/system/systemd/loginctl';
 import { verbs as systemctlVerbs } from '../../src/programs/system/systemd/systemctl';
+import { timeVerbs } from '../../src/programs/system/systemd/timedatectl';
 import { commands as virshCommands } from '../../src/programs/virt/hypervisor/virsh/commands';
 import { exampleFiles } from './files';
 

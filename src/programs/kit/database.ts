@@ -7,7 +7,7 @@ import { type Dialect, piecesOf } from '../../servers/sql/tokens';
 import type { Process } from '../../shell/process';
 import type { World } from '../../world/world';
 import { askOnTerminal } from '../network/ssh/terminal';
-import { askSecret } from '../system/accounts/passwd';
+import { askSecret } from '../system/accounts/passwords';
 import { refuse } from './refusal';
 
 const RETRY_MS = 1000;

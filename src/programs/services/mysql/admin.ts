@@ -4,7 +4,7 @@ import { identifier } from '../../../servers/sql/translation';
 import { optionList } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { refuse } from '../../kit/refusal';
-import { askSecret } from '../../system/accounts/passwd';
+import { askSecret } from '../../system/accounts/passwords';
 import { type Client, clientTool, versionLine } from './client';
 import { boxed } from './results';
 

@@ -1,7 +1,7 @@
 import { MysqlError } from '../../../servers/mysql/error';
 import { isMariadb } from '../../../servers/mysql/flavour';
 import { refuse } from '../../kit/refusal';
-import { askSecret } from '../../system/accounts/passwd';
+import { askSecret } from '../../system/accounts/passwords';
 import { passwordStatement } from './admin';
 import { Client, clientTool, errorLine } from './client';
 

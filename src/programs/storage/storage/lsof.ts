@@ -11,7 +11,7 @@ import { type Column, table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { portName } from '../../network/network/services-file';
 import { withOptions } from '../../options';
-import { inodeNumber } from '../../system/coreutils/list';
+import { inodeNumber } from '../../system/coreutils/file-listing';
 import { canonical } from './findmnt';
 
 interface OpenPath {

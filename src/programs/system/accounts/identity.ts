@@ -1,46 +1,13 @@
 import { findUser, groupsOf } from '../../../machine/accounts';
-import { readFileIfThere } from '../../../machine/files';
-import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
-import { withOptions } from '../../options';
-import { groupName, userName } from '../coreutils/accounts';
+import type { Process } from '../../../shell/process';
 
-/** `id`: who a user is. */
-export const id: Program = (process) =>
-  withOptions(
-    process,
-    optionList('-u, --user', '-g, --group', '-G, --groups', '-n, --name', '-r, --real'),
-    async (options) => {
-      const { machine } = process;
-      const operands = options.operands.length === 0 ? [null] : options.operands;
-      let status = 0;
-      for (const operand of operands) {
-        const who = identity(process, operand);
-        if (!who) {
-          await process.stderr.write(`id: ‘${operand}’: no such user\n`);
-          status = 1;
-          continue;
-        }
-        const name = options.has('name');
-        const group = (gid: number) => (name ? groupName(machine, gid) : String(gid));
-        let text: string;
-        if (options.has('user')) text = name ? userName(machine, who.uid) : String(who.uid);
-        else if (options.has('group')) text = group(who.gid);
-        else if (options.has('groups')) text = who.groups.map(group).join(' ');
-        else text = fullIdentity(process, who);
-        await process.stdout.write(`${text}\n`);
-      }
-      return status;
-    },
-  );
-
-interface Identity {
+export interface Identity {
   uid: number;
   gid: number;
   groups: number[];
 }
 
-function identity(process: Process, operand: string | null): Identity | undefined {
+export function identity(process: Process, operand: string | null): Identity | undefined {
   const { machine, credentials } = process;
   if (operand === null) {
     const others = credentials.groups.filter((gid) => gid !== credentials.gid);
@@ -49,41 +16,3 @@ function identity(process: Process, operand: string | null): Identity | undefine
   const user = findUser(machine, operand) ?? (/^\d+$/.test(operand) ? findUser(machine, Number(operand)) : undefined);
   return user && { uid: user.uid, gid: user.gid, groups: groupsOf(machine, user) };
 }
-
-function fullIdentity(process: Process, who: Identity): string {
-  const { machine } = process;
-  const named = (number: number, name: string) => (name === String(number) ? name : `${number}(${name})`);
-  const groups = who.groups.map((gid) => named(gid, groupName(machine, gid))).join(',');
-  const selinux = machine.distribution === 'centos-stream-9' && process.argv.length === 1;
-  const context =
-    selinux && readFileIfThere(machine, '/sys/fs/selinux/enforce') !== undefined
-      ? ' context=unconfined_u:unconfined_r:unconfined_t:s0-s0:c0.c1023'
-      : '';
-  return `uid=${named(who.uid, userName(machine, who.uid))} gid=${named(who.gid, groupName(machine, who.gid))} groups=${groups}${context}`;
-}
-
-export const whoami: Program = async (process) => {
-  await process.stdout.write(`${userName(process.machine, process.credentials.uid)}\n`);
-  return 0;
-};
-
-/** `groups [USER]...` */
-export const groups: Program = async (process) => {
-  const { machine } = process;
-  const operands = process.argv.slice(1);
-  if (operands.length === 0) {
-    const who = identity(process, null);
-    await process.stdout.write(`${(who?.groups ?? []).map((gid) => groupName(machine, gid)).join(' ')}\n`);
-    return 0;
-  }
-  let status = 0;
-  for (const operand of operands) {
-    const who = identity(process, operand);
-    if (who) await process.stdout.write(`${operand} : ${who.groups.map((gid) => groupName(machine, gid)).join(' ')}\n`);
-    else {
-      await process.stderr.write(`groups: ‘${operand}’: no such user\n`);
-      status = 1;
-    }
-  }
-  return status;
-};

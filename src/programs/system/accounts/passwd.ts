@@ -1,19 +1,10 @@
-import {
-  checkPassword,
-  dayNumber,
-  findShadow,
-  findUser,
-  listUsers,
-  type ShadowEntry,
-  setPassword,
-  writeShadow,
-} from '../../../machine/accounts';
-import { logTo } from '../../../machine/log';
+import { checkPassword, findShadow, findUser, type ShadowEntry, writeShadow } from '../../../machine/accounts';
 import type { Process, Program } from '../../../shell/process';
 import { popt } from '../../kit/dialects';
 import { type Given, optionList } from '../../kit/options';
 import { readCall } from '../../kit/program';
 import { formatDate } from '../coreutils/dates';
+import { askSecret, store, weakness } from './passwords';
 
 const specs = optionList(
   '--stdin',
@@ -37,33 +28,6 @@ const TRIES = 3;
 interface Wording {
   centos: boolean;
   unknown: (name: string) => string;
-}
-
-/** Reads one line without echo, after a prompt. Null at the end of the input. */
-export async function askSecret(process: Process, prompt: string, output = process.stderr): Promise<string | null> {
-  await output.write(prompt);
-  if (!process.stdin.isTerminal || !process.tty) return process.stdin.readLine();
-  process.tty.setEcho(false);
-  try {
-    return await process.stdin.readLine();
-  } finally {
-    process.tty.setEcho(true);
-    await output.write('\n');
-  }
-}
-
-/** Why pam_pwquality finds a password bad, or null. */
-export function weakness(password: string, user: string): string | null {
-  if (password.length < 8) return 'The password is shorter than 8 characters';
-  if (password === [...password].reverse().join('')) return 'The password is a palindrome';
-  if (password.toLowerCase().includes(user.toLowerCase()) && user.length > 3) {
-    return 'The password contains the user name in some form';
-  }
-  if (new Set(password).size < 5) return 'The password does not contain enough DIFFERENT characters';
-  if (/^(password|qwertyui|12345678|asdfghjk|iloveyou)/i.test(password)) {
-    return 'The password fails the dictionary check - it is based on a dictionary word';
-  }
-  return null;
 }
 
 /** `passwd`, as CentOS has it (of the package passwd), or Debian's of shadow where the machine is one. */
@@ -185,18 +149,6 @@ async function fromStdin(process: Process, name: string): Promise<number> {
   return 0;
 }
 
-function store(process: Process, name: string, password: string): void {
-  process.transact((world, machine) => {
-    setPassword(world, machine, name, password);
-    logTo(world, machine, {
-      identifier: 'passwd',
-      pid: process.pid,
-      priority: 5,
-      message: `pam_unix(passwd:chauthtok): password changed for ${name}`,
-    });
-  });
-}
-
 async function interactive(process: Process, name: string, root: boolean): Promise<number> {
   await process.stdout.write(`Changing password for user ${name}.\n`);
   if (!root) {
@@ -241,104 +193,4 @@ async function debianInteractive(process: Process, name: string): Promise<number
   if (first !== second) await process.stderr.write('Sorry, passwords do not match.\n');
   await process.stderr.write('passwd: Authentication token manipulation error\npasswd: password unchanged\n');
   return 10;
-}
-
-/** `chpasswd`: `user:password` lines. */
-export const chpasswd: Program = async (process) => {
-  const text = await process.stdin.readAll();
-  if (process.credentials.uid !== 0) {
-    await process.stderr.write('chpasswd: Permission denied.\nchpasswd: cannot lock /etc/passwd; try again later.\n');
-    return 1;
-  }
-  let result = 0;
-  for (const [at, line] of text.split('\n').entries()) {
-    if (line === '') continue;
-    const colon = line.indexOf(':');
-    if (colon < 0) {
-      await process.stderr.write(`chpasswd: line ${at + 1}: missing new password\n`);
-      result = 1;
-      continue;
-    }
-    const name = line.slice(0, colon);
-    if (!findUser(process.machine, name)) {
-      await process.stderr.write(
-        `chpasswd: (user ${name}) pam_chauthtok() failed, error:\nAuthentication token manipulation error\nchpasswd: (line ${at + 1}, user ${name}) password not changed\n`,
-      );
-      result = 1;
-    } else store(process, name, line.slice(colon + 1));
-  }
-  return result;
-};
-
-const agingSpecs = optionList(
-  '-l, --list',
-  'iso: -i, --iso8601',
-  '-d, --lastday=VALUE',
-  'expire: -E, --expiredate=VALUE',
-  'max: -M, --maxdays=VALUE',
-  'min: -m, --mindays=VALUE',
-  'warn: -W, --warndays=VALUE',
-  '-I, --inactive=VALUE',
-);
-
-/** A day as chage takes it: a number, -1 for none, or YYYY-MM-DD. */
-function day(text: string): number | null {
-  if (/^-?\d+$/.test(text)) return Number(text) < 0 ? null : Number(text);
-  const match = /^(\d{4})-(\d\d?)-(\d\d?)$/.exec(text);
-  return match ? dayNumber(Date.UTC(Number(match[1]), Number(match[2]) - 1, Number(match[3]))) : null;
-}
-
-/** `chage`: password aging. */
-export const chage: Program = async (process) => {
-  const options = await readCall(process, { options: agingSpecs, usage: 'Usage: chage [options] LOGIN\n', status: 2 });
-  if (typeof options === 'number') return options;
-  const name = options.operands[0];
-  if (name === undefined) {
-    await process.stderr.write('Usage: chage [options] LOGIN\n');
-    return 2;
-  }
-  const entry = findShadow(process.machine, name);
-  if (!entry || !listUsers(process.machine).some((user) => user.name === name)) {
-    await process.stderr.write(`chage: user '${name}' does not exist in /etc/passwd\n`);
-    return 1;
-  }
-  if (process.credentials.uid !== 0 && !(options.has('list') && name === process.credentials.user)) {
-    await process.stderr.write('chage: Permission denied.\n');
-    return 1;
-  }
-  if (options.has('list')) return listAging(process, entry);
-  const next = { ...entry };
-  if (options.has('lastday')) next.changed = day(options.value('lastday') ?? '');
-  if (options.has('expire')) next.expires = day(options.value('expire') ?? '');
-  if (options.has('max')) next.maxDays = Number(options.value('max'));
-  if (options.has('min')) next.minDays = Number(options.value('min'));
-  if (options.has('warn')) next.warnDays = Number(options.value('warn'));
-  if (options.has('inactive')) next.inactive = day(options.value('inactive') ?? '');
-  process.transact((world, machine) => writeShadow(machine, next, world.epoch + world.now));
-  return 0;
-};
-
-async function listAging(process: Process, entry: ShadowEntry): Promise<number> {
-  const date = (value: number | null) =>
-    value === null ? 'never' : formatDate(process, value * 86_400_000, '%b %d, %Y');
-  const noLimit = entry.maxDays === null || entry.maxDays >= 10_000;
-  const expiry = noLimit || entry.changed === null ? 'never' : date(entry.changed + (entry.maxDays ?? 0));
-  const inactive =
-    expiry === 'never' || entry.inactive === null
-      ? 'never'
-      : date((entry.changed ?? 0) + (entry.maxDays ?? 0) + entry.inactive);
-  const rows = [
-    ['Last password change', entry.changed === 0 ? 'password must be changed' : date(entry.changed)],
-    ['Password expires', expiry],
-    ['Password inactive', inactive],
-    ['Account expires', date(entry.expires)],
-  ] as const;
-  let text = rows
-    .map(([label, value]) => `${label}${'\t'.repeat(7 - Math.floor(label.length / 8))}: ${value}\n`)
-    .join('');
-  text += `Minimum number of days between password change\t\t: ${entry.minDays ?? -1}\n`;
-  text += `Maximum number of days between password change\t\t: ${entry.maxDays ?? -1}\n`;
-  text += `Number of days of warning before password expires\t: ${entry.warnDays ?? -1}\n`;
-  await process.stdout.write(text);
-  return 0;
 }

@@ -1,11 +1,9 @@
 import { bytesOf } from '../../../machine/bytes';
 import { lookup } from '../../../machine/files';
-import { holdingItems } from '../../../shell/memory';
 import type { Process, Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
-import { posixRegex } from '../../posix-regex';
-import { absolute, complain, eachOperand, filterLines, linesOf, wrongCall } from './common';
+import { absolute, complain, eachOperand } from './common';
 
 const catOptions = optionList(
   '-n, --number',
@@ -100,82 +98,3 @@ export function showBytes(text: string): string {
         .map((byte) => (byte === 9 ? '\t' : byte < 0x80 ? low(byte) : `M-${low(byte - 0x80)}`))
         .join('');
 }
-
-export const tac: Program = (process) =>
-  withOptions(process, optionList('-b, --before', '-r, --regex', '-s, --separator=VALUE'), async (options) => {
-    if (options.has('regex')) return wrongCall(process, 'regular expressions as separators are not supported here');
-    const separator = options.value('separator') ?? '\n';
-    const before = options.has('before');
-    return eachOperand(
-      process,
-      options.operands,
-      async (input) => {
-        const pieces = (await input.readAll()).split(separator);
-        const records = before
-          ? pieces.map((piece, i) => (i > 0 ? separator + piece : piece))
-          : pieces.map((piece, i) => (i < pieces.length - 1 ? piece + separator : piece));
-        await process.stdout.write(records.reverse().join(''));
-      },
-      (error, name) =>
-        error.code === 'EISDIR'
-          ? `${name}: read error: Invalid argument`
-          : `failed to open '${name}' for reading: ${error.text}`,
-    );
-  });
-
-export const rev: Program = (process) =>
-  withOptions(process, [], async (options) =>
-    eachOperand(
-      process,
-      options.operands,
-      async (input) => {
-        const text = await input.readAll();
-        const reversed = linesOf(text).map((line) => {
-          holdingItems(line.length);
-          return [...line].reverse().join('');
-        });
-        await process.stdout.write(reversed.join('\n') + (text.endsWith('\n') ? '\n' : ''));
-      },
-      (error, name) => (error.code === 'EISDIR' ? `${name}: 0: ${error.text}` : `cannot open ${name}: ${error.text}`),
-    ),
-  );
-
-const styles: Readonly<Record<string, (line: number, width: number) => string>> = {
-  ln: (line, width) => String(line).padEnd(width),
-  rn: (line, width) => String(line).padStart(width),
-  rz: (line, width) => String(line).padStart(width, '0'),
-};
-
-export const nl: Program = (process) =>
-  withOptions(
-    process,
-    optionList(
-      'body: -b, --body-numbering=VALUE',
-      'start: -v, --starting-line-number=VALUE',
-      'increment: -i, --line-increment=VALUE',
-      'format: -n, --number-format=VALUE',
-      'width: -w, --number-width=VALUE',
-      'separator: -s, --number-separator=VALUE',
-    ),
-    async (options) => {
-      const width = Number(options.value('width') ?? 6);
-      const format = options.value('format') ?? 'rn';
-      const style = styles[format];
-      if (!style) return wrongCall(process, `invalid line numbering format: ‘${format}’`);
-      const body = options.value('body') ?? 't';
-      if (!/^([atn]$|p)/.test(body)) {
-        await complain(process, `invalid body numbering style: ‘${body}’`);
-        return 1;
-      }
-      const pattern = body.startsWith('p') ? posixRegex(body.slice(1)) : null;
-      const counts = (line: string) => (pattern ? pattern.test(line) : body === 'a' || (body === 't' && line !== ''));
-      const separator = options.value('separator') ?? '\t';
-      const step = Number(options.value('increment') ?? 1);
-      let number = Number(options.value('start') ?? 1) - step;
-      return filterLines(process, options.operands, (line) => {
-        if (!counts(line)) return `${' '.repeat(width + separator.length)}${line}\n`;
-        number += step;
-        return `${style(number, width)}${separator}${line}\n`;
-      });
-    },
-  );

@@ -8,7 +8,7 @@ import { groupId, groupName, userId, userName } from './accounts';
 import { absolute, changing, complain, quoted, shellQuoted, unixNow } from './common';
 import { parseDate } from './dateparse';
 import { formatDate, timeZone } from './dates';
-import { blocks, inodeNumber, linkCount, listTime } from './list';
+import { blocks, inodeNumber, linkCount, listTime } from './file-listing';
 import { applyMode, modeString } from './modes';
 
 interface Found {

@@ -1,14 +1,13 @@
-import { changeMode, changeOwner, FileError, lookup } from '../../../machine/files';
+import { changeOwner, FileError, lookup } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { type Given, optionList } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { withOptions } from '../../options';
 import { groupId, groupName, userId, userName } from './accounts';
 import { absolute, changing, complain, missingOperand, quoted, shellQuoted } from './common';
-import { applyMode, modeString } from './modes';
 
 /** Calls `use` for a path and, when asked, for everything below it. */
-async function walkTree(
+export async function walkTree(
   process: Process,
   path: string,
   recursive: boolean,
@@ -24,82 +23,6 @@ async function walkTree(
   return good;
 }
 
-export const chmod: Program = async (process) => {
-  // A mode such as -x looks like an option: hide it behind --.
-  const argv = process.argv.map((argument, i) =>
-    i > 0 && /^-[rwxXstugo]+$/.test(argument) && !/^-R$/.test(argument) ? `\u0000${argument}` : argument,
-  );
-  return withOptions(
-    process,
-    optionList(
-      '-R, --recursive',
-      '-v, --verbose',
-      '-c, --changes',
-      'quiet: -f, --silent, --quiet',
-      '--reference=VALUE',
-    ),
-    async (options) => {
-      const operands = options.operands.map((operand) => operand.replace('\u0000', ''));
-      const reference = options.value('reference');
-      const expression = reference ? undefined : operands.shift();
-      if (!reference && expression === undefined) return missingOperand(process);
-      if (operands.length === 0) {
-        await complain(process, `missing operand after ${quoted(expression ?? '')}`);
-        await process.stderr.write(`Try 'chmod --help' for more information.\n`);
-        return 1;
-      }
-      if (expression !== undefined && applyMode(expression, 0, false) === undefined) {
-        await complain(process, `invalid mode: ${quoted(expression)}`);
-        await process.stderr.write(`Try 'chmod --help' for more information.\n`);
-        return 1;
-      }
-      let good = true;
-      for (const operand of operands) {
-        good =
-          (await walkTree(process, operand, options.has('recursive'), (path) =>
-            chmodOne(process, path, expression, reference ?? null, options),
-          )) && good;
-      }
-      return good ? 0 : 1;
-    },
-    { argv },
-  );
-};
-
-async function chmodOne(
-  process: Process,
-  path: string,
-  expression: string | undefined,
-  reference: string | null,
-  options: Given,
-): Promise<boolean> {
-  const inode = lookup(process.machine, absolute(process, path), { as: process.credentials });
-  if (!inode) {
-    await complain(process, `cannot access ${shellQuoted(path)}: No such file or directory`);
-    return false;
-  }
-  const wanted = reference
-    ? (lookup(process.machine, absolute(process, reference))?.mode ?? inode.mode)
-    : applyMode(expression as string, inode.mode, inode.kind === 'directory');
-  try {
-    process.transact((_, machine) => changeMode(machine, absolute(process, path), wanted as number, changing(process)));
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    await complain(process, `changing permissions of ${shellQuoted(path)}: ${error.text}`);
-    return false;
-  }
-  const octal = (mode: number) => `${mode.toString(8).padStart(4, '0')} (${modeString({ ...inode, mode }).slice(1)})`;
-  const changed = wanted !== inode.mode;
-  if (options.has('verbose') || (options.has('changes') && changed)) {
-    await process.stdout.write(
-      changed
-        ? `mode of ${shellQuoted(path)} changed from ${octal(inode.mode)} to ${octal(wanted as number)}\n`
-        : `mode of ${shellQuoted(path)} retained as ${octal(inode.mode)}\n`,
-    );
-  }
-  return true;
-}
-
 /** Uid and gid of an `owner:group` expression (-1 keeps); a string is what chown says of a wrong one. */
 function ownership(process: Process, expression: string, groupOnly: boolean): { uid: number; gid: number } | string {
   const match = /^([^:.]*)(?:[:.](.*))?$/.exec(expression);
@@ -112,7 +35,7 @@ function ownership(process: Process, expression: string, groupOnly: boolean): { 
   return { uid, gid };
 }
 
-const changeOwnership: (groupOnly: boolean) => Program = (groupOnly) => (process) =>
+export const changeOwnership: (groupOnly: boolean) => Program = (groupOnly) => (process) =>
   withOptions(
     process,
     optionList(
@@ -192,6 +115,3 @@ async function chownOne(
   }
   return true;
 }
-
-export const chown = changeOwnership(false);
-export const chgrp = changeOwnership(true);

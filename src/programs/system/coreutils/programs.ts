@@ -1,79 +1,122 @@
 import { live, type ProgramTable } from '../../../shell/process';
-import { cat, nl, rev, tac } from './cat';
-import { factor, shuf } from './chance';
+import { arch } from './arch';
+import { basename } from './basename';
+import { cat } from './cat';
+import { chgrp } from './chgrp';
+import { chmod } from './chmod';
+import { chown } from './chown';
 import { column } from './column';
-import { cp, ln, mv } from './copy';
-import { tee, wc } from './count';
+import { comm } from './comm';
+import { cp } from './cp';
 import { cut } from './cut';
-import { head, tail } from './ends';
+import { date } from './date';
+import { dirname } from './dirname';
+import { du } from './du';
+import { echo } from './echo';
+import { expand } from './expand';
 import { expr } from './expr';
-import {
-  arch,
-  date,
-  du,
-  install,
-  mktemp,
-  nproc,
-  printenv,
-  pwd,
-  readlink,
-  realpath,
-  statProgram,
-  truncate,
-  uname,
-} from './facts';
-import { file } from './filetype';
+import { factor } from './factor';
+import { fail } from './false';
+import { file } from './file';
 import { find } from './find';
 import { fmt } from './fmt';
-import { bracket, printf, test } from './fromshell';
+import { fold } from './fold';
 import { grep } from './grep';
-import { ls } from './list';
-import { chgrp, chmod, chown } from './ownership';
+import { head } from './head';
+import { install } from './install';
+import { join } from './join';
+import { link } from './link';
+import { ln } from './ln';
+import { logname } from './logname';
+import { ls } from './ls';
+import { mkdir } from './mkdir';
+import { mkfifo } from './mkfifo';
+import { mktemp } from './mktemp';
+import { mv } from './mv';
+import { nl } from './nl';
+import { nproc } from './nproc';
+import { numfmt } from './numfmt';
 import { paste } from './paste';
 import { pr } from './pr';
+import { printenv } from './printenv';
+import { printf } from './printf';
+import { pwd } from './pwd';
+import { readlink } from './readlink';
+import { realpath } from './realpath';
+import { rev } from './rev';
+import { rm } from './rm';
+import { rmdir } from './rmdir';
 import { seq } from './seq';
-import { logname, users } from './sessions';
+import { shred } from './shred';
+import { shuf } from './shuf';
 import { sort } from './sort';
-import { comm, join } from './sorted';
 import { split } from './split';
-import { expand, fold, unexpand } from './tabs';
+import { statProgram } from './stat';
+import { stdbuf } from './stdbuf';
+import { tac } from './tac';
+import { tail } from './tail';
+import { tee } from './tee';
+import { bracket, test } from './test';
+import { touch } from './touch';
 import { tr } from './tr';
-import { mkdir, mkfifo, rm, rmdir, touch, unlink } from './tree';
-import { tree } from './tree-view';
+import { tree } from './tree';
+import { succeed } from './true';
+import { truncate } from './truncate';
+import { tsort } from './tsort';
+import { uname } from './uname';
+import { unexpand } from './unexpand';
 import { uniq } from './uniq';
-import { basename, dirname, echo, fail, succeed, yes } from './words';
+import { unlink } from './unlink';
+import { users } from './users';
+import { wc } from './wc';
+import { yes } from './yes';
 
-/** Programs of coreutils, grep, findutils and their like. */
 export const programs: ProgramTable = {
+  '[': bracket,
   arch,
   basename,
   cat,
   chgrp,
   chmod,
   chown,
+  column,
+  comm,
   cp,
   cut,
   date,
+  dir: ls,
   dirname,
   du,
   echo,
-  false: fail,
-  find,
-  grep,
   egrep: grep,
+  expand,
+  expr,
+  factor,
+  false: fail,
   fgrep: grep,
+  file,
+  find,
+  fmt,
+  fold,
+  grep,
   head,
   install,
+  join,
+  link,
   ln,
   logname,
   ls,
   mkdir,
+  mkfifo,
   mktemp,
   mv,
   nl,
   nproc,
+  numfmt,
   paste,
+  pr,
   printenv,
+  printf,
   pwd,
   readlink,
   realpath,
@@ -81,39 +124,28 @@ export const programs: ProgramTable = {
   rm,
   rmdir,
   seq,
+  shred,
+  shuf,
   sort,
+  split,
   stat: statProgram,
+  stdbuf,
   tac,
   tail: live(tail, (argv) => argv.some((word) => /^(-[a-z0-9]*[fF]|--follow)/.test(word))),
   tee,
+  test,
   touch,
   tr,
+  tree,
   true: succeed,
   truncate,
+  tsort,
   uname,
+  unexpand,
   uniq,
+  unlink,
   users,
+  vdir: ls,
   wc,
   yes,
-  '[': bracket,
-  column,
-  comm,
-  expand,
-  expr,
-  factor,
-  file,
-  fmt,
-  fold,
-  pr,
-  join,
-  printf,
-  shuf,
-  split,
-  test,
-  tree,
-  unexpand,
-  mkfifo,
-  unlink,
-  dir: ls,
-  vdir: ls,
 };

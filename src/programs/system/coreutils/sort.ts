@@ -5,7 +5,7 @@ import type { Process, Program } from '../../../shell/process';
 import { type Given, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, eachInput, quoted, wrongCall } from './common';
-import { collationKey, sortsByCode } from './list';
+import { collationKey, sortsByCode } from './file-listing';
 import { compareVersions } from './versions';
 
 const sortOptions = optionList(

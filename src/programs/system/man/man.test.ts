@@ -1,12 +1,9 @@
 import { expect, test } from 'vitest';
 import { displayWidth } from '../../kit/width';
-import { clusterPages } from './cluster-pages';
-import { filePages } from './file-pages';
-import { hypervisorPages } from './hypervisor-pages';
-import { readPages, showPage } from './page';
-import { systemPages } from './system-pages';
+import { allPages } from './manual';
+import { showPage } from './page';
 
-const pages = [clusterPages, filePages, hypervisorPages, systemPages].flatMap(readPages);
+const pages = allPages();
 
 test('every page says what its command is for and how it is called, and refers to pages that there are', () => {
   const titles = new Set(pages.map(({ name, section }) => `${name}(${section})`));

@@ -1,6 +1,6 @@
 import { lazyGroup, type Manifest } from '../../kit/family';
 
-/** man and short pages of the project's own. */
+/** man, apropos and whatis. The pages are in content/man. */
 export const manifest: Manifest = {
   programs: lazyGroup('apropos man whatis', async () => (await import('./programs')).programs),
 };

@@ -12,11 +12,7 @@ export interface Page {
   readonly also: string;
 }
 
-/**
- * Reads pages from their short form: blank lines between pages; the first line is `name section purpose`. Then lines that
- * begin with `$ ` are the synopsis, with `-` or a tab in them options, with `% ` examples, with `> ` other pages; all others
- * are paragraphs.
- */
+/** Parses a file of content/man. The README there describes the format. */
 export function readPages(text: string): Page[] {
   return text
     .trim()
@@ -50,7 +46,7 @@ const COROSYNC_MANUAL = "Corosync Cluster Engine Programmer's Manual";
 
 const INDENT = 7;
 
-/** A page as it is shown in so many columns. */
+/** Formats a page for the given terminal width. */
 export function showPage(page: Page, columns: number): string {
   const width = Math.max(20, columns);
   const label = `${page.name.toUpperCase()}(${page.section})`;

@@ -1,6 +1,9 @@
-import { lazyGroup, type Manifest } from '../../kit/family';
+import { type Manifest, lazyGroup } from '../../kit/family';
 
-/** What processes do, hold and wait for: procps-ng, psmisc and util-linux. */
+/** Listing, measuring and signalling processes: procps-ng, psmisc and util-linux. */
 export const manifest: Manifest = {
-  programs: lazyGroup('flock fuser pstree pwdx renice vmstat', async () => (await import('./programs')).programs),
+  programs: lazyGroup(
+    'flock free fuser kill killall pgrep pidof pkill ps pstree pwdx renice top uptime vmstat w',
+    async () => (await import('./programs')).programs,
+  ),
 };

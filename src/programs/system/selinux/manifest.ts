@@ -1,10 +1,10 @@
-import { lazyGroup, type Manifest } from '../../kit/family';
+import { type Manifest, lazyGroup } from '../../kit/family';
 
-/** SELinux's booleans and the labels of files. */
+/** SELinux's mode, booleans and file labels. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: {
-    ...lazyGroup('getsebool setsebool', () => import('./booleans')),
-    ...lazyGroup('restorecon semanage', () => import('./labels')),
-  },
+  programs: lazyGroup(
+    'getenforce getsebool restorecon selinuxenabled semanage sestatus setenforce setsebool',
+    async () => (await import('./programs')).programs,
+  ),
 };

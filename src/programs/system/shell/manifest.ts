@@ -1,10 +1,9 @@
-import { lazyGroup, type Manifest } from '../../kit/family';
+import { type Manifest, lazyGroup } from '../../kit/family';
 
-/** Programs around processes and terminals. `bash` and `sh` are the shell's own. */
+/** Pagers, terminal settings, and commands that run other commands. `bash` and `sh` are in src/shell. */
 export const manifest: Manifest = {
   programs: lazyGroup(
-    'clear env kill killall less more nice nohup pgrep pidof pkill ps reset runuser setsid sleep stty su sudo timeout ' +
-      'top tput tty visudo watch which xargs',
+    'clear env less more nice nohup reset setsid sleep stty timeout tput tty watch which xargs',
     async () => (await import('./programs')).programs,
   ),
   completions: lazyGroup(

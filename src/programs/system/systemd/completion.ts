@@ -4,10 +4,12 @@ import { type Completer, type CompletionTable, operandsBefore } from '../../../s
 import type { Machine } from '../../../world/machine';
 import type { Verbs } from '../../kit/verbs';
 import { chronyVerbs } from './chronyc';
-import { hostVerbs, localeVerbs, timeVerbs } from './host';
-import { loginVerbs } from './logins';
+import { hostVerbs } from './hostnamectl';
+import { localeVerbs } from './localectl';
+import { loginVerbs } from './loginctl';
 import { PRIORITIES } from './priorities';
 import { verbs } from './systemctl';
+import { timeVerbs } from './timedatectl';
 import { timeZones } from './zones';
 
 const OPTIONS =

@@ -1,10 +1,10 @@
-import { lazyGroup, type Manifest } from '../../kit/family';
+import { type Manifest, lazyGroup } from '../../kit/family';
 
-/** systemd's tools and the small programs around the running system. */
+/** systemd's tools, and chronyc. */
 export const manifest: Manifest = {
   programs: lazyGroup(
-    'chronyc dmesg free getenforce hostnamectl journalctl last localectl logger loginctl lscpu lsmod modprobe rmmod ' +
-      'selinuxenabled sestatus setenforce sysctl systemctl systemd-analyze systemd-cat systemd-detect-virt systemd-escape systemd-notify systemd-run timedatectl uptime w who',
+    'chronyc hostnamectl journalctl localectl loginctl systemctl systemd-analyze systemd-cat systemd-detect-virt ' +
+      'systemd-escape systemd-notify systemd-run timedatectl',
     async () => (await import('./programs')).programs,
   ),
   completions: lazyGroup(

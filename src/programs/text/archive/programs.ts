@@ -3,8 +3,9 @@ import { bzip2 } from './bzip2';
 import { compressor } from './compressor';
 import { gzip } from './gzip';
 import { tar } from './tar';
+import { unzip } from './unzip';
 import { xz } from './xz';
-import { unzip, zip } from './zip';
+import { zip } from './zip';
 
 export const programs: ProgramTable = {
   bzip2: compressor(bzip2),

@@ -1,10 +1,10 @@
-import { lazyGroup, type Manifest } from '../../kit/family';
+import { type Manifest, lazyGroup } from '../../kit/family';
 
-/** What makes files from elsewhere readable. */
+/** Converters between encodings, character sets and line endings, and xmllint. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
-    ...lazyGroup('dos2unix unix2dos', () => import('./line-ends')),
+    ...lazyGroup('base32 base64 dos2unix unix2dos', async () => (await import('./programs')).programs),
     ...lazyGroup('iconv', () => import('./iconv')),
     ...lazyGroup('xmllint', () => import('./xmllint')),
   },

@@ -1,6 +1,6 @@
 import { lazyGroup, type Manifest } from '../../kit/family';
 
-/** What shows files byte by byte. */
+/** Viewers for binary files. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: lazyGroup('hexdump od strings xxd', async () => (await import('./programs')).programs),

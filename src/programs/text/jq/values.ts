@@ -1,6 +1,6 @@
 import { bytesOf } from '../../../machine/bytes';
 import { holdingItems } from '../../../shell/memory';
-import { base64 } from '../sums/base';
+import { base64Encoding } from '../conversions/base-encoding';
 import { compareJson, isArray, type Json, jsonText, kindOf, numberText } from './json';
 
 /** An error of the running program, which `try` catches. */
@@ -219,9 +219,9 @@ export function format(name: string, value: Json): string {
       return (isArray(value) ? value : [value]).map(quote).join(' ');
     }
     case 'base64':
-      return base64.encode(bytesOf(text));
+      return base64Encoding.encode(bytesOf(text));
     case 'base64d': {
-      const decoded = base64.decode(text.padEnd(Math.ceil(text.length / 4) * 4, '='));
+      const decoded = base64Encoding.decode(text.padEnd(Math.ceil(text.length / 4) * 4, '='));
       if (text !== '' && decoded.text === '') throw new JqError(`${describe(value)} is not valid base64 data`);
       return decoded.text;
     }

@@ -1,9 +1,9 @@
-import { lazyGroup, type Manifest } from '../../kit/family';
+import { type Manifest, lazyGroup } from '../../kit/family';
 
-/** Checksums, and texts that stand for bytes. */
+/** Checksums and cryptographic digests. */
 export const manifest: Manifest = {
   programs: lazyGroup(
-    'base32 base64 cksum md5sum sha1sum sha224sum sha256sum sha384sum sha512sum sum',
+    'cksum md5sum sha1sum sha224sum sha256sum sha384sum sha512sum sum',
     async () => (await import('./programs')).programs,
   ),
 };

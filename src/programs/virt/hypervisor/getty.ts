@@ -3,7 +3,7 @@ import { logTo } from '../../../machine/log';
 import { accountCredentials, findAccount, loginEnvironment } from '../../../shell/login';
 import type { Credentials, Process, Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
-import { askSecret } from '../../system/accounts/passwd';
+import { askSecret } from '../../system/accounts/passwords';
 import { formatDate } from '../../system/coreutils/dates';
 
 export const LINE = 'ttyS0';

@@ -8,7 +8,7 @@ import { labels } from '../../kit/labels';
 import { type Given, letters, readOptions, WrongCall } from '../../kit/options';
 import { findVerb, type Verbs } from '../../kit/verbs';
 import { openConnection, resolve } from '../../network/network/client';
-import { askSecret } from '../../system/accounts/passwd';
+import { askSecret } from '../../system/accounts/passwords';
 import { isOn } from '../hypervisor/domains';
 import { drop, part } from '../hypervisor/libvirt/definition';
 import { type Site, setConfig, tryStart } from '../hypervisor/libvirt/domain';

@@ -1,0 +1,80 @@
+import { findGroup, type Group } from '../../../machine/accounts';
+import type { Process, Program } from '../../../shell/process';
+import type { Machine } from '../../../world/machine';
+import { type Given, type Option, optionList } from '../../kit/options';
+import { programName, readCall } from '../../kit/program';
+
+/** A refusal with shadow's exit status. */
+export class Refused extends Error {
+  constructor(
+    message: string,
+    readonly status: number,
+  ) {
+    super(message);
+  }
+}
+
+/** Runs one of shadow's tools: options, root only, its messages on stderr. */
+export function tool(
+  specs: readonly Option[],
+  usage: string,
+  body: (process: Process, options: Given, name: string) => Promise<number>,
+): Program {
+  return async (process) => {
+    const program = programName(process) === 'adduser' ? 'useradd' : programName(process);
+    const options = await readCall(process, { options: specs, name: program, usage, status: 2 });
+    if (typeof options === 'number') return options;
+    const name = options.operands[0];
+    if (name === undefined || options.operands.length > 1) {
+      await process.stderr.write(usage);
+      return 2;
+    }
+    if (process.credentials.uid !== 0) {
+      const file = program.startsWith('group') ? '/etc/group' : '/etc/passwd';
+      await process.stderr.write(`${program}: Permission denied.\n${program}: cannot lock ${file}; try again later.\n`);
+      return program.startsWith('group') ? 10 : 1;
+    }
+    try {
+      return await body(process, options, name);
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+      await process.stderr.write(`${program}: ${error.message}\n`);
+      return error.status;
+    }
+  };
+}
+
+export function groupOf(machine: Machine, key: string): Group {
+  const group = findGroup(machine, key) ?? (/^\d+$/.test(key) ? findGroup(machine, Number(key)) : undefined);
+  if (!group) throw new Refused(`group '${key}' does not exist`, 6);
+  return group;
+}
+
+export function number(text: string, what: string): number {
+  if (!/^\d+$/.test(text)) throw new Refused(`invalid ${what} '${text}'`, 3);
+  return Number(text);
+}
+
+export const userOptions = optionList(
+  'base: -b, --base-dir=VALUE',
+  '-c, --comment=VALUE',
+  'home: -d, --home-dir, --home=VALUE',
+  'expire: -e, --expiredate=VALUE',
+  '-f, --inactive=VALUE',
+  '-g, --gid=VALUE',
+  '-G, --groups=VALUE',
+  '-k, --skel=VALUE',
+  'create: -m, --create-home',
+  'nocreate: -M, --no-create-home',
+  'nogroup: -N, --no-user-group',
+  'nonunique: -o, --non-unique',
+  '-p, --password=VALUE',
+  '-r, --system',
+  '-s, --shell=VALUE',
+  '-u, --uid=VALUE',
+  'usergroup: -U, --user-group',
+  '--badname',
+  'nolog: -l, --no-log-init',
+);
+
+export const NAME = /^[a-zA-Z_][a-zA-Z0-9_.-]*\$?$/;

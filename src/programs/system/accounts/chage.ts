@@ -1,0 +1,78 @@
+import { dayNumber, findShadow, listUsers, type ShadowEntry, writeShadow } from '../../../machine/accounts';
+import type { Process, Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { formatDate } from '../coreutils/dates';
+
+const agingSpecs = optionList(
+  '-l, --list',
+  'iso: -i, --iso8601',
+  '-d, --lastday=VALUE',
+  'expire: -E, --expiredate=VALUE',
+  'max: -M, --maxdays=VALUE',
+  'min: -m, --mindays=VALUE',
+  'warn: -W, --warndays=VALUE',
+  '-I, --inactive=VALUE',
+);
+
+/** A day as chage takes it: a number, -1 for none, or YYYY-MM-DD. */
+function day(text: string): number | null {
+  if (/^-?\d+$/.test(text)) return Number(text) < 0 ? null : Number(text);
+  const match = /^(\d{4})-(\d\d?)-(\d\d?)$/.exec(text);
+  return match ? dayNumber(Date.UTC(Number(match[1]), Number(match[2]) - 1, Number(match[3]))) : null;
+}
+
+/** `chage`: password aging. */
+export const chage: Program = async (process) => {
+  const options = await readCall(process, { options: agingSpecs, usage: 'Usage: chage [options] LOGIN\n', status: 2 });
+  if (typeof options === 'number') return options;
+  const name = options.operands[0];
+  if (name === undefined) {
+    await process.stderr.write('Usage: chage [options] LOGIN\n');
+    return 2;
+  }
+  const entry = findShadow(process.machine, name);
+  if (!entry || !listUsers(process.machine).some((user) => user.name === name)) {
+    await process.stderr.write(`chage: user '${name}' does not exist in /etc/passwd\n`);
+    return 1;
+  }
+  if (process.credentials.uid !== 0 && !(options.has('list') && name === process.credentials.user)) {
+    await process.stderr.write('chage: Permission denied.\n');
+    return 1;
+  }
+  if (options.has('list')) return listAging(process, entry);
+  const next = { ...entry };
+  if (options.has('lastday')) next.changed = day(options.value('lastday') ?? '');
+  if (options.has('expire')) next.expires = day(options.value('expire') ?? '');
+  if (options.has('max')) next.maxDays = Number(options.value('max'));
+  if (options.has('min')) next.minDays = Number(options.value('min'));
+  if (options.has('warn')) next.warnDays = Number(options.value('warn'));
+  if (options.has('inactive')) next.inactive = day(options.value('inactive') ?? '');
+  process.transact((world, machine) => writeShadow(machine, next, world.epoch + world.now));
+  return 0;
+};
+
+async function listAging(process: Process, entry: ShadowEntry): Promise<number> {
+  const date = (value: number | null) =>
+    value === null ? 'never' : formatDate(process, value * 86_400_000, '%b %d, %Y');
+  const noLimit = entry.maxDays === null || entry.maxDays >= 10_000;
+  const expiry = noLimit || entry.changed === null ? 'never' : date(entry.changed + (entry.maxDays ?? 0));
+  const inactive =
+    expiry === 'never' || entry.inactive === null
+      ? 'never'
+      : date((entry.changed ?? 0) + (entry.maxDays ?? 0) + entry.inactive);
+  const rows = [
+    ['Last password change', entry.changed === 0 ? 'password must be changed' : date(entry.changed)],
+    ['Password expires', expiry],
+    ['Password inactive', inactive],
+    ['Account expires', date(entry.expires)],
+  ] as const;
+  let text = rows
+    .map(([label, value]) => `${label}${'\t'.repeat(7 - Math.floor(label.length / 8))}: ${value}\n`)
+    .join('');
+  text += `Minimum number of days between password change\t\t: ${entry.minDays ?? -1}\n`;
+  text += `Maximum number of days between password change\t\t: ${entry.maxDays ?? -1}\n`;
+  text += `Number of days of warning before password expires\t: ${entry.warnDays ?? -1}\n`;
+  await process.stdout.write(text);
+  return 0;
+}

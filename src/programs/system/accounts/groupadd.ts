@@ -1,0 +1,23 @@
+import { findGroup, freeId, listGroups, writeGroup } from '../../../machine/accounts';
+import { optionList } from '../../kit/options';
+import { NAME, number, Refused, tool } from './account-tool';
+
+/** `groupadd`. */
+export const groupadd = tool(
+  optionList('-g, --gid=VALUE', '-r, --system', '-f, --force', 'nonunique: -o, --non-unique'),
+  'Usage: groupadd [options] GROUP\n',
+  async (process, options, name) => {
+    const { machine } = process;
+    if (!NAME.test(name)) throw new Refused(`'${name}' is not a valid group name`, 3);
+    if (findGroup(machine, name)) {
+      if (options.has('force')) return 0;
+      throw new Refused(`group '${name}' already exists`, 9);
+    }
+    const used = listGroups(machine).map((group) => group.gid);
+    const text = options.value('gid');
+    const gid = text ? number(text, 'group ID') : freeId(used, options.has('system'));
+    if (text && used.includes(gid) && !options.has('nonunique')) throw new Refused(`GID '${gid}' already exists`, 4);
+    process.transact((world, draft) => writeGroup(draft, { name, gid, members: [] }, world.epoch + world.now));
+    return 0;
+  },
+);

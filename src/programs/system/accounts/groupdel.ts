@@ -1,0 +1,17 @@
+import { findGroup, listUsers, removeGroup } from '../../../machine/accounts';
+import { optionList } from '../../kit/options';
+import { Refused, tool } from './account-tool';
+
+/** `groupdel`. */
+export const groupdel = tool(
+  optionList('-f, --force'),
+  'Usage: groupdel [options] GROUP\n',
+  async (process, _, name) => {
+    const group = findGroup(process.machine, name);
+    if (!group) throw new Refused(`group '${name}' does not exist`, 6);
+    const owner = listUsers(process.machine).find((user) => user.gid === group.gid);
+    if (owner) throw new Refused(`cannot remove the primary group of user '${owner.name}'`, 8);
+    process.transact((world, draft) => removeGroup(draft, name, world.epoch + world.now));
+    return 0;
+  },
+);

@@ -1,0 +1,84 @@
+import {
+  addUser,
+  findGroup,
+  findUser,
+  freeId,
+  listGroups,
+  listUsers,
+  makeHome,
+  type User,
+  writeGroup,
+} from '../../../machine/accounts';
+import { lookup, writeFile } from '../../../machine/files';
+import { logTo } from '../../../machine/log';
+import type { Process } from '../../../shell/process';
+import { groupOf, NAME, number, Refused, tool, userOptions } from './account-tool';
+
+const USER_USAGE = 'Usage: useradd [options] LOGIN\n       useradd -D\n       useradd -D [options]\n';
+
+function checkName(process: Process, name: string, badAllowed: boolean): void {
+  const debian = process.machine.distribution === 'debian-12';
+  const fine = debian ? !/[\s:/,]/.test(name) && !/^[-+~]/.test(name) : NAME.test(name);
+  if (!fine && !badAllowed) throw new Refused(`invalid user name '${name}': use --badname to ignore`, 3);
+}
+
+/** `useradd`, and CentOS's `adduser`. */
+export const useradd = tool(userOptions, USER_USAGE, async (process, options, name) => {
+  const { machine } = process;
+  checkName(process, name, options.has('badname'));
+  if (findUser(machine, name)) throw new Refused(`user '${name}' already exists`, 9);
+  const users = listUsers(machine).map((user) => user.uid);
+  const system = options.has('system');
+  const uidText = options.value('uid');
+  const uid = uidText ? number(uidText, 'user ID') : freeId(users, system);
+  if (uidText && users.includes(uid) && !options.has('nonunique')) throw new Refused(`UID ${uid} is not unique`, 4);
+  const gidText = options.value('gid');
+  const extra = (options.value('groups') ?? '')
+    .split(',')
+    .filter((part) => part !== '')
+    .map((part) => groupOf(machine, part));
+  if (!gidText && !options.has('nogroup') && findGroup(machine, name)) {
+    throw new Refused(`group ${name} exists - if you want to add this user to that group, use -g.`, 9);
+  }
+  const groups = listGroups(machine).map((group) => group.gid);
+  const ownGid = groups.includes(uid) ? freeId(groups, system) : uid;
+  const gid = gidText ? groupOf(machine, gidText).gid : options.has('nogroup') ? 100 : ownGid;
+  const debian = machine.distribution === 'debian-12';
+  const shell = options.value('shell') ?? (debian ? '/bin/sh' : '/bin/bash');
+  const home = options.value('home') ?? `${options.value('base') ?? '/home'}/${name}`;
+  const user: User = { name, uid, gid, comment: options.value('comment') ?? '', home, shell };
+  const wantsHome = options.has('create') || (!debian && !system && !options.has('nocreate'));
+  const homeExists = lookup(machine, home) !== undefined;
+  process.transact((world, draft) => {
+    const time = world.epoch + world.now;
+    if (!gidText && !options.has('nogroup')) writeGroup(draft, { name, gid, members: [] }, time);
+    const aging = system ? { minDays: null, maxDays: null, warnDays: null } : {};
+    addUser(draft, user, time, {
+      ...(debian ? { hash: '!' } : {}),
+      ...aging,
+      ...(options.value('password') ? { hash: options.value('password') ?? '' } : {}),
+    });
+    for (const group of extra) writeGroup(draft, { ...group, members: [...group.members, name] }, time);
+    if (wantsHome) makeHome(draft, user, time, debian ? 0o755 : 0o700);
+    if (wantsHome && !debian) {
+      writeFile(draft, `/var/spool/mail/${name}`, '', {
+        time,
+        mode: 0o660,
+        uid,
+        gid: findGroup(draft, 'mail')?.gid ?? 0,
+        makeParents: true,
+      });
+    }
+    logTo(world, draft, {
+      identifier: 'useradd',
+      pid: process.pid,
+      message: `new user: name=${name}, UID=${uid}, GID=${gid}, home=${home}, shell=${shell}, from=${process.tty?.path ?? 'none'}`,
+    });
+  });
+  if (wantsHome && homeExists) {
+    await process.stderr.write(
+      `useradd: warning: the home directory ${home} already exists.\nuseradd: Not copying any file from skel directory into it.\n`,
+    );
+  }
+  return 0;
+});

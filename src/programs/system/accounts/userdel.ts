@@ -1,0 +1,28 @@
+import { findGroup, findUser, removeGroup, removeUser } from '../../../machine/accounts';
+import { lookup, removeDirectory, removeFileIfThere } from '../../../machine/files';
+import { optionList } from '../../kit/options';
+import { Refused, tool } from './account-tool';
+
+/** `userdel`. */
+export const userdel = tool(
+  optionList('-r, --remove', '-f, --force'),
+  'Usage: userdel [options] LOGIN\n',
+  async (process, options, name) => {
+    const { machine } = process;
+    const user = findUser(machine, name);
+    if (!user) throw new Refused(`user '${name}' does not exist`, 6);
+    const busy = Object.values(machine.processes).find((record) => record.uid === user.uid);
+    if (busy && !options.has('force')) throw new Refused(`user ${name} is currently used by process ${busy.pid}`, 8);
+    const group = findGroup(machine, name);
+    process.transact((world, draft) => {
+      const time = world.epoch + world.now;
+      removeUser(draft, name, time);
+      if (group && group.gid === user.gid && group.members.every((member) => member === name))
+        removeGroup(draft, name, time);
+      if (!options.has('remove')) return;
+      if (lookup(draft, user.home)?.kind === 'directory') removeDirectory(draft, user.home, { time, recursive: true });
+      removeFileIfThere(draft, `/var/spool/mail/${name}`, time);
+    });
+    return 0;
+  },
+);

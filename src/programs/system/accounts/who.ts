@@ -1,0 +1,42 @@
+import type { Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { withOptions } from '../../options';
+import { formatDate } from '../coreutils/dates';
+import { unixTime } from '../systemd/format';
+import { openLogins } from './logins';
+
+export const who: Program = (process) =>
+  withOptions(
+    process,
+    optionList(
+      '-b, --boot',
+      '-r, --runlevel',
+      '-H, --heading',
+      '-q, --count',
+      'me: -m',
+      '-a, --all',
+      '-u, -T, --users',
+    ),
+    async (options) => {
+      const time = (at: number) => formatDate(process, unixTime(process, at), '%Y-%m-%d %H:%M');
+      if (options.has('boot')) {
+        await process.stdout.write(`         system boot  ${time(process.machine.bootedAt)}\n`);
+        return 0;
+      }
+      if (options.has('runlevel')) {
+        await process.stdout.write(`         run-level 3  ${time(process.machine.bootedAt)}\n`);
+        return 0;
+      }
+      let shown = openLogins(process);
+      if (options.has('me') || process.argv.slice(1).join(' ') === 'am i') {
+        const line = process.tty?.path.replace('/dev/', '');
+        shown = shown.filter((login) => login.line === line);
+      }
+      if (options.has('heading')) await process.stdout.write('NAME     LINE         TIME             COMMENT\n');
+      for (const login of shown) {
+        const from = login.from === '' ? '' : ` (${login.from})`;
+        await process.stdout.write(`${login.user.padEnd(8)} ${login.line.padEnd(12)} ${time(login.since)}${from}\n`);
+      }
+      return 0;
+    },
+  );

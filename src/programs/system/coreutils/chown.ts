@@ -1,0 +1,3 @@
+import { changeOwnership } from './ownership';
+
+export const chown = changeOwnership(false);

@@ -1,0 +1,87 @@
+import { lookup } from '../../../machine/files';
+import type { Process, Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { withOptions } from '../../options';
+import { absolute, complain, quoted, unixNow } from './common';
+import { parseDate } from './dateparse';
+import { formatDate, timeZone } from './dates';
+
+export const date: Program = (process) =>
+  withOptions(
+    process,
+    optionList(
+      '-d, --date=VALUE',
+      '-u, --utc, --universal',
+      '-r, --reference=VALUE',
+      'rfc: -R, --rfc-email',
+      'iso: -I, --iso-8601[=VALUE]',
+      'rfc3339: --rfc-3339=VALUE',
+      '-s, --set=VALUE',
+    ),
+    async (options) => {
+      let time = unixNow(process);
+      const text = options.value('date');
+      if (text !== undefined && text !== null) {
+        const parsed = parseDate(text, time, timeZone(process));
+        if (parsed === undefined) {
+          await complain(process, `invalid date ${quoted(text)}`);
+          return 1;
+        }
+        time = parsed;
+      }
+      const reference = options.value('reference');
+      if (reference) {
+        const inode = lookup(process.machine, absolute(process, reference));
+        if (!inode) {
+          await complain(process, `${reference}: No such file or directory`);
+          return 1;
+        }
+        time = inode.mtime;
+      }
+      if (options.has('set')) {
+        await complain(process, 'cannot set date: Operation not permitted');
+        return 1;
+      }
+      const [format, extra] = options.operands;
+      if (extra !== undefined) {
+        await complain(process, `extra operand ${quoted(extra)}`);
+        await process.stderr.write("Try 'date --help' for more information.\n");
+        return 1;
+      }
+      if (format !== undefined && !format.startsWith('+')) {
+        await complain(
+          process,
+          /^\d{8,12}(\.\d\d)?$/.test(format)
+            ? 'cannot set date: Operation not permitted'
+            : `invalid date ${quoted(format)}`,
+        );
+        return 1;
+      }
+      const iso: Record<string, string> = {
+        date: '%Y-%m-%d',
+        hours: '%Y-%m-%dT%H%:z',
+        minutes: '%Y-%m-%dT%H:%M%:z',
+        seconds: '%Y-%m-%dT%H:%M:%S%:z',
+        ns: '%Y-%m-%dT%H:%M:%S,%N%:z',
+      };
+      const pattern =
+        format?.slice(1) ??
+        (options.has('rfc')
+          ? '%a, %d %b %Y %H:%M:%S %z'
+          : options.has('iso')
+            ? (iso[options.value('iso') ?? 'date'] ?? '%Y-%m-%d')
+            : options.has('rfc3339')
+              ? '%Y-%m-%d %H:%M:%S%:z'
+              : process.env.LANG === 'en_US.UTF-8' || process.env.LANG === undefined
+                ? '%a %b %e %r %Z %Y'
+                : '%a %b %e %H:%M:%S %Z %Y');
+      const view = options.has('utc') ? inZone(process, 'UTC') : process;
+      await process.stdout.write(`${formatDate(view, time, pattern.replace('%r %Z', '%I:%M:%S %p %Z'))}\n`);
+      return 0;
+    },
+  );
+
+/** What formatDate needs of a process, in another time zone. */
+function inZone(process: Process, zone: string): Pick<Process, 'env' | 'machine'> {
+  return { env: { ...process.env, TZ: zone }, machine: process.machine };
+}

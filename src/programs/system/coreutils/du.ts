@@ -1,0 +1,70 @@
+import { fileSize, lookup } from '../../../machine/files';
+import { fnmatch } from '../../../shell/fnmatch';
+import type { Program } from '../../../shell/process';
+import type { Inode } from '../../../world/file';
+import { optionList } from '../../kit/options';
+import { gnuBinary, gnuDecimal, showSize } from '../../kit/size';
+import { withOptions } from '../../options';
+import { absolute, complain, shellQuoted } from './common';
+import { blocks } from './file-listing';
+
+export const du: Program = (process) =>
+  withOptions(
+    process,
+    optionList(
+      'summary: -s, --summarize',
+      'human: -h, --human-readable',
+      '-a, --all',
+      '-c, --total',
+      'kilo: -k',
+      'mega: -m',
+      'depth: -d, --max-depth=VALUE',
+      'oneSystem: -x, --one-file-system',
+      'apparent: --apparent-size',
+      'bytes: -b, --bytes',
+      'separate: -S, --separate-dirs',
+      '--exclude=VALUE',
+      'zero: -0, --null',
+      '--si',
+    ),
+    async (options) => {
+      let status = 0;
+      let total = 0;
+      const inBytes = options.has('apparent') || options.has('bytes');
+      // What a file takes on the disk, or how long it is: in KiB, or in bytes.
+      const measure = (inode: Inode) =>
+        inBytes ? fileSize(inode, process.machine.distribution) : blocks(inode, process.machine.distribution) * 1024;
+      const limit = options.has('summary') ? 0 : Number(options.value('depth') ?? Number.POSITIVE_INFINITY);
+      const unit = options.has('bytes') ? 1 : options.has('mega') ? 2 ** 20 : 1024;
+      const show = (bytes: number) =>
+        options.has('si')
+          ? showSize(bytes, gnuDecimal)
+          : options.has('human')
+            ? showSize(bytes, gnuBinary)
+            : String(Math.ceil(bytes / unit));
+      const visit = async (path: string, inode: Inode, depth: number): Promise<number> => {
+        let sum = measure(inode);
+        if (inode.kind === 'directory') {
+          for (const name of Object.keys(inode.entries)) {
+            if (options.values('exclude').some((pattern) => fnmatch(pattern, name))) continue;
+            const below = `${path.replace(/\/$/, '')}/${name}`;
+            const child = lookup(process.machine, absolute(process, below), { follow: false });
+            const size = child ? await visit(below, child, depth + 1) : 0;
+            if (child?.kind !== 'directory' || !options.has('separate')) sum += size;
+          }
+        }
+        if (depth <= limit && (inode.kind === 'directory' || options.has('all') || depth === 0))
+          await process.stdout.write(`${show(sum)}\t${path}${options.has('zero') ? '\0' : '\n'}`);
+        return sum;
+      };
+      for (const operand of options.operands.length === 0 ? ['.'] : options.operands) {
+        const inode = lookup(process.machine, absolute(process, operand), { follow: false, as: process.credentials });
+        if (!inode) {
+          await complain(process, `cannot access ${shellQuoted(operand)}: No such file or directory`);
+          status = 1;
+        } else total += await visit(operand, inode, 0);
+      }
+      if (options.has('total')) await process.stdout.write(`${show(total)}\ttotal\n`);
+      return status;
+    },
+  );

@@ -1,0 +1,91 @@
+import { FileError, lookup, makeDirectory, stat, writeFile } from '../../../machine/files';
+import type { Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { programName } from '../../kit/program';
+import { withOptions } from '../../options';
+import { groupId, userId } from './accounts';
+import { absolute, attempt, changing, complain, quoted, shellQuoted } from './common';
+import { applyMode } from './modes';
+
+/** install: copies with a mode and owner, or makes directories (-d). */
+export const install: Program = (process) =>
+  withOptions(
+    process,
+    optionList(
+      '-d, --directory',
+      '-m, --mode=VALUE',
+      '-o, --owner=VALUE',
+      '-g, --group=VALUE',
+      'parents: -D',
+      '-v, --verbose',
+      'preserve: -p',
+    ),
+    async (options) => {
+      const mode = applyMode(options.value('mode') ?? '755', 0, options.has('directory'));
+      const uid = options.value('owner')
+        ? userId(process.machine, options.value('owner') as string)
+        : process.credentials.uid;
+      const gid = options.value('group')
+        ? groupId(process.machine, options.value('group') as string)
+        : process.credentials.gid;
+      if (uid === undefined || gid === undefined) {
+        await complain(
+          process,
+          uid === undefined
+            ? `invalid user ${quoted(options.value('owner') as string)}`
+            : `invalid group ${quoted(options.value('group') as string)}`,
+        );
+        return 1;
+      }
+      if (mode === undefined) {
+        await complain(process, `invalid mode ${quoted(options.value('mode') as string)}`);
+        return 1;
+      }
+      const to = options.has('directory') ? undefined : options.operands.at(-1);
+      const sources = options.has('directory') ? options.operands : options.operands.slice(0, -1);
+      if (sources.length === 0) {
+        await complain(
+          process,
+          to === undefined ? 'missing file operand' : `missing destination file operand after ${shellQuoted(to)}`,
+        );
+        await process.stderr.write(`Try '${programName(process)} --help' for more information.\n`);
+        return 1;
+      }
+      let status = 0;
+      for (const source of sources) {
+        const failure = (error: FileError) =>
+          to === undefined
+            ? `cannot create directory ${quoted(source)}`
+            : error.path === absolute(process, source)
+              ? `cannot stat ${shellQuoted(source)}`
+              : `cannot create regular file ${shellQuoted(to)}`;
+        const done = await attempt(process, failure, () =>
+          process.transact((_, machine) => {
+            const settings = { ...changing(process), mode, uid, gid };
+            if (to === undefined) {
+              makeDirectory(machine, absolute(process, source), { ...settings, parents: true });
+              return;
+            }
+            const inode = stat(machine, absolute(process, source), { as: process.credentials });
+            if (inode.kind !== 'file') throw new FileError('EISDIR', source);
+            const directory = lookup(machine, absolute(process, to))?.kind === 'directory';
+            const target = absolute(process, directory ? `${to}/${source.split('/').pop()}` : to);
+            const file = writeFile(machine, target, inode.content, {
+              ...settings,
+              makeParents: options.has('parents'),
+            });
+            Object.assign(
+              file,
+              { mode, uid, gid },
+              inode.program === undefined ? {} : { program: inode.program, size: inode.size },
+            );
+          }),
+        );
+        if (!done) status = 1;
+        else if (options.has('verbose') && to !== undefined) {
+          await process.stdout.write(`${shellQuoted(source)} -> ${shellQuoted(to)}\n`);
+        }
+      }
+      return status;
+    },
+  );

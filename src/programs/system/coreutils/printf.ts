@@ -1,0 +1,3 @@
+import { builtin } from './builtin-program';
+
+export const printf = builtin('printf');

@@ -1,0 +1,26 @@
+import type { Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { withOptions } from '../../options';
+import { eachOperand, wrongCall } from './common';
+
+export const tac: Program = (process) =>
+  withOptions(process, optionList('-b, --before', '-r, --regex', '-s, --separator=VALUE'), async (options) => {
+    if (options.has('regex')) return wrongCall(process, 'regular expressions as separators are not supported here');
+    const separator = options.value('separator') ?? '\n';
+    const before = options.has('before');
+    return eachOperand(
+      process,
+      options.operands,
+      async (input) => {
+        const pieces = (await input.readAll()).split(separator);
+        const records = before
+          ? pieces.map((piece, i) => (i > 0 ? separator + piece : piece))
+          : pieces.map((piece, i) => (i < pieces.length - 1 ? piece + separator : piece));
+        await process.stdout.write(records.reverse().join(''));
+      },
+      (error, name) =>
+        error.code === 'EISDIR'
+          ? `${name}: read error: Invalid argument`
+          : `failed to open '${name}' for reading: ${error.text}`,
+    );
+  });

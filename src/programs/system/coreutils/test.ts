@@ -1,0 +1,4 @@
+import { builtin } from './builtin-program';
+
+export const test = builtin('test');
+export const bracket = builtin('[');

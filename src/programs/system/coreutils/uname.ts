@@ -1,0 +1,53 @@
+import { lookup } from '../../../machine/files';
+import type { Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { withOptions } from '../../options';
+import { complain, quoted } from './common';
+
+export const uname: Program = (process) =>
+  withOptions(
+    process,
+    optionList(
+      '-a, --all',
+      's: -s, --kernel-name',
+      'n: -n, --nodename',
+      'r: -r, --kernel-release',
+      'v: -v, --kernel-version',
+      'm: -m, --machine',
+      'p: -p, --processor',
+      'i: -i, --hardware-platform',
+      'o: -o, --operating-system',
+    ),
+    async (options) => {
+      if (options.operands[0] !== undefined) {
+        await complain(process, `extra operand ${quoted(options.operands[0])}`);
+        await process.stderr.write("Try 'uname --help' for more information.\n");
+        return 1;
+      }
+      const debian = lookup(process.machine, '/etc/debian_version') !== undefined;
+      const facts: ['s' | 'n' | 'r' | 'v' | 'm' | 'p' | 'i' | 'o', string][] = [
+        ['s', 'Linux'],
+        ['n', process.machine.hostname],
+        ['r', process.machine.kernel],
+        [
+          'v',
+          debian
+            ? '#1 SMP PREEMPT_DYNAMIC Debian 6.1.187-1 (2026-10-18)'
+            : '#1 SMP PREEMPT_DYNAMIC Fri Apr 14 15:51:13 UTC 2023',
+        ],
+        ['m', 'x86_64'],
+        ['p', 'x86_64'],
+        ['i', 'x86_64'],
+        ['o', 'GNU/Linux'],
+      ];
+      const shown = facts.filter(([key]) =>
+        options.has('all')
+          ? !(debian && 'pi'.includes(key))
+          : options.given.length === 0
+            ? key === 's'
+            : options.has(key),
+      );
+      await process.stdout.write(`${shown.map(([, value]) => value).join(' ')}\n`);
+      return 0;
+    },
+  );

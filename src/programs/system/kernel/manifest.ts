@@ -1,0 +1,9 @@
+import { type Manifest, lazyGroup } from '../../kit/family';
+
+/** Kernel modules, parameters and messages, the CPU, and the initramfs. */
+export const manifest: Manifest = {
+  programs: lazyGroup(
+    'dmesg dracut lscpu lsmod modprobe rmmod sysctl',
+    async () => (await import('./programs')).programs,
+  ),
+};

@@ -1,0 +1,28 @@
+import { hasModule, isModuleInUse, loadModule, moduleNeeds, unloadModule } from '../../../machine/modules';
+import { optionList } from '../../kit/options';
+import { refuse, tool } from '../../kit/refusal';
+import { forEach } from './modules';
+
+/** `modprobe MODULE [PARAMETER…]`; `-r` also takes away what only that module needed. */
+export const modprobe = tool(
+  { options: optionList('-r, --remove', '-q, --quiet', '-v, --verbose', '-n, --dry-run', '-a, --all') },
+  (process, given) => {
+    const removes = given.has('remove');
+    if (given.operands.length === 0) refuse('modprobe: ERROR: missing parameters. See -h.');
+    return forEach(process, removes || given.has('all') ? given.operands : given.operands.slice(0, 1), (name) => {
+      const where = removes ? '.' : ` in directory /lib/modules/${process.machine.kernel}`;
+      if (!hasModule(process.machine, name))
+        refuse(given.has('quiet') ? '' : `modprobe: FATAL: Module ${name} not found${where}`);
+      if (given.has('dry-run')) return;
+      if (process.credentials.uid !== 0)
+        refuse(`modprobe: ERROR: could not ${removes ? 'remove' : 'insert'} '${name}': Operation not permitted`);
+      if (removes && isModuleInUse(process.machine, name)) refuse(`modprobe: FATAL: Module ${name} is in use.`);
+      process.transact((world, machine) => {
+        if (!removes) loadModule(world, machine, name);
+        else
+          for (const each of [name, ...moduleNeeds(name)])
+            if (!isModuleInUse(machine, each)) unloadModule(world, machine, each);
+      });
+    });
+  },
+);

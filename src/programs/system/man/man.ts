@@ -1,0 +1,60 @@
+import type { Program } from '../../../shell/process';
+import { TextInput } from '../../kit/lines';
+import { optionList } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { apropos } from './apropos';
+import { allPages } from './manual';
+import { showPage } from './page';
+import { whatis } from './whatis';
+
+const manOptions = optionList(
+  'search: -k, --apropos',
+  'what: -f, --whatis',
+  '-a, --all',
+  'where: -w, --where, --path',
+  'sections: -s, -S, --sections=LIST',
+  'pager: -P, --pager=PAGER',
+);
+
+export const man: Program = async (process) => {
+  const given = await readCall(process, {
+    options: manOptions,
+    usage: "Try 'man --help' or 'man --usage' for more information.\n",
+  });
+  if (typeof given === 'number') return given;
+  const words = [...given.operands];
+  if (given.has('what')) return whatis(process, words);
+  if (given.has('search')) return apropos(process, words);
+  let section = given.value('sections') ?? null;
+  if (section === null && words.length > 1 && /^\d/.test(words[0] ?? '')) section = words.shift() ?? null;
+  if (words.length === 0) {
+    await process.stderr.write(
+      section === null
+        ? "What manual page do you want?\nFor example, try 'man man'.\n"
+        : `No manual entry for ${section}\n`,
+    );
+    return 1;
+  }
+  // `man git log` asks for git-log, `man pcs` for pcs.
+  let status = 0;
+  for (const word of words) {
+    const [, name = word, own] = /^(.+)\((\w+)\)$/.exec(word) ?? [];
+    const wanted = own ?? section;
+    const found = allPages().filter((page) => page.name === name && (wanted === null || page.section === wanted));
+    const [page] = found;
+    if (!page) {
+      await process.stderr.write(`No manual entry for ${name}${wanted === null ? '' : ` in section ${wanted}`}\n`);
+      status = 16;
+      continue;
+    }
+    if (given.has('where')) {
+      await process.stdout.write(`/usr/share/man/man${page.section}/${page.name}.${page.section}.gz\n`);
+      continue;
+    }
+    const columns = Number(process.env.MANWIDTH) || Math.min(process.tty?.columns ?? 80, 120);
+    const text = showPage(page, columns);
+    if (process.stdout.isTerminal) await process.run(['less'], { stdin: new TextInput(text) });
+    else await process.stdout.write(text);
+  }
+  return status;
+};

@@ -1,0 +1,67 @@
+import { processName } from '../../../machine/systemd/processes';
+import type { Program } from '../../../shell/process';
+import { findSignal } from '../../../shell/signals';
+import { optionList } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { send, takeSignal } from './signals';
+
+export const killall: Program = async (process) => {
+  const { signal, rest } = takeSignal(process.argv.slice(1));
+  const options = await readCall(
+    process,
+    {
+      options: optionList(
+        '-q, --quiet',
+        '-s, --signal=VALUE',
+        '-v, --verbose',
+        '-w, --wait',
+        '-e, --exact',
+        '-r, --regexp',
+        '-u, --user=VALUE',
+        '-i, --interactive',
+      ),
+      usage: 'Usage: killall [OPTION]... [--] NAME...\n',
+    },
+    ['killall', ...rest],
+  );
+  if (typeof options === 'number') return options;
+  if (options.operands.length === 0) {
+    await process.stderr.write(
+      'Usage: killall [OPTION]... [--] NAME...\n       killall -l, --list\n       killall -V, --version\n',
+    );
+    return 1;
+  }
+  const name = findSignal(options.value('signal') ?? '')?.name ?? signal ?? 'TERM';
+  let status = 0;
+  const pids: number[] = [];
+  for (const operand of options.operands) {
+    const base = operand.slice(operand.lastIndexOf('/') + 1);
+    const test = options.has('regexp') ? new RegExp(base) : null;
+    const records = Object.values(process.machine.processes).filter((record) => {
+      const command = processName(record);
+      return record.pid !== process.pid && (test ? test.test(command) : command === base.slice(0, 15));
+    });
+    if (records.length === 0) {
+      if (!options.has('quiet')) await process.stderr.write(`${operand}: no process found\n`);
+      status = 1;
+    }
+    for (const record of records) {
+      const problem = send(process, record.pid, name);
+      if (problem !== null) {
+        await process.stderr.write(`${operand}(${record.pid}): ${problem}\n`);
+        status = 1;
+      } else {
+        pids.push(record.pid);
+        if (options.has('verbose'))
+          await process.stderr.write(`Killed ${operand}(${record.pid}) with signal ${findSignal(name)?.number}\n`);
+      }
+    }
+  }
+  if (options.has('wait')) {
+    await process.until((world) => {
+      const processes = world.machines[process.machineName]?.processes ?? {};
+      return pids.every((pid) => processes[pid] === undefined) || undefined;
+    });
+  }
+  return status;
+};

@@ -1,0 +1,90 @@
+import { findUser } from '../../../machine/accounts';
+import { processName } from '../../../machine/systemd/processes';
+import type { Process } from '../../../shell/process';
+import { findSignal } from '../../../shell/signals';
+import type { ProcessRecord } from '../../../world/unit';
+import { type Given, optionList } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { takeSignal } from './signals';
+
+const MATCH_OPTIONS = optionList(
+  '-f, --full',
+  '-x, --exact',
+  '-n, --newest',
+  '-o, --oldest',
+  '-v, --inverse',
+  'user: -u, -U, --euid, --uid=VALUE',
+  '-P, --parent=VALUE',
+  '-t, --terminal=VALUE',
+  '-l, --list-name',
+  '-a, --list-full',
+  '-c, --count',
+  '-d, --delimiter=VALUE',
+  '-i, --ignore-case',
+  '-e, --echo',
+  '--signal=VALUE',
+);
+
+/** Processes that pgrep's criteria choose, by number; never the caller itself. */
+export function matching(process: Process, options: Given): ProcessRecord[] {
+  const [pattern] = options.operands;
+  const source = pattern === undefined ? '' : options.has('exact') ? `^(?:${pattern})$` : pattern;
+  const regExp = new RegExp(source.replace(/\[:alnum:\]/g, 'A-Za-z0-9'), options.has('ignore-case') ? 'i' : '');
+  const users = options
+    .value('user')
+    ?.split(',')
+    .map((text) => findUser(process.machine, /^\d+$/.test(text) ? Number(text) : text)?.uid);
+  const parents = options.value('parent')?.split(',').map(Number);
+  const terminals = options.value('terminal')?.split(',');
+  const chosen = Object.values(process.machine.processes)
+    .filter((record) => {
+      if (record.pid === process.pid) return false;
+      const text = options.has('full') ? record.command : processName(record);
+      const matches =
+        regExp.test(text) &&
+        (users === undefined || users.includes(record.uid)) &&
+        (parents === undefined || parents.includes(record.ppid)) &&
+        (terminals === undefined || (record.tty !== null && terminals.includes(record.tty)));
+      return matches !== options.has('inverse');
+    })
+    .sort((a, b) => a.startedAt - b.startedAt || a.pid - b.pid);
+  if (options.has('newest')) return chosen.slice(-1);
+  if (options.has('oldest')) return chosen.slice(0, 1);
+  return chosen.sort((a, b) => a.pid - b.pid);
+}
+
+export async function withCriteria(
+  process: Process,
+  name: 'pgrep' | 'pkill',
+  body: (options: Given, signal: string) => Promise<number>,
+): Promise<number> {
+  const { signal, rest } =
+    name === 'pkill' ? takeSignal(process.argv.slice(1)) : { signal: null, rest: process.argv.slice(1) };
+  const options = await readCall(
+    process,
+    { options: MATCH_OPTIONS, name, usage: `\nUsage:\n ${name} [options] <pattern>\n`, status: 2 },
+    [name, ...rest],
+  );
+  if (typeof options === 'number') return options;
+  const criteria = (['user', 'parent', 'terminal'] as const).some((key) => options.has(key));
+  if (options.operands.length === 0 && !criteria) {
+    await process.stderr.write(
+      `${name}: no matching criteria specified\nTry \`${name} --help' for more information.\n`,
+    );
+    return 2;
+  }
+  if (options.operands.length > 1) {
+    await process.stderr.write(
+      `${name}: only one pattern can be provided\nTry \`${name} --help' for more information.\n`,
+    );
+    return 2;
+  }
+  try {
+    new RegExp(options.operands[0] ?? '');
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    await process.stderr.write(`${name}: Unmatched [, [^, [:, [., or [=\n`);
+    return 2;
+  }
+  return body(options, findSignal(options.value('signal') ?? '')?.name ?? signal ?? 'TERM');
+}

@@ -1,0 +1,41 @@
+import type { Process, Program } from '../../../shell/process';
+import { upText } from '../../kit/duration';
+import { optionList } from '../../kit/options';
+import { counted } from '../../kit/text';
+import { withOptions } from '../../options';
+import { openLogins } from '../accounts/logins';
+import { formatDate } from '../coreutils/dates';
+import { unixTime } from '../systemd/format';
+
+/** Load averages: what runs now, and less of what ran before. */
+function loads(process: Process): [string, string, string] {
+  const busy = Object.values(process.machine.processes).filter(({ state }) => state === 'R').length;
+  const { load = 0 } = process.machine;
+  const [first, second, third] = [busy * 0.6 + 0.02, busy * 0.3 + 0.04, busy * 0.1 + 0.01];
+  return [(load + first).toFixed(2), (load + second).toFixed(2), (load + third).toFixed(2)];
+}
+
+export function uptimeLine(process: Process): string {
+  const now = formatDate(process, unixTime(process, process.world.now), '%H:%M:%S');
+  const users = openLogins(process).length;
+  const up = upText(process.world.now - process.machine.bootedAt);
+  return ` ${now} up ${up},  ${counted(users, 'user')},  load average: ${loads(process).join(', ')}\n`;
+}
+
+export const uptime: Program = (process) =>
+  withOptions(process, optionList('-p, --pretty', '-s, --since'), async (options) => {
+    const { machine, world } = process;
+    if (options.has('since')) {
+      await process.stdout.write(`${formatDate(process, unixTime(process, machine.bootedAt), '%Y-%m-%d %H:%M:%S')}\n`);
+    } else if (options.has('pretty')) {
+      const minutes = Math.floor((world.now - machine.bootedAt) / 60_000);
+      const parts = [
+        [Math.floor(minutes / 1440), 'day'],
+        [Math.floor(minutes / 60) % 24, 'hour'],
+        [minutes % 60, 'minute'],
+      ] as const;
+      const shown = parts.filter(([count], at) => count > 0 || (at === 2 && minutes === 0));
+      await process.stdout.write(`up ${shown.map(([count, word]) => counted(count, word)).join(', ')}\n`);
+    } else await process.stdout.write(uptimeLine(process));
+    return 0;
+  });

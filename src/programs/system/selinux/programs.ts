@@ -1,0 +1,20 @@
+import type { ProgramTable } from '../../../shell/process';
+import { getenforce } from './getenforce';
+import { getsebool } from './getsebool';
+import { restorecon } from './restorecon';
+import { selinuxenabled } from './selinuxenabled';
+import { semanage } from './semanage';
+import { sestatus } from './sestatus';
+import { setenforce } from './setenforce';
+import { setsebool } from './setsebool';
+
+export const programs: ProgramTable = {
+  getenforce,
+  getsebool,
+  restorecon,
+  selinuxenabled,
+  semanage,
+  sestatus,
+  setenforce,
+  setsebool,
+};

@@ -1,0 +1,85 @@
+import { gnuDuration } from '../../../machine/duration';
+import { readQuantity } from '../../../machine/quantity';
+import { boundProcess } from '../../../shell/bound';
+import type { Process, Program, SignalName } from '../../../shell/process';
+import { findSignal, isSignalName } from '../../../shell/signals';
+import { optionList } from '../../kit/options';
+import { programName } from '../../kit/program';
+import { withOptions } from '../../options';
+import { explain } from './run';
+
+export const timeout: Program = (process) =>
+  withOptions(
+    process,
+    optionList(
+      '-k, --kill-after=VALUE',
+      '-s, --signal=VALUE',
+      '--foreground',
+      'preserve: --preserve-status',
+      '-v, --verbose',
+    ),
+    async (options) => {
+      const name = programName(process);
+      const hint = `Try '${name} --help' for more information.\n`;
+      const [limitText, ...argv] = options.operands;
+      if (limitText === undefined || argv.length === 0) {
+        await process.stderr.write(hint);
+        return 125;
+      }
+      const limit = readQuantity(limitText, gnuDuration);
+      const grace = readQuantity(options.value('kill-after') ?? '0', gnuDuration);
+      if (limit === undefined || grace === undefined) {
+        const bad = limit === undefined ? limitText : options.value('kill-after');
+        await process.stderr.write(`${name}: invalid time interval ‘${bad}’\n${hint}`);
+        return 125;
+      }
+      const signalText = options.value('signal') ?? 'TERM';
+      const signal = findSignal(signalText);
+      if (!signal) {
+        await process.stderr.write(`${name}: ${signalText}: invalid signal\n${hint}`);
+        return 125;
+      }
+      const problem = await explain(process, argv[0] ?? '');
+      if (problem !== null) return problem;
+      return supervise(process, argv, limit, grace, signal.name, options.has('preserve'), options.has('verbose'));
+    },
+    { status: 125, stopAtOperand: true },
+  );
+
+async function supervise(
+  process: Process,
+  argv: readonly string[],
+  limit: number,
+  grace: number,
+  signal: string,
+  preserve: boolean,
+  verbose: boolean,
+): Promise<number> {
+  const bound = boundProcess(process);
+  const child = bound.running.table.spawn(bound.running, argv);
+  if (child.kind === 'failed') return child.status;
+  const { process: target } = child;
+  const name: SignalName = isSignalName(signal) ? signal : 'TERM';
+  const endsWithin = async (ms: number) => {
+    const deadline = Number.isFinite(ms) ? bound.world.now + Math.round(ms) : undefined;
+    while (target.status === null) if (!(await bound.wait(target.changed, deadline))) return false;
+    return true;
+  };
+  // A limit of 0 is none.
+  if (limit === 0) return bound.waitFor(target);
+  if (await endsWithin(limit)) return target.status ?? 0;
+  const tell = async (sent: string) => {
+    if (verbose) await process.stderr.write(`timeout: sending signal ${sent} to command ‘${argv[0]}’\n`);
+  };
+  await tell(signal);
+  target.signal(name);
+  target.signal('CONT');
+  if (grace > 0 && !(await endsWithin(grace))) {
+    await tell('KILL');
+    target.signal('KILL');
+    return (await bound.waitFor(target)) && 137;
+  }
+  const status = await bound.waitFor(target);
+  if (name === 'KILL') return 137;
+  return preserve ? status : 124;
+}

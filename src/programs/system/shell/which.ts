@@ -1,0 +1,27 @@
+import type { Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { findCommand } from './run';
+
+export const which: Program = async (process) => {
+  const options = await readCall(process, {
+    options: optionList(
+      '-a, --all',
+      'skip: --skip-alias, --skip-dot, --skip-tilde, --skip-functions, --show-dot, --tty-only',
+    ),
+    status: 255,
+  });
+  if (typeof options === 'number') return options;
+  let status = 0;
+  for (const name of options.operands) {
+    const found = findCommand(process, name);
+    if (found.kind === 'program' || found.kind === 'script') await process.stdout.write(`${found.path}\n`);
+    else {
+      const where = name.includes('/') ? name.slice(0, name.lastIndexOf('/')) : (process.env.PATH ?? '');
+      if (process.machine.distribution !== 'debian-12')
+        await process.stderr.write(`/usr/bin/which: no ${name.slice(name.lastIndexOf('/') + 1)} in (${where})\n`);
+      status++;
+    }
+  }
+  return Math.min(status, 255);
+};

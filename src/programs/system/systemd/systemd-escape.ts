@@ -1,0 +1,49 @@
+import { escapePath, mangleUnitName } from '../../../machine/unitfile';
+import { optionList } from '../../kit/options';
+import { program } from '../../kit/program';
+
+const escapeOptions = optionList(
+  '-h, --help',
+  '--version',
+  '--suffix=SUFFIX',
+  '--template=TEMPLATE',
+  '--instance',
+  '-u, --unescape',
+  '-m, --mangle',
+  '-p, --path',
+);
+
+const escaped = (text: string) =>
+  text
+    .replace(/[^A-Za-z0-9:_./]/g, (char) => `\\x${char.charCodeAt(0).toString(16).padStart(2, '0')}`)
+    .replace(/^\./, '\\x2e')
+    .replace(/\//g, '-');
+const unescaped = (text: string) =>
+  text
+    .replace(/-/g, '/')
+    .replace(/\\x([0-9a-f]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+
+/** `systemd-escape`: texts as parts of unit names. */
+export const systemdEscape = program(
+  {
+    options: escapeOptions,
+    answers: { help: 'systemd-escape [OPTIONS...] [NAME...]\n\nEscape strings for usage in systemd unit names.\n' },
+  },
+  async (process, given) => {
+    if (given.operands.length === 0) {
+      await process.stderr.write('Not enough arguments.\n');
+      return 1;
+    }
+    const template = given.value('template');
+    const suffix = given.value('suffix');
+    const shown = given.operands.map((word) => {
+      if (given.has('mangle')) return mangleUnitName(word);
+      if (given.has('unescape')) return given.has('path') ? `/${unescaped(word)}` : unescaped(word);
+      const text = given.has('path') ? escapePath(word) : escaped(word);
+      if (template !== undefined) return template.replace('@.', `@${text}.`);
+      return suffix === undefined ? text : `${text}.${suffix}`;
+    });
+    await process.stdout.write(`${shown.join(' ')}\n`);
+    return 0;
+  },
+);

@@ -1,0 +1,32 @@
+import { logTo } from '../../../machine/log';
+import type { Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { withOptions } from '../../options';
+import { priorityOf } from '../systemd/priorities';
+
+/** `logger [-t TAG] [-p FACILITY.LEVEL] MESSAGE…` */
+export const logger: Program = (process) =>
+  withOptions(
+    process,
+    optionList('-t, --tag=VALUE', '-p, --priority=VALUE', '-s, --stderr', 'id: -i', '-f, --file=VALUE'),
+    async (options) => {
+      const level = options.value('priority')?.split('.').at(-1) ?? 'notice';
+      const priority = priorityOf(level);
+      if (priority === undefined) {
+        await process.stderr.write(`logger: unknown priority name: ${level}\n`);
+        return 1;
+      }
+      const lines =
+        options.operands.length > 0
+          ? [options.operands.join(' ')]
+          : (await process.stdin.readAll()).split('\n').filter((line) => line !== '');
+      const identifier = options.value('tag') ?? process.credentials.user;
+      for (const message of lines) {
+        process.transact((world, machine) =>
+          logTo(world, machine, { identifier, pid: process.pid, priority, message }),
+        );
+        if (options.has('stderr')) await process.stderr.write(`<${8 + priority}>${identifier}: ${message}\n`);
+      }
+      return 0;
+    },
+  );

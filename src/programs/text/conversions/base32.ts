@@ -1,0 +1,4 @@
+import { base32Encoding } from './base-encoding';
+import { encoder } from './encoder';
+
+export const base32 = encoder(base32Encoding);

@@ -1,0 +1,3 @@
+import { converter } from './line-endings';
+
+export const unix2dos = converter('DOS', (text) => text.replace(/\r?\n/g, '\r\n'));

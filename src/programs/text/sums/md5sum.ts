@@ -1,0 +1,3 @@
+import { digestProgram } from './digest-program';
+
+export const md5sum = digestProgram('md5');

@@ -1,0 +1,3 @@
+import { digestProgram } from './digest-program';
+
+export const sha224sum = digestProgram('sha224');
