@@ -1,4 +1,4 @@
-import { type Manifest, lazyGroup } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Users, groups, passwords and logins, and running commands as another user. */
 export const manifest: Manifest = {

@@ -1,4 +1,4 @@
-import { type Manifest, lazyGroup } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Kernel modules, parameters and messages, the CPU, and the initramfs. */
 export const manifest: Manifest = {

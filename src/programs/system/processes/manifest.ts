@@ -1,4 +1,4 @@
-import { type Manifest, lazyGroup } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Listing, measuring and signalling processes: procps-ng, psmisc and util-linux. */
 export const manifest: Manifest = {

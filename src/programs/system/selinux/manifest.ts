@@ -1,4 +1,4 @@
-import { type Manifest, lazyGroup } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** SELinux's mode, booleans and file labels. */
 export const manifest: Manifest = {

@@ -1,4 +1,4 @@
-import { type Manifest, lazyGroup } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Pagers, terminal settings, and commands that run other commands. `bash` and `sh` are in src/shell. */
 export const manifest: Manifest = {

@@ -1,4 +1,4 @@
-import { type Manifest, lazyGroup } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Tools of util-linux that concern neither disks nor processes. */
 export const manifest: Manifest = {

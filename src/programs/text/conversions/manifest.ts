@@ -1,4 +1,4 @@
-import { type Manifest, lazyGroup } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 /** Converters between encodings, character sets and line endings, and xmllint. */
 export const manifest: Manifest = {
