@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
+import cluster from '../../../../content/man/cluster.txt?raw';
+import files from '../../../../content/man/files.txt?raw';
+import hypervisor from '../../../../content/man/hypervisor.txt?raw';
+import system from '../../../../content/man/system.txt?raw';
 import { displayWidth } from '../../kit/width';
-import { allPages } from './manual';
-import { showPage } from './page';
+import { readPages, showPage } from './page';
 
-const pages = allPages();
+const pages = [cluster, files, hypervisor, system].flatMap(readPages);
 
 test('every page says what its command is for and how it is called, and refers to pages that there are', () => {
   const titles = new Set(pages.map(({ name, section }) => `${name}(${section})`));

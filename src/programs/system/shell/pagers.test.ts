@@ -5,9 +5,10 @@ import { ProcessTable } from '../../../shell/table';
 import { TerminalSession } from '../../../shell/terminal';
 import { testWorld } from '../../../shell/testing';
 import { programs as coreutils } from '../coreutils/programs';
+import { top } from '../processes/top';
 import { programs as shell } from './programs';
 
-const table = { ...coreutils, ...shell };
+const table = { ...coreutils, ...shell, top };
 
 /** A terminal of ten lines on a machine with the programs of this family. */
 async function terminal() {
