@@ -1,4 +1,4 @@
-import { failSwitching } from '../../src/lab/worlds/recording/fencing';
+import { failSwitching } from './worlds/power-controller';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { powerOff, powerOn } from '../../src/machine/power';
 import { addFault, cutBetween, removeFaults } from '../../src/network/faults';
@@ -6,8 +6,8 @@ import { setCable } from '../../src/network/links';
 import { Simulation } from '../../src/simulation/simulation';
 import type { LogEntry } from '../../src/world/unit';
 import type { World } from '../../src/world/world';
-import { ElectionChance } from './chance';
-import { Circumstances } from './circumstances';
+import { ElectionChance } from './elections';
+import { Circumstances } from './timing';
 import type { JournalLine, RecordedLine, StepOutput } from './recording';
 import type { ScenarioLine } from './scenario';
 

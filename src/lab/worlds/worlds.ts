@@ -194,7 +194,7 @@ async function recording(): Promise<World> {
   const outer = network('outer', 'br-outer', '10.0.0.1/24', 'none', null);
   const internal = network('internal', 'br-internal', null, 'none', null);
   const world = assemble('recording', machines, { outer, internal }, Date.UTC(2026, 10, 22, 11, 6, 0));
-  const { withPowerController } = await import('./recording/fencing');
+  const { withPowerController } = await import('../../../test/conformance/worlds/power-controller');
   return withPowerController(world, IMAGE_TIME);
 }
 
@@ -369,10 +369,10 @@ const makers: Record<string, () => World | Promise<World>> = {
   ),
   recording,
   agents: async () =>
-    booted((await import('./recording/databases')).withDatabases(agents(), 'node1'), ['kvmhost', 'node1']),
+    booted((await import('../../../test/conformance/worlds/databases')).withDatabases(agents(), 'node1'), ['kvmhost', 'node1']),
   kvmhost: () => booted(kvmhost(), ['kvmhost']),
   hosts: async () =>
-    booted((await import('./recording/databases')).withDatabases(hosts(), 'node4'), [
+    booted((await import('../../../test/conformance/worlds/databases')).withDatabases(hosts(), 'node4'), [
       'kvmhost',
       'node1',
       'node2',

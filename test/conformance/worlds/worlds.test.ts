@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { checkPassword, credentialsFor } from '../../machine/accounts';
-import { enablementOf } from '../../machine/enablement';
-import { exists, readFileIfThere } from '../../machine/files';
-import type { Machine } from '../../world/machine';
-import { startWorld } from './worlds';
+import { checkPassword, credentialsFor } from '../../../src/machine/accounts';
+import { enablementOf } from '../../../src/machine/enablement';
+import { exists, readFileIfThere } from '../../../src/machine/files';
+import type { Machine } from '../../../src/world/machine';
+import { startWorld } from '../../../src/lab/worlds/worlds';
 
 describe('start worlds', () => {
   it('give the recorded Debian machine its cluster packages, users and enabled pcsd', async () => {

@@ -1,11 +1,11 @@
-import { credentialsFor } from '../../../machine/accounts';
-import { type Actor, parentPath, removeFile, rename } from '../../../machine/files';
-import { initialise as initialiseMysql } from '../../../servers/mysql/server';
-import { DEBIAN_CLUSTER } from '../../../servers/postgresql/flavour';
-import { initialise } from '../../../servers/postgresql/initdb';
-import { storeOf } from '../../../servers/postgresql/server';
-import type { Machine } from '../../../world/machine';
-import type { World } from '../../../world/world';
+import { credentialsFor } from '../../../src/machine/accounts';
+import { type Actor, parentPath, removeFile, rename } from '../../../src/machine/files';
+import { initialise as initialiseMysql } from '../../../src/servers/mysql/server';
+import { DEBIAN_CLUSTER } from '../../../src/servers/postgresql/flavour';
+import { initialise } from '../../../src/servers/postgresql/initdb';
+import { storeOf } from '../../../src/servers/postgresql/server';
+import type { Machine } from '../../../src/world/machine';
+import type { World } from '../../../src/world/world';
 
 /** Debian's packages fill their data directories when they are installed. The world is one in the making. */
 export function withDatabases(world: World, name: string): World {
