@@ -5,7 +5,7 @@ import { injectFault } from '../faults/inject';
 import { causesOf } from '../kernel/history';
 import { decodeText } from '../lab/format/decode';
 import { parseScript, ScriptError } from '../lab/format/script';
-import { startWorld, UnknownWorldError } from '../lab/worlds/worlds';
+import { UnknownWorldError } from '../lab/worlds/worlds';
 import { Simulation } from '../simulation/simulation';
 import type { HistoryEntry } from '../world/history';
 import type { World } from '../world/world';
@@ -85,7 +85,9 @@ async function worldFor(name: string, seedText: string) {
   const seed = Number(seedText);
   if (!Number.isInteger(seed)) throw new CliError(`--seed takes a whole number, not "${seedText}"`);
   try {
-    return await startWorld(name, seed);
+    // Besides the start worlds, this knows the Debian systems of the recordings.
+    const { namedWorld } = await import('../../test/conformance/worlds');
+    return await namedWorld(name, seed);
   } catch (error) {
     if (error instanceof UnknownWorldError) throw new CliError(error.message);
     throw error;

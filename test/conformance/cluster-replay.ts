@@ -1,5 +1,3 @@
-import { failSwitching } from './worlds/power-controller';
-import { startWorld } from '../../src/lab/worlds/worlds';
 import { powerOff, powerOn } from '../../src/machine/power';
 import { addFault, cutBetween, removeFaults } from '../../src/network/faults';
 import { setCable } from '../../src/network/links';
@@ -7,9 +5,11 @@ import { Simulation } from '../../src/simulation/simulation';
 import type { LogEntry } from '../../src/world/unit';
 import type { World } from '../../src/world/world';
 import { ElectionChance } from './elections';
-import { Circumstances } from './timing';
 import type { JournalLine, RecordedLine, StepOutput } from './recording';
 import type { ScenarioLine } from './scenario';
+import { Circumstances } from './timing';
+import { namedWorld } from './worlds';
+import { failSwitching } from './worlds/power-controller';
 
 /** What a scenario gave. */
 export interface Replay {
@@ -41,7 +41,7 @@ export async function replayScenario(
   lines: readonly ScenarioLine[],
   seed: number,
 ): Promise<Replay> {
-  const player = new Player(recording, await startWorld('recording', seed));
+  const player = new Player(recording, await namedWorld('recording', seed));
   for (const line of lines) {
     if (line.kind === 'step') await player.step(line);
     else await player.directive(line);

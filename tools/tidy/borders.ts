@@ -1,7 +1,7 @@
 import { mayImport, roomOf } from './rooms';
 import type { Rule } from './source';
 
-/** `quorate conformance` is a released command, so it loads the replay harness on demand. */
+/** `quorate conformance` and `quorate run` load the replay harness and its worlds on demand. */
 const CONFORMANCE = 'test/conformance';
 
 /** A room imports only from rooms before it, and from outside src/ only content. */
@@ -9,7 +9,7 @@ export const borders: Rule = (source) => {
   const room = roomOf(source.path);
   if (room === undefined) return [];
   return source.imports().flatMap(({ path, name }) => {
-    if (path.startsWith('content/') || path === 'package.json' || (room === 'cli' && path === CONFORMANCE)) return [];
+    if (path.startsWith('content/') || path === 'package.json' || (room === 'cli' && path.startsWith(CONFORMANCE))) return [];
     const other = roomOf(path);
     if (other === undefined) return [source.finding(name, `${room}/ imports ${path}, which isn't in src/`)];
     if (mayImport(room, other)) return [];

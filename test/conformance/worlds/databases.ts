@@ -7,7 +7,7 @@ import { storeOf } from '../../../src/servers/postgresql/server';
 import type { Machine } from '../../../src/world/machine';
 import type { World } from '../../../src/world/world';
 
-/** Debian's packages fill their data directories when they are installed. The world is one in the making. */
+/** Fills the data directories, as Debian's packages do on installation. Changes a world that has not been booted yet. */
 export function withDatabases(world: World, name: string): World {
   const machine = world.machines[name] as Machine;
   const { datadir, config } = DEBIAN_CLUSTER;

@@ -17,9 +17,8 @@ ExecStart=/usr/bin/virsh start %i
 `;
 
 /**
- * The recorded clusters fenced by an agent of their own and a power controller at 10.0.0.1. Here that is the hypervisor, with a
- * script that switches its domains; the agent is a script too, on each machine, with a key to get in. The hypervisor
- * comes up as soon as time runs.
+ * The recorded clusters fenced through a custom agent and a power controller at 10.0.0.1. Here the controller is a script on the
+ * hypervisor, and the agent is a script on each node that calls it over ssh. The hypervisor boots as soon as the clock runs.
  */
 export function withPowerController(before: World, time: number): World {
   const host = makeMachine({
@@ -51,10 +50,10 @@ export function withPowerController(before: World, time: number): World {
   return kernel.world;
 }
 
-/** Has the power controller fail for some plugs: `all`, `list`, or names; `none` mends it. */
+/** Makes the power controller fail for `all`, for `list` or for the named plugs; `none` repairs it. */
 export function failSwitching(world: World, plugs: string): void {
   const { host } = world.machines;
-  if (!host) throw new Error('nobody is the power controller here');
+  if (!host) throw new Error('this world has no power controller');
   const time = world.epoch + world.now;
   writeFile(host, '/srv/power.fail', plugs === 'none' ? '' : `${plugs}\n`, { time, makeParents: true });
 }

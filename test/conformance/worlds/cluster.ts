@@ -1,0 +1,38 @@
+import { assemble, IMAGE_TIME, network } from '../../../src/lab/worlds/assemble';
+import { makeDirectory, writeFile } from '../../../src/machine/files';
+import { makeMachine } from '../../../src/machine/image';
+import type { World } from '../../../src/world/world';
+import { withPowerController } from './power-controller';
+
+/**
+ * The topology of the recorded clusters (`oracle/cluster/README`): five Debian nodes in containers, two NICs, pcsd
+ * running, no cluster. All are powered off until a scenario boots them.
+ */
+export function clusterWorld(): World {
+  const hosts = ['1', '2', '3', '4', '5'].map((n) => `192.168.90.1${n}0 node${n}.example.com node${n}`);
+  const machines = ['1', '2', '3', '4', '5'].map((n) => {
+    const machine = makeMachine({
+      name: `node${n}`,
+      distribution: 'debian-12',
+      virtualization: 'container',
+      hostname: `node${n}.example.com`,
+      nics: [
+        { name: 'eth0', network: 'outer', address: `10.0.0.1${n}0/24` },
+        { name: 'eth1', network: 'internal', address: `192.168.90.1${n}0/24` },
+      ],
+      users: [
+        { name: 'hacluster', password: 'centos' },
+        { name: 'student', password: 'centos' },
+        { name: 'rouser', password: 'centos', groups: ['haclient'] },
+      ],
+      time: Date.UTC(2026, 10, 22, 9, 0, 0),
+    });
+    writeFile(machine, '/etc/hosts', `127.0.0.1 localhost\n${hosts.join('\n')}\n`, { time: IMAGE_TIME });
+    for (const path of ['/data', '/srv/web']) makeDirectory(machine, path, { time: IMAGE_TIME, parents: true });
+    return machine;
+  });
+  const outer = network('outer', 'br-outer', '10.0.0.1/24', 'none', null);
+  const internal = network('internal', 'br-internal', null, 'none', null);
+  const world = assemble('recording', machines, { outer, internal }, Date.UTC(2026, 10, 22, 11, 6, 0));
+  return withPowerController(world, IMAGE_TIME);
+}
