@@ -85,6 +85,9 @@ const fence = z.strictObject({
   state: z.enum(['fails', 'hangs', 'works']),
 });
 
+/** Load average that other work on the host adds to a machine; 0 removes it. A busy cluster runs fewer actions at once. */
+const load = z.strictObject({ kind: z.literal('load'), machine, average: z.number().check(z.minimum(0)) });
+
 export const PRESETS = ['isolate', 'halves', 'one-way', 'flapping', 'fence-race', 'slow-disk', 'random'] as const;
 
 /** Faults that are known by a name; what they do depends on the cluster that is there, see presets.ts. */
@@ -105,6 +108,7 @@ export const faultSchema = z.discriminatedUnion('kind', [
   process,
   disk,
   fence,
+  load,
   preset,
   z.strictObject({ kind: z.literal('heal') }),
 ]);

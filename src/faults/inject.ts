@@ -41,6 +41,9 @@ export function injectFault(world: World, fault: Fault): string | null {
     case 'fence':
       changeFencing(world, fault);
       return null;
+    case 'load':
+      changeLoad(world, fault);
+      return null;
     case 'preset':
       return expandPreset(world, fault).reduce<string | null>((said, each) => said ?? injectFault(world, each), null);
     case 'heal':
@@ -136,4 +139,12 @@ function changeFencing(world: World, { machine: name, state }: FaultOf<'fence'>)
   record(world, 'fault.fence', name, { state });
   if (state === 'works') delete machine.powerControl;
   else machine.powerControl = state;
+}
+
+function changeLoad(world: World, { machine: name, average }: FaultOf<'load'>): void {
+  const machine = world.machines[name];
+  if (!machine) return;
+  record(world, 'fault.load', name, { average });
+  if (average === 0) delete machine.load;
+  else machine.load = average;
 }

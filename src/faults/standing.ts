@@ -27,5 +27,6 @@ function ofMachine(machine: Machine): Fault[] {
     ...filledPlaces(machine).map((path): Fault => ({ kind: 'disk', machine: name, action: 'free', path })),
     ...(machine.diskDelayMs === undefined ? [] : [{ kind: 'disk', machine: name, action: 'fast' } satisfies Fault]),
     ...(machine.powerControl === undefined ? [] : [{ kind: 'fence', machine: name, state: 'works' } satisfies Fault]),
+    ...(machine.load === undefined ? [] : [{ kind: 'load', machine: name, average: 0 } satisfies Fault]),
   ];
 }

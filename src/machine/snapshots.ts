@@ -21,8 +21,8 @@ export function stateOf(world: World, machine: Machine): MachineState {
  * its parts with the state: the same transaction must not change it.
  */
 export function restoreState(world: World, machine: Machine, given: MachineState): void {
-  const { name, domainId, autostart, snapshots, powerControl, domain, uuid } = plain(machine);
-  const { domainId: _id, powerControl: _control, ...state } = plain(given);
+  const { name, domainId, autostart, snapshots, powerControl, load, domain, uuid } = plain(machine);
+  const { domainId: _id, powerControl: _control, load: _load, ...state } = plain(given);
   const host = hypervisorOf(world);
   const isOn = state.power !== 'off';
   const stays = ({ pid }: { pid: number }) => !state.processes[pid]?.session;
@@ -36,6 +36,7 @@ export function restoreState(world: World, machine: Machine, given: MachineState
     snapshots,
     ...(uuid && { uuid }),
     ...(powerControl && { powerControl }),
+    ...(load && { load }),
     ...(domain?.config === null && { domain }),
     ...(isOn ? host && { domainId: domainId ?? nextDomainId(host) } : { offReason: 'from snapshot' }),
     processes: Object.fromEntries(Object.entries(state.processes).filter(([, process]) => stays(process))),

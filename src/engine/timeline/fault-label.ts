@@ -19,6 +19,8 @@ export function faultLabel(fault: Fault): string {
       return `${fault.machine}: disk ${fault.action}`;
     case 'fence':
       return `${fault.machine}: fence device ${fault.state}`;
+    case 'load':
+      return `${fault.machine}: load ${fault.average}`;
     case 'preset':
       return fault.preset;
     case 'heal':

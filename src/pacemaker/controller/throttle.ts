@@ -1,20 +1,20 @@
-/** How much a transition does at once: less on busy machines. */
+/** Limits the actions that a transition runs at once while a node is busy, as under the `load` fault. */
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { liveCib } from '../cib/live';
 import { type PacemakerMachine, partition } from '../peers';
 import { clusterOption } from './options';
 
-/** Part of a processor's time up to which a machine counts as fine, where `load-threshold` doesn't say it. */
+/** Default of `load-threshold`, as a fraction of one processor. */
 const TARGET = 0.8;
-/** So many times that is too much. */
+/** Load counts as high above this multiple of the threshold. */
 const HIGH = 2;
 
 function isBusy({ cpus, load = 0 }: Machine, target: number): boolean {
   return load > HIGH * target * cpus;
 }
 
-/** The most actions that may be on their way; 0: any number. `configured`: what batch-limit says. */
+/** The most actions that may be in flight, or 0 for no limit. `configured` is the value of batch-limit. */
 export function jobLimit(world: World, dc: PacemakerMachine, configured: number): number {
   const members = partition(world, dc.name);
   if (members.every(({ load }) => load === undefined)) return configured;

@@ -15,6 +15,8 @@ export function faultTarget(fault: FaultRequest, words: FaultMessages): string {
       return `${fault.machine}: ${words.groups.disk} ${fault.path ?? '/'}`;
     case 'fence':
       return `${fault.machine}: ${words.groups.fence}`;
+    case 'load':
+      return `${fault.machine}: ${words.load}`;
     case 'power':
       return `${fault.machine}: ${words.freeze}`;
     case 'split':
@@ -43,6 +45,8 @@ export function faultText(fault: FaultRequest, language: 'ko' | 'en'): string {
       return `${faultTarget(fault, words)}: ${fault.action === 'fill' ? words.fill : words.slow}`;
     case 'fence':
       return `${faultTarget(fault, words)}: ${fault.state === 'fails' ? words.fails : words.hangs}`;
+    case 'load':
+      return faultTarget(fault, words);
     default:
       return `${faultTarget(fault, words)}: ${words[(['loss', 'delay', 'flap'] as const).find((how) => how in fault) ?? 'cut']}`;
   }

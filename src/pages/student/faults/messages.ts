@@ -36,6 +36,7 @@ const en = {
   delay: '300 ms late',
   flap: 'Come and go',
   fails: "Can't switch it off",
+  load: 'High load',
   hangs: "Doesn't answer",
   everyone: 'all others',
 };
@@ -70,6 +71,7 @@ const ko: FaultMessages = {
   delay: '300 ms 지연',
   flap: '끊겼다 이어지기',
   fails: '전원 차단 실패',
+  load: '높은 부하',
   hangs: '응답 없음',
   everyone: '나머지 모두',
 };

@@ -34,6 +34,7 @@ const SIGNS: Readonly<Record<string, Sign>> = {
   'fault.process': 'fault',
   'fault.disk': 'fault',
   'fault.fence': 'fault',
+  'fault.load': 'fault',
   'power.off': 'fault',
   'power.crash': 'fault',
   'power.paused': 'fault',
