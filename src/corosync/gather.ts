@@ -5,8 +5,10 @@
  * Join messages are sent when their contents change and when a way opens, not every 50 ms as the real daemon repeats
  * them: nothing else could make a difference.
  */
+
 import { cancelEvent, isPending, pendingEvents, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
+import { invariant } from '../kernel/invariant';
 import { plain } from '../kernel/plain';
 import { randomInteger } from '../kernel/random';
 import type { GatherState, RingId } from '../world/corosync';
@@ -146,6 +148,7 @@ function exclude(world: World, machine: CorosyncMachine, gather: GatherState, fr
 function conclude(world: World, machine: CorosyncMachine, gather: GatherState): void {
   const { totem, nodeId } = machine.corosync;
   const members = without(gather.processors, gather.failed);
+  invariant(!gather.failed.includes(nodeId), 'a node never declares itself failed');
   if (gather.excluded || !isSubset(members, gather.agreed) || members[0] !== nodeId) return;
   const sequence = Math.max(totem.highestSequence, totem.ring.sequence) + 4;
   totem.state = 'commit';

@@ -1,6 +1,8 @@
 /** votequorum: who may go on working. Behaviour from votequorum(5) and the recordings. */
+
 import { cancelEvent, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
+import { invariant } from '../kernel/invariant';
 import { plain } from '../kernel/plain';
 import type { CorosyncSettings, CorosyncState, VotequorumState } from '../world/corosync';
 import type { World } from '../world/world';
@@ -120,6 +122,16 @@ function count(world: World, machine: CorosyncMachine): boolean {
   const { quorum, settings } = corosync;
   if (settings.quorum.provider === null) return false;
   const { quorate, reason, votes, expected, needed } = decide(ballotOf(plain(corosync)));
+  invariant(
+    // corosync-quorumtool accepts more votes than a number can count exactly.
+    !quorate ||
+      2 * votes > expected ||
+      !Number.isSafeInteger(expected) ||
+      quorum.twoNode ||
+      settings.quorum.autoTieBreaker,
+    'quorum without a majority needs two_node or auto_tie_breaker',
+  );
+  invariant(!(quorate && quorum.waiting) || votes === expected, 'wait_for_all ends only with every vote present');
   quorum.totalVotes = votes;
   quorum.expectedVotes = expected;
   quorum.expectedByNode[corosync.nodeId] = expected;

@@ -1,6 +1,8 @@
 /** Entering a new ring, and what follows: the services synchronize, then clients hear of it. */
+
 import { schedule } from '../kernel/events';
 import { record } from '../kernel/history';
+import { invariant } from '../kernel/invariant';
 import { peek } from '../kernel/plain';
 import { randomInteger } from '../kernel/random';
 import { rawByte } from '../machine/bytes';
@@ -36,6 +38,8 @@ export function enterRing(world: World, machine: CorosyncMachine, form: Extract<
   const { corosync } = machine;
   const { totem, nodeId } = corosync;
   if (!form.members.includes(nodeId) || form.ring.sequence <= totem.ring.sequence) return;
+  invariant(form.ring.representative === Math.min(...form.members), 'the lowest member represents a ring');
+  invariant(new Set(form.members).size === form.members.length, 'a ring lists each member once');
   const before = totem.members;
   const own = ringText(totem.ring);
   const together = form.members.filter((member) => before.includes(member) && form.previous[member] === own);
@@ -170,6 +174,8 @@ export function finishSynchronization(world: World, machine: CorosyncMachine): v
     synchronizeAfter(world, machine, wait);
     return;
   }
+  invariant(totem.gather === null, 'services synchronize only after the membership is agreed');
+  invariant(totem.members.includes(corosync.nodeId), 'a node is a member of its own ring');
   totem.synchronizing = false;
   const before = quorum.members;
   if (firstMeeting(machine) && isOutdated(world, machine)) return;

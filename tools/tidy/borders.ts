@@ -9,7 +9,8 @@ export const borders: Rule = (source) => {
   const room = roomOf(source.path);
   if (room === undefined) return [];
   return source.imports().flatMap(({ path, name }) => {
-    if (path.startsWith('content/') || path === 'package.json' || (room === 'cli' && path.startsWith(CONFORMANCE))) return [];
+    if (path.startsWith('content/') || path === 'package.json' || (room === 'cli' && path.startsWith(CONFORMANCE)))
+      return [];
     const other = roomOf(path);
     if (other === undefined) return [source.finding(name, `${room}/ imports ${path}, which isn't in src/`)];
     if (mayImport(room, other)) return [];

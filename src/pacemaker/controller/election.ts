@@ -1,4 +1,5 @@
 import { cancelEvent, isPending, schedule } from '../../kernel/events';
+import { invariant } from '../../kernel/invariant';
 import { randomUuid } from '../../kernel/random';
 import type { World } from '../../world/world';
 import { withAttributes } from '../../xml/tree';
@@ -106,6 +107,10 @@ function release(world: World, machine: PacemakerMachine): void {
 /** Becomes the designated controller. */
 function takeOver(world: World, machine: PacemakerMachine): void {
   const { controller, nodeName } = machine.pacemaker;
+  invariant(
+    !controllers(world, machine.name).some(isDc),
+    'a node takes over only where its partition has no designated controller',
+  );
   setState(world, machine, 'S_INTEGRATION');
   note(world, machine, 'pacemaker.dc', { node: nodeName });
   controller.dc = nodeName;

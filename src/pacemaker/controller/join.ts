@@ -1,4 +1,5 @@
 import { cancelEvent, schedule } from '../../kernel/events';
+import { invariant } from '../../kernel/invariant';
 import type { ExecutorState } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -61,6 +62,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
     );
   markAbsent(world, dc, members);
   editLiveCib(world, dc.name, (cib) => withAttributes(cib, rulerFacts(dc)));
+  invariant(members.filter(isDc).length <= 1, 'a completed join leaves one designated controller');
   controller.joined = members.map((member) => member.pacemaker.nodeName);
   setState(world, dc, 'S_POLICY_ENGINE');
   for (const { pacemaker } of joining) delete pacemaker.controller.respawned;

@@ -1,4 +1,5 @@
 import { schedule } from '../../kernel/events';
+import { invariant } from '../../kernel/invariant';
 import { plain } from '../../kernel/plain';
 import type { ActiveAction, ActiveSynapse, ActiveTransition, ControllerState } from '../../world/pacemaker';
 import type { World } from '../../world/world';
@@ -111,6 +112,7 @@ export function advance(world: World, dc: PacemakerMachine, settled?: number): v
     }
     if (limit > 0 && fresh.length > 0) fresh = null;
   }
+  invariant(inFlight(transition) >= 0, 'no more synapses end than were fired');
   if (controller.transition && inFlight(transition) === 0) finish(world, dc, controller, transition);
 }
 
@@ -136,6 +138,10 @@ function inFlight({ fired, completed, incomplete }: ActiveTransition): number {
 }
 
 function fire(world: World, dc: PacemakerMachine, transition: ActiveTransition, synapse: ActiveSynapse): void {
+  invariant(
+    plain(synapse.inputs).every((input) => findState(transition, input) === 'done'),
+    'an action starts only after all its inputs have succeeded',
+  );
   synapse.state = 'fired';
   transition.fired++;
   for (const action of synapse.actions) {
@@ -166,7 +172,10 @@ export function settleAction(transition: ActiveTransition, id: number, outcome: 
 }
 
 function finish(world: World, dc: PacemakerMachine, controller: ControllerState, transition: ActiveTransition): void {
-  const left = plain(transition.synapses).filter((synapse) => synapse.state === 'waiting').length;
+  const states = plain(transition.synapses).map((synapse) => synapse.state);
+  const left = states.filter((state) => state === 'waiting').length;
+  invariant(!states.includes('fired'), 'a transition ends only when no action is running');
+  invariant(left + transition.fired === states.length, 'each synapse fires at most once');
   const ended = transition.aborted || transition.halted === true;
   const skipped = ended ? left : 0;
   const incomplete = transition.incomplete + (ended ? 0 : left);

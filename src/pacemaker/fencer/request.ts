@@ -1,6 +1,8 @@
 /** A fencing from its request to its end, on the node that leads it. */
+
 import { cancelEvent, schedule } from '../../kernel/events';
 import { record as note } from '../../kernel/history';
+import { invariant } from '../../kernel/invariant';
 import { plain } from '../../kernel/plain';
 import { randomUuid } from '../../kernel/random';
 import type { FencingAction, FencingOutcome, FencingRecord, FencingRequest, OfferedDevice } from '../../world/fencing';
@@ -199,6 +201,9 @@ function assign(
   device: string | null,
 ): void {
   const { id, target, timeoutMs, delayMs } = request;
+  invariant(!request.ended, 'a finished fencing is not assigned again');
+  invariant(request.executor === null, 'one node at a time executes a fencing');
+  invariant(request.phase === 'asked' || request.action === 'reboot', 'only a reboot is split into off and on');
   const action = presentAction(request);
   const node = nodeOf(world, peer.machine);
   const using = device === null ? '' : ` using ${device}`;
@@ -346,6 +351,11 @@ function finish(
   by: string | null,
 ): void {
   const { id, followers } = plain(request);
+  invariant(!request.ended, 'a fencing finishes once');
+  invariant(
+    !outcome.ok || request.last?.ok === true || request.phase === 'on' || by === null,
+    'a fencing succeeds only through a device or the watchdog',
+  );
   for (const of of ['answers', 'peer', 'all', 'watchdog'] as const) cancelEvent(world, `fencer.timeout:${id}:${of}`);
   request.ended = true;
   const lastNode = by === null ? machine.pacemaker.nodeName : nodeOf(world, by);

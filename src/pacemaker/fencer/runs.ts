@@ -1,5 +1,7 @@
 /** Runs of fence agents on a node: their delays, timeouts and repetitions. */
+
 import { cancelEvent, schedule } from '../../kernel/events';
+import { invariant } from '../../kernel/invariant';
 import { plain } from '../../kernel/plain';
 import type { AgentRun, FenceDevice, RunTask } from '../../world/fencing';
 import type { Millis } from '../../world/time';
@@ -57,7 +59,7 @@ interface RunOrder {
 export function addRun(world: World, machine: PacemakerMachine, order: RunOrder, agents: Agents): void {
   const fencer = fencerOf(machine);
   const device = fencer.devices[order.device];
-  if (!device) throw new Error(`no device ${order.device} on ${machine.name}`);
+  invariant(device !== undefined, 'an agent runs only for a registered device');
   const number = ++fencer.lastRun;
   const delay = order.delayMs ?? 0;
   const known = agents.fence(machine, device.agent)?.actions;
@@ -216,6 +218,7 @@ function endRun(
   end: RunEnd,
 ): void {
   const ended = plain(run);
+  invariant(!(result.ok && result.timedOut), 'an agent that timed out has not succeeded');
   const fencer = fencerOf(machine);
   const device = fencer.devices[ended.device];
   if (result.ok && device && ['list', 'monitor', 'status'].includes(ended.action)) device.verified = true;
