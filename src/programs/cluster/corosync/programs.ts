@@ -1,7 +1,9 @@
 import type { ProgramTable } from '../../../shell/process';
 import { cfgtool } from './cfgtool';
 import { cmapctl } from './cmapctl';
-import { corosync, cpgtool, keygen } from './others';
+import { corosync } from './corosync';
+import { cpgtool } from './corosync-cpgtool';
+import { keygen } from './corosync-keygen';
 import { quorumtool } from './quorumtool';
 
 /** The daemon's tools. `corosync` itself runs as a service; by hand it only tests configurations. */

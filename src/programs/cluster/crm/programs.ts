@@ -4,9 +4,12 @@ import { cibadmin } from './cibadmin';
 import { crmAttribute } from './crm-attribute';
 import { crmDiff } from './crm-diff';
 import { crmError } from './crm-error';
+import { crmFailcount } from './crm-failcount';
+import { crmMaster } from './crm-master';
 import { crmNode } from './crm-node';
 import { crmRule } from './crm-rule';
 import { crmShadow } from './crm-shadow';
+import { crmStandby } from './crm-standby';
 import { crmTicket } from './crm-ticket';
 import { crmVerify } from './crm-verify';
 import { crmadmin } from './crmadmin';
@@ -14,7 +17,6 @@ import { iso8601 } from './iso8601';
 import { crmMon } from './mon';
 import { crmResource } from './resource';
 import { stonithAdmin } from './stonith-admin';
-import { crmFailcount, crmMaster, crmStandby } from './wrappers';
 
 const ONE_SHOT = /^(-[a-zA-Z]*1|--one-shot|--as-xml|--output-as|-X)/;
 

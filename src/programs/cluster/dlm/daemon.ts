@@ -1,18 +1,14 @@
-/** How dlm_controld begins and ends, under systemd or by itself. */
 import { schedule } from '../../../kernel/events';
 import type { DaemonBehaviour } from '../../../machine/daemon';
 import { exists, readFileIfThere } from '../../../machine/files';
 import { loadModule } from '../../../machine/modules';
 import type { ServiceBehaviour } from '../../../machine/service';
-import { addProcess } from '../../../machine/systemd/processes';
 import { serviceExited } from '../../../machine/units';
 import { resumeLockspaces } from '../../../storage/lockspaces';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { getopt } from '../../kit/dialects';
 import { type Given, optionList, readOptions, WrongCall } from '../../kit/options';
-import { program } from '../../kit/program';
-import { optionLines } from '../../kit/usage';
 import { isNode, lose, reviewRing, ringOf, say } from './peers';
 
 declare module '../../../kernel/events' {
@@ -26,7 +22,7 @@ export const UNIT = 'dlm.service';
 export const NAME = 'dlm_controld';
 export const VERSION = '4.2.0';
 
-const options = optionList(
+export const options = optionList(
   '-f, --enable_fencing=0|1  recovery waits until failed nodes are fenced',
   '-s, --enable_startup_fencing=0  nodes that were never seen are not fenced',
   '--enable_quorum_lockspace=0|1  recovery waits for quorum',
@@ -34,7 +30,6 @@ const options = optionList(
   '-h, --help  this text',
   '-V, --version  the version',
 );
-const usage = `Usage:\n\n${NAME} [options]\n\n${optionLines(options)}`;
 
 function obstacle(machine: Machine): string | undefined {
   const [left] = machine.dlm?.lockspaces ?? [];
@@ -46,7 +41,7 @@ function obstacle(machine: Machine): string | undefined {
 }
 
 /** False: it has ended at once, and the journal says why. */
-function begin(world: World, machine: Machine, pid: number, given: Given): boolean {
+export function begin(world: World, machine: Machine, pid: number, given: Given): boolean {
   say(world, machine, `${NAME} ${VERSION} started`, pid);
   const problem = obstacle(machine);
   if (problem) say(world, machine, problem, pid);
@@ -122,24 +117,3 @@ export const daemon: DaemonBehaviour = {
     else if (!isPolite || agreesToEnd(world, machine)) end(world, machine, !isPolite);
   },
 };
-
-export const dlmControld = program(
-  { options, usage, answers: { help: usage, version: `${NAME} ${VERSION}\n` } },
-  async (process, given) => {
-    if (process.credentials.uid !== 0) return 1;
-    const hasBegun = process.transact((world, machine) => {
-      const pid = machine.nextPid++;
-      if (!begin(world, machine, pid, given)) return false;
-      for (const role of ['main', 'worker'] as const) {
-        const place = role === 'main' ? { pid } : { ppid: pid };
-        const record =
-          machine.processes[addProcess(world, machine, { command: process.argv.join(' '), unit: null, ...place })];
-        if (record) record.daemon = { kind: NAME, role };
-      }
-      return true;
-    });
-    if (hasBegun && given.has('foreground'))
-      await process.until(({ machines }) => !machines[process.machineName]?.dlm?.daemon || undefined);
-    return hasBegun ? 0 : 1;
-  },
-);

@@ -4,7 +4,7 @@ import type { Manifest } from '../../kit/family';
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
-    dlm_controld: { load: async () => (await import('./daemon')).dlmControld },
+    dlm_controld: { load: async () => (await import('./dlm-controld')).dlmControld },
     dlm_tool: { load: async () => (await import('./dlm-tool')).dlmTool },
   },
   services: [

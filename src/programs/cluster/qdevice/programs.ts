@@ -1,6 +1,8 @@
 import type { Program } from '../../../shell/process';
-import { qdeviceCertutil, qnetdCertutil } from './certutil';
-import { qdevice, qnetd } from './daemons';
+import { qdevice } from './corosync-qdevice';
+import { qdeviceCertutil } from './corosync-qdevice-net-certutil';
+import { qnetd } from './corosync-qnetd';
+import { qnetdCertutil } from './corosync-qnetd-certutil';
 import { qdeviceTool } from './qdevice-tool';
 import { qnetdTool } from './qnetd-tool';
 

@@ -15,7 +15,7 @@ import { bsd } from '../../kit/dialects';
 import { type Given, letters } from '../../kit/options';
 import { readCall } from '../../kit/program';
 
-const USAGE = (name: string) => `Usage: ${name} [-D name] [-d directory] [-f file]
+export const USAGE = (name: string) => `Usage: ${name} [-D name] [-d directory] [-f file]
 ${' '.repeat(7 + name.length)} [-C "directive"] [-c "directive"]
 ${' '.repeat(7 + name.length)} [-k start|restart|graceful|graceful-stop|stop]
 ${' '.repeat(7 + name.length)} [-v] [-V] [-h] [-l] [-L] [-t] [-T] [-S] [-X]
@@ -152,29 +152,3 @@ async function control(process: Process, line: CommandLine, config: HttpdConfig,
   await process.stderr.write(begun.kind === 'failed' ? begun.text : begun.warning);
   return begun.kind === 'failed' ? 1 : 0;
 }
-
-/** The front end of administrators: on CentOS it hands starts and stops to systemd. */
-export const apachectl: Program = async (process) => {
-  const { name } = flavourOf(process.machine);
-  const [verb = '', ...rest] = process.argv.slice(1);
-  switch (verb) {
-    case 'start':
-    case 'stop':
-    case 'restart':
-    case 'status':
-      return process.run(['/usr/bin/systemctl', verb, `${name}.service`]);
-    case 'graceful':
-      return process.run(['/usr/bin/systemctl', 'reload', `${name}.service`]);
-    case 'graceful-stop':
-      return process.run(['/usr/bin/systemctl', 'stop', `${name}.service`]);
-    case 'configtest':
-      return process.run([`/usr/sbin/${name}`, '-t']);
-    case '':
-    case '-h':
-    case 'help':
-      await process.stderr.write(USAGE(`/usr/sbin/${name}`));
-      return 1;
-    default:
-      return process.run([`/usr/sbin/${name}`, verb, ...rest]);
-  }
-};

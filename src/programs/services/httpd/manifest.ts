@@ -5,7 +5,7 @@ export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
     apache2: { load: async () => (await import('./httpd')).httpd },
-    apachectl: { load: async () => (await import('./httpd')).apachectl },
+    apachectl: { load: async () => (await import('./apachectl')).apachectl },
     httpd: { load: async () => (await import('./httpd')).httpd },
   },
   services: [

@@ -2,7 +2,9 @@ import type { ProgramTable } from '../../../shell/process';
 import { mysqladmin } from './admin';
 import { mysqldump } from './dump';
 import { mysql } from './monitor';
-import { installDb, mysqld, mysqldSafe } from './mysqld';
+import { installDb } from './mysql-install-db';
+import { mysqld } from './mysqld';
+import { mysqldSafe } from './mysqld-safe';
 import { secureInstallation } from './secure-installation';
 
 export const programs: ProgramTable = {

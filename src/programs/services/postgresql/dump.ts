@@ -1,5 +1,4 @@
-import { accessTo, type Database, databasesIn, type Role, rolesIn } from '../../../servers/postgresql/catalogue';
-import { ATTRIBUTES } from '../../../servers/postgresql/roles';
+import { accessTo, type Database } from '../../../servers/postgresql/catalogue';
 import { sequenceOf } from '../../../servers/postgresql/session';
 import type { Table } from '../../../servers/sql/table';
 import { quoted } from '../../../servers/sql/tokens';
@@ -8,11 +7,11 @@ import { deliver } from '../../kit/database';
 import { type Given, optionList } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { refuse } from '../../kit/refusal';
-import { Client, CONNECTING, identifier, loginOf, postgresTool } from './client';
+import { type Client, CONNECTING, identifier } from './client';
 import { columnList, constraintText } from './describe';
 import { copied } from './results';
 
-const COMMON = [
+export const COMMON = [
   ...optionList(
     '-f, --file=FILENAME  write to this file',
     '-a, --data-only  only the rows',
@@ -26,7 +25,7 @@ const SERIALS: Readonly<Record<string, string>> = { smallint: 'smallserial', int
 
 const nameOf = ({ name }: Table) => `public.${identifier(name)}`;
 const grantee = (role: string) => (role ? identifier(role) : 'PUBLIC');
-const comment = (text: string) => `--\n-- ${text}\n--\n\n`;
+export const comment = (text: string) => `--\n-- ${text}\n--\n\n`;
 const heading = ({ name, owner }: Table, type: string) =>
   `Name: ${name}; Type: ${type}; Schema: public; Owner: ${owner}`;
 
@@ -85,7 +84,7 @@ function creation(database: Database): string {
   return `CREATE DATABASE ${name} WITH TEMPLATE = template0 OWNER = ${identifier(database.datdba)};\n${access}\n\\connect ${name}\n\n`;
 }
 
-async function dumpDatabase(client: Client, given: Given, creates: boolean): Promise<string> {
+export async function dumpDatabase(client: Client, given: Given, creates: boolean): Promise<string> {
   const wanted = given.values('table').map((name) => name.replace(/^public\./, ''));
   const [database, all] = await client.inspect((session) => [session.database, session.tables] as const);
   const tables = all.filter(({ name }) => wanted.length === 0 || wanted.includes(name));
@@ -97,7 +96,7 @@ async function dumpDatabase(client: Client, given: Given, creates: boolean): Pro
   return text + constraints(defined) + comment('PostgreSQL database dump complete');
 }
 
-function write(process: Process, given: Given, text: string): Promise<void> {
+export function write(process: Process, given: Given, text: string): Promise<void> {
   const path = given.value('file');
   return deliver(
     process,
@@ -106,54 +105,3 @@ function write(process: Process, given: Given, text: string): Promise<void> {
     (reason) => `${programName(process)}: error: could not open output file "${path}": ${reason}`,
   );
 }
-
-export const pgDump = postgresTool(
-  '[DBNAME]',
-  [
-    ...optionList(
-      '-d, --dbname=DBNAME  the database',
-      '-t, --table=NAME  only this table',
-      '-c, --clean  drop each table first',
-      '-C, --create  make the database too',
-      '-F, --format=p  plain SQL, the only one here',
-    ),
-    ...COMMON,
-  ],
-  async (process, given) => {
-    const format = given.value('format') ?? 'p';
-    if (!/^p(lain)?$/.test(format)) refuse(`pg_dump: error: invalid output format "${format}" specified`);
-    const client = await Client.open(
-      process,
-      given,
-      loginOf(process, given, given.value('dbname') ?? given.operands[0]),
-    );
-    await write(process, given, await dumpDatabase(client, given, given.has('create')));
-  },
-);
-
-function roleText(role: Role): string {
-  const attributes = Object.entries(ATTRIBUTES).map(([word, field]) => (role[field] ? word : `NO${word}`));
-  const name = identifier(role.rolname);
-  return `CREATE ROLE ${name};\nALTER ROLE ${name} WITH ${attributes.join(' ')}${role.rolpassword && ` PASSWORD '${role.rolpassword}'`};\n`;
-}
-
-export const pgDumpall = postgresTool(
-  '',
-  [...optionList('-g, --globals-only  only the roles'), ...COMMON],
-  async (process, given) => {
-    const client = await Client.open(process, given, loginOf(process, given, 'postgres'));
-    const [roles, databases] = await client.inspect((session) => {
-      session.demand(false, 'permission denied for table pg_authid');
-      return [rolesIn(session.store), databasesIn(session.store)] as const;
-    });
-    let text = `${comment('PostgreSQL database cluster dump')}${roles.map(roleText).join('')}\n`;
-    for (const { datname: database } of given.has('globals-only') ? [] : databases)
-      if (database !== 'template0')
-        text += await dumpDatabase(
-          await Client.open(process, given, { ...client.connection.login, database }),
-          given,
-          true,
-        );
-    await write(process, given, text);
-  },
-);

@@ -1,12 +1,9 @@
-import { credentialsFor } from '../../../machine/accounts';
 import { changeMode, exists, listDirectory, makeDirectory, normalizePath } from '../../../machine/files';
-import { serviceEnvironment } from '../../../machine/systemd/commandline';
-import { unitDefinition } from '../../../machine/systemd/state';
 import { isMethod } from '../../../servers/postgresql/config';
 import { flavourOf } from '../../../servers/postgresql/flavour';
 import { initialise } from '../../../servers/postgresql/initdb';
 import { storeOf } from '../../../servers/postgresql/server';
-import { appendLog, onDisk } from '../../../servers/sql/server';
+import { onDisk } from '../../../servers/sql/server';
 import type { Process } from '../../../shell/process';
 import { orRefuse, readScript } from '../../kit/database';
 import { optionList } from '../../kit/options';
@@ -14,7 +11,7 @@ import { refuse } from '../../kit/refusal';
 import { newPassword, postgresTool } from './client';
 
 const INIT_MS = 1200;
-const SETUP_LOG = '/var/lib/pgsql/initdb_postgresql.log';
+
 export const NOT_AS_ROOT =
   'cannot be run as root\nPlease log in (using, e.g., "su") as the (unprivileged) user that will\nown the server process.';
 
@@ -33,7 +30,7 @@ const failure = (text: string) => refuse(`initdb: error: ${text}`);
 const orFail = <T>(doing: string, work: () => T) =>
   orRefuse(work, (reason) => `initdb: error: could not ${doing}: ${reason}`);
 
-function isEmpty({ machine, credentials }: Process, datadir: string): boolean {
+export function isEmpty({ machine, credentials }: Process, datadir: string): boolean {
   return (
     !exists(machine, datadir) ||
     orFail(`access directory "${datadir}"`, () => listDirectory(machine, datadir, credentials)).length === 0
@@ -97,27 +94,3 @@ The database cluster will be initialized with locale "${flavourOf(process.machin
     `Success. You can now start the database server using:\n\n    pg_ctl -D ${typed} -l logfile start\n\n`,
   );
 });
-
-/** initdb for the directory that the unit names. */
-export const setup = postgresTool(
-  '[initdb]',
-  optionList('--initdb  fill the data directory of the unit', '--unit=UNIT_NAME  postgresql'),
-  async (process, given) => {
-    const { machine, credentials, stderr } = process;
-    if (!given.has('initdb') && given.operands[0] !== 'initdb')
-      refuse('FATAL: no mode specified, use --initdb or --upgrade, or --help');
-    const owner = credentialsFor(machine, 'postgres');
-    if (!owner || ![0, owner.uid].includes(credentials.uid))
-      return refuse("FATAL: postgresql-setup must be run as 'root' or 'postgres'");
-    const unit = `${given.value('unit') ?? 'postgresql'}.service`;
-    const datadir =
-      serviceEnvironment(machine, unit, unitDefinition(machine, unit)).PGDATA ??
-      refuse(`FATAL: no db datadir (PGDATA) configured for '${unit}' unit`);
-    const failed = `ERROR: Initializing database failed, possibly see ${SETUP_LOG}`;
-    await stderr.write(` * Initializing database in '${datadir}'\n`);
-    if (!isEmpty(process, datadir)) refuse(`ERROR: Data directory ${datadir} is not empty!\n${failed}`);
-    const run = await process.capture(['initdb', '--auth=ident', datadir], { credentials: owner });
-    process.transact((world, draft) => appendLog(world, draft, { log: SETUP_LOG, owner }, run.stdout + run.stderr));
-    return run.status === 0 ? stderr.write(` * Initialized, logs are in ${SETUP_LOG}\n`) : refuse(failed);
-  },
-);

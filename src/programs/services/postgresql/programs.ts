@@ -1,9 +1,17 @@
 import type { ProgramTable } from '../../../shell/process';
-import { pgCtl, pgLsclusters, postgres } from './control';
-import { pgDump, pgDumpall } from './dump';
-import { initdb, setup } from './initdb';
+import { createdb } from './createdb';
+import { createuser } from './createuser';
+import { dropdb } from './dropdb';
+import { dropuser } from './dropuser';
+import { initdb } from './initdb';
+import { pgCtl } from './pg-ctl';
+import { pgDump } from './pg-dump';
+import { pgDumpall } from './pg-dumpall';
+import { pgIsready } from './pg-isready';
+import { pgLsclusters } from './pg-lsclusters';
+import { postgres } from './postgres';
+import { setup } from './postgresql-setup';
 import { psql } from './psql';
-import { createdb, createuser, dropdb, dropuser, pgIsready } from './scripts';
 
 export const programs: ProgramTable = {
   psql,

@@ -1,18 +1,26 @@
 import type { ProgramTable } from '../../../shell/process';
 import { e2fsck } from './ext/e2fsck';
+import { e2label } from './ext/e2label';
 import { mke2fs } from './ext/mke2fs';
 import { resize2fs } from './ext/resize2fs';
-import { e2label, tune2fs } from './ext/tune2fs';
-import { fsckFat, mkfsFat } from './fat';
-import { fsck, mkfs } from './fronts';
+import { tune2fs } from './ext/tune2fs';
+import { fsckFat } from './fat/fsck.fat';
+import { mkfsFat } from './fat/mkfs.fat';
+import { fsck } from './fsck';
 import { fsckGfs2 } from './gfs2/fsck';
-import { gfs2Grow, gfs2Jadd } from './gfs2/grow';
+import { gfs2Edit } from './gfs2/gfs2-edit';
+import { gfs2Grow } from './gfs2/gfs2-grow';
+import { gfs2Jadd } from './gfs2/gfs2-jadd';
 import { mkfsGfs2 } from './gfs2/mkfs';
-import { gfs2Edit, tunegfs2 } from './gfs2/tune';
+import { tunegfs2 } from './gfs2/tunegfs2';
+import { mkfs } from './mkfs';
 import { mkswap } from './mkswap';
-import { xfsAdmin, xfsGrowfs, xfsInfo } from './xfs/admin';
+import { fsckXfs } from './xfs/fsck.xfs';
 import { mkfsXfs } from './xfs/mkfs';
-import { fsckXfs, xfsRepair } from './xfs/repair';
+import { xfsAdmin } from './xfs/xfs-admin';
+import { xfsGrowfs } from './xfs/xfs-growfs';
+import { xfsInfo } from './xfs/xfs-info';
+import { xfsRepair } from './xfs/xfs-repair';
 
 export const programs: ProgramTable = {
   e2fsck,

@@ -2,18 +2,44 @@
 import type { Process, Program } from '../../../shell/process';
 import { programName } from '../../kit/program';
 import { type Command, type Commands, runCommand, VERSION } from './command';
-import { backupCommands } from './commands/backups';
-import { deviceCommands } from './commands/devices';
-import { groupCommands } from './commands/groups';
+import { lvchangeCommand } from './commands/lvchange';
+import { lvconvertCommand } from './commands/lvconvert';
 import { lvcreate } from './commands/lvcreate';
+import { lvdisplayCommand } from './commands/lvdisplay';
+import { lvextendCommand } from './commands/lvextend';
 import { lvmconfig } from './commands/lvmconfig';
-import { physicalCommands } from './commands/physical';
-import { resizeCommands } from './commands/resize';
-import { scans } from './commands/scans';
+import { lvmdevicesCommand } from './commands/lvmdevices';
+import { lvmdiskscanCommand } from './commands/lvmdiskscan';
+import { lvreduceCommand } from './commands/lvreduce';
+import { lvremoveCommand } from './commands/lvremove';
+import { lvrenameCommand } from './commands/lvrename';
+import { lvresizeCommand } from './commands/lvresize';
+import { lvsCommand } from './commands/lvs';
+import { lvscanCommand } from './commands/lvscan';
+import { pvchangeCommand } from './commands/pvchange';
+import { pvckCommand } from './commands/pvck';
+import { pvcreateCommand } from './commands/pvcreate';
+import { pvdisplayCommand } from './commands/pvdisplay';
+import { pvmoveCommand } from './commands/pvmove';
+import { pvremoveCommand } from './commands/pvremove';
+import { pvresizeCommand } from './commands/pvresize';
+import { pvsCommand } from './commands/pvs';
+import { pvscanCommand } from './commands/pvscan';
+import { vgcfgbackupCommand } from './commands/vgcfgbackup';
+import { vgcfgrestoreCommand } from './commands/vgcfgrestore';
 import { vgchange } from './commands/vgchange';
-import { volumeCommands } from './commands/volumes';
-import { reports } from './report/columns';
-import { displays } from './report/display';
+import { vgckCommand } from './commands/vgck';
+import { vgcreateCommand } from './commands/vgcreate';
+import { vgdisplayCommand } from './commands/vgdisplay';
+import { vgexportCommand } from './commands/vgexport';
+import { vgextendCommand } from './commands/vgextend';
+import { vgimportCommand } from './commands/vgimport';
+import { vgimportdevicesCommand } from './commands/vgimportdevices';
+import { vgreduceCommand } from './commands/vgreduce';
+import { vgremoveCommand } from './commands/vgremove';
+import { vgrenameCommand } from './commands/vgrename';
+import { vgsCommand } from './commands/vgs';
+import { vgscanCommand } from './commands/vgscan';
 
 const NO_SUCH_COMMAND = 2;
 
@@ -30,19 +56,47 @@ const builtIn: Commands = {
 };
 
 export const COMMANDS: ReadonlyMap<string, Command> = new Map(
-  [
-    builtIn,
-    { lvcreate, lvmconfig, vgchange },
-    backupCommands,
-    deviceCommands,
-    groupCommands,
-    physicalCommands,
-    resizeCommands,
-    scans,
-    volumeCommands,
-    reports,
-    displays,
-  ].flatMap((commands) => Object.entries(commands)),
+  Object.entries({
+    ...builtIn,
+    lvcreate,
+    lvmconfig,
+    vgchange,
+    vgcfgbackup: vgcfgbackupCommand,
+    vgcfgrestore: vgcfgrestoreCommand,
+    lvmdevices: lvmdevicesCommand,
+    vgimportdevices: vgimportdevicesCommand,
+    vgcreate: vgcreateCommand,
+    vgextend: vgextendCommand,
+    vgreduce: vgreduceCommand,
+    vgremove: vgremoveCommand,
+    vgrename: vgrenameCommand,
+    vgexport: vgexportCommand,
+    vgimport: vgimportCommand,
+    pvcreate: pvcreateCommand,
+    pvremove: pvremoveCommand,
+    pvresize: pvresizeCommand,
+    pvchange: pvchangeCommand,
+    pvmove: pvmoveCommand,
+    lvextend: lvextendCommand,
+    lvreduce: lvreduceCommand,
+    lvresize: lvresizeCommand,
+    pvscan: pvscanCommand,
+    vgscan: vgscanCommand,
+    lvscan: lvscanCommand,
+    lvmdiskscan: lvmdiskscanCommand,
+    pvck: pvckCommand,
+    vgck: vgckCommand,
+    lvchange: lvchangeCommand,
+    lvremove: lvremoveCommand,
+    lvrename: lvrenameCommand,
+    lvconvert: lvconvertCommand,
+    pvs: pvsCommand,
+    vgs: vgsCommand,
+    lvs: lvsCommand,
+    pvdisplay: pvdisplayCommand,
+    vgdisplay: vgdisplayCommand,
+    lvdisplay: lvdisplayCommand,
+  }),
 );
 
 async function dispatch(process: Process, [name = '', ...words]: readonly string[]): Promise<number> {

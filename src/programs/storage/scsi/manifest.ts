@@ -4,7 +4,7 @@ import { lazyGroup, type Manifest } from '../../kit/family';
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
-    ...lazyGroup('sg_inq sg_turs scsi_id', () => import('./inquiry')),
+    ...lazyGroup('sg_inq sg_turs scsi_id', async () => (await import('./programs')).programs),
     sg_persist: { load: async () => (await import('./persist')).sgPersist },
     lsscsi: { load: async () => (await import('./lsscsi')).lsscsi },
   },

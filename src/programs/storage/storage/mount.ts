@@ -1,24 +1,16 @@
-import { errorText, look, normalizePath, volumeAt } from '../../../machine/files';
+import { look, normalizePath } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { syncAll } from '../../../storage/cache';
 import { findDevice, isTag } from '../../../storage/devices';
 import { readFstab } from '../../../storage/fstab';
-import {
-  isShare,
-  type MountRequest,
-  mountComplaint,
-  mountTree,
-  SHARE_HELPER,
-  unmountTree,
-} from '../../../storage/mount';
+import { isShare, type MountRequest, mountComplaint, mountTree, SHARE_HELPER } from '../../../storage/mount';
 import { isReadOnly } from '../../../storage/mount-options';
 import { followMount } from '../../../storage/mount-units';
-import { graftAt, isUnder, type Mount, mountTable } from '../../../storage/mounts';
+import { graftAt, type Mount, mountTable } from '../../../storage/mounts';
 import { type Given, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { patiently } from './access';
 import { badUsage, canonical } from './findmnt';
-import { openFiles } from './lsof';
+import { ofType } from './mount-table';
 
 async function fstab(process: Process): Promise<Mount[]> {
   const { entries, unreadable } = readFstab(process.machine);
@@ -26,11 +18,6 @@ async function fstab(process: Process): Promise<Mount[]> {
     await process.stderr.write(`mount: /etc/fstab: parse error at line ${line} -- ignored\n`);
   return entries;
 }
-
-const ofType =
-  (options: Given) =>
-  ({ type }: Mount) =>
-    options.values('type').every((list) => list.split(',').includes(type));
 
 async function attach(process: Process, request: MountRequest, options: Given): Promise<number> {
   const { target } = request;
@@ -138,72 +125,4 @@ export const mount: Program = (process) =>
     if (entry) return attach(process, { ...entry, options: [...entry.options.split(','), ...words] }, options);
     await process.stderr.write(`mount: ${first}: can't find in /etc/fstab.\n`);
     return 1;
-  });
-
-/** umount of util-linux. What the system runs from is busy. */
-export const umount: Program = (process) =>
-  withOptions(
-    process,
-    optionList('-a, --all', 'type: -t, --types=VALUE', '-f, --force', '-l, --lazy', '-R, --recursive', '-v, --verbose'),
-    async (options) => {
-      const latestFirst = (fits: (mount: Mount) => boolean) =>
-        mountTable(process.machine)
-          .filter(fits)
-          .map(({ target }) => target)
-          .reverse();
-      const withThoseBelow = (operand: string) => {
-        const path = canonical(process, operand);
-        return [
-          ...latestFirst(({ target }) => options.has('recursive') && target !== path && isUnder(target, path)),
-          operand,
-        ];
-      };
-      if (options.operands.length === 0 && !options.has('all')) return badUsage(process, 'umount');
-      const operands = options.has('all')
-        ? latestFirst((each) => ofType(options)(each) && !['proc', 'sysfs', 'devpts'].includes(each.type))
-        : options.operands.flatMap(withThoseBelow);
-      let status = 0;
-      for (const operand of operands) status = (await detach(process, operand, options)) || status;
-      return status;
-    },
-  );
-
-async function detach(process: Process, operand: string, options: Given): Promise<number> {
-  const path = canonical(process, operand);
-  const target = mountTable(process.machine).findLast(
-    (one) => one.target === path || one.source === path || one.source === operand,
-  )?.target;
-  const fail = async (message: string) => {
-    await process.stderr.write(`umount: ${target ?? operand}: ${message}.\n`);
-    return 32;
-  };
-  if (target === undefined) return fail(look(process.machine, path) ? 'not mounted' : 'no mount point specified');
-  if (process.credentials.uid !== 0) return fail('must be superuser to unmount');
-  const lazy = options.has('lazy');
-  if (!lazy && openFiles(process).some((file) => isUnder(file.path, target))) return fail('target is busy');
-  if ((await patiently(process, (world, machine) => unmountTree(world, machine, target, { lazy }))) === 'busy')
-    return fail('target is busy');
-  process.transact((world, machine) => followMount(world, machine, target));
-  if (options.has('verbose')) await process.stderr.write(`umount: ${target} unmounted\n`);
-  return 0;
-}
-
-/** sync of coreutils. Of a disk that refuses it tells only where a file is named. */
-export const sync: Program = (process) =>
-  withOptions(process, optionList('-d, --data', 'filesystem: -f, --file-system'), async (options) => {
-    const missing = options.operands.filter((file) => !look(process.machine, normalizePath(file, process.cwd)));
-    await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');
-    let status = 0;
-    for (const file of options.operands) {
-      const hasFailed =
-        volumeAt(process.machine, normalizePath(file, process.cwd))?.failure ||
-        !look(process.machine, normalizePath(file, process.cwd));
-      if (!hasFailed) continue;
-      const isMissing = missing.includes(file);
-      await process.stderr.write(
-        `sync: error ${isMissing ? 'opening' : 'syncing'} '${file}': ${errorText[isMissing ? 'ENOENT' : 'EIO']}\n`,
-      );
-      status = 1;
-    }
-    return status;
   });

@@ -1,36 +1,13 @@
-import { FileError, readFileIfThere } from '../../../machine/files';
-import type { Process, Program } from '../../../shell/process';
+import { readFileIfThere } from '../../../machine/files';
+import type { Program } from '../../../shell/process';
 import { readFstab } from '../../../storage/fstab';
-import type { Place } from '../../../storage/io';
-import { isSwapping, type SwapArea, swapAreas, swapOff, swapOn } from '../../../storage/swap';
+import { isSwapping, type SwapArea, swapAreas, swapOn } from '../../../storage/swap';
 import { type Field, listing } from '../../kit/listing';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain } from '../../system/coreutils/common';
-import { openDevice } from './access';
-import { badUsage, canonical } from './findmnt';
 import { sizeText } from './listing';
-
-async function each(
-  process: Process,
-  names: readonly string[],
-  change: (place: Place) => string | undefined,
-): Promise<number> {
-  let status = 0;
-  for (const name of names) {
-    try {
-      const device = await openDevice(process, canonical(process, name), 'write');
-      const problem = process.transact((world, machine) => change({ world, machine, device }));
-      if (problem === undefined) continue;
-      await complain(process, `${name}: ${problem}`);
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      await complain(process, `cannot open ${name}: ${error.text}`);
-    }
-    status = 255;
-  }
-  return status;
-}
+import { each } from './swap-targets';
 
 export const swapon: Program = (process) =>
   withOptions(
@@ -73,14 +50,3 @@ export const swapon: Program = (process) =>
       return 0;
     },
   );
-
-export const swapoff: Program = (process) =>
-  withOptions(process, optionList('-a, --all'), async (options) => {
-    if (options.has('all'))
-      return each(
-        process,
-        swapAreas(process.machine).map(({ path }) => path),
-        swapOff,
-      );
-    return options.operands.length > 0 ? each(process, options.operands, swapOff) : badUsage(process, 'swapoff');
-  });

@@ -4,7 +4,7 @@ import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import { Buffered, LineReader } from '../../kit/lines';
 import { type Given, optionList } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import { readCall } from '../../kit/program';
 import { literal, matchesIn, posixRegex, RegexError } from '../../posix-regex';
 import { absolute, complain, linesOf, openOperand } from './common';
 
@@ -66,49 +66,55 @@ Example: grep -i 'hello world' menu.h main.c
 PATTERNS can contain multiple patterns separated by newlines.
 `;
 
-/** grep, streaming: what comes in is looked at line by line. Status 0 selected, 1 none, 2 trouble. */
-export const grep: Program = async (process) => {
-  const options = await readCall(
-    process,
-    { options: specs, usage, status: 2, answers: { version: 'grep (GNU grep) 3.6\n', help } },
-    digitContext(process.argv),
-  );
-  if (typeof options === 'number') return options;
-  const operands = [...options.operands];
-  const patterns = options.values('regexp').flatMap((pattern) => pattern.split('\n'));
-  for (const file of options.values('file')) {
+type Syntax = 'basic' | 'extended' | 'fixed';
+
+/** Builds grep with the pattern syntax that applies when no option selects one. */
+export const grepProgram =
+  (defaultSyntax: Syntax): Program =>
+  async (process) => {
+    const options = await readCall(
+      process,
+      { options: specs, usage, status: 2, answers: { version: 'grep (GNU grep) 3.6\n', help } },
+      digitContext(process.argv),
+    );
+    if (typeof options === 'number') return options;
+    const operands = [...options.operands];
+    const patterns = options.values('regexp').flatMap((pattern) => pattern.split('\n'));
+    for (const file of options.values('file')) {
+      try {
+        patterns.push(...linesOf(await (await openOperand(process, file)).readAll()));
+      } catch (error) {
+        if (!(error instanceof FileError)) throw error;
+        await complain(process, `${file}: ${error.text}`);
+        return 2;
+      }
+    }
+    if (!options.has('regexp') && !options.has('file')) {
+      const pattern = operands.shift();
+      if (pattern === undefined) {
+        await process.stderr.write(usage);
+        return 2;
+      }
+      patterns.push(...pattern.split('\n'));
+    }
+    for (const key of ['after', 'before', 'context', 'max'] as const) {
+      const value = options.value(key);
+      if (value === undefined || /^\d+$/.test(value) || (key === 'max' && /^-\d+$/.test(value))) continue;
+      await complain(process, key === 'max' ? 'invalid max count' : `${value}: invalid context length argument`);
+      return 2;
+    }
+    let matcher: RegExp;
     try {
-      patterns.push(...linesOf(await (await openOperand(process, file)).readAll()));
+      matcher = compile(defaultSyntax, patterns, options);
     } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      await complain(process, `${file}: ${error.text}`);
+      if (!(error instanceof RegexError)) throw error;
+      await complain(process, error.message);
       return 2;
     }
-  }
-  if (!options.has('regexp') && !options.has('file')) {
-    const pattern = operands.shift();
-    if (pattern === undefined) {
-      await process.stderr.write(usage);
-      return 2;
-    }
-    patterns.push(...pattern.split('\n'));
-  }
-  for (const key of ['after', 'before', 'context', 'max'] as const) {
-    const value = options.value(key);
-    if (value === undefined || /^\d+$/.test(value) || (key === 'max' && /^-\d+$/.test(value))) continue;
-    await complain(process, key === 'max' ? 'invalid max count' : `${value}: invalid context length argument`);
-    return 2;
-  }
-  let matcher: RegExp;
-  try {
-    matcher = compile(programName(process), patterns, options);
-  } catch (error) {
-    if (!(error instanceof RegexError)) throw error;
-    await complain(process, error.message);
-    return 2;
-  }
-  return new Search(process, options, matcher).run(operands);
-};
+    return new Search(process, options, matcher).run(operands);
+  };
+
+export const grep = grepProgram('basic');
 
 /** `-3` is context of three lines; digits also follow other letters: `-n3`. */
 function digitContext(argv: readonly string[]): string[] {
@@ -120,11 +126,9 @@ function digitContext(argv: readonly string[]): string[] {
   );
 }
 
-function compile(name: string, patterns: readonly string[], options: GrepOptions): RegExp {
+function compile(defaultSyntax: Syntax, patterns: readonly string[], options: GrepOptions): RegExp {
   const kinds = ['extended', 'fixed', 'basic', 'perl'] as const;
-  const kind =
-    options.given.findLast(({ key }) => (kinds as readonly string[]).includes(key))?.key ??
-    (name === 'egrep' ? 'extended' : name === 'fgrep' ? 'fixed' : 'basic');
+  const kind = options.given.findLast(({ key }) => (kinds as readonly string[]).includes(key))?.key ?? defaultSyntax;
   const sources = patterns.map((pattern) => {
     if (kind === 'fixed') return literal(pattern);
     if (kind === 'perl') return pattern.replaceAll('\\K', '');

@@ -13,10 +13,12 @@ import { date } from './date';
 import { dirname } from './dirname';
 import { du } from './du';
 import { echo } from './echo';
+import { egrep } from './egrep';
 import { expand } from './expand';
 import { expr } from './expr';
 import { factor } from './factor';
 import { fail } from './false';
+import { fgrep } from './fgrep';
 import { file } from './file';
 import { find } from './find';
 import { fmt } from './fmt';
@@ -88,12 +90,12 @@ export const programs: ProgramTable = {
   dirname,
   du,
   echo,
-  egrep: grep,
+  egrep,
   expand,
   expr,
   factor,
   false: fail,
-  fgrep: grep,
+  fgrep,
   file,
   find,
   fmt,

@@ -1,4 +1,5 @@
 import { live, type ProgramTable } from '../../../shell/process';
+import { modinfo } from '../../storage/storage/modinfo';
 import { dmesg } from './dmesg';
 import { dracut } from './dracut';
 import { lscpu } from './lscpu';
@@ -12,6 +13,7 @@ export const programs: ProgramTable = {
   dracut,
   lscpu,
   lsmod,
+  modinfo,
   modprobe,
   rmmod,
   sysctl,

@@ -1,5 +1,5 @@
 import { BINARY, compareNumbers, fileComparison, UNARY, unaryTest } from '../conditional';
-import type { BuiltinTable, Shell } from '../shell';
+import type { Builtin, Shell } from '../shell';
 
 class TestError extends Error {}
 
@@ -142,13 +142,12 @@ async function run(shell: Shell, name: string, args: readonly string[]): Promise
   }
 }
 
-export const testBuiltins: BuiltinTable = {
-  test: (shell, args) => run(shell, 'test', args),
-  '[': async (shell, args) => {
-    if (args[args.length - 1] !== ']') {
-      await shell.error("[: missing `]'");
-      return 2;
-    }
-    return run(shell, '[', args.slice(0, -1));
-  },
+export const test: Builtin = (shell, args) => run(shell, 'test', args);
+
+export const bracket: Builtin = async (shell, args) => {
+  if (args[args.length - 1] !== ']') {
+    await shell.error("[: missing `]'");
+    return 2;
+  }
+  return run(shell, '[', args.slice(0, -1));
 };

@@ -1,11 +1,10 @@
 import { readQuantity } from '../../../../machine/quantity';
-import type { Process } from '../../../../shell/process';
 import { mountsOf } from '../../../../storage/mounts';
 import { labels } from '../../../kit/labels';
 import { letters } from '../../../kit/options';
 import { refuse, tool } from '../../../kit/refusal';
-import { RawDevice } from '../../storage/raw-device';
-import { alter, type Found, filesystemOn, labelled } from '../device';
+import type { RawDevice } from '../../storage/raw-device';
+import { type Found, labelled } from '../device';
 import {
   descriptorBlocks,
   FIRST_INODE,
@@ -18,35 +17,14 @@ import {
   tableBlocks,
   usedOf,
 } from './superblock';
-import {
-  BAD_MAGIC,
-  banner,
-  cannotOpen,
-  describeOccupant,
-  LABEL_LENGTH,
-  NO_SUPERBLOCK,
-  readUuid,
-  shownTime,
-} from './words';
+import { openExt, save, shortened } from './superblock-edit';
+import { banner, readUuid, shownTime } from './words';
 
 const USAGE = `Usage: tune2fs [-c max_mounts_count] [-e errors_behavior] [-i interval[d|m|w]]
 \t[-l] [-m reserved_blocks_percent] [-r reserved_blocks_count]
 \t[-L volume_label] [-U UUID] device`;
 const BEHAVIOURS = { continue: 'Continue', 'remount-ro': 'Remount read-only', panic: 'Panic' };
 const DAY = 86400;
-
-async function openExt(process: Process, program: string, path: string): Promise<[RawDevice, Found]> {
-  const disk = await RawDevice.open(
-    process,
-    path,
-    (reason) => `${cannotOpen(program, path, reason)}\n${NO_SUPERBLOCK}`,
-  );
-  const found = filesystemOn(disk, 'ext');
-  if (found) return [disk, found];
-  await process.stderr.write(`${cannotOpen(program, path, BAD_MAGIC)}\n`);
-  await process.stdout.write(describeOccupant(disk));
-  refuse();
-}
 
 function describe({ process, device }: RawDevice, found: Found): string {
   const superblock = superblockOf(found);
@@ -96,16 +74,6 @@ function describe({ process, device }: RawDevice, found: Found): string {
     Object.entries(facts).map(([name, value]) => [name, value?.toString()]),
     { width: 26 },
   );
-}
-
-async function save(disk: RawDevice, program: string, change: Parameters<typeof alter>[1]): Promise<void> {
-  const failure = await alter(disk, change);
-  if (failure) refuse(cannotOpen(program, disk.path, failure));
-}
-
-async function shortened({ stderr }: Process, label = ''): Promise<string> {
-  if (label.length > LABEL_LENGTH) await stderr.write('Warning: label too long, truncating.\n');
-  return label.slice(0, LABEL_LENGTH);
 }
 
 export const tune2fs = tool({ options: letters('c:e:i:lL:m:r:U:'), usage: `${USAGE}\n` }, async (process, given) => {
@@ -175,11 +143,4 @@ export const tune2fs = tool({ options: letters('c:e:i:lL:m:r:U:'), usage: `${USA
   const change = { signature, ...layoutOf(superblock) };
   if (given.given.some(({ key }) => key !== 'l')) await save(disk, 'tune2fs', change);
   await stdout.write(said.join('') + (given.has('l') ? describe(disk, { ...found, ...change }) : ''));
-});
-
-export const e2label = tool({ options: [], order: 'first' }, async (process, { operands: [path, label, more] }) => {
-  if (path === undefined || more !== undefined) refuse('Usage: e2label device [newlabel]');
-  const [disk, { signature }] = await openExt(process, 'e2label', path);
-  if (label === undefined) return process.stdout.write(`${signature.label ?? ''}\n`);
-  await save(disk, 'e2label', { signature: labelled(signature, await shortened(process, label)) });
 });

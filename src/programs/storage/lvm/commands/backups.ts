@@ -1,21 +1,12 @@
-import { exists, normalizePath, readFile } from '../../../../machine/files';
-import { activeVolumes } from '../../../../storage/lvm/mapper';
-import { missingPvs } from '../../../../storage/lvm/metadata';
+import { normalizePath, readFile } from '../../../../machine/files';
 import { ParseError, parseText, type Section } from '../../../../storage/lvm/text';
 import type { VolumeGroup } from '../../../../world/lvm';
-import { archivesOf, backupPath, groupIn, writeBackup } from '../backup';
-import { type Commands, takes } from '../command';
-import { commit } from '../commit';
-import { dateText } from '../dates';
-import { lockGlobal } from '../locks';
-import { splitName } from '../names';
+import { backupPath, groupIn } from '../backup';
 import { Failure, type Session } from '../session';
-import { eachGroup, READ } from '../targets';
 
-const FILE = '-f, --file=String  instead of /etc/lvm/backup/VG; %s stands for the VG';
-const FAILED = 'Restore failed.';
+export const FILE = '-f, --file=String  instead of /etc/lvm/backup/VG; %s stands for the VG';
 
-const fileFor = ({ given, process }: Session, vg: string) =>
+export const fileFor = ({ given, process }: Session, vg: string) =>
   normalizePath((given.value('file') ?? backupPath(vg)).replace('%s', vg), process.cwd);
 
 export function readBackup({ machine }: Session, path: string): { tree: Section; vg: VolumeGroup } {
@@ -27,81 +18,3 @@ export function readBackup({ machine }: Session, path: string): { tree: Section;
     throw new Failure(error.message, "Couldn't read volume group metadata from file.");
   }
 }
-
-function listBackups(lvm: Session, name: string): Promise<void> {
-  const paths = [...(lvm.given.has('file') ? [] : archivesOf(lvm, name)), fileFor(lvm, name)].filter((path) =>
-    exists(lvm.machine, path),
-  );
-  if (paths.length === 0) lvm.print('No archives found in /etc/lvm/archive.');
-  return lvm.each(paths, (path) => {
-    const { tree, vg } = readBackup(lvm, path);
-    const time = dateText(lvm, Number(tree.get('creation_time')) || 0);
-    lvm.print(
-      ' ',
-      `File:\t\t${path}`,
-      `VG name:    \t${vg.name}`,
-      `Description:\t${tree.get('description') ?? ''}`,
-      `Backup Time:\t${time}\n`,
-    );
-  });
-}
-
-async function vgcfgrestore(lvm: Session): Promise<void> {
-  const [name] = splitName(lvm.given.operands[0] ?? '');
-  if (lvm.given.has('list')) return listBackups(lvm, name);
-  await lockGlobal(lvm, 'ex');
-  const path = fileFor(lvm, name);
-  const { vg } = readBackup(lvm, path);
-  if (vg.name !== name) throw new Failure(`'${path}' does not contain volume group '${name}'.`, FAILED);
-  const { pvs, groups } = lvm.scan();
-  const present = groups.find((group) => group.vg.uuid === vg.uuid)?.vg;
-  const active = activeVolumes(lvm.machine, present ?? vg);
-  if (active.length > 0) {
-    for (const lv of active) lvm.warn(`Volume group ${name} has active volume: ${lv.name}.`);
-    lvm.warn(`WARNING: Found ${active.length} active volume(s) in volume group "${name}".`);
-    await lvm.confirm(
-      `Do you really want to proceed with restore of volume group "${name}", while ${active.length} volume(s) are active?`,
-      'Restore aborted.',
-    );
-  }
-  const usable = pvs.filter(({ label }) => (label.vg ?? vg).uuid === vg.uuid);
-  const group = { vg, devices: new Map(usable.map(({ label, device }) => [label.signature.uuid, device])) };
-  const missing = missingPvs(group).map(({ uuid }) => `WARNING: Couldn't find device with uuid ${uuid}.`);
-  if (missing.length > 0)
-    throw new Failure(
-      ...missing,
-      `Cannot restore Volume Group ${name} with ${missing.length} PVs marked as missing.`,
-      FAILED,
-    );
-  vg.seqno = present?.seqno ?? 0;
-  commit(lvm, group);
-  lvm.say(`Restored volume group ${name}.`);
-}
-
-function vgcfgbackup(lvm: Session): Promise<void> {
-  const written = new Set<string>();
-  return eachGroup(lvm, READ, ({ vg }) => {
-    const path = fileFor(lvm, vg.name);
-    if (written.has(path))
-      throw new Failure('VGs must be backed up into different files. Use %s in filename for VG name.');
-    written.add(path);
-    writeBackup(lvm, path, vg, 'after');
-    lvm.say(`Volume group "${vg.name}" successfully backed up.`);
-  });
-}
-
-export const backupCommands: Commands = {
-  vgcfgbackup: {
-    summary: 'Save the metadata of volume groups',
-    synopsis: ['[ VG ... ]'],
-    options: [FILE, '--foreign  also of other hosts'],
-    run: vgcfgbackup,
-  },
-  vgcfgrestore: {
-    summary: 'Write saved metadata back to the disks',
-    synopsis: ['VG', '-l|--list VG'],
-    options: [FILE, '-l, --list  show what was saved'],
-    fits: takes(1, 1),
-    run: vgcfgrestore,
-  },
-};

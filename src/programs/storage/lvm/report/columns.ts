@@ -1,8 +1,7 @@
-/** pvs, vgs and lvs. */
 import { byText } from '../../../../storage/lvm/scan';
 import { type Column, tableLines } from '../../../kit/table';
 import { lvm as style } from '../../../kit/table-styles';
-import { type Commands, SELECT } from '../command';
+import { SELECT } from '../command';
 import { Failure, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { eachGroup, eachVolume, physicalRows, READ } from '../targets';
@@ -30,7 +29,7 @@ export const REPORT = [
   '--nosuffix  sizes without their unit',
   '--rows  a line for each field',
 ];
-const SEGMENTS = '--segments  a line for each segment';
+export const SEGMENTS = '--segments  a line for each segment';
 
 const PV = 'pv_name,vg_name,pv_fmt,pv_attr,pv_size,pv_free';
 const USUAL: Readonly<Record<Level, { fields: string; verbose?: string; sort: string }>> = {
@@ -161,24 +160,3 @@ export async function report(lvm: Session, subject: Subject): Promise<void> {
   if (given.value('reportformat') === 'json') lvm.print(...jsonLines(own, fields, cells));
   else if (cells.length > 0) lvm.print(...basicLines(lvm, fields, cells));
 }
-
-export const reports: Commands = {
-  pvs: {
-    summary: 'List physical volumes',
-    synopsis: ['[ PV|Tag ... ]'],
-    options: [...REPORT, SEGMENTS],
-    run: (lvm) => report(lvm, 'pv'),
-  },
-  vgs: {
-    summary: 'List volume groups',
-    synopsis: ['[ VG|Tag ... ]'],
-    options: REPORT,
-    run: (lvm) => report(lvm, 'vg'),
-  },
-  lvs: {
-    summary: 'List logical volumes',
-    synopsis: ['[ VG|LV|Tag ... ]'],
-    options: [...REPORT, SEGMENTS],
-    run: (lvm) => report(lvm, 'lv'),
-  },
-};

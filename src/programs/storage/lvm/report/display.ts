@@ -1,10 +1,9 @@
-/** pvdisplay, vgdisplay and lvdisplay. */
 import { isOpen } from '../../../../storage/lvm/mapper';
 import { extentsIn, freeExtents, type Group, sizeOf, snapshotsOf } from '../../../../storage/lvm/metadata';
 import { CHUNK } from '../../../../storage/lvm/snapshot';
 import type { LogicalVolume } from '../../../../world/lvm';
 import { labels } from '../../../kit/labels';
-import type { Command, Commands } from '../command';
+import type { Command } from '../command';
 import { dateText } from '../dates';
 import { Misuse, type Session } from '../session';
 import { SECTOR, sizeText } from '../sizes';
@@ -154,9 +153,9 @@ const FOR_COLUMNS = [
   'nosuffix',
   'reportformat',
 ];
-const MAPS = '-m, --maps  which extents lie where';
+export const MAPS = '-m, --maps  which extents lie where';
 
-const display = (subject: Subject, summary: string, operands: string, option: string): Command => ({
+export const display = (subject: Subject, summary: string, operands: string, option: string): Command => ({
   summary,
   synopsis: [`[ ${operands}|Tag ... ]`],
   options: [option, `-C, --columns  as ${subject}s`, ...REPORT],
@@ -170,9 +169,3 @@ const display = (subject: Subject, summary: string, operands: string, option: st
     }
   },
 });
-
-export const displays: Commands = {
-  pvdisplay: display('pv', 'Describe physical volumes', 'PV', MAPS),
-  vgdisplay: display('vg', 'Describe volume groups', 'VG', '-s, --short  a line for each'),
-  lvdisplay: display('lv', 'Describe logical volumes', 'VG|LV', MAPS),
-};

@@ -1,0 +1,60 @@
+import { groupMembers } from '../../../corosync/groups';
+import { clusterDaemons } from '../../../corosync/nodes';
+import type { Program } from '../../../shell/process';
+import type { Machine } from '../../../world/machine';
+import { letters } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { connectDaemon, failWith } from './common';
+
+const CPGTOOL_USAGE = `corosync-cpgtool [-d delimiter] [-e] [-n] [-h]
+
+A tool for displaying cpg groups and members.
+options:
+	-d	Delimiter between fields.
+	-e	Don't escape unprintable characters in group name.
+	-n	Display only all existing group names.
+	-h	Display this help.
+`;
+
+export const cpgtool: Program = async (process) => {
+  const options = await readCall(process, { options: letters('d:ehn'), answers: { h: CPGTOOL_USAGE } });
+  if (typeof options === 'number') return options;
+  const machine = await connectDaemon(process);
+  if (machine === null) return failWith(process, 'Could not initialize corosync cpg API error 2');
+  const delimiter = options.value('d');
+  // Group names end with a null character that is escaped like every unprintable one.
+  const label = (group: string) => `${group}${options.has('e') ? '\0' : '\\x00'}`;
+  const members = clusterDaemons(process.world, machine)
+    .filter(({ corosync }) => machine.corosync.quorum.members.includes(corosync.nodeId))
+    .reverse()
+    .sort((a, b) => Number(b.name === machine.name) - Number(a.name === machine.name))
+    .flatMap((member) =>
+      groupMembers(process.world.machines[member.name] as Machine).map(({ group, pid }) => ({
+        group,
+        pid,
+        nodeId: member.corosync.nodeId,
+        address: Object.values(member.corosync.localAddresses).join(' '),
+      })),
+    );
+  // The newest group comes first.
+  const groups = [...new Set(members.map((member) => member.group))].reverse();
+  if (options.has('n')) {
+    await process.stdout.write(groups.map((group) => `${label(group)}\n`).join(''));
+    return 0;
+  }
+  let text =
+    delimiter === undefined
+      ? `Group Name\t${'PID'.padStart(10)}\t${'Node ID'.padStart(10)}\n`
+      : `GRP_NAME${delimiter}PID${delimiter}NODEID\n`;
+  for (const group of groups) {
+    if (delimiter === undefined) text += `${label(group)}\n`;
+    for (const { pid, nodeId, address } of members.filter((member) => member.group === group)) {
+      text +=
+        delimiter === undefined
+          ? `\t\t${String(pid).padStart(10)}\t${String(nodeId).padStart(10)} (${address})\n`
+          : `${label(group)}${delimiter}${pid}${delimiter}${nodeId}\n`;
+    }
+  }
+  await process.stdout.write(text);
+  return 0;
+};

@@ -1,0 +1,50 @@
+import { CONFIG_EXIT_STATUS, configWarnings, loadConfig } from '../../../corosync/problems';
+import { buildOf, COROSYNC_VERSION } from '../../../corosync/startup';
+import { strftimeExtended } from '../../../machine/strftime';
+import type { Program } from '../../../shell/process';
+import { letters } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { failWith } from './common';
+
+const DAEMON_USAGE = `usage:
+        -c     : Corosync config file path.
+        -f     : Start application in foreground.
+        -t     : Test configuration and exit.
+        -v     : Display version, git revision and some useful information about Corosync and exit.
+`;
+
+/** The daemon run by hand: its version and the test of a configuration. Starting it is systemd's. */
+export const corosync: Program = async (process) => {
+  const options = await readCall(process, { options: letters('c:ftv'), usage: DAEMON_USAGE });
+  if (typeof options === 'number') return options;
+  if (options.has('v')) {
+    const lines = [
+      `Corosync Cluster Engine, version '${COROSYNC_VERSION}'`,
+      'Copyright (c) 2006-2021 Red Hat, Inc.',
+      '',
+      `Built-in features: ${buildOf(process.machine).features}`,
+      'Available crypto models: nss openssl',
+      'Available compression models: zlib lz4 lz4hc lzo2 lzma bzip2 zstd',
+    ];
+    await process.stdout.write(`${lines.join('\n')}\n`);
+    return 0;
+  }
+  const loaded = loadConfig(process.world, process.machine, options.value('c'), process.cwd);
+  const stamp = (level: string) => `${logDate(process.world.epoch + process.world.now)} ${level.padEnd(7)} [MAIN  ]`;
+  if (loaded.kind === 'problem') {
+    const { problem } = loaded;
+    if (problem.kind === 'file') return failWith(process, problem.message, problem.status);
+    await process.stderr.write(`${stamp('error')} ${problem.message}\n`);
+    const exit = `Corosync Cluster Engine exiting with status ${CONFIG_EXIT_STATUS} at ${problem.exitsAt}.`;
+    return failWith(process, `${stamp('error')} ${exit}`, CONFIG_EXIT_STATUS);
+  }
+  if (!options.has('t')) return failWith(process, `${stamp('error')} Another Corosync instance is already running.`, 9);
+  for (const warning of configWarnings(loaded.config)) await process.stderr.write(`${stamp('warning')} ${warning}\n`);
+  await process.stderr.write(`${stamp('notice')} Corosync Cluster Engine exiting normally\n`);
+  return 0;
+};
+
+/** `Nov 22 13:20:31.462` */
+function logDate(unixMs: number): string {
+  return strftimeExtended('%b %d %T.%3N', unixMs);
+}

@@ -1,0 +1,98 @@
+import { parseInterval } from '../../../pacemaker/scheduler/values/interval';
+import type { Process, Program } from '../../../shell/process';
+import { type Given, optionList } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { crmAttribute } from './crm-attribute';
+import { crmResource } from './resource';
+import { EX, versionText } from './tool';
+import { captureAs, runAs, STANDBY } from './wrapper-scripts';
+
+const FAILCOUNT = [
+  ...STANDBY.filter((option) => !['update', 'lifetime', 'id', 'inhibit'].includes(option.key)),
+  ...optionList(
+    '-r, --resource, --resource-id=VALUE',
+    '-n, --operation=VALUE',
+    '-I, --interval=VALUE',
+    '-v, --update, --attr-value=VALUE',
+  ),
+];
+
+const FAILCOUNT_USAGE = `Usage: crm_failcount <command> [<options>]
+Common options:
+ --help                 Show this screen
+ --version              Show the version
+ -V, --verbose          Tell more
+ -q, --quiet            Print the value only
+
+Commands:
+ -G, --query            Query the current value of the resource's fail count
+ -D, --delete           Delete resource's recorded failures
+
+Additional Options:
+ -r, --resource=value   Name of the resource (required)
+ -n, --operation=value  This operation only
+ -I, --interval=value   Its interval
+ -N, --node=value       This node instead of the local one
+`;
+
+/** `crm_failcount`: failures of a resource on a node. */
+export const crmFailcount: Program = async (process) => {
+  const options = await readCall(process, {
+    options: FAILCOUNT,
+    usage: FAILCOUNT_USAGE,
+    status: EX.usage,
+    answers: { help: FAILCOUNT_USAGE, version: versionText() },
+  });
+  if (typeof options === 'number') return options;
+  const resource = options.value('resource');
+  const fail = async (message: string): Promise<number> => {
+    await process.stderr.write(`error: ${message}\n\n${FAILCOUNT_USAGE}`);
+    return EX.usage;
+  };
+  if (!resource) return fail('resource name required');
+  const node = options.value('node') ?? process.machine.pacemaker?.nodeName;
+  if (!node) return fail('node name required');
+  if (options.has('delete') || options.value('update') !== undefined) {
+    const update = options.value('update');
+    if (update !== undefined && update !== '0') {
+      await process.stderr.write('error: fail counts can only be set to 0\n');
+      return EX.usage;
+    }
+    const operation = options.value('operation');
+    const interval = options.value('interval');
+    const more = [...(operation ? ['-n', operation] : []), ...(interval ? ['-I', interval] : [])];
+    return runAs(process, crmResource, ['crm_resource', '--cleanup', '-N', node, '-r', resource, ...more]);
+  }
+  return showFailures(process, options, resource, node);
+};
+
+/** Sums the attributes of all operations (or of one) up. */
+async function showFailures(process: Process, options: Given, resource: string, node: string): Promise<number> {
+  const operation = options.value('operation');
+  const suffix = operation ? `#${operation}_${parseInterval(options.value('interval') ?? undefined)}` : '';
+  const pattern = operation ? `^fail-count-${resource}${suffix}$` : `^fail-count-${resource}(#|$)`;
+  const found = await captureAs(process, crmAttribute, [
+    'crm_attribute',
+    '-t',
+    'status',
+    '-N',
+    node,
+    '-P',
+    pattern,
+    '-G',
+    '-q',
+  ]);
+  let total: string;
+  if (found.stderr.includes('Could not map')) {
+    await process.stderr.write(found.stderr);
+    total = '';
+  } else {
+    const values = found.stdout.split('\n').filter((line) => line !== '');
+    total = values.includes('INFINITY')
+      ? 'INFINITY'
+      : String(values.reduce((sum, value) => sum + (Number.parseInt(value, 10) || 0), 0));
+  }
+  const line = options.has('quiet') ? total : `scope=status  name=fail-count-${resource} value=${total}`;
+  await process.stdout.write(`${line}\n`);
+  return EX.ok;
+}

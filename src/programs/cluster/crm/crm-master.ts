@@ -1,0 +1,57 @@
+import type { Program } from '../../../shell/process';
+import { getopt } from '../../kit/dialects';
+import { type Given, optionList, readOptions, WrongCall } from '../../kit/options';
+import { crmAttribute } from './crm-attribute';
+import { runAs } from './wrapper-scripts';
+
+const MASTER = optionList(
+  '--help',
+  '--version',
+  '-V, --verbose',
+  '-q, --quiet',
+  '-Q',
+  '-G, --query, --get-value',
+  '-v, --update, --attr-value=VALUE',
+  '-D, --delete, --delete-attr',
+  '-N, -U, --node, --uname=VALUE',
+  '-l, --lifetime=VALUE',
+  '-i, --id, --attr-id=VALUE',
+  '-r, --resource=VALUE',
+);
+
+const MASTER_USAGE = `Usage: crm_master <command> [<options>]
+
+This command is deprecated. Use crm_attribute with the --promotion option
+instead.
+`;
+
+/** `crm_master`: the promotion score of a resource, by way of crm_attribute. */
+export const crmMaster: Program = async (process) => {
+  const wrong = async (complaint: string): Promise<number> => {
+    await process.stderr.write(`${complaint}\n`);
+    await process.stdout.write(`\n${MASTER_USAGE}`);
+    return 1;
+  };
+  let call: Given<(typeof MASTER)[number]['key']>;
+  try {
+    call = readOptions(process.argv.slice(1), MASTER, getopt);
+  } catch (error) {
+    if (!(error instanceof WrongCall)) throw error;
+    return wrong(`crm_master: ${error.message}`);
+  }
+  const words: string[] = [];
+  let resource = process.env.OCF_RESOURCE_INSTANCE ?? '';
+  for (const { key, value } of call.given) {
+    if (key === 'help') {
+      await process.stdout.write(
+        `crm_master - Query, update, or delete a resource's promotion score\n\n${MASTER_USAGE}`,
+      );
+      return 0;
+    }
+    if (key === 'version') return runAs(process, crmAttribute, ['crm_attribute', '--version']);
+    if (key === 'resource') resource = value ?? '';
+    else words.push(key.length === 1 ? `-${key}` : `--${key}`, ...(value === null ? [] : [value]));
+  }
+  if (resource === '') return wrong('error: No resource specified');
+  return runAs(process, crmAttribute, ['crm_attribute', '-n', `master-${resource}`, '--lifetime', 'forever', ...words]);
+};

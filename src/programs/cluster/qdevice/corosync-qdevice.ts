@@ -1,0 +1,29 @@
+import { deviceSettings, UnusableDevice } from '../../../servers/qnetd/settings';
+import type { Process, Program } from '../../../shell/process';
+import { letters } from '../../kit/options';
+import { programName, readCall } from '../../kit/program';
+import { usage } from './daemon-usage';
+
+export const qdevice: Program = async (process) => {
+  const given = await readCall(process, { options: letters('dfhS:') });
+  if (typeof given === 'number' || given.has('h'))
+    return usage(process, '[-dfh] [-S option=value[,option2=value2,...]]');
+  if (process.machine.corosync === null) {
+    await process.stderr.write(`${programName(process)}: Failed to initialize the cmap API. Error CS_ERR_LIBRARY\n`);
+    return 1;
+  }
+  await process.stderr.write(`${programName(process)}: ${problemOf(process)}\n`);
+  return 1;
+};
+
+/** Why the daemon doesn't start by hand. */
+function problemOf({ machine }: Process): string {
+  if (machine.qdevice || machine.corosync === null) return 'Another instance is running';
+  try {
+    deviceSettings(machine.corosync.settings, false);
+  } catch (error) {
+    if (error instanceof UnusableDevice) return error.message;
+    throw error;
+  }
+  return "Can't acquire lock";
+}

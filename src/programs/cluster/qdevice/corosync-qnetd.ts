@@ -1,0 +1,23 @@
+import type { Program } from '../../../shell/process';
+import { letters } from '../../kit/options';
+import { readCall } from '../../kit/program';
+import { usage } from './daemon-usage';
+
+const VERSION = '3.0.3';
+
+const MESSAGES = `Supported algorithms: Test (0), Fifty-Fifty split (1), 2 Node LMS (2), LMS (3)
+Supported message types: Preinit (0), Preinit reply (1), StartTLS (2), Init (3), Init reply (4), Server error (5), Set option (6), Set option reply (7), Echo request (8), Echo reply (9), Node list (10), Node list reply (11), Ask for vote (12), Ask for vote reply (13), Vote info (14), Vote info reply (15), Heuristics change (16), Heuristics change reply (17)
+`;
+
+export const qnetd: Program = async (process) => {
+  const given = await readCall(process, { options: letters('46dfhvl:p:s:c:m:S:') });
+  if (typeof given === 'number' || given.has('h')) {
+    const rest = '[-c client_cert_required] [-m max_clients] [-S option=value[,option2=value2,...]]';
+    return usage(process, `[-46dfhv] [-l listen_addr] [-p listen_port] [-s tls]\n${' '.repeat(14)}${rest}`);
+  }
+  if (given.has('v')) {
+    await process.stdout.write(`Corosync Qdevice Network Daemon, version '${VERSION}'\n\n${MESSAGES}`);
+    return 0;
+  }
+  return 1;
+};

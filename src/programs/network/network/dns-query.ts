@@ -1,0 +1,51 @@
+import { isIpv4 } from '../../../network/addresses';
+import { outsideAddresses, outsideName } from '../../../network/outside';
+import { connect } from '../../../network/reach';
+import { nameServers } from '../../../network/resolve';
+import type { Process } from '../../../shell/process';
+
+/** What a name server says, without /etc/hosts: these tools ask DNS only. */
+type Answer =
+  | { kind: 'addresses'; addresses: readonly string[]; server: string }
+  | { kind: 'name'; name: string; server: string }
+  | { kind: 'nothing'; server: string }
+  | { kind: 'no-server'; server: string };
+
+export async function ask(process: Process, name: string, wanted: string | null): Promise<Answer> {
+  const servers = wanted === null ? nameServers(process.machine) : [wanted];
+  for (const server of servers) {
+    if (connect(process.world, process.machineName, server, 53, 'udp').kind !== 'connected') continue;
+    await process.sleep(15);
+    const network = Object.values(process.world.networks).find((entry) => entry.address?.startsWith(`${server}/`));
+    const forwards = network === undefined || network.forward === 'nat';
+    if (isIpv4(name)) {
+      const found = forwards ? outsideName(name) : null;
+      return found === null ? { kind: 'nothing', server } : { kind: 'name', name: found, server };
+    }
+    const addresses = forwards ? outsideAddresses(name) : [];
+    return addresses.length > 0 ? { kind: 'addresses', addresses, server } : { kind: 'nothing', server };
+  }
+  await process.sleep(10_000);
+  return { kind: 'no-server', server: servers[0] ?? '127.0.0.1' };
+}
+
+export function reversed(address: string): string {
+  return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
+}
+
+/** Operands of a command line, without options and their values. */
+export function operands(process: Process, withValue: string): { words: string[]; options: string[] } {
+  const words: string[] = [];
+  const options: string[] = [];
+  const queue = process.argv.slice(1);
+  while (queue.length > 0) {
+    const word = queue.shift() ?? '';
+    if (/^-./.test(word)) {
+      options.push(word);
+      if (word.length === 2 && withValue.includes(word.charAt(1))) options.push(queue.shift() ?? '');
+    } else words.push(word);
+  }
+  return { words, options };
+}
+
+export const UNREACHABLE = ';; connection timed out; no servers could be reached\n';

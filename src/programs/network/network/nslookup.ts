@@ -1,0 +1,29 @@
+import { isIpv4 } from '../../../network/addresses';
+import type { Program } from '../../../shell/process';
+import { ask, operands, reversed, UNREACHABLE } from './dns-query';
+
+/** nslookup: the same in other words. */
+export const nslookup: Program = async (process) => {
+  const { words } = operands(process, '');
+  const [name, server = null] = words;
+  if (name === undefined) return 0;
+  const answer = await ask(process, name, server);
+  if (answer.kind === 'no-server') {
+    await process.stdout.write(`${UNREACHABLE}\n`);
+    return 1;
+  }
+  const head = `Server:\t\t${answer.server}\nAddress:\t${answer.server}#53\n\n`;
+  if (answer.kind === 'nothing') {
+    await process.stdout.write(`${head}** server can't find ${isIpv4(name) ? reversed(name) : name}: NXDOMAIN\n\n`);
+    return 1;
+  }
+  if (answer.kind === 'name') {
+    await process.stdout.write(
+      `${reversed(name)}\tname = ${answer.name}.\n\nAuthoritative answers can be found from:\n\n`,
+    );
+    return 0;
+  }
+  const list = answer.addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('');
+  await process.stdout.write(`${head}Non-authoritative answer:\n${list}\n`);
+  return 0;
+};

@@ -1,0 +1,3 @@
+import { dropping } from './scripts';
+
+export const dropdb = dropping('DATABASE', 'DBNAME', () => 'database removal');

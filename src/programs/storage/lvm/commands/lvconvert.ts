@@ -1,0 +1,38 @@
+import { isOpen } from '../../../../storage/lvm/mapper';
+import { type Group, snapshotsOf } from '../../../../storage/lvm/metadata';
+import type { LogicalVolume } from '../../../../world/lvm';
+import { refresh } from '../activation';
+import { type Command, takes } from '../command';
+import { commit } from '../commit';
+import { requireLock } from '../locks';
+import { volumeOf } from '../report/fields';
+import { Failure, type Session } from '../session';
+import { eachVolume, WRITE } from '../targets';
+
+function merge(lvm: Session, group: Group, lv: LogicalVolume): void {
+  const { vg, origin, store, open } = volumeOf(lvm, group, lv);
+  const [name, target] = [lv.name, lv.origin].map((each) => `${vg.name}/${each}`);
+  if (!origin) throw new Failure(`${name} is not a mergeable logical volume.`);
+  if (store?.invalid) throw new Failure(`Unable to merge invalidated snapshot LV ${name}.`);
+  const earlier = snapshotsOf(vg, origin).find(({ merging }) => merging);
+  if (earlier)
+    throw new Failure(
+      `Cannot merge snapshot ${name} into the origin ${target} with merging snapshot ${vg.name}/${earlier.name}.`,
+    );
+  requireLock(lvm, vg, lv, 'ex');
+  lv.merging = true;
+  commit(lvm, group);
+  if (isOpen(lvm.machine, vg, origin)) lvm.say('Delaying merge since origin is open.');
+  else if (open) lvm.say('Delaying merge since snapshot is open.');
+  refresh(lvm, group, origin);
+  if (vg.lvs.includes(lv)) lvm.say(`Merging of snapshot ${name} will occur on next activation of ${target}.`);
+  else lvm.say(`Merging of volume ${name} started.`, `${target}: Merged: 100.00%`);
+}
+
+export const lvconvertCommand: Command = {
+  summary: 'Put a logical volume back to one of its snapshots',
+  synopsis: ['--merge LV ...'],
+  options: ['--merge, --mergesnapshot  the origin gets what the snapshot holds, and the snapshot goes'],
+  fits: (given) => takes(1)(given) && given.has('merge'),
+  run: (lvm) => eachVolume(lvm, WRITE, (group, lv) => merge(lvm, group, lv)),
+};

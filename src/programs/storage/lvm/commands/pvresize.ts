@@ -1,0 +1,32 @@
+import { extentsIn, usedAreas, writeLabel } from '../../../../storage/lvm/metadata';
+import type { Command } from '../command';
+import { commit, writeError } from '../commit';
+import { Failure, type Session } from '../session';
+import { counted, existing, ON_PVS, SET_SIZE, sizeFor } from './physical';
+
+function pvresize(lvm: Session, path: string): void {
+  const found = existing(lvm, path);
+  const { label, device, group, pv } = found;
+  const size = sizeFor(lvm, found, label.dataStart);
+  if (group && pv) {
+    const extents = Math.floor((size - pv.dataStart) / group.vg.extentSize);
+    const used = usedAreas(group.vg, pv);
+    if (used.some((area) => area.start + area.extents > extents))
+      throw new Failure(
+        `${path}: cannot resize to ${extents} extents as ${extentsIn(used) > extents ? extentsIn(used) : 'later ones'} are allocated.`,
+      );
+    Object.assign(pv, { size, extents });
+    commit(lvm, group);
+  } else if (!lvm.change((host) => writeLabel(host, device, { ...label, uuid: label.signature.uuid, size })))
+    throw new Failure(writeError(device));
+}
+
+export const pvresizeCommand: Command = {
+  ...ON_PVS,
+  summary: 'Fit physical volumes to their devices',
+  options: [SET_SIZE],
+  run: counted(
+    pvresize,
+    (done, left) => `${done} physical volume(s) resized or updated / ${left} physical volume(s) not resized`,
+  ),
+};

@@ -1,0 +1,59 @@
+import { look } from '../../../machine/files';
+import type { Process, Program } from '../../../shell/process';
+import { unmountTree } from '../../../storage/mount';
+import { followMount } from '../../../storage/mount-units';
+import { isUnder, type Mount, mountTable } from '../../../storage/mounts';
+import { type Given, optionList } from '../../kit/options';
+import { withOptions } from '../../options';
+import { patiently } from './access';
+import { badUsage, canonical } from './findmnt';
+import { openFiles } from './lsof';
+import { ofType } from './mount-table';
+
+/** umount of util-linux. What the system runs from is busy. */
+export const umount: Program = (process) =>
+  withOptions(
+    process,
+    optionList('-a, --all', 'type: -t, --types=VALUE', '-f, --force', '-l, --lazy', '-R, --recursive', '-v, --verbose'),
+    async (options) => {
+      const latestFirst = (fits: (mount: Mount) => boolean) =>
+        mountTable(process.machine)
+          .filter(fits)
+          .map(({ target }) => target)
+          .reverse();
+      const withThoseBelow = (operand: string) => {
+        const path = canonical(process, operand);
+        return [
+          ...latestFirst(({ target }) => options.has('recursive') && target !== path && isUnder(target, path)),
+          operand,
+        ];
+      };
+      if (options.operands.length === 0 && !options.has('all')) return badUsage(process, 'umount');
+      const operands = options.has('all')
+        ? latestFirst((each) => ofType(options)(each) && !['proc', 'sysfs', 'devpts'].includes(each.type))
+        : options.operands.flatMap(withThoseBelow);
+      let status = 0;
+      for (const operand of operands) status = (await detach(process, operand, options)) || status;
+      return status;
+    },
+  );
+
+async function detach(process: Process, operand: string, options: Given): Promise<number> {
+  const path = canonical(process, operand);
+  const target = mountTable(process.machine).findLast(
+    (one) => one.target === path || one.source === path || one.source === operand,
+  )?.target;
+  const fail = async (message: string) => {
+    await process.stderr.write(`umount: ${target ?? operand}: ${message}.\n`);
+    return 32;
+  };
+  if (target === undefined) return fail(look(process.machine, path) ? 'not mounted' : 'no mount point specified');
+  if (process.credentials.uid !== 0) return fail('must be superuser to unmount');
+  const lazy = options.has('lazy');
+  if (!lazy && openFiles(process).some((file) => isUnder(file.path, target))) return fail('target is busy');
+  if ((await patiently(process, (world, machine) => unmountTree(world, machine, target, { lazy }))) === 'busy')
+    return fail('target is busy');
+  process.transact((world, machine) => followMount(world, machine, target));
+  if (options.has('verbose')) await process.stderr.write(`umount: ${target} unmounted\n`);
+  return 0;
+}

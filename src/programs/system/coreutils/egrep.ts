@@ -1,0 +1,4 @@
+import { grepProgram } from './grep';
+
+/** `grep -E`. */
+export const egrep = grepProgram('extended');

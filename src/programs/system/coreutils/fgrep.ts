@@ -1,0 +1,4 @@
+import { grepProgram } from './grep';
+
+/** `grep -F`. */
+export const fgrep = grepProgram('fixed');

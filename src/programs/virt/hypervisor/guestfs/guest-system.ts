@@ -1,0 +1,69 @@
+import { isLocked } from '../../../../machine/domain';
+import type { Process } from '../../../../shell/process';
+import type { System } from '../../../../world/image';
+import type { Given } from '../../../kit/options';
+import { absolute } from '../../../system/coreutils/common';
+import { changeImage, contentsOf } from '../images';
+import { connect } from '../libvirt/connect';
+import { findDomain } from '../libvirt/domain';
+import { Failure, onFiles } from '../libvirt/failure';
+import { Appliance } from './appliance';
+import { CUSTOMIZE_OPTIONS, customize, hostFile, quoted, type Step, stepsOf } from './customize';
+import type { Progress } from './tool';
+
+export const WHICH = [
+  '-a, --add FILE  The image',
+  '-d, --domain NAME  The domain whose disk is meant',
+  '-c, --connect URI',
+  '--format FORMAT',
+];
+
+async function openSystem(process: Process, given: Given): Promise<{ path: string; system: System }> {
+  const [file, domain] = [given.value('add'), given.value('domain')];
+  if (!file === !domain)
+    throw new Failure('you must give either -a or -d options. Read the man page for further information.');
+  const name =
+    file ?? findDomain((await connect(process, given.value('connect'))).world, domain ?? '').disk?.path ?? '';
+  hostFile(process, name);
+  const path = absolute(process, name);
+  const { system } = contentsOf(process.world, process.machine, path);
+  if (!system) throw new Failure('no operating systems were found in the guest image');
+  return { path, system };
+}
+
+export async function change(
+  process: Process,
+  given: Given,
+  progress: Progress,
+  first: readonly Step[],
+  identity: Partial<System> = {},
+): Promise<void> {
+  if (given.operands.length > 0) throw new Failure('extra parameter on the command line');
+  const steps = [...first, ...stepsOf(process, given)];
+  const { path, system } = await openSystem(process, given);
+  const checkLock = () => {
+    if (isLocked(process.world, path))
+      throw new Failure(`libguestfs error: Failed to get "write" lock\nIs another process using the image [${path}]?`);
+  };
+  checkLock();
+  await progress('Examining the guest ...', 4200);
+  await progress('Setting a random seed');
+  const changed = await customize(process, { ...system, ...identity }, steps, progress);
+  await progress('Finishing off', 300);
+  checkLock();
+  if (!given.has('dry-run'))
+    onFiles(path, () =>
+      process.transact((world, host) => changeImage(world, host, path, { system: changed }, process.credentials)),
+    );
+}
+
+export async function show(process: Process, given: Given, command: string): Promise<void> {
+  if (given.operands.length === 0) throw new Failure('missing filenames on command line.');
+  const appliance = new Appliance(process, (await openSystem(process, given)).system);
+  await process.sleep(3000);
+  const { status, stdout, stderr } = await appliance.run(`${command} -- ${given.operands.map(quoted).join(' ')}`);
+  await process.stdout.write(stdout);
+  if (status !== 0) throw new Failure(stderr.trim());
+}
+
+export const CHANGING = [...WHICH, '-n, --dry-run  Leave the image as it is', ...CUSTOMIZE_OPTIONS];

@@ -1,0 +1,3 @@
+import type { Builtin } from '../shell';
+
+export const bind: Builtin = async () => 0;

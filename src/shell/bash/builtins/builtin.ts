@@ -1,0 +1,14 @@
+import type { Builtin } from '../shell';
+
+export const builtin: Builtin = async (shell, args, invocation) => {
+  const rest = args[0] === '--' ? args.slice(1) : args;
+  const { builtins } = shell.interpreter;
+  const [name] = rest;
+  if (name === undefined) return 0;
+  const found = Object.hasOwn(builtins, name) ? builtins[name] : undefined;
+  if (!found) {
+    await shell.error(`builtin: ${name}: not a shell builtin`);
+    return 1;
+  }
+  return found(shell, rest.slice(1), { ...invocation, argv: rest, declared: new Map() });
+};

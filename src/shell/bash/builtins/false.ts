@@ -1,0 +1,3 @@
+import type { Builtin } from '../shell';
+
+export const falseBuiltin: Builtin = async () => 1;

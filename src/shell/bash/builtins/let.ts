@@ -1,0 +1,11 @@
+import type { Builtin } from '../shell';
+
+export const letBuiltin: Builtin = async (shell, args) => {
+  if (args.length === 0) {
+    await shell.error('let: expression expected');
+    return 1;
+  }
+  let value = 0n;
+  for (const arg of args) value = shell.evaluate(arg);
+  return value === 0n ? 1 : 0;
+};
