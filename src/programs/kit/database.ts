@@ -8,7 +8,7 @@ import type { Process } from '../../shell/process';
 import type { World } from '../../world/world';
 import { askOnTerminal } from '../network/ssh/terminal';
 import { askSecret } from '../system/accounts/passwords';
-import { refuse } from './refusal';
+import { refuse } from './errors';
 
 const RETRY_MS = 1000;
 

@@ -1,9 +1,9 @@
 /** `booth` and `boothd` are one program: its first word says whether it is client or daemon. */
 
 import type { Process, Program } from '../../../shell/process';
+import { attempt, refuse } from '../../kit/errors';
 import { type Given, letters } from '../../kit/options';
 import { readCall } from '../../kit/program';
-import { attempt, refuse } from '../../kit/refusal';
 import { plural } from '../../kit/text';
 import { absolute } from '../../system/coreutils/common';
 import { BoothError, configPath, readConfig } from './boothd/config';

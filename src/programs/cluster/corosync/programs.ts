@@ -1,10 +1,10 @@
 import type { ProgramTable } from '../../../shell/process';
-import { cfgtool } from './cfgtool';
-import { cmapctl } from './cmapctl';
 import { corosync } from './corosync';
+import { cfgtool } from './corosync-cfgtool';
+import { cmapctl } from './corosync-cmapctl';
 import { cpgtool } from './corosync-cpgtool';
 import { keygen } from './corosync-keygen';
-import { quorumtool } from './quorumtool';
+import { quorumtool } from './corosync-quorumtool';
 
 /** The daemon's tools. `corosync` itself runs as a service; by hand it only tests configurations. */
 export const programs: ProgramTable = {

@@ -3,7 +3,7 @@ import type { Process, Program } from '../../../shell/process';
 import { type Given, optionList } from '../../kit/options';
 import { readCall } from '../../kit/program';
 import { crmAttribute } from './crm-attribute';
-import { crmResource } from './resource';
+import { crmResource } from './crm-resource';
 import { EX, versionText } from './tool';
 import { captureAs, runAs, STANDBY } from './wrapper-scripts';
 

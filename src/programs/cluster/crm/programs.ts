@@ -6,7 +6,9 @@ import { crmDiff } from './crm-diff';
 import { crmError } from './crm-error';
 import { crmFailcount } from './crm-failcount';
 import { crmMaster } from './crm-master';
+import { crmMon } from './crm-mon';
 import { crmNode } from './crm-node';
+import { crmResource } from './crm-resource';
 import { crmRule } from './crm-rule';
 import { crmShadow } from './crm-shadow';
 import { crmStandby } from './crm-standby';
@@ -14,8 +16,6 @@ import { crmTicket } from './crm-ticket';
 import { crmVerify } from './crm-verify';
 import { crmadmin } from './crmadmin';
 import { iso8601 } from './iso8601';
-import { crmMon } from './mon';
-import { crmResource } from './resource';
 import { stonithAdmin } from './stonith-admin';
 
 const ONE_SHOT = /^(-[a-zA-Z]*1|--one-shot|--as-xml|--output-as|-X)/;

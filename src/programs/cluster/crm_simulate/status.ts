@@ -1,11 +1,11 @@
 import { statusLines } from '../../../pacemaker/scheduler/graph/report';
 import type { WorkingSet } from '../../../pacemaker/scheduler/model/working-set';
 import type { Element } from '../../../world/xml';
-import type { StatusView } from '../crm/mon/facts';
-import { failureLine, shownFailures } from '../crm/mon/failures';
-import type { Section } from '../crm/mon/sections';
-import { attributeBlock, historyBlocks } from '../crm/mon/text';
-import { statusXml } from '../crm/mon/xml';
+import type { StatusView } from '../crm/crm-mon/facts';
+import { failureLine, shownFailures } from '../crm/crm-mon/failures';
+import type { Section } from '../crm/crm-mon/sections';
+import { attributeBlock, historyBlocks } from '../crm/crm-mon/text';
+import { statusXml } from '../crm/crm-mon/xml';
 import { xml } from '../crm/output';
 import type { Tool } from '../crm/tool';
 

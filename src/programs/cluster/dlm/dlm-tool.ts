@@ -2,9 +2,9 @@ import type { Process } from '../../../shell/process';
 import { awaited, joinLockspace, leaveLockspace, lockspaceOf } from '../../../storage/lockspaces';
 import type { Lockspace } from '../../../world/dlm';
 import type { World } from '../../../world/world';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
-import { patiently } from '../../storage/storage/access';
+import { patiently } from '../../storage/storage-utils/access';
 import { NAME, VERSION } from './daemon';
 import { actorOf, isNode, type Node, noteFenced, peersIn, reviewRing, ringOf, uptime } from './peers';
 

@@ -3,6 +3,6 @@ import type { Manifest } from '../../kit/family';
 /** Fencing of virtual machines by a daemon on their host, which they ask by multicast. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
-  programs: { fence_xvm: { load: async () => (await import('./xvm')).fenceXvm } },
+  programs: { fence_xvm: { load: async () => (await import('./fence-xvm')).fenceXvm } },
   services: [{ packages: ['fence-virtd'], load: () => import('./services') }],
 };

@@ -7,20 +7,20 @@ const alike = (names: string, load: () => Promise<Program>) =>
 /** Fence agents: programs that people type, and that the cluster's fencer runs. */
 export const manifest: Manifest = {
   programs: {
-    fence_sbd: { load: async () => (await import('./sbd')).fenceSbd },
-    fence_scsi: { load: async () => (await import('./scsi')).fenceScsi },
-    fence_virsh: { load: async () => (await import('./virsh')).fenceVirsh },
+    fence_sbd: { load: async () => (await import('./fence-sbd')).fenceSbd },
+    fence_scsi: { load: async () => (await import('./fence-scsi')).fenceScsi },
+    fence_virsh: { load: async () => (await import('./fence-virsh')).fenceVirsh },
     ...alike(
       'fence_ipmilan fence_idrac fence_ilo3 fence_ilo4 fence_ilo5 fence_imm',
-      async () => (await import('./ipmilan')).fenceIpmilan,
+      async () => (await import('./fence-ipmilan')).fenceIpmilan,
     ),
     ...alike(
       'fence_apc fence_bladecenter fence_cisco_ucs fence_eps fence_ilo fence_ilo2 fence_vmware_rest fence_vmware_soap',
-      async () => (await import('./out-of-reach')).unansweredLogin,
+      async () => (await import('./unreachable-devices')).unansweredLogin,
     ),
     ...alike(
       'fence_apc_snmp fence_eaton_snmp fence_emerson fence_ibmblade fence_ifmib fence_ipdu fence_tripplite_snmp',
-      async () => (await import('./out-of-reach')).unansweredSnmp,
+      async () => (await import('./unreachable-devices')).unansweredSnmp,
     ),
   },
 };

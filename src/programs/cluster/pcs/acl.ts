@@ -4,7 +4,7 @@ import { IdMaker, idComplaint } from './cib/ids';
 import { newElement, removeElement, setPair } from './cib/nvset';
 import { sectionOf } from './cib/section';
 import type { Pcs } from './context';
-import { CommandFailure, LibraryFailure } from './failure';
+import { CommandFailure, LibraryFailure } from './errors';
 import { clusterProperty } from './property';
 import { error, type Report } from './reports';
 import { BadCall, command, type Router } from './router';

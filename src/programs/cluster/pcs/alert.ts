@@ -5,7 +5,7 @@ import { IdMaker, idComplaint } from './cib/ids';
 import { newElement, pairsOf, removeElement, updateSet } from './cib/nvset';
 import { sectionOf } from './cib/section';
 import type { Pcs } from './context';
-import { LibraryFailure } from './failure';
+import { LibraryFailure } from './errors';
 import { compareText, error, overridable, type Report } from './reports';
 import { BadCall, command, type Router } from './router';
 import { groupByKeywords, parseOptions, quotePair, wordsOf } from './text';

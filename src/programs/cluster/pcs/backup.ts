@@ -13,7 +13,7 @@ import { CodecError } from '../../text/archive/codec';
 import { filesIn, tarball } from '../../text/archive/tarball';
 import type { Pcs } from './context';
 import { parseConf } from './corosync-conf';
-import { CommandFailure } from './failure';
+import { CommandFailure } from './errors';
 import { BadCall } from './router';
 import { askHosts, type RemoteHost } from './rpc/client';
 import { readKnownHosts } from './rpc/hosts';

@@ -4,7 +4,7 @@ import { parseXml, XmlError } from '../../../xml/parse';
 import { childNamed } from '../../../xml/walk';
 import { configLines } from './config-lines';
 import type { Pcs } from './context';
-import { CommandFailure } from './failure';
+import { CommandFailure } from './errors';
 import { BadCall, command, type Router } from './router';
 
 /** Where pacemaker keeps what the configuration was before each change. */

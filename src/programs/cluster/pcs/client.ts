@@ -1,7 +1,7 @@
 import { findGroup } from '../../../machine/accounts';
 import type { Pcs } from './context';
 import { askCredentials } from './credentials';
-import { CommandFailure } from './failure';
+import { CommandFailure } from './errors';
 import { authorize } from './host';
 import { BadCall, command, type Router } from './router';
 import { PCSD_PORT } from './rpc/client';

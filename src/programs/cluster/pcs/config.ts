@@ -5,7 +5,7 @@ import { configLines } from './config-lines';
 import type { Pcs } from './context';
 import { type CorosyncConf, localConf } from './corosync-conf';
 import { runCrm } from './crm';
-import { CommandFailure } from './failure';
+import { CommandFailure } from './errors';
 import { clusterProperty } from './property';
 import { loadQuorumConf } from './quorum/conf';
 import { quorumLines } from './quorum/quorum';

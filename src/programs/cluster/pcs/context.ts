@@ -3,7 +3,7 @@ import type { Process } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import type { AgentSource } from './agents';
 import type { CibStore } from './cib/store';
-import { CommandFailure, LibraryFailure } from './failure';
+import { CommandFailure, LibraryFailure } from './errors';
 import type { Options } from './options';
 import { type Report, reportLine } from './reports';
 

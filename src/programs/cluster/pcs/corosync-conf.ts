@@ -12,7 +12,7 @@ import {
 } from '../../../corosync/config';
 import { FileError } from '../../../machine/files';
 import type { Pcs } from './context';
-import { CommandFailure, LibraryFailure } from './failure';
+import { CommandFailure, LibraryFailure } from './errors';
 import { compareText, error } from './reports';
 
 /** A node as corosync.conf lists it. */

@@ -3,7 +3,7 @@ import { readFileIfThere, removeFileIfThere } from '../../../machine/files';
 import { answered, knownAmong, step } from './cluster/setup-hosts';
 import type { Pcs } from './context';
 import { localConf, parseConf } from './corosync-conf';
-import { CommandFailure, LibraryFailure } from './failure';
+import { CommandFailure, LibraryFailure } from './errors';
 import { error, quoteList } from './reports';
 import { BadCall, command, type Router } from './router';
 import { askHosts, contactReport } from './rpc/client';

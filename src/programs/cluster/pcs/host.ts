@@ -3,7 +3,7 @@ import type { Process } from '../../../shell/process';
 import type { Pcs } from './context';
 import { parseConf } from './corosync-conf';
 import { askCredentials } from './credentials';
-import { CommandFailure } from './failure';
+import { CommandFailure } from './errors';
 import { quoteList } from './reports';
 import { BadCall, command, type Router } from './router';
 import { giveToken } from './rpc/auth';

@@ -3,7 +3,7 @@ import { capabilities } from './capabilities';
 import { LiveStore } from './cib/live';
 import { type CibStore, FileStore } from './cib/store';
 import { type Installation, Pcs } from './context';
-import { CommandFailure, LibraryFailure, UsageFailure } from './failure';
+import { CommandFailure, LibraryFailure, UsageFailure } from './errors';
 import { type CommandLine, Options, parseCommandLine, parseTimeout } from './options';
 import { reportLine } from './reports';
 import { needsRoot, runThroughPcsd } from './root';

@@ -5,7 +5,7 @@ import { localNodeName, waitForIdle } from './cib/live';
 import { clusterNodes } from './cib/nodes';
 import { newElement, pairsOf, setPair, updateSet } from './cib/nvset';
 import type { Pcs } from './context';
-import { CommandFailure, LibraryFailure } from './failure';
+import { CommandFailure, LibraryFailure } from './errors';
 import { compareText, error } from './reports';
 import { BadCall, command, type Router } from './router';
 import { parseOptions, quotePair } from './text';

@@ -1,7 +1,7 @@
 import { type QuantityDialect, readQuantity } from '../../../machine/quantity';
 import { pythonGetopt } from '../../kit/dialects';
 import { type Given, optionList, readOptions, WrongCall } from '../../kit/options';
-import { CommandFailure, UsageFailure } from './failure';
+import { CommandFailure, UsageFailure } from './errors';
 
 /** Long options without a value, as pcs 0.11.5 recognises them. */
 const FLAGS: readonly string[] = [

@@ -3,7 +3,7 @@ import { plural } from '../../kit/text';
 import { answered, knownAmong, step } from './cluster/setup-hosts';
 import type { Pcs } from './context';
 import { localConf } from './corosync-conf';
-import { CommandFailure } from './failure';
+import { CommandFailure } from './errors';
 import { error, quoteList } from './reports';
 import { BadCall, command, type Router } from './router';
 import { dropTokens } from './rpc/auth';

@@ -6,7 +6,7 @@ import { readConfig } from '../sbd/settings';
 import { IdMaker } from './cib/ids';
 import { newElement, pairsOf, setPair, valueIn } from './cib/nvset';
 import type { Pcs } from './context';
-import { CommandFailure, NoCib } from './failure';
+import { CommandFailure, NoCib } from './errors';
 import { compareText, error, overridable, quoteList, type Report } from './reports';
 import { BadCall, command, type Router } from './router';
 import { parseOptions } from './text';

@@ -1,5 +1,5 @@
 import type { Pcs } from './context';
-import { CommandFailure } from './failure';
+import { CommandFailure } from './errors';
 import type { Command } from './router';
 
 /** A command that pcs 0.11 no longer has: says what stands in its place. */

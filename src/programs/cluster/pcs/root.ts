@@ -1,5 +1,5 @@
 import type { Pcs } from './context';
-import { CommandFailure } from './failure';
+import { CommandFailure } from './errors';
 import { localToken } from './rpc/hosts';
 import { tokenUser } from './rpc/tokens';
 

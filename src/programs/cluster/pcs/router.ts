@@ -1,5 +1,5 @@
 import type { Pcs } from './context';
-import { UsageFailure } from './failure';
+import { UsageFailure } from './errors';
 import { usageText } from './usage/print';
 
 /**

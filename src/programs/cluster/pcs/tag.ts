@@ -6,7 +6,7 @@ import { newElement, removeElement } from './cib/nvset';
 import { sectionOf } from './cib/section';
 import { constraintsOn } from './constraint/references';
 import type { Pcs } from './context';
-import { CommandFailure, LibraryFailure } from './failure';
+import { CommandFailure, LibraryFailure } from './errors';
 import { error, quoteList } from './reports';
 import { findResource } from './resource/find';
 import { BadCall, command, type Router } from './router';

@@ -1,10 +1,10 @@
 import type { Program } from '../../../shell/process';
 import { qdevice } from './corosync-qdevice';
 import { qdeviceCertutil } from './corosync-qdevice-net-certutil';
+import { qdeviceTool } from './corosync-qdevice-tool';
 import { qnetd } from './corosync-qnetd';
 import { qnetdCertutil } from './corosync-qnetd-certutil';
-import { qdeviceTool } from './qdevice-tool';
-import { qnetdTool } from './qnetd-tool';
+import { qnetdTool } from './corosync-qnetd-tool';
 
 export const programs: Readonly<Record<string, Program>> = {
   'corosync-qdevice': qdevice,

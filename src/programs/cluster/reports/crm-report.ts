@@ -3,8 +3,8 @@
 import { bytesOf, textOf } from '../../../machine/bytes';
 import { exists, normalizePath, readFileIfThere } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
 import { type Given, optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { shellWord } from '../../kit/text';
 import { optionLines } from '../../kit/usage';
 import { absolute, unixNow } from '../../system/coreutils/common';

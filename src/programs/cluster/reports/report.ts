@@ -1,6 +1,6 @@
 import { FileError, look, readFile, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { changing, unixNow } from '../../system/coreutils/common';
 import type { Codec } from '../../text/archive/codec';
 import { tarball } from '../../text/archive/tarball';

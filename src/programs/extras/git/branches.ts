@@ -1,5 +1,5 @@
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { counted } from '../../kit/text';
 import { command, fatal } from './call';
 import { differences } from './differences';

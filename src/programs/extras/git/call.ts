@@ -2,8 +2,8 @@ import { type ChangeOptions, look, makeDirectory, parentPath, readFile, writeFil
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { getopt } from '../../kit/dialects';
+import { refuse } from '../../kit/errors';
 import { type Dialect, type Given, type Option, readOptions } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 
 /** One run of git. It is one transaction, so a command that is refused has changed nothing. */
 export interface Call {

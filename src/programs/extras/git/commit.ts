@@ -1,6 +1,6 @@
 import { machineZone } from '../../../machine/localtime';
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { parseDate } from '../../system/coreutils/dateparse';
 import { formatDate } from '../../system/coreutils/dates';
 import { command, fatal, NeedsEditor } from './call';

@@ -1,7 +1,7 @@
 import { FileError, look, normalizePath } from '../../../machine/files';
 import type { Output, Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
 import { type Given, optionList, WrongCall } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { findVerb, verbLines, verbTable } from '../../kit/verbs';
 import { changing } from '../../system/coreutils/common';
 import { branch, checkout, switchBranch, tag } from './branches';

@@ -1,5 +1,5 @@
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { hunksOf } from '../../text/diff/diff3';
 import { command, fatal } from './call';
 import { announce, record } from './commit';

@@ -1,7 +1,7 @@
 /** Other repositories, reached by a path: on this machine, or on a file system that it has mounted. */
 import { baseName, exists, listDirectory, normalizePath } from '../../../machine/files';
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { checkName } from './branches';
 import { type Call, command, fatal } from './call';
 import { merge } from './merge';

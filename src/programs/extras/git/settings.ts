@@ -1,4 +1,4 @@
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { type Call, load, store } from './call';
 
 type Setting = readonly [name: string, value: string];

@@ -1,6 +1,6 @@
 import { makeDirectory, normalizePath } from '../../../machine/files';
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { checkName } from './branches';
 import { type Call, command, fatal } from './call';
 import { Repository, repositoryAround, repositoryAt } from './repository';

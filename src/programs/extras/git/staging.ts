@@ -1,7 +1,7 @@
 /** The commands that carry files between the work tree, the index and a commit. */
 import { baseName, exists, look, normalizePath, rename } from '../../../machine/files';
+import { refuse } from '../../kit/errors';
 import { type Given, optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { command, fatal } from './call';
 import { differences } from './differences';
 import { same, short, subject } from './objects';

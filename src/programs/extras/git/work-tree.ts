@@ -9,7 +9,7 @@ import {
   removeFile,
 } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { type Call, fatal, load, store } from './call';
 import { changedPaths, type Entry, place, same, type Tree } from './objects';
 import { openRepository, type Repository } from './repository';

@@ -18,7 +18,7 @@ import {
 import { openInput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import { TextInput } from '../../kit/lines';
-import { openConnection } from '../../network/network/client';
+import { openConnection } from '../../network/netutils/client';
 import { absolute, changing, unixNow } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { exceptionClass, raise } from './classes';

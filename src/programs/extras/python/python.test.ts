@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { atTerminal } from '../../text/editors/testing';
-import { python3 } from './python';
+import { python3 } from './python3';
 
 const open = () => atTerminal({ python3 }, { rows: 24 });
 

@@ -1,6 +1,6 @@
 import { boundProcess } from '../../../shell/bound';
 import type { Process, Tty } from '../../../shell/process';
-import { Refusal } from '../../kit/refusal';
+import { Refusal } from '../../kit/errors';
 import { cut, displayWidth, fill } from '../../kit/width';
 import { unixNow } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';

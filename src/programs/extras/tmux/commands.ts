@@ -1,8 +1,8 @@
 import { normalizePath } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
+import { refuse } from '../../kit/errors';
 import { type Given, letters, readOptions, WrongCall } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { rowText } from '../../kit/screen';
 import { operandCount, verbTable } from '../../kit/verbs';
 import { unixNow } from '../../system/coreutils/common';

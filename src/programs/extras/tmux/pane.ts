@@ -1,6 +1,6 @@
 import type { RunningProcess } from '../../../shell/running';
 import { DeviceTty, TerminalDevice } from '../../../shell/tty';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { Screen } from '../../kit/screen';
 
 /** So many characters may a pane's programs write before they have to let time pass, and for how many ms. */

@@ -2,7 +2,7 @@ import { boundProcess } from '../../../shell/bound';
 import { Waiters } from '../../../shell/openfile';
 import type { Process } from '../../../shell/process';
 import type { RunningProcess } from '../../../shell/running';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { type Launch, Pane } from './pane';
 import type { Window } from './window';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { bash } from '../../../shell/bash/main';
 import { atTerminal } from '../../text/editors/testing';
-import { vi } from '../../text/editors/vi/vi';
+import { vi } from '../../text/editors/vi/vim';
 import { tmux } from './tmux';
 
 const PREFIX = '\x02';

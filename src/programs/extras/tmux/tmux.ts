@@ -1,6 +1,6 @@
 import { bsd } from '../../kit/dialects';
+import { refuse, tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { Client } from './client';
 import { findCommand, runCommands } from './commands';
 import { findServer, Server, socketOf } from './server';

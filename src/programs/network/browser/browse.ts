@@ -3,9 +3,9 @@ import type { HttpResponse } from '../../../network/http';
 import { absoluteUrl, hostHeader, isHttp, parseUrl, type Target, urlOf } from '../../../network/url';
 import type { Process } from '../../../shell/process';
 import type { ProcessTable } from '../../../shell/table';
-import { openConnection, resolve } from '../network/client';
-import { CookieJar } from '../network/cookies';
-import { exchange, locationOf } from '../network/exchange';
+import { openConnection, resolve } from '../netutils/client';
+import { CookieJar } from '../netutils/cookies';
+import { exchange, locationOf } from '../netutils/exchange';
 import type { Content, Outcome, Page, Trouble, Visit } from './page';
 
 /** What a browser remembers lies on its machine, so it is undone, saved and shared with the world. */

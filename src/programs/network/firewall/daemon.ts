@@ -3,7 +3,7 @@ import type { ServiceBehaviour } from '../../../machine/service';
 import { bindInterface } from '../../../network/firewall';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import { profilesOf, settingOf } from '../network/manager/profile';
+import { profilesOf, settingOf } from '../netutils/manager/profile';
 import { configurationProblem, loadState, stockState } from './permanent';
 
 /** Python, D-Bus and the first set of rules. */

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { bash } from '../../../shell/bash/main';
 import { type CommandResult, runCommand } from '../../../shell/command';
 import type { ProcessTable } from '../../../shell/table';
-import { networkManager } from '../network/manager/service';
-import { manifest as network } from '../network/manifest';
-import { labWorld, startDaemon, startLab } from '../network/testlab';
+import { networkManager } from '../netutils/manager/service';
+import { manifest as network } from '../netutils/manifest';
+import { labWorld, startDaemon, startLab } from '../netutils/testlab';
 import { firewalld } from './daemon';
 import { manifest } from './manifest';
 

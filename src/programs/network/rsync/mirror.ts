@@ -16,8 +16,8 @@ import {
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Inode } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
+import { refuse } from '../../kit/errors';
 import { type Given, optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 
 export const OPTIONS = optionList(
   '-a, --archive',

@@ -3,7 +3,7 @@ import { globFiles } from '../../../shell/fnmatch';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { popt } from '../../kit/dialects';
-import { refuse, tool } from '../../kit/refusal';
+import { refuse, tool } from '../../kit/errors';
 import { changing } from '../../system/coreutils/common';
 import { ClientError } from '../ssh/client';
 import { ConfigError } from '../ssh/config';

@@ -4,8 +4,8 @@ import { connect } from '../../../network/reach';
 import { resolveHost, reverseLookup } from '../../../network/resolve';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { refuse, tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { log, PORT, UNIT } from './snmptrapd';
 
 const USAGE = 'USAGE: snmptrap -v 2c -c COMMUNITY AGENT uptime trapoid [OID TYPE VALUE]...';

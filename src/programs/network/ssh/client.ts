@@ -5,7 +5,7 @@ import { reach } from '../../../network/reach';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { opensshTime } from '../../kit/duration';
-import { connectError, lookupError, openConnection, resolve, TCP_GIVES_UP_MS } from '../network/client';
+import { connectError, lookupError, openConnection, resolve, TCP_GIVES_UP_MS } from '../netutils/client';
 import type { ClientOptions } from './config';
 import { fingerprint, kindName, type PublicKey, parsePrivate, parsePublic, type SealedKey } from './keys';
 import { addKnownHost, isAbout, type KnownHost, knownName, readKnownHosts } from './knownhosts';

@@ -2,7 +2,7 @@ import type { Program } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
 import { letters } from '../../kit/options';
 import { readCall } from '../../kit/program';
-import { openConnection, resolve } from '../network/client';
+import { openConnection, resolve } from '../netutils/client';
 import { formatPublic, typeOfAlgorithm } from './keys';
 import { hostKeys } from './server';
 

@@ -6,8 +6,8 @@ import { type CommandResult, runCommand } from '../../../shell/command';
 import type { ProcessTable } from '../../../shell/table';
 import { programs as coreutils } from '../../system/coreutils/programs';
 import { sed } from '../../text/sed/sed';
-import { manifest as network } from '../network/manifest';
-import { labWorld, startDaemon, startLab } from '../network/testlab';
+import { manifest as network } from '../netutils/manifest';
+import { labWorld, startDaemon, startLab } from '../netutils/testlab';
 import { manifest } from './manifest';
 import { sshd } from './server';
 

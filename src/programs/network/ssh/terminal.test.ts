@@ -7,8 +7,8 @@ import { TerminalSession } from '../../../shell/terminal';
 import { programs as accounts } from '../../system/accounts/programs';
 import { programs as coreutils } from '../../system/coreutils/programs';
 import { programs as shell } from '../../system/shell/programs';
-import { manifest as network } from '../network/manifest';
-import { labWorld, startDaemon, startLab } from '../network/testlab';
+import { manifest as network } from '../netutils/manifest';
+import { labWorld, startDaemon, startLab } from '../netutils/testlab';
 import { manifest } from './manifest';
 import { sshd } from './server';
 

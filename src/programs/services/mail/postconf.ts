@@ -1,8 +1,8 @@
 import { readFile, writeFile } from '../../../machine/files';
 import { defaultSettings, MAIN_CF, Settings, writtenSettings } from '../../../servers/postfix/settings';
 import type { Process } from '../../../shell/process';
+import { tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { tool } from '../../kit/refusal';
 import { changing } from '../../system/coreutils/common';
 import { change, fatal } from './postfix-tool';
 

@@ -5,8 +5,8 @@ import { deliverLater, flush, masterPid, queuedMail } from '../../../servers/pos
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { refuse } from '../../kit/errors';
 import { programName } from '../../kit/program';
-import { refuse } from '../../kit/refusal';
 import { counted } from '../../kit/text';
 
 export const EX = { usage: 64, unavailable: 69, temporary: 75 };

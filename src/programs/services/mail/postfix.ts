@@ -1,5 +1,5 @@
 import { masterPid } from '../../../servers/postfix/queue';
-import { refuse, tool } from '../../kit/refusal';
+import { refuse, tool } from '../../kit/errors';
 import { demandRoot, flushQueue } from './postfix-tool';
 
 const DOINGS = new Map([

@@ -1,5 +1,5 @@
+import { tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { tool } from '../../kit/refusal';
 import { EX, fatal, flushQueue, printQueue } from './postfix-tool';
 
 export const postqueue = tool({ options: letters('fi:p') }, async (process, given) => {

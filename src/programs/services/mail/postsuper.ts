@@ -1,6 +1,6 @@
 import { queuedMail, removeMail } from '../../../servers/postfix/queue';
+import { tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { tool } from '../../kit/refusal';
 import { counted } from '../../kit/text';
 import { change, demandRoot } from './postfix-tool';
 

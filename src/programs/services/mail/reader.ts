@@ -3,7 +3,7 @@ import { byteLength } from '../../../machine/bytes';
 import { FileError, readFile, writeFile } from '../../../machine/files';
 import { header, messagesIn, partsOf } from '../../../servers/postfix/message';
 import type { Process } from '../../../shell/process';
-import { attempt, refuse } from '../../kit/refusal';
+import { attempt, refuse } from '../../kit/errors';
 import { counted } from '../../kit/text';
 import { absolute, changing, unixNow } from '../../system/coreutils/common';
 import { parseDate } from '../../system/coreutils/dateparse';

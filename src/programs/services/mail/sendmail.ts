@@ -2,9 +2,9 @@ import { addressesIn, header } from '../../../servers/postfix/message';
 import { enqueue } from '../../../servers/postfix/queue';
 import { compileAliases } from '../../../servers/postfix/transports';
 import type { Process } from '../../../shell/process';
+import { tool } from '../../kit/errors';
 import { type Given, letters } from '../../kit/options';
 import { programName } from '../../kit/program';
-import { tool } from '../../kit/refusal';
 import { change, demandRoot, EX, fatal, flushQueue, printQueue } from './postfix-tool';
 
 async function submit(process: Process, given: Given): Promise<void> {

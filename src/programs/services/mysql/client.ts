@@ -8,9 +8,9 @@ import type { Result } from '../../../servers/sql/table';
 import type { Process, Program } from '../../../shell/process';
 
 import { askPassword, exchange, orRefuse, pause } from '../../kit/database';
+import { attempt, refuse } from '../../kit/errors';
 import { type Dialect, type Given, type Option, optionList } from '../../kit/options';
 import { programName, readCall } from '../../kit/program';
-import { attempt, refuse } from '../../kit/refusal';
 import { optionLines } from '../../kit/usage';
 
 const COMMON = optionList(

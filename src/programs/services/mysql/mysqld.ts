@@ -5,8 +5,8 @@ import { serverOptions } from '../../../servers/mysql/config';
 import { isMariadb } from '../../../servers/mysql/flavour';
 import { isEmpty, report } from '../../../servers/mysql/server';
 import { orRefuse } from '../../kit/database';
+import { refuse } from '../../kit/errors';
 import { programName } from '../../kit/program';
-import { refuse } from '../../kit/refusal';
 import { install, serve, serverTool, settingsOf } from './server-tool';
 
 export const mysqld = serverTool(async (process, args) => {

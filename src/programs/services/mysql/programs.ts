@@ -1,11 +1,11 @@
 import type { ProgramTable } from '../../../shell/process';
-import { mysqladmin } from './admin';
-import { mysqldump } from './dump';
-import { mysql } from './monitor';
+import { mysql } from './mysql';
 import { installDb } from './mysql-install-db';
+import { secureInstallation } from './mysql-secure-installation';
+import { mysqladmin } from './mysqladmin';
 import { mysqld } from './mysqld';
 import { mysqldSafe } from './mysqld-safe';
-import { secureInstallation } from './secure-installation';
+import { mysqldump } from './mysqldump';
 
 export const programs: ProgramTable = {
   mysql,

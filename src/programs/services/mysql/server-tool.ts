@@ -6,8 +6,8 @@ import { flavourOf } from '../../../servers/mysql/flavour';
 import { initialise, startMysql } from '../../../servers/mysql/server';
 import type { Process, Program } from '../../../shell/process';
 import { attend, orRefuse } from '../../kit/database';
+import { attempt, refuse } from '../../kit/errors';
 import { programName } from '../../kit/program';
-import { attempt, refuse } from '../../kit/refusal';
 
 const INSTALL_MS = 2500;
 

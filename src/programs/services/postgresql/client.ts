@@ -8,9 +8,9 @@ import type { Result } from '../../../servers/sql/table';
 import { quoted } from '../../../servers/sql/tokens';
 import type { Process, Program } from '../../../shell/process';
 import { askPassword, exchange, pause } from '../../kit/database';
+import { refuse, tool } from '../../kit/errors';
 import { type Given, type Option, optionList } from '../../kit/options';
 import { programName } from '../../kit/program';
-import { refuse, tool } from '../../kit/refusal';
 import { optionLines } from '../../kit/usage';
 
 export const CONNECTING = optionList(

@@ -3,7 +3,7 @@ import { flavourOf } from '../../../servers/postgresql/flavour';
 import { type Session, sequenceOf } from '../../../servers/postgresql/session';
 import { isLike } from '../../../servers/sql/functions';
 import { type Key, listing, type Table } from '../../../servers/sql/table';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { identifier } from './client';
 import type { Report } from './results';
 

@@ -6,8 +6,8 @@ import { storeOf } from '../../../servers/postgresql/server';
 import { onDisk } from '../../../servers/sql/server';
 import type { Process } from '../../../shell/process';
 import { orRefuse, readScript } from '../../kit/database';
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { newPassword, postgresTool } from './client';
 
 const INIT_MS = 1200;

@@ -1,5 +1,5 @@
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { Client, loginOf, postgresTool } from './client';
 import { COMMON, dumpDatabase, write } from './dump';
 

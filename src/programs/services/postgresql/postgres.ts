@@ -1,8 +1,8 @@
 import { normalizePath } from '../../../machine/files';
 import { postmasterOf } from '../../../servers/postgresql/server';
 import { attend } from '../../kit/database';
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { postgresTool } from './client';
 import { spawn } from './server-control';
 

@@ -2,8 +2,8 @@ import { credentialsFor } from '../../../machine/accounts';
 import { serviceEnvironment } from '../../../machine/systemd/commandline';
 import { unitDefinition } from '../../../machine/systemd/state';
 import { appendLog } from '../../../servers/sql/server';
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
 import { postgresTool } from './client';
 import { isEmpty } from './initdb';
 

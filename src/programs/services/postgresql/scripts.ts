@@ -1,8 +1,8 @@
 import { PostgresError } from '../../../servers/postgresql/error';
 import type { Process } from '../../../shell/process';
+import { refuse } from '../../kit/errors';
 import { type Given, optionList } from '../../kit/options';
 import { programName } from '../../kit/program';
-import { refuse } from '../../kit/refusal';
 import { Client, CONNECTING, identifier, loginOf, postgresTool } from './client';
 
 // The programs that send one statement, or none.

@@ -1,7 +1,7 @@
 import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
 import { isActive } from '../../../machine/units';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { CONFIG } from './config';
 import { UNIT } from './maps';
 

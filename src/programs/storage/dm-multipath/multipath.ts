@@ -1,8 +1,8 @@
 import { readFileIfThere, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { findDevice } from '../../../storage/devices';
+import { refuse, tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { CONFIG, Config, wwidOf } from './config';
 import { drawn } from './draw';
 import { assemble, flush, isKnown, mapsOf, pathsOf, remember, WWIDS } from './maps';

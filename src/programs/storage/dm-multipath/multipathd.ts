@@ -1,7 +1,7 @@
 import { isActive } from '../../../machine/units';
 import type { Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { table } from '../../kit/table';
 import { filled } from '../../kit/table-styles';
 import { drawn } from './draw';

@@ -4,7 +4,7 @@ import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../.
 import { demote, down, type Outcome, promote } from '../../../storage/drbd/requests';
 import type { Side } from '../../../storage/drbd/side';
 import { statesOf } from '../../../storage/drbd/states';
-import { Refusal } from '../../kit/refusal';
+import { Refusal } from '../../kit/errors';
 import { CONFIG_FILE, type Plan, plansFor, readConfig } from './config';
 import { loadDrbd } from './module';
 import { adjust, ask, type Result, sideFor } from './steps';

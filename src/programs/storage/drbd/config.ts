@@ -3,7 +3,7 @@ import { isIpv4 } from '../../../network/addresses';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Endpoint } from '../../../world/drbd';
 import type { Machine } from '../../../world/machine';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { expectedOf, optionsOf, SECTION_NAMES } from './options';
 import { BAD_CONFIG, Tokens } from './tokens';
 

@@ -3,9 +3,9 @@ import { devicePath } from '../../../storage/devices';
 import { ACTIVITY_LOG_KIB, JUST_CREATED, KIB } from '../../../storage/drbd/metadata';
 import { contentAt } from '../../../storage/io';
 import type { Content } from '../../../world/medium';
-import { refuse } from '../../kit/refusal';
-import { at } from '../storage/access';
-import { RawDevice } from '../storage/raw-device';
+import { refuse } from '../../kit/errors';
+import { at } from '../storage-utils/access';
+import { RawDevice } from '../storage-utils/raw-device';
 import type { Plan } from './config';
 import { formatOf, metaFailure, openLower } from './steps';
 

@@ -2,7 +2,7 @@ import { hasModule, loadModule } from '../../../machine/modules';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 
 /** False: the module isn't installed. */
 export function loadDrbd(world: World, machine: Machine): boolean {

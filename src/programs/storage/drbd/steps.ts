@@ -7,7 +7,7 @@ import { deviceName, isNine } from '../../../storage/drbd/states';
 import { readContent } from '../../../storage/io';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import { Refusal, refuse } from '../../kit/refusal';
+import { Refusal, refuse } from '../../kit/errors';
 import type { Plan } from './config';
 import { BAD_CONFIG } from './tokens';
 

@@ -1,4 +1,4 @@
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 
 export const BAD_CONFIG = 10;
 

@@ -5,8 +5,8 @@ import { findDevice } from '../../../storage/devices';
 import { blankFilesystem } from '../../../storage/filesystem';
 import { type Mount, mountOf, mountsOf, mountTable } from '../../../storage/mounts';
 import type { ContentOf, Signature } from '../../../world/medium';
-import { refuse } from '../../kit/refusal';
-import type { RawDevice } from '../storage/raw-device';
+import { refuse } from '../../kit/errors';
+import type { RawDevice } from '../storage-utils/raw-device';
 
 export const MIB = 2 ** 20;
 

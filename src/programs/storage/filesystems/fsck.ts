@@ -1,10 +1,10 @@
 import { exists, normalizePath } from '../../../machine/files';
 import { devicePath, findDevice, isMounted, isTag } from '../../../storage/devices';
 import { readFstab } from '../../../storage/fstab';
+import { attempt } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { attempt } from '../../kit/refusal';
-import { RawDevice } from '../storage/raw-device';
-import { utilLinuxTool, utilLinuxVersion } from '../storage/util-linux';
+import { RawDevice } from '../storage-utils/raw-device';
+import { utilLinuxTool, utilLinuxVersion } from '../storage-utils/util-linux';
 
 const HANDED_ON = 'afnpvy';
 

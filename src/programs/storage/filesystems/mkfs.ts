@@ -1,7 +1,7 @@
 import { exists } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
-import { attempt, refuse } from '../../kit/refusal';
-import { utilLinuxVersion, wrongUsage } from '../storage/util-linux';
+import { attempt, refuse } from '../../kit/errors';
+import { utilLinuxVersion, wrongUsage } from '../storage-utils/util-linux';
 
 /** Runs the mkfs of a type. All words but those that name the type are that program's. */
 export const mkfs: Program = (process) =>

@@ -1,8 +1,8 @@
 import { stat } from '../../../machine/files';
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
-import { isUuid, newUuid, RawDevice } from '../storage/raw-device';
-import { spelledSize, utilLinuxTool, wrongUsage } from '../storage/util-linux';
+import { isUuid, newUuid, RawDevice } from '../storage-utils/raw-device';
+import { spelledSize, utilLinuxTool, wrongUsage } from '../storage-utils/util-linux';
 import { labelled } from './device';
 
 const PAGE = 4096;

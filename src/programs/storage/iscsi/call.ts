@@ -3,8 +3,8 @@ import { configured } from '../../../servers/iscsid/settings';
 import { Status } from '../../../servers/iscsid/state';
 import type { Process } from '../../../shell/process';
 import type { Settings } from '../../../world/lio';
+import { Refusal } from '../../kit/errors';
 import { type Given, optionList } from '../../kit/options';
-import { Refusal } from '../../kit/refusal';
 
 export const OPTIONS = optionList(
   '-m, --mode=MODE',

@@ -1,8 +1,8 @@
 import { FileError } from '../../../machine/files';
 import { Status } from '../../../servers/iscsid/state';
 import type { Program } from '../../../shell/process';
+import { attempt } from '../../kit/errors';
 import { readCall } from '../../kit/program';
-import { attempt } from '../../kit/refusal';
 import { Call, complaint, errorText, OPERATIONS, OPTIONS } from './call';
 import { versionOf } from './database';
 import { discoveryMode } from './discovery';

@@ -5,7 +5,7 @@ export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
     iscsiadm: { load: async () => (await import('./iscsiadm')).iscsiadm },
-    'iscsi-iname': { load: async () => (await import('./iname')).iname },
+    'iscsi-iname': { load: async () => (await import('./iscsi-iname')).iname },
   },
   completions: { iscsiadm: { load: async () => (await import('./completion')).iscsiadm } },
   services: [{ packages: ['iscsi-initiator-utils', 'open-iscsi'], load: () => import('./services') }],

@@ -9,7 +9,7 @@ import { getopt } from '../../kit/dialects';
 import { type Dialect, type Given, type Option, optionList } from '../../kit/options';
 import { readCall } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
-import { at } from '../storage/access';
+import { at } from '../storage-utils/access';
 import { reportFindings } from './findings';
 import { lockdProcess, lvmLockspaces } from './lockd';
 import { FAILED, Failure, Misuse, Session } from './session';

@@ -4,9 +4,9 @@ import type { Process } from '../../../shell/process';
 import { devicePath, findDevice } from '../../../storage/devices';
 import { readContent, readSignature } from '../../../storage/io';
 import { mountsOf } from '../../../storage/mounts';
+import { Refusal, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { Refusal, tool } from '../../kit/refusal';
-import { at } from '../storage/access';
+import { at } from '../storage-utils/access';
 import { readSize } from './sizes';
 
 /** The status of a check that was left out. */

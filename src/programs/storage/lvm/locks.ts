@@ -4,7 +4,7 @@ import { activeVolumes } from '../../../storage/lvm/mapper';
 import { familyOf } from '../../../storage/lvm/metadata';
 import type { DlmLock } from '../../../world/dlm';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
-import { patiently } from '../storage/access';
+import { patiently } from '../storage-utils/access';
 import { GLOBAL_LOCKSPACE, lockdProcess, lockspaceName } from './lockd';
 import { Failure, type Session } from './session';
 

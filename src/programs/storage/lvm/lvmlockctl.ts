@@ -2,10 +2,10 @@ import type { Process } from '../../../shell/process';
 import { blockDevices } from '../../../storage/devices';
 import { readContent } from '../../../storage/io';
 import { leaveLockspace, ownLocks } from '../../../storage/lockspaces';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { optionLines } from '../../kit/usage';
-import { at } from '../storage/access';
+import { at } from '../storage-utils/access';
 import {
   GLOBAL_LOCKSPACE,
   LOCKD_SOCKET,

@@ -4,9 +4,9 @@ import { logTo } from '../../../machine/log';
 import { addProcess } from '../../../machine/systemd/processes';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { refuse, tool } from '../../kit/errors';
 import type { Services } from '../../kit/family';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { optionLines } from '../../kit/usage';
 import { LOCKD, LOCKD_PID_FILE, LOCKD_SOCKET, leaveIdleLockspaces, lockdProcess } from './lockd';
 

@@ -14,8 +14,8 @@ import {
 } from '../../../servers/nfs/exports';
 import { ETAB, isDebian, keepLines, NFSD, namesIn, STATE } from '../../../servers/nfs/state';
 import type { Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
 import { type Given, letters } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 
 const USAGE = 'usage: exportfs [-adfhioruvs] [host:/path]\n';
 const LOCK = `${STATE}/.etab.lock`;

@@ -2,9 +2,9 @@ import { look, normalizePath, realPath } from '../../../machine/files';
 import { commaList, optionValue } from '../../../servers/nfs/exports';
 import { mountShare } from '../../../servers/nfs/mount';
 import { followMount } from '../../../storage/mount-units';
+import { refuse, tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
 import { programName } from '../../kit/program';
-import { refuse, tool } from '../../kit/refusal';
 
 const USAGE = 'usage: mount.nfs remotetarget dir [-rvwh] [-o nfsoptions]';
 const FAILED = 32;

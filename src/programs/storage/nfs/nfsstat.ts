@@ -1,6 +1,6 @@
 import { mountTable } from '../../../storage/mounts';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 
 const USAGE = "Usage: nfsstat -m\nShows the mounted shares. Calls aren't counted in this simulation.";
 

@@ -1,6 +1,6 @@
 import { setThreads } from '../../../servers/nfs/nfsd';
 import { NFSD, numberSetting } from '../../../servers/nfs/state';
-import { refuse, tool } from '../../kit/refusal';
+import { refuse, tool } from '../../kit/errors';
 
 const USAGE = 'Usage:\nrpc.nfsd [nrservs]';
 const USUAL_THREADS = 8;

@@ -1,8 +1,8 @@
 import { type Protocol, registrations, SILENCE_TEXT } from '../../../servers/nfs/rpc';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
+import { refuse, tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { callHost, rpcError } from './calls';
 
 const USAGE = `Usage: rpcinfo [-s] [host]

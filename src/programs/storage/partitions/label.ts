@@ -3,8 +3,8 @@ import { blockDevices, devicePath } from '../../../storage/devices';
 import { ioFailure } from '../../../storage/io';
 import { rereadPartitions } from '../../../storage/udev';
 import type { ContentOf, PartitionTable } from '../../../world/medium';
-import { at } from '../storage/access';
-import { newUuid, type RawDevice } from '../storage/raw-device';
+import { at } from '../storage-utils/access';
+import { newUuid, type RawDevice } from '../storage-utils/raw-device';
 import { isExtended, type Scheme } from './types';
 
 export const SECTOR = 512;

@@ -1,10 +1,10 @@
 import { baseName } from '../../../machine/files';
 import { layoutOf } from '../../../storage/drbd/metadata';
+import { refuse } from '../../kit/errors';
 import { chooseFields, type Field, listing } from '../../kit/listing';
 import { optionList } from '../../kit/options';
-import { refuse } from '../../kit/refusal';
-import { RawDevice } from '../storage/raw-device';
-import { isDebian, utilLinuxTool, wrongUsage } from '../storage/util-linux';
+import { RawDevice } from '../storage-utils/raw-device';
+import { isDebian, utilLinuxTool, wrongUsage } from '../storage-utils/util-linux';
 import { informKernel, SECTOR } from './label';
 
 /** The bytes by which a content is known. */

@@ -6,8 +6,8 @@ import { deviceNamed } from '../../../storage/devices';
 import type { Place } from '../../../storage/io';
 import { activePath } from '../../../storage/multipath';
 import type { BlockDevice, Drive } from '../../../world/storage';
-import { refuse } from '../../kit/refusal';
-import { at, openDevice } from '../storage/access';
+import { refuse } from '../../kit/errors';
+import { at, openDevice } from '../storage-utils/access';
 
 /** sg3_utils end with 50 more than an errno. */
 const ERRNO_STATUS: Readonly<Record<string, number>> = { ENOENT: 52, ENXIO: 56, EACCES: 63, EISDIR: 71 };

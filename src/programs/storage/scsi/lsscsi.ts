@@ -1,8 +1,8 @@
 import { sessionsOf } from '../../../servers/iscsid/state';
 import { diskState } from '../../../servers/iscsid/sysfs';
 import { blockDevices } from '../../../storage/devices';
+import { refuse, tool } from '../../kit/errors';
 import { optionsIn } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { showSize } from '../../kit/size';
 import { identity, scsiId } from './drive';
 

@@ -5,7 +5,7 @@ export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
     ...lazyGroup('sg_inq sg_turs scsi_id', async () => (await import('./programs')).programs),
-    sg_persist: { load: async () => (await import('./persist')).sgPersist },
+    sg_persist: { load: async () => (await import('./sg-persist')).sgPersist },
     lsscsi: { load: async () => (await import('./lsscsi')).lsscsi },
   },
 };

@@ -1,5 +1,5 @@
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { openDrive, scsiId } from './drive';
 
 /** udev's helper: silent about every drive that it isn't told to trust with `-g`. */

@@ -1,4 +1,4 @@
-import { refuse, tool } from '../../kit/refusal';
+import { refuse, tool } from '../../kit/errors';
 import { NOT_SCSI, openDrive } from './drive';
 import { callOf } from './sg-options';
 

@@ -7,7 +7,7 @@ import { runProgram } from '../../../shell/command';
 import type { ProgramTable } from '../../../shell/process';
 import { ProcessTable } from '../../../shell/table';
 import { offerPackages } from '../../families';
-import { getent } from '../../network/network/getent';
+import { getent } from '../../network/netutils/getent';
 import { programs } from './programs';
 
 await offerPackages();

@@ -1,6 +1,6 @@
 import { findGroup, findUser } from '../../../machine/accounts';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 
 /* Debian's front ends to useradd and userdel. On CentOS `adduser` is useradd itself. */
 

@@ -1,6 +1,6 @@
 import { findUser } from '../../../machine/accounts';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 
 /** `deluser USER`, `deluser USER GROUP`. */
 export const deluser = tool({ options: optionList('--remove-home') }, async (process, given) => {

@@ -1,6 +1,6 @@
 import { exists, FileError, normalizePath, parentPath, setLength, writeFile } from '../../../machine/files';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { optionLines } from '../../kit/usage';
 
 const BUILD_MS = 12_000;

@@ -1,6 +1,6 @@
 import { hasModule, isModuleInUse, loadModule, moduleNeeds, unloadModule } from '../../../machine/modules';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { forEach } from './modules';
 
 /** `modprobe MODULE [PARAMETER…]`; `-r` also takes away what only that module needed. */

@@ -1,5 +1,5 @@
 import type { Process } from '../../../shell/process';
-import { attempt } from '../../kit/refusal';
+import { attempt } from '../../kit/errors';
 
 /** One module that fails doesn't keep the next from being tried. */
 export async function forEach(

@@ -1,9 +1,9 @@
 import { live, type ProgramTable } from '../../../shell/process';
-import { modinfo } from '../../storage/storage/modinfo';
 import { dmesg } from './dmesg';
 import { dracut } from './dracut';
 import { lscpu } from './lscpu';
 import { lsmod } from './lsmod';
+import { modinfo } from './modinfo';
 import { modprobe } from './modprobe';
 import { rmmod } from './rmmod';
 import { sysctl } from './sysctl';

@@ -1,6 +1,6 @@
 import { isLoaded, isModuleInUse, moduleUsers, unloadModule } from '../../../machine/modules';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { forEach } from './modules';
 
 export const rmmod = tool({ options: optionList('-v, --verbose') }, (process, { operands }) => {

@@ -7,7 +7,7 @@ import { findSignal } from '../../../shell/signals';
 import { mountTable } from '../../../storage/mounts';
 import { optionList } from '../../kit/options';
 import { readCall } from '../../kit/program';
-import { openFiles } from '../../storage/storage/lsof';
+import { openFiles } from '../../storage/storage-utils/lsof';
 import { absolute } from '../coreutils/common';
 
 const USAGE = `Usage: fuser [-fIMuvw] [-a|-s] [-4|-6] [-c|-m|-n SPACE]

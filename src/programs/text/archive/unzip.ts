@@ -1,7 +1,7 @@
 import { textOf } from '../../../machine/bytes';
 import { exists, makeDirectory, normalizePath, parentPath, writeFile } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { counted } from '../../kit/text';
 import { absolute, changing } from '../../system/coreutils/common';
 import { type Member, membersOf, zipTool } from './zip-format';

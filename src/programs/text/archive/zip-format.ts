@@ -3,9 +3,9 @@ import { bytesOf, textOf } from '../../../machine/bytes';
 import { FileError, readFile } from '../../../machine/files';
 import { holding } from '../../../shell/memory';
 import type { Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
 import { inflated } from '../../kit/inflate';
 import { type Given, letters } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { absolute } from '../../system/coreutils/common';
 
 export interface Member {

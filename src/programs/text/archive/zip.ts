@@ -1,7 +1,7 @@
 import { deflateSync, type Zippable, zipSync } from 'fflate';
 import { bytesOf, textOf } from '../../../machine/bytes';
 import { exists, listDirectory, look, normalizePath, readFile, writeFile } from '../../../machine/files';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { absolute, changing } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { type Member, membersOf, zipTool } from './zip-format';

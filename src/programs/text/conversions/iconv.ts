@@ -1,7 +1,7 @@
 import { bytesOf, textOf } from '../../../machine/bytes';
 import { writeFile } from '../../../machine/files';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { absolute, attempt, changing, eachInput } from '../../system/coreutils/common';
 
 interface Charset {

@@ -3,8 +3,8 @@ import type { Element } from '../../../world/xml';
 import { escapeAttribute, formatXml, LIBXML2 } from '../../../xml/format';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { evaluate, parseXPath, XPathError } from '../../../xml/xpath-engine';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { eachInput } from '../../system/coreutils/common';
 
 const USAGE = 'Usage : xmllint [--noout] [--format] [--xpath expr] XMLfiles ...';

@@ -10,8 +10,8 @@ import {
   writeFile,
 } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
 import { type Given, optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { counted } from '../../kit/text';
 import { absolute, changing, openText } from '../../system/coreutils/common';
 

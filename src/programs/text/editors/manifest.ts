@@ -4,7 +4,7 @@ import { lazyGroup, type Manifest } from '../../kit/family';
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
-    ...lazyGroup('vi vim', async () => ({ vi: (await import('./vi/vi')).vi, vim: (await import('./vi/vi')).vi })),
+    ...lazyGroup('vi vim', async () => ({ vi: (await import('./vi/vim')).vi, vim: (await import('./vi/vim')).vi })),
     ...lazyGroup('nano', async () => await import('./nano/nano')),
   },
 };

@@ -6,7 +6,7 @@ import { formatDate } from '../../system/coreutils/dates';
 import { domains, isOn } from '../hypervisor/domains';
 import type { Connection } from '../hypervisor/libvirt/connection';
 import { destroyDomain, onDomain, type Site, saveDomain, startDomain } from '../hypervisor/libvirt/domain';
-import { Failure } from '../hypervisor/libvirt/failure';
+import { Failure } from '../hypervisor/libvirt/errors';
 import { createSnapshot, revertTo } from '../hypervisor/libvirt/snapshot';
 import type { Bound } from './syntax';
 

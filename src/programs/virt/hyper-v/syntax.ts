@@ -1,4 +1,4 @@
-import { Failure } from '../hypervisor/libvirt/failure';
+import { Failure } from '../hypervisor/libvirt/errors';
 
 /** A parameter's name with its dash, or values that commas join. */
 type Token = string | string[];

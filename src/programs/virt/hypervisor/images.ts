@@ -7,7 +7,7 @@ import type { Image, System } from '../../../world/image';
 import type { Machine } from '../../../world/machine';
 import type { Extent } from '../../../world/medium';
 import type { World } from '../../../world/world';
-import { Failure } from './libvirt/failure';
+import { Failure } from './libvirt/errors';
 
 export const IMAGES = '/var/lib/libvirt/images';
 

@@ -14,7 +14,7 @@ import { findVerb, verbLines, verbTable } from '../../kit/verbs';
 import { absolute } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { changeImage, contentsOf, footprint, imageAt, writeImage } from './images';
-import { Failure, onFiles } from './libvirt/failure';
+import { Failure, onFiles } from './libvirt/errors';
 import { virtTool } from './tool';
 
 const TRY = "\nTry 'qemu-img --help' for more information";

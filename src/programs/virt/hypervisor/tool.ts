@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../../shell/process';
 import type { Given } from '../../kit/options';
 import { type Call, program } from '../../kit/program';
-import { Failure } from './libvirt/failure';
+import { Failure } from './libvirt/errors';
 
 /** A program that tells a failure of libvirt or of an image in its own `wording`. */
 export function virtTool<K extends string>(

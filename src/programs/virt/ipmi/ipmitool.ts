@@ -7,7 +7,7 @@ import { getopt } from '../../kit/dialects';
 import { labels } from '../../kit/labels';
 import { type Given, letters, readOptions, WrongCall } from '../../kit/options';
 import { findVerb, type Verbs } from '../../kit/verbs';
-import { openConnection, resolve } from '../../network/network/client';
+import { openConnection, resolve } from '../../network/netutils/client';
 import { askSecret } from '../../system/accounts/passwords';
 import { isOn } from '../hypervisor/domains';
 import { drop, part } from '../hypervisor/libvirt/definition';

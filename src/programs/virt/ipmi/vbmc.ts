@@ -6,7 +6,7 @@ import { table } from '../../kit/table';
 import { mysql } from '../../kit/table-styles';
 import { domains } from '../hypervisor/domains';
 import { connect } from '../hypervisor/libvirt/connect';
-import { Failure } from '../hypervisor/libvirt/failure';
+import { Failure } from '../hypervisor/libvirt/errors';
 import { type Board, boardFolder, boards, readBoard, writeBoard } from './boards';
 import { CONTROL_PORT, daemonOf, listenForBoards } from './services';
 

@@ -1,7 +1,7 @@
 import { addProcess } from '../../../machine/systemd/processes';
 import { argparse } from '../../kit/dialects';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { daemonOf, listenForBoards } from './services';
 
 const USAGE = 'usage: vbmcd [-h] [--version] [--foreground]\n';

@@ -4,7 +4,7 @@ import { ctime } from '../../../../pacemaker/time';
 import type { FencingRecord } from '../../../../world/fencing';
 import { descendant } from '../../../../xml/walk';
 import { counted } from '../../../kit/text';
-import { fenceEvent, fencingLine, sortHistory } from '../mon/fencing';
+import { fenceEvent, fencingLine, sortHistory } from '../crm-mon/fencing';
 import { xml } from '../output';
 import { EX, type Tool } from '../tool';
 import { needFencer, tellFencer } from './fencer';

@@ -9,7 +9,7 @@ import { makeKey } from '../cluster/random';
 import { step } from '../cluster/setup-hosts';
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { error, overridable, quoteList } from '../reports';
 import { deleteResource } from '../resource/delete';
 import { idOf, resourcesOf } from '../resource/find';

@@ -1,6 +1,6 @@
 import { FileError } from '../../../../machine/files';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../failure';
+import { CommandFailure, LibraryFailure } from '../errors';
 import { error } from '../reports';
 
 /** A line of a booth configuration: a name, a value, and below a ticket its options. */

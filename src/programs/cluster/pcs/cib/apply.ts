@@ -2,7 +2,7 @@ import { type CibTarget, changeCib } from '../../../../pacemaker/cib/access';
 import { CibError } from '../../../../pacemaker/cib/errors';
 import type { CibOperation } from '../../../../pacemaker/cib/operations';
 import type { Process } from '../../../../shell/process';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 
 /** The running cluster's CIB. */
 export const LIVE: CibTarget = { kind: 'live' };

@@ -7,7 +7,7 @@ import type { Element } from '../../../../world/xml';
 import { childNamed, copyElement } from '../../../../xml/walk';
 import { counted } from '../../../kit/text';
 import type { Pcs } from '../context';
-import { CommandFailure, NoCib } from '../failure';
+import { CommandFailure, NoCib } from '../errors';
 import { applyOperation, clientOf, LIVE } from './apply';
 import { sameElement } from './compare';
 import type { CibStore } from './store';

@@ -1,6 +1,6 @@
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
-import { NoCib } from '../failure';
+import { NoCib } from '../errors';
 import { newElement } from './nvset';
 
 /** A section of the configuration, made at its end where it is missing. */

@@ -5,7 +5,7 @@ import type { Process } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
 import { childNamed, copyElement } from '../../../../xml/walk';
-import { CommandFailure, NoCib } from '../failure';
+import { CommandFailure, NoCib } from '../errors';
 import { applyOperation } from './apply';
 import { sameElement } from './compare';
 

@@ -2,7 +2,7 @@ import { readFileIfThere } from '../../../../machine/files';
 import type { Pcs } from '../context';
 import { loadCorosyncConf } from '../corosync-conf';
 import { askCredentials } from '../credentials';
-import { LibraryFailure } from '../failure';
+import { LibraryFailure } from '../errors';
 import { authorize, keepTokens } from '../host';
 import { error } from '../reports';
 import { BadCall } from '../router';

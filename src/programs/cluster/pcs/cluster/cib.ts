@@ -13,7 +13,7 @@ import { applyOperation, LIVE } from '../cib/apply';
 import { waitSilently } from '../cib/live';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure, NoCib } from '../failure';
+import { CommandFailure, NoCib } from '../errors';
 import { BadCall } from '../router';
 
 /** Sections that `scope=` may name. */

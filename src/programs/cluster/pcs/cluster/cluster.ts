@@ -1,5 +1,5 @@
 import type { Pcs } from '../context';
-import { UsageFailure } from '../failure';
+import { UsageFailure } from '../errors';
 import { certkey, status as pcsdStatus } from '../pcsd';
 import { command, type Router } from '../router';
 import { clusterStatus } from '../status/status';

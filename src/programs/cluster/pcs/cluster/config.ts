@@ -1,7 +1,7 @@
 import { isAddress, isIpv4 } from '../../../../network/addresses';
 import type { Pcs } from '../context';
 import { type ConfNode, type CorosyncConf, loadCorosyncConf } from '../corosync-conf';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText, quoteList } from '../reports';
 import { BadCall } from '../router';
 

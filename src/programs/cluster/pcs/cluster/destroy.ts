@@ -1,7 +1,7 @@
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
 import { confirm } from '../credentials';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { BadCall } from '../router';
 import { askHosts, oldComplaint } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';

@@ -2,7 +2,7 @@ import { FileError, readFile, removeFileIfThere, writeFile } from '../../../../m
 import { DEFAULT_PATH, findExecutable } from '../../../../shell/lookup';
 import { waitForIdle } from '../cib/live';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { BadCall } from '../router';
 import { checkScope, cibText, pushText } from './cib';
 

@@ -4,7 +4,7 @@ import { plural } from '../../../kit/text';
 import { remoteNodes } from '../cib/nodes';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf } from '../corosync-conf';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText, error, overridable, quoteList } from '../reports';
 import { BadCall } from '../router';
 import { groupByKeywords, parseOptions, wordsOf } from '../text';

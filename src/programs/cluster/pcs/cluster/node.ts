@@ -2,7 +2,7 @@ import { readFileIfThere } from '../../../../machine/files';
 import { clusterNodes } from '../cib/nodes';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf } from '../corosync-conf';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { error, overridable, quoteList, warning } from '../reports';
 import { BadCall, MissingValue } from '../router';
 import { askHosts, contactReport } from '../rpc/client';

@@ -5,7 +5,7 @@ import { IdMaker, idComplaint } from '../cib/ids';
 import { waitForIdle } from '../cib/live';
 import { updateSet, valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../failure';
+import { CommandFailure, LibraryFailure } from '../errors';
 import { compareText, error, overridable, quoteInOrder, quoteList } from '../reports';
 import { checkInstance, loadAgent } from '../resource/agent';
 import { makePrimitive } from '../resource/create';

@@ -1,7 +1,7 @@
 import { lookup } from '../../../../machine/files';
 import { formatDate } from '../../../system/coreutils/dates';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { BadCall } from '../router';
 import { COROSYNC_CONF } from '../rpc/server';
 

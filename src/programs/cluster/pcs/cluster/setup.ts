@@ -1,6 +1,6 @@
 import { exists } from '../../../../machine/files';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../failure';
+import { CommandFailure, LibraryFailure } from '../errors';
 import { error, quoteList } from '../reports';
 import { BadCall } from '../router';
 import { readKnownHosts } from '../rpc/hosts';

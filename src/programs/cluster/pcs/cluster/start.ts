@@ -5,7 +5,7 @@ import type { World } from '../../../../world/world';
 import { childNamed } from '../../../../xml/walk';
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { parseTimeout } from '../options';
 import { BadCall } from '../router';
 import { askHosts, oldComplaint, ROOT } from '../rpc/client';

@@ -1,7 +1,7 @@
 import { FileError, readFileIfThere } from '../../../../machine/files';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf, localConf } from '../corosync-conf';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { error, overridable } from '../reports';
 import { BadCall } from '../router';
 import { askHosts, contactReport, oldComplaint } from '../rpc/client';

@@ -1,6 +1,6 @@
 import { exists, FileError, listDirectory, readFile, removeFileIfThere } from '../../../../machine/files';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { replacedBy } from '../replaced';
 import { BadCall } from '../router';
 import { parseOptions } from '../text';

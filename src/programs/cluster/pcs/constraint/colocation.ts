@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { IdMaker } from '../cib/ids';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText, quoteList } from '../reports';
 import { capitalize, ROLES, roleForCib, roleToShow } from '../resource/find';
 import { BadCall } from '../router';

@@ -2,7 +2,7 @@ import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { findResource, idOf, isClone, parentResource } from '../resource/find';
 
 /** The constraints section, made where it is missing. */

@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import { removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, NoCib } from '../failure';
+import { CommandFailure, NoCib } from '../errors';
 import { compareText } from '../reports';
 import { findResource, idOf, isClone, parentResource } from '../resource/find';
 import { BadCall, below, command, type Router } from '../router';

@@ -3,7 +3,7 @@ import { cleanId, IdMaker, idComplaint } from '../cib/ids';
 import { clusterNodes } from '../cib/nodes';
 import { newElement, removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure, NoCib } from '../failure';
+import { CommandFailure, LibraryFailure, NoCib } from '../errors';
 import { compareText, error, type Report } from '../reports';
 import { idOf, roleForCib, roleToShow } from '../resource/find';
 import { BadCall, below } from '../router';

@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText } from '../reports';
 import { parentResource } from '../resource/find';
 import { BadCall } from '../router';

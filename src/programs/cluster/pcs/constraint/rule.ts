@@ -1,7 +1,7 @@
 import type { Element } from '../../../../world/xml';
 import { type IdMaker, idComplaint } from '../cib/ids';
 import { newElement } from '../cib/nvset';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText } from '../reports';
 import { capitalize, roleToShow } from '../resource/find';
 import { isScore, quotePair } from '../text';

@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../failure';
+import { CommandFailure, LibraryFailure } from '../errors';
 import { compareText, error, overridable } from '../reports';
 import { capitalize, ROLES, roleForCib, roleToShow } from '../resource/find';
 import { BadCall } from '../router';

@@ -8,7 +8,7 @@ import { upgradeSchema } from '../cib/upgrade';
 import { ruleState } from '../constraint/effect';
 import { ruleLines } from '../constraint/rule';
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../failure';
+import { LibraryFailure } from '../errors';
 import { compareText, error, warning } from '../reports';
 import { BadCall, type Command, command, type Router } from '../router';
 import { groupByKeywords, isScore, parseOptions, quotePair, wordsOf } from '../text';

@@ -10,7 +10,7 @@ import {
   writeFile,
 } from '../../../../machine/files';
 import { CLIENT_STORE, hasStore, SERVER_STORE } from '../../../../servers/qnetd/store';
-import { LibraryFailure } from '../failure';
+import { LibraryFailure } from '../errors';
 import { error } from '../reports';
 import type { RemoteHost } from '../rpc/client';
 

@@ -2,7 +2,7 @@ import { FileError } from '../../../../machine/files';
 import { saveConf } from '../cluster/sync';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf, parseConf } from '../corosync-conf';
-import { CommandFailure, LibraryFailure } from '../failure';
+import { CommandFailure, LibraryFailure } from '../errors';
 import { error } from '../reports';
 
 /** The configuration that a quorum command is about. A file of `--corosync_conf` is read by the command line itself. */

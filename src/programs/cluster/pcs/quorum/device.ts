@@ -1,7 +1,7 @@
 import { type ConfigSection, newSection, sectionsOf, setValue } from '../../../../corosync/config';
 import type { Pcs } from '../context';
 import type { CorosyncConf } from '../corosync-conf';
-import { LibraryFailure } from '../failure';
+import { LibraryFailure } from '../errors';
 import { compareText, error, overridable, quoteList, type Report } from '../reports';
 import { BadCall } from '../router';
 import { groupByKeywords, parseOptions, wordsOf } from '../text';

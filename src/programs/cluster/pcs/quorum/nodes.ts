@@ -3,7 +3,7 @@ import { randomInteger } from '../../../../kernel/random';
 import { FileError, readFile } from '../../../../machine/files';
 import { CLIENT_STORE, SERVER_STORE } from '../../../../servers/qnetd/store';
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../failure';
+import { LibraryFailure } from '../errors';
 import { error, overridable } from '../reports';
 import { askHosts, contactReport, RemoteHost } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';

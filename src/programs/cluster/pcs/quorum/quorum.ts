@@ -1,7 +1,7 @@
 import { checkQuorum } from '../cluster/validate';
 import type { Pcs } from '../context';
 import type { CorosyncConf } from '../corosync-conf';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText, error, quoteList } from '../reports';
 import { BadCall, command, type Router } from '../router';
 import { isActive } from '../rpc/server';

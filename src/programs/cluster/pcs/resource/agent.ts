@@ -2,7 +2,7 @@ import { plural } from '../../../kit/text';
 import type { Agent, AgentParameter } from '../agents';
 import { agentName } from '../agents';
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../failure';
+import { LibraryFailure } from '../errors';
 import { compareText, error, info, overridable, quoteInOrder, quoteList, type Report, warning } from '../reports';
 
 export interface AgentId {

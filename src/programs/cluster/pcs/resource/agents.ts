@@ -1,6 +1,6 @@
 import { type Agent, type AgentParameter, agentName } from '../agents';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../failure';
+import { CommandFailure, LibraryFailure } from '../errors';
 import { compareText, error, warning } from '../reports';
 import { BadCall } from '../router';
 import { type AgentId, agentNamed, installedAgent, missingAgent, resolveAgent } from './agent';

@@ -3,10 +3,11 @@ import { childNamed } from '../../../../xml/walk';
 import { cleanId, IdMaker, idComplaint } from '../cib/ids';
 import { newElement, newSet, updateSet } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { error } from '../reports';
 import { BadCall } from '../router';
 import { badValue } from '../validate';
+import { type BundleWords, parseBundle, parseBundleChange } from './bundle-arguments';
 import { CONTAINERS } from './bundle-attributes';
 import {
   checkContainer,
@@ -18,7 +19,6 @@ import {
   isReachable,
   unreachable,
 } from './bundle-check';
-import { type BundleWords, parseBundle, parseBundleChange } from './bundle-words';
 import { findResource, idOf, innerResources, notFound, resourcesOf } from './find';
 import { waitAndReport } from './running';
 

@@ -1,7 +1,7 @@
 import type { Element } from '../../../../world/xml';
 import { agentName, followsOcf11 } from '../agents';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { error, overridable, type Report, reportLine } from '../reports';
 import { isTrue } from '../text';
 import { type AgentId, missingAgent } from './agent';

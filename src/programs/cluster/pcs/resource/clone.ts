@@ -3,7 +3,7 @@ import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, removeElement, updateSet } from '../cib/nvset';
 import { dropFromTags, dropReferences, renameReferences } from '../constraint/references';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { BadCall } from '../router';
 import { parseOptions } from '../text';
 import { requireCloneable } from './clone-options';

@@ -5,7 +5,7 @@ import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, newSet, pairsOf, updateSet } from '../cib/nvset';
 import { upgradeSchema } from '../cib/upgrade';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../failure';
+import { CommandFailure, LibraryFailure } from '../errors';
 import { error, overridable, quoteList } from '../reports';
 import { BadCall, MissingValue } from '../router';
 import { groupByKeywords, parseOptions, wordsOf } from '../text';

@@ -6,7 +6,7 @@ import { IdMaker } from '../cib/ids';
 import { removeElement, updateSet, valueIn } from '../cib/nvset';
 import { dropConstraints, dropPermissions, dropReferences, inSets, tagsWith } from '../constraint/references';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { quoteList } from '../reports';
 import { BadCall } from '../router';
 import { findResource, idOf, innerResources, isClone, parentResource, primitivesOf, resourcesOf } from './find';

@@ -4,7 +4,7 @@ import { childNamed } from '../../../../xml/walk';
 import { IdMaker } from '../cib/ids';
 import { updateSet, valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { error, warning } from '../reports';
 import { BadCall } from '../router';
 import { isTrue, parseBoolean } from '../text';

@@ -3,7 +3,7 @@ import { compareDotted } from '../../../../pacemaker/cib/version';
 import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import { parentOf } from '../cib/nvset';
-import { NoCib } from '../failure';
+import { NoCib } from '../errors';
 import { compareText, error, type Report } from '../reports';
 
 export const RESOURCE_TAGS: readonly string[] = ['primitive', 'group', 'clone', 'master', 'bundle'];

@@ -5,7 +5,7 @@ import { waitSilently } from '../cib/live';
 import { newElement, removeElement } from '../cib/nvset';
 import { constraintsOn, dropFromTags, dropReferences, tagsWith } from '../constraint/references';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { error, quoteList } from '../reports';
 import { BadCall } from '../router';
 import { dropEmptyGroups } from './clone';

@@ -3,7 +3,7 @@ import { childNamed } from '../../../../xml/walk';
 import { IdMaker } from '../cib/ids';
 import { pairsOf, updateSet } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../failure';
+import { CommandFailure, LibraryFailure } from '../errors';
 import { compareText, overridable } from '../reports';
 import { BadCall } from '../router';
 import { groupByKeywords, looseOptions, parseOptions, quotePair, wordsOf } from '../text';

@@ -12,7 +12,7 @@ import { clusterNodes } from '../cib/nodes';
 import { valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText, error, quoteList, type Report, warning } from '../reports';
 import { BadCall } from '../router';
 import { isTrue } from '../text';

@@ -4,7 +4,7 @@ import { IdMaker, idComplaint, idExists } from '../cib/ids';
 import { newElement, pairsOf } from '../cib/nvset';
 import { upgradeSchema } from '../cib/upgrade';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { parseTimeout } from '../options';
 import { compareText } from '../reports';
 import { BadCall } from '../router';

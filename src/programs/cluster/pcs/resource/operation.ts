@@ -3,7 +3,7 @@ import type { Agent, AgentAction } from '../agents';
 import { freeId, type IdMaker, idComplaint } from '../cib/ids';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../failure';
+import { LibraryFailure } from '../errors';
 import { parseTimeout } from '../options';
 import { compareText, error, type Report, warning } from '../reports';
 import { BadCall } from '../router';

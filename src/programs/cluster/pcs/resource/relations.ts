@@ -1,7 +1,7 @@
 import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText } from '../reports';
 import { BadCall } from '../router';
 import { findResource, idOf, innerResources, parentResource } from './find';

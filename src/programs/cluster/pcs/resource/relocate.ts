@@ -9,7 +9,7 @@ import { waitForIdle } from '../cib/live';
 import { newElement, removeElement, updateSet } from '../cib/nvset';
 import { constraintsOf } from '../constraint/common';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { BadCall, command, type Router } from '../router';
 import { findResource, idOf, primitivesOf, resourcesOf } from './find';
 

@@ -5,7 +5,7 @@ import { plural } from '../../../kit/text';
 import { waitForIdle, waitSilently } from '../cib/live';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { LibraryFailure } from '../failure';
+import { LibraryFailure } from '../errors';
 import { compareText, error, info, quoteList } from '../reports';
 
 /** Nodes on which a resource runs, by what it is there: `running`, `promoted`, `unpromoted`. */

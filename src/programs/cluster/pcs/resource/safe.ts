@@ -4,7 +4,7 @@ import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
 import { plural } from '../../../kit/text';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText, error, quoteList } from '../reports';
 import { editRole, switchRole } from './enable';
 import { findResource, idOf, innerResources, parentResource } from './find';

@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 import { pairsOf } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText, quoteList } from '../reports';
 import { quotePair } from '../text';
 import {

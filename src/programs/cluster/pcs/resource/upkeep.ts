@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { childNamed, walk } from '../../../../xml/walk';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText } from '../reports';
 import { BadCall } from '../router';
 import { crmMonFailure } from '../status/status';

@@ -6,7 +6,7 @@ import { clusterNodes } from '../cib/nodes';
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { BadCall } from '../router';
 
 const KINDS = ['Online', 'Standby', 'Standby with resource(s) running', 'Maintenance', 'Offline'] as const;

@@ -3,7 +3,7 @@ import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { BadCall, MissingValue } from '../router';
 import { parseOptions } from '../text';
 

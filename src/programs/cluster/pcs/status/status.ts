@@ -8,7 +8,7 @@ import { valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf, localConf } from '../corosync-conf';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { status as pcsdStatus, printPcsdStatus } from '../pcsd';
 import { clusterProperty } from '../property';
 import { loadQuorumConf } from '../quorum/conf';

@@ -1,5 +1,5 @@
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../failure';
+import { LibraryFailure } from '../errors';
 import { error } from '../reports';
 import { createResource, parseRequest } from '../resource/create';
 import { BadCall } from '../router';

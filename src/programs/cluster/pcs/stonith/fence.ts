@@ -1,6 +1,6 @@
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { overridable } from '../reports';
 import { BadCall, command, type Router } from '../router';
 

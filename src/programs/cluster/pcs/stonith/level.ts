@@ -5,7 +5,7 @@ import { clusterNodes } from '../cib/nodes';
 import { newElement } from '../cib/nvset';
 import { dropSection, sectionOf } from '../cib/section';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText, error, overridable, quoteList, type Report } from '../reports';
 import { findResource } from '../resource/find';
 import { BadCall, command, type Router } from '../router';

@@ -3,7 +3,7 @@ import { watchdogs } from '../../sbd/watchdog';
 import { pythonJson } from '../cluster/config';
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
-import { CommandFailure } from '../failure';
+import { CommandFailure } from '../errors';
 import { compareText, error, quoteList, warning } from '../reports';
 import { BadCall, command, type Router } from '../router';
 import { askHosts, contactReport } from '../rpc/client';

@@ -1,13 +1,13 @@
 import type { Process } from '../../../../shell/process';
+import { refuse, tool } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
 import { programName } from '../../../kit/program';
-import { refuse, tool } from '../../../kit/refusal';
 import { optionLines } from '../../../kit/usage';
-import { RawDevice } from '../../storage/raw-device';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { type Found, filesystemOn, timeOf } from '../device';
 import { mended, orphansOf } from '../repair';
+import { BAD_MAGIC, banner, cannotOpen, describeOccupant } from './messages';
 import { FIRST_INODE, inodesOf, superblockOf, usedOf } from './superblock';
-import { BAD_MAGIC, banner, cannotOpen, describeOccupant } from './words';
 
 const OPTIONS = optionList(
   '-p, -a  repair what needs no question',

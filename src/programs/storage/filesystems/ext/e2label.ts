@@ -1,4 +1,4 @@
-import { refuse, tool } from '../../../kit/refusal';
+import { refuse, tool } from '../../../kit/errors';
 import { labelled } from '../device';
 import { openExt, save, shortened } from './superblock-edit';
 

@@ -1,11 +1,11 @@
+import { refuse, tool } from '../../../kit/errors';
 import { type Given, letters } from '../../../kit/options';
 import { programName } from '../../../kit/program';
-import { refuse, tool } from '../../../kit/refusal';
 import { wrap } from '../../../kit/wrap';
-import { RawDevice } from '../../storage/raw-device';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { format, labelled, timeOf } from '../device';
+import { banner, describeOccupant, LABEL_LENGTH, readSize, readUuid } from './messages';
 import { backupsOf, groupsOf, inodesOf, isExtType, layoutOf, overheadOf, plan, type Superblock } from './superblock';
-import { banner, describeOccupant, LABEL_LENGTH, readSize, readUuid } from './words';
 
 const usage = (name: string) => `Usage: ${name} [-b block-size] [-i bytes-per-inode] [-N number-of-inodes]
 \t[-m reserved-blocks-percentage] [-L volume-label] [-O [^]has_journal]

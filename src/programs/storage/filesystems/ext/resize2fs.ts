@@ -1,11 +1,11 @@
 import { BLOCK } from '../../../../storage/filesystem';
 import { mountsOf } from '../../../../storage/mounts';
+import { refuse, tool } from '../../../kit/errors';
 import { letters } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
-import { RawDevice } from '../../storage/raw-device';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { alter, type Found, filesystemOn, isReadOnly } from '../device';
+import { BAD_MAGIC, banner, cannotOpen, NO_SUPERBLOCK, readSize } from './messages';
 import { descriptorBlocks, layoutOf, superblockOf, usableBlocks, usedOf } from './superblock';
-import { BAD_MAGIC, banner, cannotOpen, NO_SUPERBLOCK, readSize } from './words';
 
 const USAGE = 'Usage: resize2fs [-f] [-M] [-P] [-p] device [new_size]\n';
 

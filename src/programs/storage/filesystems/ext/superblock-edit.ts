@@ -1,8 +1,8 @@
 import type { Process } from '../../../../shell/process';
-import { refuse } from '../../../kit/refusal';
-import { RawDevice } from '../../storage/raw-device';
+import { refuse } from '../../../kit/errors';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { alter, type Found, filesystemOn } from '../device';
-import { BAD_MAGIC, cannotOpen, describeOccupant, LABEL_LENGTH, NO_SUPERBLOCK } from './words';
+import { BAD_MAGIC, cannotOpen, describeOccupant, LABEL_LENGTH, NO_SUPERBLOCK } from './messages';
 
 export async function openExt(process: Process, program: string, path: string): Promise<[RawDevice, Found]> {
   const disk = await RawDevice.open(

@@ -1,10 +1,11 @@
 import { readQuantity } from '../../../../machine/quantity';
 import { mountsOf } from '../../../../storage/mounts';
+import { refuse, tool } from '../../../kit/errors';
 import { labels } from '../../../kit/labels';
 import { letters } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
-import type { RawDevice } from '../../storage/raw-device';
+import type { RawDevice } from '../../storage-utils/raw-device';
 import { type Found, labelled } from '../device';
+import { banner, readUuid, shownTime } from './messages';
 import {
   descriptorBlocks,
   FIRST_INODE,
@@ -18,7 +19,6 @@ import {
   usedOf,
 } from './superblock';
 import { openExt, save, shortened } from './superblock-edit';
-import { banner, readUuid, shownTime } from './words';
 
 const USAGE = `Usage: tune2fs [-c max_mounts_count] [-e errors_behavior] [-i interval[d|m|w]]
 \t[-l] [-m reserved_blocks_percent] [-r reserved_blocks_count]

@@ -1,7 +1,7 @@
 import { weightOf } from '../../../../storage/space';
+import { refuse, tool } from '../../../kit/errors';
 import { letters } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
-import { RawDevice } from '../../storage/raw-device';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { filesystemOn, timeOf } from '../device';
 import { mended, orphansOf } from '../repair';
 import { VERSION } from './version';

@@ -1,7 +1,7 @@
+import { refuse, tool } from '../../../kit/errors';
 import { letters } from '../../../kit/options';
 import { programName } from '../../../kit/program';
-import { refuse, tool } from '../../../kit/refusal';
-import { newUuid, RawDevice } from '../../storage/raw-device';
+import { newUuid, RawDevice } from '../../storage-utils/raw-device';
 import { format, type Layout, labelled, MIB } from '../device';
 import { VERSION } from './version';
 

@@ -1,7 +1,7 @@
 import type { Process } from '../../../../shell/process';
+import { refuse } from '../../../kit/errors';
 import { type Given, type Option, optionList } from '../../../kit/options';
 import type { Call } from '../../../kit/program';
-import { refuse } from '../../../kit/refusal';
 import { optionLines } from '../../../kit/usage';
 
 /** Most of these programs fail with -1. */

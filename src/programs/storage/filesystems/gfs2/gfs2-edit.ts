@@ -1,5 +1,5 @@
-import { refuse, tool } from '../../../kit/refusal';
-import { RawDevice } from '../../storage/raw-device';
+import { refuse, tool } from '../../../kit/errors';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { type Found, filesystemOn } from '../device';
 import { callOf } from './call';
 import { journalsOf, SUPERBLOCK_AT, type Superblock, superblockOf } from './superblock';

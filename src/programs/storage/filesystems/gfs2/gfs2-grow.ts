@@ -1,6 +1,6 @@
 import type { Process } from '../../../../shell/process';
+import { attempt, refuse, tool } from '../../../kit/errors';
 import type { Given } from '../../../kit/options';
-import { attempt, refuse, tool } from '../../../kit/refusal';
 import { MIB } from '../device';
 import { callOf, FAILED, sayer } from './call';
 import { openMounted } from './mounted';

@@ -1,5 +1,5 @@
 import { weightOf } from '../../../../storage/space';
-import { refuse, tool } from '../../../kit/refusal';
+import { refuse, tool } from '../../../kit/errors';
 import { callOf, FAILED, numberOf, sayer } from './call';
 import { openMounted } from './mounted';
 import { fileBlocks, superblockOf } from './superblock';

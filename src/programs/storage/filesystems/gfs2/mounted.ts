@@ -1,6 +1,6 @@
 import type { Process } from '../../../../shell/process';
-import { refuse } from '../../../kit/refusal';
-import { RawDevice } from '../../storage/raw-device';
+import { refuse } from '../../../kit/errors';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { alter, filesystemOn, isReadOnly, type Layout, mountNamed } from '../device';
 import { FAILED } from './call';
 

@@ -1,5 +1,5 @@
-import { refuse } from '../../../kit/refusal';
-import type { RawDevice } from '../../storage/raw-device';
+import { refuse } from '../../../kit/errors';
+import type { RawDevice } from '../../storage-utils/raw-device';
 import { alter, type Found, labelled } from '../device';
 import type { Superblock } from './superblock';
 

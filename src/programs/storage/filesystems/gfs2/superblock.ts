@@ -1,4 +1,4 @@
-import { refuse } from '../../../kit/refusal';
+import { refuse } from '../../../kit/errors';
 import { type Found, MIB } from '../device';
 
 export const SUPERBLOCK_AT = 65536;

@@ -1,5 +1,5 @@
-import { refuse, tool } from '../../../kit/refusal';
-import { isUuid, RawDevice } from '../../storage/raw-device';
+import { refuse, tool } from '../../../kit/errors';
+import { isUuid, RawDevice } from '../../storage-utils/raw-device';
 import { filesystemOn } from '../device';
 import { callOf } from './call';
 import { checkProtocol, checkTable, superblockOf } from './superblock';

@@ -1,6 +1,6 @@
 import { exists, normalizePath } from '../../../../machine/files';
+import { refuse, tool } from '../../../kit/errors';
 import { letters } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
 
 /** XFS replays its log when it is mounted, so the real one checks nothing either. */
 export const fsckXfs = tool({ options: letters('aApyfn') }, async ({ stdout, machine, cwd }, given) => {

@@ -1,8 +1,8 @@
 import type { Process } from '../../../../shell/process';
 import { BLOCK, xfsSpace } from '../../../../storage/filesystem';
-import { refuse } from '../../../kit/refusal';
-import { RawDevice } from '../../storage/raw-device';
-import { isDebian } from '../../storage/util-linux';
+import { refuse } from '../../../kit/errors';
+import { RawDevice } from '../../storage-utils/raw-device';
+import { isDebian } from '../../storage-utils/util-linux';
 import { type Found, filesystemOn, type Layout, MIB } from '../device';
 
 export const FATAL = "\n\nfatal error -- couldn't initialize XFS library";

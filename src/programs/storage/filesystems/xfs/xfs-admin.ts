@@ -1,6 +1,6 @@
+import { refuse, tool } from '../../../kit/errors';
 import { letters } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
-import { isUuid, newUuid } from '../../storage/raw-device';
+import { isUuid, newUuid } from '../../storage-utils/raw-device';
 import { alter, labelled } from '../device';
 import { FATAL, openXfs, versionOf } from './geometry';
 

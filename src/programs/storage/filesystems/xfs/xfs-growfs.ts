@@ -1,5 +1,5 @@
+import { refuse, tool } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
 import { optionLines } from '../../../kit/usage';
 import { alter, isReadOnly, mountNamed } from '../device';
 import { describe, geometryOf, layoutOf, openXfs, versionOf } from './geometry';

@@ -1,5 +1,5 @@
+import { refuse, tool } from '../../../kit/errors';
 import { letters } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
 import { mountNamed } from '../device';
 import { describe, FATAL, geometryOf, openXfs, versionOf } from './geometry';
 

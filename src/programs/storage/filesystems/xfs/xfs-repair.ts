@@ -1,8 +1,8 @@
 import { mountsOf } from '../../../../storage/mounts';
+import { refuse, tool } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
 import { optionLines } from '../../../kit/usage';
-import { RawDevice } from '../../storage/raw-device';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { filesystemOn, isReadOnly, timeOf } from '../device';
 import { mended, orphansOf } from '../repair';
 import { FATAL, geometryOf, groupsOf, versionOf } from './geometry';

@@ -2,7 +2,7 @@ import { isBusy } from '../../../../storage/devices';
 import { contentAt } from '../../../../storage/io';
 import { type Group, writeLabel } from '../../../../storage/lvm/metadata';
 import { groupOf, type Scanned, UNLISTED } from '../../../../storage/lvm/scan';
-import { at } from '../../storage/access';
+import { at } from '../../storage-utils/access';
 import { memberAt } from '../allocation';
 import { takes } from '../command';
 import { writeError } from '../commit';

@@ -1,8 +1,8 @@
+import { refuse } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
-import { refuse } from '../../../kit/refusal';
 import { showSize, utilLinuxSize } from '../../../kit/size';
 import { tableLines } from '../../../kit/table';
-import { utilLinuxTool } from '../../storage/util-linux';
+import { utilLinuxTool } from '../../storage-utils/util-linux';
 import {
   bytesOf,
   type Entry,

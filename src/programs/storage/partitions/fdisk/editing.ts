@@ -1,9 +1,9 @@
 import { DECIMAL, readQuantity } from '../../../../machine/quantity';
 import type { Process } from '../../../../shell/process';
-import { refuse } from '../../../kit/refusal';
+import { refuse } from '../../../kit/errors';
 import { truncateSize } from '../../../kit/size';
-import { isUuid, RawDevice } from '../../storage/raw-device';
-import { isDebian, spelledSize } from '../../storage/util-linux';
+import { isUuid, RawDevice } from '../../storage-utils/raw-device';
+import { isDebian, spelledSize } from '../../storage-utils/util-linux';
 import {
   alignDown,
   alignUp,

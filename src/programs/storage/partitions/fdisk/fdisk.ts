@@ -1,6 +1,6 @@
+import { attempt, refuse } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
-import { attempt, refuse } from '../../../kit/refusal';
-import { utilLinuxTool, utilLinuxVersion, wrongUsage } from '../../storage/util-linux';
+import { utilLinuxTool, utilLinuxVersion, wrongUsage } from '../../storage-utils/util-linux';
 import { type Entry, holds, type Label, largest, SECTOR, type Span } from '../label';
 import { linuxType, type Scheme, typeName } from '../types';
 import {

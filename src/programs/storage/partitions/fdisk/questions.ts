@@ -1,6 +1,6 @@
 import type { Process } from '../../../../shell/process';
+import { refuse } from '../../../kit/errors';
 import { Prompter } from '../../../kit/prompter';
-import { refuse } from '../../../kit/refusal';
 import { holds, type Span } from '../label';
 
 /** `1,2,5`, `2-128`. */

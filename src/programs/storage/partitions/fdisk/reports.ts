@@ -1,12 +1,12 @@
 import type { Process } from '../../../../shell/process';
 import { partitionName } from '../../../../storage/udev';
+import { attempt } from '../../../kit/errors';
 import { labels } from '../../../kit/labels';
-import { attempt } from '../../../kit/refusal';
 import { showSize, utilLinuxSize } from '../../../kit/size';
 import { type Column, tableLines } from '../../../kit/table';
 import { utilLinux } from '../../../kit/table-styles';
-import type { RawDevice } from '../../storage/raw-device';
-import { spelledSize } from '../../storage/util-linux';
+import type { RawDevice } from '../../storage-utils/raw-device';
+import { spelledSize } from '../../storage-utils/util-linux';
 import {
   bytesOf,
   type Entry,

@@ -1,6 +1,6 @@
 import type { Process, Tty } from '../../../../shell/process';
 import { type Key, parseKeys } from '../../../../shell/readline/keys';
-import { refuse } from '../../../kit/refusal';
+import { refuse } from '../../../kit/errors';
 import { cut, displayWidth, fill } from '../../../kit/width';
 
 export const inverse = (text: string): string => `\x1b[7m${text}\x1b[m`;

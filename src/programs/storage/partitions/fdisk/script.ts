@@ -1,5 +1,5 @@
-import { refuse } from '../../../kit/refusal';
-import { isUuid } from '../../storage/raw-device';
+import { refuse } from '../../../kit/errors';
+import { isUuid } from '../../storage-utils/raw-device';
 import { showJson } from '../json';
 import { type Entry, holds, type Label, largest, lengthOf, SECTOR, type Span } from '../label';
 import { isExtended, linuxType } from '../types';

@@ -1,9 +1,9 @@
 import type { Process } from '../../../../shell/process';
 import { partitionName } from '../../../../storage/udev';
+import { attempt, refuse } from '../../../kit/errors';
 import { type Given, optionList } from '../../../kit/options';
-import { attempt, refuse } from '../../../kit/refusal';
-import type { RawDevice } from '../../storage/raw-device';
-import { utilLinuxTool } from '../../storage/util-linux';
+import type { RawDevice } from '../../storage-utils/raw-device';
+import { utilLinuxTool } from '../../storage-utils/util-linux';
 import { type Entry, GPT_SECTORS, type Label } from '../label';
 import {
   changeType,

@@ -1,7 +1,7 @@
 import type { Process } from '../../../../shell/process';
+import { attempt, refuse, tool } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
-import { attempt, refuse, tool } from '../../../kit/refusal';
-import { isDebian } from '../../storage/util-linux';
+import { isDebian } from '../../storage-utils/util-linux';
 import { alignDown, type Entry, holds, Label, type Span } from '../label';
 import { linuxType } from '../types';
 import {

@@ -1,7 +1,7 @@
 import type { Process } from '../../../../shell/process';
-import { refuse } from '../../../kit/refusal';
-import { isUuid, RawDevice } from '../../storage/raw-device';
-import { isDebian } from '../../storage/util-linux';
+import { refuse } from '../../../kit/errors';
+import { isUuid, RawDevice } from '../../storage-utils/raw-device';
+import { isDebian } from '../../storage-utils/util-linux';
 import {
   alignDown,
   alignUp,

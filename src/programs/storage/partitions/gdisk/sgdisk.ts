@@ -1,8 +1,8 @@
 import { popt } from '../../../kit/dialects';
+import { refuse, tool } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
 import { optionLines } from '../../../kit/usage';
-import { newUuid } from '../../storage/raw-device';
+import { newUuid } from '../../storage-utils/raw-device';
 import { holds, Label } from '../label';
 import { linuxType } from '../types';
 import {

@@ -1,4 +1,4 @@
-import { attempt, refuse } from '../../../kit/refusal';
+import { attempt, refuse } from '../../../kit/errors';
 import { verbLines, verbTable } from '../../../kit/verbs';
 import { type Entry, GPT_SECTORS, grainOf, holds, Label, SECTOR, sectorsOf, wholeDisks } from '../label';
 import { isExtended, linuxType, TYPES } from '../types';

@@ -1,6 +1,6 @@
 import type { Process } from '../../../../shell/process';
+import { refuse } from '../../../kit/errors';
 import { Prompter } from '../../../kit/prompter';
-import { refuse } from '../../../kit/refusal';
 import { wrap } from '../../../kit/wrap';
 
 const WIPE = `\r${' '.repeat(74)}\r`;

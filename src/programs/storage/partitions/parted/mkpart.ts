@@ -1,4 +1,4 @@
-import { refuse } from '../../../kit/refusal';
+import { refuse } from '../../../kit/errors';
 import { alignDown, alignUp, grainOf, holds, type Label, SECTOR, type Span } from '../label';
 import { linuxType, type Scheme, TYPES } from '../types';
 import type { Session } from './session';

@@ -1,5 +1,5 @@
+import { attempt, refuse, tool } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
-import { attempt, refuse, tool } from '../../../kit/refusal';
 import { optionLines } from '../../../kit/usage';
 import { informKernel, Label, wholeDisks } from '../label';
 import { isExtended } from '../types';

@@ -1,7 +1,7 @@
-import { attempt, refuse } from '../../../kit/refusal';
+import { attempt, refuse } from '../../../kit/errors';
 import { table } from '../../../kit/table';
 import { parted } from '../../../kit/table-styles';
-import type { RawDevice } from '../../storage/raw-device';
+import type { RawDevice } from '../../storage-utils/raw-device';
 import { showJson } from '../json';
 import { alignUp, bytesOf, type Entry, type Label, SECTOR, type Span, sectorsOf } from '../label';
 import { isExtended, typeOf } from '../types';

@@ -1,6 +1,6 @@
 import type { Process } from '../../../../shell/process';
 import { devicePath, devicesOn, isMounted } from '../../../../storage/devices';
-import { RawDevice } from '../../storage/raw-device';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { type Entry, informKernel, Label } from '../label';
 import type { Dialogue } from './dialogue';
 import { type Location, readLocation, showByte, type Unit } from './units';

@@ -1,4 +1,4 @@
-import type { RawDevice } from '../../storage/raw-device';
+import type { RawDevice } from '../../storage-utils/raw-device';
 import { SECTOR, type Span, sectorsOf } from '../label';
 
 const SIZES = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { programs as shell } from '../../../system/shell/programs';
 import { atTerminal } from '../testing';
-import { vi } from './vi';
+import { vi } from './vim';
 
 const ESC = '\x1b';
 const numbers = '1\n2\n3\n4\n5\n';

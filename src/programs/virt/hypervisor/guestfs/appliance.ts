@@ -9,7 +9,7 @@ import type { Process } from '../../../../shell/process';
 import { ProcessTable } from '../../../../shell/table';
 import type { System } from '../../../../world/image';
 import type { Machine } from '../../../../world/machine';
-import { onFiles } from '../libvirt/failure';
+import { onFiles } from '../libvirt/errors';
 
 /** A command that takes longer hangs. Nobody can interrupt it: the world outside stands still while it runs. */
 const LIMIT_MS = 300_000;

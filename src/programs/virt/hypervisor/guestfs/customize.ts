@@ -4,7 +4,7 @@ import type { Process } from '../../../../shell/process';
 import type { System } from '../../../../world/image';
 import type { Given } from '../../../kit/options';
 import { absolute } from '../../../system/coreutils/common';
-import { Failure, onFiles } from '../libvirt/failure';
+import { Failure, onFiles } from '../libvirt/errors';
 import { Appliance } from './appliance';
 
 /** One change of a system: what is announced, and the command that makes it. */

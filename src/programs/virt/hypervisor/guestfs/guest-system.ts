@@ -6,7 +6,7 @@ import { absolute } from '../../../system/coreutils/common';
 import { changeImage, contentsOf } from '../images';
 import { connect } from '../libvirt/connect';
 import { findDomain } from '../libvirt/domain';
-import { Failure, onFiles } from '../libvirt/failure';
+import { Failure, onFiles } from '../libvirt/errors';
 import { Appliance } from './appliance';
 import { CUSTOMIZE_OPTIONS, customize, hostFile, quoted, type Step, stepsOf } from './customize';
 import type { Progress } from './tool';

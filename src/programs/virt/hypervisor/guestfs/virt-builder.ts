@@ -5,10 +5,10 @@ import type { Process } from '../../../../shell/process';
 import { type Labelled, labels } from '../../../kit/labels';
 import type { Given } from '../../../kit/options';
 import { imageSize, libguestfsSize, showSize } from '../../../kit/size';
-import { reachesSite } from '../../../network/network/internet';
+import { reachesSite } from '../../../network/netutils/internet';
 import { absolute } from '../../../system/coreutils/common';
 import { installedSystem, SYSTEM_BYTES, writeImage } from '../images';
-import { Failure, onFiles } from '../libvirt/failure';
+import { Failure, onFiles } from '../libvirt/errors';
 import { CUSTOMIZE_OPTIONS, customize, passwordStep, stepsOf } from './customize';
 import { guestfsTool, type Progress } from './tool';
 

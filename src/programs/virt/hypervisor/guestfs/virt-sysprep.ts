@@ -1,7 +1,7 @@
 import { randomHex } from '../../../../kernel/random';
 import type { Process, Program } from '../../../../shell/process';
 import type { Given } from '../../../kit/options';
-import { Failure } from '../libvirt/failure';
+import { Failure } from '../libvirt/errors';
 import { CHANGING, change } from './guest-system';
 import { guestfsTool, type Progress } from './tool';
 

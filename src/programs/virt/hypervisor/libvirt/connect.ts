@@ -9,7 +9,7 @@ import type { World } from '../../../../world/world';
 import { offerPackages } from '../../../families';
 import { adoptGuests, strays } from './adopt';
 import type { Connection } from './connection';
-import { Failure } from './failure';
+import { Failure } from './errors';
 import { mockWorld } from './mock';
 
 declare module '../../../../world/world' {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseDefinition } from './definition';
-import { Failure } from './failure';
+import { Failure } from './errors';
 
 /** Definitions of networks that libvirt 9.0.0 refuses, and why. */
 const COMPLAINTS: readonly { definition: string; reason: string }[] = readFileSync(

@@ -7,7 +7,7 @@ import { formatXml, LIBVIRT } from '../../../../xml/format';
 import { element } from '../../../../xml/new';
 import { parseXml, withoutComments, XmlError } from '../../../../xml/parse';
 import { childNamed } from '../../../../xml/walk';
-import { Failure, onFiles } from './failure';
+import { Failure, onFiles } from './errors';
 
 /* What the XML of domains, networks and pools has in common. */
 

@@ -5,7 +5,7 @@ import type { Element } from '../../../../world/xml';
 import { element } from '../../../../xml/new';
 import { childNamed } from '../../../../xml/walk';
 import { arrange, attributesOf, childrenNamed, given, isMac, part } from './definition';
-import { Failure, notSimulated } from './failure';
+import { Failure, notSimulated } from './errors';
 
 /* The disks and interfaces in a domain's definition. */
 

@@ -24,7 +24,7 @@ import {
   sourceOf,
   targetOf,
 } from './devices';
-import { Failure } from './failure';
+import { Failure } from './errors';
 import { assignPorts, pciAddress, rootPort } from './pci';
 
 const PARTS =

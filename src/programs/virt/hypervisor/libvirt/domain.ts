@@ -26,7 +26,7 @@ import type { Connection } from './connection';
 import { identify, keepFile, part, randomMac, textOf } from './definition';
 import { devicesOf } from './devices';
 import { completeDomain, definitionOf, hardwareOf } from './domain-xml';
-import { Failure, invalid, notSimulated } from './failure';
+import { Failure, invalid, notSimulated } from './errors';
 
 /** As many as a cluster has nodes at most. */
 const MOST_GUESTS = 32;

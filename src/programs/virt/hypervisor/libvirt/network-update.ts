@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { formatXml, LIBVIRT } from '../../../../xml/format';
 import { element } from '../../../../xml/new';
 import { childrenNamed, part, textOf } from './definition';
-import { Failure, invalid } from './failure';
+import { Failure, invalid } from './errors';
 import { ipv4Of } from './network';
 
 export const SECTIONS =

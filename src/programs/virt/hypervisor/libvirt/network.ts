@@ -18,7 +18,7 @@ import { element, textElement } from '../../../../xml/new';
 import { childNamed, copyElement } from '../../../../xml/walk';
 import { uuidFrom } from '../domains';
 import { arrange, attributesOf, childrenNamed, identify, isMac, keepFile, part, randomMac, textOf } from './definition';
-import { Failure, invalid, notSimulated } from './failure';
+import { Failure, invalid, notSimulated } from './errors';
 
 /** A copy of what a network runs as, or is started from. One that came with its world is defined as what it is. */
 export function networkDefinition(network: Network, which: 'live' | 'config' = 'live'): Element {

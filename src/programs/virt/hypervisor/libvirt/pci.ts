@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { element } from '../../../../xml/new';
 import { childNamed } from '../../../../xml/walk';
 import { attributesOf } from './definition';
-import { Failure } from './failure';
+import { Failure } from './errors';
 
 /* The PCI Express bus of a q35 machine: each device has a root port of its own, and ports can't be added while it runs. */
 

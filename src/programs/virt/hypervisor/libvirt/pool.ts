@@ -10,7 +10,7 @@ import { uuidFrom } from '../domains';
 import { IMAGES } from '../images';
 import { identify, keepFile, part, textOf } from './definition';
 import { badValue } from './devices';
-import { Failure, invalid, notSimulated, onFiles } from './failure';
+import { Failure, invalid, notSimulated, onFiles } from './errors';
 
 export function newPool(name: string, path: string | undefined, type = 'dir'): Element {
   return element('pool', { type }, [

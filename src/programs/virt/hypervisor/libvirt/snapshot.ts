@@ -12,7 +12,7 @@ import { part } from './definition';
 import { devicesOf, disksOf, targetOf } from './devices';
 import { domainOf, findDomain, isPersistent, onDomain, type Site, setConfig, startDomain } from './domain';
 import { definitionOf } from './domain-xml';
-import { Failure, invalid, onFiles } from './failure';
+import { Failure, invalid, onFiles } from './errors';
 
 /** Reading a guest's memory back in. Its cluster misses it meanwhile, and so doesn't take it for the member that it was. */
 const LOAD_MS = 12_000;

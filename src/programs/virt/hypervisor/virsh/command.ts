@@ -9,7 +9,7 @@ import { virsh } from '../../../kit/table-styles';
 import { absolute } from '../../../system/coreutils/common';
 import type { Connection } from '../libvirt/connection';
 import { findDomain } from '../libvirt/domain';
-import { Failure, onFiles } from '../libvirt/failure';
+import { Failure, onFiles } from '../libvirt/errors';
 import type { Arguments } from './arguments';
 
 /** One command as it was called. */

@@ -12,7 +12,7 @@ import type { Connection } from '../libvirt/connection';
 import { devicesOf } from '../libvirt/devices';
 import { findDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { Failure } from '../libvirt/failure';
+import { Failure } from '../libvirt/errors';
 
 /** Ends the other of a console's two branches. */
 class Left extends Error {}

@@ -16,7 +16,7 @@ import {
   undefineDomain,
 } from '../libvirt/domain';
 import { cpusOf, definitionOf, memoryOf, presentDefinition } from '../libvirt/domain-xml';
-import { attempt, Failure, invalid } from '../libvirt/failure';
+import { attempt, Failure, invalid } from '../libvirt/errors';
 import { poolWith } from '../libvirt/pool';
 import {
   type Call,

@@ -9,7 +9,7 @@ import { changeImage, contentsOf, imageAt, writeImage } from '../images';
 import { drop, parseDocument, part, randomMac } from '../libvirt/definition';
 import { devicesOf, diskElement, disksOf, interfaceElement, macOf, sourceOf, targetOf } from '../libvirt/devices';
 import { mustRun, onDomain } from '../libvirt/domain';
-import { attempt, Failure, notSimulated } from '../libvirt/failure';
+import { attempt, Failure, notSimulated } from '../libvirt/errors';
 import { pivot } from '../libvirt/snapshot';
 import { type Answer, type Call, type Commands, done, fileText, ofDomain, scaled } from './command';
 import { askedDefinition, redefine } from './definitions';

@@ -1,5 +1,5 @@
 import { findVerb, verbLines } from '../../../kit/verbs';
-import { Failure } from '../libvirt/failure';
+import { Failure } from '../libvirt/errors';
 import { refusedIn } from './arguments';
 import { commands, type Group, groups } from './commands';
 

@@ -3,7 +3,7 @@ import type { Nic } from '../../../../world/network';
 import { element } from '../../../../xml/new';
 import { labels } from '../../../kit/labels';
 import { domains, isOn } from '../domains';
-import { Failure } from '../libvirt/failure';
+import { Failure } from '../libvirt/errors';
 import { byName, type Call, type Command, type Commands, lines, listing } from './command';
 import { isListed } from './objects';
 import { dump } from './xml';

@@ -9,7 +9,7 @@ import { attributesOf, textOf } from '../libvirt/definition';
 import { devicesOf, disksOf, macOf, sourceOf, targetOf } from '../libvirt/devices';
 import { isPersistent, mustRun } from '../libvirt/domain';
 import { consolePath, cpusOf, definitionOf, memoryOf, tapName } from '../libvirt/domain-xml';
-import { attempt, Failure } from '../libvirt/failure';
+import { attempt, Failure } from '../libvirt/errors';
 import {
   byName,
   type Call,

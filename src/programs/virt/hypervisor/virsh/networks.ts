@@ -3,7 +3,7 @@ import type { Network } from '../../../../world/network';
 import { formatDate } from '../../../system/coreutils/dates';
 import { domains, isOn } from '../domains';
 import { parseDocument, part } from '../libvirt/definition';
-import { Failure, invalid } from '../libvirt/failure';
+import { Failure, invalid } from '../libvirt/errors';
 import { defineNetwork, networkDefinition, setLiveNetwork, startNetwork, undefineNetwork } from '../libvirt/network';
 import { SECTIONS, updateNetwork } from '../libvirt/network-update';
 import { type Command, type Commands, facts, fileText, listing, scopeOf, yesNo } from './command';

@@ -2,7 +2,7 @@ import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 import type { Element } from '../../../../world/xml';
 import { type Kind, parseDefinition, textOf } from '../libvirt/definition';
-import { attempt, Failure, invalid } from '../libvirt/failure';
+import { attempt, Failure, invalid } from '../libvirt/errors';
 import type { Arguments } from './arguments';
 import { byName, type Call, type Command, done, fileText, lines, passes } from './command';
 import { edit } from './xml';

@@ -5,7 +5,7 @@ import type { Pool } from '../../../../world/libvirt';
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 import { arrange, keepFile, part } from '../libvirt/definition';
-import { attempt, invalid, onFiles } from '../libvirt/failure';
+import { attempt, invalid, onFiles } from '../libvirt/errors';
 import { definePool, newPool, poolDefinition, poolPath, startPool, volumesOf } from '../libvirt/pool';
 import { type Call, type Command, type Commands, done, facts, listing, prettySize, yesNo } from './command';
 import { objectCommands } from './objects';

@@ -15,7 +15,7 @@ import {
   undefineDomain,
 } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { attempt, Failure, invalid } from '../libvirt/failure';
+import { attempt, Failure, invalid } from '../libvirt/errors';
 import { type Answer, type Call, type Command, type Commands, done, fileText, ofDomain } from './command';
 import { openConsole } from './console';
 

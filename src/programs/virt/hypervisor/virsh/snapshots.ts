@@ -8,7 +8,7 @@ import { parseDocument, textOf } from '../libvirt/definition';
 import { disksOf } from '../libvirt/devices';
 import { destroyDomain, onDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { attempt, Failure } from '../libvirt/failure';
+import { attempt, Failure } from '../libvirt/errors';
 import { createSnapshot, descendantsOf, findSnapshot, revertTo } from '../libvirt/snapshot';
 import {
   type Answer,

@@ -5,7 +5,7 @@ import { footprint, imageAt } from '../images';
 import { disksOf } from '../libvirt/devices';
 import { findDomain, mustRun } from '../libvirt/domain';
 import { cpusOf, definitionOf, memoryOf, tapName } from '../libvirt/domain-xml';
-import { attempt } from '../libvirt/failure';
+import { attempt } from '../libvirt/errors';
 import { type Call, type Command, type Commands, lines, ofDomain, passes } from './command';
 
 /* What is known of a domain as numbers. Nothing counts packets, requests or processor time. */

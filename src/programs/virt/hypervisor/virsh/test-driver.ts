@@ -2,7 +2,7 @@ import { forgetIfUndefined } from '../../../../machine/domain';
 import { powerOff, resume } from '../../../../machine/power';
 import { domainState } from '../domains';
 import { onDomain } from '../libvirt/domain';
-import { Failure, invalid } from '../libvirt/failure';
+import { Failure, invalid } from '../libvirt/errors';
 import { type Call, type Command, ofDomain } from './command';
 
 /* Where libvirt's test driver answers otherwise than QEMU's: it can do less, has its own words, and its guests obey at once. */

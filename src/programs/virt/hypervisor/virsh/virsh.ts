@@ -8,7 +8,7 @@ import { findVerb } from '../../../kit/verbs';
 import { absolute } from '../../../system/coreutils/common';
 import { connect } from '../libvirt/connect';
 import type { Connection } from '../libvirt/connection';
-import { attempt, Failure, notSimulated, onFiles } from '../libvirt/failure';
+import { attempt, Failure, notSimulated, onFiles } from '../libvirt/errors';
 import { type Arguments, readArguments, refusedIn, splitLine } from './arguments';
 import type { Answer, Command } from './command';
 import { commands } from './commands';

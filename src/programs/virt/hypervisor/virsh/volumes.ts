@@ -11,7 +11,7 @@ import { childNamed } from '../../../../xml/walk';
 import { libvirtSize } from '../../../kit/size';
 import { changeImage, contentsOf, footprint, imageAt, writeImage } from '../images';
 import { attributesOf, checkName, parseDefinition, textOf } from '../libvirt/definition';
-import { attempt, Failure, onFiles } from '../libvirt/failure';
+import { attempt, Failure, onFiles } from '../libvirt/errors';
 import { poolPath, poolWith, volumesOf } from '../libvirt/pool';
 import { type Call, type Command, type Commands, done, facts, fileText, listing, prettySize } from './command';
 import { pools } from './pools';

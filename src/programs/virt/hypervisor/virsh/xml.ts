@@ -4,7 +4,7 @@ import type { Process } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
 import { formatXml, LIBVIRT, LIBXML2 } from '../../../../xml/format';
 import { evaluate, parseXPath, type XNode, XPathError } from '../../../../xml/xpath-engine';
-import { Failure, onFiles } from '../libvirt/failure';
+import { Failure, onFiles } from '../libvirt/errors';
 import type { Arguments } from './arguments';
 import { fileText } from './command';
 

@@ -14,7 +14,7 @@ import {
   setHostname,
   setPassword,
 } from '../guestfs/customize';
-import { Failure } from '../libvirt/failure';
+import { Failure } from '../libvirt/errors';
 import { isYes, subOptions } from './tool';
 
 const USER = 'cloud-user';

@@ -1,5 +1,5 @@
 import type { Process } from '../../../../shell/process';
-import { Failure } from '../libvirt/failure';
+import { Failure } from '../libvirt/errors';
 import { isYes, subOptions, warn } from './tool';
 
 /** Of the database's systems, those of the course's time and kind. */

@@ -6,7 +6,7 @@ import { domains } from '../domains';
 import { contentsOf, freeName, IMAGES, imageAt, type writeImage } from '../images';
 import type { Connection } from '../libvirt/connection';
 import { diskElement, targetOf } from '../libvirt/devices';
-import { Failure } from '../libvirt/failure';
+import { Failure } from '../libvirt/errors';
 import { poolPath } from '../libvirt/pool';
 import { isYes, subOptions } from './tool';
 

@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../../../shell/process';
 import { argparse } from '../../../kit/dialects';
 import { type Given, optionList } from '../../../kit/options';
-import { Failure } from '../libvirt/failure';
+import { Failure } from '../libvirt/errors';
 import { optionHelp, virtTool } from '../tool';
 
 const COMMON = [

@@ -9,7 +9,7 @@ import { drop, part } from '../libvirt/definition';
 import { devicesOf, sourceOf } from '../libvirt/devices';
 import { defineDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { Failure, onFiles } from '../libvirt/failure';
+import { Failure, onFiles } from '../libvirt/errors';
 
 import { meter, virtinstTool } from './tool';
 

@@ -13,7 +13,7 @@ import { part, textOf } from '../libvirt/definition';
 import { interfaceElement } from '../libvirt/devices';
 import { defineDomain, tryStart, undefineDomain } from '../libvirt/domain';
 import { newDomain } from '../libvirt/domain-xml';
-import { Failure, onFiles } from '../libvirt/failure';
+import { Failure, onFiles } from '../libvirt/errors';
 import { ensurePool } from '../libvirt/pool';
 import { openConsole } from '../virsh/console';
 import { OS_NAMES, osNamed } from './osinfo';

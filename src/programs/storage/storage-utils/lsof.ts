@@ -9,7 +9,7 @@ import { isUnder, mountOf, mountTable } from '../../../storage/mounts';
 import { type Given, optionList } from '../../kit/options';
 import { type Column, table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
-import { portName } from '../../network/network/services-file';
+import { portName } from '../../network/netutils/services-file';
 import { withOptions } from '../../options';
 import { inodeNumber } from '../../system/coreutils/file-listing';
 import { canonical } from './findmnt';

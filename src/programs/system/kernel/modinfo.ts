@@ -1,8 +1,8 @@
 import { drbdVersion, hasModule, moduleNeeds } from '../../../machine/modules';
 import type { Machine } from '../../../world/machine';
+import { attempt, refuse, tool } from '../../kit/errors';
 import { labels } from '../../kit/labels';
 import { optionList } from '../../kit/options';
-import { attempt, refuse, tool } from '../../kit/refusal';
 
 /** Where modules lie in the kernel's tree, by the beginnings of their names. */
 const FOLDERS: readonly (readonly [RegExp, string])[] = [

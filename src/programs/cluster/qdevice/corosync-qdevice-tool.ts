@@ -3,7 +3,7 @@ import { ringText } from '../../../corosync/membership';
 import { hasQdevice, QDEVICE_UNIT, type QdeviceMachine } from '../../../servers/qnetd/machine';
 import type { Process, Program } from '../../../shell/process';
 import type { HeuristicsResult } from '../../../world/qdevice';
-import { RESULTS } from './qnetd-tool';
+import { RESULTS } from './corosync-qnetd-tool';
 import { ALGORITHMS, runTool, stamp, type Tool, tieBreakerText, yesNo } from './tool';
 
 const TOOL: Tool = {

@@ -3,8 +3,8 @@ import { type ReserveOut, reserveOut, type Sense } from '../../../servers/lio/re
 import { isOn } from '../../../servers/lio/settings';
 import type { Process } from '../../../shell/process';
 import type { Place } from '../../../storage/io';
+import { refuse, tool } from '../../kit/errors';
 import { type Given, optionsIn } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { identity, NOT_SCSI, openDrive } from './drive';
 import { REPORTS } from './reports';
 

@@ -3,8 +3,8 @@ import { readQuantity } from '../../../../machine/quantity';
 import { ctime } from '../../../../pacemaker/time';
 import type { Process } from '../../../../shell/process';
 import { imageSize } from '../../../kit/size';
-import { isUuid, newUuid, type RawDevice } from '../../storage/raw-device';
-import { isDebian } from '../../storage/util-linux';
+import { isUuid, newUuid, type RawDevice } from '../../storage-utils/raw-device';
+import { isDebian } from '../../storage-utils/util-linux';
 import { filesystemOn } from '../device';
 import { superblockOf } from './superblock';
 

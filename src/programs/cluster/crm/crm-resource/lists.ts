@@ -9,9 +9,9 @@ import { activeSpan } from '../../../../pacemaker/scheduler/unpack/history-order
 import { ctime } from '../../../../pacemaker/time';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
-import type { StatusView } from '../mon/facts';
-import { statusText } from '../mon/failures';
-import { resourceXml } from '../mon/xml';
+import type { StatusView } from '../crm-mon/facts';
+import { statusText } from '../crm-mon/failures';
+import { resourceXml } from '../crm-mon/xml';
 import { xml, xmlText } from '../output';
 import { EX } from '../tool';
 import { isUnmanaged } from './check';

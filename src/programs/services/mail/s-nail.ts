@@ -3,8 +3,8 @@ import { exists } from '../../../machine/files';
 import { mailDate } from '../../../servers/postfix/message';
 import { textInput } from '../../../shell/bound';
 import type { Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
 import { type Given, letters } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { RELEASE, Reader } from './reader';
 
 const MTA = '/usr/sbin/sendmail';

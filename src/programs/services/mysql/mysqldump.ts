@@ -4,9 +4,9 @@ import { flavourOf, isMariadb } from '../../../servers/mysql/flavour';
 import { clockOf } from '../../../servers/sql/functions';
 import { identifier } from '../../../servers/sql/translation';
 import { deliver } from '../../kit/database';
+import { refuse } from '../../kit/errors';
 import { type Given, optionList } from '../../kit/options';
 import { programName } from '../../kit/program';
-import { refuse } from '../../kit/refusal';
 import { type Client, clientTool } from './client';
 
 const options = optionList(

@@ -1,4 +1,4 @@
-import { openConnection, resolve } from '../../network/network/client';
+import { openConnection, resolve } from '../../network/netutils/client';
 import { fenceAgent } from './agent';
 import { fail, seconds } from './device';
 import { Failed } from './log';

@@ -3,7 +3,7 @@ import { Prompter } from '../../kit/prompter';
 import { table } from '../../kit/table';
 import { domains } from '../hypervisor/domains';
 import { directly } from '../hypervisor/libvirt/connect';
-import { attempt, Failure } from '../hypervisor/libvirt/failure';
+import { attempt, Failure } from '../hypervisor/libvirt/errors';
 import { cmdlets, findCmdlet, type Item, isSet } from './cmdlets';
 import { bind, type Invocation, parametersOf, parseLine } from './syntax';
 

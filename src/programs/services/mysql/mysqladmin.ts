@@ -1,9 +1,9 @@
 import { sqlValue } from '../../../servers/mysql/client';
 import { MysqlError } from '../../../servers/mysql/error';
 import { identifier } from '../../../servers/sql/translation';
+import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
 import { programName } from '../../kit/program';
-import { refuse } from '../../kit/refusal';
 import { askSecret } from '../../system/accounts/passwords';
 import { type Client, clientTool, versionLine } from './client';
 import { boxed } from './results';

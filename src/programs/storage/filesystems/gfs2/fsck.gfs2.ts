@@ -1,5 +1,5 @@
-import { refuse, tool } from '../../../kit/refusal';
-import { RawDevice } from '../../storage/raw-device';
+import { refuse, tool } from '../../../kit/errors';
+import { RawDevice } from '../../storage-utils/raw-device';
 import { alter, filesystemOn, timeOf } from '../device';
 import { mended, orphansOf } from '../repair';
 import { agrees, callOf, sayer } from './call';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { BadCall } from '../router';
-import { parseBundle, parseBundleChange } from './bundle-words';
+import { parseBundle, parseBundleChange } from './bundle-arguments';
 
 test('the first word behind container is its type, if options may follow it', () => {
   const words = ['container', 'podman', 'image=web', 'port-map', 'port=80', 'port-map', 'port=81'];

@@ -6,7 +6,7 @@ import { type Access, contentAt, type IoFailure, ioFailure, type Place, writeCon
 import { probe } from '../../../storage/udev';
 import type { Content, Signature } from '../../../world/medium';
 import type { BlockDevice } from '../../../world/storage';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { at, openDevice, patiently } from './access';
 
 export const isUuid = (text: string): boolean => /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text);

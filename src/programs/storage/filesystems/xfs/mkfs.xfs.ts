@@ -2,11 +2,11 @@ import { readQuantity } from '../../../../machine/quantity';
 import type { Process } from '../../../../shell/process';
 import { BLOCK } from '../../../../storage/filesystem';
 import { getopt } from '../../../kit/dialects';
+import { refuse, tool } from '../../../kit/errors';
 import { type Dialect, type Given, letters } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
 import { imageSize } from '../../../kit/size';
-import { isUuid, newUuid, RawDevice } from '../../storage/raw-device';
-import { isDebian } from '../../storage/util-linux';
+import { isUuid, newUuid, RawDevice } from '../../storage-utils/raw-device';
+import { isDebian } from '../../storage-utils/util-linux';
 import { format, labelled, MIB, occupant } from '../device';
 import { describe, type Geometry, groupsOf, layoutOf, usualGeometry, versionOf } from './geometry';
 

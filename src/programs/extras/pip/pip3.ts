@@ -1,9 +1,9 @@
 import { exists, makeDirectory, removeDirectory, removeFileIfThere, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { table } from '../../kit/table';
-import { reachesSite } from '../../network/network/internet';
+import { reachesSite } from '../../network/netutils/internet';
 
 const SITE = '/usr/local/lib/python3.9/site-packages';
 const AS_ROOT =

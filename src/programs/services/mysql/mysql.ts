@@ -4,9 +4,9 @@ import type { Result } from '../../../servers/sql/table';
 import { identifier } from '../../../servers/sql/translation';
 import type { Process } from '../../../shell/process';
 import { cancellable, linesOf, orRefuse, readScript, StatementBuffer } from '../../kit/database';
+import { attempt, refuse } from '../../kit/errors';
 import { type Given, optionList } from '../../kit/options';
 import { Prompter } from '../../kit/prompter';
-import { attempt, refuse } from '../../kit/refusal';
 import { type Client, clientTool, errorLine, versionLine } from './client';
 import { boxed, summary, tabbed, vertical } from './results';
 

@@ -1,9 +1,9 @@
 import { look, normalizePath, realPath } from '../../../../machine/files';
 import { BLOCK } from '../../../../storage/filesystem';
+import { refuse, tool } from '../../../kit/errors';
 import { labels } from '../../../kit/labels';
 import type { Given } from '../../../kit/options';
-import { refuse, tool } from '../../../kit/refusal';
-import { isUuid, newUuid, RawDevice } from '../../storage/raw-device';
+import { isUuid, newUuid, RawDevice } from '../../storage-utils/raw-device';
 import { filesystemOn, format, labelled, MIB, occupant } from '../device';
 import { agrees, callOf, FAILED, numberOf, sayer } from './call';
 import {

@@ -1,9 +1,9 @@
 import { MysqlError } from '../../../servers/mysql/error';
 import { isMariadb } from '../../../servers/mysql/flavour';
-import { refuse } from '../../kit/refusal';
+import { refuse } from '../../kit/errors';
 import { askSecret } from '../../system/accounts/passwords';
-import { passwordStatement } from './admin';
 import { Client, clientTool, errorLine } from './client';
+import { passwordStatement } from './mysqladmin';
 
 const ABORTED = '\nAborting!';
 const STEPS = [

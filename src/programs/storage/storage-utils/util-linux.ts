@@ -1,6 +1,6 @@
 import type { Process, Program } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
 import { type Given, type Option, optionList } from '../../kit/options';
-import { refuse, tool } from '../../kit/refusal';
 import { showSize, utilLinuxSize } from '../../kit/size';
 import { optionLines } from '../../kit/usage';
 

@@ -1,4 +1,4 @@
-import { refuse, tool } from '../../kit/refusal';
+import { refuse, tool } from '../../kit/errors';
 import { connectError, lookupError, openConnection, resolve } from './client';
 import { serviceEntries } from './services-file';
 
