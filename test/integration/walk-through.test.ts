@@ -4,7 +4,7 @@ import { readLab } from '../../src/lab/format/read-lab';
 import { judge } from '../../src/lab/grading/goals';
 import { settled } from '../../src/lab/grading/settle';
 import { labWorld } from '../../src/lab/worlds/lab-world';
-import { blocksOf } from '../../src/pages/shared/markdown/blocks';
+import { parseBlocks } from '../../src/pages/shared/markdown/blocks';
 import { Simulation } from '../../src/simulation/simulation';
 
 /** Whoever types what the text of the first lab says, in its order, has done all that is asked. */
@@ -15,7 +15,7 @@ test.each(['ko', 'en'] as const)(
     const files = names.map((name) => [name, readFileSync(`labs/cluster-lab/${name}`, 'utf8')]);
     const lab = readLab('cluster-lab', Object.fromEntries(files));
     const simulation = Simulation.ofFork(await labWorld(lab, 1, async () => lab));
-    for (const block of blocksOf(lab.text[language]))
+    for (const block of parseBlocks(lab.text[language]))
       if (block.kind === 'command') await simulation.command(block.machine, block.text, { limit: 600_000 });
     const verdicts = await judge(lab, await settled(lab, simulation.world));
     expect(verdicts.filter(({ verdict }) => verdict !== 'met')).toEqual([]);

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { useMessages } from '../messages';
-import { chosenFiles, filesBelow } from '../shared/files/dropped-files';
+import { chosenFiles, listDroppedFiles } from '../shared/files/dropped-files';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
 import { labAt } from './lab-address';
@@ -91,7 +91,7 @@ async function takeFiles(files: readonly (readonly [path: string, file: File])[]
 
 /** Always results: the lab that grades them must not come out of a student's folder. */
 export const takeDropped = async (dropped: DataTransfer): Promise<void> =>
-  takeFiles(await filesBelow([...dropped.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())));
+  takeFiles(await listDroppedFiles([...dropped.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())));
 
 function FileButton(props: { name: string; label: string; folder?: boolean; take: (files: File[]) => void }) {
   const input = useRef<HTMLInputElement>(null);

@@ -1,6 +1,6 @@
 import type { SheetFacts } from '../../engine/class/sheet';
 import { useMessages } from '../messages';
-import { blocksOf } from '../shared/markdown/blocks';
+import { parseBlocks } from '../shared/markdown/blocks';
 import { useSettings } from '../shared/state/settings';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
@@ -49,7 +49,7 @@ function Sheet({ sheet, withKey }: { sheet: SheetFacts; withKey: boolean }) {
       </header>
       {sheet.minutes !== null && <p>{words.minutes(sheet.minutes)}</p>}
       {sheet.isExample && <p>{words.example}</p>}
-      {[...blocksOf(sheet.text[language]).entries()].map(([at, block]) => {
+      {[...parseBlocks(sheet.text[language]).entries()].map(([at, block]) => {
         if (block.kind === 'command')
           return (
             <pre key={at}>

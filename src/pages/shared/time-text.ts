@@ -1,12 +1,12 @@
 import type { Language } from '../../engine/ports';
 
-/** A simulated moment as date and time of day, in UTC like the machines' journals. */
+/** Formats simulated time in UTC, to match the machines' journals. */
 export function clockText(epoch: number, now: number): { date: string; time: string } {
   const text = new Date(epoch + now).toISOString();
   return { date: text.slice(0, 10), time: text.slice(11, 19) };
 }
 
-/** A simulated duration in the two largest units that fit. */
+/** Formats a duration in minutes and seconds. */
 export function durationText(ms: number, language: Language): string {
   const seconds = Math.round(ms / 1000);
   const minutes = Math.floor(seconds / 60);

@@ -3,14 +3,14 @@ import { useMessages } from '../messages';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
 import { TopBar } from './bar/TopBar';
 import { Dock } from './dock/Dock';
-import { listenForKeys } from './palette/keys';
+import { installShortcuts } from './palette/keys';
 
-const SmallPage = lazy(async () => ({ default: (await import('./dock/SmallPage')).SmallPage }));
+const NarrowLayout = lazy(async () => ({ default: (await import('./dock/SmallPage')).NarrowLayout }));
 const StatusLine = lazy(async () => ({ default: (await import('./bar/StatusLine')).StatusLine }));
-const Questions = lazy(async () => ({ default: (await import('./bar/Questions')).Questions }));
+const ResetDialog = lazy(async () => ({ default: (await import('./bar/Questions')).ResetDialog }));
 const Trouble = lazy(async () => ({ default: (await import('./bar/Trouble')).Trouble }));
 const Palette = lazy(() => import('./palette/Palette'));
-const KeyList = lazy(() => import('./palette/KeyList'));
+const ShortcutList = lazy(() => import('./palette/KeyList'));
 
 const narrow = matchMedia('(max-width: 899px)');
 
@@ -24,21 +24,20 @@ function useNarrow(): boolean {
   );
 }
 
-/** The whole page. */
 export function App() {
-  const words = useMessages();
+  const t = useMessages();
   const [palette, setPalette] = useState(false);
   const [keys, setKeys] = useState(false);
   const isNarrow = useNarrow();
 
-  useEffect(() => listenForKeys({ openPalette: () => setPalette(true), openKeys: () => setKeys(true) }), []);
+  useEffect(() => installShortcuts({ openPalette: () => setPalette(true), openKeys: () => setKeys(true) }), []);
 
   return (
     <div className="app">
       <TopBar openPalette={() => setPalette(true)} openKeys={() => setKeys(true)} />
-      <main className="work" aria-label={words.landmarks.work}>
+      <main className="work" aria-label={t.landmarks.work}>
         <PanelBoundary>
-          <Suspense>{isNarrow ? <SmallPage /> : <Dock />}</Suspense>
+          <Suspense>{isNarrow ? <NarrowLayout /> : <Dock />}</Suspense>
         </PanelBoundary>
       </main>
       <Suspense fallback={<footer className="status-line" />}>
@@ -46,10 +45,10 @@ export function App() {
       </Suspense>
       <Suspense>
         {palette && <Palette close={() => setPalette(false)} />}
-        {keys && <KeyList close={() => setKeys(false)} />}
+        {keys && <ShortcutList close={() => setKeys(false)} />}
       </Suspense>
       <Suspense>
-        <Questions />
+        <ResetDialog />
         <Trouble />
       </Suspense>
     </div>

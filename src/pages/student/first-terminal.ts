@@ -9,13 +9,13 @@ import { engine, FIRST_TERMINAL, firstTerminalOpened, onEngineDeath } from '../s
 import { afterFirstPrompt, firstPromptIsPast } from '../shared/state/first-prompt';
 import { connectSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
-import { latinFace, screenText, tendTerminals, terminalOf } from '../shared/terminals/pool';
+import { screenText, syncTerminals, terminalOf, waitForLatinFont } from '../shared/terminals/pool';
 
 /*
  * The first terminal stands alone where the page will have it, and can be typed in; then comes the page around it.
  */
 applySettings();
-tendTerminals();
+syncTerminals();
 onEngineDeath(firstPromptIsPast);
 void firstTerminalOpened().then((opened) => {
   if (!opened) firstPromptIsPast();
@@ -33,7 +33,7 @@ window.quorate = { screen: screenText };
 const slot = document.createElement('div');
 slot.className = 'first-terminal';
 document.body.append(slot);
-await latinFace();
+await waitForLatinFont();
 terminalOf(FIRST_TERMINAL.machine).attach(slot);
 
 // What the engine has said so far is heard now that everybody listens.

@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { engineStarted } from '../shared/state/engine';
 import { afterFirstPrompt, afterPaint } from '../shared/state/first-prompt';
 import { askForPersistence } from '../shared/state/persistence';
-import { isKept, useSession } from '../shared/state/session';
+import { isSaved, useSession } from '../shared/state/session';
 import { App } from './App';
 
 const OFFLINE_AFTER_MS = 5_000;
@@ -11,7 +11,7 @@ const OFFLINE_AFTER_MS = 5_000;
 // Ctrl+W is a key of the shell; and what was typed a moment ago may not be stored yet.
 window.addEventListener('beforeunload', (event) => {
   const session = useSession.getState();
-  if (session.actions > 0 && !isKept(session)) event.preventDefault();
+  if (session.actions > 0 && !isSaved(session)) event.preventDefault();
 });
 
 askForPersistence();

@@ -7,24 +7,24 @@ import { LanguageMenu, ThemeMenu } from '../student/bar/menus';
 import { Trouble } from '../student/bar/Trouble';
 import { closeDraft, useDraft } from './drafts/draft';
 import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
-import { hearKeys, startProof } from './keys';
+import { handleShortcut, startProof } from './keys';
 import { studioMessages } from './messages';
-import { complain, say, useNotice } from './notices';
-import { Beginnings } from './panels/Beginnings';
+import { showErrorNotice, showNotice, useNotice } from './notices';
+import { StartPage } from './panels/Beginnings';
 import { LinkDialog } from './panels/LinkDialog';
 import { Workspace } from './Workspace';
 import { stopRecording } from './world';
 
-/** The whole page: where to begin, or a draft. */
+/** Shows the start page, or the workspace if a draft is open. */
 export function Studio() {
-  const words = useMessages(studioMessages);
-  const opening = useDraft((draft) => draft.opening);
+  const t = useMessages(studioMessages);
+  const opening = useDraft((draft) => draft.generation);
   return (
     <div className="app studio">
       <header className="top-bar">
         <h1 className="brand">
           <img src="./favicon.svg" alt="" width="20" height="20" />
-          {words.name}
+          {t.name}
         </h1>
         {opening > 0 ? <DraftTools /> : <span className="bar-space" />}
         <div className="bar-group">
@@ -32,7 +32,7 @@ export function Studio() {
           <ThemeMenu />
         </div>
       </header>
-      <main className="work">{opening > 0 ? <Workspace /> : <Beginnings />}</main>
+      <main className="work">{opening > 0 ? <Workspace /> : <StartPage />}</main>
       <Notice />
       <Trouble />
     </div>
@@ -40,38 +40,38 @@ export function Studio() {
 }
 
 function DraftTools() {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const saving = useDraft((draft) => draft.saving);
   const [linking, setLinking] = useState(false);
   useEffect(() => {
-    addEventListener('keydown', hearKeys, true);
-    return () => removeEventListener('keydown', hearKeys, true);
+    addEventListener('keydown', handleShortcut, true);
+    return () => removeEventListener('keydown', handleShortcut, true);
   }, []);
-  const ways = () => [
+  const saveOptions = () => [
     {
-      label: words.asFolder,
-      act: () => saveFolder().catch(complain),
+      label: t.asFolder,
+      run: () => saveFolder().catch(showErrorNotice),
       disabled: !canSaveFolder,
-      note: canSaveFolder ? 'Ctrl S' : words.notHere,
+      note: canSaveFolder ? 'Ctrl S' : t.notHere,
     },
-    { label: words.asZip, act: () => saveZip().catch(complain), note: canSaveFolder ? undefined : 'Ctrl S' },
-    { label: words.asLink, act: () => setLinking(true) },
+    { label: t.asZip, run: () => saveZip().catch(showErrorNotice), note: canSaveFolder ? undefined : 'Ctrl S' },
+    { label: t.asLink, run: () => setLinking(true) },
   ];
   return (
     <>
       <button type="button" className="bar-button" onClick={() => void stopRecording().then(closeDraft)}>
-        {words.newOrOpen}
+        {t.newOrOpen}
       </button>
-      <MenuButton label={words.save} items={ways} />
+      <MenuButton label={t.save} items={saveOptions} />
       <button type="button" className="button primary" title="Ctrl+Enter" onClick={startProof}>
-        {words.prove}
+        {t.prove}
       </button>
       <span
         className={saving === 'failed' ? 'is-bad' : 'soft'}
         data-saving={saving}
         role={saving === 'failed' ? 'alert' : undefined}
       >
-        {saving === 'failed' ? words.notKept : words.kept}
+        {saving === 'failed' ? t.notKept : t.kept}
       </span>
       <span className="bar-space" />
       <Clock />
@@ -82,14 +82,14 @@ function DraftTools() {
 }
 
 function Notice() {
-  const { text, bad } = useNotice();
+  const { text, isError } = useNotice();
   const { close } = useMessages().app;
   return (
     <footer aria-live="polite">
       {text !== '' && (
-        <div className={`notice ${bad ? 'is-bad' : ''}`}>
+        <div className={`notice ${isError ? 'is-bad' : ''}`}>
           <p>{text}</p>
-          <button type="button" className="button" onClick={() => say('')}>
+          <button type="button" className="button" onClick={() => showNotice('')}>
             {close}
           </button>
         </div>

@@ -1,10 +1,10 @@
 import { I18nLabel, Layout } from 'flexlayout-react';
 import { type ComponentType, lazy, Suspense } from 'react';
 import { useMessages } from '../messages';
-import { onShowPicture, onShowTerminal } from '../shared/state/actions';
+import { onShowTerminal, onShowTopology } from '../shared/state/actions';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
 import { useChecks } from './checks';
-import { bringForward, layout, type PanelName } from './layout';
+import { layout, type PanelName, showPanel } from './layout';
 import { studioMessages } from './messages';
 import { Files } from './panels/Files';
 import { Preview } from './panels/Preview';
@@ -21,12 +21,12 @@ const PANELS: Record<PanelName, ComponentType> = {
   preview: Preview,
   tester: Tester,
   proposals: Proposals,
-  picture: lazy(async () => ({ default: (await import('../student/picture/PicturePanel')).PicturePanel })),
+  picture: lazy(async () => ({ default: (await import('../student/picture/PicturePanel')).TopologyPanel })),
   world: Terminals,
 };
 
-onShowTerminal(() => bringForward('world'));
-onShowPicture(() => bringForward('picture'));
+onShowTerminal(() => showPanel('world'));
+onShowTopology(() => showPanel('picture'));
 
 function ProblemCount() {
   const count = useChecks((checks) => checks.problems.length);

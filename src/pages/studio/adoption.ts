@@ -1,13 +1,16 @@
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { Proposal } from './bench/proposals';
-import { fieldsOf, freeId, goalIds, withItems } from './lab-yaml';
+import { fieldsOf, goalIds, uniqueId, withItems } from './lab-yaml';
 import type { Step } from './script-text';
 
-/** lab.yaml with proposals as goals, and with hints that lead there along the solution. Null: it can't be added to. */
-export function adopt(source: string, chosen: readonly Proposal[], steps: readonly Step[]): string | null {
+/**
+ * Adds the chosen proposals to lab.yaml as goals, with hints derived from the solution. Returns null if the file can't
+ * be extended.
+ */
+export function addProposals(source: string, chosen: readonly Proposal[], steps: readonly Step[]): string | null {
   const ids = goalIds(fieldsOf(source));
   const named = chosen.map((proposal) => {
-    const id = freeId(proposal.name, ids);
+    const id = uniqueId(proposal.name, ids);
     ids.push(id);
     return { ...proposal, id };
   });
@@ -21,31 +24,32 @@ export function adopt(source: string, chosen: readonly Proposal[], steps: readon
   return withGoals && withItems(withGoals, 'hints', fieldsOf(source).unaided ? [] : hintsOf(named, steps));
 }
 
-/** A hint fits once what the step before it brings about is there: till then, that one's hint is given. */
+/** Builds one hint per solution step. Each applies only once the previous step's effect is present. */
 function hintsOf(goals: readonly (Proposal & { id: string })[], steps: readonly Step[]) {
-  const marks = goals
+  const milestones = goals
     .flatMap(({ id, checks }) => checks.flatMap(({ holds, step }) => (step === null ? [] : { id, holds, step })))
     .sort((one, other) => one.step - other.step);
-  return marks.flatMap((mark) => {
-    const own = marks.filter(({ id }) => id === mark.id);
-    const together = own.filter(({ step }) => step === mark.step);
-    if (together[0] !== mark) return [];
-    const former = marks.findLast(({ step }) => step < mark.step);
-    const open = own.length > together.length && `!(${together.map(({ holds }) => holds).join(' && ')})`;
-    const when = [former?.holds, open].filter(Boolean).join(' && ');
-    const { machine, command } = steps[mark.step] as Step;
-    // Steps that no goal notices prepare the next one.
+  return milestones.flatMap((milestone) => {
+    const sameGoal = milestones.filter(({ id }) => id === milestone.id);
+    const sameStep = sameGoal.filter(({ step }) => step === milestone.step);
+    if (sameStep[0] !== milestone) return [];
+    const previous = milestones.findLast(({ step }) => step < milestone.step);
+    const open = sameGoal.length > sameStep.length && `!(${sameStep.map(({ holds }) => holds).join(' && ')})`;
+    const when = [previous?.holds, open].filter(Boolean).join(' && ');
+    const { machine, command } = steps[milestone.step] as Step;
+    // Include the preceding steps that no goal detects, since they prepare this one.
     const lines = steps
-      .slice((former?.step ?? -1) + 1, mark.step + 1)
+      .slice((previous?.step ?? -1) + 1, milestone.step + 1)
       .filter((step) => step.machine === machine)
       .map((step) => (step.user === 'root' ? step.command : `su - ${step.user} -c ${quoteIfNeeded(step.command)}`));
-    const words = command.replace(/^(?:(?:cd|sleep) \S+; )+/, '').match(/^\S+(?: [a-z-]+(?= |$)){0,2}/)?.[0] ?? command;
-    const [tool] = words.split(' ');
+    const commandName =
+      command.replace(/^(?:(?:cd|sleep) \S+; )+/, '').match(/^\S+(?: [a-z-]+(?= |$)){0,2}/)?.[0] ?? command;
+    const [tool] = commandName.split(' ');
     return {
-      goal: mark.id,
+      goal: milestone.id,
       ...(when && { when }),
       nudge: { ko: `${machine}에서 ${tool} 명령을 살펴봅니다.`, en: `Look at what ${tool} can do on ${machine}.` },
-      diagnosis: { ko: `${words} 명령이 필요합니다.`, en: `It takes ${words}.` },
+      diagnosis: { ko: `${commandName} 명령이 필요합니다.`, en: `It takes ${commandName}.` },
       command: { machine, type: lines.join('\n') },
     };
   });

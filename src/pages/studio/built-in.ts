@@ -1,7 +1,7 @@
 import { labs, read } from 'virtual:labs';
 import { Catalogue } from '../../lab/catalogue';
 
-/** The labs that a draft may begin after. */
+/** The built-in labs, which a draft can name in `after`. */
 export const builtIn = new Catalogue({ labs, read });
 
-export const find = (id: string) => builtIn.lab(id);
+export const findBuiltInLab = (id: string) => builtIn.lab(id);

@@ -1,4 +1,4 @@
-/** Calling the methods of an object that lives in a worker. */
+/** A minimal RPC layer for calling the methods of an object in a worker. */
 
 export type Remote<T> = {
   readonly [K in keyof T]: T[K] extends (...args: infer A) => infer R ? (...args: A) => Promise<Awaited<R>> : never;
@@ -11,7 +11,10 @@ interface Call {
 
 type Answer = { readonly value: unknown } | { readonly error: string };
 
-/** Each call has a channel of its own for its answer, so the worker's own stays free for the engine. Ports among the arguments go along. */
+/**
+ * Returns a proxy for the worker's object. Each call has its own reply channel, which leaves the worker's main channel
+ * to the engine protocol. MessagePort arguments are transferred.
+ */
 export function remote<T>(worker: Worker): Remote<T> {
   const died = new Promise<never>((_resolve, reject) =>
     worker.addEventListener('error', ({ message }) => reject(new Error(message || 'the worker could not be loaded'))),
@@ -34,7 +37,7 @@ export function remote<T>(worker: Worker): Remote<T> {
   });
 }
 
-/** The worker's end. */
+/** Handles a call on the worker's side. */
 export async function answer(target: Promise<object>, { data, ports: [port] }: MessageEvent<Call>): Promise<void> {
   try {
     const object = await target;

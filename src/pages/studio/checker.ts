@@ -2,18 +2,21 @@ import type { LabFiles } from '../../lab/format/files';
 import { problemsOf } from '../../lab/format/read-lab';
 import { checkLab, reviewLab } from '../../lab/prover/check';
 import type { Finding } from '../../lab/prover/finding';
-import { find } from './built-in';
+import { findBuiltInLab } from './built-in';
 
 export type Progress = { readonly finding: Finding } | { readonly done: number; readonly of: number };
 
-/** What `quorate lab check` does, from the quickest to the most thorough. It runs in workers that may be ended at any time. */
+/**
+ * The stages of `quorate lab check`, from fastest to most thorough. They run in workers that may be terminated at any
+ * time.
+ */
 export const checker = {
   read: problemsOf,
-  review: (files: LabFiles) => reviewLab(files, { find }),
+  review: (files: LabFiles) => reviewLab(files, { find: findBuiltInLab }),
   prove(files: LabFiles, watcher: MessagePort) {
     const tell = (progress: Progress) => watcher.postMessage(progress);
     return checkLab(files, {
-      find,
+      find: findBuiltInLab,
       report: (finding) => tell({ finding }),
       progress: (done, of) => tell({ done, of }),
     });

@@ -4,16 +4,16 @@ import type { Problem } from '../../lab/format/problem';
 import type { Finding } from '../../lab/prover/finding';
 import { remote } from './calls';
 import type { Checker, Progress } from './checker';
-import { afterEdits, useDraft } from './drafts/draft';
-import { complain } from './notices';
+import { onDraftChange, useDraft } from './drafts/draft';
+import { showErrorNotice } from './notices';
 import { startWorker } from './workers';
 
-const PAUSE_MS = 300;
-/** A review of files that have changed since is ended after so long: it may be an endless one. */
+const DEBOUNCE_MS = 300;
+/** An outdated review is terminated after this long, because it may never finish. */
 const OUTDATED_MS = 3_000;
 
-export interface Proving {
-  /** What is, or was, being proved. */
+export interface ProofState {
+  /** The files that the proof ran on. */
   readonly files: LabFiles;
   readonly state: 'running' | 'cancelled' | 'holds' | 'fails';
   readonly done: number;
@@ -22,11 +22,11 @@ export interface Proving {
 }
 
 interface Checks {
-  /** Of reading and review, and of a proof of these very files. */
+  /** Problems from parsing and review, plus those from a proof of the current files. */
   readonly problems: readonly Problem[];
-  /** The files that the review is through with. */
+  /** The files whose review has completed. */
   readonly reviewed: LabFiles | null;
-  readonly proof: Proving | null;
+  readonly proof: ProofState | null;
 }
 
 export const useChecks = create<Checks>()(() => ({ problems: [], reviewed: null, proof: null }));
@@ -36,10 +36,10 @@ function startChecker() {
   return { calls: remote<Checker>(worker), end: () => worker.terminate() };
 }
 
-const isPresent = (files: LabFiles) => files === useDraft.getState().files;
+const isCurrent = (files: LabFiles) => files === useDraft.getState().files;
 
 function showProblems(files: LabFiles, found: readonly Problem[]): void {
-  if (!isPresent(files)) return;
+  if (!isCurrent(files)) return;
   const { proof } = useChecks.getState();
   const all = [...found, ...(proof?.files === files ? proof.findings.flatMap(({ problems }) => problems) : [])];
   const distinct = new Map(all.map((each) => [`${each.file}:${each.line} ${each.message.en}`, each]));
@@ -48,14 +48,14 @@ function showProblems(files: LabFiles, found: readonly Problem[]): void {
 
 let reviewer: ReturnType<typeof startChecker> | null = null;
 let reviewing = false;
-let impatience: number | undefined;
+let abortTimer: number | undefined;
 
-/** One at a time, and always of the newest files. */
+/** Reviews the latest files. Only one review runs at a time. */
 async function review(): Promise<void> {
   if (reviewing) {
-    impatience ??= window.setTimeout(() => {
+    abortTimer ??= window.setTimeout(() => {
       reviewer?.end();
-      [reviewer, reviewing, impatience] = [null, false, undefined];
+      [reviewer, reviewing, abortTimer] = [null, false, undefined];
       void review();
     }, OUTDATED_MS);
     return;
@@ -66,21 +66,21 @@ async function review(): Promise<void> {
   const { calls } = reviewer;
   try {
     showProblems(files, await calls.read(files));
-    if (isPresent(files)) showProblems(files, await calls.review(files));
+    if (isCurrent(files)) showProblems(files, await calls.review(files));
   } catch (error) {
-    complain(error);
+    showErrorNotice(error);
   }
   if (reviewer?.calls !== calls) return;
   useChecks.setState({ reviewed: files });
-  const wanted = impatience !== undefined;
-  clearTimeout(impatience);
-  [reviewing, impatience] = [false, undefined];
-  if (wanted) await review();
+  const needsRerun = abortTimer !== undefined;
+  clearTimeout(abortTimer);
+  [reviewing, abortTimer] = [false, undefined];
+  if (needsRerun) await review();
 }
 
-export function checkWhileWritten(): void {
-  afterEdits(PAUSE_MS, (_files, another) => {
-    if (another) {
+export function checkOnEdit(): void {
+  onDraftChange(DEBOUNCE_MS, (_files, isNewDraft) => {
+    if (isNewDraft) {
       cancelProof();
       useChecks.setState({ problems: [], proof: null });
     }
@@ -90,7 +90,7 @@ export function checkWhileWritten(): void {
 
 let endProver: (() => void) | null = null;
 
-function advance(step: (proof: Proving) => Partial<Proving>): void {
+function updateProof(step: (proof: ProofState) => Partial<ProofState>): void {
   const { proof, problems } = useChecks.getState();
   if (proof?.state !== 'running') return;
   useChecks.setState({ proof: { ...proof, ...step(proof) } });
@@ -99,7 +99,7 @@ function advance(step: (proof: Proving) => Partial<Proving>): void {
 
 export function cancelProof(): void {
   endProver?.();
-  advance(() => ({ state: 'cancelled' }));
+  updateProof(() => ({ state: 'cancelled' }));
 }
 
 export async function prove(): Promise<void> {
@@ -113,9 +113,12 @@ export async function prove(): Promise<void> {
   };
   useChecks.setState({ proof: { files, state: 'running', done: 0, of: 0, findings: [] } });
   port1.onmessage = ({ data }: MessageEvent<Progress>) =>
-    advance(({ findings }) => ('finding' in data ? { findings: [...findings, data.finding] } : data));
+    updateProof(({ findings }) => ('finding' in data ? { findings: [...findings, data.finding] } : data));
   await calls
     .prove(files, port2)
-    .then(({ holds, findings }) => advance(() => ({ state: holds ? 'holds' : 'fails', findings })), complain);
+    .then(
+      ({ holds, findings }) => updateProof(() => ({ state: holds ? 'holds' : 'fails', findings })),
+      showErrorNotice,
+    );
   cancelProof();
 }

@@ -2,16 +2,16 @@ import { act } from '../shared/state/actions';
 import { useSession } from '../shared/state/session';
 import { prove } from './checks';
 import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
-import { bringForward } from './layout';
-import { complain } from './notices';
+import { showPanel } from './layout';
+import { showErrorNotice } from './notices';
 
 export function startProof(): void {
-  bringForward('proof');
+  showPanel('proof');
   void prove();
 }
 
-/** The studio's keys. Those of the student's page would take Ctrl+K and Ctrl+Shift+Z from the editor. */
-export function hearKeys(event: KeyboardEvent): void {
+/** The studio's shortcuts. The student page's would take Ctrl+K and Ctrl+Shift+Z away from the editor. */
+export function handleShortcut(event: KeyboardEvent): void {
   const action = event.isComposing || document.querySelector('dialog[open]') ? null : actionOf(event);
   if (!action) return;
   event.preventDefault();
@@ -22,7 +22,7 @@ export function hearKeys(event: KeyboardEvent): void {
 function actionOf({ code, altKey, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent): (() => unknown) | null {
   const inTerminal = target instanceof Element && target.closest('.xterm') !== null;
   if (!ctrlKey && !metaKey) {
-    // Elsewhere some keyboards type brackets so.
+    // Only in terminals: some keyboard layouts type brackets with Alt and a digit.
     const machine =
       altKey && inTerminal && Object.keys(useSession.getState().view.machines)[Number(code.replace('Digit', ''))];
     return machine ? () => act.showTerminal(machine) : null;
@@ -34,6 +34,6 @@ function actionOf({ code, altKey, ctrlKey, metaKey, shiftKey, target }: Keyboard
         ? document.querySelector<HTMLElement>('.terminals button:enabled')?.focus()
         : act.showTerminal(useSession.getState().activeMachine);
   if (inTerminal) return code === 'KeyZ' && shiftKey ? act.undo : null;
-  if (code === 'KeyS') return () => (canSaveFolder ? saveFolder() : saveZip()).catch(complain);
+  if (code === 'KeyS') return () => (canSaveFolder ? saveFolder() : saveZip()).catch(showErrorNotice);
   return code === 'Enter' ? startProof : null;
 }

@@ -4,12 +4,15 @@ import { isTooDeep } from '../../lab/format/reading/depth';
 import { variablesSchema } from '../../lab/format/schema';
 import { type Values, valuesOf } from '../../lab/format/variables';
 
-/** lab.yaml while it is being written: read as far as it goes, and added to without moving a character of the author's. */
+/** Reads lab.yaml leniently while it is being edited, and appends to it without reformatting the author's text. */
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** Reads the file, mistakes or not. Undefined where it is too long or too deep for a lab, or an alias leads nowhere or to too much. */
-export function skim<R>(source: string, read: (document: Document) => R): R | undefined {
+/**
+ * Parses despite errors. Returns undefined if the file exceeds the size or depth limits, or has a dangling or oversized
+ * alias.
+ */
+export function parseLeniently<R>(source: string, read: (document: Document) => R): R | undefined {
   if (source.length > LIMITS.text || isTooDeep(source)) return undefined;
   try {
     return read(parseDocument(source, { logLevel: 'silent', prettyErrors: false, uniqueKeys: false }));
@@ -20,15 +23,15 @@ export function skim<R>(source: string, read: (document: Document) => R): R | un
 }
 
 export const fieldsOf = (source = ''): Fields =>
-  skim(source, (document) => (isMap(document.contents) ? document.toJS() : {})) ?? {};
+  parseLeniently(source, (document) => (isMap(document.contents) ? document.toJS() : {})) ?? {};
 
-/** A field that is meant to be a text. */
+/** The string at a path, or undefined if the value is not a string. */
 export function textAt(source = '', ...path: readonly (string | number)[]): string | undefined {
-  const found = skim(source, (document) => document.getIn(path));
+  const found = parseLeniently(source, (document) => document.getIn(path));
   return typeof found === 'string' ? found : undefined;
 }
 
-/** The studio shows a lab as the student has it whom the prover tries first. */
+/** The first seed that the prover tries. The studio uses it too, so that both show the same values. */
 export const SEED = 1;
 
 export const valuesIn = (source?: string): Values =>
@@ -38,7 +41,7 @@ export function goalIds({ goals }: Fields): string[] {
   return Array.isArray(goals) ? goals.flatMap((goal) => (typeof goal?.id === 'string' ? goal.id : [])) : [];
 }
 
-/** As the labs of the course are written: lines aren't folded, and lists of names stand in one. */
+/** Serialises in the style of the built-in labs: no line folding, and lists of scalars on one line. */
 export function yamlText(value: unknown): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   visit(document, {
@@ -49,7 +52,7 @@ export function yamlText(value: unknown): string {
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 
-/** The file with more items at the end of one of its lists. Null: it has no shape that could be added to. */
+/** Appends items to a top-level list. Returns null if the file is invalid or the value is not a list. */
 export function withItems(source: string, key: string, items: readonly unknown[]): string | null {
   if (items.length === 0) return source;
   const text = source.endsWith('\n') ? source : `${source}\n`;
@@ -63,14 +66,14 @@ export function withItems(source: string, key: string, items: readonly unknown[]
   const next = text.indexOf('\n', to - 1) + 1;
   if (isSeq(list) && !list.flow)
     return text.slice(0, next) + block(items, from - text.lastIndexOf('\n', from) - 1) + text.slice(next);
-  const former: unknown = list.toJS(document) ?? [];
-  if (!Array.isArray(former)) return null;
+  const existing: unknown = list.toJS(document) ?? [];
+  if (!Array.isArray(existing)) return null;
   const comment = text.slice(to, next).replace(/^#/, ' #');
-  return text.slice(0, from).trimEnd() + comment + block([...former, ...items]) + text.slice(next);
+  return text.slice(0, from).trimEnd() + comment + block([...existing, ...items]) + text.slice(next);
 }
 
-/** A name that can be an id, and isn't one yet. */
-export function freeId(name: string, taken: readonly string[]): string {
+/** Derives an id from `name` that is not in `taken`. */
+export function uniqueId(name: string, taken: readonly string[]): string {
   const plain =
     name
       .toLowerCase()

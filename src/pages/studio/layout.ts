@@ -9,7 +9,7 @@ const tabs = (weight: number, ...names: PanelName[]) => ({
   children: names.map((name) => ({ type: 'tab' as const, id: name, name, component: name })),
 });
 
-/** What is written on the left, what comes of it on the right; from there on, free docking. */
+/** The initial layout: editing on the left, results on the right. Panels can be rearranged. */
 export const layout = Model.fromJson({
   global: { tabEnableClose: false, tabEnableRename: false },
   layout: {
@@ -21,4 +21,4 @@ export const layout = Model.fromJson({
   },
 });
 
-export const bringForward = (name: PanelName): void => void layout.doAction(Actions.selectTab(name));
+export const showPanel = (name: PanelName): void => void layout.doAction(Actions.selectTab(name));

@@ -10,31 +10,31 @@ import './studio.css';
 import { createRoot } from 'react-dom/client';
 import { droppedFiles } from '../shared/files/dropped-files';
 import { applySettings } from '../shared/state/settings';
-import { latinFace } from '../shared/terminals/pool';
-import { checkWhileWritten } from './checks';
+import { waitForLatinFont } from '../shared/terminals/pool';
+import { checkOnEdit } from './checks';
 import { useDraft } from './drafts/draft';
-import { bringIn, followAddress } from './drafts/sources';
+import { importDraft, openFromUrl } from './drafts/sources';
 import { Studio } from './Studio';
-import { launchWorld, useWorld } from './world';
+import { launchSandbox, useSandbox } from './world';
 
 applySettings();
-launchWorld();
-checkWhileWritten();
+launchSandbox();
+checkOnEdit();
 
 addEventListener('beforeunload', (event) => {
-  if (useDraft.getState().saving !== 'saved' || useWorld.getState().recording !== null) event.preventDefault();
+  if (useDraft.getState().saving !== 'saved' || useSandbox.getState().recording !== null) event.preventDefault();
 });
-addEventListener('hashchange', followAddress);
+addEventListener('hashchange', openFromUrl);
 for (const kind of ['dragover', 'drop'] as const) {
   const hear = (event: DragEvent) => {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
     event.stopPropagation();
-    if (kind === 'drop') void bringIn(droppedFiles(event.dataTransfer));
+    if (kind === 'drop') void importDraft(droppedFiles(event.dataTransfer));
   };
   addEventListener(kind, hear, { capture: true });
 }
 
-void Promise.all([followAddress(), latinFace()]).then(() =>
+void Promise.all([openFromUrl(), waitForLatinFont()]).then(() =>
   createRoot(document.getElementById('root') as HTMLElement).render(<Studio />),
 );

@@ -2,16 +2,16 @@ import { create } from 'zustand';
 import { LabError, problemText } from '../../lab/format/problem';
 import { useSettings } from '../shared/state/settings';
 
-/** The latest thing that the studio had to say; it stays until it is closed, or the next one comes. */
-export const useNotice = create<{ text: string; bad: boolean }>()(() => ({ text: '', bad: false }));
+/** The notice at the bottom of the page. It stays until it is closed or replaced. */
+export const useNotice = create<{ text: string; isError: boolean }>()(() => ({ text: '', isError: false }));
 
-export const say = (text: string): void => useNotice.setState({ text, bad: false });
+export const showNotice = (text: string): void => useNotice.setState({ text, isError: false });
 
-export function complain(error: unknown): void {
+export function showErrorNotice(error: unknown): void {
   const { language } = useSettings.getState();
   const lines =
     error instanceof LabError
       ? error.problems.map((problem) => problemText(problem, language))
       : [error instanceof Error ? error.message : String(error)];
-  useNotice.setState({ text: lines.join('\n'), bad: true });
+  useNotice.setState({ text: lines.join('\n'), isError: true });
 }

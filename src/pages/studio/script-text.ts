@@ -2,7 +2,7 @@ import { parseScript, ScriptError, type ScriptStep } from '../../lab/format/scri
 
 export type Step = Omit<ScriptStep, 'line'>;
 
-/** A command that reads this text. */
+/** Appends `text` to a command as a here-document. */
 export function withInput(command: string, text: string): string {
   const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
   let end = 'EOF';
@@ -10,13 +10,16 @@ export function withInput(command: string, text: string): string {
   return [`${command} <<'${end}'`, ...lines, end].join('\n');
 }
 
-/** A step as a lab's scripts have it. These know no loops over several lines, which go to a shell of their own. */
+/**
+ * Formats a step for a lab script. Scripts don't support multi-line commands such as loops, so those are passed to
+ * `bash`.
+ */
 export function stepText({ machine, user, command }: Step): string {
   const prompt = user === 'root' ? `${machine}# ` : `${user}@${machine}$ `;
   return prompt + (stepsOf(prompt + command)[0]?.command === command ? command : withInput('bash', command));
 }
 
-/** None where the script can't be read: the list of problems tells of that. */
+/** Parses a script. Returns no steps if it is invalid; the Problems panel reports the error. */
 export function stepsOf(script: string): ScriptStep[] {
   try {
     return parseScript(script);

@@ -1,19 +1,19 @@
 import type { ToEngine } from '../../engine/protocol';
-import type { Bench } from './bench/bench';
+import type { Sandbox } from './bench/bench';
 import { answer } from './calls';
 
-let bench: Promise<Bench> | null = null;
+let sandbox: Promise<Sandbox> | null = null;
 
-/** The page's first word starts the engine; all else waits for that. */
-async function startBench(start: ToEngine): Promise<Bench> {
-  const made = new (await import('./bench/bench')).Bench((message) => self.postMessage(message));
-  await made.host.receive(start);
-  return made;
+/** The page's first message starts the engine. Later messages wait for it. */
+async function startSandbox(start: ToEngine): Promise<Sandbox> {
+  const instance = new (await import('./bench/bench')).Sandbox((message) => self.postMessage(message));
+  await instance.host.receive(start);
+  return instance;
 }
 
-// A worker that is spoken to as an engine is the bench; any other one checks labs.
+// A worker that receives engine messages becomes the sandbox. Any other worker checks labs.
 self.onmessage = async (event) => {
-  if ('method' in event.data) await answer(bench ?? import('./checker').then(({ checker }) => checker), event);
-  else if (bench) await (await bench).host.receive(event.data);
-  else bench = startBench(event.data);
+  if ('method' in event.data) await answer(sandbox ?? import('./checker').then(({ checker }) => checker), event);
+  else if (sandbox) await (await sandbox).host.receive(event.data);
+  else sandbox = startSandbox(event.data);
 };

@@ -7,129 +7,130 @@ import { firstPromptIsPast } from '../shared/state/first-prompt';
 import { usePredictions } from '../shared/state/predictions';
 import { connectSession, useSession } from '../shared/state/session';
 import { useSettings } from '../shared/state/settings';
-import { screenText, tendTerminals } from '../shared/terminals/pool';
+import { screenText, syncTerminals } from '../shared/terminals/pool';
 import { screens } from '../shared/terminals/screens';
-import type { Bench, Proposed, Standing } from './bench/bench';
+import type { DraftStatus, Proposed, Sandbox } from './bench/bench';
 import { remote } from './calls';
-import { afterEdits, change, show, useDraft } from './drafts/draft';
+import { onDraftChange, showFile, updateFiles, useDraft } from './drafts/draft';
 import { textAt } from './lab-yaml';
 import { studioMessages } from './messages';
-import { complain, say } from './notices';
+import { showErrorNotice, showNotice } from './notices';
 import { startWorker } from './workers';
 
-const PAUSE_MS = 500;
+const DEBOUNCE_MS = 500;
 
 type Task = 'starting' | 'playing' | 'rehearsing' | 'proposing';
 
-/** The page's side of the world beside the editor. */
-interface Beside {
-  readonly standing: Standing;
-  /** Why the world couldn't be begun. */
-  readonly obstacle: Mistake | null;
+/** The page's view of the sandbox. */
+interface SandboxState {
+  readonly status: DraftStatus;
+  /** Why the start world could not be built. */
+  readonly startError: Mistake | null;
   readonly task: Task | null;
-  /** The script that typing goes into. */
+  /** The script being recorded into. */
   readonly recording: string | null;
   readonly proposed: Proposed | null;
 }
 
-const UNTOUCHED = {
-  standing: { outdated: false, readable: false },
-  obstacle: null,
+const INITIAL_STATE = {
+  status: { outdated: false, readable: false },
+  startError: null,
   task: null,
   recording: null,
   proposed: null,
 } as const;
 
-export const useWorld = create<Beside>()(() => UNTOUCHED);
+export const useSandbox = create<SandboxState>()(() => INITIAL_STATE);
 
 const worker = startWorker();
-export const bench = remote<Bench>(worker);
+export const sandbox = remote<Sandbox>(worker);
 
-/** The engine's count of actions when the world began; null: something was played since. */
-let begunAt: number | null = null;
+/** The engine's count of user actions when the start world was loaded; null if a script has been played since. */
+let actionsAtStart: number | null = null;
 let tasks: Promise<unknown> = Promise.resolve();
 
-/** One after the other, each with the files as they are then. */
-function run(task: Task | null, work: () => Promise<unknown>): Promise<unknown> {
+/** Queues a task. Each one first sends the latest files to the sandbox. */
+function enqueue(task: Task | null, work: () => Promise<unknown>): Promise<unknown> {
   tasks = tasks
     .then(async () => {
-      useWorld.setState({ task });
-      useWorld.setState({ obstacle: null, standing: await bench.follow(useDraft.getState().files) });
+      useSandbox.setState({ task });
+      useSandbox.setState({ startError: null, status: await sandbox.updateDraft(useDraft.getState().files) });
       await work();
     })
-    .catch(complain)
-    .finally(() => useWorld.setState({ task: null }));
+    .catch(showErrorNotice)
+    .finally(() => useSandbox.setState({ task: null }));
   return tasks;
 }
 
 async function begin(script: string | null): Promise<boolean> {
-  const obstacle = await bench.begin(script);
-  useWorld.setState(({ standing }) => ({
-    obstacle,
-    standing: { ...standing, outdated: standing.outdated && !!obstacle },
+  const startError = await sandbox.begin(script);
+  useSandbox.setState(({ status }) => ({
+    startError,
+    status: { ...status, outdated: status.outdated && !!startError },
   }));
-  if (obstacle) return false;
-  begunAt = script === null ? engine().actions : null;
+  if (startError) return false;
+  actionsAtStart = script === null ? engine().actions : null;
   return true;
 }
 
-/** The script that the buttons mean: the one that is open, else the solution. */
+/** The script to play or record into: the open file if it is a script, or else the solution. */
 export const scriptFor = (file: string): string =>
   /^(?:before|solution[\w-]*|wrong\/.+)\.sh$/.test(file) ? file : 'solution.sh';
 
-export const restart = () => run('starting', () => begin(null));
+export const restart = () => enqueue('starting', () => begin(null));
 
-export const play = (script: string) => run('playing', () => begin(script));
+export const play = (script: string) => enqueue('playing', () => begin(script));
 
-/** Goes on from where the script ends, so that what is added fits behind what is there. */
+/** Plays the script first, so that the recorded steps continue from its end. */
 export const record = (script: string) =>
-  run('playing', async () => {
+  enqueue('playing', async () => {
     if (!(await begin(script))) return;
-    await bench.record();
-    useWorld.setState({ recording: script });
+    await sandbox.record();
+    useSandbox.setState({ recording: script });
     act.showTerminal(useSession.getState().activeMachine);
   });
 
 export async function stopRecording(): Promise<void> {
-  if (useWorld.getState().recording === null) return;
-  await run('rehearsing', async () => {
-    const file = useWorld.getState().recording;
+  if (useSandbox.getState().recording === null) return;
+  await enqueue('rehearsing', async () => {
+    const file = useSandbox.getState().recording;
     if (file === null) return;
-    const added = await bench.stop(useSettings.getState().language);
-    useWorld.setState({ recording: null });
-    if (added === '') return say(getMessages(studioMessages).nothingRecorded);
-    const former = (useDraft.getState().files[file] ?? '').replace(/[^\n]$/, '$&\n');
-    change({ [file]: former + added });
-    show({ file, line: former.split('\n').length });
+    const added = await sandbox.stop(useSettings.getState().language);
+    useSandbox.setState({ recording: null });
+    if (added === '') return showNotice(getMessages(studioMessages).nothingRecorded);
+    const existing = (useDraft.getState().files[file] ?? '').replace(/[^\n]$/, '$&\n');
+    updateFiles({ [file]: existing + added });
+    showFile({ file, line: existing.split('\n').length });
   });
 }
 
-export const propose = () => run('proposing', async () => useWorld.setState({ proposed: await bench.propose() }));
+export const propose = () =>
+  enqueue('proposing', async () => useSandbox.setState({ proposed: await sandbox.propose() }));
 
-/** Runs the student's terminals and picture on the studio's own engine, which keeps nothing. */
-export function launchWorld(): void {
-  // Screens and predictions in this browser's storage are the student's.
-  Object.assign(screens, { keep() {}, find: () => null } satisfies typeof screens);
+/** Connects the shared terminals and topology to the studio's own engine, which saves nothing. */
+export function launchSandbox(): void {
+  // The stored screens and predictions belong to the student page, so don't touch them.
+  Object.assign(screens, { save() {}, load: () => null } satisfies typeof screens);
   usePredictions.persist.setOptions({ name: 'quorate.studio.predictions' });
   usePredictions.setState({ asking: false, marks: [] });
   window.quorateWorker = worker;
   window.quorate = { screen: screenText };
   launchEngine();
-  tendTerminals();
+  syncTerminals();
   connectSession();
   engine().begin();
   firstPromptIsPast();
-  afterEdits(PAUSE_MS, (files, another) => {
-    if (another) {
-      useWorld.setState(UNTOUCHED);
+  onDraftChange(DEBOUNCE_MS, (files, isNewDraft) => {
+    if (isNewDraft) {
+      useSandbox.setState(INITIAL_STATE);
       useSession.setState({ activeMachine: textAt(files['lab.yaml'], 'machines', 0) ?? 'node1' });
-      begunAt = engine().actions;
+      actionsAtStart = engine().actions;
     }
-    void run(another ? 'starting' : null, async () => {
-      // A world that somebody has worked in is theirs to give up.
-      const follows = useWorld.getState().standing.outdated && begunAt === engine().actions;
-      if (!another && !follows) return;
-      useWorld.setState({ task: 'starting' });
+    void enqueue(isNewDraft ? 'starting' : null, async () => {
+      // Rebuild the world automatically only if the author hasn't worked in it.
+      const shouldRebuild = useSandbox.getState().status.outdated && actionsAtStart === engine().actions;
+      if (!isNewDraft && !shouldRebuild) return;
+      useSandbox.setState({ task: 'starting' });
       await begin(null);
     });
   });

@@ -4,7 +4,7 @@ import type { Scene } from '../../../engine/class/lecture';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { CommandLine } from '../../shared/markdown/CommandLine';
-import { act, report } from '../../shared/state/actions';
+import { act, showError } from '../../shared/state/actions';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
 import { RUN_MAX } from '../../student/timeline/share';
@@ -86,10 +86,10 @@ function Recording() {
       <h2>{words.lecturer}</h2>
       <p>{words.recordAbout}</p>
       <div className="class-buttons">
-        <button type="button" className="button" onClick={() => record(true).catch(report)}>
+        <button type="button" className="button" onClick={() => record(true).catch(showError)}>
           {words.copy}
         </button>
-        <button type="button" className="button" onClick={() => record(false).catch(report)}>
+        <button type="button" className="button" onClick={() => record(false).catch(showError)}>
           {words.save}
         </button>
       </div>
@@ -102,7 +102,7 @@ function Steps({ scenes }: { scenes: readonly Scene[] }) {
   const words = useMessages(classroomMessages).follow;
   const at = useFollowing((following) => following.at);
   const scene = scenes[at - 1];
-  const takeOver = () => askClass('takeOver', at).then(() => act.watchTrial(null), report);
+  const takeOver = () => askClass('takeOver', at).then(() => act.watchTrial(null), showError);
   return (
     <>
       <div className="class-buttons follow-place">

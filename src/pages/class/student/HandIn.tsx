@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { HandedIn } from '../../../engine/class/hand-in';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
-import { report } from '../../shared/state/actions';
+import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
@@ -36,7 +36,7 @@ function Form() {
     if (made === 'making') return;
     setMade('making');
     const { actions } = useSession.getState();
-    const handed = await askClass('handIn', name, true).catch(report);
+    const handed = await askClass('handIn', name, true).catch(showError);
     setMade(handed ? { ...handed, name, actions } : null);
   };
   return (

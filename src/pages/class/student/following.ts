@@ -2,7 +2,7 @@ import { create } from 'zustand';
 import { codesIn } from '../../../engine/class/code-text';
 import type { Scene } from '../../../engine/class/lecture';
 import type { Refusal } from '../../../engine/class/refusal';
-import { act, report } from '../../shared/state/actions';
+import { act, showError } from '../../shared/state/actions';
 import { askClass } from './ask';
 
 interface Following {
@@ -31,7 +31,7 @@ export function goToStep(at: number): void {
   const { scenes } = useFollowing.getState();
   if (!scenes || at < 0 || at > scenes.length) return;
   useFollowing.setState({ at });
-  void askClass('show', at).catch(report);
+  void askClass('show', at).catch(showError);
 }
 
 export function stopFollowing(): void {

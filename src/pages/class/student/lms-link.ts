@@ -1,10 +1,10 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { HandedIn } from '../../../engine/class/hand-in';
-import { report } from '../../shared/state/actions';
+import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
-import { useArrival } from '../../student/lab/arrival';
+import { useImportState } from '../../student/lab/arrival';
 import { askClass } from './ask';
 
 /** What the frame of a SCORM or cmi5 package offers the page inside it, as `quorateLms`. */
@@ -24,14 +24,14 @@ const useLearners = create<Record<string, string>>()(persist(() => ({}), { name:
 /** Has the work in the lab that has just been opened reported to the LMS. */
 export async function joinLms(): Promise<void> {
   const frame = (parent as { quorateLms?: LmsFrame }).quorateLms;
-  if (!frame || useArrival.getState().problems.length > 0) return;
+  if (!frame || useImportState.getState().problems.length > 0) return;
   const lab = await askClass('lab');
   if (!lab?.includes('@')) return;
   // In a classroom somebody else may have sat here.
   const before = useLearners.getState()[lab] ?? frame.learner;
   if (before !== frame.learner) await engine().ask('reset', null);
   useLearners.setState({ [lab]: frame.learner });
-  if (frame.code) await askClass('resume', frame.code).catch(report);
+  if (frame.code) await askClass('resume', frame.code).catch(showError);
   const isOpen = () => useSession.getState().view.lab?.id === lab;
   frame.ready(async (rehearsed) => (isOpen() ? askClass('handIn', frame.learner, rehearsed) : null));
   let told = '';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { blocksOf } from '../../shared/markdown/blocks';
-import { act, report } from '../../shared/state/actions';
+import { parseBlocks } from '../../shared/markdown/blocks';
+import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
@@ -28,7 +28,7 @@ export function useRemote() {
     if (!lab) return setCommands([]);
     engine()
       .ask('lab.text', { language: useSettings.getState().language })
-      .then((text) => setCommands(blocksOf(text).filter((block) => block.kind === 'command')), report);
+      .then((text) => setCommands(parseBlocks(text).filter((block) => block.kind === 'command')), showError);
   }, [lab]);
 
   // The lecturer may press Enter on the keyboard instead.

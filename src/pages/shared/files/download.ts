@@ -1,4 +1,4 @@
-/** Hands a file to the user. */
+/** Saves `data` to the user's computer through the browser's download mechanism. */
 export function download(name: string, data: BlobPart, type: string): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([data], { type }));

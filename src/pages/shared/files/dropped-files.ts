@@ -1,27 +1,27 @@
 import { filesOf, isLitter, type LabFiles, tally } from '../../../lab/format/files';
 import { unpackZip } from '../../../lab/format/pack';
 
-type Named = readonly [path: string, file: File];
+type PathAndFile = readonly [path: string, file: File];
 
-/** A zip, a folder or the files of one, from a file chooser. Rejects with LabError. */
+/** Reads a lab from a file picker selection: a zip, a folder or loose files. Rejects with LabError. */
 export function chosenFiles(files: readonly File[]): Promise<LabFiles> {
   return read(files.map((file) => [file.webkitRelativePath || file.name, file]));
 }
 
-/** The same from a drop; to be called while its event is handled, as the browser takes the files away then. */
+/** Reads a lab from a drop. Call it synchronously in the event handler: the browser clears `transfer` afterwards. */
 export function droppedFiles(transfer: DataTransfer): Promise<LabFiles> {
   return entryFiles([...transfer.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile()));
 }
 
-/** The same from what was taken of a drop. */
+/** Reads a lab from entries that were already taken from a drop event. */
 export async function entryFiles(entries: readonly (FileSystemEntry | File | null)[]): Promise<LabFiles> {
-  return read(await filesBelow(entries));
+  return read(await listDroppedFiles(entries));
 }
 
-/** The files of a drop, and those in its folders. Rejects with LabError. */
-export async function filesBelow(entries: readonly (FileSystemEntry | File | null)[]): Promise<Named[]> {
-  const found: Named[] = [];
-  // Somebody may have dropped their home folder.
+/** Lists the dropped files, descending into folders. Rejects with LabError. */
+export async function listDroppedFiles(entries: readonly (FileSystemEntry | File | null)[]): Promise<PathAndFile[]> {
+  const found: PathAndFile[] = [];
+  // Enforce the limits while walking, in case the user dropped a huge folder.
   const count = tally();
   const visit = async (entry: FileSystemEntry): Promise<void> => {
     if (isLitter(entry.name)) return;
@@ -32,9 +32,9 @@ export async function filesBelow(entries: readonly (FileSystemEntry | File | nul
       return;
     }
     const reader = (entry as FileSystemDirectoryEntry).createReader();
-    const more = () => new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
-    for (let batch = await more(); batch.length > 0; batch = await more())
-      for (const below of batch) await visit(below);
+    const readBatch = () => new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+    for (let batch = await readBatch(); batch.length > 0; batch = await readBatch())
+      for (const child of batch) await visit(child);
   };
   for (const entry of entries) {
     if (entry instanceof File) found.push([entry.name, entry]);
@@ -43,7 +43,7 @@ export async function filesBelow(entries: readonly (FileSystemEntry | File | nul
   return found;
 }
 
-async function read(all: readonly Named[]): Promise<LabFiles> {
+async function read(all: readonly PathAndFile[]): Promise<LabFiles> {
   const files = all.filter(([path]) => !isLitter(path));
   const count = tally();
   for (const [path, { size }] of files) count(path, size);

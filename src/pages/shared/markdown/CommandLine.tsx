@@ -4,9 +4,9 @@ import { act } from '../state/actions';
 import { copyText } from '../terminals/clipboard';
 import { CopyIcon, TypeIcon } from '../ui/icons';
 
-/** A command of the text: can be copied, and typed into its machine's terminal without being run. */
+/** A command in lab text, with buttons to copy it or to type it into its machine's terminal without running it. */
 export function CommandLine({ machine, text }: { machine: string; text: string }) {
-  const words = useMessages();
+  const t = useMessages();
   const [copied, setCopied] = useState(false);
   const copy = async () => {
     setCopied(await copyText(text));
@@ -15,19 +15,19 @@ export function CommandLine({ machine, text }: { machine: string; text: string }
   return (
     <div className="command">
       <div className="command-head">
-        <span className="command-machine">{words.lab.runOn(machine)}</span>
-        <button type="button" className="quiet-button" title={words.app.copy} onClick={() => void copy()}>
+        <span className="command-machine">{t.lab.runOn(machine)}</span>
+        <button type="button" className="quiet-button" title={t.app.copy} onClick={() => void copy()}>
           <CopyIcon />
-          <span>{copied ? words.app.copied : words.app.copy}</span>
+          <span>{copied ? t.app.copied : t.app.copy}</span>
         </button>
         <button
           type="button"
           className="quiet-button"
-          title={words.app.typeForMeOn(machine)}
+          title={t.app.typeForMeOn(machine)}
           onClick={() => act.type(machine, text)}
         >
           <TypeIcon />
-          <span>{words.app.typeForMe}</span>
+          <span>{t.app.typeForMe}</span>
         </button>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll sideways by keyboard */}

@@ -1,9 +1,9 @@
 import { type MouseEvent, useMemo } from 'react';
 import { act } from '../state/actions';
-import { blocksOf } from './blocks';
+import { parseBlocks } from './blocks';
 import { CommandLine } from './CommandLine';
 
-/** A link such as `#lab=acl` opens that lab here. The address stays, or a reload would go there again. */
+/** Opens `#lab=…` links without changing the URL; otherwise every reload would open that lab again. */
 function followLab(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest('a[href^="#lab="]') : null;
   const lab = new URLSearchParams(link?.getAttribute('href')?.slice(1)).get('lab');
@@ -12,9 +12,8 @@ function followLab(event: MouseEvent): void {
   act.openLab(lab);
 }
 
-/** A lab's text. */
 export default function Markdown({ text }: { text: string }) {
-  const blocks = useMemo(() => blocksOf(text), [text]);
+  const blocks = useMemo(() => parseBlocks(text), [text]);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: links make a click of Enter
     <article className="prose" onClick={followLab}>

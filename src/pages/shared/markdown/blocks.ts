@@ -1,33 +1,33 @@
 import MarkdownIt from 'markdown-it';
 import { LIMITS } from '../../../lab/format/limits';
 
-/** A lab's text in pieces: prose as HTML, and commands that get marks of their own. */
+/** A section of lab text: rendered prose, or a command that gets its own buttons. */
 export type Block =
   | { readonly kind: 'html'; readonly html: string }
   | { readonly kind: 'command'; readonly machine: string; readonly text: string };
 
-// No raw HTML: labs are written by many hands.
+// Raw HTML is disabled because labs come from untrusted authors.
 const markdown = new MarkdownIt({ html: false, linkify: false, typographer: false });
 
-const HELD_PICTURE = /^data:image\/(png|jpeg|gif|webp|svg\+xml);base64,/;
-/** One address can be referred to thousands of times. */
+const EMBEDDED_IMAGE = /^data:image\/(png|jpeg|gif|webp|svg\+xml);base64,/;
+/** Limits the total attribute size: one long reference-style URL can be expanded thousands of times. */
 const ATTRIBUTES_MAX = LIMITS.bytes * 2;
 
-const isHarmless = markdown.validateLink;
-markdown.validateLink = (address) => HELD_PICTURE.test(address) || isHarmless(address);
+const defaultValidateLink = markdown.validateLink;
+markdown.validateLink = (url) => EMBEDDED_IMAGE.test(url) || defaultValidateLink(url);
 
-/** Reading a text asks nothing of the network: only pictures that it holds are shown, and links wait for a click. */
-function confine(tokens: ReturnType<typeof markdown.parse>): void {
-  let room = ATTRIBUTES_MAX;
+/** Prevents rendering from making network requests: only embedded images are shown, and links open in a new tab. */
+function sanitizeLinks(tokens: ReturnType<typeof markdown.parse>): void {
+  let budget = ATTRIBUTES_MAX;
   for (const token of tokens.flatMap(({ children }) => children ?? [])) {
-    for (const [, value] of token.attrs ?? []) room -= String(value).length;
-    const address = room < 0 ? '' : String(token.attrGet('src') ?? token.attrGet('href') ?? '');
-    if (token.type === 'image' && !HELD_PICTURE.test(address)) token.type = 'text';
-    if (token.type !== 'link_open' || address.startsWith('#')) continue;
-    token.attrs = /^(https?:\/\/|mailto:)/i.test(address)
+    for (const [, value] of token.attrs ?? []) budget -= String(value).length;
+    const url = budget < 0 ? '' : String(token.attrGet('src') ?? token.attrGet('href') ?? '');
+    if (token.type === 'image' && !EMBEDDED_IMAGE.test(url)) token.type = 'text';
+    if (token.type !== 'link_open' || url.startsWith('#')) continue;
+    token.attrs = /^(https?:\/\/|mailto:)/i.test(url)
       ? [
-          ['href', address],
-          ['title', address],
+          ['href', url],
+          ['title', url],
           ['target', '_blank'],
           ['rel', 'noopener noreferrer'],
         ]
@@ -35,7 +35,7 @@ function confine(tokens: ReturnType<typeof markdown.parse>): void {
   }
 }
 
-/** A fence such as ```` ```sh node1 ```` or ```` ```node1 ```` is a command for that machine. */
+/** Returns the target machine of a code fence such as ```` ```sh node1 ```` or ```` ```node1 ````, if it names one. */
 function commandMachine(info: string): string | null {
   const words = info.trim().split(/\s+/).filter(Boolean);
   const [first, second] = words;
@@ -44,9 +44,9 @@ function commandMachine(info: string): string | null {
   return /^(host|node\d+|qdevice|[a-z]+-?node\d+)$/.test(first) ? first : null;
 }
 
-export function blocksOf(text: string): Block[] {
+export function parseBlocks(text: string): Block[] {
   const tokens = markdown.parse(text, {});
-  confine(tokens);
+  sanitizeLinks(tokens);
   const blocks: Block[] = [];
   let prose: typeof tokens = [];
   const flush = () => {

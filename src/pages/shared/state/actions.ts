@@ -2,47 +2,47 @@ import type { FaultRequest, PowerAction } from '../../../engine/protocol';
 import type { Speed } from '../../../engine/views/view';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
-import { askFirst } from './predictions';
+import { requestPrediction } from './predictions';
 import { useSession } from './session';
 
-/** Shows what the engine refused or failed to do. */
-export function report(error: unknown): void {
+/** Shows an error from the engine in the error dialog. */
+export function showError(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
   useSession.setState({ trouble: { kind: 'failure', message, detail: '' } });
 }
 
-/** Gives whether it could be done. */
-const inject = async (request: FaultRequest) => (await engine().ask('fault', request).catch(report)) === null;
+/** Injects a fault immediately. Resolves to whether the engine accepted it. */
+const inject = async (request: FaultRequest) => (await engine().ask('fault', request).catch(showError)) === null;
 
-/** The same, unless the learner is asked first what will come of it. */
+/** Injects a fault, or first opens the prediction form if the student has turned that on. */
 async function fault(request: FaultRequest): Promise<'asked' | 'done' | 'refused'> {
-  if (askFirst(request, useSession.getState().view)) return 'asked';
+  if (requestPrediction(request, useSession.getState().view)) return 'asked';
   return (await inject(request)) ? 'done' : 'refused';
 }
 
-/** Says that a world is being made until it is there. */
-function prepare(request: Promise<null>): void {
+/** Shows the loading indicator until the requested world is ready. */
+function loadWorld(request: Promise<null>): void {
   useSession.setState({ exam: null, preparing: true });
-  void request.catch(report).finally(() => useSession.setState({ preparing: false }));
+  void request.catch(showError).finally(() => useSession.setState({ preparing: false }));
 }
 
-/** Everything that buttons, menus, keys and the palette can do to the simulation. */
+/** The commands behind buttons, menus, shortcuts and the command palette. */
 export const act = {
   fault,
   inject,
   power: (machine: string, action: PowerAction) => fault({ kind: 'power', machine, action }),
-  speed: (speed: Speed) => void engine().ask('speed', { speed }).catch(report),
-  /** Pauses, or goes on at the speed there was. */
-  pauseOrRun: () => {
+  speed: (speed: Speed) => void engine().ask('speed', { speed }).catch(showError),
+  /** Pauses the clock, or resumes it at its previous speed. */
+  togglePause: () => {
     const { speed } = useSession.getState().view.clock;
     if (speed !== 0) lastSpeed = speed;
     act.speed(speed === 0 ? lastSpeed : 0);
   },
-  step: () => void engine().ask('step', null).catch(report),
-  undo: () => void engine().ask('undo', null).catch(report),
-  reset: () => prepare(engine().ask('reset', null)),
-  openLab: (lab: string) => prepare(engine().ask('lab.open', { lab })),
-  openChapter: (chapter: string) => prepare(engine().ask('chapter.open', { chapter })),
+  step: () => void engine().ask('step', null).catch(showError),
+  undo: () => void engine().ask('undo', null).catch(showError),
+  reset: () => loadWorld(engine().ask('reset', null)),
+  openLab: (lab: string) => loadWorld(engine().ask('lab.open', { lab })),
+  openChapter: (chapter: string) => loadWorld(engine().ask('chapter.open', { chapter })),
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),
   exam: () => {
     useSession.setState({ exam: { state: 'running', done: 0, of: 0 } });
@@ -53,10 +53,10 @@ export const act = {
         (error: Error) => useSession.setState({ exam: { state: 'failed', message: error.message } }),
       );
   },
-  /** Plays a trial of the exam in the picture; null: the present again. */
+  /** Plays an exam trial in the topology panel. Null returns to the live cluster. */
   watchTrial: (trial: string | null) => {
-    if (trial !== null) bringPicture();
-    void engine().ask('lab.watch', { trial }).catch(report);
+    if (trial !== null) revealTopology();
+    void engine().ask('lab.watch', { trial }).catch(showError);
   },
   /** Types text into a machine's terminal without running it. */
   type: (machine: string, text: string) => {
@@ -64,12 +64,14 @@ export const act = {
     terminalOf(machine).type(text);
   },
   showTerminal: (machine: string) => showTerminal(machine),
-  /** Shows why a resource is where it is, beside the picture. */
+  /** Opens the placement explanation of a resource beside the topology. */
   explain: (resource: string) => {
-    bringPicture();
+    revealTopology();
     useSession.setState({ selection: { kind: 'resource', resource } });
   },
-  /** The same for the selected resource, else for the first one that isn't running, else for the first; takes the keyboard there. */
+  /**
+   * Explains the selected resource, or else the first stopped one, or else the first one, and focuses the explanation.
+   */
   explainNext: () => {
     const { selection, view } = useSession.getState();
     const list = Object.values(view.resources);
@@ -77,38 +79,38 @@ export const act = {
     const resource = selection?.kind === 'resource' ? selection.resource : next?.id;
     if (resource === undefined) return;
     act.explain(resource);
-    focusSoon('.why-body');
+    focusWhenPresent('.why-body');
   },
 };
 
 let lastSpeed: Speed = 1;
 
-/** Set by the dock: brings a machine's panel to the front. */
-let bringForward: (machine: string) => void = () => {};
+/** Registered by the layout: brings a machine's terminal panel to the front. */
+let revealTerminal: (machine: string) => void = () => {};
 
-export function onShowTerminal(bring: (machine: string) => void): void {
-  bringForward = bring;
+export function onShowTerminal(reveal: (machine: string) => void): void {
+  revealTerminal = reveal;
 }
 
-/** Set by the dock: brings the picture to the front. */
-let bringPicture: () => void = () => {};
+/** Registered by the layout: brings the topology panel to the front. */
+let revealTopology: () => void = () => {};
 
-export function onShowPicture(bring: () => void): void {
-  bringPicture = bring;
+export function onShowTopology(reveal: () => void): void {
+  revealTopology = reveal;
 }
 
-/** Wall ms in which a panel that is still being loaded may come. */
-const FOCUS_PATIENCE = 2_000;
+/** How long to wait for a lazily loaded panel before giving up on focusing it. */
+const FOCUS_TIMEOUT_MS = 2_000;
 
-function focusSoon(selector: string, until = performance.now() + FOCUS_PATIENCE): void {
+function focusWhenPresent(selector: string, until = performance.now() + FOCUS_TIMEOUT_MS): void {
   const element = document.querySelector<HTMLElement>(selector);
   if (element) element.focus();
-  else if (performance.now() < until) requestAnimationFrame(() => focusSoon(selector, until));
+  else if (performance.now() < until) requestAnimationFrame(() => focusWhenPresent(selector, until));
 }
 
 function showTerminal(machine: string): void {
-  bringForward(machine);
+  revealTerminal(machine);
   useSession.setState({ activeMachine: machine });
-  // The panel attaches the terminal in an effect; focus must come after it.
+  // The panel attaches the terminal in an effect, so focus it one frame later.
   requestAnimationFrame(() => terminalOf(machine).focus());
 }

@@ -1,4 +1,4 @@
-/** The browser's storage for small texts; where site data is blocked it forgets at once, and nothing breaks. */
+/** A localStorage wrapper that never throws. If site data is blocked, writes are dropped and reads return null. */
 export const browserStorage = {
   read(key: string): string | null {
     try {
@@ -11,7 +11,7 @@ export const browserStorage = {
     try {
       localStorage.setItem(key, text);
     } catch {
-      // Blocked, or no room: the next visit begins without it.
+      // Storage is blocked or full. Callers treat stored values as optional.
     }
   },
 };

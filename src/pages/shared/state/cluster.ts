@@ -1,47 +1,47 @@
 import type { ClusterBelief, MachineView, PublicView } from '../../../engine/views/view';
 
-/** Machines that agree on one membership. */
-export interface Island {
-  /** Ring id: the same as long as the membership is. */
+/** A set of machines that report the same corosync membership. */
+export interface Partition {
+  /** Derived from the ring id, so it stays the same until the membership changes. */
   readonly id: string;
   readonly members: readonly MachineView[];
   readonly belief: ClusterBelief;
 }
 
-export interface ClusterPicture {
-  readonly islands: readonly Island[];
-  /** Guests whose corosync doesn't run. */
-  readonly outside: readonly MachineView[];
+export interface ClusterLayout {
+  readonly partitions: readonly Partition[];
+  /** Guests on which corosync is not running. */
+  readonly nonMembers: readonly MachineView[];
   readonly hosts: readonly MachineView[];
 }
 
-/** Groups the machines as they themselves see their memberships. */
-export function clusterPicture(view: PublicView): ClusterPicture {
+/** Groups the machines by the membership that each one reports. */
+export function groupByPartition(view: PublicView): ClusterLayout {
   const machines = Object.values(view.machines);
   const byRing = new Map<string, MachineView[]>();
-  const outside: MachineView[] = [];
+  const nonMembers: MachineView[] = [];
   for (const machine of machines) {
     if (machine.kind === 'hypervisor') continue;
     if (!machine.cluster) {
-      outside.push(machine);
+      nonMembers.push(machine);
       continue;
     }
     const key = `${machine.cluster.ringId}|${machine.cluster.members.join(',')}`;
     byRing.set(key, [...(byRing.get(key) ?? []), machine]);
   }
-  const islands = [...byRing].flatMap(([id, members]) => {
+  const partitions = [...byRing].flatMap(([id, members]) => {
     const belief = members[0]?.cluster;
     return belief ? [{ id, members, belief }] : [];
   });
-  islands.sort((a, b) => b.belief.votes - a.belief.votes);
-  return { islands, outside, hosts: machines.filter(({ kind }) => kind === 'hypervisor') };
+  partitions.sort((a, b) => b.belief.votes - a.belief.votes);
+  return { partitions, nonMembers, hosts: machines.filter(({ kind }) => kind === 'hypervisor') };
 }
 
-/** How many islands are parts of a cluster that is split: two whole clusters are none. */
-export const partitionCount = (islands: readonly Island[]): number =>
-  islands.filter((one) => islands.some((other) => other !== one && other.belief.site === one.belief.site)).length;
+/** Counts the partitions of split clusters. Two intact clusters at different sites count as zero. */
+export const partitionCount = (partitions: readonly Partition[]): number =>
+  partitions.filter((one) => partitions.some((other) => other !== one && other.belief.site === one.belief.site)).length;
 
-/** The network that clusters talk over in this view: the one that most guests have an address on, not the default. */
+/** Guesses the cluster network: the non-default network with the most guest interfaces. */
 export function clusterNetwork(view: PublicView): string | null {
   const counts = new Map<string, number>();
   for (const machine of Object.values(view.machines)) {

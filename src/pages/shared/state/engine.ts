@@ -4,7 +4,7 @@ import { startWorker } from './worker';
 
 declare global {
   interface Window {
-    /** The engine's worker, when index.html has started it (tools/vite-preloads.ts). */
+    /** The engine worker, if index.html has already started it (see tools/vite-preloads.ts). */
     quorateWorker?: Worker;
   }
 }
@@ -15,7 +15,7 @@ let firstTerminal: Promise<boolean> | null = null;
 const fatal = new Set<(message: string) => void>();
 let fatalMessage: string | null = null;
 
-/** Starts the worker and asks it for the saved world, or for the lab that the address names (`#lab=…`). */
+/** Starts the worker and asks it to load the saved world, or the lab named in the URL (`#lab=…`). */
 export function launchEngine(): void {
   const worker = window.quorateWorker ?? startWorker();
   worker.onerror = (event) => {
@@ -29,11 +29,11 @@ export function launchEngine(): void {
     lab: address.get('lab'),
     fresh: address.has('fresh'),
   });
-  // Asked in the same breath: the shell logs in while the page is still being loaded.
+  // Sent right away, so that the shell logs in while the page is still loading.
   firstTerminal = openFirstTerminal().catch(() => false);
 }
 
-/** The terminal that a newcomer sees first. */
+/** The terminal that is shown first on a new visit. */
 export const FIRST_TERMINAL = { id: 1, machine: 'node1', columns: 80, rows: 24 } as const;
 
 async function openFirstTerminal(): Promise<boolean> {
@@ -42,12 +42,12 @@ async function openFirstTerminal(): Promise<boolean> {
   return true;
 }
 
-/** Whether the first terminal's shell could be opened. */
+/** Resolves to whether the first terminal's shell was opened. */
 export function firstTerminalOpened(): Promise<boolean> {
   return firstTerminal ?? Promise.resolve(false);
 }
 
-/** Whether the first terminal's shell is open. Asked once; later answers are null: the terminal opens its own. */
+/** Claims the shell that was opened at launch. Later calls return null, and the terminal must open its own shell. */
 export function takeFirstTerminal(): Promise<boolean> | null {
   const taken = firstTerminal;
   firstTerminal = null;
@@ -59,13 +59,13 @@ export function engine(): EngineLink {
   return link;
 }
 
-/** How the start went. */
+/** Resolves to the engine's answer to the start request. */
 export function engineStarted(): Promise<StartAnswer> {
   if (!started) throw new Error('the engine has not been launched');
   return started;
 }
 
-/** Calls `listener` when the worker itself has died. */
+/** Calls `listener` if the worker fails, or immediately if it already has. */
 export function onEngineDeath(listener: (message: string) => void): void {
   fatal.add(listener);
   if (fatalMessage !== null) listener(fatalMessage);

@@ -1,12 +1,12 @@
 import { useSyncExternalStore } from 'react';
 
-/** What waits for the first prompt waits no longer than this: a world may begin with node1 switched off. */
+/** Stop waiting for the first prompt after this long: a world may start with node1 powered off. */
 const PATIENCE_MS = 2_500;
 
 let past = false;
 const waiting = new Set<() => void>();
 
-/** Calls `act` once the first prompt has been painted; at once when that is past. */
+/** Calls `act` once the first prompt has been painted, or immediately if it already has been. */
 export function afterFirstPrompt(act: () => void): () => void {
   if (past) {
     act();
@@ -16,7 +16,7 @@ export function afterFirstPrompt(act: () => void): () => void {
   return () => waiting.delete(act);
 }
 
-/** A newcomer's terminal shows its prompt, or never will: now comes all that a prompt doesn't need. */
+/** Runs the work that was deferred until the first prompt (or its timeout). */
 export function firstPromptIsPast(): void {
   if (past) return;
   past = true;
@@ -26,12 +26,12 @@ export function firstPromptIsPast(): void {
 
 setTimeout(firstPromptIsPast, PATIENCE_MS);
 
-/** Whether the first prompt is past: panels beside the terminal are drawn after it. */
+/** Whether the first prompt has been painted. Side panels render only after that. */
 export function useFirstPromptPast(): boolean {
   return useSyncExternalStore(afterFirstPrompt, () => past);
 }
 
-/** Calls `act` behind the next painted frame, or soon when the page isn't painted because nobody sees it. */
+/** Calls `act` after the next paint. Hidden tabs don't paint, so they use a short timer instead. */
 export function afterPaint(act: () => void): void {
   if (document.visibilityState === 'hidden') {
     setTimeout(act, 50);

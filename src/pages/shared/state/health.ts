@@ -1,9 +1,12 @@
 import type { PublicView, ResourceView } from '../../../engine/views/view';
 
-export interface Health {
+export interface ResourceSummary {
   readonly running: number;
-  /** Resources that are to run: groups count by their members, clones as one; disabled ones don't. */
-  readonly of: number;
+  /**
+   * Number of resources that should be running. Groups count per member, clones once, and disabled resources not at
+   * all.
+   */
+  readonly total: number;
   readonly failed: number;
 }
 
@@ -11,12 +14,11 @@ const FAILED = ['failed', 'blocked', 'lost'] as const;
 const isFailed = ({ idle, places }: ResourceView): boolean =>
   [idle, ...places.map(({ state }) => state)].some((state) => FAILED.some((each) => each === state));
 
-/** The resources at a glance. */
-export function healthOf(resources: PublicView['resources']): Health {
-  const wanted = Object.values(resources).filter(({ kind, idle }) => kind !== 'group' && idle !== 'disabled');
+export function summarizeResources(resources: PublicView['resources']): ResourceSummary {
+  const enabled = Object.values(resources).filter(({ kind, idle }) => kind !== 'group' && idle !== 'disabled');
   return {
-    running: wanted.filter(({ places }) => places.some(({ state }) => state !== 'lost')).length,
-    of: wanted.length,
-    failed: wanted.filter(isFailed).length,
+    running: enabled.filter(({ places }) => places.some(({ state }) => state !== 'lost')).length,
+    total: enabled.length,
+    failed: enabled.filter(isFailed).length,
   };
 }

@@ -8,26 +8,26 @@ import {
   type ToEngine,
 } from '../../../engine/protocol';
 
-/** What a link needs of a worker. */
+/** The part of the Worker interface that EngineLink uses. */
 export interface Port {
   postMessage(message: ToEngine): void;
   onmessage: ((event: MessageEvent<FromEngine>) => void) | null;
 }
 
-interface Waiting {
+interface PendingRequest {
   resolve: (answer: unknown) => void;
   reject: (error: Error) => void;
 }
 
-/** The page's end of the protocol. */
+/** The page's side of the engine protocol: requests with answers, and one-way notices in both directions. */
 export class EngineLink {
   readonly #port: Port;
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #pending = new Map<number, PendingRequest>();
   readonly #listeners = new Set<(notice: EngineNotice) => void>();
-  /** What came before `begin`; null afterwards. */
-  #early: EngineNotice[] | null = [];
-  #next = 1;
-  /** How many messages were sent that may have changed what is worth keeping. */
+  /** Notices received before `begin` was called; null afterwards. */
+  #buffered: EngineNotice[] | null = [];
+  #nextId = 1;
+  /** Number of messages sent that may have changed state that needs saving. */
   actions = 0;
   onAction: () => void = () => {};
 
@@ -36,11 +36,11 @@ export class EngineLink {
     port.onmessage = (event) => this.#receive(event.data);
   }
 
-  /** Asks the engine; rejects with its words when it refuses. */
+  /** Sends a request. Rejects with the engine's error message if it fails. */
   ask<N extends RequestName>(request: N, params: Requests[N]['params']): Promise<Requests[N]['answer']> {
-    const id = this.#next++;
+    const id = this.#nextId++;
     return new Promise<Requests[N]['answer']>((resolve, reject) => {
-      this.#waiting.set(id, { resolve: resolve as Waiting['resolve'], reject });
+      this.#pending.set(id, { resolve: resolve as PendingRequest['resolve'], reject });
       this.#send({ id, request, params } as ToEngine);
     });
   }
@@ -56,32 +56,32 @@ export class EngineLink {
     this.onAction();
   }
 
-  /** Calls `listener` with every notice from `begin` on. */
+  /** Subscribes to notices. Delivery starts when `begin` is called. */
   listen(listener: (notice: EngineNotice) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** The page's listeners are there: they get the notices that have come so far, and all that follow. */
+  /** Delivers the buffered notices and all later ones. Call it once the listeners are registered. */
   begin(): void {
-    const early = this.#early ?? [];
-    this.#early = null;
-    for (const notice of early) this.#tell(notice);
+    const buffered = this.#buffered ?? [];
+    this.#buffered = null;
+    for (const notice of buffered) this.#dispatch(notice);
   }
 
-  #tell(notice: EngineNotice): void {
+  #dispatch(notice: EngineNotice): void {
     for (const listener of this.#listeners) listener(notice);
   }
 
   #receive(message: FromEngine): void {
     if ('notice' in message) {
-      if (this.#early) this.#early.push(message.notice);
-      else this.#tell(message.notice);
+      if (this.#buffered) this.#buffered.push(message.notice);
+      else this.#dispatch(message.notice);
       return;
     }
-    const waiting = this.#waiting.get(message.answerTo);
-    this.#waiting.delete(message.answerTo);
-    if ('error' in message) waiting?.reject(new Error(message.error));
-    else waiting?.resolve(message.answer);
+    const pending = this.#pending.get(message.answerTo);
+    this.#pending.delete(message.answerTo);
+    if ('error' in message) pending?.reject(new Error(message.error));
+    else pending?.resolve(message.answer);
   }
 }

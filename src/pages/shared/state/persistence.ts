@@ -1,9 +1,6 @@
 import { useSession } from './session';
 
-/**
- * Asks the browser to keep the worlds for good, as soon as there is something to lose; says so where it may delete them when space
- * is short.
- */
+/** Requests persistent storage once the user has saved work, and records whether the browser may still evict it. */
 export function askForPersistence(): void {
   const stop = useSession.subscribe(({ view }) => {
     if (view.undo === null || view.saving.state !== 'saved') return;

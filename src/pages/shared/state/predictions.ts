@@ -3,15 +3,15 @@ import { persist } from 'zustand/middleware';
 import type { FaultRequest } from '../../../engine/protocol';
 import type { PublicView } from '../../../engine/views/view';
 
-/** Who keeps quorum, who is fenced, where the service goes. */
+/** Which nodes keep quorum, which are fenced, and where the service runs. */
 export type Question = 'quorate' | 'fenced' | 'place';
 
 interface Predictions {
-  /** Whether the learner wants to be asked before each fault. */
+  /** Whether the student wants to predict the outcome of each fault. */
   readonly asking: boolean;
-  /** The fault that is asked about; `number` tells it from the same one before. */
+  /** The fault awaiting a prediction. `number` distinguishes repeats of the same fault. */
   readonly open: { readonly fault: FaultRequest; readonly number: number } | null;
-  /** Which answers were right, the oldest prediction first. */
+  /** Which answers were correct, oldest prediction first. */
   readonly marks: readonly Partial<Record<Question, boolean>>[];
 }
 
@@ -22,17 +22,20 @@ export const usePredictions = create<Predictions>()(
   }),
 );
 
-/** Gives whether a fault has to wait for the learner's prediction. An earlier prediction ends: it was made without this one. */
-export function askFirst(fault: FaultRequest, { past, machines }: PublicView): boolean {
+/**
+ * Opens the prediction form if one is due, and returns whether it did. Any open prediction is cancelled, because it did
+ * not account for this fault.
+ */
+export function requestPrediction(fault: FaultRequest, { past, machines }: PublicView): boolean {
   const { asking, open } = usePredictions.getState();
-  // The fault of the day is a secret.
+  // A seeded random fault is meant to be diagnosed, so the form must not reveal it.
   const asks =
-    asking && !('seed' in fault) && !past && !mends(fault) && Object.values(machines).some(({ cluster }) => cluster);
+    asking && !('seed' in fault) && !past && !isRepair(fault) && Object.values(machines).some(({ cluster }) => cluster);
   if (asks || open) usePredictions.setState({ open: asks ? { fault, number: (open?.number ?? 0) + 1 } : null });
   return asks;
 }
 
-function mends(fault: FaultRequest): boolean {
+function isRepair(fault: FaultRequest): boolean {
   if ('action' in fault) return ['on', 'thaw', 'continue', 'free', 'fast'].includes(fault.action);
   if (fault.kind === 'link') return fault.cut === false;
   if (fault.kind === 'cable') return fault.plugged;

@@ -1,12 +1,12 @@
 import { create } from 'zustand';
 
-/** The questions that dialogs ask: one at a time. */
-export const useQuestion = create<{ question: 'reset' | null }>()(() => ({ question: null }));
+/** The confirmation dialog that is currently open, if any. */
+export const useConfirmation = create<{ pending: 'reset' | null }>()(() => ({ pending: null }));
 
-export function askReset(): void {
-  useQuestion.setState({ question: 'reset' });
+export function confirmReset(): void {
+  useConfirmation.setState({ pending: 'reset' });
 }
 
-export function closeQuestion(): void {
-  useQuestion.setState({ question: null });
+export function closeConfirmation(): void {
+  useConfirmation.setState({ pending: null });
 }

@@ -6,7 +6,7 @@ import type { HistoryEntry } from '../../../world/history';
 import { engine, engineStarted, onEngineDeath } from './engine';
 import { afterFirstPrompt, afterPaint } from './first-prompt';
 
-/** History entries the page keeps. */
+/** Maximum number of history entries held in the page. */
 const HISTORY_MAX = 2_000;
 
 type Exam =
@@ -20,7 +20,7 @@ export interface Trouble {
   readonly detail: string;
 }
 
-/** What the user has picked in the picture or a list. */
+/** The item selected in the topology or in a list. */
 type Selection =
   | { readonly kind: 'machine'; readonly machine: string }
   | { readonly kind: 'resource'; readonly resource: string }
@@ -36,15 +36,15 @@ export interface Session {
   readonly exam: Exam | null;
   readonly trouble: Trouble | null;
   readonly selection: Selection;
-  /** A world is being made: a lab was opened, or is started over. */
+  /** True while a world is being built after a lab was opened or reset. */
   readonly preparing: boolean;
-  /** What was done here that is worth keeping; the engine says how much of it is kept. */
+  /** Number of changes sent to the engine. The view reports how many of them have been saved. */
   readonly actions: number;
-  /** What is saved may be deleted by the browser when space is short. */
+  /** The browser may evict saved data when disk space is low. */
   readonly mayPurge: boolean;
-  /** Machine whose terminal was used last. */
+  /** The machine whose terminal was used last. */
   readonly activeMachine: string;
-  /** Machines whose terminals have output nobody saw. */
+  /** Machines whose hidden terminals have new output. */
   readonly unseen: ReadonlySet<string>;
 }
 
@@ -62,11 +62,11 @@ export const useSession = create<Session>()(() => ({
   unseen: new Set<string>(),
 }));
 
-/** Whether the store has everything that was done. */
-export const isKept = ({ actions, view }: Session): boolean =>
+/** Whether every change has been saved. */
+export const isSaved = ({ actions, view }: Session): boolean =>
   view.saving.state === 'saved' && view.saving.actions >= actions;
 
-/** Listens to the engine for the rest of the page's life. */
+/** Keeps the session store in sync with the engine for the lifetime of the page. */
 export function connectSession(): void {
   engine().listen(receive);
   engine().onAction = () => useSession.setState({ actions: engine().actions });
@@ -85,30 +85,30 @@ export function connectSession(): void {
   window.addEventListener('pagehide', () => engine().tell({ kind: 'visibility', visible: false }));
 }
 
-/** Views that have come and aren't shown yet. */
-let arrived: ViewDiff[] = [];
+/** View updates that have been received but not yet applied. */
+let pendingDiffs: ViewDiff[] = [];
 
 /**
- * Shows the views that have come since the last time. A view that comes with a command's output waits until that is
- * painted: who types looks at the terminal, and drawing all the panels takes longer than a line of text.
+ * Applies the pending view updates. This runs after a paint so that terminal output appears first: rendering all panels
+ * takes much longer than a line of text.
  */
-function showViews(): void {
+function applyPendingDiffs(): void {
   let { view, history } = useSession.getState();
   const before = history;
-  for (const diff of arrived) {
+  for (const diff of pendingDiffs) {
     view = applyDiff(view, diff);
     const added = diff.history;
     if (added) history = [...(added.restart ? [] : history), ...added.entries].slice(-HISTORY_MAX);
   }
-  arrived = [];
+  pendingDiffs = [];
   useSession.setState({ view, ...(history !== before && { history }) });
 }
 
 function receive(notice: EngineNotice): void {
   switch (notice.kind) {
     case 'view':
-      arrived.push(notice.diff);
-      if (arrived.length === 1) afterFirstPrompt(() => afterPaint(showViews));
+      pendingDiffs.push(notice.diff);
+      if (pendingDiffs.length === 1) afterFirstPrompt(() => afterPaint(applyPendingDiffs));
       break;
     case 'exam.progress':
       useSession.setState({ exam: { state: 'running', done: notice.done, of: notice.of } });
@@ -118,6 +118,6 @@ function receive(notice: EngineNotice): void {
       break;
     case 'terminal.output':
     case 'terminal.closed':
-      break; // the terminals listen themselves
+      break; // Each terminal has its own listener.
   }
 }

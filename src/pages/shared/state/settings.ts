@@ -13,21 +13,21 @@ export interface Settings {
   /** Announces terminal output to screen readers. */
   screenReader: boolean;
   preset: Preset;
-  /** Dock layouts that the user changed, by preset. */
+  /** Dock layouts customised by the user, keyed by preset. */
   layouts: Partial<Record<Preset, unknown>>;
   set(change: Partial<Omit<Settings, 'set'>>): void;
 }
 
-/** Even sizes only: cells are half as wide, and whole pixels keep glyphs sharp. */
+/** Only even sizes are offered: a cell is half as wide as the font size, and whole pixels keep glyphs sharp. */
 export const FONT_SIZE_MIN = 10;
 export const FONT_SIZE_MAX = 24;
 export const FONT_SIZE_STEP = 2;
 
-/** What a visitor chose, kept in this browser. */
+/** User preferences, persisted in localStorage. */
 export const useSettings = create<Settings>()(
   persist(
     (set) => ({
-      // index.html has found out what the visitor's browser prefers.
+      // index.html has already set this from the browser's preferred language.
       language: document.documentElement.lang === 'ko' ? 'ko' : 'en',
       theme: 'system',
       fontSize: 14,
@@ -39,19 +39,18 @@ export const useSettings = create<Settings>()(
     {
       name: 'quorate.settings',
       version: 1,
-      partialize: ({ set: _set, ...kept }) => kept,
+      partialize: ({ set: _set, ...stored }) => stored,
     },
   ),
 );
 
 const darkScheme = matchMedia('(prefers-color-scheme: dark)');
 
-/** Whether the page is dark now. */
 function isDark(theme: Theme): boolean {
   return theme === 'dark' || (theme === 'system' && darkScheme.matches);
 }
 
-/** Keeps the document's theme and language as chosen. */
+/** Keeps the document's theme and language attributes in sync with the settings. */
 export function applySettings(): void {
   const apply = () => {
     const { theme, language } = useSettings.getState();

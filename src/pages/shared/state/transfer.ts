@@ -1,18 +1,22 @@
 import { download } from '../files/download';
-import { report } from './actions';
+import { showError } from './actions';
 import { engine } from './engine';
 import { useSession } from './session';
 
-const stamp = () => new Date().toISOString().slice(0, 16).replace(/[-:]/g, '').replace('T', '-');
+const timestamp = () => new Date().toISOString().slice(0, 16).replace(/[-:]/g, '').replace('T', '-');
 
-/** Hands the present world to the user as a file. */
+/** Downloads the current world as a file. */
 export async function exportWorld(): Promise<void> {
-  const bytes = await engine().ask('export', null).catch(report);
+  const bytes = await engine().ask('export', null).catch(showError);
   if (!bytes) return;
-  download(`quorate-${useSession.getState().view.world}-${stamp()}.json.gz`, new Uint8Array(bytes), 'application/gzip');
+  download(
+    `quorate-${useSession.getState().view.world}-${timestamp()}.json.gz`,
+    new Uint8Array(bytes),
+    'application/gzip',
+  );
 }
 
-/** Asks for a file and puts its world in place. */
+/** Opens a file picker and replaces the current world with the chosen file. */
 export function importWorld(): void {
   const input = document.createElement('input');
   input.type = 'file';
@@ -26,10 +30,10 @@ export function importWorld(): void {
   input.click();
 }
 
-/** Hands over the saved text that can't be read, as it is. */
+/** Downloads the unreadable saved data unchanged, so that it can be recovered by hand. */
 export async function exportBroken(): Promise<void> {
   const text = await engine().ask('broken.export', null);
-  if (text !== null) download(`quorate-broken-${stamp()}.json`, text, 'application/json');
+  if (text !== null) download(`quorate-broken-${timestamp()}.json`, text, 'application/json');
 }
 
 export async function discardBroken(): Promise<void> {

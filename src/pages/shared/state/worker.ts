@@ -1,3 +1,2 @@
-/** The engine's worker, from a file of its own. */
 export const startWorker = (name: 'quorate' | 'films' = 'quorate'): Worker =>
   new Worker(new URL('../../../engine/worker.ts', import.meta.url), { type: 'module', name });

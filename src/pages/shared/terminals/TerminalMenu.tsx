@@ -3,9 +3,9 @@ import { PopupMenu } from '../ui/PopupMenu';
 import { clipboardText, copyText } from './clipboard';
 import { terminalOf } from './pool';
 
-/** The menu of the right mouse button. */
+/** The terminal's context menu. */
 export function TerminalMenu(props: { machine: string; at: { x: number; y: number }; close: () => void }) {
-  const words = useMessages().terminal;
+  const t = useMessages().terminal;
   const terminal = terminalOf(props.machine);
   const close = () => {
     props.close();
@@ -22,13 +22,13 @@ export function TerminalMenu(props: { machine: string; at: { x: number; y: numbe
       close={close}
       items={[
         {
-          label: words.copySelection,
+          label: t.copySelection,
           disabled: terminal.selection === '',
-          act: () => void copyText(terminal.selection),
+          run: () => void copyText(terminal.selection),
         },
-        { label: words.pasteHere, act: () => void paste() },
-        { label: words.selectAll, act: () => terminal.xterm.selectAll() },
-        { label: words.clear, act: () => terminal.xterm.clear() },
+        { label: t.pasteHere, run: () => void paste() },
+        { label: t.selectAll, run: () => terminal.xterm.selectAll() },
+        { label: t.clear, run: () => terminal.xterm.clear() },
       ]}
     />
   );

@@ -7,13 +7,12 @@ import { terminalOf } from './pool';
 
 const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu')).TerminalMenu }));
 const TouchKeys = lazy(async () => ({ default: (await import('./TouchKeys')).TouchKeys }));
-const PasteQuestion = lazy(async () => ({ default: (await import('./PasteQuestion')).PasteQuestion }));
+const PasteDialog = lazy(async () => ({ default: (await import('./PasteQuestion')).PasteDialog }));
 
-const touched = matchMedia('(pointer: coarse)');
+const touchScreen = matchMedia('(pointer: coarse)');
 
-/** A panel that shows the terminal of one machine. */
 export function TerminalPanel({ machine, visible }: { machine: string; visible: boolean }) {
-  const words = useMessages();
+  const t = useMessages();
   const panel = useRef<HTMLDivElement>(null);
   const power = useSession((session) => session.view.machines[machine]?.power);
   const [pasting, setPasting] = useState<string | null>(null);
@@ -33,8 +32,8 @@ export function TerminalPanel({ machine, visible }: { machine: string; visible: 
   }, [machine]);
 
   useEffect(() => {
-    terminalOf(machine).show(visible);
-    return () => terminalOf(machine).show(false);
+    terminalOf(machine).setVisible(visible);
+    return () => terminalOf(machine).setVisible(false);
   }, [machine, visible]);
 
   const openMenu = (event: MouseEvent) => {
@@ -54,27 +53,27 @@ export function TerminalPanel({ machine, visible }: { machine: string; visible: 
       {power !== undefined && power !== 'running' && (
         <div className="terminal-notice" role="status">
           <span>
-            {power === 'off' || power === 'crashed' ? words.terminal.off(machine) : words.terminal.notRunning(machine)}
+            {power === 'off' || power === 'crashed' ? t.terminal.off(machine) : t.terminal.notRunning(machine)}
           </span>
           {power === 'off' && (
             <button type="button" className="button" onClick={() => act.power(machine, 'on')}>
-              {words.terminal.powerOn}
+              {t.terminal.powerOn}
             </button>
           )}
         </div>
       )}
       {offer !== null && (
         <div className="terminal-offer" role="status">
-          <span>{words.terminal[offer.why]}</span>
+          <span>{t.terminal[offer.why]}</span>
           <button type="button" className="button" onClick={() => terminalOf(machine).type(offer.line)}>
             <code>{offer.line}</code>
           </button>
         </div>
       )}
       <Suspense>
-        {visible && touched.matches && <TouchKeys machine={machine} />}
+        {visible && touchScreen.matches && <TouchKeys machine={machine} />}
         {menu && <TerminalMenu machine={machine} at={menu} close={() => setMenu(null)} />}
-        {pasting !== null && <PasteQuestion text={pasting} answer={finishPaste} />}
+        {pasting !== null && <PasteDialog text={pasting} onClose={finishPaste} />}
       </Suspense>
     </div>
   );

@@ -11,20 +11,15 @@ const KEYS: readonly (readonly [label: string, data: string])[] = [
   ['→', '\x1b[C'],
 ];
 
-/** Keys that a phone's keyboard doesn't have, above it. */
+/** A toolbar with the keys that on-screen keyboards lack. */
 export function TouchKeys({ machine }: { machine: string }) {
-  const words = useMessages().terminal;
+  const t = useMessages().terminal;
   const [control, setControl] = useState(false);
   const terminal = terminalOf(machine);
   terminal.onControlUsed = () => setControl(false);
   return (
-    // Taking the focus would put the keyboard away.
-    <div
-      className="touch-keys"
-      role="toolbar"
-      aria-label={words.keys}
-      onPointerDown={(event) => event.preventDefault()}
-    >
+    // Taking focus would dismiss the on-screen keyboard.
+    <div className="touch-keys" role="toolbar" aria-label={t.keys} onPointerDown={(event) => event.preventDefault()}>
       <button
         type="button"
         aria-pressed={control}

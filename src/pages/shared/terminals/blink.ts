@@ -1,22 +1,22 @@
-const HALF_MS = 600;
+const BLINK_INTERVAL_MS = 600;
 
-const still = matchMedia('(prefers-reduced-motion: reduce)');
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
-/** Whether the visitor wants things to move. */
-export const mayBlink = () => !still.matches;
+/** False if the user prefers reduced motion. */
+export const mayBlink = () => !reducedMotion.matches;
 
 /**
- * Lets a terminal's cursor blink while it has the keyboard. xterm's own way, without WebGL, is an animation of colours, for
- * which browsers make sixty frames a second, and a frame that is under way holds back the engine's answers.
+ * Blinks the cursor of a focused terminal with a timer. xterm's DOM renderer uses a CSS animation, which makes the
+ * browser render 60 frames a second and delays messages from the engine.
  */
-export function blink(element: HTMLElement): void {
+export function installCursorBlink(element: HTMLElement): void {
   let timer = 0;
-  const show = () => {
+  const restart = () => {
     clearInterval(timer);
     element.classList.remove('cursor-hidden');
     if (mayBlink() && element.contains(document.activeElement)) {
-      timer = window.setInterval(() => element.classList.toggle('cursor-hidden'), HALF_MS);
+      timer = window.setInterval(() => element.classList.toggle('cursor-hidden'), BLINK_INTERVAL_MS);
     }
   };
-  for (const event of ['focusin', 'focusout', 'keydown']) element.addEventListener(event, show);
+  for (const event of ['focusin', 'focusout', 'keydown']) element.addEventListener(event, restart);
 }

@@ -18,7 +18,7 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/** What is on the clipboard; null where the browser doesn't tell. */
+/** Returns null if the browser does not allow reading the clipboard. */
 export async function clipboardText(): Promise<string | null> {
   try {
     return await navigator.clipboard.readText();

@@ -1,18 +1,18 @@
-/** Renderers that draw with the main processor: Chromium's, Mesa's, and Windows'. */
+/** Names of the software renderers of Chromium, Mesa and Windows. */
 const SOFTWARE = /swiftshader|llvmpipe|softpipe|software|basic render/i;
 
-let fast: boolean | null = null;
+let cached: boolean | null = null;
 
 /**
- * Whether WebGL 2 is drawn by a graphics processor. Drawn by the main one it takes several times as long for every
- * frame as the terminal's plain elements do.
+ * Whether WebGL 2 is hardware-accelerated. Software WebGL takes several times as long per frame as xterm's DOM
+ * renderer.
  */
-export function graphicsAreFast(): boolean {
-  fast ??= look();
-  return fast;
+export function hasHardwareWebgl(): boolean {
+  cached ??= detect();
+  return cached;
 }
 
-function look(): boolean {
+function detect(): boolean {
   const context = document.createElement('canvas').getContext('webgl2', { failIfMajorPerformanceCaveat: true });
   if (!context) return false;
   const names = context.getExtension('WEBGL_debug_renderer_info');

@@ -8,31 +8,28 @@ import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
 import { afterFirstPrompt, afterPaint, firstPromptIsPast } from '../state/first-prompt';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
-import { blink, mayBlink } from './blink';
+import { installCursorBlink, mayBlink } from './blink';
 import { copyText } from './clipboard';
-import { graphicsAreFast } from './graphics';
-import { layOutEarly } from './lay-out';
+import { hasHardwareWebgl } from './graphics';
+import { renderEarly } from './lay-out';
 import { screens } from './screens';
 import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
 
 const SCROLLBACK_LINES = 2_000;
-/**
- * Half of an even size is a whole pixel, which is the width of a cell; a hair more, because WebGL rounds it down and
- * 6.999 would become 6.
- */
+/** Added to the font size because the WebGL renderer rounds the cell width down, and 6.999 px would become 6. */
 const SIZE_MARGIN = 0.02;
-/** Making a WebGL context takes a while; the first prompt doesn't wait for it. */
+/** Creating a WebGL context is slow, so it is postponed until well after the first prompt. */
 const WEBGL_AFTER_MS = 3_000;
-/** Lines kept over a reload. */
-const KEPT_LINES = 200;
+/** Number of scrollback lines restored after a reload. */
+const SAVED_LINES = 200;
 
 type CloseReason = Extract<EngineNotice, { kind: 'terminal.closed' }>['why'];
 
 export type Connection = 'none' | 'opening' | 'open' | 'ended';
 
 /**
- * The terminal of one machine. It lives as long as the page, outside of React: panels adopt its DOM node, and a panel
- * that moves takes the node along with the screen and the scrollback.
+ * The terminal of one machine. It lives outside React for the lifetime of the page. Panels adopt its DOM node, so the
+ * screen and scrollback survive layout changes.
  */
 export class MachineTerminal {
   readonly element: HTMLDivElement;
@@ -43,24 +40,23 @@ export class MachineTerminal {
   #connection: Connection = 'none';
   #opened = false;
   #focusWanted = false;
-  /** The shell that is open has shown a prompt. */
+  /** Whether the current shell has shown a prompt. */
   #prompted = false;
-  /** What is to be typed as soon as there is one. */
-  #waiting: string | null = null;
+  /** Text to type once the prompt appears. */
+  #pendingText: string | null = null;
   #visible = false;
   #webgl: { dispose(): void } | null = null;
   #serializer: SerializeAddon | null = null;
-  /** Whether what an earlier page showed is on the screen. */
+  /** Whether the screen from the previous visit has been restored. */
   #restored: boolean;
-  /** Whether anybody has typed in it. */
-  typedIn = false;
-  /** Asked before several lines are pasted. */
+  hasUserInput = false;
+  /** Set by the panel: asks the user to confirm a multi-line paste. */
   confirmPaste: (text: string) => void = (text) => this.xterm.paste(text);
   onControlUsed: () => void = () => {};
-  #control = false;
-  /** Enter was typed, and nothing has come back yet. */
-  #entered = false;
-  /** Told of the line that was meant by one typed in Hangul; null when something else is typed. */
+  #controlHeld = false;
+  /** True between pressing Enter and the first output. */
+  #awaitingOutput = false;
+  /** Set by the panel: shows a corrected command line, for example for one typed in Hangul mode. Null hides it. */
   offer: (offer: Offer | null) => void = () => {};
 
   constructor(id: number, machine: string) {
@@ -82,16 +78,16 @@ export class MachineTerminal {
       rightClickSelectsWord: false,
     });
     this.xterm.loadAddon(this.#fit);
-    afterFirstPrompt(() => void this.#widenEmoji());
-    this.xterm.onData((data) => this.#keys(data));
+    afterFirstPrompt(() => void this.#loadUnicodeWidths());
+    this.xterm.onData((data) => this.#handleInput(data));
     this.xterm.onResize(() => {
-      if (this.#connection === 'open') this.#tellSize();
+      if (this.#connection === 'open') this.#sendSize();
     });
-    this.xterm.attachCustomKeyEventHandler((event) => this.#mayPass(event));
-    this.element.addEventListener('paste', (event) => this.#pasted(event), { capture: true });
-    this.element.addEventListener('focusin', () => this.#focused());
+    this.xterm.attachCustomKeyEventHandler((event) => this.#filterKey(event));
+    this.element.addEventListener('paste', (event) => this.#handlePaste(event), { capture: true });
+    this.element.addEventListener('focusin', () => this.#handleFocus());
     engine().listen((notice) => this.#receive(notice));
-    // Its shell is open already: what it says comes behind what was on the screen.
+    // This terminal's shell is already open, so restore the old screen before any new output arrives.
     if (id === FIRST_TERMINAL.id) this.#restoreScreen();
     this.#restored = id === FIRST_TERMINAL.id;
   }
@@ -108,27 +104,27 @@ export class MachineTerminal {
     return this.xterm.getSelection();
   }
 
-  /** Puts the terminal into a panel and fits it there. */
+  /** Moves the terminal into `panel` and resizes it to fit. */
   attach(panel: HTMLElement): void {
     const focused = this.element.contains(document.activeElement);
-    const former = this.element.parentElement;
-    if (former !== panel) panel.append(this.element);
-    // Its place before the page was there.
-    if (former !== panel && former?.className === 'first-terminal') former.remove();
+    const previous = this.element.parentElement;
+    if (previous !== panel) panel.append(this.element);
+    // Remove the placeholder that held the terminal before React mounted.
+    if (previous !== panel && previous?.className === 'first-terminal') previous.remove();
     if (!this.#opened) {
       this.xterm.open(this.element);
       this.xterm.textarea?.setAttribute('aria-label', getMessages().terminal.title(this.#machine));
       this.#opened = true;
-      blink(this.element);
+      installCursorBlink(this.element);
     }
-    // Who typed while it stood elsewhere goes on typing.
+    // Moving the node loses focus, so restore it.
     if (focused || this.#focusWanted) this.focus();
     this.fit();
     this.connect();
   }
 
-  /** Whether the panel can be seen: WebGL contexts are few, so only visible terminals hold one. */
-  show(visible: boolean): void {
+  /** Records whether the panel is visible. Browsers limit WebGL contexts, so only visible terminals hold one. */
+  setVisible(visible: boolean): void {
     if (this.#visible === visible) return;
     this.#visible = visible;
     if (visible) {
@@ -141,7 +137,7 @@ export class MachineTerminal {
       }
     } else {
       this.#focusWanted = false;
-      this.#drawBy(null);
+      this.#setRenderer(null);
     }
   }
 
@@ -150,7 +146,7 @@ export class MachineTerminal {
     this.#fit.fit();
   }
 
-  /** Opens a shell when the machine runs and none is open. */
+  /** Opens a shell if the machine is running and none is open. */
   connect(): void {
     if (this.#connection !== 'none' || !this.#opened) return;
     if (useSession.getState().view.machines[this.#machine]?.power !== 'running') return;
@@ -162,9 +158,9 @@ export class MachineTerminal {
     this.#openShell(cols, rows).then(
       (opened) => {
         this.#connection = 'open';
-        this.#seePrompt();
-        void this.#keepScreen();
-        if (this.xterm.cols !== opened.columns || this.xterm.rows !== opened.rows) this.#tellSize();
+        this.#detectPrompt();
+        void this.#saveScreenOnExit();
+        if (this.xterm.cols !== opened.columns || this.xterm.rows !== opened.rows) this.#sendSize();
       },
       () => {
         this.#connection = 'none';
@@ -172,46 +168,46 @@ export class MachineTerminal {
     );
   }
 
-  /** Gives the size that the shell believes in. */
+  /** Resolves to the size that the shell was opened with. */
   async #openShell(columns: number, rows: number): Promise<{ columns: number; rows: number }> {
     if (this.#id === FIRST_TERMINAL.id && (await takeFirstTerminal())) return FIRST_TERMINAL;
     await engine().ask('terminal.open', { terminal: this.#id, machine: this.#machine, columns, rows });
     return { columns, rows };
   }
 
-  #tellSize(): void {
+  #sendSize(): void {
     const { cols, rows } = this.xterm;
     engine().tell({ kind: 'terminal.resize', terminal: this.#id, columns: cols, rows });
   }
 
-  /** Takes the keyboard; where the terminal isn't on the page yet, or not to be seen, as soon as it is. */
+  /** Focuses the terminal. If it is detached or hidden, it takes focus as soon as it becomes visible. */
   focus(): void {
     this.xterm.focus();
     this.#focusWanted = !this.element.contains(document.activeElement);
   }
 
-  /** Puts text on the command line without running it; where the shell has yet to be opened, as soon as there is a prompt. */
+  /** Puts text on the command line without running it, waiting for the prompt if necessary. */
   type(text: string): void {
-    if (this.#connection === 'ended') this.#again();
-    this.#waiting = text.replace(/\n+$/, '');
-    if (this.#connection === 'open' && this.#prompted) this.#typeWaiting();
+    if (this.#connection === 'ended') this.#reconnect();
+    this.#pendingText = text.replace(/\n+$/, '');
+    if (this.#connection === 'open' && this.#prompted) this.#typePendingText();
     this.focus();
   }
 
-  #typeWaiting(): void {
-    const text = this.#waiting;
-    this.#waiting = null;
+  #typePendingText(): void {
+    const text = this.#pendingText;
+    this.#pendingText = null;
     if (text !== null) this.xterm.paste(text);
   }
 
-  /** A shell at its prompt marks pasted text, which is how we know it. */
-  #seePrompt(): void {
+  /** Detects the prompt: the shell turns on bracketed paste mode when it starts reading a line. */
+  #detectPrompt(): void {
     if (this.#prompted || this.#connection !== 'open' || !this.xterm.modes.bracketedPasteMode) return;
     this.#prompted = true;
-    this.#typeWaiting();
+    this.#typePendingText();
   }
 
-  /** A shell that marks pasted text runs nothing before Enter, so that only other readers need the question. */
+  /** Multi-line pastes need confirmation unless bracketed paste is on, in which case nothing runs before Enter. */
   paste(text: string): void {
     if (!this.xterm.modes.bracketedPasteMode && /[\r\n]/.test(text.replace(/[\r\n]+$/, ''))) this.confirmPaste(text);
     else this.xterm.paste(text);
@@ -222,15 +218,15 @@ export class MachineTerminal {
     this.fit();
   }
 
-  /** The font has arrived: cells are measured anew. */
+  /** Makes xterm measure its cells again after a font has loaded. */
   remeasure(): void {
     this.xterm.options.fontFamily = `${TERMINAL_FONT}, monospace`;
     this.xterm.options.fontFamily = TERMINAL_FONT;
     this.fit();
   }
 
-  /** Widths of newer characters: a big table, which Latin and Hangul don't need. */
-  async #widenEmoji(): Promise<void> {
+  /** Loads the Unicode 11 width table. It is large and only needed for emoji, not for Latin or Hangul. */
+  async #loadUnicodeWidths(): Promise<void> {
     const { Unicode11Addon } = await import('@xterm/addon-unicode11');
     this.xterm.loadAddon(new Unicode11Addon());
     this.xterm.unicode.activeVersion = '11';
@@ -240,52 +236,52 @@ export class MachineTerminal {
     this.xterm.options.screenReaderMode = on;
   }
 
-  /** Keeps what is on the screen when the page is left. */
-  async #keepScreen(): Promise<void> {
+  /** Arranges for the screen to be saved when the page is closed. */
+  async #saveScreenOnExit(): Promise<void> {
     if (this.#serializer || !this.#opened) return;
     const { SerializeAddon } = await import('@xterm/addon-serialize');
     this.#serializer = new SerializeAddon();
     this.xterm.loadAddon(this.#serializer);
-    addEventListener('pagehide', () => screens.keep(this.#machine, this.#screen));
+    addEventListener('pagehide', () => screens.save(this.#machine, this.#screen));
   }
 
   get #screen(): string {
-    return this.#serializer?.serialize({ scrollback: KEPT_LINES, excludeAltBuffer: true, excludeModes: true }) ?? '';
+    return this.#serializer?.serialize({ scrollback: SAVED_LINES, excludeAltBuffer: true, excludeModes: true }) ?? '';
   }
 
-  /** Shows what was on the screen before, and says in grey why there is a new session below it. */
-  #restoreScreen(screen = screens.find(this.#machine), why = getMessages().terminal.reloaded): void {
+  /** Writes the saved screen, followed by a grey note that explains why a new session starts. */
+  #restoreScreen(screen = screens.load(this.#machine), why = getMessages().terminal.reloaded): void {
     if (screen) this.xterm.write(`${screen}\x1b[0m\r\n\x1b[90m${why}\x1b[0m\r\n`);
   }
 
-  /** A key that isn't on the keyboard. */
+  /** Sends a key from the touch toolbar. */
   press(data: string): void {
-    this.#keys(data);
+    this.#handleInput(data);
   }
 
-  /** The next letter is typed with Ctrl. */
+  /** Applies Ctrl to the next letter. */
   holdControl(on: boolean): void {
-    this.#control = on;
+    this.#controlHeld = on;
   }
 
-  #keys(typed: string): void {
-    this.typedIn = true;
+  #handleInput(typed: string): void {
+    this.hasUserInput = true;
     this.offer(null);
     let data = typed;
-    if (this.#control && /^[a-z[\\\]^_@ ]$/i.test(typed)) {
+    if (this.#controlHeld && /^[a-z[\\\]^_@ ]$/i.test(typed)) {
       data = String.fromCharCode(typed.toUpperCase().charCodeAt(0) & 0x1f);
-      this.#control = false;
+      this.#controlHeld = false;
       this.onControlUsed();
     }
     if (this.#connection === 'ended') {
-      if (data === '\r') this.#again();
+      if (data === '\r') this.#reconnect();
       return;
     }
-    this.#entered = data === '\r';
+    this.#awaitingOutput = data === '\r';
     engine().tell({ kind: 'terminal.input', terminal: this.#id, data });
   }
 
-  #again(): void {
+  #reconnect(): void {
     this.#connection = 'none';
     this.connect();
   }
@@ -295,17 +291,17 @@ export class MachineTerminal {
     if (notice.kind === 'terminal.output' && notice.terminal === this.#id) this.#write(notice.data);
     if (notice.kind === 'terminal.closed' && notice.terminal === this.#id) {
       if (notice.labs) this.#changeLab(notice.labs, notice.why);
-      else this.#closed(notice.why);
+      else this.#handleClose(notice.why);
     }
   }
 
   #write(data: string): void {
     this.xterm.write(data, () => {
       engine().tell({ kind: 'terminal.ack', terminal: this.#id, characters: data.length });
-      if (this.#entered && !this.#webgl) layOutEarly(this.xterm);
-      this.#entered = false;
+      if (this.#awaitingOutput && !this.#webgl) renderEarly(this.xterm);
+      this.#awaitingOutput = false;
       if (this.#id === FIRST_TERMINAL.id) afterPaint(firstPromptIsPast);
-      this.#seePrompt();
+      this.#detectPrompt();
     });
     if (!this.#visible) {
       const { unseen } = useSession.getState();
@@ -313,38 +309,38 @@ export class MachineTerminal {
     }
   }
 
-  /** Another lab's machine comes: its screen is another one. */
+  /** Saves this lab's screen and shows the screen of the lab being opened. */
   #changeLab({ from, to }: { from: string | null; to: string | null }, why: CloseReason): void {
     this.offer(null);
-    screens.keep(this.#machine, this.#screen, from);
+    screens.save(this.#machine, this.#screen, from);
     this.xterm.reset();
-    const words = getMessages().terminal;
-    if (why === 'lab') this.#restoreScreen(screens.find(this.#machine, to), words.returned);
-    else this.xterm.write(`\x1b[90m${words.replaced}\x1b[0m\r\n`);
+    const t = getMessages().terminal;
+    if (why === 'lab') this.#restoreScreen(screens.load(this.#machine, to), t.returned);
+    else this.xterm.write(`\x1b[90m${t.replaced}\x1b[0m\r\n`);
     this.#connection = 'none';
     this.connect();
   }
 
-  #closed(why: CloseReason): void {
+  #handleClose(why: CloseReason): void {
     this.offer(null);
-    const words = getMessages().terminal;
-    const text = why === 'exit' ? words.ended : why === 'power' ? words.lostPower : words.replaced;
-    // Leaves full-screen and raw modes of a program that is gone, then says in grey what happened. Leaving a screen that
-    // isn't there would bring back a cursor of long ago, and the words would cover the text.
+    const t = getMessages().terminal;
+    const text = why === 'exit' ? t.ended : why === 'power' ? t.lostPower : t.replaced;
+    // Resets the modes that the ended program may have set, then prints a grey note. Leave the alternate screen only if
+    // it is active: otherwise xterm restores an old cursor position and the note overwrites text.
     const leave = this.xterm.buffer.active.type === 'alternate' ? '\x1b[?1049l' : '';
     this.xterm.write(`${leave}\x1b[?2004l\x1b[?25h\x1b[0m\r\n\x1b[90m${text}\x1b[0m\r\n`);
     this.#connection = why === 'exit' ? 'ended' : 'none';
     if (why === 'replaced') this.connect();
   }
 
-  #focused(): void {
+  #handleFocus(): void {
     if (useSession.getState().activeMachine !== this.#machine) useSession.setState({ activeMachine: this.#machine });
   }
 
-  /** Keys that the page keeps from the terminal. */
-  #mayPass(event: KeyboardEvent): boolean {
-    // xterm has the character already. Left to the browser it would also be put into the hidden text field, which only
-    // screen readers need: for a changed page browsers make a frame first, and the engine's answer would wait for it.
+  /** Returns false for keys that the page handles instead of xterm. */
+  #filterKey(event: KeyboardEvent): boolean {
+    // xterm already has the character. By default the browser also inserts it into the hidden textarea, which only
+    // screen readers need. That DOM change forces a frame and delays the echo from the engine.
     if (event.type === 'keypress' && !this.xterm.options.screenReaderMode) event.preventDefault();
     if (event.type !== 'keydown' || event.isComposing) return true;
     const control = event.ctrlKey && !event.altKey && !event.metaKey;
@@ -352,9 +348,9 @@ export class MachineTerminal {
     if (control && !event.shiftKey && key === 'c' && this.xterm.hasSelection()) return this.#copy(event);
     if (control && event.shiftKey && key === 'c') return this.#copy(event);
     if (event.metaKey && key === 'c' && this.xterm.hasSelection()) return this.#copy(event);
-    // The browser's own paste event follows; xterm must not send ^V.
+    // The browser fires a paste event next, so xterm must not send ^V.
     if ((control && key === 'v') || (event.shiftKey && event.key === 'Insert')) return false;
-    // The page's keys; Ctrl+K belongs to readline inside a terminal, so the palette has Ctrl+Shift+K there.
+    // Page shortcuts. Ctrl+K belongs to readline in a terminal, so the palette uses Ctrl+Shift+K here.
     if (control && event.shiftKey && (key === 'k' || key === 'z')) return false;
     if (event.altKey && !event.ctrlKey && /^(Digit[0-9]|Key[PLW])$/.test(event.code)) return false;
     if (control && event.key === 'F6') return false;
@@ -371,7 +367,7 @@ export class MachineTerminal {
     return false;
   }
 
-  #pasted(event: ClipboardEvent): void {
+  #handlePaste(event: ClipboardEvent): void {
     event.preventDefault();
     event.stopPropagation();
     const text = event.clipboardData?.getData('text/plain') ?? '';
@@ -379,25 +375,25 @@ export class MachineTerminal {
   }
 
   async #startWebgl(): Promise<void> {
-    if (this.#webgl || !this.#visible || !graphicsAreFast()) return;
+    if (this.#webgl || !this.#visible || !hasHardwareWebgl()) return;
     try {
       const { WebglAddon } = await import('@xterm/addon-webgl');
       if (!this.#visible || this.#webgl) return;
       const addon = new WebglAddon();
       addon.onContextLoss(() => {
-        this.#drawBy(null);
+        this.#setRenderer(null);
         this.fit();
       });
       this.xterm.loadAddon(addon);
-      this.#drawBy(addon);
+      this.#setRenderer(addon);
       this.fit();
     } catch {
-      this.#drawBy(null); // no WebGL 2 here: the DOM renderer stays
+      this.#setRenderer(null); // WebGL 2 is unavailable, so keep the DOM renderer.
     }
   }
 
-  /** Takes another WebGL context, or none: then the page's own elements are the screen. */
-  #drawBy(webgl: { dispose(): void } | null): void {
+  /** Replaces the WebGL renderer. Null falls back to the DOM renderer. */
+  #setRenderer(webgl: { dispose(): void } | null): void {
     this.#webgl?.dispose();
     this.#webgl = webgl;
     this.xterm.options.cursorBlink = webgl !== null && mayBlink();

@@ -5,12 +5,12 @@ import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { MachineTerminal } from './machine-terminal';
 
-/** The engine takes longer than this to its first word. */
-const FACE_PATIENCE_MS = 100;
+/** How long to wait for the font. The engine needs longer than this for its first output anyway. */
+const FONT_TIMEOUT_MS = 100;
 
 const terminals = new Map<string, MachineTerminal>();
 
-/** The terminal of a machine; made when first asked for. */
+/** Returns the terminal of a machine, creating it on first use. */
 export function terminalOf(machine: string): MachineTerminal {
   let terminal = terminals.get(machine);
   if (!terminal) {
@@ -21,7 +21,9 @@ export function terminalOf(machine: string): MachineTerminal {
   return terminal;
 }
 
-/** What a machine's terminal shows, scrollback included, as text: the canvas has none for tests and scripts to read. */
+/**
+ * Returns a terminal's text including scrollback. Tests and scripts need this because the WebGL canvas has no DOM text.
+ */
 export function screenText(machine: string): string {
   const buffer = terminals.get(machine)?.xterm.buffer.active;
   return buffer ? bufferText(buffer) : '';
@@ -38,8 +40,8 @@ export function bufferText(buffer: IBuffer): string {
   return lines.join('\n').trimEnd();
 }
 
-/** Keeps all terminals in step with the settings, and with the power of their machines. */
-export function tendTerminals(): void {
+/** Applies setting changes to all terminals, and reconnects them when their machines power on. */
+export function syncTerminals(): void {
   useSettings.subscribe((now, before) => {
     for (const terminal of terminals.values()) {
       if (now.fontSize !== before.fontSize) terminal.setFontSize(now.fontSize);
@@ -50,14 +52,14 @@ export function tendTerminals(): void {
     if (now.view.machines === before.view.machines) return;
     for (const terminal of terminals.values()) terminal.connect();
   });
-  // It shows what its shell says while the page that is to hold it is still being drawn.
+  // Create the first terminal now, so that it receives its shell's output while the page is still rendering.
   terminalOf(FIRST_TERMINAL.machine);
-  // A Hangul face is sixteen times as big.
-  afterFirstPrompt(() => void loadFace('가').then(remeasure));
+  // The Hangul font is 16 times the size of the Latin one.
+  afterFirstPrompt(() => void loadFont('가').then(remeasure));
 }
 
-/** The terminal's face for characters like those of `text`; where it can't be loaded, the next best one stays. */
-async function loadFace(text: string): Promise<void> {
+/** Loads the terminal font for the characters of `text`. On failure the fallback font stays in use. */
+async function loadFont(text: string): Promise<void> {
   await document.fonts.load('14px "Quorate Mono"', text).catch(() => []);
 }
 
@@ -66,15 +68,15 @@ function remeasure(): void {
 }
 
 /**
- * Waits for the face that cells are measured with: a terminal that is put on the page before it is measured and painted
- * twice. It is on its way with the code; where it is late, the terminal doesn't wait for it.
+ * Waits briefly for the Latin font, because a terminal attached before it loads is measured and painted twice. If the
+ * font is late, terminals are measured again when it arrives.
  */
-export async function latinFace(): Promise<void> {
+export async function waitForLatinFont(): Promise<void> {
   let late = false;
-  const face = loadFace('A').then(() => {
+  const font = loadFont('A').then(() => {
     if (late) remeasure();
   });
-  const patience = new Promise<void>((resolve) => setTimeout(resolve, FACE_PATIENCE_MS));
-  await Promise.race([face, patience]);
+  const timeout = new Promise<void>((resolve) => setTimeout(resolve, FONT_TIMEOUT_MS));
+  await Promise.race([font, timeout]);
   late = true;
 }

@@ -1,9 +1,6 @@
 import type { ITheme } from '@xterm/xterm';
 
-/**
- * One dark theme: the terminal is dark on both pages, as the design says. Every colour has a contrast of at least 4.5
- * on the background.
- */
+/** Terminals are dark in both page themes. Every colour has a contrast of at least 4.5:1 on the background. */
 export const TERMINAL_THEME: ITheme = {
   background: '#12161b',
   foreground: '#d5dce4',

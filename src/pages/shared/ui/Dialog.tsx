@@ -1,9 +1,9 @@
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { useMessages } from '../../messages';
 
-/** A modal dialog: the browser keeps the focus inside and gives it back afterwards. */
+/** A native modal dialog. It traps focus while open and restores it on close. */
 export function Dialog(props: { title: string; close: () => void; children: ReactNode; className?: string }) {
-  const words = useMessages();
+  const t = useMessages();
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
   useEffect(() => {
@@ -34,7 +34,7 @@ export function Dialog(props: { title: string; close: () => void; children: Reac
       <div className="dialog-body">
         <header className="dialog-header">
           <h2 id={title}>{props.title}</h2>
-          <button type="button" className="icon-button" aria-label={words.app.close} onClick={props.close}>
+          <button type="button" className="icon-button" aria-label={t.app.close} onClick={props.close}>
             <svg viewBox="0 0 16 16" aria-hidden="true">
               <path d="M4 4l8 8M12 4l-8 8" />
             </svg>

@@ -1,7 +1,7 @@
 import { Component, type ErrorInfo, type ReactNode } from 'react';
 import { getMessages } from '../../messages';
 
-/** Catches errors of ours in one panel: says what happened, what was kept, and what to do. */
+/** An error boundary that confines a rendering error to one panel and offers to retry or reload. */
 export class PanelBoundary extends Component<{ children: ReactNode }, { error: Error | null }> {
   override state: { error: Error | null } = { error: null };
 
@@ -16,21 +16,21 @@ export class PanelBoundary extends Component<{ children: ReactNode }, { error: E
   override render(): ReactNode {
     const { error } = this.state;
     if (!error) return this.props.children;
-    const words = getMessages().trouble;
+    const t = getMessages().trouble;
     return (
       <div className="panel-trouble" role="alert">
-        <h2>{words.pageTitle}</h2>
-        <p>{words.page}</p>
+        <h2>{t.pageTitle}</h2>
+        <p>{t.page}</p>
         <details>
-          <summary>{words.details}</summary>
+          <summary>{t.details}</summary>
           <pre>{error.message}</pre>
         </details>
         <div className="dialog-buttons">
           <button type="button" className="button" onClick={() => location.reload()}>
-            {words.reload}
+            {t.reload}
           </button>
           <button type="button" className="button primary" onClick={() => this.setState({ error: null })}>
-            {words.again}
+            {t.again}
           </button>
         </div>
       </div>

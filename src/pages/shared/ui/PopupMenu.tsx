@@ -3,19 +3,19 @@ import { createPortal } from 'react-dom';
 
 export interface MenuItem {
   readonly label: string;
-  readonly act: () => void;
+  readonly run: () => void;
   readonly disabled?: boolean;
-  /** Shown at the right: a key, a value. */
+  /** Shown on the right, for example a shortcut. */
   readonly note?: string;
-  /** A choice of several: whether this is the present one. */
+  /** Makes the item a radio item and says whether it is selected. */
   readonly checked?: boolean;
   readonly icon?: ReactNode;
-  /** Begins a group, with its name. */
+  /** Starts a new group with this heading. */
   readonly heading?: string;
   readonly danger?: boolean;
 }
 
-/** A menu at a point of the page. Arrow keys walk it, Escape and a click elsewhere close it. */
+/** A menu at a fixed position. Arrow keys move through it; Escape or a click outside closes it. */
 export function PopupMenu(props: {
   at: { x: number; y: number };
   items: readonly MenuItem[];
@@ -33,11 +33,11 @@ export function PopupMenu(props: {
     element.querySelector<HTMLElement>('button:not(:disabled)')?.focus();
   }, [props.at]);
   useEffect(() => {
-    const outside = (event: Event) => {
+    const closeIfOutside = (event: Event) => {
       if (!menu.current?.contains(event.target as Node)) close();
     };
-    document.addEventListener('pointerdown', outside, true);
-    return () => document.removeEventListener('pointerdown', outside, true);
+    document.addEventListener('pointerdown', closeIfOutside, true);
+    return () => document.removeEventListener('pointerdown', closeIfOutside, true);
   }, [close]);
   return createPortal(
     <div
@@ -46,7 +46,7 @@ export function PopupMenu(props: {
       ref={menu}
       aria-label={props.label}
       tabIndex={-1}
-      onKeyDown={(e) => walk(e, close)}
+      onKeyDown={(e) => handleMenuKey(e, close)}
     >
       {props.items.map((item) => (
         <MenuEntry key={`${item.heading ?? ''}${item.label}`} item={item} close={close} />
@@ -73,7 +73,7 @@ function MenuEntry({ item, close }: { item: MenuItem; close: () => void }) {
         className={item.danger ? 'menu-item danger' : 'menu-item'}
         onClick={() => {
           close();
-          item.act();
+          item.run();
         }}
       >
         <span className="menu-check" aria-hidden="true">
@@ -86,7 +86,7 @@ function MenuEntry({ item, close }: { item: MenuItem; close: () => void }) {
   );
 }
 
-function walk(event: KeyboardEvent<HTMLDivElement>, close: () => void): void {
+function handleMenuKey(event: KeyboardEvent<HTMLDivElement>, close: () => void): void {
   if (event.key === 'Escape' || event.key === 'Tab') {
     event.preventDefault();
     event.stopPropagation();

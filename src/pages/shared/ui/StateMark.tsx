@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { MachineState } from '../../../engine/views/view';
 
-/** One shape a state, the same in the picture, the tabs, the list and the timeline. Drawn in a box of 12 × 12. */
+/** One shape per state, shared by the topology, tabs, list and timeline. The view box is 12 × 12. */
 const STATE_SHAPES: Record<MachineState, ReactNode> = {
   off: <path d="M2.5 2.5h7v7h-7z" className="hollow" />,
   booting: <path d="M3 2l6.5 4L3 10z" />,

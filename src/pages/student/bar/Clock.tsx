@@ -7,16 +7,16 @@ import { PauseIcon, PlayIcon, StepIcon } from '../../shared/ui/icons';
 
 const SPEEDS: readonly Speed[] = [1, 10, 60];
 
-/** Simulated time and how fast it goes. */
+/** The simulated time and the speed controls. */
 export function Clock() {
-  const words = useMessages().clock;
+  const t = useMessages().clock;
   const clock = useSession((session) => session.view.clock);
   const { date, time } = clockText(clock.epoch, clock.now);
   const paused = clock.speed === 0;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset can't be laid out in the bar
-    <div className="clock" role="group" aria-label={words.title}>
-      <span className={`clock-face ${paused ? 'is-paused' : clock.hurrying ? 'is-hurrying' : ''}`} title={words.title}>
+    <div className="clock" role="group" aria-label={t.title}>
+      <span className={`clock-face ${paused ? 'is-paused' : clock.hurrying ? 'is-hurrying' : ''}`} title={t.title}>
         <span className="clock-date">{date}</span>
         <time className="clock-time">{time}</time>
       </span>
@@ -24,22 +24,22 @@ export function Clock() {
         type="button"
         className="bar-button"
         aria-pressed={paused}
-        title={`${words.pause} (Alt+P)`}
-        aria-label={words.pause}
-        onClick={act.pauseOrRun}
+        title={`${t.pause} (Alt+P)`}
+        aria-label={t.pause}
+        onClick={act.togglePause}
       >
         {paused ? <PlayIcon /> : <PauseIcon />}
       </button>
       <button
         type="button"
         className="bar-button"
-        title={`${words.stepHint} (Alt+.)`}
-        aria-label={words.step}
+        title={`${t.stepHint} (Alt+.)`}
+        aria-label={t.step}
         onClick={act.step}
       >
         <StepIcon />
       </button>
-      <div className="segmented" role="radiogroup" aria-label={words.speed}>
+      <div className="segmented" role="radiogroup" aria-label={t.speed}>
         {SPEEDS.map((speed) => (
           // biome-ignore lint/a11y/useSemanticElements: styled as a segment
           <button
@@ -49,11 +49,11 @@ export function Clock() {
             aria-checked={clock.speed === speed}
             onClick={() => act.speed(speed)}
           >
-            {words.times(speed)}
+            {t.times(speed)}
           </button>
         ))}
       </div>
-      <span className="clock-note">{paused ? words.paused : clock.hurrying ? words.hurrying : ''}</span>
+      <span className="clock-note">{paused ? t.paused : clock.hurrying ? t.hurrying : ''}</span>
     </div>
   );
 }

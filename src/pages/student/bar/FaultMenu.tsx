@@ -4,12 +4,12 @@ import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { BoltIcon } from '../../shared/ui/icons';
 
-const FaultBench = lazy(() => import('../faults/FaultBench'));
+const FaultPanel = lazy(() => import('../faults/FaultBench'));
 const Prediction = lazy(() => import('../faults/Prediction'));
 
-/** Opens the fault bench, which stays open while the cluster is looked at. */
+/** Opens the fault panel. It is not modal, so the cluster can be watched while faults are injected. */
 export function FaultMenu() {
-  const words = useMessages();
+  const t = useMessages();
   const faults = useSession((session) => session.view.repairs.length);
   const button = useRef<HTMLButtonElement>(null);
   const [at, setAt] = useState<{ x: number; y: number } | null>(null);
@@ -17,14 +17,14 @@ export function FaultMenu() {
     setAt(null);
     button.current?.focus();
   };
-  const asked = usePredictions((predictions) => predictions.open);
-  const below = () => {
+  const prediction = usePredictions((predictions) => predictions.open);
+  const positionBelowButton = () => {
     const { left = 0, bottom = 0 } = button.current?.getBoundingClientRect() ?? {};
     return { x: left, y: bottom + 4 };
   };
   const open = () => {
-    if (asked) usePredictions.setState({ open: null });
-    setAt(below());
+    if (prediction) usePredictions.setState({ open: null });
+    setAt(positionBelowButton());
   };
   return (
     <>
@@ -34,19 +34,19 @@ export function FaultMenu() {
         className="bar-button"
         aria-haspopup="dialog"
         aria-expanded={at !== null}
-        aria-label={words.faults.menu}
-        title={faults > 0 ? words.faults.inForce(faults) : words.faults.none}
-        onClick={() => (at && !asked ? close() : open())}
+        aria-label={t.faults.menu}
+        title={faults > 0 ? t.faults.inForce(faults) : t.faults.none}
+        onClick={() => (at && !prediction ? close() : open())}
       >
         <BoltIcon />
-        <span className="wide-only">{words.faults.menu}</span>
+        <span className="wide-only">{t.faults.menu}</span>
         {faults > 0 && <span className="count-badge">{faults}</span>}
       </button>
       <Suspense>
-        {asked ? (
-          <Prediction key={asked.number} fault={asked.fault} at={below()} />
+        {prediction ? (
+          <Prediction key={prediction.number} fault={prediction.fault} at={positionBelowButton()} />
         ) : (
-          at && <FaultBench at={at} close={close} />
+          at && <FaultPanel at={at} close={close} />
         )}
       </Suspense>
     </>

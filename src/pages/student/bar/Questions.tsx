@@ -1,29 +1,29 @@
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { closeQuestion, useQuestion } from '../../shared/state/questions';
+import { closeConfirmation, useConfirmation } from '../../shared/state/questions';
 import { Dialog } from '../../shared/ui/Dialog';
 
-/** Asked before something is destroyed. */
-export function Questions() {
-  const words = useMessages();
-  const question = useQuestion((state) => state.question);
-  if (question === null) return null;
+/** Asks for confirmation before the lab is reset. */
+export function ResetDialog() {
+  const t = useMessages();
+  const pending = useConfirmation((state) => state.pending);
+  if (pending === null) return null;
   return (
-    <Dialog title={words.undo.reset} close={closeQuestion}>
-      <p>{words.undo.resetQuestion}</p>
+    <Dialog title={t.undo.reset} close={closeConfirmation}>
+      <p>{t.undo.resetQuestion}</p>
       <div className="dialog-buttons">
-        <button type="button" className="button" data-autofocus onClick={closeQuestion}>
-          {words.app.cancel}
+        <button type="button" className="button" data-autofocus onClick={closeConfirmation}>
+          {t.app.cancel}
         </button>
         <button
           type="button"
           className="button primary"
           onClick={() => {
-            closeQuestion();
+            closeConfirmation();
             act.reset();
           }}
         >
-          {words.undo.reset}
+          {t.undo.reset}
         </button>
       </div>
     </Dialog>

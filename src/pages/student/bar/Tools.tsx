@@ -4,25 +4,24 @@ import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { SearchIcon, UndoIcon } from '../../shared/ui/icons';
-import { ForeignLabs } from '../lab/ForeignLabs';
-import type { PageKeys } from '../palette/keys';
+import { ImportedLabs } from '../lab/ForeignLabs';
+import type { ShortcutHandlers } from '../palette/keys';
 import { Clock } from './Clock';
 import { FaultMenu } from './FaultMenu';
-import { GoMenu, LanguageMenu, LayoutMenu, MoreMenu, ThemeMenu } from './menus';
+import { LanguageMenu, LayoutMenu, MoreMenu, OpenMenu, ThemeMenu } from './menus';
 
 const Presenter = lazy(() => import('../../class/student/Presenter'));
 
-/** Clock, undo, faults, layout, language, theme. */
-export function Tools({ openPalette, openKeys }: PageKeys) {
-  const words = useMessages();
+export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
+  const t = useMessages();
   const undo = useSession((session) => session.view.undo);
   const presenting = usePresenting();
-  const undoTitle = undo ? words.undo.what(undo.label) : words.undo.nothing;
+  const undoTitle = undo ? t.undo.what(undo.label) : t.undo.nothing;
   return (
     <>
       <Clock />
       <Suspense>{presenting && <Presenter />}</Suspense>
-      <ForeignLabs />
+      <ImportedLabs />
       <div className="bar-group">
         <button
           type="button"
@@ -32,20 +31,20 @@ export function Tools({ openPalette, openKeys }: PageKeys) {
           onClick={act.undo}
         >
           <UndoIcon />
-          <span className="wide-only">{words.undo.action}</span>
+          <span className="wide-only">{t.undo.action}</span>
         </button>
         <FaultMenu />
-        <GoMenu />
+        <OpenMenu />
       </div>
       <span className="bar-space" />
       <button
         type="button"
         className="bar-button palette-button"
-        title={`${words.palette.open} (Ctrl+K)`}
+        title={`${t.palette.open} (Ctrl+K)`}
         onClick={openPalette}
       >
         <SearchIcon />
-        <span className="wide-only">{words.palette.open}</span>
+        <span className="wide-only">{t.palette.open}</span>
         <kbd className="wide-only">Ctrl K</kbd>
       </button>
       <div className="bar-group">

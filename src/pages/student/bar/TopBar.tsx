@@ -1,23 +1,23 @@
 import { lazy, Suspense } from 'react';
 import { useMessages } from '../../messages';
 import { useFirstPromptPast } from '../../shared/state/first-prompt';
-import type { PageKeys } from '../palette/keys';
+import type { ShortcutHandlers } from '../palette/keys';
 
-const Tools = lazy(async () => ({ default: (await import('./Tools')).Tools }));
+const Toolbar = lazy(async () => ({ default: (await import('./Tools')).Toolbar }));
 
 const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]')?.href;
 
-/** The name, and behind the first prompt the tools. */
-export function TopBar(props: PageKeys) {
-  const words = useMessages();
-  const now = useFirstPromptPast();
+/** The toolbar is loaded after the first prompt; until then the bar shows only the product name. */
+export function TopBar(props: ShortcutHandlers) {
+  const t = useMessages();
+  const ready = useFirstPromptPast();
   return (
     <header className="top-bar">
       <h1 className="brand">
         <img src={icon} alt="" width="20" height="20" />
-        {words.app.name}
+        {t.app.name}
       </h1>
-      <Suspense>{now && <Tools {...props} />}</Suspense>
+      <Suspense>{ready && <Toolbar {...props} />}</Suspense>
     </header>
   );
 }

@@ -13,35 +13,35 @@ export function Trouble() {
 }
 
 function TroubleDialog({ trouble }: { trouble: TroubleState }) {
-  const words = useMessages();
+  const t = useMessages();
   const { title, text } = {
-    'broken-world': { title: words.trouble.brokenTitle, text: words.trouble.broken },
-    engine: { title: words.trouble.engineTitle, text: words.trouble.engine },
-    failure: { title: words.trouble.failureTitle, text: words.trouble.failure },
-    import: { title: words.trouble.importTitle, text: words.trouble.import },
+    'broken-world': { title: t.trouble.brokenTitle, text: t.trouble.broken },
+    engine: { title: t.trouble.engineTitle, text: t.trouble.engine },
+    failure: { title: t.trouble.failureTitle, text: t.trouble.failure },
+    import: { title: t.trouble.importTitle, text: t.trouble.import },
   }[trouble.kind];
   return (
     <Dialog title={title} close={close} className="trouble">
       <p>{text}</p>
       <details>
-        <summary>{words.trouble.details}</summary>
+        <summary>{t.trouble.details}</summary>
         <pre>{[trouble.message, trouble.detail].filter(Boolean).join('\n')}</pre>
       </details>
       <div className="dialog-buttons">
         {trouble.kind === 'broken-world' && (
           <>
             <button type="button" className="button" data-autofocus onClick={() => void exportBroken()}>
-              {words.trouble.brokenExport}
+              {t.trouble.brokenExport}
             </button>
             <button type="button" className="button primary" onClick={() => void discardBroken()}>
-              {words.trouble.brokenFresh}
+              {t.trouble.brokenFresh}
             </button>
           </>
         )}
         {trouble.kind === 'failure' && (
           <>
             <button type="button" className="button" onClick={() => void exportWorld()}>
-              {words.settings.export}
+              {t.settings.export}
             </button>
             <button
               type="button"
@@ -51,21 +51,21 @@ function TroubleDialog({ trouble }: { trouble: TroubleState }) {
                 close();
               }}
             >
-              {words.undo.action}
+              {t.undo.action}
             </button>
             <button type="button" className="button primary" data-autofocus onClick={close}>
-              {words.trouble.goOn}
+              {t.trouble.goOn}
             </button>
           </>
         )}
         {trouble.kind === 'engine' && (
           <button type="button" className="button primary" data-autofocus onClick={() => location.reload()}>
-            {words.trouble.reload}
+            {t.trouble.reload}
           </button>
         )}
         {trouble.kind === 'import' && (
           <button type="button" className="button primary" data-autofocus onClick={close}>
-            {words.app.close}
+            {t.app.close}
           </button>
         )}
       </div>

@@ -5,35 +5,35 @@ import { EXTRAS, openExtra } from '../dock/extras';
 
 interface Destination {
   readonly title: Translated;
-  readonly go: () => void;
+  readonly run: () => void;
 }
 
 const FOR_LEARNERS: readonly Destination[] = [
-  ...Object.entries(EXTRAS).map(([name, { title }]) => ({ title, go: () => openExtra(name) })),
+  ...Object.entries(EXTRAS).map(([name, { title }]) => ({ title, run: () => openExtra(name) })),
 ];
 
 const FOR_INSTRUCTORS: readonly Destination[] = [
-  { title: { ko: '발표 모드', en: 'Presenter mode' }, go: () => usePresenting.setState((on) => !on) },
-  // The page in one file has no others beside it.
+  { title: { ko: '발표 모드', en: 'Presenter mode' }, run: () => usePresenting.setState((on) => !on) },
+  // The single-file build has no other pages to link to.
   ...(location.protocol === 'file:'
     ? []
     : [
-        { title: { ko: '스튜디오: 실습 만들기', en: 'Studio: write a lab' }, go: () => void open('studio.html') },
+        { title: { ko: '스튜디오: 실습 만들기', en: 'Studio: write a lab' }, run: () => void open('studio.html') },
         {
           title: { ko: '수업: 결과, LMS, 실습지', en: 'Class: results, LMS, sheets' },
-          go: () => void open('class.html'),
+          run: () => void open('class.html'),
         },
       ]),
 ];
 
-export const GO: Translated = { ko: '열기', en: 'Open' };
+export const OPEN_MENU_TITLE: Translated = { ko: '열기', en: 'Open' };
 const INSTRUCTORS: Translated = { ko: '강사용', en: 'For instructors' };
 
-/** What there is beyond the lab, for the bar's menu and the palette. */
-export function goItems(language: Language): MenuItem[] {
+/** The optional panels and the other pages, for the Open menu and the palette. */
+export function openMenuItems(language: Language): MenuItem[] {
   return [...FOR_LEARNERS, ...FOR_INSTRUCTORS].map((destination) => ({
     label: destination.title[language],
-    act: destination.go,
+    run: destination.run,
     heading: destination === FOR_INSTRUCTORS[0] ? INSTRUCTORS[language] : undefined,
   }));
 }

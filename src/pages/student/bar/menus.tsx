@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { askReset } from '../../shared/state/questions';
+import { confirmReset } from '../../shared/state/questions';
 import {
   FONT_SIZE_MAX,
   FONT_SIZE_MIN,
@@ -12,31 +12,35 @@ import { exportWorld, importWorld } from '../../shared/state/transfer';
 import { BookIcon, GlobeIcon, LayoutIcon, MoreIcon, ThemeIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { resetLayout, usePreset } from '../dock/presets';
-import { GO, goItems } from './go-items';
+import { OPEN_MENU_TITLE, openMenuItems } from './go-items';
 
 const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 
-export function GoMenu() {
+export function OpenMenu() {
   const language = useSettings((settings) => settings.language);
   return (
-    <MenuButton label={GO[language]} title={GO[language]} items={() => goItems(language)}>
+    <MenuButton
+      label={OPEN_MENU_TITLE[language]}
+      title={OPEN_MENU_TITLE[language]}
+      items={() => openMenuItems(language)}
+    >
       <BookIcon />
-      <span className="wide-only">{GO[language]}</span>
+      <span className="wide-only">{OPEN_MENU_TITLE[language]}</span>
     </MenuButton>
   );
 }
 
 export function LayoutMenu() {
-  const words = useMessages().layout;
+  const t = useMessages().layout;
   const [preset, choose] = usePreset();
   return (
     <MenuButton
-      label={words.menu}
-      title={words.menu}
+      label={t.menu}
+      title={t.menu}
       items={() => [
-        ...PRESETS.map((name) => ({ label: words[name], checked: name === preset, act: () => choose(name) })),
-        { label: words.reset, act: resetLayout },
+        ...PRESETS.map((name) => ({ label: t[name], checked: name === preset, run: () => choose(name) })),
+        { label: t.reset, run: resetLayout },
       ]}
     >
       <LayoutIcon />
@@ -45,15 +49,15 @@ export function LayoutMenu() {
 }
 
 export function LanguageMenu() {
-  const words = useMessages().settings;
+  const t = useMessages().settings;
   const { language, set } = useSettings();
   return (
     <MenuButton
-      label={words.language}
-      title={words.language}
+      label={t.language}
+      title={t.language}
       items={() => [
-        { label: '한국어', checked: language === 'ko', act: () => set({ language: 'ko' }) },
-        { label: 'English', checked: language === 'en', act: () => set({ language: 'en' }) },
+        { label: '한국어', checked: language === 'ko', run: () => set({ language: 'ko' }) },
+        { label: 'English', checked: language === 'en', run: () => set({ language: 'en' }) },
       ]}
     >
       <GlobeIcon />
@@ -63,15 +67,13 @@ export function LanguageMenu() {
 }
 
 export function ThemeMenu() {
-  const words = useMessages().settings;
+  const t = useMessages().settings;
   const { theme, set } = useSettings();
   return (
     <MenuButton
-      label={words.theme}
-      title={words.theme}
-      items={() =>
-        THEMES.map((name) => ({ label: words[name], checked: name === theme, act: () => set({ theme: name }) }))
-      }
+      label={t.theme}
+      title={t.theme}
+      items={() => THEMES.map((name) => ({ label: t[name], checked: name === theme, run: () => set({ theme: name }) }))}
     >
       <ThemeIcon />
     </MenuButton>
@@ -79,33 +81,33 @@ export function ThemeMenu() {
 }
 
 export function MoreMenu({ openKeys }: { openKeys: () => void }) {
-  const words = useMessages();
+  const t = useMessages();
   const { fontSize, screenReader, set } = useSettings();
   return (
     <MenuButton
-      label={words.app.more}
-      title={words.app.more}
+      label={t.app.more}
+      title={t.app.more}
       items={() => [
-        { label: words.undo.reset, act: askReset },
-        { label: words.settings.export, act: () => void exportWorld() },
-        { label: words.settings.import, act: importWorld },
+        { label: t.undo.reset, run: confirmReset },
+        { label: t.settings.export, run: () => void exportWorld() },
+        { label: t.settings.import, run: importWorld },
         {
-          label: words.settings.larger,
+          label: t.settings.larger,
           disabled: fontSize >= FONT_SIZE_MAX,
-          act: () => set({ fontSize: fontSize + FONT_SIZE_STEP }),
+          run: () => set({ fontSize: fontSize + FONT_SIZE_STEP }),
         },
         {
-          label: words.settings.smaller,
+          label: t.settings.smaller,
           disabled: fontSize <= FONT_SIZE_MIN,
-          act: () => set({ fontSize: fontSize - FONT_SIZE_STEP }),
+          run: () => set({ fontSize: fontSize - FONT_SIZE_STEP }),
         },
         {
-          label: words.settings.screenReader,
+          label: t.settings.screenReader,
           checked: screenReader,
-          act: () => set({ screenReader: !screenReader }),
+          run: () => set({ screenReader: !screenReader }),
         },
-        { label: words.settings.fullScreen, note: 'F11', act: () => void document.documentElement.requestFullscreen() },
-        { label: words.keys.title, note: '?', act: openKeys },
+        { label: t.settings.fullScreen, note: 'F11', run: () => void document.documentElement.requestFullscreen() },
+        { label: t.keys.title, note: '?', run: openKeys },
       ]}
     >
       <MoreIcon />

@@ -7,7 +7,7 @@ import { useSession } from '../../shared/state/session';
 import { browserMessages } from './messages';
 import { PageFrame } from './PageFrame';
 import { isShowable } from './render';
-import { go, step, stop, useTab } from './tab';
+import { goInHistory, navigate, stopLoading, useTab } from './tab';
 import './browser.css';
 
 const ICONS = {
@@ -17,43 +17,43 @@ const ICONS = {
   stop: 'M4 4l8 8m0-8l-8 8',
 };
 
-/** A guest outside the cluster makes the best client: nobody is going to pull its plug. */
-function bystander(machines: readonly MachineView[]): string {
+/** Picks the machine to browse from. A guest outside the cluster is preferred, because it will not be fenced. */
+function defaultClient(machines: readonly MachineView[]): string {
   const running = machines.filter(({ power }) => power === 'running');
   return (running.findLast(({ kind, cluster }) => kind === 'guest' && !cluster) ?? running.at(-1))?.name ?? '';
 }
 
-/** What a machine of the lab gets at an address. */
+/** A web browser that loads pages through the simulated network of a chosen machine. */
 export default function BrowserPanel() {
-  const words = useMessages(browserMessages);
-  const { machine: chosen, address, history, at, loading, outcome, shown } = useTab();
+  const t = useMessages(browserMessages);
+  const { machine: chosen, address, history, index, loading, outcome, loadCount } = useTab();
   const names = useSession(useShallow(({ view }) => Object.keys(view.machines)));
-  const usual = useSession(({ view }) => bystander(Object.values(view.machines)));
+  const fallback = useSession(({ view }) => defaultClient(Object.values(view.machines)));
   const paused = useSession(({ view }) => view.clock.speed === 0);
-  const machine = chosen !== null && names.includes(chosen) ? chosen : usual;
+  const machine = chosen !== null && names.includes(chosen) ? chosen : fallback;
   return (
-    <section className="browser" aria-label={words.title}>
+    <section className="browser" aria-label={t.title}>
       <form
         className="browser-bar"
         onSubmit={(event) => {
           event.preventDefault();
-          if (address.trim() !== '') void go({ machine, url: address });
+          if (address.trim() !== '') void navigate({ machine, url: address });
         }}
       >
-        <Tool name="back" disabled={at < 1} use={() => step(machine, -1)} />
-        <Tool name="forward" disabled={at === history.length - 1} use={() => step(machine, 1)} />
-        <Tool
+        <ToolbarButton name="back" disabled={index < 1} onClick={() => goInHistory(machine, -1)} />
+        <ToolbarButton name="forward" disabled={index === history.length - 1} onClick={() => goInHistory(machine, 1)} />
+        <ToolbarButton
           name={loading ? 'stop' : 'reload'}
-          disabled={!loading && at < 0}
-          use={loading ? stop : () => step(machine, 0)}
+          disabled={!loading && index < 0}
+          onClick={loading ? stopLoading : () => goInHistory(machine, 0)}
         />
         <select
-          aria-label={words.machine}
-          title={words.machine}
+          aria-label={t.machine}
+          title={t.machine}
           value={machine}
           onChange={({ target }) => {
             useTab.setState({ machine: target.value });
-            step(target.value, 0);
+            goInHistory(target.value, 0);
           }}
         >
           {names.map((name) => (
@@ -61,7 +61,7 @@ export default function BrowserPanel() {
           ))}
         </select>
         <input
-          aria-label={words.address}
+          aria-label={t.address}
           placeholder="http://"
           inputMode="url"
           autoCapitalize="off"
@@ -71,22 +71,30 @@ export default function BrowserPanel() {
         />
       </form>
       {outcome ? (
-        <Shown key={`${shown} ${machine}`} machine={machine} outcome={outcome} />
+        <LoadResult key={`${loadCount} ${machine}`} machine={machine} outcome={outcome} />
       ) : (
-        <Start machine={machine} />
+        <StartPage machine={machine} />
       )}
       <output className="browser-status" data-loading={loading !== null}>
-        {loading && (paused ? words.paused : words.loading)}
-        {!loading && outcome && ('trouble' in outcome ? words.troubles[outcome.trouble][0] : words.answered(outcome))}
+        {loading && (paused ? t.paused : t.loading)}
+        {!loading && outcome && ('trouble' in outcome ? t.troubles[outcome.trouble][0] : t.answered(outcome))}
       </output>
     </section>
   );
 }
 
-function Tool({ name, disabled, use }: { name: keyof typeof ICONS; disabled: boolean; use: () => void }) {
+function ToolbarButton({
+  name,
+  disabled,
+  onClick,
+}: {
+  name: keyof typeof ICONS;
+  disabled: boolean;
+  onClick: () => void;
+}) {
   const label = useMessages(browserMessages)[name];
   return (
-    <button type="button" className="bar-button" aria-label={label} title={label} disabled={disabled} onClick={use}>
+    <button type="button" className="bar-button" aria-label={label} title={label} disabled={disabled} onClick={onClick}>
       <svg className="icon" viewBox="0 0 16 16" aria-hidden="true">
         <path d={ICONS[name]} />
       </svg>
@@ -94,7 +102,7 @@ function Tool({ name, disabled, use }: { name: keyof typeof ICONS; disabled: boo
   );
 }
 
-function Notice({ words: [title, text], children }: { words: readonly string[]; children?: ReactNode }) {
+function Notice({ lines: [title, text], children }: { lines: readonly string[]; children?: ReactNode }) {
   return (
     <div className="browser-notice">
       <h2>{title}</h2>
@@ -104,8 +112,8 @@ function Notice({ words: [title, text], children }: { words: readonly string[]; 
   );
 }
 
-/** Before the first page: the addresses that this lab has. */
-function Start({ machine }: { machine: string }) {
+/** The start page, which lists the lab's virtual IPs and the pcsd web UI. */
+function StartPage({ machine }: { machine: string }) {
   const urls = useSession(
     useShallow(({ view }) => [
       ...new Set(Object.values(view.resources).flatMap(({ address }) => (address ? `http://${address}/` : []))),
@@ -115,9 +123,9 @@ function Start({ machine }: { machine: string }) {
     ]),
   );
   return (
-    <Notice words={useMessages(browserMessages).start}>
+    <Notice lines={useMessages(browserMessages).start}>
       {urls.map((url) => (
-        <button type="button" key={url} onClick={() => void go({ machine, url })}>
+        <button type="button" key={url} onClick={() => void navigate({ machine, url })}>
           {url}
         </button>
       ))}
@@ -125,23 +133,23 @@ function Start({ machine }: { machine: string }) {
   );
 }
 
-function Shown({ machine, outcome }: { machine: string; outcome: Outcome }) {
-  const words = useMessages(browserMessages);
+function LoadResult({ machine, outcome }: { machine: string; outcome: Outcome }) {
+  const t = useMessages(browserMessages);
   const { url } = outcome;
   if ('trouble' in outcome) {
     const trust = outcome.trouble === 'self-signed';
     return (
-      <Notice words={words.troubles[outcome.trouble]}>
+      <Notice lines={t.troubles[outcome.trouble]}>
         <code>
           {machine} → {url}
         </code>
-        <button type="button" onClick={() => void go({ machine, url, trust }, useTab.getState().at)}>
-          {trust ? words.trust : words.again}
+        <button type="button" onClick={() => void navigate({ machine, url, trust }, useTab.getState().index)}>
+          {trust ? t.trust : t.again}
         </button>
       </Notice>
     );
   }
-  if (outcome.body === '' && outcome.status >= 400) return <Notice words={[`HTTP ${outcome.status}`, words.blank]} />;
-  if (!isShowable(outcome)) return <Notice words={[outcome.type, words.download]} />;
-  return <PageFrame page={outcome} title={words.page} follow={(to) => void go({ machine, ...to })} />;
+  if (outcome.body === '' && outcome.status >= 400) return <Notice lines={[`HTTP ${outcome.status}`, t.blank]} />;
+  if (!isShowable(outcome)) return <Notice lines={[outcome.type, t.download]} />;
+  return <PageFrame page={outcome} title={t.page} follow={(to) => void navigate({ machine, ...to })} />;
 }

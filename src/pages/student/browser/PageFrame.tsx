@@ -1,6 +1,6 @@
 import { absoluteUrl } from '../../../network/url';
 import type { Page } from '../../../programs/network/browser/page';
-import { EMPTY_FRAME, own, render } from './render';
+import { EMPTY_FRAME, nativeProperty, render } from './render';
 
 interface Props {
   readonly page: Page;
@@ -8,13 +8,13 @@ interface Props {
   readonly follow: (to: { url: string; form?: string }) => void;
 }
 
-/** One page. Its links and forms are followed in the simulation. */
+/** Renders one page in a sandboxed frame. Links and forms are followed inside the simulation. */
 export function PageFrame({ page, title, follow }: Props) {
   const fill = (element: HTMLIFrameElement) => {
     const frame = element.contentDocument;
     if (!frame) return;
     frame.addEventListener('click', (event) => {
-      const to = own(event.target as Element, 'closest')
+      const to = nativeProperty(event.target as Element, 'closest')
         .call(event.target, 'a[data-to]')
         ?.getAttribute('data-to');
       if (to == null) return;
@@ -25,7 +25,7 @@ export function PageFrame({ page, title, follow }: Props) {
     frame.addEventListener('submit', (event) => {
       event.preventDefault();
       const form = event.target as HTMLFormElement;
-      const attribute = (name: string) => own(form, 'getAttribute').call(form, name) ?? '';
+      const attribute = (name: string) => nativeProperty(form, 'getAttribute').call(form, name) ?? '';
       const fields = new URLSearchParams();
       new FormData(form, event.submitter).forEach((value, name) => {
         if (typeof value === 'string') fields.append(name, value);
@@ -35,7 +35,7 @@ export function PageFrame({ page, title, follow }: Props) {
       else follow({ url: absoluteUrl(`?${fields}`, url) });
     });
     render(frame, page);
-    // The focus went with the page before.
+    // Focus was lost when the previous page's frame was removed.
     if (document.activeElement === document.body) element.focus();
   };
   return (

@@ -1,60 +1,62 @@
 import { create } from 'zustand';
 import type { Outcome, Visit } from '../../../programs/network/browser/page';
-import { report } from '../../shared/state/actions';
+import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 
-/** The browser's one tab. It outlives its panel, which comes and goes with the layout. */
+/** The state of the browser's single tab. It lives in a store because layout changes unmount the panel. */
 interface Tab {
-  /** Null: none was chosen yet. */
+  /** The machine to browse from; null until the user picks one. */
   readonly machine: string | null;
-  /** What stands in the address field. */
+  /** The text in the address bar. */
   readonly address: string;
   readonly history: readonly string[];
-  readonly at: number;
+  readonly index: number;
   readonly loading: Visit | null;
   readonly outcome: Outcome | null;
-  /** How many outcomes there have been. */
-  readonly shown: number;
+  /** Number of completed loads. Used as a React key, so that each load gets a fresh frame. */
+  readonly loadCount: number;
 }
 
 export const useTab = create<Tab>()(() => ({
   machine: null,
   address: '',
   history: [],
-  at: -1,
+  index: -1,
   loading: null,
   outcome: null,
-  shown: 0,
+  loadCount: 0,
 }));
 
-/** Loads a page: as a new entry of the history, or for the entry `again`. */
-export async function go(visit: Visit, again?: number): Promise<void> {
+/** Loads a page. It replaces the history entry at `historyIndex` if that is given, and otherwise adds one. */
+export async function navigate(visit: Visit, historyIndex?: number): Promise<void> {
   useTab.setState({ loading: visit, address: visit.url, machine: visit.machine });
-  const outcome = await engine().ask('visit', visit).catch(report);
-  const { loading, history, at, shown, address } = useTab.getState();
+  const outcome = await engine().ask('visit', visit).catch(showError);
+  const { loading, history, index, loadCount, address } = useTab.getState();
   if (loading !== visit) return;
   if (!outcome) return useTab.setState({ loading: null });
   const { url } = outcome;
-  const place = again ?? (history[at] === url ? at : null);
+  const replaceAt = historyIndex ?? (history[index] === url ? index : null);
   useTab.setState({
     loading: null,
     outcome,
-    shown: shown + 1,
-    // What was typed meanwhile stays.
+    loadCount: loadCount + 1,
+    // Keep any text that the user typed during the load.
     address: address === visit.url ? url : address,
-    history: place === null ? [...history.slice(0, at + 1), url] : history.with(place, url),
-    at: place ?? at + 1,
+    history: replaceAt === null ? [...history.slice(0, index + 1), url] : history.with(replaceAt, url),
+    index: replaceAt ?? index + 1,
   });
 }
 
-/** Back, forward, or with 0 the same page: always asked for anew, and no form is sent twice. */
-export function step(machine: string, by: number): void {
-  const { history, at } = useTab.getState();
-  const url = history[at + by];
-  if (url !== undefined) void go({ machine, url }, at + by);
+/**
+ * Goes back or forward by an offset, or reloads for 0. The page is always fetched again, and forms are not resubmitted.
+ */
+export function goInHistory(machine: string, offset: number): void {
+  const { history, index } = useTab.getState();
+  const url = history[index + offset];
+  if (url !== undefined) void navigate({ machine, url }, index + offset);
 }
 
-export function stop(): void {
+export function stopLoading(): void {
   useTab.setState({ loading: null });
-  void engine().ask('visit', null).catch(report);
+  void engine().ask('visit', null).catch(showError);
 }

@@ -4,29 +4,29 @@ import type { Explainer, Gauge } from '../../../lab/course/schema';
 import { useMessages } from '../../messages';
 import { type CourseMessages, courseMessages } from './messages';
 
-/** A reading or an answer in the page's words. */
-export function readingText({ kind }: Gauge, reading: string, words: CourseMessages): string {
-  if (kind === 'works') return reading === 'yes' ? words.yes : words.no;
-  if (kind === 'seconds') return words.seconds(reading);
-  return reading || (kind === 'prints' || kind === 'order' ? words.nothing : words.nobody);
+/** Formats a measured value or an answer for display. */
+export function readingText({ kind }: Gauge, reading: string, t: CourseMessages): string {
+  if (kind === 'works') return reading === 'yes' ? t.yes : t.no;
+  if (kind === 'seconds') return t.seconds(reading);
+  return reading || (kind === 'prints' || kind === 'order' ? t.nothing : t.nobody);
 }
 
 interface Props {
   readonly explainer: Explainer;
-  /** Null: none was given. Empty: no node. */
+  /** Null means unanswered. The empty string means "no node". */
   readonly answer: string | null;
   readonly onChange: (answer: string | null) => void;
 }
 
 export function AnswerField({ explainer, answer, onChange }: Props) {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const name = useId();
   const { pick, choices } = formOf(explainer);
   if (pick === 'number') {
     return (
       <label>
         <input type="number" min={0} step="any" onChange={({ target }) => onChange(target.value || null)} />
-        {words.roughly}
+        {t.roughly}
       </label>
     );
   }
@@ -44,7 +44,7 @@ export function AnswerField({ explainer, answer, onChange }: Props) {
         checked={isChosen(choice)}
         onChange={() => choose(choice)}
       />
-      {readingText(explainer.gauge, choice, words)}
+      {readingText(explainer.gauge, choice, t)}
     </label>
   ));
 }

@@ -14,73 +14,73 @@ import { goTo, useChapter } from './place';
 import { QuestionCard } from './QuestionCard';
 
 export function ChapterPage({ entry }: { entry: Entry }) {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const translate = useTranslate();
   const { after, text, explainers } = useChapter(entry);
-  const at = ENTRIES.indexOf(entry);
-  const [previous, next] = [ENTRIES[at - 1], ENTRIES[at + 1]];
+  const index = ENTRIES.indexOf(entry);
+  const [previous, next] = [ENTRIES[index - 1], ENTRIES[index + 1]];
   const firstCommands = text.find((block) => 'type' in block);
   return (
     <>
       {text.map((block) =>
         'type' in block ? (
           <div key={block.type}>
-            {block === firstCommands && <Machines after={after} />}
+            {block === firstCommands && <SetupButton after={after} />}
             <Commands script={block.type} />
           </div>
         ) : (
           <Markdown key={block.en} text={translate(block)} />
         ),
       )}
-      <h3>{words.explainer}</h3>
-      <p className="course-note">{words.apart}</p>
+      <h3>{t.explainer}</h3>
+      <p className="course-note">{t.apart}</p>
       {explainers.map((explainer) => (
         <ExplainerCard key={explainer.id} explainer={explainer} />
       ))}
-      <h3>{words.questions}</h3>
+      <h3>{t.questions}</h3>
       {explainers.map((explainer) => (
         <QuestionCard key={explainer.id} explainer={explainer} />
       ))}
-      {entry.labs.length > 0 && <h3>{words.labs}</h3>}
+      {entry.labs.length > 0 && <h3>{t.labs}</h3>}
       {entry.labs.map((id) => (
         <LabRow key={id} id={id} />
       ))}
-      <nav className="course-neighbours" aria-label={words.neighbours}>
+      <nav className="course-neighbours" aria-label={t.neighbours}>
         <button type="button" className="button" onClick={() => goTo(previous ?? 'contents')}>
-          ← {previous ? translate(previous.title) : words.pages.contents}
+          ← {previous ? translate(previous.title) : t.pages.contents}
         </button>
         <button type="button" className="button primary" onClick={() => goTo(next ?? 'strengths')}>
-          {next ? translate(next.title) : words.pages.strengths} →
+          {next ? translate(next.title) : t.pages.strengths} →
         </button>
       </nav>
     </>
   );
 }
 
-function Machines({ after }: { after: string }) {
-  const words = useMessages(courseMessages);
-  // Chapters share start worlds: its name alone doesn't say that another chapter hasn't changed it.
-  const [asked, setAsked] = useState(false);
+function SetupButton({ after }: { after: string }) {
+  const t = useMessages(courseMessages);
+  // Chapters share start worlds, so a matching world name doesn't prove that another chapter hasn't modified it.
+  const [requested, setRequested] = useState(false);
   const preparing = useSession((session) => session.preparing);
-  const isThere = useSession(({ view }) => view.world === `after-${after}`);
+  const isLoaded = useSession(({ view }) => view.world === `after-${after}`);
   const prepare = () => {
-    setAsked(true);
+    setRequested(true);
     if (!preparing) act.openChapter(after);
   };
   return (
     <div className="course-machines">
       <button type="button" className="button" aria-disabled={preparing} onClick={prepare}>
-        {words.machines}
+        {t.machines}
       </button>
       <output className="course-note">
-        {preparing ? words.preparing : asked && isThere ? words.prepared : words.machinesNote}
+        {preparing ? t.preparing : requested && isLoaded ? t.prepared : t.machinesNote}
       </output>
     </div>
   );
 }
 
 function LabRow({ id }: { id: string }) {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const translate = useTranslate();
   const lab = useSession(({ view }) => view.labs.find((each) => each.id === id));
   const mark = useSession(({ view }) => view.marks[id]);
@@ -91,8 +91,8 @@ function LabRow({ id }: { id: string }) {
   return (
     <button type="button" className="course-row" data-lab={id} onClick={open}>
       <span>{lab ? translate(lab.title) : id}</span>
-      {mark?.done && <small className="is-good">✓ {mark.examPassed ? words.examPassed : words.finished}</small>}
-      {mark?.done === false && <small className="course-note">{words.goals(mark.met, mark.of)}</small>}
+      {mark?.done && <small className="is-good">✓ {mark.examPassed ? t.examPassed : t.finished}</small>}
+      {mark?.done === false && <small className="course-note">{t.goals(mark.met, mark.of)}</small>}
     </button>
   );
 }

@@ -5,16 +5,16 @@ import { useSession } from '../../shared/state/session';
 import { TypeIcon } from '../../shared/ui/icons';
 import { courseMessages } from './messages';
 
-/** A chapter's commands, each with a button for every machine that it is meant for: it is typed there, and not run. */
+/** A chapter's commands. Each has one button per target machine, which types the command without running it. */
 export function Commands({ script }: { script: string }) {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const { app } = useMessages();
   const present = useSession((session) => session.view.machines);
   const steps = stepsOf(script).filter((step) => step.kind === 'type');
   return steps.map(({ machines, command }) => (
     <div key={`${machines} ${command}`} className="command">
       <div className="command-head">
-        <span className="command-machine">{words.typeOn(machines.length)}</span>
+        <span className="command-machine">{t.typeOn(machines.length)}</span>
         {machines.map((machine) => (
           <button
             key={machine}

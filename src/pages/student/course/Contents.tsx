@@ -4,38 +4,38 @@ import { useSession } from '../../shared/state/session';
 import { courseMessages } from './messages';
 import { goTo } from './place';
 import { useProgress } from './progress';
-import { doneIn } from './standing';
+import { completion } from './standing';
 
 export function Contents() {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const translate = useTranslate();
   const progress = useProgress();
   const marks = useSession((session) => session.view.marks);
-  const whole = doneIn(ENTRIES, progress, marks);
+  const whole = completion(ENTRIES, progress, marks);
   const last = ENTRIES.find(({ id }) => id === progress.chapter);
   const next = last ?? ENTRIES[0];
   return (
     <>
       <label className="course-note">
-        {words.done(whole.done, whole.of)}
+        {t.done(whole.done, whole.of)}
         <progress value={whole.done} max={whole.of} />
       </label>
       {next && (
         <button type="button" className="button primary" onClick={() => goTo(next)}>
-          {last ? words.resume : words.begin}: {translate(next.title)}
+          {last ? t.resume : t.begin}: {translate(next.title)}
         </button>
       )}
       {PARTS.map(({ title, chapters }) => (
         <section key={title.en}>
           <h3>{translate(title)}</h3>
           {chapters.map((entry) => {
-            const { done, of } = doneIn([entry], progress, marks);
+            const { done, of } = completion([entry], progress, marks);
             return (
               <button
                 key={entry.id}
                 type="button"
                 className="course-row"
-                title={words.done(done, of)}
+                title={t.done(done, of)}
                 onClick={() => goTo(entry)}
               >
                 <span>

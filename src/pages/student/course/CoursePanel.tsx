@@ -3,64 +3,63 @@ import { useMessages, useTranslate } from '../../messages';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { ChapterPage } from './ChapterPage';
 import { Contents } from './Contents';
-import { cancelFilms } from './films';
+import { cancelScenarios } from './films';
 import { courseMessages } from './messages';
-import { goTo, keepScroll, PAGES, usePlace } from './place';
+import { goTo, PAGES, restoreScroll, useRoute } from './place';
 import { useProgress } from './progress';
 import { Review } from './Review';
 import { Strengths } from './Strengths';
-import { queueOf } from './standing';
+import { reviewQueue } from './standing';
 import './course.css';
 
-/** Questions fall due while the panel is open. */
-const LOOK_EVERY_MS = 60_000;
+/** How often to re-render, since questions can become due while the panel is open. */
+const REFRESH_INTERVAL_MS = 60_000;
 
-/** The whole course: contents, chapters, review and strengths. */
 export default function CoursePanel() {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const translate = useTranslate();
-  const { place } = usePlace();
+  const { route } = useRoute();
   const progress = useProgress();
-  const [, look] = useReducer((count: number) => count + 1, 0);
+  const [, refresh] = useReducer((count: number) => count + 1, 0);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    const timer = setInterval(look, LOOK_EVERY_MS);
+    const timer = setInterval(refresh, REFRESH_INTERVAL_MS);
     return () => {
       clearInterval(timer);
-      cancelFilms();
+      cancelScenarios();
     };
   }, []);
-  // The button that led here is gone with its page.
-  useEffect(() => usePlace.subscribe(() => requestAnimationFrame(() => heading.current?.focus())), []);
-  const due = queueOf(progress).filter((card) => card.due <= Date.now()).length;
-  const isChapter = typeof place === 'object';
+  // Navigation removes the focused button, so move focus to the new heading.
+  useEffect(() => useRoute.subscribe(() => requestAnimationFrame(() => heading.current?.focus())), []);
+  const due = reviewQueue(progress).filter((card) => card.due <= Date.now()).length;
+  const isChapter = typeof route === 'object';
   return (
-    <section className="course" aria-label={words.course}>
-      <nav className="course-pages" aria-label={words.course}>
+    <section className="course" aria-label={t.course}>
+      <nav className="course-pages" aria-label={t.course}>
         {PAGES.map((page) => (
           <button
             key={page}
             type="button"
             className="quiet-button"
-            aria-current={place === page}
+            aria-current={route === page}
             onClick={() => goTo(page)}
           >
-            {words.pages[page]}
+            {t.pages[page]}
             {page === 'review' && due > 0 && ` (${due})`}
           </button>
         ))}
       </nav>
-      <div className="course-page" key={isChapter ? place.id : place} ref={keepScroll}>
+      <div className="course-page" key={isChapter ? route.id : route} ref={restoreScroll}>
         <h2 ref={heading} tabIndex={-1}>
-          {isChapter ? translate(place.title) : words.pages[place]}
+          {isChapter ? translate(route.title) : t.pages[route]}
         </h2>
-        {!progress.isKept && <p className="is-warn">{words.notKept}</p>}
+        {!progress.isSaved && <p className="is-warn">{t.notKept}</p>}
         <PanelBoundary>
-          <Suspense fallback={<p className="empty">{words.loading}</p>}>
-            {isChapter && <ChapterPage entry={place} />}
-            {place === 'contents' && <Contents />}
-            {place === 'review' && <Review />}
-            {place === 'strengths' && <Strengths />}
+          <Suspense fallback={<p className="empty">{t.loading}</p>}>
+            {isChapter && <ChapterPage entry={route} />}
+            {route === 'contents' && <Contents />}
+            {route === 'review' && <Review />}
+            {route === 'strengths' && <Strengths />}
           </Suspense>
         </PanelBoundary>
       </div>

@@ -2,12 +2,12 @@ import { useId, useState } from 'react';
 import type { Explainer } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { courseMessages } from './messages';
-import { noteMark, useProgress } from './progress';
+import { recordMark, useProgress } from './progress';
 import { Trial } from './Trial';
 
-/** A story with a knob. What each setting came to stays beside it, for comparing. */
+/** A scenario with one adjustable setting. Results stay beside the settings that were tried, for comparison. */
 export function ExplainerCard({ explainer }: { explainer: Explainer }) {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const translate = useTranslate();
   const name = useId();
   const { id, title, story, knob, settings } = explainer;
@@ -23,7 +23,7 @@ export function ExplainerCard({ explainer }: { explainer: Explainer }) {
         {(wasAsked ? settings : settings.slice(0, -1)).map((each) => (
           <label key={each.value}>
             <input type="radio" name={name} checked={each === setting} onChange={() => setSetting(each)} />
-            <code>{each.value || words.nothing}</code>
+            <code>{each.value || t.nothing}</code>
             {seen[each.value] && <small>→ {seen[each.value]}</small>}
           </label>
         ))}
@@ -34,8 +34,8 @@ export function ExplainerCard({ explainer }: { explainer: Explainer }) {
           explainer={explainer}
           setting={setting}
           onEnd={(right, result) => {
-            // What has been seen can't be predicted any more.
-            if (right !== null && !seen[setting.value]) noteMark(id, right);
+            // A prediction counts only if the student has not seen this result before.
+            if (right !== null && !seen[setting.value]) recordMark(id, right);
             setSeen({ ...seen, [setting.value]: result });
           }}
         />

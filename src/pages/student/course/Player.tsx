@@ -4,27 +4,27 @@ import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { entryText, toneOf } from '../timeline/entry-text';
 import { courseMessages } from './messages';
-import { Screen, stillMotion } from './Screen';
-import { shotsOf, stepText } from './shots';
+import { PlayerTopology, reducedMotion } from './Screen';
+import { keyFrames, stepText } from './shots';
 
-/** Wall ms for which a frame stands: long waits are cut, and what takes milliseconds is slowed until it can be followed. */
-const STANDS = { least: 400, most: 1300 };
+/** Limits on how long a frame is shown, in real ms. Long waits are shortened and fast events are slowed down. */
+const FRAME_MS = { min: 400, max: 1300 };
 
-/** Plays a film in the picture, with what has happened so far below it. */
+/** Plays a recorded scenario in the topology, with a log of the events so far. */
 export function Player({ film, fromEnd, onEnd }: { film: Film; fromEnd: boolean; onEnd: () => void }) {
-  const words = useMessages(courseMessages);
-  const shots = useMemo(() => shotsOf(film), [film]);
-  const last = shots.length - 1;
-  const [at, setAt] = useState(fromEnd || stillMotion.matches ? last : 0);
+  const t = useMessages(courseMessages);
+  const frames = useMemo(() => keyFrames(film), [film]);
+  const last = frames.length - 1;
+  const [index, setIndex] = useState(fromEnd || reducedMotion.matches ? last : 0);
   const [isPaused, setPaused] = useState(false);
   const box = useRef<HTMLDivElement>(null);
   const log = useRef<HTMLOListElement>(null);
-  const shot = shots[at] as Frame;
-  const next = shots[at + 1];
+  const frame = frames[index] as Frame;
+  const next = frames[index + 1];
   const isPlaying = next !== undefined && !isPaused;
   const ended = useEffectEvent(onEnd);
 
-  // The button that has started it is gone; who has turned to a terminal meanwhile stays there.
+  // The Run button has just been removed, so take focus, unless the user has moved on to a terminal.
   useEffect(() => {
     if (document.activeElement !== document.body && !document.activeElement?.matches('fieldset:disabled *')) return;
     box.current?.querySelector('button')?.focus({ preventScroll: true });
@@ -35,40 +35,40 @@ export function Player({ film, fromEnd, onEnd }: { film: Film; fromEnd: boolean;
     log.current?.scrollTo(0, log.current.scrollHeight);
     if (!next) ended();
     if (!next || isPaused) return;
-    const wanted = at === 0 || shot.step ? STANDS.most : next.elapsed - shot.elapsed;
-    const timer = setTimeout(() => setAt(at + 1), Math.min(STANDS.most, Math.max(STANDS.least, wanted)));
+    const wanted = index === 0 || frame.step ? FRAME_MS.max : next.elapsed - frame.elapsed;
+    const timer = setTimeout(() => setIndex(index + 1), Math.min(FRAME_MS.max, Math.max(FRAME_MS.min, wanted)));
     return () => clearTimeout(timer);
-  }, [at, shot, next, isPaused]);
+  }, [index, frame, next, isPaused]);
 
-  const go = (to: number, paused: boolean) => {
-    setAt(to);
+  const seek = (to: number, paused: boolean) => {
+    setIndex(to);
     setPaused(paused);
   };
-  const time = words.seconds(secondsOf(shot));
+  const time = t.seconds(secondsOf(frame));
   return (
     <div className="course-player" ref={box}>
-      <Screen view={shot.view} />
+      <PlayerTopology view={frame.view} />
       <div className="course-controls">
-        <button type="button" className="quiet-button" onClick={() => go(next ? at : 0, isPlaying)}>
-          {isPlaying ? words.pause : words.play}
+        <button type="button" className="quiet-button" onClick={() => seek(next ? index : 0, isPlaying)}>
+          {isPlaying ? t.pause : t.play}
         </button>
         <input
           type="range"
-          aria-label={words.moment}
+          aria-label={t.moment}
           aria-valuetext={time}
           max={last}
-          value={at}
-          onChange={({ target }) => go(target.valueAsNumber, true)}
+          value={index}
+          onChange={({ target }) => seek(target.valueAsNumber, true)}
         />
         <small>{time}</small>
-        <button type="button" className="quiet-button" onClick={() => setAt(last)}>
-          {words.toEnd}
+        <button type="button" className="quiet-button" onClick={() => setIndex(last)}>
+          {t.toEnd}
         </button>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
-      <ol className="course-log" ref={log} tabIndex={0} aria-label={words.events}>
-        {shots.slice(0, at + 1).map((each) => (
-          <Lines key={shots.indexOf(each)} shot={each} />
+      <ol className="course-log" ref={log} tabIndex={0} aria-label={t.events}>
+        {frames.slice(0, index + 1).map((each) => (
+          <LogItem key={frames.indexOf(each)} frame={each} />
         ))}
       </ol>
     </div>
@@ -77,14 +77,14 @@ export function Player({ film, fromEnd, onEnd }: { film: Film; fromEnd: boolean;
 
 const secondsOf = ({ elapsed }: Frame) => (elapsed / 1000).toFixed(1);
 
-function Lines({ shot }: { shot: Frame }) {
-  const words = useMessages(courseMessages);
+function LogItem({ frame }: { frame: Frame }) {
+  const t = useMessages(courseMessages);
   const language = useSettings((settings) => settings.language);
-  const { entries, step, output } = shot;
+  const { entries, step, output } = frame;
   if (entries.length === 0 && !step && !output) return null;
   return (
     <li>
-      <span className="course-note">{secondsOf(shot)}</span>
+      <span className="course-note">{secondsOf(frame)}</span>
       <div>
         {entries.map((entry) => (
           <div key={entry.id} className={`is-${toneOf(entry)}`}>
@@ -92,7 +92,7 @@ function Lines({ shot }: { shot: Frame }) {
             {entryText(entry, language)}
           </div>
         ))}
-        {step && <kbd>{stepText(step, words)}</kbd>}
+        {step && <kbd>{stepText(step, t)}</kbd>}
         {output && <pre>{output}</pre>}
       </div>
     </li>

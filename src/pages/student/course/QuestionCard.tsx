@@ -3,13 +3,13 @@ import type { Explainer } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { variantOf } from './cards';
 import { courseMessages } from './messages';
-import { noteAnswer, useProgress } from './progress';
+import { recordAnswer, useProgress } from './progress';
 import { Trial } from './Trial';
 import { whenText } from './when-text';
 
-/** An explainer with its knob set for the learner, who has to say what comes of it. */
+/** Presents an explainer as a question: the setting is fixed, and the student predicts the result. */
 export function QuestionCard({ explainer }: { explainer: Explainer }) {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const translate = useTranslate();
   const { id, story, knob, settings } = explainer;
   const card = useProgress(({ cards }) => cards[id]);
@@ -26,7 +26,7 @@ export function QuestionCard({ explainer }: { explainer: Explainer }) {
     <section className="course-card" data-question={id}>
       <p>{translate(story)}</p>
       <p ref={given} tabIndex={-1} className="course-given">
-        {translate(knob)}: <code>{setting.value || words.nothing}</code>
+        {translate(knob)}: <code>{setting.value || t.nothing}</code>
       </p>
       <Trial
         key={turn}
@@ -34,14 +34,14 @@ export function QuestionCard({ explainer }: { explainer: Explainer }) {
         setting={setting}
         isQuestion
         onEnd={(right) => {
-          noteAnswer(id, turn, right === true);
+          recordAnswer(id, turn, right === true);
           setAnswered(true);
         }}
       />
-      {card && card.due > Date.now() && <p className="course-note">{words.comesAgain(whenText(card.due))}</p>}
+      {card && card.due > Date.now() && <p className="course-note">{t.comesAgain(whenText(card.due))}</p>}
       {isAnswered && (
         <button type="button" className="button" onClick={another}>
-          {words.another}
+          {t.another}
         </button>
       )}
     </section>

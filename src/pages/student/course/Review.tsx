@@ -4,37 +4,37 @@ import { courseMessages } from './messages';
 import { goTo, useChapter } from './place';
 import { useProgress } from './progress';
 import { QuestionCard } from './QuestionCard';
-import { queueOf } from './standing';
+import { reviewQueue } from './standing';
 import { whenText } from './when-text';
 
-type Due = ReturnType<typeof queueOf>[number];
+type Due = ReturnType<typeof reviewQueue>[number];
 
-/** The questions that are due, one after the other. */
+/** Presents the due questions one at a time. */
 export function Review() {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const progress = useProgress();
-  const [first] = queueOf(progress);
-  // An answered question isn't due any more, and stays until its result has been read.
+  const [first] = reviewQueue(progress);
+  // An answered question is no longer due, but must stay on screen until the student moves on.
   const [shown, setShown] = useState<Due | null>(null);
   if (!shown && first && first.due <= Date.now()) setShown(first);
-  if (!shown) return <p>{first ? words.noneDue(whenText(first.due)) : words.noCards}</p>;
+  if (!shown) return <p>{first ? t.noneDue(whenText(first.due)) : t.noCards}</p>;
   const next = () => {
     setShown(null);
     goTo('review');
   };
   return (
     <>
-      <Asked key={`${shown.id} ${shown.due}`} {...shown} />
+      <DueQuestion key={`${shown.id} ${shown.due}`} {...shown} />
       {progress.cards[shown.id]?.due !== shown.due && (
         <button type="button" className="button primary" onClick={next}>
-          {words.nextQuestion}
+          {t.nextQuestion}
         </button>
       )}
     </>
   );
 }
 
-function Asked({ entry, id }: Due) {
+function DueQuestion({ entry, id }: Due) {
   const translate = useTranslate();
   const explainer = useChapter(entry).explainers.find((each) => each.id === id);
   return (

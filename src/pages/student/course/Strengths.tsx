@@ -3,32 +3,32 @@ import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { courseMessages } from './messages';
 import { goTo } from './place';
-import { forgetProgress, useProgress } from './progress';
+import { clearProgress, useProgress } from './progress';
 import { strengthsOf } from './standing';
 
 const TONES = { unknown: 'course-note', strong: 'is-good', fair: 'is-warn', weak: 'is-bad' };
 
-/** What the learner knows by topic, and where to read again. */
+/** The student's results by topic, with the chapters to reread. */
 export function Strengths() {
-  const words = useMessages(courseMessages);
+  const t = useMessages(courseMessages);
   const translate = useTranslate();
   const marks = useSession((session) => session.view.marks);
-  const bench = usePredictions((predictions) => predictions.marks);
-  const strengths = strengthsOf(useProgress(), bench);
+  const faultPredictions = usePredictions((predictions) => predictions.marks);
+  const strengths = strengthsOf(useProgress(), faultPredictions);
   return (
     <>
-      <p className="course-note">{words.basis}</p>
+      <p className="course-note">{t.basis}</p>
       {strengths.map(({ topic, title, right, of, level, labs, missed }) => (
         <section key={topic} data-topic={topic}>
           <h3>
-            {translate(title)} <small className={TONES[level]}>{words.level[level]}</small>
+            {translate(title)} <small className={TONES[level]}>{t.level[level]}</small>
           </h3>
           <label className="course-note">
-            {words.answers(right, of)}
-            {labs.length > 0 && ` · ${words.labs} ${labs.filter((id) => marks[id]?.done).length}/${labs.length}`}
+            {t.answers(right, of)}
+            {labs.length > 0 && ` · ${t.labs} ${labs.filter((id) => marks[id]?.done).length}/${labs.length}`}
             <progress value={right} max={of || 1} />
           </label>
-          {missed.length > 0 && <span className="course-note">{words.reread}</span>}
+          {missed.length > 0 && <span className="course-note">{t.reread}</span>}
           {missed.map((entry) => (
             <button key={entry.id} type="button" className="quiet-button" onClick={() => goTo(entry)}>
               {translate(entry.title)}
@@ -37,10 +37,10 @@ export function Strengths() {
         </section>
       ))}
       <details>
-        <summary>{words.forget}…</summary>
-        <p>{words.forgetNote}</p>
-        <button type="button" className="button" onClick={forgetProgress}>
-          {words.forget}
+        <summary>{t.forget}…</summary>
+        <p>{t.forgetNote}</p>
+        <button type="button" className="button" onClick={clearProgress}>
+          {t.forget}
         </button>
       </details>
     </>

@@ -1,34 +1,34 @@
 import type { Film, FilmAnswer, FilmOrder } from '../../../engine/labs/explainer-frames';
 import { startWorker } from '../../shared/state/worker';
 
-/** A second worker: nothing in it can reach the student's world, and no terminal waits while it builds a cluster. */
+/** Scenarios run in a second worker, so they cannot affect the student's world or block the terminals. */
 let worker: Worker | null = null;
-const waiting = new Set<(answer: FilmAnswer | null) => void>();
+const pending = new Set<(answer: FilmAnswer | null) => void>();
 
-function end(answer: FilmAnswer | null): void {
+function stopWorker(answer: FilmAnswer | null): void {
   worker?.terminate();
   worker = null;
-  for (const settle of waiting) settle(answer);
+  for (const settle of pending) settle(answer);
 }
 
-/** Gives up what is under way, and frees the worlds that were made. */
-export const cancelFilms = () => end(null);
+/** Cancels all running scenarios and frees their worlds. */
+export const cancelScenarios = () => stopWorker(null);
 
-/** Null when it was cancelled. */
-export function orderFilm(order: FilmOrder): Promise<Film | null> {
+/** Runs a scenario and resolves to its recording, or to null if it was cancelled. */
+export function runScenario(order: FilmOrder): Promise<Film | null> {
   return new Promise((resolve, reject) => {
     const { port1, port2 } = new MessageChannel();
     const settle = (answer: FilmAnswer | null) => {
-      waiting.delete(settle);
+      pending.delete(settle);
       port1.close();
       if (answer && 'error' in answer) reject(new Error(answer.error));
       else resolve(answer?.film ?? null);
     };
-    waiting.add(settle);
-    // A worker remembers what it couldn't load: another try needs another worker.
-    port1.onmessage = ({ data }: MessageEvent<FilmAnswer>) => ('error' in data ? end(data) : settle(data));
+    pending.add(settle);
+    // A worker caches failed imports, so a retry needs a new worker.
+    port1.onmessage = ({ data }: MessageEvent<FilmAnswer>) => ('error' in data ? stopWorker(data) : settle(data));
     worker ??= startWorker('films');
-    worker.onerror = ({ message }) => end({ error: message ?? '' });
+    worker.onerror = ({ message }) => stopWorker({ error: message ?? '' });
     worker.postMessage(order, [port2]);
   });
 }

@@ -2,45 +2,45 @@ import { use } from 'react';
 import { create } from 'zustand';
 import { ENTRIES, loadChapter } from '../../../lab/course/contents';
 import type { Chapter, Entry } from '../../../lab/course/schema';
-import { noteChapter } from './progress';
+import { recordChapter } from './progress';
 
 export const PAGES = ['contents', 'review', 'strengths'] as const;
 
-type Place = Entry | (typeof PAGES)[number];
+type Route = Entry | (typeof PAGES)[number];
 
-/** What the panel shows. */
-export const usePlace = create<{ place: Place }>()(() => ({ place: 'contents' }));
+/** The page or chapter that the course panel shows. */
+export const useRoute = create<{ route: Route }>()(() => ({ route: 'contents' }));
 
-let left: { place: Place; top: number } | null = null;
+let lastScroll: { route: Route; top: number } | null = null;
 
-/** A small screen closes the panel for each command that is typed: it opens again where it was. */
-export function keepScroll(page: HTMLDivElement): () => void {
-  const { place } = usePlace.getState();
-  if (left?.place === place) page.scrollTop = left.top;
+/** Restores the scroll position on mount. On small screens the panel closes whenever a command is typed. */
+export function restoreScroll(page: HTMLDivElement): () => void {
+  const { route } = useRoute.getState();
+  if (lastScroll?.route === route) page.scrollTop = lastScroll.top;
   return () => {
-    left = { place, top: page.scrollTop };
+    lastScroll = { route, top: page.scrollTop };
   };
 }
 
-export function goTo(place: Place): void {
-  if (typeof place === 'object') noteChapter(place.id);
-  // An address that has led here follows, or a reload would lead back.
+export function goTo(route: Route): void {
+  if (typeof route === 'object') recordChapter(route.id);
+  // If the URL points into the course, update it; otherwise a reload would return to the old page.
   if (/^#course(=[^&]*)?$/.test(location.hash))
-    history.replaceState(null, '', typeof place === 'object' ? `#course=${place.id}` : '#course');
-  usePlace.setState({ place });
+    history.replaceState(null, '', typeof route === 'object' ? `#course=${route.id}` : '#course');
+  useRoute.setState({ route });
 }
 
-/** `#course=quorum` leads to a chapter. */
-function followAddress(): void {
+/** Opens the chapter named in the URL, as in `#course=quorum`. */
+function routeFromUrl(): void {
   const wanted = new URLSearchParams(location.hash.slice(1)).get('course');
   if (wanted) goTo(ENTRIES.find(({ id }) => id === wanted) ?? 'contents');
 }
-followAddress();
-window.addEventListener('hashchange', followAddress);
+routeFromUrl();
+window.addEventListener('hashchange', routeFromUrl);
 
 const chapters = new Map<string, Promise<Chapter>>();
 
-/** Suspends until it has come. */
+/** Suspends until the chapter has loaded. */
 export function useChapter({ id }: Entry): Chapter {
   const chapter = chapters.get(id) ?? loadChapter(id);
   chapters.set(id, chapter);

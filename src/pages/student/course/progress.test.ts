@@ -1,33 +1,33 @@
 import { expect, test } from 'vitest';
 import { agrees } from '../../../lab/course/answers';
-import { answered, variantOf } from './cards';
+import { scheduleCard, variantOf } from './cards';
 import { parseProgress } from './progress';
-import { queueOf, strengthsOf } from './standing';
+import { reviewQueue, strengthsOf } from './standing';
 
 const DAY = 86_400_000;
-const known = answered(undefined, 0, true, 0);
+const known = scheduleCard(undefined, 0, true, 0);
 
 test('what is known comes ever more rarely, and with another setting each time', () => {
   let card = known;
   const asked = Array.from({ length: 6 }, () => {
     const { due, turn } = card;
-    card = answered(card, turn, true, due);
+    card = scheduleCard(card, turn, true, due);
     return `${variantOf([...'abc'], turn)}${due / DAY}`;
   });
   expect(asked).toEqual(['a1', 'b4', 'c11', 'a32', 'b92', 'c152']);
 });
 
 test('what was missed comes again in ten minutes, whatever is answered right meanwhile', () => {
-  const missed = answered(undefined, 0, false, 0);
+  const missed = scheduleCard(undefined, 0, false, 0);
   expect(missed).toEqual({ streak: 0, due: 600_000, turn: 0, passed: false });
-  expect(answered(missed, 1, true, 1000)).toEqual({ ...missed, passed: true });
-  expect(answered(known, 1, false, 0)).toEqual({ ...missed, turn: 1, passed: true });
+  expect(scheduleCard(missed, 1, true, 1000)).toEqual({ ...missed, passed: true });
+  expect(scheduleCard(known, 1, false, 0)).toEqual({ ...missed, turn: 1, passed: true });
 });
 
 test('damaged progress loses only what is damaged, and questions that are gone are not asked', () => {
   for (const text of ['{', '7', '[]', '{"cards":3}']) expect(parseProgress(text)).toEqual(parseProgress(null));
   const progress = parseProgress(JSON.stringify({ cards: { votes: known, token: { due: 'x' }, gone: known } }));
-  expect(queueOf(progress).map(({ id }) => id)).toEqual(['votes']);
+  expect(reviewQueue(progress).map(({ id }) => id)).toEqual(['votes']);
 });
 
 test('strengths count the fault bench too, and name the chapters that were missed last', () => {

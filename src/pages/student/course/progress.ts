@@ -1,22 +1,22 @@
 import * as z from 'zod/mini';
 import { create } from 'zustand';
 import { browserStorage } from '../../shared/state/browser-storage';
-import { answered, cardSchema } from './cards';
+import { cardSchema, scheduleCard } from './cards';
 
 const KEY = 'quorate.course';
-/** Strengths are about the present: of each explainer so many answers count. */
+/** Only this many recent answers per explainer count towards strengths. */
 const MARKS_MAX = 4;
 
-/** By explainer. One damaged entry doesn't take the others with it. */
-const each = <T extends z.ZodMiniType>(entry: T) =>
+/** A record keyed by explainer id. An invalid entry is dropped without losing the others. */
+const byExplainer = <T extends z.ZodMiniType>(entry: T) =>
   z.catch(z.record(z.string(), z.catch(z.optional(entry), undefined)), {});
 
 const schema = z.object({
-  /** The one that was open last. */
+  /** The chapter that was open last. */
   chapter: z.catch(z.nullable(z.string()), null),
-  cards: each(cardSchema),
-  /** Whether the latest predictions and answers were right. */
-  marks: each(z.array(z.boolean())),
+  cards: byExplainer(cardSchema),
+  /** Whether the most recent predictions and answers were correct. */
+  marks: byExplainer(z.array(z.boolean())),
 });
 
 export type Progress = z.infer<typeof schema>;
@@ -34,29 +34,29 @@ export function parseProgress(text: string | null): Progress {
 
 const stored = () => parseProgress(browserStorage.read(KEY));
 
-/** `isKept` is false where the browser stores nothing: then all of it lasts as long as the page. */
-export const useProgress = create<Progress & { isKept: boolean }>()(() => ({ ...stored(), isKept: true }));
+/** `isSaved` is false if browser storage is unavailable. Progress then lasts until the page is closed. */
+export const useProgress = create<Progress & { isSaved: boolean }>()(() => ({ ...stored(), isSaved: true }));
 
-// Else two tabs would write over each other's answers.
+// Follow changes from other tabs, so that they don't overwrite each other's answers.
 globalThis.addEventListener?.('storage', ({ key }) => key === KEY && useProgress.setState(stored()));
 
-function keep(change: Partial<Progress>): void {
+function save(change: Partial<Progress>): void {
   const { chapter, cards, marks } = { ...useProgress.getState(), ...change };
   const text = JSON.stringify({ chapter, cards, marks });
   browserStorage.write(KEY, text);
-  useProgress.setState({ ...change, isKept: browserStorage.read(KEY) === text });
+  useProgress.setState({ ...change, isSaved: browserStorage.read(KEY) === text });
 }
 
-export const noteChapter = (chapter: string) => keep({ chapter });
-export const forgetProgress = () => keep(NONE);
+export const recordChapter = (chapter: string) => save({ chapter });
+export const clearProgress = () => save(NONE);
 
-export function noteMark(id: string, right: boolean): void {
+export function recordMark(id: string, right: boolean): void {
   const { marks } = useProgress.getState();
-  keep({ marks: { ...marks, [id]: [...(marks[id] ?? []), right].slice(-MARKS_MAX) } });
+  save({ marks: { ...marks, [id]: [...(marks[id] ?? []), right].slice(-MARKS_MAX) } });
 }
 
-export function noteAnswer(id: string, turn: number, right: boolean): void {
+export function recordAnswer(id: string, turn: number, right: boolean): void {
   const { cards } = useProgress.getState();
-  keep({ cards: { ...cards, [id]: answered(cards[id], turn, right, Date.now()) } });
-  noteMark(id, right);
+  save({ cards: { ...cards, [id]: scheduleCard(cards[id], turn, right, Date.now()) } });
+  recordMark(id, right);
 }

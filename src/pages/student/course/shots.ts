@@ -3,31 +3,31 @@ import type { Step } from '../../../lab/course/steps';
 import type { HistoryEntry } from '../../../world/history';
 import type { CourseMessages } from './messages';
 
-/** What belongs to a story; a boot's units and the single links would bury it. */
-const TOLD =
+/** Event kinds shown in the player. Unit starts and individual link events would drown them out. */
+const RELEVANT_KINDS =
   /^(power\.|token\.|membership\.formed|quorum\.|pacemaker\.(dc|fenc)|resource\.|danger\.|ticket\.|filesystem\.)/;
-/** What each member says alike. */
-const CHORUS = /^(token|membership|quorum|pacemaker)\./;
+/** Event kinds that every member reports at about the same time. */
+const DUPLICATED_KINDS = /^(token|membership|quorum|pacemaker)\./;
 
-/** A film as it is shown: the frames in which the picture changes or something is told, and nothing told twice in a row. */
-export function shotsOf({ frames }: Film): Frame[] {
-  const told = new Map<string, number>();
-  const isNews = ({ kind, facts, time }: HistoryEntry) => {
+/** Selects the frames to show: those with a topology change or a relevant event. Duplicate events are removed. */
+export function keyFrames({ frames }: Film): Frame[] {
+  const lastSeen = new Map<string, number>();
+  const isRelevant = ({ kind, facts, time }: HistoryEntry) => {
     const key = JSON.stringify([kind, facts]);
-    const before = told.get(key);
-    told.set(key, time);
-    return TOLD.test(kind) && (!CHORUS.test(kind) || before === undefined || time - before > 1000);
+    const before = lastSeen.get(key);
+    lastSeen.set(key, time);
+    return RELEVANT_KINDS.test(kind) && (!DUPLICATED_KINDS.test(kind) || before === undefined || time - before > 1000);
   };
   return frames
-    .map((frame) => ({ ...frame, entries: frame.entries.filter(isNews) }))
+    .map((frame) => ({ ...frame, entries: frame.entries.filter(isRelevant) }))
     .filter(
       ({ view, entries, step, output }, at) =>
         entries.length > 0 || step || output || view !== frames[at - 1]?.view || at === frames.length - 1,
     );
 }
 
-export function stepText(step: Step, words: CourseMessages): string {
-  if (step.kind === 'wait') return words.wait(step.seconds);
-  if (step.kind === 'panic') return words.panic(step.machine);
-  return step.kind === 'split' ? words.split(step.island.join(', ')) : `${step.machines}# ${step.command}`;
+export function stepText(step: Step, t: CourseMessages): string {
+  if (step.kind === 'wait') return t.wait(step.seconds);
+  if (step.kind === 'panic') return t.panic(step.machine);
+  return step.kind === 'split' ? t.split(step.island.join(', ')) : `${step.machines}# ${step.command}`;
 }

@@ -4,8 +4,8 @@ import type { Entry } from '../../../lab/course/schema';
 import type { Question } from '../../shared/state/predictions';
 import type { Progress } from './progress';
 
-/** Questions answered right and labs finished. */
-export function doneIn(entries: readonly Entry[], { cards }: Progress, marks: Marks): { done: number; of: number } {
+/** Counts the questions answered correctly and the labs finished. */
+export function completion(entries: readonly Entry[], { cards }: Progress, marks: Marks): { done: number; of: number } {
   const tasks = entries.flatMap(({ explainers, labs }) => [
     ...explainers.map((id) => cards[id]?.passed),
     ...labs.map((id) => marks[id]?.done),
@@ -13,32 +13,36 @@ export function doneIn(entries: readonly Entry[], { cards }: Progress, marks: Ma
   return { done: tasks.filter(Boolean).length, of: tasks.length };
 }
 
-/** The questions that will come again, the earliest first. */
-export function queueOf({ cards }: Progress): { entry: Entry; id: string; due: number }[] {
+/** The questions scheduled for review, earliest first. */
+export function reviewQueue({ cards }: Progress): { entry: Entry; id: string; due: number }[] {
   return ENTRIES.flatMap((entry) =>
     entry.explainers.flatMap((id) => (cards[id] ? { entry, id, due: cards[id].due } : [])),
   ).sort((a, b) => a.due - b.due);
 }
 
-/** What the predictions at the fault bench count for, and how many of the latest do. */
-const BENCH: Readonly<Record<string, Question>> = { quorum: 'quorate', fencing: 'fenced', placement: 'place' };
-const BENCH_MAX = 10;
-/** Fewer answers than this may be luck. */
-const ENOUGH = 3;
+/** Maps course topics to the fault predictions that count towards them. */
+const PREDICTION_BY_TOPIC: Readonly<Record<string, Question>> = {
+  quorum: 'quorate',
+  fencing: 'fenced',
+  placement: 'place',
+};
+const RECENT_PREDICTIONS = 10;
+/** Fewer answers than this could be luck. */
+const MIN_ANSWERS = 3;
 
 function levelOf(right: number, of: number): 'unknown' | 'strong' | 'fair' | 'weak' {
-  if (of < ENOUGH) return 'unknown';
+  if (of < MIN_ANSWERS) return 'unknown';
   if (right / of >= 0.8) return 'strong';
   return right / of >= 0.5 ? 'fair' : 'weak';
 }
 
-export function strengthsOf({ marks }: Progress, bench: readonly Partial<Record<Question, boolean>>[]) {
+export function strengthsOf({ marks }: Progress, predictions: readonly Partial<Record<Question, boolean>>[]) {
   return Object.entries(TOPICS).map(([topic, title]) => {
     const entries = ENTRIES.filter((entry) => entry.topic === topic);
-    const question = BENCH[topic];
+    const question = PREDICTION_BY_TOPIC[topic];
     const answers = [
       ...entries.flatMap(({ explainers }) => explainers.flatMap((id) => marks[id] ?? [])),
-      ...(question ? bench.slice(-BENCH_MAX).flatMap((each) => each[question] ?? []) : []),
+      ...(question ? predictions.slice(-RECENT_PREDICTIONS).flatMap((each) => each[question] ?? []) : []),
     ];
     const right = answers.filter(Boolean).length;
     return {

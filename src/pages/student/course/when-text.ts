@@ -1,6 +1,6 @@
 import { useSettings } from '../../shared/state/settings';
 
-/** "in 10 minutes", "3일 후". */
+/** Formats a due date relative to now: "in 10 minutes", "3일 후". */
 export function whenText(due: number): string {
   const format = new Intl.RelativeTimeFormat(useSettings.getState().language);
   const minutes = Math.max(1, Math.round((due - Date.now()) / 60_000));

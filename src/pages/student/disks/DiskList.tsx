@@ -2,14 +2,14 @@ import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { diskMessages } from './messages';
 
-/** The shared disks, for the picture as a list. */
+/** The shared disks in the topology's list view. */
 export function DiskList() {
-  const words = useMessages(diskMessages);
+  const t = useMessages(diskMessages);
   const disks = useSession((session) => session.view.disks);
   if (disks.length === 0) return null;
   return (
     <>
-      <h2>{words.disks}</h2>
+      <h2>{t.disks}</h2>
       <ul>
         {disks.map(({ id, name, users }) => (
           <li key={id}>
@@ -18,9 +18,9 @@ export function DiskList() {
               className="quiet-button"
               onClick={() => useSession.setState({ selection: { kind: 'disk', disk: id } })}
             >
-              {words.disk(name)}
+              {t.disk(name)}
             </button>{' '}
-            {users.map(({ machine, access }) => `${machine} ${words.access[access]}`).join(', ')}
+            {users.map(({ machine, access }) => `${machine} ${t.access[access]}`).join(', ')}
           </li>
         ))}
       </ul>

@@ -13,28 +13,28 @@ const TONES: Record<DiskAccess, string> = {
   lost: 'is-bad',
 };
 
-/** What lies on a shared disk, and what each machine believes to lie there. */
+/** Shows the contents of a shared disk and each machine's view of them. */
 export default function DiskPanel({ id }: { id: string }) {
-  const words = useMessages(diskMessages);
+  const t = useMessages(diskMessages);
   const disk = useSession((session) => session.view.disks.find((each) => each.id === id));
   if (!disk) return null;
   return (
     <Explanation
       className="disk-panel"
-      title={words.disk(disk.name)}
-      note={disk.server ? words.servedBy(disk.server) : words.unserved}
+      title={t.disk(disk.name)}
+      note={disk.server ? t.servedBy(disk.server) : t.unserved}
     >
-      {disk.layers.length > 0 && <h3>{words.lies}</h3>}
+      {disk.layers.length > 0 && <h3>{t.contents}</h3>}
       <Layers layers={disk.layers} />
-      <h3>{words.sees}</h3>
-      {disk.users.length === 0 && <p>{words.nobody}</p>}
+      <h3>{t.viewers}</h3>
+      {disk.users.length === 0 && <p>{t.nobody}</p>}
       {disk.users.map(({ machine, access, key, holdsReservation, isStale, layers }) => (
         <div key={machine} className="disk-viewer" data-viewer={machine}>
-          <strong>{machine}</strong> <span className={TONES[access]}>{words.access[access]}</span>
-          {key !== null && ` · ${words.key} 0x${key}`}
-          {holdsReservation && ` · ${words.holder}`}
+          <strong>{machine}</strong> <span className={TONES[access]}>{t.access[access]}</span>
+          {key !== null && ` · ${t.key} 0x${key}`}
+          {holdsReservation && ` · ${t.holder}`}
           <Layers layers={layers} />
-          {isStale && <p className="is-warn">{words.stale}</p>}
+          {isStale && <p className="is-warn">{t.stale}</p>}
         </div>
       ))}
     </Explanation>
@@ -42,17 +42,17 @@ export default function DiskPanel({ id }: { id: string }) {
 }
 
 function Layers({ layers }: { layers: readonly LayerView[] }) {
-  const words = useMessages(diskMessages);
+  const t = useMessages(diskMessages);
   if (layers.length === 0) return null;
   return (
     <ul className="disk-layers">
       {layers.map(({ name, size, content, mountedAt, isDirty, isDamaged, layers: inside }) => (
         <li key={name}>
           {name} <span className="disk-size">{showSize(size, utilLinuxSize)}</span>{' '}
-          {content || (inside.length === 0 && words.blank)}
+          {content || (inside.length === 0 && t.blank)}
           {mountedAt && ` → ${mountedAt.join(' ')}`}
-          {isDirty && <span className="is-warn"> {words.dirty}</span>}
-          {isDamaged && <span className="is-bad"> {words.damaged}</span>}
+          {isDirty && <span className="is-warn"> {t.dirty}</span>}
+          {isDamaged && <span className="is-bad"> {t.damaged}</span>}
           <Layers layers={inside} />
         </li>
       ))}

@@ -16,48 +16,47 @@ const SHAPES: Record<DiskAccess, string> = {
   lost: 'M-4 -4L4 4M4 -4L-4 4',
 };
 const CYLINDER = 'M-6 -4.5a6 2.4 0 0 1 12 0v9a6 2.4 0 0 1 -12 0zM-6 -4.5a6 2.4 0 0 0 12 0';
-/** A disk hangs beside its server's column, which may have an initiator's mark too. */
-const BESIDE = 17;
-/** Characters of a name, and pixels between columns for a whole key. */
+/** Horizontal offset of a disk from its server's column, which may hold an initiator mark too. */
+const DISK_OFFSET = 17;
+/** Longer disk names are truncated. Reservation keys are shown only if columns are at least KEY_WIDTH px apart. */
 const NAME_MAX = 8;
 const KEY_WIDTH = 46;
 
-const asButton = (act: () => void) => ({
+const asButton = (onActivate: () => void) => ({
   role: 'button',
   tabIndex: 0,
-  onClick: act,
+  onClick: onActivate,
   onKeyDown(event: KeyboardEvent) {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
-    act();
+    onActivate();
   },
 });
 
-/** The shared disks below the networks: each hangs on its server's rail, with a line to the machines that see it. */
+/** Draws the shared disks below the networks. Each connects to its server's rail and to the machines that see it. */
 export function DiskRail({ scene: { disks, columns, rails }, showList }: { scene: Scene; showList: () => void }) {
-  const words = useMessages(diskMessages);
+  const t = useMessages(diskMessages);
   const xOf = (name: string) => columns.find(({ machine }) => machine === name)?.x;
   const step = (columns[1]?.x ?? Number.POSITIVE_INFINITY) - (columns[0]?.x ?? 0);
-  const right = (columns.at(-1)?.x ?? RAIL.label) + BESIDE;
+  const right = (columns.at(-1)?.x ?? RAIL.label) + DISK_OFFSET;
   return (
     <g transform={`translate(0,${disks.top})`}>
       {disks.rows.map(({ disk, y }) => {
         const [x, rail] = [xOf(disk.server), rails.find(({ network }) => network === disk.network)];
         return (
           x !== undefined &&
-          rail && <path key={disk.id} className="disk-line" d={`M${x} ${rail.y - disks.top}h${BESIDE}V${y}`} />
+          rail && <path key={disk.id} className="disk-line" d={`M${x} ${rail.y - disks.top}h${DISK_OFFSET}V${y}`} />
         );
       })}
       {disks.rows.map(({ disk: { id, name, server, users }, y }) => {
-        const home = xOf(server);
+        const serverX = xOf(server);
         const ends = [
           ...users.flatMap(({ machine }) => xOf(machine) ?? []),
-          ...(home === undefined ? [] : [home + BESIDE]),
+          ...(serverX === undefined ? [] : [serverX + DISK_OFFSET]),
         ];
-        const label = [
-          words.disk(name),
-          ...users.map(({ machine, access }) => `${machine} ${words.access[access]}`),
-        ].join(', ');
+        const label = [t.disk(name), ...users.map(({ machine, access }) => `${machine} ${t.access[access]}`)].join(
+          ', ',
+        );
         return (
           <g
             key={id}
@@ -72,8 +71,8 @@ export function DiskRail({ scene: { disks, columns, rails }, showList }: { scene
               {name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 1)}…` : name}
             </text>
             {ends.length > 0 && <path className="disk-line" d={`M${Math.min(...ends)} 0H${Math.max(...ends)}`} />}
-            {home !== undefined && (
-              <path className="disk-body" transform={`translate(${home + BESIDE})`} d={CYLINDER} />
+            {serverX !== undefined && (
+              <path className="disk-body" transform={`translate(${serverX + DISK_OFFSET})`} d={CYLINDER} />
             )}
             {users.map(({ machine, access, key, holdsReservation }) => (
               <g key={machine} transform={`translate(${xOf(machine) ?? RAIL.label})`}>
@@ -90,7 +89,7 @@ export function DiskRail({ scene: { disks, columns, rails }, showList }: { scene
       })}
       {disks.more > 0 && (
         <text className="disk disk-name" x={10} y={disks.height - 6} {...asButton(showList)}>
-          {words.more(disks.more)}
+          {t.more(disks.more)}
         </text>
       )}
     </g>

@@ -1,12 +1,12 @@
 import type { DiskView } from '../../../engine/views/disk-view';
 
-/** Height of a disk's row, and what reservation keys add below it. */
+/** The height of a disk row, and the extra height for reservation keys. */
 const ROW = { height: 21, keys: 10 } as const;
-/** More disks are counted, and listed on a click. */
+/** Further disks are collapsed into a count that opens the list view. */
 const ROWS_MAX = 4;
 
 export interface DiskRows {
-  /** `y`: of its line, from the top of the first row. */
+  /** `y` is the position of the row's line, measured from the top of the first row. */
   readonly rows: readonly { readonly disk: DiskView; readonly y: number }[];
   readonly more: number;
   readonly height: number;

@@ -2,21 +2,21 @@ import { Actions, DockLocation, I18nLabel, Layout, type Model, type TabNode } fr
 import { useEffect, useRef, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import type { Messages } from '../../messages/en';
-import { act, onShowPicture, onShowTerminal } from '../../shared/state/actions';
+import { act, onShowTerminal, onShowTopology } from '../../shared/state/actions';
 import { FIRST_TERMINAL } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
-import { keepLayout, type PanelKind, terminalTab, terminalTabId, useDock } from './presets';
+import { type PanelKind, saveLayout, terminalTab, terminalTabId, useDock } from './presets';
 import { SidePanel } from './SidePanel';
 
 function machineOf(node: TabNode): string {
   return (node.getConfig() as { machine?: string } | undefined)?.machine ?? '';
 }
 
-/** Whether a tab's panel can be seen. A tab that comes to the front isn't drawn anew: the model says so by an event. */
+/** Whether a tab's panel is visible. flexlayout reports this with an event instead of re-rendering the panel. */
 function useVisible(node: TabNode): boolean {
   const [visible, setVisible] = useState(node.isVisible());
   useEffect(() => {
@@ -41,56 +41,54 @@ function Panel({ node }: { node: TabNode }) {
   );
 }
 
-/** Colour and shape of the machine's state, and a mark for output that nobody saw. */
+/** The tab label: the machine's state, its name and a marker for unread output. */
 function TerminalTab({ machine }: { machine: string }) {
-  const words = useMessages();
+  const t = useMessages();
   const state = useSession((session) => session.view.machines[machine]?.state);
   const unseen = useSession((session) => session.unseen.has(machine));
   return (
     <span className="terminal-tab" data-machine={machine}>
-      {state && <StateMark state={state} label={words.state[state]} />}
+      {state && <StateMark state={state} label={t.state[state]} />}
       <span>{machine}</span>
-      {unseen && (
-        <span className="unseen-mark" role="img" aria-label={words.terminal.unseen} title={words.terminal.unseen} />
-      )}
+      {unseen && <span className="unseen-mark" role="img" aria-label={t.terminal.unseen} title={t.terminal.unseen} />}
     </span>
   );
 }
 
-/** Names of the panels, and what flexlayout itself says. */
-function translate(key: string, words: Messages): string {
+/** Translates panel names and flexlayout's own labels. */
+function translate(key: string, t: Messages): string {
   switch (key) {
     case 'lab':
-      return words.lab.title;
+      return t.lab.title;
     case 'picture':
-      return words.picture.title;
+      return t.picture.title;
     case 'timeline':
-      return words.timeline.title;
+      return t.timeline.title;
     case I18nLabel.Close_Tab:
-      return words.app.close;
+      return t.app.close;
     case I18nLabel.Maximize:
-      return words.dock.maximize;
+      return t.dock.maximize;
     case I18nLabel.Restore:
-      return words.dock.restore;
+      return t.dock.restore;
     case I18nLabel.Overflow_Menu_Tooltip:
-      return words.dock.hiddenTabs;
+      return t.dock.hiddenTabs;
     case I18nLabel.Splitter:
-      return words.dock.splitter;
+      return t.dock.splitter;
     default:
-      return words.dock.others[key] ?? englishOf(key);
+      return t.dock.others[key] ?? defaultLabel(key);
   }
 }
 
-const englishOf = (key: string): string =>
+const defaultLabel = (key: string): string =>
   key.startsWith('flexlayout.ui.') ? key.slice('flexlayout.ui.'.length).replace(/\./g, ' ') : key;
 
-/** Machines that appear get a tab beside the others, and lose it when they go. Its terminal stays, with its text, for their return. */
-function followMachines(model: Model, machines: readonly string[]): void {
+/** Adds and removes tabs as machines come and go. A removed tab's terminal is kept in case the machine returns. */
+function syncTerminalTabs(model: Model, machines: readonly string[]): void {
   for (const machine of machines) {
     if (model.getNodeById(terminalTabId(machine))) continue;
     const left = model.getNodeById('terminals-left');
-    const home = (left?.getChildren().length === 0 ? left : model.getNodeById('terminals')) ?? model.getFirstTabSet();
-    if (home) model.doAction(Actions.addTab(terminalTab(machine), home.getId(), DockLocation.CENTER, -1, false));
+    const tabSet = (left?.getChildren().length === 0 ? left : model.getNodeById('terminals')) ?? model.getFirstTabSet();
+    if (tabSet) model.doAction(Actions.addTab(terminalTab(machine), tabSet.getId(), DockLocation.CENTER, -1, false));
   }
   const wanted = machines.map(terminalTabId);
   const ids: string[] = [];
@@ -99,11 +97,8 @@ function followMachines(model: Model, machines: readonly string[]): void {
     if (id.startsWith(terminalTabId('')) && !wanted.includes(id)) model.doAction(Actions.deleteTab(id));
 }
 
-/**
- * Who clicks on a terminal's tab goes on typing there; who walks the tabs by keyboard stays among them. Gives whether a
- * terminal was chosen.
- */
-function typeAfterClick(event: MouseEvent): boolean {
+/** Focuses a terminal when its tab is clicked, and returns whether it did. Keyboard navigation stays in the tab bar. */
+function focusClickedTerminal(event: MouseEvent): boolean {
   if (event.detail === 0 || !(event.target instanceof Element)) return false;
   const tab = event.target.closest('.flexlayout__tab_button')?.querySelector<HTMLElement>('.terminal-tab');
   const machine = tab?.dataset.machine;
@@ -112,37 +107,36 @@ function typeAfterClick(event: MouseEvent): boolean {
   return true;
 }
 
-/** Gives the keyboard to the first terminal that can be seen. */
-function focusInSight(): void {
+function focusVisibleTerminal(): void {
   const panels = [...document.querySelectorAll<HTMLElement>('.terminal-panel')];
   const machine = panels.find((panel) => panel.offsetParent !== null)?.dataset.machine;
   if (machine !== undefined) terminalOf(machine).focus();
 }
 
 export function Dock() {
-  const words = useMessages();
+  const t = useMessages();
   const translated = useTranslate();
   const model = useDock((dock) => dock.model);
   const names = useSession((session) => Object.keys(session.view.machines).join('\n'));
 
   useEffect(() => {
-    if (names !== '') followMachines(model, names.split('\n'));
+    if (names !== '') syncTerminalTabs(model, names.split('\n'));
   }, [model, names]);
 
   useEffect(() => {
     onShowTerminal((machine) => {
       if (model.getNodeById(terminalTabId(machine))) model.doAction(Actions.selectTab(terminalTabId(machine)));
     });
-    onShowPicture(() => {
+    onShowTopology(() => {
       if (model.getNodeById('picture')) model.doAction(Actions.selectTab('picture'));
     });
   }, [model]);
 
-  /** A terminal was chosen before the first lab was there; null once it is. */
+  /** Whether the user picked a terminal before the first lab loaded; null once it has loaded. */
   const chosen = useRef<boolean | null>(false);
   useEffect(() => {
     const onClick = (event: MouseEvent) => {
-      if (typeAfterClick(event) && chosen.current !== null) chosen.current = true;
+      if (focusClickedTerminal(event) && chosen.current !== null) chosen.current = true;
     };
     document.addEventListener('click', onClick);
     return () => document.removeEventListener('click', onClick);
@@ -152,11 +146,11 @@ export function Dock() {
   const startedFresh = useSession((session) => session.start?.outcome !== 'resumed');
   useEffect(() => {
     if (labMachine === undefined) return;
-    // A lab begins at the machine to type on; who goes on finds the page as it was left and types on, and who has chosen a
-    // terminal before the lab came, or typed in the first one, keeps it.
-    const stays = chosen.current !== null && (chosen.current || terminalOf(FIRST_TERMINAL.machine).typedIn);
+    // A new lab starts on its first machine. Don't switch terminals in a resumed session, or if the user has already
+    // picked one or started typing.
+    const stays = chosen.current !== null && (chosen.current || terminalOf(FIRST_TERMINAL.machine).hasUserInput);
     if (startedFresh && !stays) act.showTerminal(labMachine);
-    else if (chosen.current === false && document.activeElement === document.body) focusInSight();
+    else if (chosen.current === false && document.activeElement === document.body) focusVisibleTerminal();
     chosen.current = null;
   }, [labMachine, startedFresh]);
 
@@ -166,10 +160,10 @@ export function Dock() {
       factory={(node) => <Panel node={node} />}
       realtimeResize={false}
       keyMap={{ closeTab: undefined, renameTab: undefined }}
-      onModelChange={keepLayout}
+      onModelChange={saveLayout}
       i18nTranslator={(key) => {
         const tab = model.getNodeById(key) as TabNode | undefined;
-        return tab?.getComponent?.() === 'extra' ? translated(tab.getConfig()) : translate(key, words);
+        return tab?.getComponent?.() === 'extra' ? translated(tab.getConfig()) : translate(key, t);
       }}
       onRenderTab={(node, values) => {
         if (node.getComponent() === 'terminal') values.content = <TerminalTab machine={machineOf(node)} />;

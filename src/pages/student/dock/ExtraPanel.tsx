@@ -1,6 +1,6 @@
 import { EXTRAS } from './extras';
 
-/** Empty for a name that only a layout of another release has. */
+/** Renders nothing for an unknown name, which a layout saved by another release may contain. */
 export function ExtraPanel({ name }: { name: string }) {
   const Panel = EXTRAS[name]?.Panel;
   return Panel ? <Panel /> : null;

@@ -8,13 +8,13 @@ const sidePanels = () => import('./side-panels');
 const PANELS: Record<SideKind, ComponentType<{ name: string }>> = {
   extra: lazy(async () => ({ default: (await sidePanels()).ExtraPanel })),
   lab: lazy(async () => ({ default: (await sidePanels()).LabPanel })),
-  picture: lazy(async () => ({ default: (await sidePanels()).PicturePanel })),
+  picture: lazy(async () => ({ default: (await sidePanels()).TopologyPanel })),
   timeline: lazy(async () => ({ default: (await sidePanels()).TimelinePanel })),
 };
 
-/** A panel beside the terminals. It comes when the first prompt has come. */
+/** A panel beside the terminals. Its code is loaded after the first prompt. */
 export function SidePanel({ kind, name }: { kind: SideKind; name: string }) {
-  const now = useFirstPromptPast();
+  const ready = useFirstPromptPast();
   const Content = PANELS[kind];
-  return <Suspense>{now && <Content name={name} />}</Suspense>;
+  return <Suspense>{ready && <Content name={name} />}</Suspense>;
 }

@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
-import { onShowPicture, onShowTerminal } from '../../shared/state/actions';
+import { onShowTerminal, onShowTopology } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
-import { EXTRAS, useAskedExtra } from './extras';
+import { EXTRAS, useRequestedExtra } from './extras';
 import { COURSE_MACHINES } from './presets';
 import { type SideKind, SidePanel } from './SidePanel';
 
 const DRAWERS: readonly SideKind[] = ['lab', 'picture', 'timeline'];
 
-/** Below 900 px, where three columns would leave too little for each: one terminal with tabs, and a drawer for all else. */
-export function SmallPage() {
-  const words = useMessages();
+/** The layout below 900 px, where three columns don't fit: one tabbed terminal and a drawer for everything else. */
+export function NarrowLayout() {
+  const t = useMessages();
   const active = useSession((session) => session.activeMachine);
   const machines = useSession((session) => session.view.machines);
   const [drawer, setDrawer] = useState<SideKind | null>('lab');
@@ -21,12 +21,12 @@ export function SmallPage() {
   const machine = names.includes(active) ? active : (names[0] ?? active);
 
   const translated = useTranslate();
-  const asked = useAskedExtra((extras) => extras.asked);
+  const asked = useRequestedExtra((extras) => extras.asked);
   const extra = asked && EXTRAS[asked.name];
   useEffect(() => {
     if (asked) setDrawer('extra');
   }, [asked]);
-  // A lab that is opened from the course comes to the front.
+  // Switch to the lab drawer when a lab is opened from the course.
   useEffect(
     () =>
       useSession.subscribe(({ view }, before) => {
@@ -37,12 +37,12 @@ export function SmallPage() {
 
   useEffect(() => {
     onShowTerminal(() => setDrawer(null));
-    onShowPicture(() => setDrawer('picture'));
+    onShowTopology(() => setDrawer('picture'));
   }, []);
 
   return (
     <div className="small-page">
-      <nav className="small-tabs" aria-label={words.landmarks.terminals}>
+      <nav className="small-tabs" aria-label={t.landmarks.terminals}>
         {names.map((name) => {
           const state = machines[name]?.state;
           return (
@@ -52,7 +52,7 @@ export function SmallPage() {
               aria-pressed={name === machine}
               onClick={() => useSession.setState({ activeMachine: name })}
             >
-              {state && <StateMark state={state} label={words.state[state]} />}
+              {state && <StateMark state={state} label={t.state[state]} />}
               {name}
             </button>
           );
@@ -64,7 +64,7 @@ export function SmallPage() {
         </PanelBoundary>
       </div>
       <div className="small-drawer">
-        <nav className="small-tabs" aria-label={words.app.drawer}>
+        <nav className="small-tabs" aria-label={t.app.drawer}>
           {DRAWERS.concat(extra ? 'extra' : []).map((name) => (
             <button
               type="button"
@@ -72,7 +72,7 @@ export function SmallPage() {
               aria-expanded={drawer === name}
               onClick={() => setDrawer(drawer === name ? null : name)}
             >
-              {name === 'extra' ? extra && translated(extra.title) : words[name].title}
+              {name === 'extra' ? extra && translated(extra.title) : t[name].title}
             </button>
           ))}
         </nav>

@@ -4,10 +4,10 @@ import { create } from 'zustand';
 import type { Translated } from '../../../engine/ports';
 import { useDock } from './presets';
 
-/** A panel that no layout has until somebody asks for it. */
+/** An optional panel, added to the layout on request. */
 interface Extra {
   readonly title: Translated;
-  /** The panel beside which it gets its tab. */
+  /** The panel whose tab set it joins. */
   readonly beside: 'lab' | 'picture';
   readonly Panel: ComponentType;
 }
@@ -29,17 +29,17 @@ export const EXTRAS: Readonly<Record<string, Extra>> = {
   },
 };
 
-/** The one that was asked for last: a small page has a drawer for it. */
-export const useAskedExtra = create<{ asked: { name: string } | null }>()(() => ({ asked: null }));
+/** The optional panel requested last. The narrow layout shows it as a drawer. */
+export const useRequestedExtra = create<{ asked: { name: string } | null }>()(() => ({ asked: null }));
 
-/** Brings such a panel to the front, with a new tab if it has none. */
+/** Brings an optional panel to the front, adding its tab if necessary. */
 export function openExtra(name: string): void {
   const extra = EXTRAS[name];
   if (!extra) throw new Error(`no panel "${name}"`);
-  useAskedExtra.setState({ asked: { name } });
+  useRequestedExtra.setState({ asked: { name } });
   const { model } = useDock.getState();
-  const home = model.getNodeById(extra.beside)?.getParent() ?? model.getFirstTabSet();
+  const tabSet = model.getNodeById(extra.beside)?.getParent() ?? model.getFirstTabSet();
   const tab = { type: 'tab', id: name, name, component: 'extra', enableClose: true, config: extra.title };
   if (model.getNodeById(name)) model.doAction(Actions.selectTab(name));
-  else if (home) model.doAction(Actions.addTab(tab, home.getId(), DockLocation.CENTER, -1, true));
+  else if (tabSet) model.doAction(Actions.addTab(tab, tabSet.getId(), DockLocation.CENTER, -1, true));
 }

@@ -4,7 +4,7 @@ import { type Preset, useSettings } from '../../shared/state/settings';
 
 export type PanelKind = 'lab' | 'picture' | 'timeline' | 'extra' | 'terminal';
 
-/** Machines of the course's world: their tabs are there before the engine has said anything. */
+/** The machines of the standard world. Their tabs are shown before the engine has reported any. */
 export const COURSE_MACHINES: readonly string[] = ['host', 'node1', 'node2', 'node3', 'node4'];
 const FIRST_MACHINE = 'node1';
 
@@ -25,7 +25,7 @@ const tabset = (weight: number, children: IJsonTabNode[], selected = 0, id?: str
   weight,
   selected,
   children,
-  // A place for terminals waits for machines that are still to be made.
+  // Keep empty terminal tab sets, since machines may be created later.
   ...(id && { id, enableDeleteWhenEmpty: false }),
 });
 
@@ -71,7 +71,7 @@ const LAYOUTS: Record<Preset, () => IJsonModel['layout']> = {
   }),
 };
 
-function fresh(preset: Preset): Model {
+function defaultModel(preset: Preset): Model {
   return Model.fromJson({
     global: {
       tabEnableClose: false,
@@ -87,33 +87,31 @@ function fresh(preset: Preset): Model {
   });
 }
 
-function load(preset: Preset): Model {
+function loadModel(preset: Preset): Model {
   const saved = useSettings.getState().layouts[preset];
   if (saved) {
     try {
       return Model.fromJson(saved as IJsonModel);
     } catch {
-      // A layout of another version: the preset as it comes.
+      // The layout was saved by an incompatible version, so fall back to the preset.
     }
   }
-  return fresh(preset);
+  return defaultModel(preset);
 }
 
-/** The dock's present model. */
-export const useDock = create<{ model: Model }>()(() => ({ model: load(useSettings.getState().preset) }));
+export const useDock = create<{ model: Model }>()(() => ({ model: loadModel(useSettings.getState().preset) }));
 
-/** The chosen preset, and a function that chooses. */
 export function usePreset(): [Preset, (preset: Preset) => void] {
   return [useSettings((settings) => settings.preset), choosePreset];
 }
 
 export function choosePreset(preset: Preset): void {
   useSettings.getState().set({ preset });
-  useDock.setState({ model: load(preset) });
+  useDock.setState({ model: loadModel(preset) });
 }
 
-/** Keeps what the user arranged. */
-export function keepLayout(model: Model): void {
+/** Saves the user's arrangement for the current preset. */
+export function saveLayout(model: Model): void {
   const { preset, layouts, set } = useSettings.getState();
   set({ layouts: { ...layouts, [preset]: model.toJson() } });
 }
@@ -122,5 +120,5 @@ export function resetLayout(): void {
   const { preset, layouts, set } = useSettings.getState();
   const { [preset]: _dropped, ...rest } = layouts;
   set({ layouts: rest });
-  useDock.setState({ model: fresh(preset) });
+  useDock.setState({ model: defaultModel(preset) });
 }

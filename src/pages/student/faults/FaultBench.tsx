@@ -9,31 +9,31 @@ import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { faultTarget } from './fault-text';
 import { type FaultMessages, faultMessages } from './messages';
-import { Sheet, type SheetPlace } from './Sheet';
+import { FloatingPanel, type Position } from './Sheet';
 
 const DAY_MS = 86_400_000;
 const DAEMONS = ['corosync', 'pacemakerd', 'pacemaker-controld'] as const;
-/** Agents whose resources are processes. */
-const SERVERS = /^(systemd|service):|:(apache|nginx)$/;
+/** Matches agents whose resources run as a process that can be killed. */
+const PROCESS_AGENTS = /^(systemd|service):|:(apache|nginx)$/;
 
-/** Everything that can be broken, what is broken now, and how to mend it. */
-export default function FaultBench({ at, close }: { at: SheetPlace; close: () => void }) {
-  const words = useMessages(faultMessages);
+/** Lists the faults that can be injected and the active ones, each with a repair button. */
+export default function FaultPanel({ at, close }: { at: Position; close: () => void }) {
+  const t = useMessages(faultMessages);
   const asking = usePredictions((predictions) => predictions.asking);
   return (
-    <Sheet title={words.title} at={at} close={close}>
+    <FloatingPanel title={t.title} at={at} close={close}>
       <label>
         <input type="checkbox" checked={asking} onChange={() => usePredictions.setState({ asking: !asking })} />
-        {words.askFirst}
+        {t.askFirst}
       </label>
-      <ByHand words={words} />
-      {/* Below the buttons, which would else move away under the pointer. */}
-      <Broken words={words} />
-    </Sheet>
+      <FaultControls t={t} />
+      {/* Below the buttons, so that they don't move under the pointer when the list grows. */}
+      <ActiveFaults t={t} />
+    </FloatingPanel>
   );
 }
 
-/** What a cluster exists to prevent, said while it is so. */
+/** Warns about conditions that a cluster must prevent, such as split brain, while they last. */
 export function Dangers() {
   const language = useSettings((settings) => settings.language);
   const dangers = useSession((session) => session.view.dangers);
@@ -45,13 +45,13 @@ export function Dangers() {
   ));
 }
 
-/** Beside an exam that was failed: what was broken before it began. No lab wants that. */
-export function BrokenBefore() {
-  const words = useMessages(faultMessages);
-  return <Broken words={words} title={words.before} />;
+/** Shown beside a failed exam: faults that were already active when it started. */
+export function FaultsBeforeExam() {
+  const t = useMessages(faultMessages);
+  return <ActiveFaults t={t} title={t.before} />;
 }
 
-function Broken({ words, title = words.broken }: { words: FaultMessages; title?: string }) {
+function ActiveFaults({ t, title = t.broken }: { t: FaultMessages; title?: string }) {
   const repairs = useSession((session) => session.view.repairs);
   if (repairs.length === 0) return null;
   return (
@@ -60,21 +60,21 @@ function Broken({ words, title = words.broken }: { words: FaultMessages; title?:
       <ul className="fault-list">
         {repairs.map((repair) => (
           <li key={JSON.stringify(repair)}>
-            <span>{faultTarget(repair, words)}</span>
+            <span>{faultTarget(repair, t)}</span>
             <button type="button" className="quiet-button" onClick={() => act.fault(repair)}>
-              {words.mend}
+              {t.repair}
             </button>
           </li>
         ))}
       </ul>
       <button type="button" className="button" onClick={() => act.fault({ kind: 'heal' })}>
-        {words.mendAll}
+        {t.clearAll}
       </button>
     </section>
   );
 }
 
-function ByHand({ words }: { words: FaultMessages }) {
+function FaultControls({ t }: { t: FaultMessages }) {
   const language = useSettings((settings) => settings.language);
   const view = useSession((session) => session.view);
   const names = Object.values(view.machines).flatMap(({ kind, name }) => (kind === 'guest' ? name : []));
@@ -84,10 +84,10 @@ function ByHand({ words }: { words: FaultMessages }) {
   const [chosenNetwork, chooseNetwork] = useState('');
   const network = chosenNetwork in view.networks ? chosenNetwork : (clusterNetwork(view) ?? undefined);
   const [refused, setRefused] = useState(false);
-  const make = async (fault: FaultRequest) => setRefused((await act.fault(fault)) === 'refused');
+  const inject = async (fault: FaultRequest) => setRefused((await act.fault(fault)) === 'refused');
   const servers = Object.values(view.resources).filter(
     ({ kind, agent, places }) =>
-      kind === 'primitive' && SERVERS.test(agent ?? '') && places.some((place) => place.machine === machine),
+      kind === 'primitive' && PROCESS_AGENTS.test(agent ?? '') && places.some((place) => place.machine === machine),
   );
   const link = {
     kind: 'link',
@@ -95,9 +95,9 @@ function ByHand({ words }: { words: FaultMessages }) {
     from: machine,
     ...(other !== '' && other !== machine && { to: other }),
   } as const;
-  const items = <Kind extends string>(options: readonly (readonly [Kind, FaultRequest])[]) =>
+  const buttons = <Kind extends string>(options: readonly (readonly [Kind, FaultRequest])[]) =>
     options.map(([label, fault]) => (
-      <button type="button" key={label} onClick={() => make(fault)}>
+      <button type="button" key={label} onClick={() => inject(fault)}>
         {label}
       </button>
     ));
@@ -105,7 +105,7 @@ function ByHand({ words }: { words: FaultMessages }) {
     <>
       <p className="fault-machine">
         <label>
-          {words.on}{' '}
+          {t.on}{' '}
           <select value={machine} onChange={(event) => choose(event.target.value)}>
             {names.map((name) => (
               <option key={name}>{name}</option>
@@ -113,14 +113,14 @@ function ByHand({ words }: { words: FaultMessages }) {
           </select>
         </label>
       </p>
-      <Group title={words.presets}>
+      <Group title={t.presets}>
         {Object.entries(presetWords).map(([preset, text]) => (
           <button
             type="button"
             key={preset}
             title={text[language].what}
             onClick={() =>
-              make({
+              inject({
                 kind: 'preset',
                 preset: preset as keyof typeof presetWords,
                 ...(preset === 'random' ? { seed: Math.floor(Date.now() / DAY_MS) } : { machine }),
@@ -131,37 +131,33 @@ function ByHand({ words }: { words: FaultMessages }) {
           </button>
         ))}
       </Group>
-      <Group title={words.groups.power}>
-        {items([
-          [words.off, { kind: 'power', machine, action: 'off' }],
-          [words.crash, { kind: 'power', machine, action: 'crash' }],
-          [words.freeze, { kind: 'power', machine, action: 'freeze' }],
+      <Group title={t.groups.power}>
+        {buttons([
+          [t.off, { kind: 'power', machine, action: 'off' }],
+          [t.crash, { kind: 'power', machine, action: 'crash' }],
+          [t.freeze, { kind: 'power', machine, action: 'freeze' }],
         ])}
       </Group>
-      <Group title={words.groups.processes}>
-        {items([
-          ...DAEMONS.map((name) => [words.kill(name), { kind: 'process', machine, name, action: 'kill' }] as const),
-          [words.stop('corosync'), { kind: 'process', machine, name: 'corosync', action: 'stop' }],
+      <Group title={t.groups.processes}>
+        {buttons([
+          ...DAEMONS.map((name) => [t.kill(name), { kind: 'process', machine, name, action: 'kill' }] as const),
+          [t.stop('corosync'), { kind: 'process', machine, name: 'corosync', action: 'stop' }],
         ])}
-        {items(servers.map(({ id }) => [words.kill(id), { kind: 'process', machine, resource: id, action: 'kill' }]))}
+        {buttons(servers.map(({ id }) => [t.kill(id), { kind: 'process', machine, resource: id, action: 'kill' }]))}
       </Group>
       <Group
-        title={words.groups.link}
+        title={t.groups.link}
         choice={
           <>
-            <select
-              aria-label={words.groups.link}
-              value={network}
-              onChange={(event) => chooseNetwork(event.target.value)}
-            >
+            <select aria-label={t.groups.link} value={network} onChange={(event) => chooseNetwork(event.target.value)}>
               {Object.keys(view.networks).map((name) => (
                 <option key={name}>{name}</option>
               ))}
             </select>{' '}
             <label>
-              {words.towards}{' '}
+              {t.towards}{' '}
               <select value={other} onChange={(event) => chooseOther(event.target.value)}>
-                <option value="">{words.others}</option>
+                <option value="">{t.others}</option>
                 {names
                   .filter((name) => name !== machine)
                   .map((name) => (
@@ -172,29 +168,29 @@ function ByHand({ words }: { words: FaultMessages }) {
           </>
         }
       >
-        {items([
-          [words.cut, { ...link, cut: true }],
-          [words.oneWay, { ...link, cut: true, oneWay: true }],
-          [words.loss, { ...link, loss: 30 }],
-          [words.delay, { ...link, delay: 300 }],
-          [words.flap, { ...link, flap: { down: 4, up: 10 } }],
+        {buttons([
+          [t.cut, { ...link, cut: true }],
+          [t.oneWay, { ...link, cut: true, oneWay: true }],
+          [t.loss, { ...link, loss: 30 }],
+          [t.delay, { ...link, delay: 300 }],
+          [t.flap, { ...link, flap: { down: 4, up: 10 } }],
         ])}
       </Group>
-      <Group title={words.groups.disk}>
-        {items([
-          [words.fill, { kind: 'disk', machine, action: 'fill' }],
-          [words.slow, { kind: 'disk', machine, action: 'slow' }],
+      <Group title={t.groups.disk}>
+        {buttons([
+          [t.fill, { kind: 'disk', machine, action: 'fill' }],
+          [t.slow, { kind: 'disk', machine, action: 'slow' }],
         ])}
       </Group>
-      <Group title={words.groups.fence}>
-        {items([
-          [words.fails, { kind: 'fence', machine, state: 'fails' }],
-          [words.hangs, { kind: 'fence', machine, state: 'hangs' }],
+      <Group title={t.groups.fence}>
+        {buttons([
+          [t.fails, { kind: 'fence', machine, state: 'fails' }],
+          [t.hangs, { kind: 'fence', machine, state: 'hangs' }],
         ])}
       </Group>
       {refused && (
         <p className="fault-danger" role="alert">
-          {words.refused}
+          {t.refused}
         </p>
       )}
     </>

@@ -11,22 +11,22 @@ import { faultText } from './fault-text';
 import { faultMessages } from './messages';
 import { isRight, type Outcome, outcomeOf, serviceOf } from './outcome';
 import { type PredictionMessages, predictionMessages } from './prediction-messages';
-import { Sheet, type SheetPlace } from './Sheet';
+import { FloatingPanel, type Position } from './Sheet';
 
-/** Long enough for the token, a fencing with its delay, and a recovery. */
+/** Long enough for token loss, delayed fencing and recovery. */
 const WATCH_MS = 60_000;
-/** Predictions that count for the record: early mistakes are to be outgrown. */
-const KEPT = 20;
+/** Only this many recent predictions count, so that early mistakes drop out of the score. */
+const MAX_PREDICTIONS = 20;
 const QUESTIONS: readonly Question[] = ['quorate', 'fenced', 'place'];
 
 const close = () => usePredictions.setState({ open: null });
 
-/** Asks what a fault will do, makes it, and holds the answers against what the cluster did. */
-export default function Prediction({ fault, at }: { fault: FaultRequest; at: SheetPlace }) {
+/** Asks the student to predict a fault's outcome, injects the fault, and compares the answers with what happened. */
+export default function Prediction({ fault, at }: { fault: FaultRequest; at: Position }) {
   const language = useSettings((settings) => settings.language);
-  const words = useMessages(predictionMessages);
+  const t = useMessages(predictionMessages);
   const [before] = useState(() => useSession.getState().view);
-  const [said, setSaid] = useState<Outcome>({ quorate: [], fenced: [], place: [] });
+  const [predicted, setPredicted] = useState<Outcome>({ quorate: [], fenced: [], place: [] });
   const [since, setSince] = useState<Millis | null>(null);
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const [refused, setRefused] = useState(false);
@@ -40,22 +40,24 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: She
     setSince((await engine().ask('glance', { branch: 'present', time: null })).time);
     setRefused(!(await act.inject(fault)));
   };
-  const judge = async (from: Millis) => {
+  const grade = async (from: Millis) => {
     const after = await engine().ask('glance', { branch: 'present', time: from + WATCH_MS });
     const { history } = (await engine().ask('courses', null)).present;
-    const was = outcomeOf(
+    const actual = outcomeOf(
       before,
       history.filter(({ time }) => time >= from && time <= after.time),
       after,
     );
-    const mark = Object.fromEntries(questions.map((question) => [question, isRight(said[question], was[question])]));
-    usePredictions.setState(({ marks }) => ({ marks: [...marks, mark].slice(-KEPT) }));
-    setOutcome(was);
+    const mark = Object.fromEntries(
+      questions.map((question) => [question, isRight(predicted[question], actual[question])]),
+    );
+    usePredictions.setState(({ marks }) => ({ marks: [...marks, mark].slice(-MAX_PREDICTIONS) }));
+    setOutcome(actual);
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: judged once, when the time is over
   useEffect(() => {
     if (isUndone) close();
-    else if (isOver && since !== null && !outcome && !refused) void judge(since);
+    else if (isOver && since !== null && !outcome && !refused) void grade(since);
   }, [isOver, isUndone]);
 
   const skip = () => {
@@ -63,35 +65,47 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: She
     void act.inject(fault);
   };
   return (
-    <Sheet title={words.title} at={at} close={close}>
+    <FloatingPanel title={t.title} at={at} close={close}>
       <p className="fault-machine">{faultText(fault, language)}</p>
       {questions.map((question) => (
         <fieldset className="prediction-question" key={question} disabled={since !== null}>
-          <legend>{words.question[question](service?.id ?? '')}</legend>
-          <Ticks nodes={nodes} ticked={said[question]} set={(names) => setSaid({ ...said, [question]: names })} />
-          {outcome && <Verdict said={said[question]} was={outcome[question]} words={words} />}
+          <legend>{t.question[question](service?.id ?? '')}</legend>
+          <NodeCheckboxes
+            nodes={nodes}
+            ticked={predicted[question]}
+            set={(names) => setPredicted({ ...predicted, [question]: names })}
+          />
+          {outcome && <Verdict predicted={predicted[question]} actual={outcome[question]} t={t} />}
         </fieldset>
       ))}
       {since === null && (
         <div className="prediction-foot">
-          <p>{words.hint}</p>
+          <p>{t.hint}</p>
           <button type="button" className="button primary" onClick={() => void begin()}>
-            {words.go}
+            {t.go}
           </button>
           <button type="button" className="quiet-button" onClick={skip}>
-            {words.skip}
+            {t.skip}
           </button>
         </div>
       )}
       <div className="prediction-foot" role="status">
         {refused && faultMessages[language].refused}
-        {!refused && since !== null && (outcome ? <Tally words={words} /> : <Watching since={since} words={words} />)}
+        {!refused && since !== null && (outcome ? <Tally t={t} /> : <Watching since={since} t={t} />)}
       </div>
-    </Sheet>
+    </FloatingPanel>
   );
 }
 
-function Ticks({ nodes, ticked, set }: { nodes: string[]; ticked: readonly string[]; set: (names: string[]) => void }) {
+function NodeCheckboxes({
+  nodes,
+  ticked,
+  set,
+}: {
+  nodes: string[];
+  ticked: readonly string[];
+  set: (names: string[]) => void;
+}) {
   return nodes.map((node) => (
     <label key={node}>
       <input
@@ -104,55 +118,63 @@ function Ticks({ nodes, ticked, set }: { nodes: string[]; ticked: readonly strin
   ));
 }
 
-function Verdict({ said, was, words }: { said: readonly string[]; was: readonly string[]; words: PredictionMessages }) {
-  const right = isRight(said, was);
+function Verdict({
+  predicted,
+  actual,
+  t,
+}: {
+  predicted: readonly string[];
+  actual: readonly string[];
+  t: PredictionMessages;
+}) {
+  const right = isRight(predicted, actual);
   return (
     <p>
-      <strong className={right ? 'is-good' : 'is-bad'}>{right ? words.right : words.wrong}.</strong>{' '}
-      {words.was(was.join(', ') || words.nobody)}
+      <strong className={right ? 'is-good' : 'is-bad'}>{right ? t.right : t.wrong}.</strong>{' '}
+      {t.was(actual.join(', ') || t.nobody)}
     </p>
   );
 }
 
-/** The clock may be hurried for the minute; afterwards it goes as it did. */
-function Watching({ since, words }: { since: Millis; words: PredictionMessages }) {
-  const passed = useSession(({ view }) => view.clock.now - since);
-  const [hurried, setHurried] = useState(false);
+/** The progress of the observation period. The clock can be sped up; its speed is restored afterwards. */
+function Watching({ since, t }: { since: Millis; t: PredictionMessages }) {
+  const elapsed = useSession(({ view }) => view.clock.now - since);
+  const [fast, setFast] = useState(false);
   useEffect(() => {
-    if (!hurried) return;
+    if (!fast) return;
     const { speed } = useSession.getState().view.clock;
     act.speed(speed === 60 ? 60 : 10);
     return () => act.speed(speed);
-  }, [hurried]);
+  }, [fast]);
   return (
     <>
-      <p>{words.watching}</p>
-      <progress max={WATCH_MS} value={passed} aria-label={words.watching} />
-      <button type="button" className="button" aria-pressed={hurried} onClick={() => setHurried(!hurried)}>
-        {words.faster}
+      <p>{t.watching}</p>
+      <progress max={WATCH_MS} value={elapsed} aria-label={t.watching} />
+      <button type="button" className="button" aria-pressed={fast} onClick={() => setFast(!fast)}>
+        {t.faster}
       </button>
     </>
   );
 }
 
-/** How well the learner predicts, question by question. */
-function Tally({ words }: { words: PredictionMessages }) {
+/** The student's recent score for each question. */
+function Tally({ t }: { t: PredictionMessages }) {
   const marks = usePredictions((predictions) => predictions.marks);
   const parts = QUESTIONS.flatMap((question) => {
     const asked = marks.flatMap((mark) => mark[question] ?? []);
-    return asked.length === 0 ? [] : `${words.topic[question]} ${asked.filter(Boolean).length}/${asked.length}`;
+    return asked.length === 0 ? [] : `${t.topic[question]} ${asked.filter(Boolean).length}/${asked.length}`;
   });
   return (
     <>
       <p>
-        {words.record(marks.length)} {parts.join(' · ')}
+        {t.record(marks.length)} {parts.join(' · ')}
       </p>
       <button
         type="button"
         className="quiet-button"
         onClick={() => useSession.setState({ selection: { kind: 'quorum' } })}
       >
-        {words.why}
+        {t.why}
       </button>
     </>
   );

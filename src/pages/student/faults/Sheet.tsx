@@ -5,15 +5,15 @@ import './faults.css';
 
 const WIDTH = 400;
 
-export interface SheetPlace {
+export interface Position {
   readonly x: number;
   readonly y: number;
 }
 
-/** Lies over the page without blocking it: the cluster stays in sight beside it. */
-export function Sheet(props: { title: string; at: SheetPlace; close: () => void; children: ReactNode }) {
+/** A non-modal panel, so that the cluster stays visible and usable beside it. */
+export function FloatingPanel(props: { title: string; at: Position; close: () => void; children: ReactNode }) {
   const { title, at, close, children } = props;
-  const page = useMessages();
+  const t = useMessages();
   const panel = useRef<HTMLElement>(null);
   useEffect(() => panel.current?.focus(), []);
   return createPortal(
@@ -23,12 +23,12 @@ export function Sheet(props: { title: string; at: SheetPlace; close: () => void;
       aria-label={title}
       tabIndex={-1}
       ref={panel}
-      style={{ top: at.y, left: besidePicture(at.x) }}
+      style={{ top: at.y, left: leftOfTopology(at.x) }}
       onKeyDown={(event) => event.key === 'Escape' && close()}
     >
       <div className="fault-head">
         <h2>{title}</h2>
-        <button type="button" className="icon-button" aria-label={page.app.close} onClick={close}>
+        <button type="button" className="icon-button" aria-label={t.app.close} onClick={close}>
           <svg viewBox="0 0 16 16" aria-hidden="true">
             <path d="M4 4l8 8M12 4l-8 8" />
           </svg>
@@ -40,9 +40,9 @@ export function Sheet(props: { title: string; at: SheetPlace; close: () => void;
   );
 }
 
-/** As near to the button as leaves the picture in sight, where there is room for both. */
-function besidePicture(x: number): number {
-  const picture = document.querySelector('.picture-box')?.getBoundingClientRect().left ?? 0;
-  const end = picture > WIDTH ? picture : innerWidth;
+/** Returns the position nearest to `x` that doesn't cover the topology, if there is room for both. */
+function leftOfTopology(x: number): number {
+  const topologyLeft = document.querySelector('.picture-box')?.getBoundingClientRect().left ?? 0;
+  const end = topologyLeft > WIDTH ? topologyLeft : innerWidth;
   return Math.max(4, Math.min(x, end - WIDTH));
 }

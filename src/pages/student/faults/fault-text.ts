@@ -2,34 +2,34 @@ import type { FaultRequest } from '../../../engine/protocol';
 import { presetWords } from '../../../faults/words';
 import { type FaultMessages, faultMessages } from './messages';
 
-/** What is broken, told by the request that mends it. */
-export function faultTarget(fault: FaultRequest, words: FaultMessages): string {
+/** Names the machine, link or device that a fault or repair applies to. */
+export function faultTarget(fault: FaultRequest, t: FaultMessages): string {
   switch (fault.kind) {
     case 'link':
-      return `${fault.from} ${fault.oneWay ? '→' : '–'} ${fault.to ?? words.everyone}${fault.network === undefined ? '' : ` (${fault.network})`}`;
+      return `${fault.from} ${fault.oneWay ? '→' : '–'} ${fault.to ?? t.everyone}${fault.network === undefined ? '' : ` (${fault.network})`}`;
     case 'cable':
       return `${fault.machine} ${fault.nic}`;
     case 'process':
       return `${fault.machine}: ${fault.name ?? fault.resource}`;
     case 'disk':
-      return `${fault.machine}: ${words.groups.disk} ${fault.path ?? '/'}`;
+      return `${fault.machine}: ${t.groups.disk} ${fault.path ?? '/'}`;
     case 'fence':
-      return `${fault.machine}: ${words.groups.fence}`;
+      return `${fault.machine}: ${t.groups.fence}`;
     case 'load':
-      return `${fault.machine}: ${words.load}`;
+      return `${fault.machine}: ${t.load}`;
     case 'power':
-      return `${fault.machine}: ${words.freeze}`;
+      return `${fault.machine}: ${t.freeze}`;
     case 'split':
       return fault.island.join(', ');
     case 'preset':
     case 'heal':
-      return words.mendAll;
+      return t.clearAll;
   }
 }
 
-/** A fault that is about to be made. */
+/** Describes a fault that is about to be injected. */
 export function faultText(fault: FaultRequest, language: 'ko' | 'en'): string {
-  const words = faultMessages[language];
+  const t = faultMessages[language];
   switch (fault.kind) {
     case 'preset':
       return [(fault.preset !== 'halves' && fault.machine) || [], presetWords[fault.preset][language].name]
@@ -37,17 +37,17 @@ export function faultText(fault: FaultRequest, language: 'ko' | 'en'): string {
         .join(': ');
     case 'power': {
       const action = (['off', 'crash', 'freeze', 'shutdown'] as const).find((each) => each === fault.action);
-      return `${fault.machine}: ${words[action ?? 'restart']}`;
+      return `${fault.machine}: ${t[action ?? 'restart']}`;
     }
     case 'process':
-      return `${fault.machine}: ${words[fault.action === 'kill' ? 'kill' : 'stop'](fault.name ?? fault.resource ?? '')}`;
+      return `${fault.machine}: ${t[fault.action === 'kill' ? 'kill' : 'stop'](fault.name ?? fault.resource ?? '')}`;
     case 'disk':
-      return `${faultTarget(fault, words)}: ${fault.action === 'fill' ? words.fill : words.slow}`;
+      return `${faultTarget(fault, t)}: ${fault.action === 'fill' ? t.fill : t.slow}`;
     case 'fence':
-      return `${faultTarget(fault, words)}: ${fault.state === 'fails' ? words.fails : words.hangs}`;
+      return `${faultTarget(fault, t)}: ${fault.state === 'fails' ? t.fails : t.hangs}`;
     case 'load':
-      return faultTarget(fault, words);
+      return faultTarget(fault, t);
     default:
-      return `${faultTarget(fault, words)}: ${words[(['loss', 'delay', 'flap'] as const).find((how) => how in fault) ?? 'cut']}`;
+      return `${faultTarget(fault, t)}: ${t[(['loss', 'delay', 'flap'] as const).find((how) => how in fault) ?? 'cut']}`;
   }
 }

@@ -3,23 +3,26 @@ import type { ResourceView } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Question } from '../../shared/state/predictions';
 
-/** The machines that answer each question. */
+/** For each question, the machines that make up its answer. */
 export type Outcome = Readonly<Record<Question, readonly string[]>>;
 
 type Cluster = Pick<Glance, 'machines' | 'resources'>;
 
-/** The resource that is asked about: an address, else any that runs in one place. */
+/** Picks the resource to ask about: one with an IP address, or else any primitive that is not a fence device. */
 export function serviceOf({ resources }: Cluster): ResourceView | undefined {
   const single = Object.values(resources).filter(({ kind, isFenceDevice }) => kind === 'primitive' && !isFenceDevice);
   return single.find(({ address }) => address !== null) ?? single[0];
 }
 
-/** What came of a fault. A node that was away meanwhile hasn't kept its quorum, even if it is back. */
+/**
+ * Derives the actual outcome from the history. A node that left in between did not keep quorum, even if it has
+ * rejoined.
+ */
 export function outcomeOf(before: Cluster, between: readonly HistoryEntry[], after: Cluster): Outcome {
   const nodes = Object.values(before.machines).flatMap(({ name, cluster }) => (cluster ? { name, ...cluster } : []));
   const wasAway = (name: string) =>
     between.some(({ kind, machine }) => machine === name && /^(power\.(off|crash)|corosync\.ended)$/.test(kind));
-  // Where two shoot each other, nobody is left to say that it has worked.
+  // When two nodes fence each other, no node may survive to report success, so a later power-off counts too.
   const wasFenced = ({ name, nodeName }: (typeof nodes)[number]) => {
     const fencings = between.filter(
       ({ kind, facts }) => kind.startsWith('pacemaker.fenc') && facts.node === nodeName && facts.action !== 'on',
@@ -35,5 +38,5 @@ export function outcomeOf(before: Cluster, between: readonly HistoryEntry[], aft
   };
 }
 
-export const isRight = (said: readonly string[], was: readonly string[]): boolean =>
-  said.length === was.length && said.every((name) => was.includes(name));
+export const isRight = (predicted: readonly string[], actual: readonly string[]): boolean =>
+  predicted.length === actual.length && predicted.every((name) => actual.includes(name));

@@ -2,18 +2,18 @@ import { useEffect, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
 import { useMessages, useTranslate } from '../../messages';
-import { report } from '../../shared/state/actions';
+import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { labMessages } from './messages';
 
-/** Where a goal's question is answered. */
+/** The answer form of a goal that asks a question. */
 export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: boolean }) {
-  const words = useMessages(labMessages);
+  const t = useMessages(labMessages);
   const question = useTranslate()(goal.text);
-  const kept = lab.answers?.[goal.id];
-  const given = typeof kept === 'string' ? kept : '';
+  const stored = lab.answers?.[goal.id];
+  const given = typeof stored === 'string' ? stored : '';
   const [text, setText] = useState(given);
-  // It may have been given in a terminal, or undone.
+  // The stored answer can also change through a terminal command or undo.
   useEffect(() => setText(given), [given]);
   const isClosed = isMet || lab.isOver === true;
   const choices = [...new Set(goal.question?.choices)];
@@ -22,7 +22,7 @@ export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: 
       className="answer"
       onSubmit={(event) => {
         event.preventDefault();
-        if (!isClosed) engine().ask('lab.answer', { goal: goal.id, text }).catch(report);
+        if (!isClosed) engine().ask('lab.answer', { goal: goal.id, text }).catch(showError);
       }}
     >
       {choices.length === 0 ? (
@@ -56,10 +56,10 @@ export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: 
         </div>
       )}
       <button type="submit" className="button" aria-disabled={isClosed}>
-        {words.answer}
+        {t.answer}
       </button>
       <p className="answer-wrong" aria-live="polite">
-        {given !== '' && !isMet && words.wrong(given)}
+        {given !== '' && !isMet && t.wrong(given)}
       </p>
     </form>
   );

@@ -7,7 +7,7 @@ import { MenuButton } from '../../shared/ui/MenuButton';
 const NAME = { ko: '장', en: 'Chapter' };
 const PURPOSE = { ko: '장을 마친 상태에서 시작', en: 'Begin where a chapter ends' };
 
-/** For who follows the slides and has missed some: the machines as a chapter leaves them. The open lab's work is kept. */
+/** Loads the machines as they are at the end of a chapter, for students catching up. The open lab's work is kept. */
 export function ChapterMenu() {
   const translate = useTranslate();
   const world = useSession((session) => session.view.world);
@@ -15,7 +15,7 @@ export function ChapterMenu() {
     Object.entries(CHAPTERS).map(([chapter, title]) => ({
       label: translate(title),
       checked: world === `after-${chapter}`,
-      act: () => act.openChapter(chapter),
+      run: () => act.openChapter(chapter),
     }));
   return (
     <MenuButton label={translate(PURPOSE)} title={translate(PURPOSE)} items={items}>

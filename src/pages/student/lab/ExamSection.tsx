@@ -6,10 +6,10 @@ import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { durationText } from '../../shared/time-text';
 
-const BrokenBefore = lazy(async () => ({ default: (await import('../faults/FaultBench')).BrokenBefore }));
+const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/FaultBench')).FaultsBeforeExam }));
 
 function FaultRow({ fault }: { fault: ExamFault }) {
-  const words = useMessages().lab;
+  const t = useMessages().lab;
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const passed = fault.verdict === 'passed';
@@ -21,45 +21,48 @@ function FaultRow({ fault }: { fault: ExamFault }) {
       <div>
         <p className="exam-title">
           {translate(fault.title)}
-          <span className="exam-verdict">{passed ? words.faultPassed : words.faultFailed}</span>
+          <span className="exam-verdict">{passed ? t.faultPassed : t.faultFailed}</span>
         </p>
         <p className="goal-reason">
           {translate(fault.detail)}{' '}
-          <span className="exam-time">{words.watched(durationText(fault.watchedMs, language))}</span>
+          <span className="exam-time">{t.watched(durationText(fault.watchedMs, language))}</span>
         </p>
         <button type="button" className="button" onClick={() => act.watchTrial(fault.id)}>
-          {words.watchTrial}
+          {t.watchTrial}
         </button>
       </div>
     </li>
   );
 }
 
-/** The exam: copies of the cluster are broken and watched. `taken`: the last one in this world. */
-export function ExamSection({ taken }: { taken: ExamResult | null }) {
-  const words = useMessages().lab;
+/**
+ * Runs the exam, which injects faults into copies of the cluster, and shows its result. `lastResult` is the one saved
+ * in this world.
+ */
+export function ExamSection({ lastResult }: { lastResult: ExamResult | null }) {
+  const t = useMessages().lab;
   const running = useSession((session) => session.exam);
-  const exam = running ?? (taken && { state: 'done', result: taken });
+  const exam = running ?? (lastResult && { state: 'done', result: lastResult });
   const isBroken = useSession((session) => session.view.repairs.length > 0);
   const isRunning = exam?.state === 'running';
-  const answer = useRef<HTMLDivElement>(null);
-  const was = useRef(exam?.state);
+  const resultBox = useRef<HTMLDivElement>(null);
+  const previousState = useRef(exam?.state);
 
   useEffect(() => {
-    // The answer of an exam that was just taken comes into sight; one from before a reload doesn't move the text.
-    if (was.current === 'running' && !isRunning) answer.current?.scrollIntoView({ block: 'nearest' });
-    was.current = exam?.state;
+    // Scroll to the result only when an exam has just finished, not for one restored after a reload.
+    if (previousState.current === 'running' && !isRunning) resultBox.current?.scrollIntoView({ block: 'nearest' });
+    previousState.current = exam?.state;
   }, [isRunning, exam?.state]);
 
   return (
     <section className="exam" aria-labelledby="exam-title">
-      <h2 id="exam-title">{words.exam}</h2>
-      <p className="exam-text">{words.examExplained}</p>
+      <h2 id="exam-title">{t.exam}</h2>
+      <p className="exam-text">{t.examExplained}</p>
       <button type="button" className="button primary" disabled={isRunning} onClick={act.exam}>
-        {words.runExam}
+        {t.runExam}
       </button>
       <div
-        ref={answer}
+        ref={resultBox}
         role="status"
         className="exam-result"
         data-exam={exam?.state === 'done' ? (exam.result.passed ? 'passed' : 'failed') : exam?.state}
@@ -69,24 +72,20 @@ export function ExamSection({ taken }: { taken: ExamResult | null }) {
             <progress
               value={exam.of === 0 ? undefined : exam.done}
               max={exam.of === 0 ? undefined : exam.of}
-              aria-label={words.exam}
+              aria-label={t.exam}
             />
-            {exam.of > 0 && <p>{words.examRunning(exam.done, exam.of)}</p>}
+            {exam.of > 0 && <p>{t.examRunning(exam.done, exam.of)}</p>}
           </>
         )}
         {exam?.state === 'failed' && <p className="exam-failed">{exam.message}</p>}
         {exam?.state === 'done' && (
           <>
             <p className={exam.result.passed ? 'exam-passed' : 'exam-failed'}>
-              {exam.result.passed
-                ? words.examPassed
-                : exam.result.faults.length > 0
-                  ? words.examFailed
-                  : words.examEarly}
+              {exam.result.passed ? t.examPassed : exam.result.faults.length > 0 ? t.examFailed : t.examEarly}
             </p>
             {isBroken && !exam.result.passed && (
               <Suspense>
-                <BrokenBefore />
+                <FaultsBeforeExam />
               </Suspense>
             )}
             <ul>

@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useMessages, useTranslate } from '../../messages';
-import { report } from '../../shared/state/actions';
+import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { Dialog } from '../../shared/ui/Dialog';
-import { isImported, useArrival } from './arrival';
+import { isImported, useImportState } from './arrival';
 import { labMessages } from './messages';
-import { stopLab, tellOfStop, watchEngine } from './watchdog';
+import { reportStoppedLab, stopLab, watchEngine } from './watchdog';
 import './lab.css';
 
-/** Opens what is dropped on the page; gives whether files are held over it. */
+/** Opens labs that are dropped on the page. Returns whether files are being dragged over it. */
 function useDrop(): boolean {
   const [isOver, setOver] = useState(false);
   useEffect(() => {
@@ -30,24 +30,24 @@ function useDrop(): boolean {
     on('drop', (_, { items }) => {
       setOver(false);
       const entries = [...items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile());
-      import('./foreign').then(({ openDropped }) => openDropped(entries), report);
+      import('./foreign').then(({ openDropped }) => openDropped(entries), showError);
     });
     return () => listening.abort();
   }, []);
   return isOver;
 }
 
-/** What the page does for labs that aren't built in: takes drops, finds those that were kept, and says what went wrong. */
-export function ForeignLabs() {
-  // The bar mounts it, but its dialogs are no part of the bar.
-  return createPortal(<Arrivals />, document.body);
+/** Handles imported labs: accepts drops, restores stored labs and reports problems. */
+export function ImportedLabs() {
+  // The toolbar mounts this component, but its overlays must not be nested in the toolbar.
+  return createPortal(<ImportStatus />, document.body);
 }
 
-function Arrivals() {
-  const words = useMessages(labMessages);
+function ImportStatus() {
+  const t = useMessages(labMessages);
   const translate = useTranslate();
   const isOver = useDrop();
-  const { isOpening, problems, stall } = useArrival();
+  const { isOpening, problems, stall } = useImportState();
   const unknown = useSession(({ view }) => view.unknownLab);
   const isWatched = useSession(
     ({ view, preparing }) =>
@@ -56,49 +56,49 @@ function Arrivals() {
       (preparing && view.labs.some(({ id }) => isImported(id))),
   );
 
-  useEffect(tellOfStop, []);
+  useEffect(reportStoppedLab, []);
   useEffect(() => (isWatched ? watchEngine() : undefined), [isWatched]);
-  // Again for a world of an unknown lab: another tab may have been given that.
+  // Reload the stored labs when the world names an unknown one: another tab may have imported it.
   useEffect(() => {
     engine()
       .ask('lab.recall', null)
-      .then(() => useArrival.setState({ sought: unknown }), report);
+      .then(() => useImportState.setState({ lastLookup: unknown }), showError);
   }, [unknown]);
 
-  const close = () => useArrival.setState({ problems: [], stall: null });
-  if (isOver) return <p className="lab-veil">{words.drop}</p>;
+  const close = () => useImportState.setState({ problems: [], stall: null });
+  if (isOver) return <p className="lab-veil">{t.drop}</p>;
   if (stall === 'stopped')
     return (
-      <Dialog title={words.stopped} close={close}>
-        <p>{words.stoppedText}</p>
+      <Dialog title={t.stopped} close={close}>
+        <p>{t.stoppedText}</p>
       </Dialog>
     );
   if (stall === 'busy') {
     return (
-      <Dialog title={words.busy} close={close}>
-        <p>{words.busyText}</p>
+      <Dialog title={t.busy} close={close}>
+        <p>{t.busyText}</p>
         <div className="dialog-buttons">
           <button type="button" className="button" data-autofocus onClick={close}>
-            {words.wait}
+            {t.wait}
           </button>
           <button type="button" className="button primary" onClick={stopLab}>
-            {words.stop}
+            {t.stop}
           </button>
         </div>
       </Dialog>
     );
   }
-  // The terminals are still those of the work before, and mustn't invite anybody to begin there.
+  // Cover the page while loading, because the terminals still belong to the previous lab.
   if (isOpening)
     return (
       <p className="lab-veil" role="status">
-        {words.opening}
+        {t.opening}
       </p>
     );
   if (problems.length === 0) return null;
   return (
-    <Dialog title={words.refused} close={close}>
-      <p>{words.unchanged}</p>
+    <Dialog title={t.refused} close={close}>
+      <p>{t.unchanged}</p>
       <ul className="lab-problems">
         {problems.slice(0, 5).map(({ file, line, message, cure }) => (
           <li key={`${file} ${line} ${message.en}`}>

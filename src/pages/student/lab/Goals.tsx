@@ -10,7 +10,7 @@ import { Hints } from './Hints';
 import { labMessages } from './messages';
 import { TimeLeft } from './TimeLeft';
 
-/** A shape for each verdict, so that colour isn't all that tells. */
+/** Each verdict has its own shape, so that it doesn't depend on colour alone. */
 function VerdictMark({ verdict, label }: { verdict: Verdict['verdict']; label: string }) {
   return (
     <svg className={`verdict-mark verdict-${verdict}`} viewBox="0 0 16 16" role="img" aria-label={label}>
@@ -22,59 +22,59 @@ function VerdictMark({ verdict, label }: { verdict: Verdict['verdict']; label: s
 }
 
 function GoalRow({ goal, verdict, lab }: { goal: Goal; verdict: Verdict | undefined; lab: LabView }) {
-  const words = useMessages().lab;
+  const t = useMessages().lab;
   const translate = useTranslate();
   const [noHint, setNoHint] = useState(false);
   const state = verdict?.verdict ?? 'unmet';
   const hints = lab.hints.filter((hint) => hint.goal === goal.id);
   const steps = hints.length;
   const last = hints.at(-1);
-  const own = useMessages(labMessages);
-  const veiled = isVeiled(goal, state, lab);
+  const panelText = useMessages(labMessages);
+  const isHidden = isVeiled(goal, state, lab);
   const hasHints = !goal.hidden && !lab.isOver && !lab.without?.hints;
-  const more = async () => {
+  const requestHint = async () => {
     const hint = await act.hint(goal.id, steps);
     setNoHint(hint === null);
   };
   return (
     <li className={`goal goal-${state}`} data-goal={goal.id} data-verdict={state}>
-      <VerdictMark verdict={state} label={words[state]} />
+      <VerdictMark verdict={state} label={t[state]} />
       <div className="goal-body">
         <p className="goal-text">
-          {translate(veiled ? HIDDEN : goal.text)}
-          {goal.level === 'extended' && <span className="goal-level">{words.extended}</span>}
-          {isScored(lab.goals) && <span className="goal-level">{own.points(scoreOf([goal], lab.verdicts))}</span>}
+          {translate(isHidden ? HIDDEN : goal.text)}
+          {goal.level === 'extended' && <span className="goal-level">{t.extended}</span>}
+          {isScored(lab.goals) && <span className="goal-level">{panelText.points(scoreOf([goal], lab.verdicts))}</span>}
         </p>
         {goal.question && <Answer goal={goal} lab={lab} isMet={state === 'met'} />}
-        {verdict && !veiled && state !== 'met' && translate(verdict.reason) !== '' && (
+        {verdict && !isHidden && state !== 'met' && translate(verdict.reason) !== '' && (
           <p className="goal-reason">{translate(verdict.reason)}</p>
         )}
         {state !== 'met' && <Hints hints={hints} />}
-        {noHint && <p className="goal-reason">{words.noHint}</p>}
+        {noHint && <p className="goal-reason">{t.noHint}</p>}
       </div>
       {hasHints && state !== 'met' && (!last || last.step < last.steps - 1) && (
-        <button type="button" className="quiet-button" onClick={() => void more()}>
-          {steps === 0 ? words.hint : words.nextHint}
+        <button type="button" className="quiet-button" onClick={() => void requestHint()}>
+          {steps === 0 ? t.hint : t.nextHint}
         </button>
       )}
     </li>
   );
 }
 
-/** Always in sight: what is asked, and what is missing now. */
+/** The goals with their current verdicts. They stay visible while the lab text scrolls. */
 export function Goals({ lab }: { lab: LabView }) {
-  const words = useMessages().lab;
-  const own = useMessages(labMessages);
+  const t = useMessages().lab;
+  const panelText = useMessages(labMessages);
   const verdicts = new Map(lab.verdicts.map((verdict) => [verdict.goal, verdict]));
   const met = lab.goals.filter(({ id }) => verdicts.get(id)?.verdict === 'met').length;
   return (
     <section className="goals" aria-labelledby="goals-title">
       <header className="goals-header">
-        <h2 id="goals-title">{words.goals}</h2>
-        <progress value={met} max={lab.goals.length} aria-label={words.goals} />
+        <h2 id="goals-title">{t.goals}</h2>
+        <progress value={met} max={lab.goals.length} aria-label={t.goals} />
         <span className="goals-count" role="status">
-          {words.progress(met, lab.goals.length)}
-          {isScored(lab.goals) && ` · ${own.points(scoreOf(lab.goals, lab.verdicts))}`}
+          {t.progress(met, lab.goals.length)}
+          {isScored(lab.goals) && ` · ${panelText.points(scoreOf(lab.goals, lab.verdicts))}`}
         </span>
       </header>
       {lab.deadline !== undefined && <TimeLeft deadline={lab.deadline} isOver={lab.isOver === true} />}

@@ -1,6 +1,6 @@
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
-import { report } from '../../shared/state/actions';
+import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { labMessages } from './messages';
 
@@ -11,19 +11,19 @@ async function save(path: string): Promise<void> {
     engine().ask('lab.handout', { path }),
     import('../../../lab/format/files'),
   ]);
-  // Of no type that a browser would show, and run the scripts of.
+  // A generic MIME type keeps the browser from rendering the file and running scripts in it.
   if (content !== null) download(nameOf(path), bytesOf(content), 'application/octet-stream');
 }
 
-/** The files that a lab gives students to keep. */
+/** Download buttons for the files that a lab provides. */
 export function Handouts({ paths }: { paths: readonly string[] }) {
-  const words = useMessages(labMessages);
+  const t = useMessages(labMessages);
   if (paths.length === 0) return null;
   return (
-    <section className="handouts" aria-label={words.handouts}>
-      <h2>{words.handouts}</h2>
+    <section className="handouts" aria-label={t.handouts}>
+      <h2>{t.handouts}</h2>
       {[...new Set(paths)].map((path) => (
-        <button key={path} type="button" className="button" onClick={() => void save(path).catch(report)}>
+        <button key={path} type="button" className="button" onClick={() => void save(path).catch(showError)}>
           <span aria-hidden="true">↓</span> {nameOf(path)}
         </button>
       ))}

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { isImported, useArrival } from './arrival';
+import { isImported, useImportState } from './arrival';
 import { ChapterMenu } from './ChapterMenu';
 import { ExamSection } from './ExamSection';
 import { Finish } from './Finish';
@@ -11,16 +11,16 @@ import { LabMenu } from './LabMenu';
 import { LabText } from './LabText';
 import './lab.css';
 
-/** The lab: its text, the goals and what they say now, hints, and the exam. */
+/** The lab's text, goals, hints and exam. */
 export function LabPanel() {
-  const words = useMessages().lab;
+  const t = useMessages().lab;
   const lab = useSession((session) => session.view.lab);
   const unknownLab = useSession((session) => session.view.unknownLab);
   const started = useSession((session) => session.start !== null);
-  const isSought = useArrival(({ sought }) => isImported(unknownLab) && sought !== unknownLab);
+  const isLookingUp = useImportState(({ lastLookup }) => isImported(unknownLab) && lastLookup !== unknownLab);
   const [goalsOnly, setGoalsOnly] = useState(false);
   return (
-    <section className={`lab-panel ${goalsOnly ? 'goals-only' : ''}`} aria-label={words.title}>
+    <section className={`lab-panel ${goalsOnly ? 'goals-only' : ''}`} aria-label={t.title}>
       <header className="lab-header">
         <LabMenu />
         <ChapterMenu />
@@ -31,18 +31,18 @@ export function LabPanel() {
             aria-pressed={goalsOnly}
             onClick={() => setGoalsOnly(!goalsOnly)}
           >
-            {goalsOnly ? words.expand : words.collapse}
+            {goalsOnly ? t.expand : t.collapse}
           </button>
         )}
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
-      <section className="lab-scroll" id="lab-text" tabIndex={0} aria-label={words.text}>
-        {lab === null && started && !isSought && (
-          <p className="empty">{unknownLab ? words.unknown(unknownLab) : words.none}</p>
+      <section className="lab-scroll" id="lab-text" tabIndex={0} aria-label={t.text}>
+        {lab === null && started && !isLookingUp && (
+          <p className="empty">{unknownLab ? t.unknown(unknownLab) : t.none}</p>
         )}
         {lab && !goalsOnly && <LabText lab={`${lab.id} ${lab.seed}`} />}
         {lab?.downloads && <Handouts paths={lab.downloads} />}
-        {lab && !lab.without?.exam && <ExamSection taken={lab.exam} />}
+        {lab && !lab.without?.exam && <ExamSection lastResult={lab.exam} />}
       </section>
       {lab && <Finish lab={lab} />}
       {lab && <Goals key={lab.id} lab={lab} />}

@@ -4,17 +4,16 @@ import { useMessages } from '../../messages';
 import { engine } from '../../shared/state/engine';
 import { useSettings } from '../../shared/state/settings';
 
-/** markdown-it is no part of what the first prompt waits for. */
+/** Loaded lazily to keep markdown-it out of the initial download. */
 const Markdown = lazy(() => import('../../shared/markdown/Markdown'));
 
-/** The lab's text in the chosen language. */
 export function LabText({ lab }: { lab: string }) {
-  const words = useMessages().lab;
+  const t = useMessages().lab;
   const language = useSettings((settings) => settings.language);
   const text = useLabText(lab, language);
-  if (text === null) return <p className="empty">{words.loading}</p>;
+  if (text === null) return <p className="empty">{t.loading}</p>;
   return (
-    <Suspense fallback={<p className="empty">{words.loading}</p>}>
+    <Suspense fallback={<p className="empty">{t.loading}</p>}>
       <Markdown text={text} />
     </Suspense>
   );

@@ -6,9 +6,9 @@ import { durationText } from '../../shared/time-text';
 
 const LECTURE = { ko: '강사의 클러스터', en: 'The lecturer’s cluster' };
 
-/** Says above the picture that it shows a trial of the exam or a lecture, and leads back. */
-export function ScreeningBar() {
-  const words = useMessages().lab;
+/** A banner above the topology while it shows an exam trial or a lecture, with a button to return. */
+export function PlaybackBar() {
+  const t = useMessages().lab;
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const lab = useSession((session) => session.view.lab);
@@ -18,10 +18,10 @@ export function ScreeningBar() {
   return (
     <div className="screening">
       <span>
-        <b>{title && translate(title)}</b> {trial !== '' && words.screening(durationText(elapsed, language), over)}
+        <b>{title && translate(title)}</b> {trial !== '' && t.screening(durationText(elapsed, language), over)}
       </span>
       <button type="button" className="button" onClick={() => act.watchTrial(null)}>
-        {words.endScreening}
+        {t.endScreening}
       </button>
     </div>
   );

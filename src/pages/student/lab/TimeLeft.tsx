@@ -4,17 +4,17 @@ import { useSession } from '../../shared/state/session';
 import { labMessages } from './messages';
 
 export function TimeLeft({ deadline, isOver }: { deadline: number; isOver: boolean }) {
-  const words = useMessages(labMessages);
+  const t = useMessages(labMessages);
   const left = useSession(({ view }) => countdown(deadline - view.clock.now));
   if (isOver)
     return (
       <p className="time-left time-over" role="alert">
-        {words.over}
+        {t.over}
       </p>
     );
   return (
     <p className="time-left" role="timer">
-      {words.left} <b>{left}</b>
+      {t.left} <b>{left}</b>
     </p>
   );
 }

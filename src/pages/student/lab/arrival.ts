@@ -1,22 +1,27 @@
 import { create } from 'zustand';
 import type { Problem } from '../../../lab/format/problem';
 
-/** Its key has a fingerprint behind its id. */
+/** The id of an imported lab has the form `name@fingerprint`. */
 export const isImported = (lab: string | null | undefined): boolean => lab?.includes('@') ?? false;
 
-/** How foreign labs fare in this page. */
-interface Arrival {
+/** The status of lab imports. */
+interface ImportState {
   readonly isOpening: boolean;
-  /** Why the last one was refused. */
+  /** Why the last import failed. */
   readonly problems: readonly Problem[];
-  /** The lab that the engine has last looked for among the kept ones. */
-  readonly sought: string | null;
+  /** The lab that the engine last looked up among the stored imports. */
+  readonly lastLookup: string | null;
   readonly stall: 'busy' | 'stopped' | null;
 }
 
-export const useArrival = create<Arrival>()(() => ({ isOpening: false, problems: [], sought: null, stall: null }));
+export const useImportState = create<ImportState>()(() => ({
+  isOpening: false,
+  problems: [],
+  lastLookup: null,
+  stall: null,
+}));
 
-/** A reload then goes on with the work, wherever that has led. */
-export function clearAddress(): void {
+/** Removes the URL fragment, so that a reload resumes the current work instead of repeating the import. */
+export function clearUrlFragment(): void {
   history.replaceState(null, '', location.pathname + location.search);
 }

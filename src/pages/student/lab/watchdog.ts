@@ -1,57 +1,58 @@
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
-import { clearAddress, isImported, useArrival } from './arrival';
+import { clearUrlFragment, isImported, useImportState } from './arrival';
 
 /**
- * The last bound on a foreign lab. The engine counts what a lab's commands do turn by turn, but one turn can take for ever (grep
- * with a pattern that backtracks), and then only the page is left to end it. Ticks are counted, not time: laptops sleep.
+ * The last resort against an imported lab that hangs the engine. The engine limits a lab's commands step by step, but a
+ * single step can run forever (grep with a backtracking pattern), and then only the page can stop it. The watchdog
+ * counts ticks rather than elapsed time, so that a laptop's sleep doesn't trigger it.
  */
 
 const TICK_MS = 1_000;
-const TICKS_TO_DOUBT = 3;
+const TICKS_TO_RECOVERY_URL = 3;
 const TICKS_TO_ASK = 15;
 const TICKS_TO_STOP = 120;
 
 const STOPPED = '#stopped';
 
-/** Watches the engine until the function that it gives is called. */
+/** Starts the watchdog and returns a function that stops it. */
 export function watchEngine(): () => void {
-  let silent = 0;
-  let address = location.href;
-  const heard = () => {
-    silent = 0;
-    if (location.hash.startsWith(STOPPED)) history.replaceState(null, '', address);
-    if (useArrival.getState().stall === 'busy') useArrival.setState({ stall: null });
+  let silentTicks = 0;
+  let originalUrl = location.href;
+  const onResponse = () => {
+    silentTicks = 0;
+    if (location.hash.startsWith(STOPPED)) history.replaceState(null, '', originalUrl);
+    if (useImportState.getState().stall === 'busy') useImportState.setState({ stall: null });
   };
   const timer = setInterval(() => {
-    if (silent++ === 0) void engine().ask('pulse', null).then(heard);
-    if (silent === TICKS_TO_DOUBT) {
-      address = location.href;
-      layWayBack();
+    if (silentTicks++ === 0) void engine().ask('pulse', null).then(onResponse);
+    if (silentTicks === TICKS_TO_RECOVERY_URL) {
+      originalUrl = location.href;
+      setRecoveryUrl();
     }
-    if (silent === TICKS_TO_ASK) useArrival.setState({ stall: 'busy' });
-    if (silent === TICKS_TO_STOP) stopLab();
+    if (silentTicks === TICKS_TO_ASK) useImportState.setState({ stall: 'busy' });
+    if (silentTicks === TICKS_TO_STOP) stopLab();
   }, TICK_MS);
   return () => clearInterval(timer);
 }
 
-/** Has a reload, also that of a tab which the browser has ended, come back in a lab of the course instead of the same trap. */
-function layWayBack(): void {
+/** Points the URL at a built-in lab, so that a reload or a restored tab doesn't open the hanging lab again. */
+function setRecoveryUrl(): void {
   const { lab, unknownLab, labs } = useSession.getState().view;
   const safe = lab && !isImported(lab.id) ? lab.id : labs.find(({ world }) => world !== 'empty')?.id;
   history.replaceState(null, '', (lab ?? unknownLab) && safe ? `${STOPPED}&lab=${safe}` : STOPPED);
 }
 
-/** Ends the engine with the page. */
+/** Stops the engine by reloading the page. */
 export function stopLab(): void {
-  // Nothing more can be saved: no use in asking whether to leave.
+  // Nothing more can be saved, so suppress the unsaved-changes prompt.
   useSession.setState({ actions: 0 });
   location.reload();
 }
 
-/** Tells of it in the page that has come back. */
-export function tellOfStop(): void {
+/** After the reload, tells the user that the lab was stopped. */
+export function reportStoppedLab(): void {
   if (!location.hash.startsWith(STOPPED)) return;
-  clearAddress();
-  useArrival.setState({ stall: 'stopped' });
+  clearUrlFragment();
+  useImportState.setState({ stall: 'stopped' });
 }

@@ -1,34 +1,34 @@
 import { useMessages } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
 
-/** All keys of the page. */
-export default function KeyList({ close }: { close: () => void }) {
-  const words = useMessages().keys;
+/** The dialog that lists the keyboard shortcuts. */
+export default function ShortcutList({ close }: { close: () => void }) {
+  const t = useMessages().keys;
   const keys: readonly (readonly [string, string])[] = [
-    ['Ctrl+K · Ctrl+Shift+K', words.palette],
-    ['?', words.list],
-    ['Alt+0 … Alt+4', words.terminals],
-    ['Alt+L', words.lab],
-    ['Alt+W', words.why],
-    ['Tab · Enter', words.picture],
-    ['Esc', words.close],
-    ['Ctrl+F6', words.leave],
-    ['Ctrl+Shift+Z', words.undo],
-    ['Alt+P', words.pause],
-    ['Alt+.', words.step],
-    ['Ctrl+C', words.interrupt],
-    ['Ctrl+Shift+C', words.copy],
-    ['Ctrl+V · Shift+Insert', words.paste],
+    ['Ctrl+K · Ctrl+Shift+K', t.palette],
+    ['?', t.list],
+    ['Alt+0 … Alt+4', t.terminals],
+    ['Alt+L', t.lab],
+    ['Alt+W', t.why],
+    ['Tab · Enter', t.picture],
+    ['Esc', t.close],
+    ['Ctrl+F6', t.leave],
+    ['Ctrl+Shift+Z', t.undo],
+    ['Alt+P', t.pause],
+    ['Alt+.', t.step],
+    ['Ctrl+C', t.interrupt],
+    ['Ctrl+Shift+C', t.copy],
+    ['Ctrl+V · Shift+Insert', t.paste],
   ];
   return (
-    <Dialog title={words.title} close={close}>
+    <Dialog title={t.title} close={close}>
       <dl className="key-list">
-        {keys.map(([key, what]) => (
+        {keys.map(([key, description]) => (
           <div key={key}>
             <dt>
               <kbd>{key}</kbd>
             </dt>
-            <dd>{what}</dd>
+            <dd>{description}</dd>
           </div>
         ))}
       </dl>

@@ -1,31 +1,31 @@
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
 import { useMessages } from '../../messages';
-import { type Command, findCommands, presentCommands } from './commands';
+import { type Command, currentCommands, findCommands } from './commands';
 
-/** Finds every action by its name. */
+/** The command palette: finds and runs any action by name. */
 export default function Palette({ close }: { close: () => void }) {
-  const words = useMessages();
+  const t = useMessages();
   const dialog = useRef<HTMLDialogElement>(null);
   const [query, setQuery] = useState('');
-  const [at, setAt] = useState(0);
-  const commands = useMemo(() => presentCommands(words), [words]);
+  const [activeIndex, setActiveIndex] = useState(0);
+  const commands = useMemo(() => currentCommands(t), [t]);
   const found = useMemo(() => findCommands(commands, query).slice(0, 60), [commands, query]);
 
   useEffect(() => dialog.current?.showModal(), []);
   useEffect(() => {
-    document.getElementById(`palette-${at}`)?.scrollIntoView({ block: 'nearest' });
-  }, [at]);
+    document.getElementById(`palette-${activeIndex}`)?.scrollIntoView({ block: 'nearest' });
+  }, [activeIndex]);
 
   const run = (command: Command | undefined) => {
     if (!command) return;
     close();
-    command.act();
+    command.run();
   };
-  const keys = (event: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return;
-    if (event.key === 'Enter') run(found[at]);
-    else if (event.key === 'ArrowDown') setAt((at + 1) % Math.max(1, found.length));
-    else if (event.key === 'ArrowUp') setAt((at + found.length - 1) % Math.max(1, found.length));
+    if (event.key === 'Enter') run(found[activeIndex]);
+    else if (event.key === 'ArrowDown') setActiveIndex((activeIndex + 1) % Math.max(1, found.length));
+    else if (event.key === 'ArrowUp') setActiveIndex((activeIndex + found.length - 1) % Math.max(1, found.length));
     else return;
     event.preventDefault();
   };
@@ -34,7 +34,7 @@ export default function Palette({ close }: { close: () => void }) {
     <dialog
       ref={dialog}
       className="palette"
-      aria-label={words.palette.open}
+      aria-label={t.palette.open}
       onCancel={close}
       onClick={(event) => event.target === dialog.current && close()}
     >
@@ -43,17 +43,17 @@ export default function Palette({ close }: { close: () => void }) {
         role="combobox"
         aria-expanded="true"
         aria-controls="palette-list"
-        aria-activedescendant={found.length > 0 ? `palette-${at}` : undefined}
-        aria-label={words.palette.open}
-        placeholder={words.palette.placeholder}
+        aria-activedescendant={found.length > 0 ? `palette-${activeIndex}` : undefined}
+        aria-label={t.palette.open}
+        placeholder={t.palette.placeholder}
         value={query}
         onChange={(event) => {
           setQuery(event.target.value);
-          setAt(0);
+          setActiveIndex(0);
         }}
-        onKeyDown={keys}
+        onKeyDown={onKeyDown}
       />
-      <div id="palette-list" role="listbox" aria-label={words.palette.open} className="palette-list">
+      <div id="palette-list" role="listbox" aria-label={t.palette.open} className="palette-list">
         {found.map((command, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the text field has the keys
           <div
@@ -61,9 +61,9 @@ export default function Palette({ close }: { close: () => void }) {
             id={`palette-${index}`}
             role="option"
             tabIndex={-1}
-            aria-selected={index === at}
+            aria-selected={index === activeIndex}
             className="palette-item"
-            onMouseMove={() => setAt(index)}
+            onMouseMove={() => setActiveIndex(index)}
             onClick={() => run(command)}
           >
             <span>{command.label}</span>
@@ -72,7 +72,7 @@ export default function Palette({ close }: { close: () => void }) {
           </div>
         ))}
       </div>
-      {found.length === 0 && <p className="empty">{words.palette.none}</p>}
+      {found.length === 0 && <p className="empty">{t.palette.none}</p>}
     </dialog>
   );
 }

@@ -1,10 +1,10 @@
 import type { Messages } from '../../messages/en';
 import { act } from '../../shared/state/actions';
-import { askReset } from '../../shared/state/questions';
+import { confirmReset } from '../../shared/state/questions';
 import { type Session, useSession } from '../../shared/state/session';
 import { type Preset, useSettings } from '../../shared/state/settings';
 import { exportWorld, importWorld } from '../../shared/state/transfer';
-import { GO, goItems } from '../bar/go-items';
+import { OPEN_MENU_TITLE, openMenuItems } from '../bar/go-items';
 import { choosePreset, resetLayout } from '../dock/presets';
 import { faultItems } from './faults';
 
@@ -12,71 +12,74 @@ export interface Command {
   readonly label: string;
   readonly group: string;
   readonly keys?: string;
-  readonly act: () => void;
+  readonly run: () => void;
 }
 
 const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
 
-/** Everything that can be found by name: machines and resources first, then the clock, labs, faults, layout, settings. */
-function allCommands(words: Messages, session: Session): Command[] {
+function allCommands(t: Messages, session: Session): Command[] {
   const { language, set } = useSettings.getState();
   const { view } = session;
   const machines = Object.keys(view.machines).map((name, index) => ({
-    label: words.palette.goTo(name),
-    group: words.landmarks.terminals,
+    label: t.palette.goTo(name),
+    group: t.landmarks.terminals,
     keys: index < 10 ? `Alt+${index}` : undefined,
-    act: () => act.showTerminal(name),
+    run: () => act.showTerminal(name),
   }));
   const clock = [
-    { label: words.clock.pause, keys: 'Alt+P', act: act.pauseOrRun },
-    { label: words.clock.step, keys: 'Alt+.', act: act.step },
+    { label: t.clock.pause, keys: 'Alt+P', run: act.togglePause },
+    { label: t.clock.step, keys: 'Alt+.', run: act.step },
     ...([1, 10, 60] as const).map((speed) => ({
-      label: `${words.clock.speed}: ${words.clock.times(speed)}`,
-      act: () => act.speed(speed),
+      label: `${t.clock.speed}: ${t.clock.times(speed)}`,
+      run: () => act.speed(speed),
     })),
-    { label: words.undo.action, keys: 'Ctrl+Shift+Z', act: act.undo },
-    { label: words.undo.reset, act: askReset },
-  ].map((command) => ({ ...command, group: words.clock.title }));
+    { label: t.undo.action, keys: 'Ctrl+Shift+Z', run: act.undo },
+    { label: t.undo.reset, run: confirmReset },
+  ].map((command) => ({ ...command, group: t.clock.title }));
   const labs = view.labs.map((lab) => ({
-    label: words.palette.openLab(lab.title[language]),
-    group: words.lab.title,
-    act: () => act.openLab(lab.id),
+    label: t.palette.openLab(lab.title[language]),
+    group: t.lab.title,
+    run: () => act.openLab(lab.id),
   }));
-  const faults = faultItems(view, words).map((item) => ({
+  const faults = faultItems(view, t).map((item) => ({
     label: item.note ? `${item.label} (${item.note})` : item.label,
-    group: words.faults.menu,
-    act: item.act,
+    group: t.faults.menu,
+    run: item.run,
   }));
   const resources = Object.keys(view.resources).map((id) => ({
-    label: words.palette.explain(id),
-    group: words.resource.title,
-    act: () => act.explain(id),
+    label: t.palette.explain(id),
+    group: t.resource.title,
+    run: () => act.explain(id),
   }));
   const power = Object.values(view.machines)
     .filter((machine) => machine.power === 'off')
     .map(({ name }) => ({
-      label: `${name}: ${words.power.on}`,
-      group: words.power.on,
-      act: () => act.power(name, 'on'),
+      label: `${name}: ${t.power.on}`,
+      group: t.power.on,
+      run: () => act.power(name, 'on'),
     }));
   const layout = [
-    ...PRESETS.map((preset) => ({ label: words.layout[preset], act: () => choosePreset(preset) })),
-    { label: words.layout.reset, act: resetLayout },
-  ].map((command) => ({ ...command, group: words.layout.menu }));
+    ...PRESETS.map((preset) => ({ label: t.layout[preset], run: () => choosePreset(preset) })),
+    { label: t.layout.reset, run: resetLayout },
+  ].map((command) => ({ ...command, group: t.layout.menu }));
   const settings = [
-    { label: '한국어', act: () => set({ language: 'ko' }) },
-    { label: 'English', act: () => set({ language: 'en' }) },
-    { label: `${words.settings.theme}: ${words.settings.light}`, act: () => set({ theme: 'light' }) },
-    { label: `${words.settings.theme}: ${words.settings.dark}`, act: () => set({ theme: 'dark' }) },
-    { label: `${words.settings.theme}: ${words.settings.system}`, act: () => set({ theme: 'system' }) },
-    { label: words.settings.export, act: () => void exportWorld() },
-    { label: words.settings.import, act: importWorld },
-  ].map((command) => ({ ...command, group: words.app.more }));
-  const places = goItems(language).map(({ label, act }) => ({ label, act, group: GO[language] }));
+    { label: '한국어', run: () => set({ language: 'ko' }) },
+    { label: 'English', run: () => set({ language: 'en' }) },
+    { label: `${t.settings.theme}: ${t.settings.light}`, run: () => set({ theme: 'light' }) },
+    { label: `${t.settings.theme}: ${t.settings.dark}`, run: () => set({ theme: 'dark' }) },
+    { label: `${t.settings.theme}: ${t.settings.system}`, run: () => set({ theme: 'system' }) },
+    { label: t.settings.export, run: () => void exportWorld() },
+    { label: t.settings.import, run: importWorld },
+  ].map((command) => ({ ...command, group: t.app.more }));
+  const places = openMenuItems(language).map(({ label, run }) => ({
+    label,
+    run,
+    group: OPEN_MENU_TITLE[language],
+  }));
   return [...machines, ...resources, ...power, ...clock, ...places, ...labs, ...faults, ...layout, ...settings];
 }
 
-/** Commands whose words contain all words of the query, those that begin with it first. */
+/** Returns the commands that contain every word of the query. Those that start with its first word come first. */
 export function findCommands(commands: readonly Command[], query: string): Command[] {
   const parts = query.toLowerCase().split(/\s+/).filter(Boolean);
   const text = (command: Command) => `${command.label} ${command.group}`.toLowerCase();
@@ -86,4 +89,4 @@ export function findCommands(commands: readonly Command[], query: string): Comma
   return found.sort((a, b) => Number(text(b).startsWith(first)) - Number(text(a).startsWith(first)));
 }
 
-export const presentCommands = (words: Messages): Command[] => allCommands(words, useSession.getState());
+export const currentCommands = (t: Messages): Command[] => allCommands(t, useSession.getState());

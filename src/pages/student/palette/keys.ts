@@ -1,7 +1,7 @@
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 
-export interface PageKeys {
+export interface ShortcutHandlers {
   openPalette(): void;
   openKeys(): void;
 }
@@ -12,11 +12,13 @@ const inField = (target: EventTarget | null): boolean =>
 const inTerminal = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && target.closest('.terminal-host') !== null;
 
-/** Handles the page's keys until the returned function is called. Keys of terminals pass, but for those listed here. */
-export function listenForKeys(page: PageKeys): () => void {
+/**
+ * Installs the page's keyboard shortcuts and returns a function that removes them. All other keys reach the terminal.
+ */
+export function installShortcuts(handlers: ShortcutHandlers): () => void {
   const listener = (event: KeyboardEvent) => {
     if (event.isComposing) return;
-    const action = actionOf(event, page);
+    const action = actionOf(event, handlers);
     if (!action) return;
     event.preventDefault();
     event.stopPropagation();
@@ -26,11 +28,11 @@ export function listenForKeys(page: PageKeys): () => void {
   return () => window.removeEventListener('keydown', listener, { capture: true });
 }
 
-function actionOf(event: KeyboardEvent, page: PageKeys): (() => void) | null {
+function actionOf(event: KeyboardEvent, handlers: ShortcutHandlers): (() => void) | null {
   const { code, target } = event;
   if (document.querySelector('dialog[open]')) return null;
   if (event.ctrlKey && !event.altKey) {
-    if (code === 'KeyK' && (event.shiftKey || !inTerminal(target))) return page.openPalette;
+    if (code === 'KeyK' && (event.shiftKey || !inTerminal(target))) return handlers.openPalette;
     if (code === 'KeyZ' && event.shiftKey) return act.undo;
     if (code === 'F6') return leaveTerminal;
   }
@@ -38,16 +40,16 @@ function actionOf(event: KeyboardEvent, page: PageKeys): (() => void) | null {
     const digit = /^Digit(\d)$/.exec(code)?.[1];
     const machine = digit === undefined ? undefined : Object.keys(useSession.getState().view.machines)[Number(digit)];
     if (machine) return () => act.showTerminal(machine);
-    if (code === 'KeyP') return act.pauseOrRun;
+    if (code === 'KeyP') return act.togglePause;
     if (code === 'Period' && !inTerminal(target)) return act.step;
     if (code === 'KeyW') return act.explainNext;
     if (code === 'KeyL') return () => document.getElementById('lab-text')?.focus();
   }
-  if (event.key === '?' && !inField(target)) return page.openKeys;
+  if (event.key === '?' && !inField(target)) return handlers.openKeys;
   return null;
 }
 
-/** Tab is the shell's; this is the way out for the keyboard. */
+/** The shell uses Tab for completion, so keyboard users need another way out of a terminal. */
 function leaveTerminal(): void {
   document.querySelector<HTMLElement>('.top-bar button:not(:disabled)')?.focus();
 }

@@ -4,7 +4,7 @@ import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 
-/** What a click in the picture has just cut, and how to take it back. */
+/** A link or cable that was just cut by a click in the topology. */
 export type Cut =
   | {
       readonly kind: 'link';
@@ -15,23 +15,23 @@ export type Cut =
     }
   | { readonly kind: 'cable'; readonly machine: string; readonly nic: string; readonly network: string };
 
-function isOf(cut: Cut, repair: FaultRequest): boolean {
+function isRepairOf(cut: Cut, repair: FaultRequest): boolean {
   if (cut.kind === 'link') return repair.kind === 'link' && repair.from === cut.from && repair.to === cut.to;
   return repair.kind === 'cable' && repair.machine === cut.machine && repair.nic === cut.nic;
 }
 
-/** Lines are thin and clicked by mistake: says what happened, with the way back beside it. */
+/** Reports a cut and offers to undo it, since the thin lines are easy to click by mistake. */
 export function CutNote({ cut, close }: { cut: Cut; close: () => void }) {
-  const words = useMessages();
-  const stands = useSession(({ view }) => view.repairs.some((repair) => isOf(cut, repair)));
-  const stood = useRef(false);
+  const t = useMessages();
+  const isActive = useSession(({ view }) => view.repairs.some((repair) => isRepairOf(cut, repair)));
+  const wasActive = useRef(false);
   useEffect(() => {
-    if (stood.current && !stands) close();
-    stood.current = stands;
-  }, [stands, close]);
-  // Even a second without the link can cost the token: mending it is second best, for when something else was done since.
+    if (wasActive.current && !isActive) close();
+    wasActive.current = isActive;
+  }, [isActive, close]);
+  // Prefer undo, because even a brief cut can cause token loss. Repair the link only if something else was done since.
   const [actions] = useState(() => useSession.getState().actions);
-  const takeBack = () => {
+  const revert = () => {
     const session = useSession.getState();
     if (session.actions === actions && !session.view.past) act.undo();
     else if (cut.kind === 'link') act.fault({ ...cut, cut: false });
@@ -41,10 +41,10 @@ export function CutNote({ cut, close }: { cut: Cut; close: () => void }) {
   return (
     <span role="status">
       {cut.kind === 'link'
-        ? words.picture.linkIsCut(`${cut.from} ${cut.oneWay ? '→' : '–'} ${cut.to}`)
-        : words.picture.cableIsOut(cut.machine, cut.network)}{' '}
-      <button type="button" className="quiet-button" onClick={takeBack}>
-        {words.undo.action}
+        ? t.picture.linkIsCut(`${cut.from} ${cut.oneWay ? '→' : '–'} ${cut.to}`)
+        : t.picture.cableIsOut(cut.machine, cut.network)}{' '}
+      <button type="button" className="quiet-button" onClick={revert}>
+        {t.undo.action}
       </button>
     </span>
   );

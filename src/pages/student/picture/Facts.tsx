@@ -3,23 +3,23 @@ import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { ResourceButton } from './ResourceButton';
 
-/** What is known of the selected machine. */
-export function Facts({ machine: name }: { machine: string }) {
-  const words = useMessages();
+/** Details of the selected machine. */
+export function MachineDetails({ machine: name }: { machine: string }) {
+  const t = useMessages();
   const machine = useSession((session) => session.view.machines[name]);
   if (!machine) return null;
   const { cluster } = machine;
   return (
-    <aside className="facts" aria-label={`${words.picture.facts}: ${name}`}>
+    <aside className="facts" aria-label={`${t.picture.facts}: ${name}`}>
       <header>
         <h2>{name}</h2>
         <button type="button" className="quiet-button" onClick={() => act.showTerminal(name)}>
-          {words.picture.openTerminal}
+          {t.picture.openTerminal}
         </button>
         <button
           type="button"
           className="icon-button"
-          aria-label={words.app.close}
+          aria-label={t.app.close}
           onClick={() => useSession.setState({ selection: null })}
         >
           <svg viewBox="0 0 16 16" aria-hidden="true">
@@ -28,7 +28,7 @@ export function Facts({ machine: name }: { machine: string }) {
         </button>
       </header>
       <dl>
-        <dt>{words.picture.hostname}</dt>
+        <dt>{t.picture.hostname}</dt>
         <dd>{machine.hostname}</dd>
         {machine.nics.map((nic) => (
           <div className="fact-row" key={nic.name}>
@@ -36,20 +36,20 @@ export function Facts({ machine: name }: { machine: string }) {
               {nic.name} <span className="fact-network">{nic.network}</span>
             </dt>
             <dd>
-              {nic.addresses.length > 0 ? nic.addresses.join(', ') : words.picture.noAddress}
-              {!nic.plugged && ` (${words.picture.unplugged})`}
+              {nic.addresses.length > 0 ? nic.addresses.join(', ') : t.picture.noAddress}
+              {!nic.plugged && ` (${t.picture.unplugged})`}
             </dd>
           </div>
         ))}
         <MachineResources machine={name} />
         {cluster && (
           <>
-            <dt>{words.picture.membership}</dt>
+            <dt>{t.picture.membership}</dt>
             <dd>{cluster.members.join(', ')}</dd>
-            <dt>{words.status.dc}</dt>
-            <dd>{cluster.dc ?? words.status.noDc}</dd>
-            <dt>{words.status.votes}</dt>
-            <dd>{words.status.votesOf(cluster.votes, cluster.expectedVotes, cluster.quorum)}</dd>
+            <dt>{t.status.dc}</dt>
+            <dd>{cluster.dc ?? t.status.noDc}</dd>
+            <dt>{t.status.votes}</dt>
+            <dd>{t.status.votesOf(cluster.votes, cluster.expectedVotes, cluster.quorum)}</dd>
           </>
         )}
       </dl>
@@ -57,9 +57,9 @@ export function Facts({ machine: name }: { machine: string }) {
   );
 }
 
-/** What runs on a machine, each a way to its explanation. */
+/** The resources on a machine, each linked to its explanation. */
 function MachineResources({ machine }: { machine: string }) {
-  const words = useMessages().resource;
+  const t = useMessages().resource;
   const resources = useSession((session) => session.view.resources);
   const here = Object.values(resources).flatMap((resource) => {
     const place = resource.places.find((each) => each.machine === machine);
@@ -68,7 +68,7 @@ function MachineResources({ machine }: { machine: string }) {
   if (here.length === 0) return null;
   return (
     <>
-      <dt>{words.here}</dt>
+      <dt>{t.here}</dt>
       <dd className="fact-resources">
         {here.map(({ resource, state }) => (
           <ResourceButton key={resource.id} resource={resource} state={state} />

@@ -1,6 +1,6 @@
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { clusterPicture } from '../../shared/state/cluster';
+import { groupByPartition } from '../../shared/state/cluster';
 import { useSession } from '../../shared/state/session';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { StateMark } from '../../shared/ui/StateMark';
@@ -8,24 +8,21 @@ import { DiskList } from '../disks/DiskList';
 import { powerItems } from './power';
 import { ResourceButton } from './ResourceButton';
 
-/** Everything that the picture shows, for the keyboard and for screen readers. */
+/** The topology as a list, for keyboard and screen reader users. */
 export function MachineList() {
-  const words = useMessages();
+  const t = useMessages();
   const view = useSession((session) => session.view);
-  const { islands } = clusterPicture(view);
+  const { partitions } = groupByPartition(view);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
-    <section className="machine-list" tabIndex={0} aria-label={words.picture.list}>
+    <section className="machine-list" tabIndex={0} aria-label={t.picture.list}>
       <ul className="island-list">
-        {islands.length === 0 && <li>{words.picture.noCluster}</li>}
-        {islands.map(({ id, belief, members }) => (
+        {partitions.length === 0 && <li>{t.picture.noCluster}</li>}
+        {partitions.map(({ id, belief, members }) => (
           <li key={id} className={belief.quorate ? 'is-good' : 'is-bad'}>
             {members.map(({ name }) => name).join(', ')}:{' '}
-            {(belief.quorate ? words.picture.islandQuorate : words.picture.islandBlocked)(
-              belief.votes,
-              belief.expectedVotes,
-            )}
-            {`, ${words.status.dc}: ${belief.dc ?? words.status.noDc}`}
+            {(belief.quorate ? t.picture.islandQuorate : t.picture.islandBlocked)(belief.votes, belief.expectedVotes)}
+            {`, ${t.status.dc}: ${belief.dc ?? t.status.noDc}`}
           </li>
         ))}
       </ul>
@@ -38,12 +35,12 @@ export function MachineList() {
             <button type="button" className="machine-name" onClick={() => act.showTerminal(machine.name)}>
               {machine.name}
             </button>
-            <span className="machine-state">{words.state[machine.state]}</span>
+            <span className="machine-state">{t.state[machine.state]}</span>
             <ul className="nic-list">
               {machine.nics.map((nic) => (
                 <li key={nic.name}>
                   <span>
-                    {nic.name} {nic.network} {nic.addresses.join(' ') || words.picture.noAddress}
+                    {nic.name} {nic.network} {nic.addresses.join(' ') || t.picture.noAddress}
                   </span>
                   {nic.network && machine.kind === 'guest' && (
                     <button
@@ -53,7 +50,7 @@ export function MachineList() {
                         act.fault({ kind: 'cable', machine: machine.name, nic: nic.name, plugged: !nic.plugged })
                       }
                     >
-                      {(nic.plugged ? words.picture.cut : words.picture.plug)(machine.name, nic.network)}
+                      {(nic.plugged ? t.picture.cut : t.picture.plug)(machine.name, nic.network)}
                     </button>
                   )}
                 </li>
@@ -62,8 +59,8 @@ export function MachineList() {
             {machine.kind === 'guest' && (
               <MenuButton
                 className="quiet-button"
-                label={words.power.label(machine.name)}
-                items={() => powerItems(machine, words)}
+                label={t.power.label(machine.name)}
+                items={() => powerItems(machine, t)}
               />
             )}
           </li>
@@ -73,24 +70,24 @@ export function MachineList() {
   );
 }
 
-/** Every resource with where it is, in the order of the configuration. */
+/** All resources and their locations, in configuration order. */
 function ResourceList() {
-  const words = useMessages().resource;
+  const t = useMessages().resource;
   const resources = Object.values(useSession((session) => session.view.resources));
   if (resources.length === 0) return null;
   return (
     <>
-      <h2>{words.title}</h2>
+      <h2>{t.title}</h2>
       <ul className="resource-list">
         {resources.map((resource) => (
           <li key={resource.id} className={resource.parent === null ? '' : 'is-member'}>
             <ResourceButton resource={resource} state={resource.places[0]?.state ?? resource.idle ?? 'stopped'} />
             <span className="machine-state">
               {resource.places.length === 0
-                ? words.state[resource.idle ?? 'stopped']
+                ? t.state[resource.idle ?? 'stopped']
                 : resource.places
                     .map(({ machine, state, managed }) =>
-                      [machine, words.state[state], !managed && words.unmanaged].filter(Boolean).join(' '),
+                      [machine, t.state[state], !managed && t.unmanaged].filter(Boolean).join(' '),
                     )
                     .join(', ')}
             </span>

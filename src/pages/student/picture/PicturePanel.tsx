@@ -1,21 +1,21 @@
 import { lazy, Suspense, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { clusterPicture, partitionCount } from '../../shared/state/cluster';
-import { healthOf } from '../../shared/state/health';
+import { groupByPartition, partitionCount } from '../../shared/state/cluster';
+import { summarizeResources } from '../../shared/state/health';
 import { useSession } from '../../shared/state/session';
 import { ListIcon } from '../../shared/ui/icons';
 import { PopupMenu } from '../../shared/ui/PopupMenu';
 import { DiskRail } from '../disks/DiskRail';
-import { ScreeningBar } from '../lab/ScreeningBar';
+import { PlaybackBar } from '../lab/ScreeningBar';
 import { type Cut, CutNote } from './CutNote';
 import { textWidth } from './chips';
-import { drawPicture } from './draw';
-import type { PictureActions } from './drawing';
-import { Facts } from './Facts';
+import { drawTopology } from './draw';
+import type { TopologyActions } from './drawing';
+import { MachineDetails } from './Facts';
 import { MachineList } from './MachineList';
 import { powerItems } from './power';
-import { sceneOf } from './scene';
+import { layoutScene } from './scene';
 import '../../shared/styles/resources.css';
 
 const QuorumPanel = lazy(() => import('../why/QuorumPanel'));
@@ -23,26 +23,26 @@ const Dangers = lazy(async () => ({ default: (await import('../faults/FaultBench
 const DiskPanel = lazy(() => import('../disks/DiskPanel'));
 const WhyPanel = lazy(() => import('../why/WhyPanel'));
 
-/** Beyond this width and height (CSS pixels) the drawing grows with its box, so far. */
+/** Above this width and height (CSS px), the drawing is scaled up with its container, at most by SCALE_MAX. */
 const SCALE_FROM = 520;
 const SCALE_MAX = 1.5;
 
-const stillMotion = matchMedia('(prefers-reduced-motion: reduce)');
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
-/** The picture of the cluster, or the same as a list. */
-export function PicturePanel() {
-  const words = useMessages();
+/** The cluster's topology, as a diagram or a list. */
+export function TopologyPanel() {
+  const t = useMessages();
   const [asList, setAsList] = useState(false);
   const [cut, setCut] = useState<Cut | null>(null);
   const closeNote = useCallback(() => setCut(null), []);
   const selection = useSession((session) => session.selection);
   const selected = selection !== null && 'machine' in selection ? selection.machine : null;
   const resource = selection?.kind === 'resource' ? selection.resource : null;
-  const endangered = useSession((session) => session.view.dangers.length > 0);
+  const hasDangers = useSession((session) => session.view.dangers.length > 0);
   const empty = useSession((session) => Object.keys(session.view.machines).length === 0);
   return (
-    <section className="picture-panel" aria-label={words.landmarks.picture}>
-      <ScreeningBar />
+    <section className="picture-panel" aria-label={t.landmarks.picture}>
+      <PlaybackBar />
       <header className="picture-head">
         {cut ? <CutNote key={JSON.stringify(cut)} cut={cut} close={closeNote} /> : <Summary />}
         <button
@@ -52,23 +52,23 @@ export function PicturePanel() {
           onClick={() => setAsList(!asList)}
         >
           <ListIcon />
-          <span>{asList ? words.picture.asPicture : words.picture.asList}</span>
+          <span>{asList ? t.picture.asPicture : t.picture.asList}</span>
         </button>
       </header>
-      {endangered && (
+      {hasDangers && (
         <Suspense>
           <Dangers />
         </Suspense>
       )}
-      {resource === null && !endangered && <Notice />}
+      {resource === null && !hasDangers && <Notice />}
       {empty ? (
-        <p className="empty">{words.picture.nothing}</p>
+        <p className="empty">{t.picture.nothing}</p>
       ) : asList ? (
         <MachineList />
       ) : (
-        <Drawing selected={selected} resource={resource} showList={() => setAsList(true)} tell={setCut} />
+        <Diagram selected={selected} resource={resource} showList={() => setAsList(true)} onCut={setCut} />
       )}
-      {selected !== null && <Facts machine={selected} />}
+      {selected !== null && <MachineDetails machine={selected} />}
       {resource !== null && (
         <Suspense>
           <WhyPanel resource={resource} />
@@ -88,84 +88,84 @@ export function PicturePanel() {
   );
 }
 
-/** The cluster in a word: none, how many members, how many partitions. */
+/** A one-line summary: members or partitions, and running resources. */
 function Summary() {
-  const words = useMessages();
+  const t = useMessages();
   const view = useSession((session) => session.view);
-  const { islands } = clusterPicture(view);
-  const [first] = islands;
-  if (!first) return <span>{words.picture.noCluster}</span>;
-  if (partitionCount(islands) > 0)
-    return <span className="is-bad">{words.status.partitions(partitionCount(islands))}</span>;
-  const { running, of, failed } = healthOf(view.resources);
+  const { partitions } = groupByPartition(view);
+  const [first] = partitions;
+  if (!first) return <span>{t.picture.noCluster}</span>;
+  if (partitionCount(partitions) > 0)
+    return <span className="is-bad">{t.status.partitions(partitionCount(partitions))}</span>;
+  const { running, total: of, failed } = summarizeResources(view.resources);
   return (
     <span>
-      {islands.map(({ belief }) => words.picture.members(belief.members.length)).join(' + ')}
+      {partitions.map(({ belief }) => t.picture.members(belief.members.length)).join(' + ')}
       {of > 0 && (
         <>
           {' · '}
-          <span className={running < of ? 'is-warn' : 'is-good'}>{words.resource.running(running, of)}</span>
+          <span className={running < of ? 'is-warn' : 'is-good'}>{t.resource.running(running, of)}</span>
         </>
       )}
       {failed > 0 && (
         <>
           {' · '}
-          <span className="is-bad">{words.resource.needLook(failed)}</span>
+          <span className="is-bad">{t.resource.needLook(failed)}</span>
         </>
       )}
     </span>
   );
 }
 
-/** What keeps all resources from running; or how to get the first one. */
+/** Shows why no resource can run, or how to create the first one. */
 function Notice() {
-  const words = useMessages().resource;
+  const t = useMessages().resource;
   const view = useSession((session) => session.view);
-  const { islands } = clusterPicture(view);
+  const { partitions } = groupByPartition(view);
   const first = Object.values(view.resources).find(({ idle }) => idle !== null) ?? Object.values(view.resources)[0];
   if (view.hold !== null && first)
     return (
       <p className="picture-notice is-hold">
-        {words.hold[view.hold]}{' '}
+        {t.hold[view.hold]}{' '}
         <button
           type="button"
           className="quiet-button"
           onClick={() => useSession.setState({ selection: { kind: 'resource', resource: first.id } })}
         >
-          {words.what}
+          {t.what}
         </button>
       </p>
     );
-  if (first || !islands.some(({ belief }) => belief.dc !== null)) return null;
+  if (first || !partitions.some(({ belief }) => belief.dc !== null)) return null;
   return (
     <p className="picture-notice">
-      {words.none} <code>pcs resource create r1 ocf:pacemaker:Dummy</code>
+      {t.none} <code>pcs resource create r1 ocf:pacemaker:Dummy</code>
     </p>
   );
 }
 
-function Drawing(props: {
+function Diagram(props: {
   selected: string | null;
   resource: string | null;
   showList: () => void;
-  /** Called with what a click has cut; null when it healed something. */
-  tell: (cut: Cut | null) => void;
+  /** Called with the link or cable that a click has cut, or null if the click repaired one. */
+  onCut: (cut: Cut | null) => void;
 }) {
-  const { selected, resource, showList, tell } = props;
-  const words = useMessages();
+  const { selected, resource, showList, onCut } = props;
+  const t = useMessages();
   const view = useSession((session) => session.view);
   const box = useRef<HTMLDivElement>(null);
   const svg = useRef<SVGSVGElement>(null);
   const [size, setSize] = useState({ width: 0, height: 0 });
   const [menu, setMenu] = useState<{ machine: string; x: number; y: number } | null>(null);
   const { machines, networks, disks, resources, faults } = view;
-  // A large picture is for a lecture: everything in it is larger.
+  // A large panel usually means a projector, so scale everything up.
   const scale = Math.max(1, Math.min(SCALE_MAX, size.width / SCALE_FROM, size.height / SCALE_FROM));
-  const trayLabel = textWidth(words.resource.tray, 11) + 10;
-  // Only what is drawn may draw again: the clock ticks twenty times a second.
+  const trayLabel = textWidth(t.resource.tray, 11) + 10;
+  // Depend only on the parts that are drawn: the view itself changes 20 times a second as the clock ticks.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the scene depends on these parts of the view
   const scene = useMemo(
-    () => sceneOf(view, size.width / scale, size.height / scale, { selected: resource, trayLabel }),
+    () => layoutScene(view, size.width / scale, size.height / scale, { selected: resource, trayLabel }),
     [machines, networks, disks, resources, faults, size, resource, trayLabel],
   );
 
@@ -181,7 +181,7 @@ function Drawing(props: {
 
   useEffect(() => {
     if (!svg.current || size.width === 0) return;
-    const actions: PictureActions = {
+    const actions: TopologyActions = {
       select: (machine) => useSession.setState({ selection: { kind: 'machine', machine } }),
       selectResource: (id) => useSession.setState({ selection: { kind: 'resource', resource: id } }),
       showAll: (machine) => {
@@ -195,21 +195,21 @@ function Drawing(props: {
         const link = { kind: 'link', network, from: from.machine.name, to: to.machine.name, oneWay } as const;
         for (const repair of repairs) await act.fault(repair);
         const isCut = repairs.length === 0 && (await act.fault({ ...link, cut: true })) === 'done';
-        tell(isCut ? link : null);
+        onCut(isCut ? link : null);
       },
       toggleCable: async ({ machine, nic, network, state }) => {
         const done = await act.fault({ kind: 'cable', machine, nic, plugged: state === 'unplugged' });
-        tell(state === 'unplugged' || done !== 'done' ? null : { kind: 'cable', machine, nic, network });
+        onCut(state === 'unplugged' || done !== 'done' ? null : { kind: 'cable', machine, nic, network });
       },
     };
-    drawPicture(svg.current, scene, {
-      words,
+    drawTopology(svg.current, scene, {
+      t,
       actions,
       selected,
       selectedResource: resource,
-      still: stillMotion.matches,
+      reducedMotion: reducedMotion.matches,
     });
-  }, [scene, words, selected, resource, showList, tell, size]);
+  }, [scene, t, selected, resource, showList, onCut, size]);
 
   const machine = menu ? machines[menu.machine] : undefined;
   return (
@@ -221,7 +221,7 @@ function Drawing(props: {
         height={scene.height * scale}
         viewBox={`0 0 ${size.width / scale} ${scene.height}`}
         role="group"
-        aria-label={words.landmarks.picture}
+        aria-label={t.landmarks.picture}
       >
         <DiskRail scene={scene} showList={showList} />
       </svg>
@@ -229,8 +229,8 @@ function Drawing(props: {
         <PopupMenu
           at={menu}
           close={() => setMenu(null)}
-          label={words.power.label(menu.machine)}
-          items={powerItems(machine, words)}
+          label={t.power.label(menu.machine)}
+          items={powerItems(machine, t)}
         />
       )}
     </div>

@@ -4,18 +4,18 @@ import { useSession } from '../../shared/state/session';
 import type { ChipState } from './chips';
 import { ResourceMark } from './ResourceMark';
 
-/** A resource in a list: leads to its explanation. */
+/** A resource in a list. A click opens its explanation. */
 export function ResourceButton({ resource, state }: { resource: ResourceView; state: ChipState }) {
-  const words = useMessages().resource;
+  const t = useMessages().resource;
   return (
     <button
       type="button"
       className="resource-button"
       data-resource={resource.id}
-      title={words.askWhy}
+      title={t.askWhy}
       onClick={() => useSession.setState({ selection: { kind: 'resource', resource: resource.id } })}
     >
-      <ResourceMark state={state} label={words.state[state]} />
+      <ResourceMark state={state} label={t.state[state]} />
       {resource.id}
       {resource.address !== null && <span className="resource-address">{resource.address}</span>}
     </button>

@@ -1,7 +1,6 @@
 import type { ChipState } from './chips';
 import { CHIP_SHAPES } from './shapes';
 
-/** Colour and shape of a resource's state. */
 export function ResourceMark({ state, label }: { state: ChipState; label?: string }) {
   return (
     <svg

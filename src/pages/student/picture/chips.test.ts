@@ -25,7 +25,7 @@ const group = [
   resource('b', { parent: 'g', places: [], idle: 'stopped' }),
 ];
 const many = Array.from({ length: 30 }, (_, index) => resource(`r${index + 1}`));
-const at = { width: 164, columns: 1, room: 400, first: null } as const;
+const at = { width: 164, columns: 1, room: 400, pinned: null } as const;
 
 describe('chips', () => {
   test('a group is a box around its members, the stopped ones too', () => {
@@ -41,13 +41,13 @@ describe('chips', () => {
   });
 
   test('where there is little room a group is closed and shows its members as marks', () => {
-    const { chips, isWhole } = stackOn(table(...group), 'node1', { ...at, room: 30 });
+    const { chips, isComplete: isWhole } = stackOn(table(...group), 'node1', { ...at, room: 30 });
     expect(chips.map(({ resource: { id }, dots }) => [id, dots])).toEqual([['g', ['started', 'stopped']]]);
     expect(isWhole).toBe(false);
   });
 
   test('of many those are shown for which there is room, the others counted, and the selected one stays', () => {
-    const { chips, more, height } = stackOn(table(...many), 'node1', { ...at, room: 100, first: 'r30' });
+    const { chips, more, height } = stackOn(table(...many), 'node1', { ...at, room: 100, pinned: 'r30' });
     expect(height).toBeLessThanOrEqual(100);
     expect(chips[0]?.resource.id).toBe('r30');
     expect(chips.length + (more?.count ?? 0)).toBe(30);

@@ -1,29 +1,29 @@
 import { type BaseType, type Selection, select } from 'd3-selection';
 import 'd3-transition';
-import { CHIP, type Chip, type ChipState, type More } from './chips';
-import { button, type DrawOptions, duration, type Group } from './drawing';
+import { CHIP, type Chip, type ChipState, type OverflowBadge } from './chips';
+import { type DrawOptions, duration, type Group, makeButton } from './drawing';
 import type { Scene } from './scene';
 import { CHIP_SHAPES } from './shapes';
 
-/** How far a failover rises above the straight way, as a share of its length. */
+/** Height of a failover's arc, as a fraction of the distance travelled. */
 const ARC = 0.28;
 
-/** Where a chip stood when it was drawn last. */
-interface Stand {
+/** A chip's position in the previous render. */
+interface ChipPosition {
   readonly machine: string | null;
   readonly x: number;
   readonly y: number;
 }
-const stands = new WeakMap<Element, Stand>();
+const lastPositions = new WeakMap<Element, ChipPosition>();
 
-/** The ledge on which lies what isn't running. */
-export function drawTray(parent: Group<unknown>, { tray }: Scene, { words }: DrawOptions): void {
-  const ledges = parent.selectAll<SVGGElement, NonNullable<Scene['tray']>>('g.tray-ledge').data(tray ? [tray] : []);
-  ledges.exit().remove();
-  const entered = ledges.enter().append('g').attr('class', 'tray-ledge');
+/** Draws the tray that holds stopped resources. */
+export function drawTray(parent: Group<unknown>, { tray }: Scene, { t }: DrawOptions): void {
+  const trays = parent.selectAll<SVGGElement, NonNullable<Scene['tray']>>('g.tray-ledge').data(tray ? [tray] : []);
+  trays.exit().remove();
+  const entered = trays.enter().append('g').attr('class', 'tray-ledge');
   entered.append('rect').attr('rx', 8);
   entered.append('text');
-  const all = entered.merge(ledges);
+  const all = entered.merge(trays);
   all
     .select('rect')
     .attr('x', ({ x }) => x)
@@ -34,13 +34,13 @@ export function drawTray(parent: Group<unknown>, { tray }: Scene, { words }: Dra
     .select('text')
     .attr('x', ({ x }) => x + 8)
     .attr('y', ({ y }) => y + 19)
-    .text(words.resource.tray);
+    .text(t.resource.tray);
 }
 
-/** Resources as chips: one that moves slides, one whose machine has died flies, a new one comes up. */
+/** Draws the resource chips. New ones fade in, moved ones slide, and those leaving a dead machine follow an arc. */
 export function drawChips(parent: Group<unknown>, scene: Scene, options: DrawOptions): void {
-  const { words, actions } = options;
-  // What others lie on comes first.
+  const { t, actions } = options;
+  // Draw containers first, so that their members are on top.
   const sorted = [...scene.chips].sort((a, b) => Number(b.isContainer) - Number(a.isContainer));
   const groups = parent.selectAll<SVGGElement, Chip>('g.chip').data(sorted, ({ key }) => key);
   groups.exit().transition().duration(duration(options)).style('opacity', 0).remove();
@@ -70,14 +70,14 @@ export function drawChips(parent: Group<unknown>, scene: Scene, options: DrawOpt
     .attr('data-resource', ({ resource }) => resource.id)
     .attr('data-machine', ({ machine }) => machine ?? '')
     .attr('data-state', ({ state }) => state);
-  button(all, (_event, { resource }) => actions.selectResource(resource.id));
+  makeButton(all, (_event, { resource }) => actions.selectResource(resource.id));
   const label = ({ resource, state, machine, managed }: Chip) =>
-    words.resource.chip(resource.id, words.resource.state[state], machine, resource.address, managed);
+    t.resource.chip(resource.id, t.resource.state[state], machine, resource.address, managed);
   all.attr('aria-label', label);
-  all.select('title').text((chip) => `${label(chip)}\n${words.resource.askWhy}`);
+  all.select('title').text((chip) => `${label(chip)}\n${t.resource.askWhy}`);
   arrangeChip(all);
   all.each(function (chip) {
-    settle(this, chip, scene, options);
+    animateChip(this, chip, scene, options);
   });
   drawMore(parent, scene.more, options);
 }
@@ -124,37 +124,37 @@ function arrangeChip(all: Group<Chip>): void {
     .attr('d', (state) => CHIP_SHAPES[state]);
 }
 
-const at = ({ x, y }: { x: number; y: number }): string => `translate(${x.toFixed(1)},${y.toFixed(1)})`;
+const translate = ({ x, y }: { x: number; y: number }): string => `translate(${x.toFixed(1)},${y.toFixed(1)})`;
 
-/** Brings a chip to its place: the way depends on where it was. */
-function settle(element: SVGGElement, chip: Chip, scene: Scene, options: DrawOptions): void {
-  const before = stands.get(element);
-  stands.set(element, { machine: chip.machine, x: chip.x, y: chip.y });
+/** Animates a chip from its previous position to its new one. */
+function animateChip(element: SVGGElement, chip: Chip, scene: Scene, options: DrawOptions): void {
+  const before = lastPositions.get(element);
+  lastPositions.set(element, { machine: chip.machine, x: chip.x, y: chip.y });
   const group = select<SVGGElement, Chip>(element);
   const time = duration(options);
   if (!before) {
-    group.attr('transform', at(chip));
+    group.attr('transform', translate(chip));
     group.transition('shown').duration(time).style('opacity', 1);
     return;
   }
   group.transition('shown').duration(time).style('opacity', 1);
   if (before.x === chip.x && before.y === chip.y) return;
   if (time === 0) {
-    group.interrupt('moved').attr('transform', at(chip));
+    group.interrupt('moved').attr('transform', translate(chip));
     return;
   }
   const from = scene.cards.find(({ machine }) => machine.name === before.machine);
   const changed = before.machine !== chip.machine;
-  const flies = changed && chip.machine !== null && from !== undefined && isDead(from.state);
+  const isFailover = changed && chip.machine !== null && from !== undefined && isDead(from.state);
   if (changed) group.raise();
-  const rise = flies ? Math.hypot(chip.x - before.x, chip.y - before.y) * ARC : 0;
+  const rise = isFailover ? Math.hypot(chip.x - before.x, chip.y - before.y) * ARC : 0;
   group
     .transition('moved')
-    .duration(flies ? time + 80 : time)
+    .duration(isFailover ? time + 80 : time)
     .attrTween(
       'transform',
       () => (t) =>
-        at({
+        translate({
           x: before.x + (chip.x - before.x) * t,
           y: before.y + (chip.y - before.y) * t - Math.sin(Math.PI * t) * rise,
         }),
@@ -163,19 +163,19 @@ function settle(element: SVGGElement, chip: Chip, scene: Scene, options: DrawOpt
 
 const isDead = (state: string): boolean => ['off', 'crashed', 'unclean', 'booting', 'running'].includes(state);
 
-function drawMore(parent: Group<unknown>, more: readonly More[], { words, actions }: DrawOptions): void {
-  const groups = parent.selectAll<SVGGElement, More>('g.chip-more').data(more, ({ machine }) => machine ?? '');
+function drawMore(parent: Group<unknown>, more: readonly OverflowBadge[], { t, actions }: DrawOptions): void {
+  const groups = parent.selectAll<SVGGElement, OverflowBadge>('g.chip-more').data(more, ({ machine }) => machine ?? '');
   groups.exit().remove();
   const entered = groups.enter().append('g').attr('class', 'chip-more');
   entered.append('rect').attr('rx', 5).attr('height', CHIP.height);
   entered.append('text').attr('y', 14.2);
-  const all = entered.merge(groups) as Selection<SVGGElement, More, BaseType, unknown>;
-  all.attr('transform', ({ x, y }) => at({ x, y }));
+  const all = entered.merge(groups) as Selection<SVGGElement, OverflowBadge, BaseType, unknown>;
+  all.attr('transform', ({ x, y }) => translate({ x, y }));
   all.select('rect').attr('width', ({ width }) => width);
   all
     .select('text')
     .attr('x', ({ width }) => width / 2)
     .text(({ count }) => `+${count}`);
-  all.attr('aria-label', ({ machine, count }) => words.resource.more(count, machine));
-  button(all as Group<More>, (_event, { machine }) => actions.showAll(machine));
+  all.attr('aria-label', ({ machine, count }) => t.resource.more(count, machine));
+  makeButton(all as Group<OverflowBadge>, (_event, { machine }) => actions.showAll(machine));
 }

@@ -3,7 +3,7 @@ import 'd3-transition';
 import type { MachineState } from '../../../engine/views/view';
 import type { Card } from './cards';
 import { drawChips, drawTray } from './draw-chips';
-import { button, type DrawOptions, duration, type Group, layer } from './drawing';
+import { type DrawOptions, duration, type Group, layer, makeButton } from './drawing';
 import type { Link } from './links';
 import type { Hull } from './outline';
 import type { Point } from './point';
@@ -24,8 +24,8 @@ const SHAPES: Record<MachineState, string> = {
   unclean: 'M6 1.2L11 10.3H1z',
 };
 
-/** Draws a scene into an svg; what stays is moved, what goes is faded. */
-export function drawPicture(svg: SVGSVGElement, scene: Scene, options: DrawOptions): void {
+/** Updates the SVG to match a scene, animating what moved and fading out what was removed. */
+export function drawTopology(svg: SVGSVGElement, scene: Scene, options: DrawOptions): void {
   const root = select(svg);
   drawHulls(layer(root, 'hulls'), scene.hulls, options);
   drawLinks(layer(root, 'links'), scene.links, options);
@@ -36,17 +36,16 @@ export function drawPicture(svg: SVGSVGElement, scene: Scene, options: DrawOptio
   drawRails(layer(root, 'rails'), scene, options);
 }
 
-/** Below this width a card's face says less. */
+/** Cards narrower than this show less detail. */
 const NARROW = 128;
 
-/** Radius of an outline's corners. */
-const ROUND = 10;
+const CORNER_RADIUS = 10;
 
-/** An outline with round corners. */
+/** Builds the SVG path of an outline with rounded corners. */
 function hullPath({ points }: Hull): string {
   const towards = (from: Point, to: Point) => {
     const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-    const way = Math.min(ROUND, length / 2) / length;
+    const way = Math.min(CORNER_RADIUS, length / 2) / length;
     return `${(from.x + (to.x - from.x) * way).toFixed(1)},${(from.y + (to.y - from.y) * way).toFixed(1)}`;
   };
   const corners = points.map((point, index) => {
@@ -66,8 +65,8 @@ function drawHulls(parent: Group<unknown>, hulls: readonly Hull[], options: Draw
   all.select('.hull-edge').attr('d', hullPath);
 }
 
-/** The votes of each island, above the links that cross it. */
-function drawVotes(parent: Group<unknown>, hulls: readonly Hull[], { words, actions }: DrawOptions): void {
+/** Draws each partition's vote count, in a layer above the links. */
+function drawVotes(parent: Group<unknown>, hulls: readonly Hull[], { t, actions }: DrawOptions): void {
   const groups = parent.selectAll<SVGGElement, Hull>('g').data(hulls, ({ id }) => id);
   groups.exit().remove();
   const entered = groups.enter().append('g');
@@ -75,17 +74,17 @@ function drawVotes(parent: Group<unknown>, hulls: readonly Hull[], { words, acti
   const all = entered.merge(groups);
   all
     .attr('class', ({ quorate }) => `hull-votes ${quorate ? '' : 'is-blocked'}`)
-    .attr('transform', ({ words: at }) => `translate(${at?.x ?? 0},${at?.y ?? 0})`)
-    .style('display', ({ words: at }) => (at === null ? 'none' : null));
+    .attr('transform', ({ label: at }) => `translate(${at?.x ?? 0},${at?.y ?? 0})`)
+    .style('display', ({ label: at }) => (at === null ? 'none' : null));
   const text = ({ quorate, votes, expected }: Hull) =>
-    quorate ? words.picture.islandQuorate(votes, expected) : words.picture.islandBlocked(votes, expected);
+    quorate ? t.picture.islandQuorate(votes, expected) : t.picture.islandBlocked(votes, expected);
   all.select('text').text(text);
-  all.attr('aria-label', (hull) => `${text(hull)}: ${words.picture.why}`);
-  button(all, () => actions.explainQuorum());
+  all.attr('aria-label', (hull) => `${text(hull)}: ${t.picture.why}`);
+  makeButton(all, () => actions.explainQuorum());
 }
 
 function drawLinks(parent: Group<unknown>, links: readonly Link[], options: DrawOptions): void {
-  const { words, actions } = options;
+  const { t, actions } = options;
   const groups = parent.selectAll<SVGGElement, Link>('g.link').data(links, ({ id }) => id);
   groups.exit().remove();
   const entered = groups.enter().append('g');
@@ -94,30 +93,25 @@ function drawLinks(parent: Group<unknown>, links: readonly Link[], options: Draw
   entered.append('path').attr('class', 'link-target');
   entered.append('path').attr('class', 'link-cut').attr('d', 'M-5 -5L5 5M5 -5L-5 5');
   const all = entered.merge(groups).attr('class', ({ state }) => `link link-${state}`);
-  button(all, (event, link) => actions.toggleLink(link, event.shiftKey));
+  makeButton(all, (event, link) => actions.toggleLink(link, event.shiftKey));
   const label = (link: Link) =>
-    (link.repairs.length > 0 ? words.picture.healLink : words.picture.cutLink)(
-      link.from.machine.name,
-      link.to.machine.name,
-    );
+    (link.repairs.length > 0 ? t.picture.healLink : t.picture.cutLink)(link.from.machine.name, link.to.machine.name);
   all.attr('aria-label', label);
-  all
-    .select('title')
-    .text((link) => (link.repairs.length > 0 ? label(link) : `${label(link)}\n${words.picture.oneWay}`));
+  all.select('title').text((link) => (link.repairs.length > 0 ? label(link) : `${label(link)}\n${t.picture.oneWay}`));
   for (const line of ['.link-line', '.link-target']) {
     all.select<SVGPathElement>(line).transition().duration(duration(options)).attr('d', linkPath);
   }
   all.select('.link-cut').attr('transform', ({ middle }) => `translate(${middle.x},${middle.y})`);
 }
 
-/** Through its middle, which lies beside the straight line where a card is in the way. */
+/** A curve through the link's midpoint, which is offset if a card is in the way. */
 function linkPath({ from, to, middle }: Link): string {
   const control = { x: 2 * middle.x - (from.x + to.x) / 2, y: 2 * middle.y - (from.y + to.y) / 2 };
   return `M${from.x},${from.y}Q${control.x},${control.y} ${to.x},${to.y}`;
 }
 
 function drawCards(parent: Group<unknown>, cards: readonly Card[], options: DrawOptions): void {
-  const { words, actions } = options;
+  const { t, actions } = options;
   const groups = parent.selectAll<SVGGElement, Card>('g.card').data(cards, ({ machine }) => machine.name);
   groups.exit().transition().duration(duration(options)).style('opacity', 0).remove();
   const entered = groups
@@ -137,32 +131,32 @@ function drawCards(parent: Group<unknown>, cards: readonly Card[], options: Draw
     .transition()
     .duration(duration(options))
     .attr('transform', ({ x, y }) => `translate(${x},${y})`);
-  const face = all.select<SVGGElement>('g.card-face') as unknown as Group<Card>;
-  button(face, (_event, card) => actions.select(card.machine.name));
-  face.on('dblclick', (_event, card) => actions.openTerminal(card.machine.name));
-  face.attr(
+  const header = all.select<SVGGElement>('g.card-face') as unknown as Group<Card>;
+  makeButton(header, (_event, card) => actions.select(card.machine.name));
+  header.on('dblclick', (_event, card) => actions.openTerminal(card.machine.name));
+  header.attr(
     'aria-label',
-    (card) => `${card.machine.name}: ${words.state[card.state]}${card.isDc ? `, ${words.picture.isDc}` : ''}`,
+    (card) => `${card.machine.name}: ${t.state[card.state]}${card.isDc ? `, ${t.picture.isDc}` : ''}`,
   );
   all.select('.card-name').text(({ machine }) => machine.name);
-  all.select('.card-state').text(({ state }) => words.state[state]);
+  all.select('.card-state').text(({ state }) => t.state[state]);
   all.select('.card-address').text(({ machine, width }) => addressOf(machine.nics, width < NARROW));
   all.select('.card-mark').attr('d', ({ state }) => SHAPES[state]);
   all.select<SVGGElement>('.card-dc').style('display', ({ isDc }) => (isDc ? null : 'none'));
   const power = all.select<SVGGElement>('g.card-power') as unknown as Group<Card>;
-  power.attr('aria-label', ({ machine }) => words.power.label(machine.name));
-  button(power, (event, card) => {
+  power.attr('aria-label', ({ machine }) => t.power.label(machine.name));
+  makeButton(power, (event, card) => {
     const box = (event.currentTarget as SVGGElement).getBoundingClientRect();
     actions.powerMenu(card.machine.name, { x: box.left, y: box.bottom + 2 });
   });
 }
 
 function enterCard(entered: Selection<SVGGElement, Card, SVGGElement, unknown> | Group<Card>): void {
-  const face = (entered as Group<Card>).append('g').attr('class', 'card-face');
-  face.append('rect').attr('class', 'card-box').attr('rx', 8);
-  face.append('path').attr('class', 'card-mark');
-  for (const name of ['card-name', 'card-state', 'card-address']) face.append('text').attr('class', name);
-  const dc = face.append('g').attr('class', 'card-dc');
+  const header = (entered as Group<Card>).append('g').attr('class', 'card-face');
+  header.append('rect').attr('class', 'card-box').attr('rx', 8);
+  header.append('path').attr('class', 'card-mark');
+  for (const name of ['card-name', 'card-state', 'card-address']) header.append('text').attr('class', name);
+  const dc = header.append('g').attr('class', 'card-dc');
   dc.append('rect').attr('width', 26).attr('height', 15).attr('rx', 4);
   dc.append('text').attr('x', 13).attr('y', 11.5).text('DC');
   const power = (entered as Group<Card>).append('g').attr('class', 'card-power');
@@ -170,11 +164,11 @@ function enterCard(entered: Selection<SVGGElement, Card, SVGGElement, unknown> |
   power.append('path').attr('d', 'M0 -5.5v5M-3.4 -3.4a4.8 4.8 0 1 0 6.8 0');
 }
 
-/** Puts a card's parts where its size wants them: from the upper left corner of its box. */
+/** Positions a card's elements relative to the top left corner of its box. */
 function arrangeCard(all: Group<Card>, options: DrawOptions): void {
   const left = ({ width }: Card) => -width / 2;
   const top = ({ height }: Card) => -height / 2;
-  const isLow = ({ face }: Card) => face < 40;
+  const isCompact = ({ header }: Card) => header < 40;
   const box = all.select<SVGRectElement>('.card-box');
   box.attr('x', left).attr('width', ({ width }) => width);
   box
@@ -182,8 +176,8 @@ function arrangeCard(all: Group<Card>, options: DrawOptions): void {
     .duration(duration(options))
     .attr('y', top)
     .attr('height', ({ height }) => height);
-  /** How much lower the face is: its one line moves up by half of that. */
-  const lift = (card: Card) => (isLow(card) ? 15 - card.face / 2 : 0);
+  /** In a compact header the single line of text moves up to stay centred. */
+  const lift = (card: Card) => (isCompact(card) ? 15 - card.header / 2 : 0);
   all
     .select('.card-mark')
     .attr('transform', (card) => `translate(${left(card) + 9},${top(card) + 9 - lift(card)}) scale(1.08)`);
@@ -193,8 +187,8 @@ function arrangeCard(all: Group<Card>, options: DrawOptions): void {
       .attr('x', (card) => left(card) + x)
       .attr('y', (card) => top(card) + y - lift(card));
   place('.card-name', 27, 20);
-  place('.card-state', 10, 37).style('display', (card) => (isLow(card) ? 'none' : null));
-  place('.card-address', 10, 53).style('display', (card) => (isLow(card) ? 'none' : null));
+  place('.card-state', 10, 37).style('display', (card) => (isCompact(card) ? 'none' : null));
+  place('.card-address', 10, 53).style('display', (card) => (isCompact(card) ? 'none' : null));
   all.select('.card-dc').attr('transform', (card) => {
     const isNarrow = card.width < NARROW;
     const at = `translate(${card.width / 2 - (isNarrow ? 47 : 56)},${top(card) + (isNarrow ? 10 : 8) - lift(card)})`;
@@ -213,7 +207,7 @@ function addressOf(nics: Card['machine']['nics'], isShort: boolean): string {
 }
 
 function drawRails(parent: Group<unknown>, scene: Scene, options: DrawOptions): void {
-  const { words, actions } = options;
+  const { t, actions } = options;
   const heads = parent
     .selectAll<SVGTextElement, Scene['columns'][number]>('text.rail-head')
     .data(scene.columns, ({ machine }) => machine);
@@ -276,8 +270,8 @@ function drawRails(parent: Group<unknown>, scene: Scene, options: DrawOptions): 
           : 'M-3.5 0H3.5',
     );
   const label = (plug: Plug) =>
-    `${(plug.state === 'unplugged' ? words.picture.plug : words.picture.cut)(plug.machine, plug.network)} (${plug.title})`;
+    `${(plug.state === 'unplugged' ? t.picture.plug : t.picture.cut)(plug.machine, plug.network)} (${plug.title})`;
   every.attr('aria-label', label);
   every.select('title').text(label);
-  button(every as unknown as Group<Plug>, (_event, plug) => actions.toggleCable(plug));
+  makeButton(every as unknown as Group<Plug>, (_event, plug) => actions.toggleCable(plug));
 }

@@ -3,13 +3,13 @@ import type { Messages } from '../../messages/en';
 import type { Link } from './links';
 import type { Plug } from './rails';
 
-/** Motion tells what changed; it lasts so long in wall milliseconds, or not at all with reduced motion. */
+/** Duration of transitions in real ms. */
 const MOVE_MS = 320;
 
-export interface PictureActions {
+export interface TopologyActions {
   select(machine: string): void;
   selectResource(resource: string): void;
-  /** Lists everything: for what was counted only. */
+  /** Called for an overflow badge: lists the resources that didn't fit. */
   showAll(machine: string | null): void;
   explainQuorum(): void;
   openTerminal(machine: string): void;
@@ -19,12 +19,12 @@ export interface PictureActions {
 }
 
 export interface DrawOptions {
-  readonly words: Messages;
-  readonly actions: PictureActions;
-  /** Machine that is selected. */
+  readonly t: Messages;
+  readonly actions: TopologyActions;
+  /** The selected machine. */
   readonly selected: string | null;
   readonly selectedResource: string | null;
-  readonly still: boolean;
+  readonly reducedMotion: boolean;
 }
 
 export type Group<Datum> = Selection<SVGGElement, Datum, BaseType, unknown>;
@@ -34,24 +34,24 @@ export function layer(root: Selection<SVGSVGElement, unknown, null, undefined>, 
   return (existing.empty() ? root.append('g').attr('class', name) : existing) as unknown as Group<unknown>;
 }
 
-export const duration = ({ still }: DrawOptions): number => (still ? 0 : MOVE_MS);
+export const duration = ({ reducedMotion }: DrawOptions): number => (reducedMotion ? 0 : MOVE_MS);
 
-/** Makes a drawn thing a button for the mouse and the keyboard. */
-export function button<Datum>(
+/** Makes SVG elements operable as buttons by mouse and keyboard. */
+export function makeButton<Datum>(
   group: Group<Datum>,
-  act: (event: MouseEvent | KeyboardEvent, datum: Datum) => void,
+  onActivate: (event: MouseEvent | KeyboardEvent, datum: Datum) => void,
 ): void {
   group
     .attr('role', 'button')
     .attr('tabindex', 0)
     .on('click', (event: MouseEvent, datum) => {
       event.stopPropagation();
-      act(event, datum);
+      onActivate(event, datum);
     })
     .on('keydown', (event: KeyboardEvent, datum) => {
       if (event.key !== 'Enter' && event.key !== ' ') return;
       event.preventDefault();
       event.stopPropagation();
-      act(event, datum);
+      onActivate(event, datum);
     });
 }

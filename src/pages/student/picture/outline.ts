@@ -1,32 +1,31 @@
-import type { Island } from '../../shared/state/cluster';
+import type { Partition } from '../../shared/state/cluster';
 import type { Point } from './point';
-import type { Seat } from './seats';
+import type { Cell } from './seats';
 
-/** A row of seats as it is drawn: its cells share the width. */
+/** A row of the grid with its vertical extent. Its cells have equal widths. */
 export interface Band {
-  readonly seats: readonly Seat[];
+  readonly cells: readonly Cell[];
   readonly top: number;
   readonly bottom: number;
-  /** Lower edge of the highest part of its cards and upper edge of the lowest one's, where words may stand. */
+  /** The vertical extent of the row's cards. Vote labels go outside it. */
   readonly cardsTop: number;
   readonly cardsBottom: number;
 }
 
-/** The outline around machines that agree on a membership. */
+/** The outline around a partition. */
 export interface Hull {
   readonly id: string;
   readonly points: readonly Point[];
-  /** Where its votes stand; null where there is no room. */
-  readonly words: Point | null;
+  /** The position of the vote label; null if there is no room for it. */
+  readonly label: Point | null;
   readonly quorate: boolean;
   readonly votes: number;
   readonly expected: number;
 }
 
-/** Between the edge of a cell and the outline. */
+/** Gap between the edge of a cell and the outline. */
 const INSET = 3;
-/** Words need so much height. */
-const WORDS = 15;
+const LABEL_HEIGHT = 15;
 
 interface Span {
   readonly band: Band;
@@ -34,13 +33,13 @@ interface Span {
   readonly right: number;
 }
 
-/** An island's outline: its cells in each row, and a step where a row below is longer or shorter. */
-export function outlineOf(island: Island, bands: readonly Band[], width: number): Hull[] {
+/** Builds a partition's outline: a rectilinear polygon around its cells in each row. */
+export function outlineOf(partition: Partition, bands: readonly Band[], width: number): Hull[] {
   const spans = bands.flatMap((band): Span[] => {
-    const columns = band.seats.flatMap((seat, column) => (seat.island === island ? column : []));
+    const columns = band.cells.flatMap((each, column) => (each.partition === partition ? column : []));
     const [first, last] = [columns[0], columns.at(-1)];
     if (first === undefined || last === undefined) return [];
-    const cell = width / band.seats.length;
+    const cell = width / band.cells.length;
     return [{ band, left: first * cell, right: (last + 1) * cell }];
   });
   if (spans.length === 0) return [];
@@ -54,12 +53,12 @@ export function outlineOf(island: Island, bands: readonly Band[], width: number)
       { x: left, y: band.top },
     ]),
   ];
-  const { belief, members } = island;
+  const { belief, members } = partition;
   return [
     {
       id: members.map(({ name }) => name).join('+'),
-      points: shrunk(cornersOnly(corners)),
-      words: wordsOf(spans, bands),
+      points: inset(cornersOnly(corners)),
+      label: labelPosition(spans, bands),
       quorate: belief.quorate,
       votes: belief.votes,
       expected: belief.expectedVotes,
@@ -67,22 +66,22 @@ export function outlineOf(island: Island, bands: readonly Band[], width: number)
   ];
 }
 
-/** Between its first two rows; with one row, on the side that looks to the middle. */
-function wordsOf(spans: readonly Span[], bands: readonly Band[]): Point | null {
+/** Places the vote label between the first two rows or, for a single row, on the side facing the centre. */
+function labelPosition(spans: readonly Span[], bands: readonly Band[]): Point | null {
   const [first, second] = spans;
   if (!first) return null;
   if (second) {
     const [from, to] = [first.band.cardsBottom, second.band.cardsTop];
     const x = (Math.max(first.left, second.left) + Math.min(first.right, second.right)) / 2;
-    return to - from >= WORDS ? { x, y: (from + to) / 2 + 4 } : null;
+    return to - from >= LABEL_HEIGHT ? { x, y: (from + to) / 2 + 4 } : null;
   }
   const { band, left, right } = first;
   const isUpper = bands.indexOf(band) < bands.length / 2;
   const [from, to] = isUpper ? [band.cardsBottom, band.bottom - INSET] : [band.top + INSET, band.cardsTop];
-  return to - from >= WORDS ? { x: (left + right) / 2, y: (from + to) / 2 + 4 } : null;
+  return to - from >= LABEL_HEIGHT ? { x: (left + right) / 2, y: (from + to) / 2 + 4 } : null;
 }
 
-/** Leaves out points on a straight line between their neighbours. */
+/** Removes duplicate and collinear points. */
 function cornersOnly(points: readonly Point[]): Point[] {
   const all = points.filter((point, index) => {
     const before = points.at(index - 1) ?? point;
@@ -95,8 +94,8 @@ function cornersOnly(points: readonly Point[]): Point[] {
   });
 }
 
-/** Moves every side of a right-angled outline inwards. Its points go round clockwise. */
-function shrunk(points: readonly Point[]): Point[] {
+/** Moves every edge of a rectilinear polygon inwards. The points must be in clockwise order. */
+function inset(points: readonly Point[]): Point[] {
   return points.map((point, index) => {
     const [before, after] = [points.at(index - 1) ?? point, points[(index + 1) % points.length] ?? point];
     const inward = (a: Point, b: Point) => ({ x: -Math.sign(b.y - a.y), y: Math.sign(b.x - a.x) });

@@ -1,4 +1,4 @@
-/** A place in the picture, in its own pixels. */
+/** A position in the topology's SVG coordinates. */
 export interface Point {
   readonly x: number;
   readonly y: number;

@@ -13,11 +13,11 @@ const ACTIONS: Partial<Record<MachineView['power'], readonly Offered[]>> = {
 };
 const HARMFUL: readonly Offered[] = ['off', 'reset', 'crash'];
 
-/** What the power button of a machine offers now. */
-export function powerItems(machine: MachineView, words: Messages): MenuItem[] {
+/** The power actions available in a machine's current state. */
+export function powerItems(machine: MachineView, t: Messages): MenuItem[] {
   return (ACTIONS[machine.power] ?? ['off', 'reset']).map((action) => ({
-    label: words.power[action],
+    label: t.power[action],
     danger: HARMFUL.includes(action) && machine.power !== 'crashed',
-    act: () => act.power(machine.name, action),
+    run: () => act.power(machine.name, action),
   }));
 }

@@ -1,7 +1,7 @@
 import type { MachineView, PublicView } from '../../../engine/views/view';
 import type { Point } from './point';
 
-/** Height of one network rail, and of the row of names above them. */
+/** Height of a network rail, height of the row of machine names, and width of the network label. */
 export const RAIL = { height: 26, head: 20, label: 64 } as const;
 
 export interface Plug extends Point {

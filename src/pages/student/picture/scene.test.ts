@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ClusterBelief, MachineView, PublicView } from '../../../engine/views/view';
 import { EMPTY_VIEW } from '../../../engine/views/view';
 import type { Point } from './point';
-import { sceneOf } from './scene';
+import { layoutScene } from './scene';
 
 function machine(name: string, cluster: ClusterBelief | null, address = true): MachineView {
   return {
@@ -50,7 +50,7 @@ const parted = viewOf([
 
 describe('the picture', () => {
   test('draws one outline an island, with its own votes', () => {
-    const { hulls } = sceneOf(parted, 430, 560);
+    const { hulls } = layoutScene(parted, 430, 560);
     expect(hulls.map(({ quorate, votes }) => [quorate, votes])).toEqual([
       [true, 3],
       [false, 1],
@@ -58,14 +58,14 @@ describe('the picture', () => {
   });
 
   test('crowns the DC only', () => {
-    const { cards } = sceneOf(parted, 430, 560);
+    const { cards } = layoutScene(parted, 430, 560);
     expect(cards.filter(({ isDc }) => isDc).map(({ machine: { name } }) => name)).toEqual(['node1', 'node4']);
   });
 
   test('keeps every card inside the box and apart from the others', () => {
     for (const count of [1, 2, 3, 4, 5]) {
       const view = viewOf(Array.from({ length: count }, (_, index) => machine(`node${index + 1}`, null)));
-      const { cards } = sceneOf(view, 430, 560);
+      const { cards } = layoutScene(view, 430, 560);
       for (const card of cards) {
         expect(card.x - card.width / 2).toBeGreaterThanOrEqual(0);
         expect(card.x + card.width / 2).toBeLessThanOrEqual(430);
@@ -85,7 +85,7 @@ describe('the picture', () => {
         { id: 'f', network: 'internal', from: 'node2', to: 'node1', verdict: 'drop', delayMs: 0, bothWays: true },
       ],
     };
-    const states = Object.fromEntries(sceneOf(view, 430, 560).links.map(({ id, state }) => [id, state]));
+    const states = Object.fromEntries(layoutScene(view, 430, 560).links.map(({ id, state }) => [id, state]));
     expect(states).toEqual({ 'node1:node2': 'cut', 'node1:node3': 'idle', 'node2:node3': 'idle' });
   });
 
@@ -101,7 +101,7 @@ describe('the picture', () => {
         const machines = groups.flatMap((group) =>
           group.map((id) => machine(`node${id}`, belief(id, names(group), false))),
         );
-        const { cards, hulls, links } = sceneOf(viewOf(machines), width, height);
+        const { cards, hulls, links } = layoutScene(viewOf(machines), width, height);
         const where = `${JSON.stringify(groups)} in ${width}×${height}`;
         for (const [index, card] of cards.entries()) {
           const others = cards.slice(index + 1);
@@ -119,13 +119,13 @@ describe('the picture', () => {
   });
 
   test('leaves who is cut off in its seat', () => {
-    const seats = (view: PublicView) => sceneOf(view, 430, 560).cards.map(({ machine: { name } }) => name);
+    const seats = (view: PublicView) => layoutScene(view, 430, 560).cards.map(({ machine: { name } }) => name);
     const whole = ['node1', 'node2', 'node3', 'node4'];
     expect(seats(parted)).toEqual(seats(viewOf(whole.map((name, id) => machine(name, belief(id + 1, whole, true))))));
   });
 });
 
-/** All ways to divide the numbers from 1 on into groups. */
+/** All ways to divide the numbers 1 to `count` into groups. */
 function partitions(count: number): number[][][] {
   if (count === 0) return [[]];
   return partitions(count - 1).flatMap((groups) => [
@@ -140,7 +140,7 @@ const covers = (card: Point & { width: number; height: number }, { x, y }: Point
 const overlap = (a: Point & { width: number; height: number }, b: Point & { width: number; height: number }): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
 
-/** Whether a point lies within an outline: a line to the right crosses it an odd number of times. */
+/** Point-in-polygon test by ray casting. */
 function isWithin({ x, y }: Point, outline: readonly Point[]): boolean {
   const crossings = outline.filter((a, index) => {
     const b = outline[(index + 1) % outline.length] ?? a;

@@ -1,48 +1,51 @@
 import type { MachineView } from '../../../engine/views/view';
-import type { Island } from '../../shared/state/cluster';
+import type { Partition } from '../../shared/state/cluster';
 
-export interface Seat {
+export interface Cell {
   readonly machine: MachineView;
-  readonly island: Island | null;
+  readonly partition: Partition | null;
 }
 
-/** Narrower than this a card doesn't get. */
-const NARROWEST = 108;
-/** Beside a card: the outline of its island, and room between islands. */
-export const BESIDE = 9;
+const MIN_CARD_WIDTH = 108;
+/** Horizontal margin of a card, which holds the partition outline and the gap between partitions. */
+export const CARD_MARGIN = 9;
 
 /**
- * Seats machines in rows, as evenly as the width allows. The order runs like a snake, one row to the right and the next
- * one back, so that who follows in it sits beside or below: an island is always in one piece.
+ * Arranges machines in rows of similar length. Rows alternate direction, so consecutive machines are always adjacent
+ * and every partition forms one connected area.
  */
-export function seat(islands: readonly Island[], outside: readonly MachineView[], width: number): Seat[][] {
-  const count = islands.reduce((sum, { members }) => sum + members.length, outside.length);
-  const most = Math.max(1, Math.floor(width / (NARROWEST + 2 * BESIDE)));
-  const columns = Math.min(most, count <= 4 ? 2 : Math.max(3, Math.ceil(Math.sqrt(count))));
-  const natural = inRows(naturalOrder(islands, outside), columns);
-  // Who is cut off keeps its seat wherever that is possible.
-  return islands.every((island) => isInOnePiece(natural, island))
+export function arrangeGrid(
+  partitions: readonly Partition[],
+  nonMembers: readonly MachineView[],
+  width: number,
+): Cell[][] {
+  const count = partitions.reduce((sum, { members }) => sum + members.length, nonMembers.length);
+  const maxColumns = Math.max(1, Math.floor(width / (MIN_CARD_WIDTH + 2 * CARD_MARGIN)));
+  const columns = Math.min(maxColumns, count <= 4 ? 2 : Math.max(3, Math.ceil(Math.sqrt(count))));
+  const natural = inRows(naturalOrder(partitions, nonMembers), columns);
+  // Keep machines in their usual positions during a split, unless that would break a partition apart.
+  return partitions.every((partition) => isContiguous(natural, partition))
     ? natural
-    : inRows(byIsland(islands, outside), columns);
+    : inRows(byPartition(partitions, nonMembers), columns);
 }
 
-function inRows(seats: readonly Seat[], columns: number): Seat[][] {
-  const count = Math.ceil(seats.length / columns);
-  const rows: Seat[][] = [];
+function inRows(cells: readonly Cell[], columns: number): Cell[][] {
+  const count = Math.ceil(cells.length / columns);
+  const rows: Cell[][] = [];
   let from = 0;
   for (let row = 0; row < count; row++) {
-    const size = Math.ceil((seats.length - from) / (count - row));
-    const own = seats.slice(from, from + size);
+    const size = Math.ceil((cells.length - from) / (count - row));
+    const own = cells.slice(from, from + size);
     rows.push(row % 2 === 0 ? own : own.reverse());
     from += size;
   }
   return rows;
 }
 
-/** Whether an island's seats touch each other, without a stranger between them. */
-function isInOnePiece(rows: readonly (readonly Seat[])[], island: Island): boolean {
+/** Whether a partition's cells form one connected area. */
+function isContiguous(rows: readonly (readonly Cell[])[], partition: Partition): boolean {
   const spans = rows.flatMap((row, at) => {
-    const mine = row.flatMap((seated, column) => (seated.island === island ? column : []));
+    const mine = row.flatMap((cell, column) => (cell.partition === partition ? column : []));
     const [first, last] = [mine[0], mine.at(-1)];
     if (first === undefined || last === undefined) return [];
     return [{ at, from: first / row.length, to: (last + 1) / row.length, isWhole: last - first + 1 === mine.length }];
@@ -54,18 +57,20 @@ function isInOnePiece(rows: readonly (readonly Seat[])[], island: Island): boole
   });
 }
 
-function naturalOrder(islands: readonly Island[], outside: readonly MachineView[]): Seat[] {
-  const members = islands.flatMap((island) => island.members.map((machine) => ({ machine, island })));
-  return [...members.sort(byName), ...alone(outside)];
+function naturalOrder(partitions: readonly Partition[], nonMembers: readonly MachineView[]): Cell[] {
+  const members = partitions.flatMap((partition) => partition.members.map((machine) => ({ machine, partition })));
+  return [...members.sort(byName), ...withoutPartition(nonMembers)];
 }
 
-function byIsland(islands: readonly Island[], outside: readonly MachineView[]): Seat[] {
-  const groups = islands.map((island) => island.members.map((machine) => ({ machine, island })).sort(byName));
+function byPartition(partitions: readonly Partition[], nonMembers: readonly MachineView[]): Cell[] {
+  const groups = partitions.map((partition) =>
+    partition.members.map((machine) => ({ machine, partition })).sort(byName),
+  );
   groups.sort(([a], [b]) => (a && b ? byName(a, b) : 0));
-  return [...groups.flat(), ...alone(outside)];
+  return [...groups.flat(), ...withoutPartition(nonMembers)];
 }
 
-const alone = (machines: readonly MachineView[]): Seat[] =>
-  machines.map((machine) => ({ machine, island: null })).sort(byName);
+const withoutPartition = (machines: readonly MachineView[]): Cell[] =>
+  machines.map((machine) => ({ machine, partition: null })).sort(byName);
 
-const byName = (a: Seat, b: Seat): number => a.machine.name.localeCompare(b.machine.name, 'en', { numeric: true });
+const byName = (a: Cell, b: Cell): number => a.machine.name.localeCompare(b.machine.name, 'en', { numeric: true });

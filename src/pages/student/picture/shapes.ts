@@ -1,6 +1,6 @@
 import type { ChipState } from './chips';
 
-/** One shape a state of a resource, in a box of 12 × 12: the same on chips, in lists and in the panel that explains it. */
+/** One shape per resource state, shared by chips, lists and the explanation panel. The view box is 12 × 12. */
 export const CHIP_SHAPES: Record<ChipState, string> = {
   started:
     'M3.4 1.6h5.2a1.8 1.8 0 0 1 1.8 1.8v5.2a1.8 1.8 0 0 1-1.8 1.8h-5.2a1.8 1.8 0 0 1-1.8-1.8v-5.2a1.8 1.8 0 0 1 1.8-1.8z',

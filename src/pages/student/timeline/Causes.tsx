@@ -8,19 +8,19 @@ import { clockText } from '../../shared/time-text';
 import { entryText } from './entry-text';
 import { timelineMessages } from './messages';
 
-/** Why something happened, the nearest cause first. */
+/** The chain of causes of an event, nearest first. */
 export function Causes({ entry, history }: { entry: HistoryEntry; history: readonly HistoryEntry[] }) {
-  const words = useMessages(timelineMessages);
+  const t = useMessages(timelineMessages);
   const epoch = useSession((session) => session.view.clock.epoch);
   const language = useSettings((settings) => settings.language);
   const causes = useMemo(() => causesOf({ history }, entry.id).slice(1), [history, entry]);
-  if (causes.length === 0) return <p className="event-because">{words.noCause}</p>;
+  if (causes.length === 0) return <p className="event-because">{t.noCause}</p>;
   return (
     <ol className="event-causes">
       {causes.map((cause) => (
         <li key={cause.id}>
-          <span className="event-because">{words.because}</span> {clockText(epoch, cause.time).time}{' '}
-          {cause.machine ?? ''} {entryText(cause, language)}
+          <span className="event-because">{t.because}</span> {clockText(epoch, cause.time).time} {cause.machine ?? ''}{' '}
+          {entryText(cause, language)}
         </li>
       ))}
     </ol>

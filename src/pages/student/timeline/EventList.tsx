@@ -8,23 +8,23 @@ import { clockText } from '../../shared/time-text';
 import { Causes } from './Causes';
 import { entryText, isNotable, toneOf } from './entry-text';
 
-/** Entries drawn: the newest ones. */
+/** Only this many of the newest entries are rendered. */
 const SHOWN_MAX = 300;
 
 const Row = memo(function Row(props: {
   entry: HistoryEntry;
   epoch: number;
-  words: Messages;
+  t: Messages;
   open: boolean;
   toggle: (id: number) => void;
   history: readonly HistoryEntry[];
 }) {
-  const { entry, epoch, words } = props;
+  const { entry, epoch, t } = props;
   const language = useSettings((settings) => settings.language);
   return (
     <li className="event" data-kind={entry.kind}>
       <time>{clockText(epoch, entry.time).time}</time>
-      <span className="event-machine">{entry.machine ?? words.timeline.cluster}</span>
+      <span className="event-machine">{entry.machine ?? t.timeline.cluster}</span>
       <span className={`event-text event-${toneOf(entry)}`}>{entryText(entry, language)}</span>
       {entry.cause !== null && (
         <button
@@ -33,7 +33,7 @@ const Row = memo(function Row(props: {
           aria-expanded={props.open}
           onClick={() => props.toggle(entry.id)}
         >
-          {words.timeline.why}
+          {t.timeline.why}
         </button>
       )}
       {props.open && <Causes entry={entry} history={props.history} />}
@@ -43,9 +43,9 @@ const Row = memo(function Row(props: {
 
 const NOTHING: readonly HistoryEntry[] = [];
 
-/** What happened in the world, newest last; each entry can say why. */
+/** The history as a list, newest last. Each entry can expand to show its causes. */
 export function EventList({ history }: { history: readonly HistoryEntry[] }) {
-  const words = useMessages();
+  const t = useMessages();
   const epoch = useSession((session) => session.view.clock.epoch);
   const [open, setOpen] = useState<number | null>(null);
   const list = useRef<HTMLOListElement>(null);
@@ -66,17 +66,17 @@ export function EventList({ history }: { history: readonly HistoryEntry[] }) {
     <>
       <label className="timeline-all">
         <input type="checkbox" checked={everything} onChange={(event) => setEverything(event.target.checked)} />
-        {words.timeline.everything}
+        {t.timeline.everything}
       </label>
       {shown.length === 0 ? (
-        <p className="empty">{words.timeline.empty}</p>
+        <p className="empty">{t.timeline.empty}</p>
       ) : (
         <ol
           className="events"
           ref={list}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
           tabIndex={0}
-          aria-label={words.landmarks.timeline}
+          aria-label={t.landmarks.timeline}
           onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
             following.current = scrollHeight - scrollTop - clientHeight < 24;
           }}
@@ -86,7 +86,7 @@ export function EventList({ history }: { history: readonly HistoryEntry[] }) {
               key={entry.id}
               entry={entry}
               epoch={epoch}
-              words={words}
+              t={t}
               open={open === entry.id}
               toggle={(id) => setOpen((old) => (old === id ? null : id))}
               history={open === entry.id ? history : NOTHING}

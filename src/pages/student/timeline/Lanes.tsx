@@ -7,34 +7,34 @@ import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
-import { type Range, within, zoomed } from './axis';
+import { clampRange, type Range, zoomRange } from './axis';
 import { entryText } from './entry-text';
 import { type Lane, lanesOf, type Mark, ticksOf } from './lanes';
-import { awaitedLook, lookAt } from './look';
+import { pendingSeek, seekTo } from './look';
 import { timelineMessages } from './messages';
 
-const LANE = 26;
-const AXIS = 20;
-const HEADING = 18;
-const LABEL = 50;
+const LANE_HEIGHT = 26;
+const AXIS_HEIGHT = 20;
+const HEADING_HEIGHT = 18;
+const LABEL_WIDTH = 50;
 const MARGIN = 10;
-/** Width of the label of one tick. */
-const TICK = 76;
+/** Width of one tick label. */
+const TICK_WIDTH = 76;
 const MINUTE = 60_000;
-/** What a turn of the wheel by one pixel zooms. */
-const WHEEL = 1.003;
+/** Zoom factor per pixel of wheel movement. */
+const WHEEL_ZOOM = 1.003;
 
 interface LanesProps {
-  readonly courses: Courses;
+  readonly branches: Courses;
   readonly range: Range | null;
   readonly setRange: (range: Range | null) => void;
   readonly selected: HistoryEntry | null;
   readonly select: (entry: HistoryEntry, branch: BranchName) => void;
 }
 
-/** A lane for each machine, for the present course of events and for the one beside it; and the moment that is shown. */
-export function Lanes({ courses, range, setRange, selected, select }: LanesProps) {
-  const words = useMessages(timelineMessages);
+/** The timeline chart: one lane per machine for each branch, and a playhead at the time being shown. */
+export function Lanes({ branches, range, setRange, selected, select }: LanesProps) {
+  const t = useMessages(timelineMessages);
   const language = useSettings((settings) => settings.language);
   const machines = useSession((session) => session.view.machines);
   const past = useSession((session) => session.view.past);
@@ -42,7 +42,7 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
   const [box, width] = useWidth();
   const guests = Object.values(machines).filter(({ kind }) => kind === 'guest');
   const names = guests.map(({ name }) => name).join(' ');
-  const { present, other } = courses;
+  const { present, other } = branches;
   const lanes = useMemo(
     () => ({
       present: lanesOf(listOf(names), present.history, present.end),
@@ -55,14 +55,14 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
     to: Math.max(present.end, other?.end ?? 0, present.start + 1_000),
   };
   const shown = range ?? whole;
-  const scale = (width - LABEL - MARGIN) / (shown.to - shown.from);
-  const x = (time: Millis) => LABEL + (time - shown.from) * scale;
+  const scale = (width - LABEL_WIDTH - MARGIN) / (shown.to - shown.from);
+  const x = (time: Millis) => LABEL_WIDTH + (time - shown.from) * scale;
   const timeAt = (clientX: number) =>
-    Math.round(shown.from + (clientX - (box.current?.getBoundingClientRect().left ?? 0) - LABEL) / scale);
-  const head = past?.time ?? now;
-  const look = (branch: BranchName, time: Millis) => {
+    Math.round(shown.from + (clientX - (box.current?.getBoundingClientRect().left ?? 0) - LABEL_WIDTH) / scale);
+  const playhead = past?.time ?? now;
+  const seek = (branch: BranchName, time: Millis) => {
     const course = (branch === 'other' && other) || present;
-    void lookAt(
+    void seekTo(
       branch,
       branch === 'present' && time >= present.end ? null : Math.min(Math.max(time, course.start), course.end),
     );
@@ -72,21 +72,21 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
   state.current = { shown, whole, timeAt, setRange };
   useEffect(() => {
     const element = box.current;
-    const turn = (event: WheelEvent) => {
+    const onWheel = (event: WheelEvent) => {
       const { shown, whole, timeAt, setRange } = state.current;
       const sideways = event.shiftKey ? event.deltaY : event.deltaX;
-      if (event.ctrlKey) setRange(zoomed(shown, whole, WHEEL ** event.deltaY, timeAt(event.clientX)));
+      if (event.ctrlKey) setRange(zoomRange(shown, whole, WHEEL_ZOOM ** event.deltaY, timeAt(event.clientX)));
       else if (sideways !== 0 && shown !== whole) {
         const shift = (sideways / 400) * (shown.to - shown.from);
-        setRange(within({ from: shown.from + shift, to: shown.to + shift }, whole));
+        setRange(clampRange({ from: shown.from + shift, to: shown.to + shift }, whole));
       } else return;
       event.preventDefault();
     };
-    element?.addEventListener('wheel', turn, { passive: false });
-    return () => element?.removeEventListener('wheel', turn);
+    element?.addEventListener('wheel', onWheel, { passive: false });
+    return () => element?.removeEventListener('wheel', onWheel);
   }, [box]);
 
-  const press = (event: PointerEvent<HTMLElement>) => {
+  const onPointerDown = (event: PointerEvent<HTMLElement>) => {
     if (event.button !== 0) return;
     const target = event.target as Element;
     const branch = (target.closest('[data-branch]')?.getAttribute('data-branch') ?? 'present') as BranchName;
@@ -98,36 +98,36 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
     }
     const element = event.currentTarget;
     element.setPointerCapture(event.pointerId);
-    look(branch, timeAt(event.clientX));
-    element.onpointermove = (move) => look(branch, state.current.timeAt(move.clientX));
+    seek(branch, timeAt(event.clientX));
+    element.onpointermove = (move) => seek(branch, state.current.timeAt(move.clientX));
     element.onpointerup = element.onpointercancel = () => {
       element.onpointermove = null;
     };
   };
 
-  const type = (event: KeyboardEvent) => {
-    // Keys go on from the moment asked for last, even if it isn't shown yet.
-    const awaited = awaitedLook();
-    const head = awaited ? (awaited.time ?? now) : (past?.time ?? now);
-    const branch = (awaited ?? past)?.branch ?? 'present';
+  const onKeyDown = (event: KeyboardEvent) => {
+    // Continue from the last requested time, even if it isn't displayed yet.
+    const pending = pendingSeek();
+    const playhead = pending ? (pending.time ?? now) : (past?.time ?? now);
+    const branch = (pending ?? past)?.branch ?? 'present';
     const marks = (branch === 'other' ? lanes.other : lanes.present)?.flatMap(({ marks }) => marks) ?? [];
-    const at = selected && Math.abs(selected.time - head) < 1 ? selected : null;
-    const isAfter = ({ entry }: Mark) => (at ? entry.id > at.id : entry.time > head);
-    const isBefore = ({ entry }: Mark) => (at ? entry.id < at.id : entry.time < head);
-    const go = (mark: Mark | null) => {
+    const at = selected && Math.abs(selected.time - playhead) < 1 ? selected : null;
+    const isAfter = ({ entry }: Mark) => (at ? entry.id > at.id : entry.time > playhead);
+    const isBefore = ({ entry }: Mark) => (at ? entry.id < at.id : entry.time < playhead);
+    const jumpTo = (mark: Mark | null) => {
       if (!mark) return;
       select(mark.entry, branch);
-      look(branch, mark.entry.time);
+      seek(branch, mark.entry.time);
     };
     const keys: Record<string, () => void> = {
-      ArrowRight: () => go(first(marks.filter(isAfter), 1)),
-      ArrowLeft: () => go(first(marks.filter(isBefore), -1)),
-      PageDown: () => look(branch, head + MINUTE),
-      PageUp: () => look(branch, head - MINUTE),
-      Home: () => look(branch, whole.from),
-      End: () => void lookAt('present', null),
-      '+': () => setRange(zoomed(shown, whole, 0.5, head)),
-      '-': () => setRange(zoomed(shown, whole, 2, head)),
+      ArrowRight: () => jumpTo(nearest(marks.filter(isAfter), 1)),
+      ArrowLeft: () => jumpTo(nearest(marks.filter(isBefore), -1)),
+      PageDown: () => seek(branch, playhead + MINUTE),
+      PageUp: () => seek(branch, playhead - MINUTE),
+      Home: () => seek(branch, whole.from),
+      End: () => void seekTo('present', null),
+      '+': () => setRange(zoomRange(shown, whole, 0.5, playhead)),
+      '-': () => setRange(zoomRange(shown, whole, 2, playhead)),
       '0': () => setRange(null),
     };
     const key = keys[event.key];
@@ -136,16 +136,26 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
     key();
   };
 
-  const height = AXIS + lanes.present.length * LANE + (lanes.other ? HEADING + lanes.other.length * LANE : 0);
-  const otherTop = AXIS + lanes.present.length * LANE + HEADING;
-  const headText = `${clockText(epoch, head).time}${past ? '' : ` (${words.now})`}`;
-  const said =
-    selected && selected.time === head
+  const height =
+    AXIS_HEIGHT +
+    lanes.present.length * LANE_HEIGHT +
+    (lanes.other ? HEADING_HEIGHT + lanes.other.length * LANE_HEIGHT : 0);
+  const otherTop = AXIS_HEIGHT + lanes.present.length * LANE_HEIGHT + HEADING_HEIGHT;
+  const headText = `${clockText(epoch, playhead).time}${past ? '' : ` (${t.now})`}`;
+  const valueText =
+    selected && selected.time === playhead
       ? `${headText}, ${selected.machine ?? ''} ${entryText(selected, language)}`
       : headText;
   const draw = (list: readonly Lane[], top: number) =>
     list.map((lane, at) => (
-      <LaneDrawing key={lane.machine} lane={lane} top={top + at * LANE} x={x} shown={shown} selected={selected} />
+      <LaneDrawing
+        key={lane.machine}
+        lane={lane}
+        top={top + at * LANE_HEIGHT}
+        x={x}
+        shown={shown}
+        selected={selected}
+      />
     ));
   return (
     <div
@@ -153,38 +163,43 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
       ref={box}
       role="slider"
       tabIndex={0}
-      aria-label={words.moment}
-      title={words.keys}
+      aria-label={t.moment}
+      title={t.keys}
       aria-valuemin={whole.from}
       aria-valuemax={whole.to}
-      aria-valuenow={head}
-      aria-valuetext={said}
-      onPointerDown={press}
-      onKeyDown={type}
+      aria-valuenow={playhead}
+      aria-valuetext={valueText}
+      onPointerDown={onPointerDown}
+      onKeyDown={onKeyDown}
     >
       {width > 0 && (
         <svg width={width} height={height} aria-hidden="true">
-          {ticksOf(shown.from, shown.to, Math.max(2, (width - LABEL) / TICK), epoch).map((time) => (
+          {ticksOf(shown.from, shown.to, Math.max(2, (width - LABEL_WIDTH) / TICK_WIDTH), epoch).map((time) => (
             <g key={time} className="lane-tick" transform={`translate(${x(time)})`}>
-              <path d={`M0 ${AXIS - 4}V${height}`} />
-              <text y={AXIS - 7}>{clockText(epoch, time).time}</text>
+              <path d={`M0 ${AXIS_HEIGHT - 4}V${height}`} />
+              <text y={AXIS_HEIGHT - 7}>{clockText(epoch, time).time}</text>
             </g>
           ))}
-          <g data-branch="present">{draw(lanes.present, AXIS)}</g>
+          <g data-branch="present">{draw(lanes.present, AXIS_HEIGHT)}</g>
           {lanes.other && other && (
             <g data-branch="other" className="lanes-other">
-              <rect x={0} y={otherTop - HEADING} width={width} height={HEADING + lanes.other.length * LANE} />
+              <rect
+                x={0}
+                y={otherTop - HEADING_HEIGHT}
+                width={width}
+                height={HEADING_HEIGHT + lanes.other.length * LANE_HEIGHT}
+              />
               <text className="lane-heading" x={4} y={otherTop - 5}>
-                {words.other}
+                {t.other}
               </text>
               {draw(lanes.other, otherTop)}
-              <path className="lane-parted" d={`M${Math.max(LABEL, x(other.start))} ${AXIS}V${height}`} />
+              <path className="lane-parted" d={`M${Math.max(LABEL_WIDTH, x(other.start))} ${AXIS_HEIGHT}V${height}`} />
             </g>
           )}
-          {head >= shown.from && head <= shown.to && (
-            <g className={past ? 'lane-head lane-past' : 'lane-head'} transform={`translate(${x(head)})`}>
-              <path d={`M0 ${AXIS - 4}V${height}`} />
-              <path className="lane-grip" d={`M-5 ${AXIS - 10}h10v5l-5 5l-5 -5z`} />
+          {playhead >= shown.from && playhead <= shown.to && (
+            <g className={past ? 'lane-head lane-past' : 'lane-head'} transform={`translate(${x(playhead)})`}>
+              <path d={`M0 ${AXIS_HEIGHT - 4}V${height}`} />
+              <path className="lane-grip" d={`M-5 ${AXIS_HEIGHT - 10}h10v5l-5 5l-5 -5z`} />
             </g>
           )}
         </svg>
@@ -195,8 +210,8 @@ export function Lanes({ courses, range, setRange, selected, select }: LanesProps
 
 const listOf = (names: string): string[] => names.split(' ').filter(Boolean);
 
-/** The nearest event in a direction. */
-function first(marks: readonly Mark[], direction: 1 | -1): Mark | null {
+/** The nearest mark in the given direction. */
+function nearest(marks: readonly Mark[], direction: 1 | -1): Mark | null {
   return marks.toSorted((a, b) => direction * (a.entry.id - b.entry.id))[0] ?? null;
 }
 
@@ -215,7 +230,7 @@ function useWidth() {
   return [box, width] as const;
 }
 
-const SHAPES: Readonly<Record<Mark['sign'], string>> = {
+const SHAPES: Readonly<Record<Mark['type'], string>> = {
   command: 'M-3 -4L2 0L-3 4',
   fence: 'M1.5 -6L-4 1H0L-1.5 6L4 -1H0Z',
   fault: 'M0 -5L5 0L0 5L-5 0Z',
@@ -241,7 +256,7 @@ function LaneDrawing(props: {
   return (
     <g transform={`translate(0 ${top})`}>
       <path className="lane-border" d={`M0 0H${right(shown.to) + MARGIN}`} />
-      {lane.standing.filter(visible).map(({ from, to, state }) => (
+      {lane.states.filter(visible).map(({ from, to, state }) => (
         <path key={from} className={`standing-${state}`} d={`M${left(from)} 8H${right(to)}`} />
       ))}
       {lane.dc.filter(visible).map(({ from, to }) => (
@@ -249,14 +264,14 @@ function LaneDrawing(props: {
       ))}
       {lane.marks
         .filter(({ entry }) => entry.time >= shown.from && entry.time <= shown.to)
-        .map(({ entry, sign }) => (
+        .map(({ entry, type }) => (
           <g key={entry.id} data-entry={entry.id} transform={`translate(${x(entry.time)} 18)`}>
             <title>{entryText(entry, language)}</title>
             <circle r={7.5} className={entry.id === selected?.id ? 'mark-back mark-selected' : 'mark-back'} />
-            <path className={`mark-${sign}`} d={SHAPES[sign]} />
+            <path className={`mark-${type}`} d={SHAPES[type]} />
           </g>
         ))}
-      <rect className="lane-label-back" width={LABEL - 4} height={LANE} y={1} />
+      <rect className="lane-label-back" width={LABEL_WIDTH - 4} height={LANE_HEIGHT} y={1} />
       <text className="lane-label" x={6} y={17}>
         {lane.machine}
       </text>

@@ -7,16 +7,16 @@ import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { ListIcon } from '../../shared/ui/icons';
-import { type Range, zoomed } from './axis';
+import { type Range, zoomRange } from './axis';
 import { Causes } from './Causes';
 import { EventList } from './EventList';
 import { entryText, toneOf } from './entry-text';
-import { Futures } from './Futures';
+import { BranchComparison } from './Futures';
 import { Lanes } from './Lanes';
-import { lookAt } from './look';
+import { seekTo } from './look';
 import { timelineMessages } from './messages';
-import { shareRun, useShared } from './share';
-import { useCourses } from './use-courses';
+import { shareRun, useShareStatus } from './share';
+import { useBranches } from './use-courses';
 import './timeline.css';
 
 interface Selected {
@@ -24,11 +24,11 @@ interface Selected {
   readonly branch: BranchName;
 }
 
-/** What happened: a lane for each machine, or a list; the moment that is shown, and the way on from there. */
+/** The history as lanes or as a list, with controls to go back in time and branch from there. */
 export function TimelinePanel() {
-  const page = useMessages();
-  const words = useMessages(timelineMessages);
-  const courses = useCourses();
+  const core = useMessages();
+  const t = useMessages(timelineMessages);
+  const branches = useBranches();
   const course = useSession((session) => session.view.course);
   const [asList, setAsList] = useState(false);
   const [comparing, setComparing] = useState(false);
@@ -41,27 +41,27 @@ export function TimelinePanel() {
     setSelected(null);
   }, [course]);
 
-  const present = courses?.present;
+  const present = branches?.present;
   const whole = present && {
     from: present.history[0]?.time ?? present.start,
-    to: Math.max(present.end, courses.other?.end ?? 0),
+    to: Math.max(present.end, branches.other?.end ?? 0),
   };
   const zoom = (factor: number) => {
     const { past, clock } = useSession.getState().view;
-    if (whole) setRange(zoomed(range ?? whole, whole, factor, past?.time ?? clock.now));
+    if (whole) setRange(zoomRange(range ?? whole, whole, factor, past?.time ?? clock.now));
   };
   return (
-    <section className="timeline-panel" aria-label={page.landmarks.timeline}>
+    <section className="timeline-panel" aria-label={core.landmarks.timeline}>
       <header className="timeline-head">
-        <Present />
-        {!asList && courses?.other && (
+        <TimeControls />
+        {!asList && branches?.other && (
           <button
             type="button"
             className="bar-button"
             aria-pressed={comparing}
             onClick={() => setComparing(!comparing)}
           >
-            {words.compare}
+            {t.compare}
           </button>
         )}
         {!asList && (
@@ -69,8 +69,8 @@ export function TimelinePanel() {
             <button
               type="button"
               className="bar-button"
-              title={`${words.zoomOut} (−)`}
-              aria-label={words.zoomOut}
+              title={`${t.zoomOut} (−)`}
+              aria-label={t.zoomOut}
               onClick={() => zoom(2)}
             >
               −
@@ -78,8 +78,8 @@ export function TimelinePanel() {
             <button
               type="button"
               className="bar-button"
-              title={`${words.zoomIn} (+)`}
-              aria-label={words.zoomIn}
+              title={`${t.zoomIn} (+)`}
+              aria-label={t.zoomIn}
               onClick={() => zoom(0.5)}
             >
               +
@@ -90,20 +90,20 @@ export function TimelinePanel() {
           type="button"
           className="bar-button"
           aria-pressed={asList}
-          aria-label={words.asList}
-          title={words.asList}
+          aria-label={t.asList}
+          title={t.asList}
           onClick={() => setAsList(!asList)}
         >
           <ListIcon />
         </button>
       </header>
-      {asList || !courses ? (
+      {asList || !branches ? (
         <EventList history={present?.history ?? []} />
       ) : (
         <div className="lanes-box">
-          {comparing && courses.other && <Futures />}
+          {comparing && branches.other && <BranchComparison />}
           <Lanes
-            courses={courses}
+            branches={branches}
             range={range}
             setRange={setRange}
             selected={selected?.entry ?? null}
@@ -111,10 +111,10 @@ export function TimelinePanel() {
           />
         </div>
       )}
-      {!asList && selected && courses && (
-        <Chosen
+      {!asList && selected && branches && (
+        <EventDetails
           {...selected}
-          history={(selected.branch === 'other' && courses.other?.history) || courses.present.history}
+          history={(selected.branch === 'other' && branches.other?.history) || branches.present.history}
           close={() => setSelected(null)}
         />
       )}
@@ -122,12 +122,12 @@ export function TimelinePanel() {
   );
 }
 
-/** Where the page looks: at the present, which can be shared, or at a moment from which one can go on. */
-function Present() {
-  const words = useMessages(timelineMessages);
+/** In the present, offers to share the run. In the past, offers to branch from there or return. */
+function TimeControls() {
+  const t = useMessages(timelineMessages);
   const past = useSession((session) => session.view.past);
   const epoch = useSession((session) => session.view.clock.epoch);
-  const shared = useShared();
+  const shared = useShareStatus();
   const isPast = past !== null;
 
   useEffect(() => {
@@ -138,32 +138,30 @@ function Present() {
   if (!past)
     return (
       <>
-        <button type="button" className="bar-button" title={words.shareHint} onClick={() => void shareRun()}>
-          {words.share}
+        <button type="button" className="bar-button" title={t.shareHint} onClick={() => void shareRun()}>
+          {t.share}
         </button>
-        <output className="timeline-said">{shared && words[shared.says](shared.about)}</output>
+        <output className="timeline-said">{shared && t[shared.message](shared.detail)}</output>
       </>
     );
   const { time } = clockText(epoch, past.time);
   return (
     <>
-      <span className="timeline-said timeline-past">
-        {past.branch === 'other' ? words.otherPast(time) : words.past(time)}
-      </span>
+      <span className="timeline-said timeline-past">{past.branch === 'other' ? t.otherPast(time) : t.past(time)}</span>
       <button type="button" className="button primary" onClick={() => void engine().ask('fork', null)}>
-        {words.fork}
+        {t.fork}
       </button>
-      <button type="button" className="button" onClick={() => void lookAt('present', null)}>
-        {words.present}
+      <button type="button" className="button" onClick={() => void seekTo('present', null)}>
+        {t.present}
       </button>
     </>
   );
 }
 
-/** One event with the chain of its causes. */
-function Chosen(props: Selected & { history: readonly HistoryEntry[]; close: () => void }) {
+/** The selected event with its chain of causes. */
+function EventDetails(props: Selected & { history: readonly HistoryEntry[]; close: () => void }) {
   const { entry, branch, history, close } = props;
-  const words = useMessages(timelineMessages);
+  const t = useMessages(timelineMessages);
   const language = useSettings((settings) => settings.language);
   const epoch = useSession((session) => session.view.clock.epoch);
   return (
@@ -171,11 +169,11 @@ function Chosen(props: Selected & { history: readonly HistoryEntry[]; close: () 
       <p>
         <time>{clockText(epoch, entry.time).time}</time> <b>{entry.machine}</b>{' '}
         <span className={`event-${toneOf(entry)}`}>{entryText(entry, language)}</span>
-        <button type="button" className="quiet-button" onClick={() => void lookAt(branch, entry.time)}>
-          {words.show}
+        <button type="button" className="quiet-button" onClick={() => void seekTo(branch, entry.time)}>
+          {t.show}
         </button>
         <button type="button" className="quiet-button" onClick={close}>
-          {words.close}
+          {t.close}
         </button>
       </p>
       <Causes entry={entry} history={history} />

@@ -2,7 +2,7 @@ import type { Language } from '../../../engine/ports';
 import type { HistoryEntry } from '../../../world/history';
 import { eventMessages } from './event-messages';
 
-/** Units whose starts and stops belong to a cluster's story; the others are a boot's noise. */
+/** Units whose starts and stops matter to a cluster. The others are boot noise. */
 const CLUSTER_UNITS =
   /^(corosync|pacemaker|pcsd|sbd|firewalld|target|iscsi|drbd|dlm|lvmlock|httpd|nfs-server|booth)|^corosync-q/;
 
@@ -10,16 +10,15 @@ const GOOD = /^(membership\.formed|quorum\.gained|pacemaker\.(dc|joined)|resourc
 const BAD =
   /^(power\.(off|crash)|quorum\.lost|token\.lost|unit\.failed|resource\.failed|fault\.injected|danger\.\w+-\w+|link\.(down|unplugged))$/;
 
-/** Whether an entry is good news, bad news, or just news. */
 export function toneOf({ kind }: HistoryEntry): 'good' | 'bad' | 'plain' {
   return GOOD.test(kind) ? 'good' : BAD.test(kind) ? 'bad' : 'plain';
 }
 
-/** Whether an entry is shown when not everything is asked for. */
+/** Whether an entry is shown in the filtered list. */
 export function isNotable(entry: HistoryEntry): boolean {
   // Link-local addresses come and go with every boot.
   if (entry.kind.startsWith('address.')) return !String(entry.facts.address ?? '').startsWith('fe80');
-  // What caused a decision is told where somebody asks why.
+  // Configuration changes appear as causes of the decisions that they trigger.
   if (entry.kind === 'pacemaker.configured') return false;
   if (entry.kind === 'pacemaker.transition')
     return Array.isArray(entry.facts.changes) && entry.facts.changes.length > 0;
@@ -30,7 +29,7 @@ export function isNotable(entry: HistoryEntry): boolean {
 const show = (value: HistoryEntry['facts'][string]): string =>
   Array.isArray(value) ? value.join(', ') : String(value);
 
-/** `Move vip node1 -> node2` in the page's words; of nodes' names without their domain. */
+/** Translates a transition summary such as `Move vip node1 -> node2`, and drops the domain from node names. */
 function changeText(change: string, language: Language): string {
   const [word = '', resource = '', ...details] = change.split(' ');
   const where = details
@@ -42,7 +41,7 @@ function changeText(change: string, language: Language): string {
   return messages.change(verbs[word] ?? word, resource, where).trim();
 }
 
-/** An entry in a sentence: `{fact}` in the catalogue's words is replaced; unknown kinds show their facts as they are. */
+/** Formats an entry from its template. Kinds without a template show their name and raw facts. */
 export function entryText(entry: HistoryEntry, language: Language): string {
   const facts = { ...entry.facts };
   let { kind } = entry;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HistoryEntry } from '../../../world/history';
-import { zoomed } from './axis';
+import { zoomRange } from './axis';
 import { lanesOf, ticksOf } from './lanes';
 
 const history = (
@@ -20,7 +20,7 @@ const history = (
 
 test('a lane tells how its machine stood, when it was the DC, and what was done on it', () => {
   const [node1, node2] = lanesOf(['node1', 'node2'], history, 50);
-  expect(node1?.standing.map(({ from, state }) => [from, state])).toEqual([
+  expect(node1?.states.map(({ from, state }) => [from, state])).toEqual([
     [0, 'booting'],
     [5, 'running'],
     [10, 'blocked'],
@@ -29,19 +29,19 @@ test('a lane tells how its machine stood, when it was the DC, and what was done 
     [40, 'off'],
   ]);
   expect(node1?.dc).toEqual([{ from: 12, to: 40, state: true }]);
-  // Who tells of it isn't where it happened, and two tell of one fencing.
-  expect(node1?.marks.map(({ sign }) => sign)).toEqual(['members', 'fence', 'fault']);
-  expect(node2?.marks.map(({ sign }) => sign)).toEqual(['started']);
+  // Marks go to the affected node rather than the reporting one, and two reports of one fencing count once.
+  expect(node1?.marks.map(({ type }) => type)).toEqual(['members', 'fence', 'fault']);
+  expect(node2?.marks.map(({ type }) => type)).toEqual(['started']);
 });
 
 test('a future that begins in the middle knows how its machines stood', () => {
   const [node1] = lanesOf(['node1'], history, 50, 25);
-  expect(node1?.standing[0]).toEqual({ from: 25, to: 30, state: 'quorate' });
+  expect(node1?.states[0]).toEqual({ from: 25, to: 30, state: 'quorate' });
 });
 
 test('the axis has round times, and zooms within the whole', () => {
   expect(ticksOf(0, 60_000, 4, 5_000)).toEqual([10_000, 25_000, 40_000, 55_000]);
   const whole = { from: 0, to: 100_000 };
-  expect(zoomed(whole, whole, 0.5, 100_000)).toEqual({ from: 50_000, to: 100_000 });
-  expect(zoomed({ from: 50_000, to: 100_000 }, whole, 4, 60_000)).toBe(null);
+  expect(zoomRange(whole, whole, 0.5, 100_000)).toEqual({ from: 50_000, to: 100_000 });
+  expect(zoomRange({ from: 50_000, to: 100_000 }, whole, 4, 60_000)).toBe(null);
 });

@@ -1,8 +1,8 @@
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 
-/** How a machine stands in its cluster; `blocked`: a member of a partition without quorum. */
-export type Standing = 'off' | 'booting' | 'running' | 'quorate' | 'blocked';
+/** A machine's state in the cluster. `blocked` means a member of a partition without quorum. */
+export type NodeState = 'off' | 'booting' | 'running' | 'quorate' | 'blocked';
 
 export interface Span<S> {
   readonly from: Millis;
@@ -10,23 +10,23 @@ export interface Span<S> {
   readonly state: S;
 }
 
-/** What is drawn of an event: one shape and one colour each. */
-export type Sign = 'command' | 'fence' | 'fault' | 'members' | 'started' | 'stopped' | 'failed' | 'promoted';
+/** The marker type of an event. Each has its own shape and colour. */
+export type MarkType = 'command' | 'fence' | 'fault' | 'members' | 'started' | 'stopped' | 'failed' | 'promoted';
 
 export interface Mark {
   readonly entry: HistoryEntry;
-  readonly sign: Sign;
+  readonly type: MarkType;
 }
 
 export interface Lane {
   readonly machine: string;
-  readonly standing: readonly Span<Standing>[];
-  /** While it was the DC. */
+  readonly states: readonly Span<NodeState>[];
+  /** The periods in which the machine was the DC. */
   readonly dc: readonly Span<true>[];
   readonly marks: readonly Mark[];
 }
 
-const SIGNS: Readonly<Record<string, Sign>> = {
+const MARK_TYPES: Readonly<Record<string, MarkType>> = {
   'command.typed': 'command',
   'pacemaker.fencing': 'fence',
   'pacemaker.fenced': 'fence',
@@ -53,9 +53,9 @@ const SIGNS: Readonly<Record<string, Sign>> = {
   'unit.failed': 'failed',
 };
 
-/** Follows one machine through the history. */
-class Follower {
-  readonly standing: Span<Standing>[] = [];
+/** Builds one machine's lane from the history entries. */
+class LaneBuilder {
+  readonly states: Span<NodeState>[] = [];
   readonly dc: Span<true>[] = [];
   readonly marks: Mark[] = [];
   #power: 'off' | 'booting' | 'running' = 'running';
@@ -69,13 +69,13 @@ class Follower {
     if (first?.kind === 'power.on') this.#power = 'off';
   }
 
-  get #state(): Standing {
+  get #state(): NodeState {
     if (this.#power !== 'running') return this.#power;
     if (!this.#member) return 'running';
     return this.#quorate ? 'quorate' : 'blocked';
   }
 
-  see(entry: HistoryEntry): void {
+  add(entry: HistoryEntry): void {
     const before = this.#state;
     this.#change(entry);
     if (this.#state === before) return;
@@ -124,8 +124,8 @@ class Follower {
     this.#dcSince = null;
   }
 
-  #close(time: Millis, state: Standing): void {
-    if (time > this.#since) this.standing.push({ from: this.#since, to: time, state });
+  #close(time: Millis, state: NodeState): void {
+    if (time > this.#since) this.states.push({ from: this.#since, to: time, state });
     this.#since = time;
   }
 
@@ -135,59 +135,59 @@ class Follower {
   }
 }
 
-/** Several machines note the same fencing, so close to each other. */
+/** Several machines report the same fencing. Reports within this interval are merged. */
 const SAME_FENCING_MS = 1_000;
 
-/** The machine that an entry tells of: operations are noted by the DC. */
+/** The machine that an entry is about. For operations and fencing, that is not the machine that recorded it. */
 function machineOf({ kind, machine, facts }: HistoryEntry): string | null {
   if (!/^resource\.|^pacemaker\.fenc/.test(kind)) return machine;
   return String(facts.node ?? machine).replace(/\..*/, '');
 }
 
 function addMark(marks: Mark[], entry: HistoryEntry): void {
-  const sign = SIGNS[entry.kind];
-  if (!sign) return;
-  const last = marks.findLast((mark) => mark.sign === 'fence');
-  if (sign === 'fence' && last?.entry.kind === entry.kind && entry.time - last.entry.time < SAME_FENCING_MS) return;
-  marks.push({ entry, sign });
+  const type = MARK_TYPES[entry.kind];
+  if (!type) return;
+  const last = marks.findLast((mark) => mark.type === 'fence');
+  if (type === 'fence' && last?.entry.kind === entry.kind && entry.time - last.entry.time < SAME_FENCING_MS) return;
+  marks.push({ entry, type });
 }
 
-/** One lane a machine: its standing, its time as the DC, and what happened on it, from `since` on. */
+/** Builds one lane per machine, starting at `since`. */
 export function lanesOf(
   machines: readonly string[],
   history: readonly HistoryEntry[],
   end: Millis,
   since = Number.NEGATIVE_INFINITY,
 ): Lane[] {
-  const followers = new Map<string, Follower>();
+  const builders = new Map<string, LaneBuilder>();
   for (const machine of machines) {
     const first = history.find((entry) => entry.machine === machine && entry.kind.startsWith('power.'));
-    followers.set(machine, new Follower(history[0]?.time ?? 0, first));
+    builders.set(machine, new LaneBuilder(history[0]?.time ?? 0, first));
   }
   for (const entry of history) {
-    const marks = followers.get(machineOf(entry) ?? '')?.marks;
+    const marks = builders.get(machineOf(entry) ?? '')?.marks;
     if (marks) addMark(marks, entry);
-    followers.get(entry.machine ?? '')?.see(entry);
-    // Who joins another DC isn't one any more.
+    builders.get(entry.machine ?? '')?.add(entry);
+    // A node that joins another DC is no longer the DC itself.
     if (entry.kind === 'pacemaker.joined' && entry.facts.dc !== entry.facts.node)
-      followers.get(entry.machine ?? '')?.endDc(entry.time);
+      builders.get(entry.machine ?? '')?.endDc(entry.time);
   }
   const later = <S>(spans: readonly Span<S>[]) =>
     spans.filter(({ to }) => to > since).map((span) => ({ ...span, from: Math.max(span.from, since) }));
   return machines.map((machine) => {
-    const follower = followers.get(machine) as Follower;
-    follower.end(end);
-    const marks = follower.marks.filter(({ entry }) => entry.time >= since);
-    return { machine, standing: later(follower.standing), dc: later(follower.dc), marks };
+    const builder = builders.get(machine) as LaneBuilder;
+    builder.end(end);
+    const marks = builder.marks.filter(({ entry }) => entry.time >= since);
+    return { machine, states: later(builder.states), dc: later(builder.dc), marks };
   });
 }
 
-/** Round steps of time for an axis, in milliseconds. */
+/** Candidate tick intervals in ms. */
 const STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600].map((seconds) => seconds * 1000);
 
-/** Times for the labels of an axis: at most `most` of them, on round times of day. */
-export function ticksOf(from: Millis, to: Millis, most: number, epoch: number): Millis[] {
-  const step = STEPS.find((step) => (to - from) / step <= most) ?? 86_400_000;
+/** Returns at most `maxTicks` tick positions, aligned to round times of day. */
+export function ticksOf(from: Millis, to: Millis, maxTicks: number, epoch: number): Millis[] {
+  const step = STEPS.find((step) => (to - from) / step <= maxTicks) ?? 86_400_000;
   const ticks: Millis[] = [];
   for (let time = Math.ceil((epoch + from) / step) * step - epoch; time <= to; time += step) ticks.push(time);
   return ticks;

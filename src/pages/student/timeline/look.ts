@@ -2,37 +2,37 @@ import type { BranchName } from '../../../engine/views/view';
 import type { Millis } from '../../../world/time';
 import { engine } from '../../shared/state/engine';
 
-interface Look {
+interface SeekTarget {
   readonly branch: BranchName;
   readonly time: Millis | null;
 }
 
-/** The view follows the engine's answer within so long, also on a slow computer. */
-const SHOWN_MS = 1000;
+/** Upper bound on the delay between the engine's answer and the updated view, even on a slow computer. */
+const VIEW_DELAY_MS = 1000;
 
-let wanted: Look | null = null;
-/** The last moment asked for, until it is shown. */
-let awaited: Look | null = null;
-let asking = false;
+let queued: SeekTarget | null = null;
+/** The last requested position, until it is displayed. */
+let pending: SeekTarget | null = null;
+let inFlight = false;
 
-export const awaitedLook = (): Look | null => awaited;
+export const pendingSeek = (): SeekTarget | null => pending;
 
-/** Shows a moment; while one is being made, only the last of those that were asked for meanwhile counts. */
-export async function lookAt(branch: BranchName, time: Millis | null): Promise<void> {
-  wanted = awaited = { branch, time };
-  if (asking) return;
-  asking = true;
+/** Shows the world at a point in time. While a request is in flight, only the latest of any further ones is sent. */
+export async function seekTo(branch: BranchName, time: Millis | null): Promise<void> {
+  queued = pending = { branch, time };
+  if (inFlight) return;
+  inFlight = true;
   try {
-    while (wanted) {
-      const next: Look = wanted;
-      wanted = null;
+    while (queued) {
+      const next: SeekTarget = queued;
+      queued = null;
       await engine().ask('look', next);
     }
   } finally {
-    asking = false;
-    const answered = awaited;
+    inFlight = false;
+    const answered = pending;
     setTimeout(() => {
-      if (awaited === answered) awaited = null;
-    }, SHOWN_MS);
+      if (pending === answered) pending = null;
+    }, VIEW_DELAY_MS);
   }
 }

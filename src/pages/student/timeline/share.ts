@@ -3,40 +3,41 @@ import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { copyText } from '../../shared/terminals/clipboard';
 
-/** Browsers and messengers cut longer addresses. */
+/** Browsers and chat applications truncate longer URLs. */
 export const RUN_MAX = 60_000;
 
-interface Shared {
-  readonly says: 'sharedPrint' | 'tooLong' | 'opened' | 'notOpened' | 'playing';
-  readonly about: string;
+interface ShareStatus {
+  readonly message: 'sharedPrint' | 'tooLong' | 'opened' | 'notOpened' | 'playing';
+  readonly detail: string;
 }
 
-const useStore = create<{ shared: Shared | null }>()(() => ({ shared: null }));
+const useStore = create<{ shared: ShareStatus | null }>()(() => ({ shared: null }));
 
-/** What became of the last link. */
-export const useShared = (): Shared | null => useStore((state) => state.shared);
+/** The result of the last attempt to share or open a run. */
+export const useShareStatus = (): ShareStatus | null => useStore((state) => state.shared);
 
-const say = (says: Shared['says'], about = ''): void => useStore.setState({ shared: { says, about } });
+const setStatus = (message: ShareStatus['message'], detail = ''): void =>
+  useStore.setState({ shared: { message, detail } });
 
-/** Copies an address that plays the run up to now again. */
+/** Copies a link that replays the run up to now. */
 export async function shareRun(): Promise<void> {
   const { run, print } = await engine().ask('share', null);
   if (run.length > RUN_MAX) {
-    say('tooLong');
+    setStatus('tooLong');
     return;
   }
   await copyText(`${location.href.replace(/#.*/, '')}#run=${run}`);
-  say('sharedPrint', print);
+  setStatus('sharedPrint', print);
 }
 
-/** Plays the run that the address holds. */
+/** Replays a run from a shared link. */
 export async function openSharedRun(run: string): Promise<void> {
-  say('playing');
+  setStatus('playing');
   useSession.setState({ preparing: true });
   const { error, print } = await engine().ask('replay', { run });
   useSession.setState({ preparing: false });
-  // A reload goes on with the world as it will be then.
+  // Drop the link from the URL, so that a reload resumes the work instead of replaying.
   if (error === null) history.replaceState(null, '', location.pathname + location.search);
-  if (error === null) say('opened', print);
-  else say('notOpened', error);
+  if (error === null) setStatus('opened', print);
+  else setStatus('notOpened', error);
 }

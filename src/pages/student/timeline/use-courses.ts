@@ -3,16 +3,16 @@ import type { Course, Courses } from '../../../engine/protocol';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 
-/** What happened in the present course and in the one beside it, up to now; null until the engine has told. */
-export function useCourses(): Courses | null {
+/** The history of the current branch and of the other one; null until the engine has answered. */
+export function useBranches(): Courses | null {
   const [known, setKnown] = useState<Courses | null>(null);
   const course = useSession((session) => session.view.course);
   const history = useSession((session) => session.history);
   const past = useSession((session) => session.view.past);
-  // Not drawn anew for every tick of the clock.
+  // Rounded to seconds to avoid rendering on every clock tick.
   const now = useSession((session) => Math.ceil(session.view.clock.now / 1000) * 1000);
 
-  // In the past the clock shows another time than that of the present.
+  // While the past is shown, the view's clock is not the present time, so remember the last present one.
   const latest = useRef(0);
   if (!past) latest.current = now;
   const end = latest.current;

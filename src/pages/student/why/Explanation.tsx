@@ -3,17 +3,17 @@ import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import './why.css';
 
-const leave = () => useSession.setState({ selection: null });
+const close = () => useSession.setState({ selection: null });
 
-/** The panel below the picture that tells of what is selected in it. */
+/** The frame of the panel below the topology that describes the selected item. */
 export function Explanation(props: { className: string; title: string; note?: string; children: ReactNode }) {
   const { className, title, note, children } = props;
   return (
-    <aside className={`why ${className}`} aria-label={title} onKeyDown={(event) => event.key === 'Escape' && leave()}>
+    <aside className={`why ${className}`} aria-label={title} onKeyDown={(event) => event.key === 'Escape' && close()}>
       <header>
         <h2>{title}</h2>
         <span className="why-agent">{note}</span>
-        <button type="button" className="icon-button" aria-label={useMessages().app.close} onClick={leave}>
+        <button type="button" className="icon-button" aria-label={useMessages().app.close} onClick={close}>
           <svg viewBox="0 0 16 16" aria-hidden="true">
             <path d="M4 4l8 8M12 4l-8 8" />
           </svg>

@@ -11,11 +11,11 @@ interface Row {
   readonly values: readonly (readonly ScoreTerm[])[];
 }
 
-/** One row a term, the nodes' scores of it beside each other. */
-function rowsOf(scores: readonly NodeScore[], words: WhyMessages): Row[] {
+/** One row per score term, with a value for each node. */
+function rowsOf(scores: readonly NodeScore[], t: WhyMessages): Row[] {
   const rows = new Map<string, string>();
   for (const { terms } of scores)
-    for (const term of terms) rows.set(keyOf(term), words.term[term.kind](term.from ?? '', term.other ?? ''));
+    for (const term of terms) rows.set(keyOf(term), t.term[term.kind](term.from ?? '', term.other ?? ''));
   return [...rows].map(([key, label]) => ({
     key,
     label,
@@ -23,17 +23,17 @@ function rowsOf(scores: readonly NodeScore[], words: WhyMessages): Row[] {
   }));
 }
 
-function plainScore(score: number | null, words: WhyMessages): string {
+function plainScore(score: number | null, t: WhyMessages): string {
   if (score === null) return '–';
-  if (score >= 1_000_000) return words.infinity;
-  return score <= -1_000_000 ? `−${words.infinity}` : String(score).replace('-', '−');
+  if (score >= 1_000_000) return t.infinity;
+  return score <= -1_000_000 ? `−${t.infinity}` : String(score).replace('-', '−');
 }
 
-/** The score of every node with what it is made of; the chosen one is marked. */
-export function ScoreTable({ explanation, words }: { explanation: ResourceExplanation; words: WhyMessages }) {
+/** Each node's score, broken down by term. The chosen node is highlighted. */
+export function ScoreTable({ explanation, t }: { explanation: ResourceExplanation; t: WhyMessages }) {
   const { scores, promotion, id, scoresOf } = explanation;
-  const caption = scoresOf === id ? words.scores : words.scoresOf(scoresOf);
-  if (scores.length === 0) return <p className="why-none">{words.noScores}</p>;
+  const caption = scoresOf === id ? t.scores : t.scoresOf(scoresOf);
+  if (scores.length === 0) return <p className="why-none">{t.noScores}</p>;
   const isOut = ({ obstacle, score }: NodeScore) => obstacle !== null || (score !== null && score < 0);
   const cell = (each: NodeScore) =>
     [each.chosen && 'is-chosen', isOut(each) && !each.chosen && 'is-out'].filter(Boolean).join(' ');
@@ -50,11 +50,11 @@ export function ScoreTable({ explanation, words }: { explanation: ResourceExplan
                 <span className="why-node">{shortNode(each.node)}</span>
                 <span className="why-node-state">
                   {each.obstacle
-                    ? words.obstacle[each.obstacle]
+                    ? t.obstacle[each.obstacle]
                     : each.running
-                      ? words.runningHere
+                      ? t.runningHere
                       : each.chosen
-                        ? words.chosen
+                        ? t.chosen
                         : ''}
                 </span>
               </th>
@@ -62,7 +62,7 @@ export function ScoreTable({ explanation, words }: { explanation: ResourceExplan
           </tr>
         </thead>
         <tbody>
-          {rowsOf(scores, words).map(({ key, label, values }) => (
+          {rowsOf(scores, t).map(({ key, label, values }) => (
             <tr key={key}>
               <th scope="row">{label}</th>
               {values.map((terms, index) => {
@@ -73,7 +73,7 @@ export function ScoreTable({ explanation, words }: { explanation: ResourceExplan
                     key={each.node}
                     className={`${cell(each)} ${terms.length === 0 ? '' : low ? 'is-low' : 'is-high'}`}
                   >
-                    {[...new Set(terms.map(({ value }) => termValue(value, words)))].join(' ') || '·'}
+                    {[...new Set(terms.map(({ value }) => termValue(value, t)))].join(' ') || '·'}
                   </td>
                 );
               })}
@@ -82,12 +82,12 @@ export function ScoreTable({ explanation, words }: { explanation: ResourceExplan
         </tbody>
         <tfoot>
           <tr>
-            <th scope="row">{words.total}</th>
+            <th scope="row">{t.total}</th>
             {scores.map((each) => (
               <td key={each.node} className={cell(each)}>
-                {plainScore(each.score, words)}
+                {plainScore(each.score, t)}
                 {each.chosen && (
-                  <svg className="why-choice" viewBox="0 0 12 12" role="img" aria-label={words.chosen}>
+                  <svg className="why-choice" viewBox="0 0 12 12" role="img" aria-label={t.chosen}>
                     <path d="M2 6.4l2.8 2.8L10 3.4" />
                   </svg>
                 )}
@@ -96,10 +96,10 @@ export function ScoreTable({ explanation, words }: { explanation: ResourceExplan
           </tr>
           {promotion.length > 0 && (
             <tr>
-              <th scope="row">{words.promotionScore}</th>
+              <th scope="row">{t.promotionScore}</th>
               {scores.map((each) => (
                 <td key={each.node} className={cell(each)}>
-                  {plainScore(promotion.find(({ node }) => node === each.node)?.score ?? null, words)}
+                  {plainScore(promotion.find(({ node }) => node === each.node)?.score ?? null, t)}
                 </td>
               ))}
             </tr>

@@ -10,70 +10,70 @@ import { ResourceMark } from '../picture/ResourceMark';
 import { entryText } from '../timeline/entry-text';
 import { type WhyMessages, whyMessages } from './messages';
 import { ScoreTable } from './ScoreTable';
-import { accountOf, countText, failureText, type Remedy, shortNode } from './sentence';
+import { countText, describePlacement, failureText, type Remedy, shortNode } from './sentence';
 import { useWhy } from './use-why';
 import './why.css';
 
-const choose = (resource: string) => useSession.setState({ selection: { kind: 'resource', resource } });
+const selectResource = (resource: string) => useSession.setState({ selection: { kind: 'resource', resource } });
 
-/** Closes the panel; the keyboard goes back to where it was asked from. */
-function leave(resource: string): void {
+/** Closes the panel and returns focus to the resource that opened it. */
+function closePanel(resource: string): void {
   useSession.setState({ selection: null });
   document.querySelector<HTMLElement>(`[data-resource="${CSS.escape(resource)}"]`)?.focus();
 }
 
-/** Why a resource is where it is: a sentence, what to do, the scores, constraints, failures and last decisions. */
+/** Explains a resource's placement: a summary, a suggested fix, scores, constraints, failures and recent decisions. */
 export default function WhyPanel({ resource }: { resource: string }) {
-  const page = useMessages();
-  const words = useMessages(whyMessages);
+  const core = useMessages();
+  const t = useMessages(whyMessages);
   const answer = useWhy(resource);
   const view = useSession((session) => session.view.resources[resource]);
   const state = view?.places[0]?.state ?? view?.idle;
   return (
     <aside
       className="why"
-      aria-label={words.title(resource)}
-      onKeyDown={(event) => event.key === 'Escape' && leave(resource)}
+      aria-label={t.title(resource)}
+      onKeyDown={(event) => event.key === 'Escape' && closePanel(resource)}
     >
       <header>
-        {state && <ResourceMark state={state} label={page.resource.state[state]} />}
+        {state && <ResourceMark state={state} label={core.resource.state[state]} />}
         <h2>{resource}</h2>
         <span className="why-agent">{view?.agent}</span>
-        <button type="button" className="icon-button" aria-label={page.app.close} onClick={() => leave(resource)}>
+        <button type="button" className="icon-button" aria-label={core.app.close} onClick={() => closePanel(resource)}>
           <svg viewBox="0 0 16 16" aria-hidden="true">
             <path d="M4 4l8 8M12 4l-8 8" />
           </svg>
         </button>
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
-      <section className="why-body" tabIndex={0} aria-label={words.title(resource)}>
-        {answer === undefined && <p className="why-none">{words.loading}</p>}
-        {answer === null && <p className="why-none">{words.gone(resource)}</p>}
-        {answer && <Explained explanation={answer.explanation} decisions={answer.decisions} words={words} />}
+      <section className="why-body" tabIndex={0} aria-label={t.title(resource)}>
+        {answer === undefined && <p className="why-none">{t.loading}</p>}
+        {answer === null && <p className="why-none">{t.gone(resource)}</p>}
+        {answer && <ExplanationBody explanation={answer.explanation} decisions={answer.decisions} t={t} />}
       </section>
     </aside>
   );
 }
 
-function Explained(props: { explanation: ResourceExplanation; decisions: readonly Decision[]; words: WhyMessages }) {
-  const { explanation, decisions, words } = props;
-  const { sentence, remedy } = useMemo(() => accountOf(explanation, words), [explanation, words]);
+function ExplanationBody(props: { explanation: ResourceExplanation; decisions: readonly Decision[]; t: WhyMessages }) {
+  const { explanation, decisions, t } = props;
+  const { sentence, remedy } = useMemo(() => describePlacement(explanation, t), [explanation, t]);
   return (
     <>
       <p className="why-sentence" aria-live="polite">
         {sentence}
       </p>
-      {remedy && <Todo remedy={remedy} words={words} />}
-      <Family explanation={explanation} words={words} />
-      <ScoreTable explanation={explanation} words={words} />
-      <Constraints explanation={explanation} words={words} />
-      <Failures explanation={explanation} words={words} />
-      <Decisions decisions={decisions} words={words} />
+      {remedy && <SuggestedFix remedy={remedy} t={t} />}
+      <RelatedResources explanation={explanation} t={t} />
+      <ScoreTable explanation={explanation} t={t} />
+      <Constraints explanation={explanation} t={t} />
+      <Failures explanation={explanation} t={t} />
+      <Decisions decisions={decisions} t={t} />
     </>
   );
 }
 
-/** Text with commands between backticks. */
+/** Renders text between backticks as code. */
 function WithCode({ text }: { text: string }) {
   return text.split('`').map((part, index) => {
     const key = `${index} ${part}`;
@@ -81,7 +81,7 @@ function WithCode({ text }: { text: string }) {
   });
 }
 
-/** A machine where a command can be typed: the one in use, when it is in a cluster. */
+/** The machine to type suggested commands on: the active one if it is a cluster member, or else any member. */
 function useMachine(): string {
   return useSession(({ activeMachine, view }) => {
     if (view.machines[activeMachine]?.cluster) return activeMachine;
@@ -89,16 +89,16 @@ function useMachine(): string {
   });
 }
 
-function Todo({ remedy, words }: { remedy: Remedy; words: WhyMessages }) {
+function SuggestedFix({ remedy, t }: { remedy: Remedy; t: WhyMessages }) {
   const machine = useMachine();
   return (
     <div className="why-todo">
-      <h3>{words.todo}</h3>
+      <h3>{t.todo}</h3>
       <p>
         <WithCode text={remedy.text} />{' '}
         {remedy.look !== null && (
-          <button type="button" className="quiet-button" onClick={() => choose(remedy.look as string)}>
-            {words.remedy.look(remedy.look)}
+          <button type="button" className="quiet-button" onClick={() => selectResource(remedy.look as string)}>
+            {t.remedy.look(remedy.look)}
           </button>
         )}
       </p>
@@ -107,16 +107,16 @@ function Todo({ remedy, words }: { remedy: Remedy; words: WhyMessages }) {
   );
 }
 
-/** What it belongs to, and what belongs to it. */
-function Family({ explanation, words }: { explanation: ResourceExplanation; words: WhyMessages }) {
+/** Links to the resource's parents or, if it has none, to its members. */
+function RelatedResources({ explanation, t }: { explanation: ResourceExplanation; t: WhyMessages }) {
   const { parents, parts } = explanation;
   const isClone = explanation.variant === 'clone';
   if (parents.length === 0 && (parts.length === 0 || isClone)) return null;
   return (
     <p className="why-family">
-      {parents.length > 0 ? words.partOf : words.parts}
+      {parents.length > 0 ? t.partOf : t.parts}
       {(parents.length > 0 ? parents : parts).map((id) => (
-        <button type="button" className="quiet-button" key={id} onClick={() => choose(id)}>
+        <button type="button" className="quiet-button" key={id} onClick={() => selectResource(id)}>
           {id}
         </button>
       ))}
@@ -124,12 +124,12 @@ function Family({ explanation, words }: { explanation: ResourceExplanation; word
   );
 }
 
-function constraintText(constraint: ConstraintView, words: WhyMessages): string {
-  const { constraint: text } = words;
+function constraintText(constraint: ConstraintView, t: WhyMessages): string {
+  const { constraint: text } = t;
   switch (constraint.kind) {
     case 'location': {
       const { resource, node, score, rule, promotedOnly } = constraint;
-      const told =
+      const description =
         node === null
           ? text.rule(resource, rule ?? '', score)
           : score === '-INFINITY'
@@ -137,7 +137,7 @@ function constraintText(constraint: ConstraintView, words: WhyMessages): string 
             : /^\+?INFINITY$/.test(score)
               ? text.must(resource, shortNode(node))
               : (score.startsWith('-') ? text.avoids : text.prefers)(resource, shortNode(node), score);
-      return promotedOnly ? `${told}, ${text.promoted}` : told;
+      return promotedOnly ? `${description}, ${text.promoted}` : description;
     }
     case 'colocation': {
       const name = (id: string, role: string | null) => (role === null ? id : `${id} (${role})`);
@@ -146,11 +146,11 @@ function constraintText(constraint: ConstraintView, words: WhyMessages): string 
       return constraint.score === '-INFINITY' ? text.apart(own, other) : text.rather(own, other, constraint.score);
     }
     case 'order': {
-      const told = text.order(
+      const description = text.order(
         text.action(constraint.firstAction, constraint.first),
         text.action(constraint.thenAction, constraint.then),
       );
-      return constraint.optional ? `${told} (${text.optional})` : told;
+      return constraint.optional ? `${description} (${text.optional})` : description;
     }
     case 'ticket':
       return text.ticket(constraint.ticket, constraint.granted);
@@ -159,20 +159,20 @@ function constraintText(constraint: ConstraintView, words: WhyMessages): string 
   }
 }
 
-function Constraints({ explanation, words }: { explanation: ResourceExplanation; words: WhyMessages }) {
+function Constraints({ explanation, t }: { explanation: ResourceExplanation; t: WhyMessages }) {
   const { constraints, id, scores } = explanation;
   return (
     <>
-      <h3>{words.constraints}</h3>
+      <h3>{t.constraints}</h3>
       {constraints.length === 0 ? (
         <p className="why-none">
-          {words.noConstraints} <code>{`pcs constraint location ${id} prefers ${scores[0]?.node ?? 'node1'}=50`}</code>
+          {t.noConstraints} <code>{`pcs constraint location ${id} prefers ${scores[0]?.node ?? 'node1'}=50`}</code>
         </p>
       ) : (
         <ul className="why-list">
           {constraints.map((constraint) => (
             <li key={`${constraint.id} ${constraint.kind === 'location' ? constraint.rule : ''}`}>
-              {constraintText(constraint, words)} <code>{constraint.id}</code>
+              {constraintText(constraint, t)} <code>{constraint.id}</code>
             </li>
           ))}
         </ul>
@@ -181,23 +181,23 @@ function Constraints({ explanation, words }: { explanation: ResourceExplanation;
   );
 }
 
-function Failures({ explanation, words }: { explanation: ResourceExplanation; words: WhyMessages }) {
+function Failures({ explanation, t }: { explanation: ResourceExplanation; t: WhyMessages }) {
   const { failures, failCounts } = explanation;
   const epoch = useSession((session) => session.view.clock.epoch);
   return (
     <>
-      <h3>{words.failures}</h3>
-      {failures.length === 0 && failCounts.length === 0 && <p className="why-none">{words.noFailures}</p>}
+      <h3>{t.failures}</h3>
+      {failures.length === 0 && failCounts.length === 0 && <p className="why-none">{t.noFailures}</p>}
       <ul className="why-list">
         {failCounts.map(({ node, count, threshold }) => (
           <li key={node} className="is-bad">
-            {words.failCount(shortNode(node), countText(count), countText(threshold))}
+            {t.failCount(shortNode(node), countText(count), countText(threshold))}
           </li>
         ))}
         {failures.map((failure) => (
           <li key={`${failure.node} ${failure.operation} ${failure.time}`}>
             {failure.time > 0 && <time>{clockText(epoch, failure.time * 1000 - epoch).time}</time>}{' '}
-            {words.failure(failure.operation, shortNode(failure.node), failureText(failure, words))}
+            {t.failure(failure.operation, shortNode(failure.node), failureText(failure, t))}
           </li>
         ))}
       </ul>
@@ -205,15 +205,15 @@ function Failures({ explanation, words }: { explanation: ResourceExplanation; wo
   );
 }
 
-function Decisions({ decisions, words }: { decisions: readonly Decision[]; words: WhyMessages }) {
+function Decisions({ decisions, t }: { decisions: readonly Decision[]; t: WhyMessages }) {
   const epoch = useSession((session) => session.view.clock.epoch);
   const language = useSettings((settings) => settings.language);
   const timeline = useMessages().timeline;
   const [open, setOpen] = useState<number | null>(null);
   return (
     <>
-      <h3>{words.decisions}</h3>
-      {decisions.length === 0 && <p className="why-none">{words.noDecisions}</p>}
+      <h3>{t.decisions}</h3>
+      {decisions.length === 0 && <p className="why-none">{t.noDecisions}</p>}
       <ol className="why-list">
         {decisions.map(({ entry, causes }) => (
           <li key={entry.id}>

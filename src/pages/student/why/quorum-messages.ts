@@ -4,7 +4,6 @@ import type { Catalog } from '../../messages/catalog';
 type Reason = QuorumExplanation['reason'];
 type Numbers = Pick<QuorumExplanation, 'votes' | 'expected' | 'needed'>;
 
-/** What the panel that explains quorum says. */
 const en = {
   title: 'Quorum',
   quorate: 'has quorum',

@@ -12,61 +12,59 @@ import type { WhyMessages } from './messages';
 
 const INFINITY = 1_000_000;
 
-/** What could be done: a command to type, or another resource to look at. */
+/** A suggested fix: a command to type, or another resource to inspect. */
 export interface Remedy {
   readonly text: string;
   readonly command: string | null;
   readonly look: string | null;
 }
 
-export interface Account {
-  /** One sentence why it is where it is, or why it isn't running; what else is ruled out behind it. */
+export interface PlacementSummary {
+  /** Says why the resource is where it is, or why it isn't running, followed by any other excluded nodes. */
   readonly sentence: string;
   readonly remedy: Remedy | null;
 }
 
-/** `+50`, `−∞`: a term of a score. */
-export function termValue(value: number, words: WhyMessages): string {
-  if (value >= INFINITY) return `+${words.infinity}`;
-  if (value <= -INFINITY) return `−${words.infinity}`;
+/** Formats a score term with its sign: `+50`, `−∞`. */
+export function termValue(value: number, t: WhyMessages): string {
+  if (value >= INFINITY) return `+${t.infinity}`;
+  if (value <= -INFINITY) return `−${t.infinity}`;
   return value < 0 ? `−${-value}` : `+${value}`;
 }
 
 export const countText = (count: number): string => (count >= INFINITY ? 'INFINITY' : String(count));
 
-/** The name of a node without the domain that all share. */
+/** Drops the domain from a node name. */
 export const shortNode = (node: string): string => node.replace(/\..*$/, '');
 
-/** Puts an explanation into words. */
-export function accountOf(explanation: ResourceExplanation, words: WhyMessages): Account {
+/** Turns the scheduler's explanation into a sentence and a suggested fix. */
+export function describePlacement(explanation: ResourceExplanation, t: WhyMessages): PlacementSummary {
   const { outcome } = explanation;
   const isRecovering =
     outcome.failed && SETTLED.includes(outcome.why.is) && outcome.running.includes(outcome.next ?? '');
-  const clause = isRecovering ? failureClause(explanation, words) : clauseOf(explanation, outcome.why, words);
-  const where = whereOf(explanation, words);
-  const more = furtherOf(explanation, outcome.why, words);
-  const sentence = [clause === null ? words.plain(where) : words.because(where, clause), more]
-    .filter(Boolean)
-    .join(' ');
-  return { sentence, remedy: remedyOf(explanation, outcome.why, words) };
+  const clause = isRecovering ? failureClause(explanation, t) : reasonClause(explanation, outcome.why, t);
+  const where = locationText(explanation, t);
+  const more = otherExclusions(explanation, outcome.why, t);
+  const sentence = [clause === null ? t.plain(where) : t.because(where, clause), more].filter(Boolean).join(' ');
+  return { sentence, remedy: remedyOf(explanation, outcome.why, t) };
 }
 
-/** Of what is recovered where it is, the failure is the reason. */
-function failureClause({ failures }: ResourceExplanation, words: WhyMessages): string | null {
+/** For a resource that is being recovered in place, the reason is its latest failure. */
+function failureClause({ failures }: ResourceExplanation, t: WhyMessages): string | null {
   const [newest] = failures;
-  return newest ? words.clause.failed(newest.operation, failureText(newest, words)) : null;
+  return newest ? t.clause.failed(newest.operation, failureText(newest, t)) : null;
 }
 
 const SETTLED: readonly Why['is'][] = ['placed', 'member', 'clone'];
 const HELD: readonly Why['is'][] = ['unmanaged', 'no-fencing', 'blocked'];
 
-function whereOf({ id, outcome }: ResourceExplanation, words: WhyMessages): string {
-  const { where } = words;
+function locationText({ id, outcome }: ResourceExplanation, t: WhyMessages): string {
+  const { where } = t;
   const { running, next, why, promoted, pending, failed } = outcome;
   const settled = SETTLED.includes(why.is);
   const subject = settled ? id : outcome.about;
-  const nodes = words.list(running.map(shortNode));
-  if (why.is === 'clone') return promotedOr(outcome, why, subject, words);
+  const nodes = t.list(running.map(shortNode));
+  if (why.is === 'clone') return cloneLocationText(outcome, why, subject, t);
   if (running.length === 0) {
     if (!settled || next === null) return where.stopped(subject);
     return (pending === 'start' ? where.starting : where.toStart)(subject, shortNode(next));
@@ -79,25 +77,30 @@ function whereOf({ id, outcome }: ResourceExplanation, words: WhyMessages): stri
   return promoted ? where.promoted(subject, nodes) : where.runs(subject, nodes);
 }
 
-function promotedOr({ running }: Outcome, why: Extract<Why, { is: 'clone' }>, id: string, words: WhyMessages): string {
+function cloneLocationText(
+  { running }: Outcome,
+  why: Extract<Why, { is: 'clone' }>,
+  id: string,
+  t: WhyMessages,
+): string {
   const nodes = running.length > 0 ? running : why.instances.map(({ node }) => node);
   const promoted = why.instances.filter((each) => each.promoted).map(({ node }) => shortNode(node));
-  if (promoted.length > 0 && running.length > 0) return words.where.promoted(id, words.list(promoted));
-  const text = words.list(nodes.map(shortNode));
-  return running.length > 0 ? words.where.runs(id, text) : words.where.toStart(id, text);
+  if (promoted.length > 0 && running.length > 0) return t.where.promoted(id, t.list(promoted));
+  const text = t.list(nodes.map(shortNode));
+  return running.length > 0 ? t.where.runs(id, text) : t.where.toStart(id, text);
 }
 
-function clauseOf(explanation: ResourceExplanation, why: Why, words: WhyMessages): string | null {
-  const { clause } = words;
+function reasonClause(explanation: ResourceExplanation, why: Why, t: WhyMessages): string | null {
+  const { clause } = t;
   switch (why.is) {
     case 'placed':
-      return choiceClause(explanation, why.choice, words);
+      return choiceClause(explanation, why.choice, t);
     case 'member':
       return clause.member(why.before, why.group);
     case 'clone':
       return why.promotion ? clause.promotion(countText(why.promotion.score)) : clause.clone(why.most);
     case 'unmanaged':
-      return unmanagedClause(why, explanation.outcome.about, words);
+      return unmanagedClause(why, explanation.outcome.about, t);
     case 'no-fencing':
       return clause.noFencing;
     case 'orphan':
@@ -114,18 +117,18 @@ function clauseOf(explanation: ResourceExplanation, why: Why, words: WhyMessages
     case 'stopped-by-failure':
       return clause.onFailStop(why.failure?.operation ?? 'monitor');
     case 'no-node':
-      return clause.noNode(outList(explanation, why.ruledOut, words));
+      return clause.noNode(exclusionList(explanation, why.ruledOut, t));
     case 'banned':
       if (why.term.kind === 'ticket') return clause.ticket(why.term.from ?? '');
       return why.term.kind === 'location' && why.term.from !== null
         ? clause.banned(why.term.from)
-        : clause.bannedBy(words.term[why.term.kind](why.term.from ?? '', why.term.other ?? ''));
+        : clause.bannedBy(t.term[why.term.kind](why.term.from ?? '', why.term.other ?? ''));
     case 'failures':
-      return clause.failures(failureCounts(why.counts, words));
+      return clause.failures(failureCounts(why.counts, t));
     case 'hard-failure':
-      return why.failure ? clause.hardFailure(failureText(why.failure, words)) : clause.hardFailureUnknown;
+      return why.failure ? clause.hardFailure(failureText(why.failure, t)) : clause.hardFailureUnknown;
     case 'ruled-out':
-      return clause.ruledOut(outList(explanation, why.ruledOut, words));
+      return clause.ruledOut(exclusionList(explanation, why.ruledOut, t));
     case 'without-primary':
       return clause.withoutPrimary(why.other);
     case 'waits-for':
@@ -156,29 +159,26 @@ function unmanagedClause(why: Extract<Why, { is: 'unmanaged' }>, about: string, 
   }
 }
 
-const failureCounts = (
-  counts: readonly { node: string; count: number; threshold: number }[],
-  words: WhyMessages,
-): string =>
+const failureCounts = (counts: readonly { node: string; count: number; threshold: number }[], t: WhyMessages): string =>
   counts
-    .map(({ node, count, threshold }) =>
-      words.clause.failureCount(shortNode(node), countText(count), countText(threshold)),
-    )
+    .map(({ node, count, threshold }) => t.clause.failureCount(shortNode(node), countText(count), countText(threshold)))
     .join('; ');
 
-/** What an agent said of a failure, or the exit status. */
-export function failureText(failure: Failure, words: WhyMessages): string {
+/** The agent's exit reason, or else the timeout or exit status. */
+export function failureText(failure: Failure, t: WhyMessages): string {
   if (failure.reason !== '') return failure.reason;
-  return failure.timedOut ? words.timedOut : words.exit(failure.rc);
+  return failure.timedOut ? t.timedOut : t.exit(failure.rc);
 }
 
-function choiceClause(explanation: ResourceExplanation, choice: Choice, words: WhyMessages): string {
-  const { clause } = words;
+function choiceClause(explanation: ResourceExplanation, choice: Choice, t: WhyMessages): string {
+  const { clause } = t;
   switch (choice.by) {
     case 'terms':
-      return words.list(choice.terms.map((term) => termClause(explanation, term, choice.rival ?? '', words)));
+      return t.list(choice.terms.map((term) => termClause(explanation, term, choice.rival ?? '', t)));
     case 'only':
-      return choice.ruledOut.length === 0 ? clause.onlyNode : clause.only(outList(explanation, choice.ruledOut, words));
+      return choice.ruledOut.length === 0
+        ? clause.onlyNode
+        : clause.only(exclusionList(explanation, choice.ruledOut, t));
     case 'stays':
       return clause.stays;
     case 'equal':
@@ -186,15 +186,15 @@ function choiceClause(explanation: ResourceExplanation, choice: Choice, words: W
   }
 }
 
-/** Whether a colocation keeps two resources apart. */
-function isApart(constraints: readonly ConstraintView[], id: string | null): boolean {
+/** Whether a colocation constraint has a negative score. */
+function isAntiColocation(constraints: readonly ConstraintView[], id: string | null): boolean {
   const found = constraints.find((each) => each.kind === 'colocation' && each.id === id);
   return found?.kind === 'colocation' && found.score.startsWith('-');
 }
 
-function termClause(explanation: ResourceExplanation, term: ScoreTerm, rival: string, words: WhyMessages): string {
-  const { clause } = words;
-  const value = termValue(term.value, words);
+function termClause(explanation: ResourceExplanation, term: ScoreTerm, rival: string, t: WhyMessages): string {
+  const { clause } = t;
+  const value = termValue(term.value, t);
   const [from, other, node] = [term.from ?? '', term.other ?? '', shortNode(rival)];
   const mandatory = Math.abs(term.value) >= INFINITY;
   switch (term.kind) {
@@ -204,7 +204,7 @@ function termClause(explanation: ResourceExplanation, term: ScoreTerm, rival: st
     case 'stickiness':
       return clause.stickiness(value);
     case 'colocation': {
-      const apart = isApart(explanation.constraints, term.from);
+      const apart = isAntiColocation(explanation.constraints, term.from);
       if (mandatory) return (apart ? clause.mustNotBeWith : clause.mustBeWith)(other, from);
       return (apart ? clause.ratherNotWith : clause.likesToBeWith)(other, value);
     }
@@ -224,13 +224,17 @@ function termClause(explanation: ResourceExplanation, term: ScoreTerm, rival: st
   }
 }
 
-/** Nodes that are out, each with its reason. */
-function outList(explanation: ResourceExplanation, ruledOut: readonly RuledOut[], words: WhyMessages): string {
-  return words.list(ruledOut.map((each) => outText(explanation, each, words)));
+/** Lists the excluded nodes, each with its reason. */
+function exclusionList(explanation: ResourceExplanation, ruledOut: readonly RuledOut[], t: WhyMessages): string {
+  return t.list(ruledOut.map((each) => exclusionText(explanation, each, t)));
 }
 
-function outText({ constraints }: ResourceExplanation, { node, obstacle, term }: RuledOut, words: WhyMessages): string {
-  const { out } = words;
+function exclusionText(
+  { constraints }: ResourceExplanation,
+  { node, obstacle, term }: RuledOut,
+  t: WhyMessages,
+): string {
+  const { out } = t;
   const name = shortNode(node);
   if (obstacle) return out[obstacle](name);
   switch (term?.kind) {
@@ -241,7 +245,7 @@ function outText({ constraints }: ResourceExplanation, { node, obstacle, term }:
       return out.failures(name);
     case 'colocation':
     case 'group':
-      return (isApart(constraints, term.from) ? out.apart : out.with)(name, term.other ?? '');
+      return (isAntiColocation(constraints, term.from) ? out.apart : out.with)(name, term.other ?? '');
     case 'ticket':
       return out.ticket(name, term.from ?? '');
     case 'health':
@@ -257,36 +261,36 @@ function outText({ constraints }: ResourceExplanation, { node, obstacle, term }:
   }
 }
 
-/** What was ruled out besides: bans and failures that the first sentence hasn't told. */
-function furtherOf(explanation: ResourceExplanation, why: Why, words: WhyMessages): string {
+/** Describes the excluded nodes that the main sentence doesn't mention. */
+function otherExclusions(explanation: ResourceExplanation, why: Why, t: WhyMessages): string {
   if (why.is === 'clone') {
     const isLeaving = ({ node }: RuledOut) => explanation.outcome.running.includes(node);
     const [leaving, idle] = [why.idle.filter(isLeaving), why.idle.filter((each) => !isLeaving(each))];
     return [
-      leaving.length === 0 ? '' : words.leaving(outList(explanation, leaving, words)),
-      idle.length === 0 ? '' : words.idle(outList(explanation, idle, words)),
+      leaving.length === 0 ? '' : t.leaving(exclusionList(explanation, leaving, t)),
+      idle.length === 0 ? '' : t.idle(exclusionList(explanation, idle, t)),
     ]
       .filter(Boolean)
       .join(' ');
   }
   if (why.is !== 'placed' || why.choice.by === 'only') return '';
-  const told = why.choice.rival === null;
-  const banned = told ? [] : why.choice.ruledOut.filter(({ term }) => term !== null);
+  const alreadyListed = why.choice.rival === null;
+  const banned = alreadyListed ? [] : why.choice.ruledOut.filter(({ term }) => term !== null);
   const scoreOf = (name: string) => explanation.scores.find(({ node }) => node === name)?.score ?? 0;
   const better = why.choice.ruledOut.filter(
     ({ node, obstacle }) => obstacle !== null && scoreOf(node) > scoreOf(why.choice.node),
   );
   return [
-    better.length === 0 ? '' : words.better(outList(explanation, better, words)),
-    banned.length === 0 ? '' : words.alsoOut(outList(explanation, banned, words)),
+    better.length === 0 ? '' : t.better(exclusionList(explanation, better, t)),
+    banned.length === 0 ? '' : t.alsoOut(exclusionList(explanation, banned, t)),
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-/** What could be done about it; null where all is well. */
-function remedyOf(explanation: ResourceExplanation, why: Why, words: WhyMessages): Remedy | null {
-  const { remedy } = words;
+/** Suggests a fix; null if there is none to suggest. */
+function remedyOf(explanation: ResourceExplanation, why: Why, t: WhyMessages): Remedy | null {
+  const { remedy } = t;
   const { about } = explanation.outcome;
   const run = (text: string, command: string): Remedy => ({ text, command, look: null });
   switch (why.is) {
@@ -297,7 +301,7 @@ function remedyOf(explanation: ResourceExplanation, why: Why, words: WhyMessages
     case 'stop-all':
       return run(remedy.stopAll, 'pcs property set stop-all-resources=false');
     case 'unmanaged':
-      return unmanagedRemedy(why, words);
+      return unmanagedRemedy(why, t);
     case 'no-quorum':
       return run(remedy.quorum, 'pcs cluster start --all');
     case 'blocked':
@@ -306,33 +310,33 @@ function remedyOf(explanation: ResourceExplanation, why: Why, words: WhyMessages
     case 'stopped-by-failure':
       return run(remedy.cleanup, `pcs resource cleanup ${about}`);
     case 'no-node':
-      return nodeRemedy(why.ruledOut, words);
+      return nodeRemedy(why.ruledOut, t);
     case 'without-primary':
     case 'waits-for':
       return { text: remedy.primary(why.other), command: null, look: why.other };
     case 'banned':
-      return banRemedy(explanation, why.term, words);
+      return banRemedy(explanation, why.term, t);
     case 'ruled-out':
     case 'placed': {
       const out = why.is === 'placed' ? why.choice.ruledOut : why.ruledOut;
       const failed = out.find(({ term }) => term?.kind === 'failures' || term?.kind === 'failed-operation');
       if (failed) return run(remedy.cleanup, `pcs resource cleanup ${about}`);
-      const ban = out.find(({ term }) => isBanByHand(term));
-      return ban?.term ? banRemedy(explanation, ban.term, words) : null;
+      const ban = out.find(({ term }) => isManualBan(term));
+      return ban?.term ? banRemedy(explanation, ban.term, t) : null;
     }
     default:
       return null;
   }
 }
 
-/** Made by `pcs resource move` or `ban`. */
-const isBanByHand = (term: ScoreTerm | null): boolean => term?.kind === 'location' && /^cli-/.test(term.from ?? '');
+/** Whether the term comes from `pcs resource move` or `pcs resource ban`. */
+const isManualBan = (term: ScoreTerm | null): boolean => term?.kind === 'location' && /^cli-/.test(term.from ?? '');
 
-function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTerm, words: WhyMessages): Remedy | null {
-  const { remedy } = words;
+function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTerm, t: WhyMessages): Remedy | null {
+  const { remedy } = t;
   const ban = constraints.find(({ id }) => id === term.from);
   const banned = ban?.kind === 'location' ? ban.resource : outcome.about;
-  if (isBanByHand(term)) return { text: remedy.clear, command: `pcs resource clear ${banned}`, look: null };
+  if (isManualBan(term)) return { text: remedy.clear, command: `pcs resource clear ${banned}`, look: null };
   if (term.kind === 'location' && term.from !== null)
     return { text: remedy.removeConstraint, command: `pcs constraint delete ${term.from}`, look: null };
   if (term.kind === 'ticket' && term.from !== null)

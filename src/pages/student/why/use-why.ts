@@ -3,12 +3,12 @@ import type { ResourceAnswer } from '../../../engine/protocol';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 
-/** The scheduler isn't asked more often than this (wall ms): much changes at once. */
-const PAUSE_MS = 300;
+/** Debounce interval in real ms. Cluster changes come in bursts. */
+const DEBOUNCE_MS = 300;
 
 type Answer = { readonly resource: string; readonly answer: ResourceAnswer | null };
 
-/** Asks the engine why a resource is where it is, again whenever the cluster has changed. `undefined`: not answered yet. */
+/** Fetches a resource's placement explanation and refreshes it when the cluster changes. Undefined while loading. */
 export function useWhy(resource: string): ResourceAnswer | null | undefined {
   const [known, setKnown] = useState<Answer | null>(null);
   const resources = useSession((session) => session.view.resources);
@@ -27,7 +27,7 @@ export function useWhy(resource: string): ResourceAnswer | null | undefined {
           () => wanted && setKnown({ resource, answer: null }),
         );
     };
-    const timer = setTimeout(ask, isKnown ? PAUSE_MS : 0);
+    const timer = setTimeout(ask, isKnown ? DEBOUNCE_MS : 0);
     return () => {
       wanted = false;
       clearTimeout(timer);

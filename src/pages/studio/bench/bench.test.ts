@@ -4,19 +4,19 @@ import { checkLab } from '../../../lab/prover/check';
 import { startWorld } from '../../../lab/worlds/worlds';
 import { TerminalSession } from '../../../shell/terminal';
 import { Simulation } from '../../../simulation/simulation';
-import { adopt } from '../adoption';
-import { find } from '../built-in';
+import { addProposals } from '../adoption';
+import { findBuiltInLab } from '../built-in';
 import { blankLab } from '../drafts/blank';
 import { stepsOf } from '../script-text';
 import { propose } from './proposals';
 import { Recorder } from './recorder';
-import { rehearse } from './rehearsal';
-import { gradable } from './stage';
+import { recordingToScript } from './rehearsal';
+import { gradableLab } from './stage';
 import { testGoals } from './tester';
 
 const CLUSTER = 'after-first-cluster';
 
-/** Types each line on node1, with a while between them, and gives the script. */
+/** Types the lines on node1 with a pause after each, and returns the recorded script. */
 async function recorded(world: string, ...lines: string[]) {
   const start = await startWorld(world, 1);
   const simulation = Simulation.ofFork(start);
@@ -27,7 +27,7 @@ async function recorded(world: string, ...lines: string[]) {
     terminal.input(`${line}\r`);
     await simulation.runtime.run(simulation.world.now + 40_000);
   }
-  return rehearse(start, recorder.takes, 'en');
+  return recordingToScript(start, recorder.steps, 'en');
 }
 
 const commands = (script: string) =>
@@ -104,9 +104,13 @@ describe('recording', { timeout: 60_000 }, () => {
 async function proposedLab(world: string, solution: string) {
   const start = await startWorld(world, 1);
   const steps = stepsOf(solution);
-  const advised = (await propose(start, start, steps)).filter((proposal) => proposal.advised);
+  const advised = (await propose(start, start, steps)).filter((proposal) => proposal.recommended);
   const blank = blankLab(world);
-  const files = { ...blank, 'solution.sh': solution, 'lab.yaml': adopt(blank['lab.yaml'] ?? '', advised, steps) ?? '' };
+  const files = {
+    ...blank,
+    'solution.sh': solution,
+    'lab.yaml': addProposals(blank['lab.yaml'] ?? '', advised, steps) ?? '',
+  };
   return { start, files, names: advised.map(({ name }) => name) };
 }
 
@@ -139,7 +143,7 @@ node1# pcs property set stonith-enabled=false`,
   ])('make a lab in $world that is proved, hints and all', async ({ world, solution, names }) => {
     const lab = await proposedLab(world, solution);
     expect.soft(lab.names).toEqual(names);
-    const { findings, holds } = await checkLab(lab.files, { find });
+    const { findings, holds } = await checkLab(lab.files, { find: findBuiltInLab });
     expect(findings.flatMap(({ problems }) => problems.map((problem) => problemText(problem, 'en')))).toEqual([]);
     expect(holds).toBe(true);
   });
@@ -151,9 +155,9 @@ node1# pcs property set stonith-enabled=false`,
 
   it('are tested with the facts that fail them, and the hint that is due', async () => {
     const { files, start } = await proposedLab('ready', 'node1# hostnamectl set-hostname web1\nnode2# echo a > b');
-    const lab = gradable({ ...files, 'solution.sh': 'half a li' });
+    const lab = gradableLab({ ...files, 'solution.sh': 'half a li' });
     const [name, file] = lab ? await testGoals(lab, start) : [];
-    expect(name?.checks[0]?.seen.en).toBe('machines.node1.hostname = "node1.example.com"');
+    expect(name?.checks[0]?.evidence.en).toBe('machines.node1.hostname = "node1.example.com"');
     expect([name?.hints[0]?.given, file?.hints[0]?.given]).toEqual([true, false]);
   });
 });

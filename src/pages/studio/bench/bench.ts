@@ -19,53 +19,55 @@ import { play } from '../../../lab/prover/prover';
 import { labWorld } from '../../../lab/worlds/lab-world';
 import { Simulation } from '../../../simulation/simulation';
 import type { World } from '../../../world/world';
-import { builtIn, find } from '../built-in';
+import { builtIn, findBuiltInLab } from '../built-in';
 import type { Vocabulary } from '../editor/completion';
 import { SEED, valuesIn } from '../lab-yaml';
 import { type Step, stepsOf } from '../script-text';
 import { type Proposal, propose } from './proposals';
 import { Recorder } from './recorder';
-import { rehearse } from './rehearsal';
-import { DRAFT, gradable, stageOf } from './stage';
+import { recordingToScript } from './rehearsal';
+import { DRAFT_ID, gradableLab, setupOnlyLab } from './stage';
 import { evaluate, type GoalTest, type Test, testGoals, type Value } from './tester';
 import { vocabularyOf } from './vocabulary';
 
-/** Time alone may change a verdict. */
+/** Re-test at least this often in simulated ms, because time alone can change a verdict. */
 const RETEST_MS = 5_000;
 
-/** How the world stands to the draft. */
-export interface Standing {
-  /** The draft begins otherwise than this world did. */
+/** The state of the sandbox world relative to the draft. */
+export interface DraftStatus {
+  /** The draft's start state has changed since this world was built. */
   readonly outdated: boolean;
-  /** The draft's goals can be judged. */
+  /** The draft's goals are valid and can be graded. */
   readonly readable: boolean;
 }
 
 export interface Proposed {
   readonly proposals: readonly Proposal[];
-  /** The solution that they count their steps in. */
+  /** The solution that the proposals' step numbers refer to. */
   readonly steps: readonly Step[];
 }
 
-/** Where a draft is tried: the student's engine, with the draft as its only lab and a store that forgets. */
-export class Bench {
+/**
+ * The engine in which a draft is tried out: the student's engine, with the draft as its only lab and in-memory storage.
+ */
+export class Sandbox {
   readonly host: EngineHost;
   readonly #engine: Engine;
   readonly #labs = { labs: [] as LabSummary[], load: async () => this.#port as LabPort };
   #files: LabFiles = {};
   #values: Values = new Map();
   #lab: Lab | null = null;
-  /** Of the latest draft that could be read. */
+  /** The port of the most recent valid draft. */
   #port: LabPort | null = null;
-  #start: { readonly stage: string; readonly world: World } | null = null;
-  /** What `begin` has put in place. */
-  #begun: World | null = null;
+  #start: { readonly setup: string; readonly world: World } | null = null;
+  /** The world that `begin` last loaded. */
+  #loaded: World | null = null;
   #recorder: Recorder | null = null;
   #tested: { readonly lab: Lab; readonly world: World; readonly goals: Promise<GoalTest[]> } | null = null;
 
   constructor(send: (message: FromEngine) => void) {
     const options: EngineOptions = {
-      factory: { ...simulations, run: (world, lab) => this.#overheard(simulations.run(world, lab)) },
+      factory: { ...simulations, run: (world, lab) => this.#attachRecorder(simulations.run(world, lab)) },
       labs: this.#labs,
       store: memoryStore(),
       wallClock: realWallClock(),
@@ -75,7 +77,7 @@ export class Bench {
     };
     const begin = () => this.begin(null);
     this.#engine = new (class extends Engine {
-      /** An engine makes a lab's start once; a draft's changes. */
+      /** The base class caches a lab's start world, but a draft's start changes as it is edited. */
       override async reset() {
         await begin();
       }
@@ -83,34 +85,34 @@ export class Bench {
     this.host = new EngineHost(this.#engine, options, send);
   }
 
-  #overheard<Running>(simulation: Running): Running {
+  #attachRecorder<Running>(simulation: Running): Running {
     if (simulation instanceof Simulation) this.#recorder?.listen(simulation);
     return simulation;
   }
 
-  /** The draft as it is now. The world goes on, and is judged by the new goals. */
-  async follow(files: LabFiles): Promise<Standing> {
-    const lab = gradable(files);
+  /** Updates the draft. The world keeps running and is graded against the new goals. */
+  async updateDraft(files: LabFiles): Promise<DraftStatus> {
+    const lab = gradableLab(files);
     [this.#files, this.#values, this.#lab] = [files, valuesIn(files['lab.yaml']), lab];
-    this.#labs.labs = lab ? [{ id: DRAFT, title: lab.title, world: lab.world, prepared: true }] : [];
+    this.#labs.labs = lab ? [{ id: DRAFT_ID, title: lab.title, world: lab.world, prepared: true }] : [];
     this.#engine.labSession.close();
     if (lab) this.#port = portOf(new LoadedLab(lab, builtIn));
-    if (lab && this.#engine.lab === DRAFT) await this.#engine.labSession.open(DRAFT);
-    return { outdated: this.#start?.stage !== JSON.stringify(stageOf(files)), readable: lab !== null };
+    if (lab && this.#engine.lab === DRAFT_ID) await this.#engine.labSession.open(DRAFT_ID);
+    return { outdated: this.#start?.setup !== JSON.stringify(setupOnlyLab(files)), readable: lab !== null };
   }
 
-  /** Puts the draft's start in place, or the end of one of its scripts. Gives what stands in the way of that. */
+  /** Loads the draft's start world and optionally runs one of its scripts. Returns the error if that fails. */
   async begin(script: string | null): Promise<Mistake | null> {
-    const files = stageOf(this.#files);
-    const stage = JSON.stringify(files);
+    const files = setupOnlyLab(this.#files);
+    const setup = JSON.stringify(files);
     try {
       const bare = readLab(null, files);
-      const start = this.#start?.stage === stage ? this.#start.world : await labWorld(bare, SEED, find);
+      const start = this.#start?.setup === setup ? this.#start.world : await labWorld(bare, SEED, findBuiltInLab);
       const steps =
         script === null || script === 'before.sh' ? [] : parseScript(filled(this.#files[script] ?? '', this.#values));
-      this.#begun = (await play(this.#lab ?? bare, start, steps)).at(-1) as World;
-      this.#start = { stage, world: start };
-      await this.#engine.replace(this.#begun, 'reset');
+      this.#loaded = (await play(this.#lab ?? bare, start, steps)).at(-1) as World;
+      this.#start = { setup, world: start };
+      await this.#engine.replace(this.#loaded, 'reset');
       return null;
     } catch (error) {
       if (error instanceof ScriptError) return error.mistake;
@@ -120,20 +122,20 @@ export class Bench {
   }
 
   record(): void {
-    this.#recorder = new Recorder(this.#begun ?? this.#engine.world);
-    this.#overheard(this.#engine.simulation);
+    this.#recorder = new Recorder(this.#loaded ?? this.#engine.world);
+    this.#attachRecorder(this.#engine.simulation);
   }
 
-  /** Gives what was recorded, as lines of a script. */
+  /** Stops recording and returns the recorded commands as a script. */
   async stop(language: Language): Promise<string> {
     const recorder = this.#recorder;
-    const script = recorder ? await rehearse(recorder.start, recorder.takes, language) : '';
+    const script = recorder ? await recordingToScript(recorder.start, recorder.steps, language) : '';
     recorder?.stop();
     this.#recorder = null;
     return script;
   }
 
-  /** Of what the draft doesn't ask for yet. */
+  /** Proposes goals for the changes that the draft doesn't check yet. */
   async propose(): Promise<Proposed> {
     const steps = stepsOf(filled(this.#files['solution.sh'] ?? '', this.#values));
     const all = this.#start ? await propose(this.#start.world, this.#engine.world, steps) : [];
@@ -145,8 +147,13 @@ export class Bench {
 
   async test(expression: string): Promise<Test> {
     const [lab, { world }] = [this.#lab, this.#engine];
-    const then = this.#tested?.lab === lab ? this.#tested.world : null;
-    if (!then || then.lab !== world.lab || world.now > then.now + RETEST_MS || !sameExceptTime(then, world))
+    const testedWorld = this.#tested?.lab === lab ? this.#tested.world : null;
+    if (
+      !testedWorld ||
+      testedWorld.lab !== world.lab ||
+      world.now > testedWorld.now + RETEST_MS ||
+      !sameExceptTime(testedWorld, world)
+    )
       this.#tested = lab && { lab, world, goals: testGoals(lab, world) };
     return {
       goals: (await this.#tested?.goals) ?? [],
@@ -166,9 +173,9 @@ export class Bench {
     };
   }
 
-  /** A world as a lab's file: this one, or the one that the student's page has saved, which is only read. */
-  async pack(whose: 'student' | 'bench'): Promise<{ bytes: Uint8Array; machines: string[] } | null> {
-    const saved = whose === 'student' ? await indexedDbStore().read('current') : undefined;
+  /** Packs a world for use as a lab's start: the sandbox's, or the one saved by the student page (opened read-only). */
+  async pack(source: 'student' | 'bench'): Promise<{ bytes: Uint8Array; machines: string[] } | null> {
+    const saved = source === 'student' ? await indexedDbStore().read('current') : undefined;
     if (saved === null) return null;
     const { lab: _lab, ...world } = saved === undefined ? this.#engine.simulation.closed() : simulations.parse(saved);
     const guests = Object.values(world.machines).flatMap(({ name, kind }) => (kind === 'guest' ? name : []));

@@ -1,17 +1,17 @@
 import type { Translated } from '../../../lab/format/schema';
 
-/** Something that is so in a world, as a lab can ask for it. */
+/** A fact about a world, expressed so that a lab can check it. */
 export interface Claim {
-  /** Claims of several machines with the same name make one goal. */
+  /** Claims with the same name on several machines are merged into one goal. */
   readonly name: string;
-  /** Null: it is of the cluster. */
+  /** Null for a claim about the cluster. */
   readonly machine: string | null;
-  /** CEL that has an answer in every world with that machine. */
+  /** A CEL expression that evaluates without error in any world that has this machine. */
   readonly holds: string;
   readonly text: Translated;
-  /** What a goal says when it was so at the start and must end. */
+  /** The goal text to use if the claim was true at the start and must become false. */
   readonly opposite?: Translated;
-  /** It may be a side effect of what was meant. */
+  /** The claim may be only a side effect of what the author intended. */
   readonly minor?: boolean;
 }
 
@@ -19,5 +19,5 @@ export const celText = (text: string): string => (/['\\\p{Cc}]/u.test(text) ? JS
 
 export const celList = (texts: readonly string[]): string => `[${texts.map(celText).join(', ')}]`;
 
-/** How a map's entry is named behind the map. */
+/** The CEL syntax to access a map entry: `.key` or `['key']`. */
 export const celMember = (key: string): string => (/^[A-Za-z_]\w*$/.test(key) ? `.${key}` : `[${celText(key)}]`);

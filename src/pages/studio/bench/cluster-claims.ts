@@ -6,39 +6,39 @@ import { type Claim, celList, celMember, celText } from './claim';
 
 type Claims = Generator<Omit<Claim, 'machine'>>;
 
-/** What can be said of the cluster, as one of its machines knows it. */
+/** Collects the claims about the cluster as seen from the `witness` machine. */
 export function clusterClaims(world: World, witness: string): Claim[] {
   const facts = viewOf(world).machines[witness]?.cluster;
   const cib = world.machines[witness]?.pacemaker?.cib;
   const configuration = cib && descendant(cib, 'configuration');
   if (!facts || !configuration) return [];
-  const it = `machines${celMember(witness)}.cluster`;
+  const subject = `machines${celMember(witness)}.cluster`;
   const configured = [
     ...options(configuration),
     ...definitions(configuration),
     ...constraints(configuration),
     ...roles(configuration),
   ].map((claim) => ({ ...claim, holds: `cib(${celText(witness)}, ${celText(claim.holds)})` }));
-  return [...configured, ...state(it, facts)].map((claim) => ({ ...claim, machine: null }));
+  return [...configured, ...state(subject, facts)].map((claim) => ({ ...claim, machine: null }));
 }
 
-function* state(it: string, facts: ClusterFacts): Claims {
+function* state(subject: string, facts: ClusterFacts): Claims {
   yield {
     name: 'online',
-    holds: `${it}.online == ${celList(facts.online)}`,
+    holds: `${subject}.online == ${celList(facts.online)}`,
     text: { ko: `온라인 노드는 ${facts.online.join(', ')}입니다.`, en: `Online are ${facts.online.join(', ')}.` },
   };
   for (const mode of ['standby', 'maintenance'] as const)
     for (const node of facts[mode])
       yield {
         name: `${mode} ${node.split('.')[0]}`,
-        holds: `${celText(node)} in ${it}.${mode}`,
+        holds: `${celText(node)} in ${subject}.${mode}`,
         text: { ko: `${node} 노드는 ${mode} 상태입니다.`, en: `${node} is in ${mode}.` },
         opposite: { ko: `${node} 노드는 ${mode} 상태가 아닙니다.`, en: `${node} is out of ${mode}.` },
       };
   for (const [id, { running, promoted }] of Object.entries(facts.resources)) {
     if (running.length === 0) continue;
-    const resource = `${celText(id)} in ${it}.resources && ${it}.resources${celMember(id)}`;
+    const resource = `${celText(id)} in ${subject}.resources && ${subject}.resources${celMember(id)}`;
     yield {
       name: `${id} runs`,
       holds: `${resource}.running != []`,
@@ -60,7 +60,8 @@ function* state(it: string, facts: ClusterFacts): Claims {
   }
 }
 
-// From here on `holds` is an XPath into the CIB.
+// Quotes an XPath string. In the generators below, `holds` is an XPath into the CIB, which `clusterClaims` wraps in
+// CEL.
 
 const literal = (text: string) => (text.includes('"') ? `'${text}'` : `"${text}"`);
 const having = (attributes: Readonly<Record<string, string | undefined>>) =>
@@ -72,8 +73,8 @@ const pairsIn = (element: Element | undefined) =>
     .filter(({ name }) => name === 'nvpair')
     .map(({ attributes: { name = '', value = '' } }) => ({ name, value }));
 
-/** What the cluster writes down by itself. */
-const OWN_OPTIONS = ['dc-version', 'have-watchdog', 'cluster-infrastructure', 'cluster-name', 'last-lrm-refresh'];
+/** Properties that Pacemaker sets by itself. */
+const AUTOMATIC_OPTIONS = ['dc-version', 'have-watchdog', 'cluster-infrastructure', 'cluster-name', 'last-lrm-refresh'];
 const SECTIONS = {
   crm_config: { ko: '클러스터 속성', en: 'cluster property' },
   rsc_defaults: { ko: '리소스 기본값', en: 'resource default' },
@@ -83,7 +84,7 @@ const SECTIONS = {
 function* options(configuration: Element): Claims {
   for (const [section, { ko, en }] of Object.entries(SECTIONS))
     for (const { name, value } of pairsIn(descendant(configuration, section)))
-      if (!OWN_OPTIONS.includes(name))
+      if (!AUTOMATIC_OPTIONS.includes(name))
         yield {
           name,
           holds: `//${section}//nvpair${having({ name, value })}`,
@@ -98,13 +99,13 @@ function* definitions(configuration: Element): Claims {
   for (const { name: kind, attributes, children } of walk(configuration)) {
     if (!RESOURCES.includes(kind)) continue;
     const { id, type } = attributes;
-    const it = `//${kind}${having({ id })}`;
+    const subject = `//${kind}${having({ id })}`;
     const members = children.filter(({ name }) => RESOURCES.includes(name)).map((each) => each.attributes.id);
     const inOrder = members.map((member) => `*${having({ id: member })}`).join('/following-sibling::');
     const what = type ?? members.join(', ');
     yield {
       name: `resource ${id}`,
-      holds: it + (members.length > 0 ? `/${inOrder}` : having({ type })),
+      holds: subject + (members.length > 0 ? `/${inOrder}` : having({ type })),
       text: type
         ? { ko: `${id} 리소스(${what})가 있습니다.`, en: `There is a resource ${id} (${what}).` }
         : {
@@ -117,7 +118,7 @@ function* definitions(configuration: Element): Claims {
       for (const { name, value } of pairsIn(set))
         yield {
           name: `${id} ${name}`,
-          holds: `${it}/${set.name}/nvpair${having({ name, value })}`,
+          holds: `${subject}/${set.name}/nvpair${having({ name, value })}`,
           text: { ko: `${id}의 ${name} 값은 ${value}입니다.`, en: `${id} has ${name}=${value}.` },
         };
   }
@@ -133,19 +134,19 @@ const ENTRIES: Readonly<Record<string, Claim['text']>> = {
   acl_permission: { ko: 'ACL 권한', en: 'ACL permission' },
 };
 
-/** By what they say: students give them other ids. */
+/** Matches constraints by their attributes, because students will choose different ids. */
 function* constraints(configuration: Element): Claims {
   for (const element of walk(configuration)) {
     const kind = ENTRIES[element.name];
     if (!kind) continue;
-    const { id = element.name, ...says } = element.attributes;
+    const { id = element.name, ...attributes } = element.attributes;
     const inSets = [...walk(element)].filter(({ name }) => name === 'resource_ref').map((each) => each.attributes.id);
-    const said = [...Object.entries(says).map((pair) => pair.join('=')), ...inSets].join(' ');
+    const description = [...Object.entries(attributes).map((pair) => pair.join('=')), ...inSets].join(' ');
     yield {
       name: id,
-      holds: `//${element.name}${having(says)}${inSets.map((each) => `[*/resource_ref${having({ id: each })}]`).join('')}`,
-      text: { ko: `${kind.ko}(${said})이 있습니다.`, en: `The ${kind.en} ${said} is there.` },
-      opposite: { ko: `${kind.ko}(${said})이 없습니다.`, en: `The ${kind.en} ${said} is gone.` },
+      holds: `//${element.name}${having(attributes)}${inSets.map((each) => `[*/resource_ref${having({ id: each })}]`).join('')}`,
+      text: { ko: `${kind.ko}(${description})이 있습니다.`, en: `The ${kind.en} ${description} is there.` },
+      opposite: { ko: `${kind.ko}(${description})이 없습니다.`, en: `The ${kind.en} ${description} is gone.` },
     };
   }
 }

@@ -7,22 +7,22 @@ import { type Claim, celList, celMember, celText } from './claim';
 
 type Claims = Generator<Omit<Claim, 'machine'>>;
 
-/** What can be said of one machine. */
+/** Collects the claims about one machine. */
 export function machineClaims(world: World, machine: Machine): Claim[] {
   const facts = viewOf(world).machines[machine.name] as MachineFacts;
-  const it = `machines${celMember(machine.name)}`;
+  const subject = `machines${celMember(machine.name)}`;
   const power = {
     name: 'running',
-    holds: `${celText(machine.name)} in machines && ${it}.running`,
+    holds: `${celText(machine.name)} in machines && ${subject}.running`,
     text: { ko: '머신이 켜져 있습니다.', en: 'The machine runs.' },
     opposite: { ko: '머신이 꺼져 있습니다.', en: 'The machine is off.' },
   };
   const claims = facts.running
     ? [
         power,
-        ...system(it, facts, machine),
-        ...network(it, facts),
-        ...iscsi(it, facts),
+        ...system(subject, facts, machine),
+        ...network(subject, facts),
+        ...iscsi(subject, facts),
         ...lvm(world, machine),
         ...(machine.kind === 'hypervisor' ? virtualNetworks(world) : []),
       ]
@@ -30,16 +30,16 @@ export function machineClaims(world: World, machine: Machine): Claim[] {
   return claims.map((claim) => ({ ...claim, machine: machine.name }));
 }
 
-function* system(it: string, { hostname, units, cluster, mounted }: MachineFacts, machine: Machine): Claims {
+function* system(subject: string, { hostname, units, cluster, mounted }: MachineFacts, machine: Machine): Claims {
   yield {
     name: `hostname ${hostname}`,
-    holds: `${it}.hostname == ${celText(hostname)}`,
+    holds: `${subject}.hostname == ${celText(hostname)}`,
     text: { ko: `호스트 이름은 ${hostname}입니다.`, en: `The host name is ${hostname}.` },
   };
   for (const { name } of Object.values(machine.packages).filter(({ wanted }) => wanted))
     yield {
       name: `package ${name}`,
-      holds: `${celText(name)} in ${it}.packages`,
+      holds: `${celText(name)} in ${subject}.packages`,
       text: { ko: `${name} 패키지가 설치되어 있습니다.`, en: `The package ${name} is installed.` },
       opposite: { ko: `${name} 패키지가 없습니다.`, en: `The package ${name} is removed.` },
     };
@@ -47,14 +47,14 @@ function* system(it: string, { hostname, units, cluster, mounted }: MachineFacts
     if (active)
       yield {
         name: `${unit} active`,
-        holds: `${it}.units${celMember(unit)}.active`,
+        holds: `${subject}.units${celMember(unit)}.active`,
         text: { ko: `${unit} 서비스가 실행 중입니다.`, en: `${unit} runs.` },
         opposite: { ko: `${unit} 서비스가 멈춰 있습니다.`, en: `${unit} is stopped.` },
       };
     if (enabled)
       yield {
         name: `${unit} enabled`,
-        holds: `${it}.units${celMember(unit)}.enabled`,
+        holds: `${subject}.units${celMember(unit)}.enabled`,
         text: { ko: `${unit} 서비스가 부팅할 때 시작됩니다.`, en: `${unit} starts at boot.` },
         opposite: { ko: `${unit} 서비스가 부팅할 때 시작되지 않습니다.`, en: `${unit} doesn't start at boot.` },
       };
@@ -62,7 +62,7 @@ function* system(it: string, { hostname, units, cluster, mounted }: MachineFacts
   if (cluster.configured)
     yield {
       name: `cluster ${cluster.name}`,
-      holds: `${it}.cluster.name == ${celText(cluster.name)} && ${it}.cluster.nodes == ${celList(cluster.nodes)}`,
+      holds: `${subject}.cluster.name == ${celText(cluster.name)} && ${subject}.cluster.nodes == ${celList(cluster.nodes)}`,
       text: {
         ko: `${cluster.name} 클러스터의 노드는 ${cluster.nodes.join(', ')}입니다.`,
         en: `The cluster ${cluster.name} consists of ${cluster.nodes.join(', ')}.`,
@@ -71,18 +71,18 @@ function* system(it: string, { hostname, units, cluster, mounted }: MachineFacts
   for (const device of mounted)
     yield {
       name: `mounted ${device}`,
-      holds: `${celText(device)} in ${it}.mounted`,
+      holds: `${celText(device)} in ${subject}.mounted`,
       text: { ko: `${device} 장치가 마운트되어 있습니다.`, en: `${device} is mounted.` },
       opposite: { ko: `${device} 장치가 마운트되어 있지 않습니다.`, en: `${device} isn't mounted.` },
       minor: cluster.running,
     };
 }
 
-function* network(it: string, { firewall, addresses, cluster }: MachineFacts): Claims {
+function* network(subject: string, { firewall, addresses, cluster }: MachineFacts): Claims {
   for (const service of firewall.permanent)
     yield {
       name: `firewall ${service} permanent`,
-      holds: `${celText(service)} in ${it}.firewall.permanent`,
+      holds: `${celText(service)} in ${subject}.firewall.permanent`,
       text: {
         ko: `방화벽이 ${service} 서비스를 영구히 허용합니다.`,
         en: `The firewall allows ${service} permanently.`,
@@ -95,61 +95,61 @@ function* network(it: string, { firewall, addresses, cluster }: MachineFacts): C
   for (const service of firewall.runtime)
     yield {
       name: `firewall ${service}`,
-      holds: `${celText(service)} in ${it}.firewall.runtime`,
+      holds: `${celText(service)} in ${subject}.firewall.runtime`,
       text: { ko: `방화벽이 지금 ${service} 서비스를 허용합니다.`, en: `The firewall allows ${service} now.` },
     };
   for (const [nic, each] of Object.entries(addresses))
     for (const address of each)
       yield {
         name: `address ${address}`,
-        holds: `${celText(nic)} in ${it}.addresses && ${celText(address)} in ${it}.addresses${celMember(nic)}`,
+        holds: `${celText(nic)} in ${subject}.addresses && ${celText(address)} in ${subject}.addresses${celMember(nic)}`,
         text: { ko: `${nic}에 ${address} 주소가 있습니다.`, en: `${nic} has the address ${address}.` },
-        // A cluster moves addresses as it likes.
+        // The cluster may move addresses at any time.
         minor: cluster.running,
       };
 }
 
 function* virtualNetworks(world: World): Claims {
   for (const [name, { active, autostart }] of Object.entries(viewOf(world).networks)) {
-    const it = `${celText(name)} in networks && networks${celMember(name)}`;
+    const subject = `${celText(name)} in networks && networks${celMember(name)}`;
     if (active)
       yield {
         name: `network ${name}`,
-        holds: `${it}.active`,
+        holds: `${subject}.active`,
         text: { ko: `${name} 네트워크가 활성 상태입니다.`, en: `The network ${name} is active.` },
       };
     if (autostart)
       yield {
         name: `network ${name} autostart`,
-        holds: `${it}.autostart`,
+        holds: `${subject}.autostart`,
         text: { ko: `${name} 네트워크가 자동으로 시작됩니다.`, en: `The network ${name} starts by itself.` },
       };
   }
 }
 
-function* iscsi(it: string, { target, initiator }: MachineFacts): Claims {
+function* iscsi(subject: string, { target, initiator }: MachineFacts): Claims {
   for (const name of target.names)
     yield {
       name: `target ${name}`,
-      holds: `${celText(name)} in ${it}.target.names`,
+      holds: `${celText(name)} in ${subject}.target.names`,
       text: { ko: `${name} 타깃이 있습니다.`, en: `The target ${name} exists.` },
     };
   for (const { name } of target.backstores.filter(({ exported }) => exported))
     yield {
       name: `lun ${name}`,
-      holds: `${it}.target.backstores.exists(b, b.name == ${celText(name)} && b.exported)`,
+      holds: `${subject}.target.backstores.exists(b, b.name == ${celText(name)} && b.exported)`,
       text: { ko: `${name} 백스토어를 LUN으로 내보냅니다.`, en: `The backstore ${name} is a LUN.` },
     };
   for (const name of Object.keys(target.acls))
     yield {
       name: `acl ${name}`,
-      holds: `${celText(name)} in ${it}.target.acls`,
+      holds: `${celText(name)} in ${subject}.target.acls`,
       text: { ko: `${name}의 로그인을 허용합니다.`, en: `${name} may log in.` },
     };
   if (initiator.sessions.length > 0)
     yield {
       name: 'iscsi session',
-      holds: `size(${it}.initiator.sessions) > 0`,
+      holds: `size(${subject}.initiator.sessions) > 0`,
       text: { ko: 'iSCSI 타깃에 로그인되어 있습니다.', en: 'It is logged in to an iSCSI target.' },
       opposite: { ko: 'iSCSI 세션이 없습니다.', en: 'There is no iSCSI session.' },
     };
@@ -183,21 +183,21 @@ function* lvm(world: World, machine: Machine): Claims {
   }
 }
 
-/** Where only programs write, or write what is different in each run. */
-const KEPT_BY_PROGRAMS =
+/** Paths that only programs write, or whose content differs between runs. */
+const GENERATED_PATHS =
   /^\/(?:proc|sys|dev|run|usr\/(?!local)\w+|var\/(?:lib|cache|spool)|etc\/lvm\/\w+)\/|shadow|authkey|\/\.ssh\/|(?:-|\.old)$/;
-/** Of a file's new lines so many are asked for. */
+/** Maximum number of changed lines to check per file. */
 const LINES_MAX = 3;
 
-/** What is new in a machine's files. `typed`: commands; a file that none of them names was probably written by the way. */
+/** Collects claims about changed files. A file that no command in `typed` names is probably a side effect. */
 export function fileClaims(before: Machine, after: Machine, typed: string): Claim[] {
   const words = typed.split(/[\s<>;'"]+/).map((word) => word.replace(/^[.~]\//, ''));
   const installed = Object.keys(after.packages).length !== Object.keys(before.packages).length;
   return changedFiles(before, after).flatMap((change): Claim[] => {
     const { path } = change;
     const minor = !words.some((word) => path === word || path.endsWith(`/${word}`));
-    const cameOrWent = change.before === undefined || change.after === undefined;
-    if ((KEPT_BY_PROGRAMS.test(path) && !words.includes(path)) || (minor && installed && cameOrWent)) return [];
+    const createdOrDeleted = change.before === undefined || change.after === undefined;
+    if ((GENERATED_PATHS.test(path) && !words.includes(path)) || (minor && installed && createdOrDeleted)) return [];
     const file = `file(${celText(after.name)}, ${celText(path)})`;
     const about = { name: `file ${path}`, machine: after.name, minor };
     if (!change.after)
@@ -211,11 +211,11 @@ export function fileClaims(before: Machine, after: Machine, typed: string): Clai
     const added = onlyIn(change.after, change.before);
     const lines = added.length > 0 ? added : onlyIn(change.before, change.after);
     const holds = lines.map((line) => `${added.length > 0 ? '' : '!'}${file}.contains(${celText(line)})`).join(' && ');
-    const said = lines.map((line) => `"${line}"`).join(', ');
+    const quoted = lines.map((line) => `"${line}"`).join(', ');
     const text =
       added.length > 0
-        ? { ko: `${path} 파일에 ${said} 내용이 있습니다.`, en: `${path} says ${said}.` }
-        : { ko: `${path} 파일에 ${said} 내용이 없습니다.`, en: `${path} no longer says ${said}.` };
+        ? { ko: `${path} 파일에 ${quoted} 내용이 있습니다.`, en: `${path} says ${quoted}.` }
+        : { ko: `${path} 파일에 ${quoted} 내용이 없습니다.`, en: `${path} no longer says ${quoted}.` };
     return lines.length > 0 ? [{ ...about, holds, text }] : [];
   });
 }

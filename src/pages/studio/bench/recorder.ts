@@ -7,19 +7,19 @@ import type { World } from '../../../world/world';
 import { type Step, withInput } from '../script-text';
 import { changedFiles } from './changes';
 
-/** What was typed, as a step that stands by itself. */
-export interface Take extends Step {
+/** A recorded command, rewritten as a self-contained script step. */
+export interface RecordedStep extends Step {
   readonly status: number;
-  /** Simulated ms since the command before it ended. */
+  /** Simulated ms since the previous command ended. */
   readonly pause: number;
 }
 
 interface Line extends Step {
   readonly device: TerminalDevice | null;
-  /** What brings a new shell to where this one was: its directory, its variables. */
-  readonly setting: readonly string[];
+  /** Commands that recreate this shell's directory and variables in a new shell. */
+  readonly prelude: readonly string[];
   readonly before: World;
-  /** What was typed while it ran. */
+  /** The input typed while the command ran. */
   keys: string;
   end: { readonly world: World; readonly status: number } | null;
 }
@@ -27,7 +27,10 @@ interface Line extends Step {
 const EDITOR = /^(?:sudo )?(?:vim?|nano) /;
 const ASSIGNMENT = /^(?:export )?(\w+)=(?:\$\([^()]*\)|"[^"]*"|'[^']*'|[^\s;&|"'()])*$/;
 
-/** Listens to interactive shells. Each step of a script has a new shell and no terminal, so what is heard is put in such terms. */
+/**
+ * Records interactive shells. Script steps run in a fresh shell without a terminal, so commands are rewritten to work
+ * there.
+ */
 export class Recorder {
   #lines: Line[] = [];
   readonly #assignments = new WeakMap<Process, Map<string, string>>();
@@ -36,34 +39,37 @@ export class Recorder {
 
   constructor(readonly start: World) {}
 
-  /** From now on in this simulation. Where it has gone back in time, what was undone wasn't typed. */
+  /** Starts recording in `simulation`. After an undo, the commands that were undone are dropped. */
   listen(simulation: Simulation): void {
     this.#lines = this.#lines.filter(({ before }) => before.now < simulation.world.now);
     this.#simulation = simulation;
-    simulation.processes.onTyped = (shell, line) => this.#hear(shell, line);
+    simulation.processes.onTyped = (shell, line) => this.#record(shell, line);
   }
 
   stop(): void {
     if (this.#simulation) this.#simulation.processes.onTyped = undefined;
   }
 
-  /** A shell is about to run a line. Gives what is to be told of its end. */
-  #hear(shell: Process, typed: string): (status: number) => void {
+  /** Called before a shell runs a line. Returns the callback for its exit status. */
+  #record(shell: Process, typed: string): (status: number) => void {
     const command = typed.trim();
     const device = deviceOf(shell.tty);
-    // `ssh node2`, `su -` and `exit` only lead from shell to shell: prompts say that in a script.
+    // Drop `ssh node2`, `su -` and the like: they only open another shell, which a script expresses with its prompts.
     this.#lines = this.#lines.filter((line) => line.end !== null || line.device !== device);
     const { user, home } = shell.credentials;
     const assignments = this.#assignments.get(shell) ?? new Map<string, string>();
-    const setting = [...(shell.cwd === home ? [] : [`cd ${quoteIfNeeded(shell.cwd)}`]), ...used(assignments, command)];
+    const prelude = [
+      ...(shell.cwd === home ? [] : [`cd ${quoteIfNeeded(shell.cwd)}`]),
+      ...neededAssignments(assignments, command),
+    ];
     const machine = shell.machineName;
-    const line: Line = { machine, user, command, device, setting, before: shell.world, keys: '', end: null };
+    const line: Line = { machine, user, command, device, prelude, before: shell.world, keys: '', end: null };
     const name = ASSIGNMENT.exec(command)?.[1];
     if (name !== undefined) this.#assignments.set(shell, assignments.set(name, command));
     else if (!/^(?:cd(?: [^;&|]*)?|clear|(?:exit|logout)\b.*)$/.test(command)) this.#lines.push(line);
     if (device)
       device.hooks.keys = (keys) => {
-        // Keys that nothing waits for are typed ahead, for the shell.
+        // If no program is reading, the keys are type-ahead for the shell.
         if (line.end === null && device.waiting > 0) line.keys += keys;
       };
     return (status) => {
@@ -71,20 +77,20 @@ export class Recorder {
     };
   }
 
-  get takes(): Take[] {
+  get steps(): RecordedStep[] {
     let ended = this.start.now;
     return this.#lines.flatMap((line) => {
       const { machine, user, before, end } = line;
       const pause = before.now - ended;
       ended = (end?.world ?? before).now;
-      // A line without an end took its shell along, as `reboot` does.
+      // A line that never ended killed its shell, as `reboot` does.
       return commandsOf(line).map((command) => ({ machine, user, command, pause, status: end?.status ?? 0 }));
     });
   }
 }
 
-/** The assignments that a command depends on, and those that they do. */
-function used(assignments: ReadonlyMap<string, string>, command: string): string[] {
+/** Returns the assignments that a command depends on, directly or indirectly. */
+function neededAssignments(assignments: ReadonlyMap<string, string>, command: string): string[] {
   const lines: string[] = [];
   for (const [name, line] of [...assignments].reverse()) {
     const named = new RegExp(`\\$\\{?${name}\\b`).test([command, ...lines].join('\n'));
@@ -93,7 +99,7 @@ function used(assignments: ReadonlyMap<string, string>, command: string): string
   return lines;
 }
 
-function commandsOf({ machine, command, setting, keys, before, end }: Line): string[] {
+function commandsOf({ machine, command, prelude, keys, before, end }: Line): string[] {
   if (EDITOR.test(command)) {
     const after = end?.world.machines[machine];
     const write = command.startsWith('sudo ') ? 'sudo tee' : 'cat >';
@@ -103,10 +109,10 @@ function commandsOf({ machine, command, setting, keys, before, end }: Line): str
   }
   const answers = linesOf(keys);
   const whole = /[;&|\n]/.test(command) ? `bash -c ${quoteIfNeeded(command)}` : command;
-  return [[...setting, answers === '' ? command : withInput(whole, answers)].join('; ')];
+  return [[...prelude, answers === '' ? command : withInput(whole, answers)].join('; ')];
 }
 
-/** The finished lines that keys make, with what was rubbed out gone. */
+/** Converts keystrokes to completed lines, applying backspace, Ctrl+U and Ctrl+C. */
 function linesOf(keys: string): string {
   let lines = '';
   let line: string[] = [];

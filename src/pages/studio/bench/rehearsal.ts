@@ -3,10 +3,10 @@ import type { Translated } from '../../../lab/format/schema';
 import { Sandbox } from '../../../lab/grading/sandbox';
 import type { World } from '../../../world/world';
 import { commentedOut, type Step, stepText } from '../script-text';
-import { differ } from './changes';
-import type { Take } from './recorder';
+import { worldsDiffer } from './changes';
+import type { RecordedStep } from './recorder';
 
-/** Seconds of waiting that are tried before a step which fails when it comes at once. */
+/** Delays in seconds to try before a step that fails when it runs immediately. */
 const WAITS = [5, 15, 30, 60, 120];
 
 const TIMED_OUT = 124;
@@ -21,8 +21,10 @@ const REMARKS = {
   },
 } satisfies Record<string, Translated>;
 
-/** One step, in a copy of the world. What has no machine, or no end, fails and changes nothing. */
-export async function perform(world: World, step: Step): Promise<{ world: World; status: number }> {
+/**
+ * Runs one step in a copy of the world. If the machine is down or the step never ends, it fails and changes nothing.
+ */
+export async function runStep(world: World, step: Step): Promise<{ world: World; status: number }> {
   if (world.machines[step.machine]?.power !== 'running') return { world, status: 255 };
   const copy = new Sandbox(world);
   try {
@@ -34,47 +36,52 @@ export async function perform(world: World, step: Step): Promise<{ world: World;
   }
 }
 
-/** What a world comes to by itself. */
-export async function later(world: World, millis: number): Promise<World> {
+/** Returns the world after `millis` without any input. */
+export async function afterIdling(world: World, millis: number): Promise<World> {
   const copy = new Sandbox(world);
   await copy.wait(millis);
   return copy.world;
 }
 
 /**
- * Makes a script of a recording by playing it as the prover will. That wants each step to count: so mistakes and looks around
- * become comments, and where the author had waited for something, the step waits.
+ * Turns a recording into a script by replaying it as the prover will. The prover requires every step to have an effect,
+ * so failed and read-only commands become comments. Steps that need a wait get a `sleep`.
  */
-export async function rehearse(start: World, takes: readonly Take[], language: keyof Translated): Promise<string> {
+export async function recordingToScript(
+  start: World,
+  recording: readonly RecordedStep[],
+  language: keyof Translated,
+): Promise<string> {
   const lines: string[] = [];
   const remark = (which: keyof typeof REMARKS) => `# ${REMARKS[which][language]}`;
   let world = start;
   let waited = 0;
-  for (const take of takes) {
-    waited += take.pause;
-    const { step, done } = await attempt(world, take, waited);
-    const isWait = /^sleep /.test(take.command);
-    const counts =
-      done.world !== world && (isWait || differ(done.world, await later(world, done.world.now - world.now)));
-    // What has no end, `ping` or `watch`, was watched and broken off.
-    if (take.status === 0 && done.status !== 0 && done.status !== TIMED_OUT)
+  for (const recorded of recording) {
+    waited += recorded.pause;
+    const { step, done } = await attempt(world, recorded, waited);
+    const isWait = /^sleep /.test(recorded.command);
+    const hasEffect =
+      done.world !== world &&
+      (isWait || worldsDiffer(done.world, await afterIdling(world, done.world.now - world.now)));
+    // A timeout means a command such as `ping` or `watch`, which the author interrupted.
+    if (recorded.status === 0 && done.status !== 0 && done.status !== TIMED_OUT)
       lines.push(remark('differs'), stepText(step));
-    else if (counts) lines.push(stepText(step));
-    else lines.push(remark(take.status === 0 ? 'looked' : 'failed'), commentedOut(stepText(take)));
-    if (counts) [world, waited] = [done.world, 0];
+    else if (hasEffect) lines.push(stepText(step));
+    else lines.push(remark(recorded.status === 0 ? 'looked' : 'failed'), commentedOut(stepText(recorded)));
+    if (hasEffect) [world, waited] = [done.world, 0];
   }
   return lines.map((line) => `${line}\n`).join('');
 }
 
-async function attempt(world: World, take: Take, waited: number) {
-  if (take.status === INTERRUPTED) return { step: take, done: { world, status: take.status } };
-  const atOnce = { step: take, done: await perform(world, take) };
-  if ([0, TIMED_OUT].includes(atOnce.done.status) || take.status !== 0) return atOnce;
+async function attempt(world: World, recorded: RecordedStep, waited: number) {
+  if (recorded.status === INTERRUPTED) return { step: recorded, done: { world, status: recorded.status } };
+  const immediate = { step: recorded, done: await runStep(world, recorded) };
+  if ([0, TIMED_OUT].includes(immediate.done.status) || recorded.status !== 0) return immediate;
   for (const seconds of WAITS) {
-    const step = { ...take, command: `sleep ${seconds}; ${take.command}` };
-    const done = await perform(world, step);
+    const step = { ...recorded, command: `sleep ${seconds}; ${recorded.command}` };
+    const done = await runStep(world, step);
     if (done.status === 0) return { step, done };
     if (seconds * 1000 > waited) break;
   }
-  return atOnce;
+  return immediate;
 }

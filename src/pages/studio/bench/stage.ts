@@ -5,32 +5,32 @@ import { LabError } from '../../../lab/format/problem';
 import { readLab } from '../../../lab/format/read-lab';
 import { fieldsOf } from '../lab-yaml';
 
-/** A draft is tried long before it is a lab: what the trial doesn't need is stood in for. */
+/** Makes an incomplete draft runnable by replacing the parts that aren't needed with placeholders. */
 
-/** Every draft runs under one id, so that it keeps its world through all edits. */
-export const DRAFT = 'draft';
+/** All drafts use this id, so that the world survives edits to the lab's real id. */
+export const DRAFT_ID = 'draft';
 
-const STAND_INS = { 'ko.md': '-', 'en.md': '-', 'solution.sh': 'node1# true' };
+const PLACEHOLDERS = { 'ko.md': '-', 'en.md': '-', 'solution.sh': 'node1# true' };
 
-/** The draft with its goals and hints, whatever state its texts and scripts are in. Null: lab.yaml has problems. */
-export function gradable(files: LabFiles): Lab | null {
+/** Parses the draft's goals and hints, ignoring its texts and scripts. Returns null if lab.yaml is invalid. */
+export function gradableLab(files: LabFiles): Lab | null {
   const kept = Object.entries(files).filter(([path]) => !/^(?:before|solution.*|wrong\/.*)\.sh$/.test(path));
   try {
-    return { ...readLab(null, { ...Object.fromEntries(kept), ...STAND_INS }), id: DRAFT };
+    return { ...readLab(null, { ...Object.fromEntries(kept), ...PLACEHOLDERS }), id: DRAFT_ID };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     return null;
   }
 }
 
-/** A lab that begins as the draft does and has nothing else of it, not its time limit either. */
-export function stageOf(draft: LabFiles): LabFiles {
+/** Builds a minimal lab with the draft's start state and nothing else, in particular no time limit. */
+export function setupOnlyLab(draft: LabFiles): LabFiles {
   const { world, after, variables, files, faults } = fieldsOf(draft['lab.yaml']);
   const text = { ko: '-', en: '-' };
-  const goals = [{ id: DRAFT, text, checks: [{ holds: 'false', otherwise: text }] }];
+  const goals = [{ id: DRAFT_ID, text, checks: [{ holds: 'false', otherwise: text }] }];
   const source = stringify(
     {
-      id: DRAFT,
+      id: DRAFT_ID,
       title: text,
       machines: ['node1'],
       world,
@@ -43,5 +43,5 @@ export function stageOf(draft: LabFiles): LabFiles {
     { lineWidth: 0 },
   );
   const needed = Object.entries(draft).filter(([path]) => path === 'before.sh' || source.includes(path));
-  return { ...STAND_INS, ...Object.fromEntries(needed), 'lab.yaml': source };
+  return { ...PLACEHOLDERS, ...Object.fromEntries(needed), 'lab.yaml': source };
 }

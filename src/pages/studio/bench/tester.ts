@@ -10,19 +10,21 @@ import type { World } from '../../../world/world';
 
 export type Value = { readonly value: unknown } | { readonly error: Translated };
 
-/** What a check or a hint's condition says now. */
+/** The current result of a check or of a hint's condition. */
 export interface Outcome {
   readonly source: string;
   readonly holds: boolean;
-  /** A probe's output, the right answer, the facts that a failing condition asks for, or why there are none. */
-  readonly seen: Translated;
+  /**
+   * Evidence for the author: a probe's output, the expected answer, the facts behind a failed condition, or an error.
+   */
+  readonly evidence: Translated;
 }
 
 export interface GoalTest extends Pick<Verdict, 'verdict' | 'reason'> {
   readonly id: string;
   readonly text: Translated;
   readonly checks: readonly Outcome[];
-  /** `given`: a student who asked now would get this one. */
+  /** `given` marks the hint that a student would get now. */
   readonly hints: readonly (Omit<HintLadder, 'when'> & { readonly when: Outcome | null; readonly given: boolean })[];
 }
 
@@ -31,8 +33,11 @@ export interface Test {
   readonly value: Value | null;
 }
 
-const SEEN_MAX = 400;
-const asItIs = (text: string): Translated => ({ ko: text.slice(0, SEEN_MAX), en: text.slice(0, SEEN_MAX) });
+const EVIDENCE_MAX = 400;
+const untranslated = (text: string): Translated => ({
+  ko: text.slice(0, EVIDENCE_MAX),
+  en: text.slice(0, EVIDENCE_MAX),
+});
 
 export function evaluate(expression: string, world: World): Value {
   try {
@@ -44,7 +49,9 @@ export function evaluate(expression: string, world: World): Value {
   }
 }
 
-/** Grading stops at a goal's first check that fails, and at the first hint that fits. Here all are asked. */
+/**
+ * Evaluates every check and hint. Grading, by contrast, stops at the first failed check and the first matching hint.
+ */
 export async function testGoals(lab: Lab, world: World): Promise<GoalTest[]> {
   const verdicts = await judge(lab, world);
   const allowance = probing();
@@ -62,19 +69,19 @@ export async function testGoals(lab: Lab, world: World): Promise<GoalTest[]> {
       const passed = await passes(check, world, allowance);
       outcomes.push(
         check.probe
-          ? { holds: passed, ...(await probed(check.probe, world, allowance)) }
+          ? { holds: passed, ...(await probeOutcome(check.probe, world, allowance)) }
           : outcomeOf(source, passed, world),
       );
     }
-    const own = ladders.filter(({ goal }) => goal === id);
-    const first = verdict === 'met' ? undefined : own.find(({ when }) => when?.holds ?? true);
+    const goalHints = ladders.filter(({ goal }) => goal === id);
+    const first = verdict === 'met' ? undefined : goalHints.find(({ when }) => when?.holds ?? true);
     tests.push({
       id,
       text,
       verdict,
       reason,
       checks: outcomes,
-      hints: own.map((each) => ({ ...each, given: each === first })),
+      hints: goalHints.map((each) => ({ ...each, given: each === first })),
     });
   }
   return tests;
@@ -82,10 +89,10 @@ export async function testGoals(lab: Lab, world: World): Promise<GoalTest[]> {
 
 function outcomeOf(source: string, passed: boolean, world: World): Outcome {
   const result = evaluate(source, world);
-  if ('error' in result) return { source, holds: passed, seen: result.error };
+  if ('error' in result) return { source, holds: passed, evidence: result.error };
   const lines =
     typeof result.value !== 'boolean' ? [JSON.stringify(result.value)] : passed ? [] : factsIn(source, world);
-  return { source, holds: passed, seen: asItIs(lines.join('\n')) };
+  return { source, holds: passed, evidence: untranslated(lines.join('\n')) };
 }
 
 function factsIn(source: string, world: World): string[] {
@@ -95,7 +102,7 @@ function factsIn(source: string, world: World): string[] {
   });
 }
 
-async function probed(
+async function probeOutcome(
   probe: NonNullable<Check['probe']>,
   world: World,
   allowance: TurnBudget,
@@ -103,10 +110,10 @@ async function probed(
   const source = `${probe.machine}# ${probe.run}`;
   try {
     const result = await runProbe(probe, world, allowance);
-    if (!result) return { source, seen: { ko: '머신이 켜져 있지 않습니다.', en: "The machine doesn't run." } };
-    return { source, seen: asItIs(`$? = ${result.status}\n${result.stdout}${result.stderr}`) };
+    if (!result) return { source, evidence: { ko: '머신이 켜져 있지 않습니다.', en: "The machine doesn't run." } };
+    return { source, evidence: untranslated(`$? = ${result.status}\n${result.stdout}${result.stderr}`) };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
-    return { source, seen: error.mistake.message };
+    return { source, evidence: error.mistake.message };
   }
 }

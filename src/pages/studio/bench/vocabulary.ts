@@ -5,14 +5,14 @@ import type { Translated } from '../../../lab/format/schema';
 import { worldNames } from '../../../lab/worlds/worlds';
 import type { World } from '../../../world/world';
 import type { Vocabulary } from '../editor/completion';
-import type { Shape } from '../editor/shape';
+import type { JsonSchema } from '../editor/shape';
 
-/** What the format and a world have names for. */
+/** Collects the names that completion offers, from the lab format and from a world. */
 export function vocabularyOf(world: World, language: keyof Translated): Omit<Vocabulary, 'labs' | 'variables'> {
   const view = viewOf(world);
   const machines = Object.entries(view.machines);
   return {
-    schema: labJsonSchema(language) as Shape,
+    schema: labJsonSchema(language) as JsonSchema,
     roots: Object.keys(view),
     functions: FUNCTIONS,
     worlds: worldNames,

@@ -3,7 +3,7 @@ import { yamlText } from '../lab-yaml';
 
 export const FIRST_ID = 'my-lab';
 
-/** A lab that asks for nothing yet. */
+/** The files of a new lab without goals. */
 export function blankLab(world = 'ready', machines = ['node1', 'node2', 'node3', 'node4']): LabFiles {
   const title = { ko: '새 실습', en: 'A new lab' };
   return {

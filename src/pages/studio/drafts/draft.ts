@@ -2,28 +2,28 @@ import { create } from 'zustand';
 import type { LabFiles } from '../../../lab/format/files';
 import { getMessages } from '../../messages';
 import { studioMessages } from '../messages';
-import { say } from '../notices';
-import { type Draft, newKey, shelf } from './shelf';
+import { showNotice } from '../notices';
+import { type Draft, draftStore, newKey } from './shelf';
 
 interface OpenDraft {
-  /** Counts the drafts that were opened; 0: none is. */
-  readonly opening: number;
+  /** Increases each time a draft is opened; 0 if none is open. */
+  readonly generation: number;
   readonly files: LabFiles;
-  /** What the editor shows; a new value with a line takes the cursor there. */
+  /** The file in the editor. Setting a value with a line moves the cursor there. */
   readonly shown: { readonly file: string; readonly line?: number; readonly column?: number };
   readonly saving: 'saved' | 'saving' | 'failed';
 }
 
-const FIRST = { file: 'lab.yaml' };
+const INITIAL_FILE = { file: 'lab.yaml' };
 
-export const useDraft = create<OpenDraft>()(() => ({ opening: 0, files: {}, shown: FIRST, saving: 'saved' }));
+export const useDraft = create<OpenDraft>()(() => ({ generation: 0, files: {}, shown: INITIAL_FILE, saving: 'saved' }));
 
-let openings = 0;
-/** What the shelf has of the open draft. */
-let kept: Omit<Draft, 'changed'> = { key: '', files: {}, revision: 0 };
+let generations = 0;
+/** The stored version of the open draft. */
+let stored: Omit<Draft, 'changed'> = { key: '', files: {}, revision: 0 };
 let writing = Promise.resolve();
 
-/** Every change is written at once; those that come meanwhile go together. */
+/** Saves immediately. Changes made during a write are combined into the next one. */
 function save(): Promise<void> {
   useDraft.setState({ saving: 'saving' });
   writing = writing.then(write).catch(() => useDraft.setState({ saving: 'failed' }));
@@ -32,31 +32,31 @@ function save(): Promise<void> {
 
 async function write(): Promise<void> {
   const { files } = useDraft.getState();
-  const { key } = kept;
-  if (files !== kept.files) kept = await shelf.put({ ...kept, files });
-  if (kept.key !== key) say(getMessages(studioMessages).parted);
-  // So that a reload comes back to it.
-  if (location.hash !== `#draft=${kept.key}`) history.replaceState(null, '', `#draft=${kept.key}`);
+  const { key } = stored;
+  if (files !== stored.files) stored = await draftStore.put({ ...stored, files });
+  if (stored.key !== key) showNotice(getMessages(studioMessages).editConflict);
+  // Put the key in the URL, so that a reload reopens this draft.
+  if (location.hash !== `#draft=${stored.key}`) history.replaceState(null, '', `#draft=${stored.key}`);
   if (files === useDraft.getState().files) useDraft.setState({ saving: 'saved' });
 }
 
-/** Whether the open draft is safe, or its author gives it up. */
+/** Resolves to true if the draft is saved or the author agrees to discard it. */
 async function mayLeave(): Promise<boolean> {
   if (useDraft.getState().saving !== 'saved') await save();
   return useDraft.getState().saving !== 'failed' || confirm(getMessages(studioMessages).leaveUnsaved);
 }
 
-async function open(former: typeof kept, files: LabFiles): Promise<void> {
+async function open(saved: typeof stored, files: LabFiles): Promise<void> {
   if (!(await mayLeave())) return;
-  kept = former;
-  say('');
-  useDraft.setState({ opening: ++openings, files, shown: FIRST });
+  stored = saved;
+  showNotice('');
+  useDraft.setState({ generation: ++generations, files, shown: INITIAL_FILE });
   await save();
 }
 
 export const openDraft = (draft: Draft): Promise<void> => open(draft, draft.files);
 
-/** Whatever comes in is a draft of its own: nothing is written over. */
+/** Opens the files as a new draft, so that an import never overwrites anything. */
 export function beginDraft(files: LabFiles): Promise<void> {
   void navigator.storage?.persist?.();
   return open({ key: newKey(), files: {}, revision: 0 }, files);
@@ -64,13 +64,13 @@ export function beginDraft(files: LabFiles): Promise<void> {
 
 export async function closeDraft(): Promise<void> {
   if (!(await mayLeave())) return;
-  say('');
+  showNotice('');
   history.replaceState(null, '', location.pathname);
-  useDraft.setState({ opening: 0, saving: 'saved' });
+  useDraft.setState({ generation: 0, saving: 'saved' });
 }
 
-/** New contents by name; null removes a file. */
-export function change(changes: Readonly<Record<string, string | null>>): void {
+/** Sets file contents by name. Null deletes a file. */
+export function updateFiles(changes: Readonly<Record<string, string | null>>): void {
   const all = Object.entries({ ...useDraft.getState().files, ...changes });
   useDraft.setState({
     files: Object.fromEntries(all.flatMap(([name, text]) => (text === null ? [] : [[name, text]]))),
@@ -78,16 +78,16 @@ export function change(changes: Readonly<Record<string, string | null>>): void {
   void save();
 }
 
-export const show = ({ file, line, column }: OpenDraft['shown']): void =>
+export const showFile = ({ file, line, column }: OpenDraft['shown']): void =>
   useDraft.setState({ shown: { file, line, column } });
 
-/** Calls `act` when the author pauses, and at once for another draft. */
-export function afterEdits(millis: number, act: (files: LabFiles, another: boolean) => void): void {
+/** Calls `listener` after a pause in editing, or immediately when another draft is opened. */
+export function onDraftChange(millis: number, listener: (files: LabFiles, isNewDraft: boolean) => void): void {
   let timer: number | undefined;
-  useDraft.subscribe(({ files, opening }, before) => {
-    if (files === before.files && opening === before.opening) return;
+  useDraft.subscribe(({ files, generation }, before) => {
+    if (files === before.files && generation === before.generation) return;
     clearTimeout(timer);
-    if (opening === before.opening) timer = window.setTimeout(act, millis, files, false);
-    else if (opening > 0) act(files, true);
+    if (generation === before.generation) timer = window.setTimeout(listener, millis, files, false);
+    else if (generation > 0) listener(files, true);
   });
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { checkLab } from '../../../lab/prover/check';
-import { find } from '../built-in';
+import { findBuiltInLab } from '../built-in';
 import { fromKillercoda } from './killercoda';
 
 const details = {
@@ -30,7 +30,7 @@ it('makes a lab of a scenario, which is proved', { timeout: 60_000 }, async () =
     '# Two files\n\nMind `<br>`.\n\n## Make it\n\n![plan](one/plan.svg)\n\n```sh node1\n./copy.sh\n```\n\n## Move it\n\nNow `mv b c`, not `rm b`.\n',
   );
   expect(files['solution.sh']).toBe('node1# ./copy.sh\nnode1# mv b c\n');
-  expect((await checkLab(files, { find })).findings.filter(({ holds }) => !holds)).toEqual([]);
+  expect((await checkLab(files, { find: findBuiltInLab })).findings.filter(({ holds }) => !holds)).toEqual([]);
 });
 
 it.each([

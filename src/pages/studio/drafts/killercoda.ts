@@ -4,14 +4,14 @@ import { LIMITS } from '../../../lab/format/limits';
 import { FILES } from '../../../lab/format/mistakes';
 import { LabError, problemIn } from '../../../lab/format/problem';
 import { fnmatch } from '../../../shell/fnmatch';
-import { freeId, yamlText } from '../lab-yaml';
+import { uniqueId, yamlText } from '../lab-yaml';
 import { stepText, withInput } from '../script-text';
 
-/** A scenario has one machine. */
+/** Scenarios run on a single machine. */
 const MACHINE = 'node1';
 
 const text = z.optional(z.string());
-/** `courseData` and `code` are what Katacoda called the two scripts. */
+/** `courseData` and `code` are Katacoda's older names for `background` and `foreground`. */
 const page = z.object({
   title: text,
   text,
@@ -21,7 +21,7 @@ const page = z.object({
   courseData: text,
   code: text,
 });
-/** Each further star multiplies the time that matching can take. */
+/** Limit the wildcards, because each one multiplies the worst-case matching time. */
 const glob = z.string().check(z.refine((pattern) => pattern.split(/\*+/).length <= 4));
 const asset = z.object({ file: glob, target: z.string(), chmod: text });
 const scenario = z.object({
@@ -37,7 +37,7 @@ const scenario = z.object({
   ),
 });
 
-const refusal = (what: string) =>
+const importError = (what: string) =>
   new LabError([
     problemIn('index.json', {
       message: { ko: `시나리오를 읽을 수 없습니다: ${what}`, en: `The scenario can't be read: ${what}` },
@@ -51,33 +51,36 @@ const refusal = (what: string) =>
 function readIndex(source: string): z.infer<typeof scenario> {
   try {
     const { data, error } = scenario.safeParse(JSON.parse(source));
-    if (error) throw refusal(error.issues.map(({ path }) => path.join('.')).join(', '));
+    if (error) throw importError(error.issues.map(({ path }) => path.join('.')).join(', '));
     return data;
   } catch (error) {
-    throw error instanceof SyntaxError ? refusal(error.message) : error;
+    throw error instanceof SyntaxError ? importError(error.message) : error;
   }
 }
 
-const both = (words: string) => ({ ko: words, en: words });
+const inBothLanguages = (content: string) => ({ ko: content, en: content });
 const script = (commands: readonly string[]) =>
   commands.map((command) => `${stepText({ machine: MACHINE, user: 'root', command })}\n`).join('');
 
-/** A Killercoda scenario as a lab: its pages are the text, what they execute the solution, each `verify` a goal. Throws LabError. */
+/**
+ * Converts a Killercoda scenario: pages become the text, executable code the solution, and each `verify` a goal. Throws
+ * LabError.
+ */
 export function fromKillercoda(files: LabFiles): LabFiles {
-  let room = LIMITS.text;
+  let budget = LIMITS.text;
   const read = (name: string) => {
-    const path = within('', name);
+    const path = resolvePath('', name);
     const content = Object.hasOwn(files, path) ? files[path] : undefined;
-    if (content === undefined) throw refusal(name);
-    room -= content.length;
-    if (room < 0) throw new LabError([problemIn(path, FILES.tooLong(LIMITS.text))]);
+    if (content === undefined) throw importError(name);
+    budget -= content.length;
+    if (budget < 0) throw new LabError([problemIn(path, FILES.tooLong(LIMITS.text))]);
     return content.replaceAll('\r\n', '\n');
   };
   const { title, description, details = {} } = readIndex(read('index.json'));
   const { intro = {}, steps = [], finish = {}, assets = {} } = details;
   const pages = [intro, ...steps, finish].map((each) => ({
     ...each,
-    ...translate(each.text ? read(each.text) : '', each.text ?? ''),
+    ...convertPage(each.text ? read(each.text) : '', each.text ?? ''),
   }));
   const markdown = [
     `# ${title}`,
@@ -90,8 +93,8 @@ export function fromKillercoda(files: LabFiles): LabFiles {
     if (!verify) return [];
     const otherwise = { ko: '이 단계가 아직 끝나지 않았습니다.', en: "This step isn't done yet." };
     const checks = [{ probe: { machine: MACHINE, run: read(verify) }, otherwise }];
-    // Killercoda verifies a step once: a later one may take back what it did.
-    return { id: `step-${at + 1}`, text: both(name ?? `${at + 1}`), latched: true, checks };
+    // Latched, because Killercoda verifies a step only once and a later step may undo it.
+    return { id: `step-${at + 1}`, text: inBothLanguages(name ?? `${at + 1}`), latched: true, checks };
   });
   const preparations = [intro, ...steps].flatMap(({ background, courseData, foreground, code }) =>
     [background, courseData, foreground, code].flatMap((name) => (name ? withInput('bash', read(name)) : [])),
@@ -99,11 +102,17 @@ export function fromKillercoda(files: LabFiles): LabFiles {
   const handouts = Object.values(assets)
     .flat()
     .flatMap((each) => handoutsOf(each, files));
-  if (handouts.length > LIMITS.entries) throw refusal('details.assets');
+  if (handouts.length > LIMITS.entries) throw importError('details.assets');
   const carried = Object.entries(files).filter(
     ([path]) => handouts.some(({ from }) => from === path) || markdown.includes(`](${path}`),
   );
-  const head = { id: freeId(title, []), title: both(title), world: 'ready', machines: [MACHINE], unaided: true };
+  const head = {
+    id: uniqueId(title, []),
+    title: inBothLanguages(title),
+    world: 'ready',
+    machines: [MACHINE],
+    unaided: true,
+  };
   return {
     ...Object.fromEntries(carried),
     'lab.yaml': yamlText({ ...head, ...(handouts.length > 0 && { files: handouts }), goals }),
@@ -114,8 +123,8 @@ export function fromKillercoda(files: LabFiles): LabFiles {
   };
 }
 
-/** Where a path leads that stands in a file. */
-function within(file: string, path: string): string {
+/** Resolves `path` relative to the folder of `file`. */
+function resolvePath(file: string, path: string): string {
   const names = file.split('/').slice(0, -1);
   const found: string[] = [];
   for (const name of [...names, ...path.split('/')]) {
@@ -125,17 +134,17 @@ function within(file: string, path: string): string {
   return found.join('/');
 }
 
-/** A block of code or a span of it, and what a click on it does. */
+/** Matches a code block or inline code, with its optional `{{action}}`. */
 const CODE = /^( *)```([^`\n]*)\n([\s\S]*?)\s?```(?:\{\{([\w ]*)\}\})?|`([^`\n]+)`(?:\{\{([\w ]*)\}\})?/gm;
-/** Labs have no HTML; these only fold and space. */
+/** Labs don't allow HTML. These tags only affect folding and spacing, so they are removed. */
 const TAGS = /<\/?(?:br|details|summary) ?\/?>/g;
 
-function translate(source: string, file: string): { markdown: string; commands: string[] } {
+function convertPage(source: string, file: string): { markdown: string; commands: string[] } {
   const commands: string[] = [];
-  const prose = (words: string) =>
-    words
+  const prose = (content: string) =>
+    content
       .replace(TAGS, '')
-      .replace(/(!\[[^\]\n]{0,300}\]\()([^\s):]+)(?=[\s)])/g, (_, head, path) => head + within(file, path));
+      .replace(/(!\[[^\]\n]{0,300}\]\()([^\s):]+)(?=[\s)])/g, (_, head, path) => head + resolvePath(file, path));
   let markdown = '';
   let at = 0;
   for (const { 0: whole, 1: indent = '', 3: block, 4: ofBlock, 5: span, 6: ofSpan, index } of source.matchAll(CODE)) {
@@ -150,7 +159,7 @@ function translate(source: string, file: string): { markdown: string; commands: 
   return { markdown: (markdown + prose(source.slice(at))).trim(), commands };
 }
 
-/** What isn't text can't lie on a simulated machine, and is offered for download. */
+/** Converts an asset rule. Binary files can't be stored on a simulated machine, so they become downloads. */
 function handoutsOf({ file, target, chmod }: z.infer<typeof asset>, files: LabFiles) {
   const folder = target.replace(/^~/, '/root').replace(/\/?$/, '/');
   const mode = chmod?.includes('x') ? '755' : chmod?.match(/^[0-7]{3,4}$/)?.[0];

@@ -2,59 +2,59 @@ import { bytesOf, contentOf, type LabFiles } from '../../../lab/format/files';
 import { packZip } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
 import { download } from '../../shared/files/download';
-import { freeId, textAt } from '../lab-yaml';
+import { textAt, uniqueId } from '../lab-yaml';
 import { studioMessages } from '../messages';
-import { say } from '../notices';
+import { showNotice } from '../notices';
 import { useDraft } from './draft';
 
 declare global {
   interface Window {
-    /** Chromium's, in pages that come by https or from localhost. */
+    /** Available only in Chromium, on https or localhost. */
     showDirectoryPicker?(options: { id: string; mode: 'readwrite' }): Promise<FileSystemDirectoryHandle>;
   }
 }
 
 export const canSaveFolder = 'showDirectoryPicker' in window;
 
-const idOf = (files: LabFiles) => freeId(textAt(files['lab.yaml'], 'id') ?? '', []);
+const idOf = (files: LabFiles) => uniqueId(textAt(files['lab.yaml'], 'id') ?? '', []);
 
 export async function saveZip(): Promise<void> {
   const { files } = useDraft.getState();
   download(`${idOf(files)}.zip`, new Uint8Array(packZip(files)), 'application/zip');
 }
 
-/** Where a draft went last, and what was written there. */
-let last: { opening: number; folder: FileSystemDirectoryHandle; files: LabFiles } | null = null;
+/** The folder of the last save, and the files written to it. */
+let last: { generation: number; folder: FileSystemDirectoryHandle; files: LabFiles } | null = null;
 
-const unless = (name: string) => (error: unknown) => {
+const ignoreError = (name: string) => (error: unknown) => {
   if (error instanceof DOMException && error.name === name) return undefined;
   throw error;
 };
 
-/** Writes the folder that `labs/` would have. What somebody else has written there is replaced only when the author says so. */
+/** Saves the draft as a lab folder. Asks before overwriting files that were changed by something else. */
 export async function saveFolder(): Promise<void> {
-  const { files, opening } = useDraft.getState();
+  const { files, generation } = useDraft.getState();
   const id = idOf(files);
-  const known = last?.opening === opening && last.folder.name === id ? last : null;
-  // After a failure or a no, the next time asks for a folder again.
+  const known = last?.generation === generation && last.folder.name === id ? last : null;
+  // If this save fails or is cancelled, the next one asks for a folder again.
   last = null;
   const picked =
     known?.folder ??
-    (await window.showDirectoryPicker?.({ id: 'labs', mode: 'readwrite' }).catch(unless('AbortError')));
+    (await window.showDirectoryPicker?.({ id: 'labs', mode: 'readwrite' }).catch(ignoreError('AbortError')));
   if (!picked) return;
   const folder = picked.name === id ? picked : await picked.getDirectoryHandle(id, { create: true });
-  const due: string[] = [];
-  const foreign: string[] = [];
+  const changed: string[] = [];
+  const conflicts: string[] = [];
   for (const path of Object.keys({ ...known?.files, ...files })) {
-    const there = await read(folder, path).catch(unless('NotFoundError'));
-    if (there === files[path]) continue;
-    due.push(path);
-    if (there !== undefined && there !== known?.files[path]) foreign.push(path);
+    const onDisk = await read(folder, path).catch(ignoreError('NotFoundError'));
+    if (onDisk === files[path]) continue;
+    changed.push(path);
+    if (onDisk !== undefined && onDisk !== known?.files[path]) conflicts.push(path);
   }
-  if (foreign.length > 0 && !confirm(getMessages(studioMessages).replace(foreign.join(', ')))) return;
-  for (const path of due) await write(folder, path, files[path]);
-  last = { opening, folder, files };
-  say(getMessages(studioMessages).savedIn(id));
+  if (conflicts.length > 0 && !confirm(getMessages(studioMessages).replace(conflicts.join(', ')))) return;
+  for (const path of changed) await write(folder, path, files[path]);
+  last = { generation, folder, files };
+  showNotice(getMessages(studioMessages).savedIn(id));
 }
 
 async function descend(top: FileSystemDirectoryHandle, path: string, create: boolean) {

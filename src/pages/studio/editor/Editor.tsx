@@ -5,7 +5,7 @@ import { useSettings } from '../../shared/state/settings';
 import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
-import { followFiles, markProblems, modelOf } from './models';
+import { markProblems, modelOf, syncModels } from './models';
 
 const OPTIONS: editor.IStandaloneEditorConstructionOptions = {
   model: null,
@@ -19,31 +19,31 @@ const OPTIONS: editor.IStandaloneEditorConstructionOptions = {
   wrappingIndent: 'indent',
   tabSize: 2,
   detectIndentation: false,
-  // To YAML's grammar nearly everything is a string.
+  // The YAML grammar treats almost everything as a string, so suggest inside strings too.
   quickSuggestions: { other: 'on', strings: 'on', comments: 'off' },
   wordBasedSuggestions: 'off',
   suggest: { snippetsPreventQuickSuggestions: false },
 };
 
-/** Monaco, for as long as one draft is open. `file` null: what is shown is no text. */
+/** The Monaco editor of one draft. `file` is null while a binary file is selected. */
 export default function Editor({ file }: { file: string | null }) {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const { language, fontSize } = useSettings();
   const shown = useDraft((draft) => draft.shown);
   const problems = useChecks((checks) => checks.problems);
   const element = useRef<HTMLDivElement>(null);
-  const places = useRef(new Map<string, editor.ICodeEditorViewState | null>());
+  const viewStates = useRef(new Map<string, editor.ICodeEditorViewState | null>());
   const [view, setView] = useState<editor.IStandaloneCodeEditor | null>(null);
 
   useEffect(() => {
-    const made = editor.create(element.current as HTMLElement, OPTIONS);
+    const instance = editor.create(element.current as HTMLElement, OPTIONS);
     const stop = useDraft.subscribe(
-      (now, before) => now.opening === before.opening && followFiles(now.files, before.files),
+      (now, before) => now.generation === before.generation && syncModels(now.files, before.files),
     );
-    setView(made);
+    setView(instance);
     return () => {
       stop();
-      made.dispose();
+      instance.dispose();
       for (const model of editor.getModels()) model.dispose();
     };
   }, []);
@@ -51,16 +51,13 @@ export default function Editor({ file }: { file: string | null }) {
   useEffect(() => {
     if (!view || file === null) return;
     view.setModel(modelOf(file));
-    // In a script Enter ends the line: `n` in a here-document isn't the beginning of `node1#`.
+    // In scripts Enter must not accept a suggestion: an `n` in a here-document would become `node1#`.
     view.updateOptions({ acceptSuggestionOnEnter: file.endsWith('.sh') ? 'off' : 'smart' });
-    view.restoreViewState(places.current.get(file) ?? null);
-    return () => void places.current.set(file, view.saveViewState());
+    view.restoreViewState(viewStates.current.get(file) ?? null);
+    return () => void viewStates.current.set(file, view.saveViewState());
   }, [view, file]);
 
-  useEffect(
-    () => view?.updateOptions({ fontSize, ariaLabel: words.editor(file ?? '') }),
-    [view, fontSize, words, file],
-  );
+  useEffect(() => view?.updateOptions({ fontSize, ariaLabel: t.editor(file ?? '') }), [view, fontSize, t, file]);
 
   useEffect(() => {
     if (view && file !== null) markProblems(modelOf(file), problems, language);

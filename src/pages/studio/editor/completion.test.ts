@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest';
 import { startWorld } from '../../../lab/worlds/worlds';
-import { perform } from '../bench/rehearsal';
+import { runStep } from '../bench/rehearsal';
 import { evaluate } from '../bench/tester';
 import { vocabularyOf } from '../bench/vocabulary';
-import { complete, explain, type Knowledge } from './completion';
+import { type CompletionContext, complete, hoverText } from './completion';
 
 const command = 'pcs resource create my-web ocf:pacemaker:Dummy';
-const { world } = await perform(await startWorld('after-first-cluster', 1), {
+const { world } = await runStep(await startWorld('after-first-cluster', 1), {
   machine: 'node1',
   user: 'root',
   command,
 });
-const known: Knowledge = {
+const known: CompletionContext = {
   ...vocabularyOf(world, 'en'),
   labs: ['acl'],
   variables: ['vip'],
   evaluate: async (text) => evaluate(text, world),
 };
 
-/** ▮ is the cursor. */
+/** ▮ marks the cursor. */
 const offers = (text: string, file = 'lab.yaml') => complete(file, text.replace('▮', ''), text.indexOf('▮'), known);
 const CHECK = 'goals:\n  - id: first\n    checks:\n      - ';
 
@@ -68,6 +68,6 @@ it('offers prompts in scripts, and nothing in prose', async () => {
 
 it('explains keys by the schema, and expressions by the world', async () => {
   const source = `${CHECK}holds: machines.node1.cluster.quorate`;
-  expect(await explain(source, source.indexOf('olds'), known)).toContain('CEL');
-  expect(await explain(source, source.indexOf('orate'), known)).toBe('    machines.node1.cluster.quorate = true');
+  expect(await hoverText(source, source.indexOf('olds'), known)).toContain('CEL');
+  expect(await hoverText(source, source.indexOf('orate'), known)).toBe('    machines.node1.cluster.quorate = true');
 });

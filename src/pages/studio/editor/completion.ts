@@ -1,140 +1,150 @@
 import { celMember } from '../bench/claim';
 import type { Value } from '../bench/tester';
 import { fieldsOf, goalIds } from '../lab-yaml';
-import { languageAt, type Place, placeAt, wordsOf } from './place';
-import { asItem, GAP, outline, required, type Shape, shapesAt, valuesOf } from './shape';
+import { type Cursor, cursorAt, languageAt, scalarsOf } from './place';
+import { asItem, type JsonSchema, outline, required, schemasAt, TAB_STOP, valuesOf } from './shape';
 
-/** The names that a lab can use, in the world as it is. */
+/** The names that a lab can use in the current world. */
 export interface Vocabulary {
-  readonly schema: Shape;
-  /** What expressions begin with. */
+  readonly schema: JsonSchema;
+  /** The top-level variables of CEL expressions. */
   readonly roots: readonly string[];
-  /** Signatures by name. */
+  /** Function signatures by name. */
   readonly functions: Readonly<Record<string, string>>;
   readonly worlds: readonly string[];
   readonly labs: readonly string[];
   readonly machines: readonly string[];
-  /** `node1 eth1`. */
+  /** Machine and interface, as in `node1 eth1`. */
   readonly cables: readonly string[];
   readonly networks: readonly string[];
-  /** As the cluster calls them. */
+  /** Node names as the cluster knows them. */
   readonly nodes: readonly string[];
   readonly resources: readonly string[];
   readonly variables: readonly string[];
 }
 
-export interface Knowledge extends Vocabulary {
+export interface CompletionContext extends Vocabulary {
   evaluate(expression: string): Promise<Value>;
 }
 
-export interface Offer {
+export interface Suggestion {
   readonly label: string;
   readonly kind: 'Property' | 'Field' | 'Function' | 'Value' | 'Snippet';
-  /** A snippet; default: the label. */
+  /** The snippet to insert. Defaults to the label. */
   readonly insert?: string;
-  /** So many characters before the cursor. */
+  /** Number of characters before the cursor to replace. */
   readonly replaces: number;
   readonly detail?: string;
-  readonly about?: string;
-  /** There may be more to offer behind it. */
-  readonly goesOn?: boolean;
+  readonly documentation?: string;
+  /** Whether to reopen the suggestions after inserting. */
+  readonly retrigger?: boolean;
 }
 
-const ending = (text: string, pattern: RegExp) => pattern.exec(text.slice(-200))?.[0] ?? '';
+const matchEnd = (text: string, pattern: RegExp) => pattern.exec(text.slice(-200))?.[0] ?? '';
 
-const values = (names: readonly string[], begun: string): Offer[] =>
-  [...new Set(names)].map((label) => ({ label, kind: 'Value', replaces: begun.length }));
+const values = (names: readonly string[], prefix: string): Suggestion[] =>
+  [...new Set(names)].map((label) => ({ label, kind: 'Value', replaces: prefix.length }));
 
-/** What may be written at a place of one of a lab's files. */
-export async function complete(file: string, source: string, offset: number, known: Knowledge): Promise<Offer[]> {
-  const line = ending(source.slice(0, offset), /.*$/);
-  const word = ending(line, /[\w.-]*$/);
-  if (/\{\{ ?\w*$/.test(line)) return values(known.variables, word);
-  if (file.endsWith('.md')) return /^```\w+ [\w-]*$/.test(line) ? values(known.machines, word) : [];
+/** Returns the suggestions for a position in one of a lab's files. */
+export async function complete(
+  file: string,
+  source: string,
+  offset: number,
+  context: CompletionContext,
+): Promise<Suggestion[]> {
+  const line = matchEnd(source.slice(0, offset), /.*$/);
+  const word = matchEnd(line, /[\w.-]*$/);
+  if (/\{\{ ?\w*$/.test(line)) return values(context.variables, word);
+  if (file.endsWith('.md')) return /^```\w+ [\w-]*$/.test(line) ? values(context.machines, word) : [];
   if (file.endsWith('.sh'))
     return line === word
       ? values(
-          known.machines.map((name) => `${name}# `),
+          context.machines.map((name) => `${name}# `),
           word,
         )
-      : inCommand(word, known);
-  const place = file === 'lab.yaml' ? placeAt(source, offset) : null;
-  if (!place) return [];
-  const shapes = shapesAt(known.schema, place.path);
-  const keys = place.isKey ? keysAt(place, shapes, line) : [];
+      : commandSuggestions(word, context);
+  const cursor = file === 'lab.yaml' ? cursorAt(source, offset) : null;
+  if (!cursor) return [];
+  const schemas = schemasAt(context.schema, cursor.path);
+  const keys = cursor.isKey ? keysAt(cursor, schemas, line) : [];
   if (keys.length > 0) return keys;
-  const language = languageAt(place.path);
-  if (language === 'cel') return inExpression(place.before, known);
-  if (language === 'shell') return inCommand(word, known);
-  return values([...shapes.flatMap(valuesOf), ...namesAt(place, source, known)], ending(place.before, /.*$/));
+  const language = languageAt(cursor.path);
+  if (language === 'cel') return expressionSuggestions(cursor.before, context);
+  if (language === 'shell') return commandSuggestions(word, context);
+  return values([...schemas.flatMap(valuesOf), ...namesAt(cursor, source, context)], matchEnd(cursor.before, /.*$/));
 }
 
-/** Only names that begin so: a loose match would be taken by the Enter that ends a command. */
-function inCommand(word: string, { resources, machines, nodes }: Vocabulary): Offer[] {
+/** Offers prefix matches only, because the Enter that ends a command would accept a fuzzy match. */
+function commandSuggestions(word: string, { resources, machines, nodes }: Vocabulary): Suggestion[] {
   return values(
     [...resources, ...machines, ...nodes].filter((name) => name.startsWith(word)),
     word,
   );
 }
 
-function keysAt({ before, siblings }: Place, shapes: readonly Shape[], line: string): Offer[] {
+function keysAt({ before, siblings }: Cursor, schemas: readonly JsonSchema[], line: string): Suggestion[] {
   const inBraces = /[{,] *\w*$/.test(line);
-  // The editor indents further lines as far as the first, which is left of a dash.
+  // Monaco indents a snippet's later lines like its first, which is to the left of the dash.
   const beginsItem = /^ *- /.test(line) && !inBraces;
-  const offer = (label: string, kind: Offer['kind'], lines: readonly string[], about?: string): Offer => {
+  const suggestion = (
+    label: string,
+    kind: Suggestion['kind'],
+    lines: readonly string[],
+    documentation?: string,
+  ): Suggestion => {
     let gaps = 0;
-    const insert = lines.join(beginsItem ? '\n  ' : '\n').replaceAll(GAP, () => `$${++gaps}`);
-    return { label, kind, insert, about, replaces: before.length, goesOn: GOES_ON.test(label) };
+    const insert = lines.join(beginsItem ? '\n  ' : '\n').replaceAll(TAB_STOP, () => `$${++gaps}`);
+    return { label, kind, insert, documentation, replaces: before.length, retrigger: RETRIGGER_KEYS.test(label) };
   };
-  const keys = new Map(shapes.flatMap(({ properties = {} }) => Object.entries(properties)));
-  const offers = [...keys]
+  const keys = new Map(schemas.flatMap(({ properties = {} }) => Object.entries(properties)));
+  const suggestions = [...keys]
     .filter(([key]) => !siblings.includes(key))
-    .map(([key, shape]) =>
-      offer(key, 'Property', inBraces ? [`${key}: ${GAP}`] : outline(key, shape), shape.description),
+    .map(([key, schema]) =>
+      suggestion(key, 'Property', inBraces ? [`${key}: ${TAB_STOP}`] : outline(key, schema), schema.description),
     );
-  const [shape = {}] = shapes;
-  const whole = required(shape.items ?? shape);
-  if (whole.length < 2 || siblings.length > 1 || inBraces) return offers;
+  const [schema = {}] = schemas;
+  const whole = required(schema.items ?? schema);
+  if (whole.length < 2 || siblings.length > 1 || inBraces) return suggestions;
   const label = whole.flatMap((each) => /^\w+/.exec(each) ?? []).join(', ');
-  return [offer(label, 'Snippet', shape.items ? asItem(whole) : whole), ...offers];
+  return [suggestion(label, 'Snippet', schema.items ? asItem(whole) : whole), ...suggestions];
 }
 
-/** Keys whose value is one of a few. */
-const GOES_ON = /^(?:world|after|goal|level|machines?|kind|action|at|powerO\w+|reset|reboot|(?:un)?plug)$/;
+/** Keys with a small set of values, for which the suggestions reopen. */
+const RETRIGGER_KEYS = /^(?:world|after|goal|level|machines?|kind|action|at|powerO\w+|reset|reboot|(?:un)?plug)$/;
 
-function namesAt({ path }: Place, source: string, known: Vocabulary): readonly string[] {
+function namesAt({ path }: Cursor, source: string, context: Vocabulary): readonly string[] {
   const key = path.findLast((each) => each !== '-') ?? '';
-  if (/^(?:machines?|powerOff|powerOn|reset|reboot|groups|sides)$/.test(key)) return known.machines;
-  if (/^(?:from|to)$/.test(key) && path[0] !== 'files' && path[0] !== 'variables') return known.machines;
+  if (/^(?:machines?|powerOff|powerOn|reset|reboot|groups|sides)$/.test(key)) return context.machines;
+  if (/^(?:from|to)$/.test(key) && path[0] !== 'files' && path[0] !== 'variables') return context.machines;
   if (key === 'goal') return goalIds(fieldsOf(source));
-  const { worlds: world, labs: after, cables, resources: resource, networks: network } = known;
+  const { worlds: world, labs: after, cables, resources: resource, networks: network } = context;
   return new Map(Object.entries({ world, after, plug: cables, unplug: cables, resource, network })).get(key) ?? [];
 }
 
-/** A name with the fields, entries and calls behind it, at the end of a text. */
+/** Matches a trailing chain of member accesses, subscripts and calls. */
 const CHAIN = /[A-Za-z_]\w*(?:\.\w+|\[[^[\]]*\]|\([^()]*\))*$/;
-const OF_LISTS = ['all(x, $1)', 'exists(x, $1)', 'exists_one(x, $1)', 'filter(x, $1)', 'map(x, $1)', 'size()'];
-const OF_TEXTS = ["contains('$1')", "startsWith('$1')", "endsWith('$1')", "matches('$1')", 'size()'];
+const LIST_METHODS = ['all(x, $1)', 'exists(x, $1)', 'exists_one(x, $1)', 'filter(x, $1)', 'map(x, $1)', 'size()'];
+const STRING_METHODS = ["contains('$1')", "startsWith('$1')", "endsWith('$1')", "matches('$1')", 'size()'];
 
-/** What the chain at the end of a text is now. A name that a macro binds stands for the first of its values. */
-async function valueAtEnd(text: string, known: Knowledge): Promise<unknown> {
-  let expression = ending(text, CHAIN);
+/** Evaluates the chain at the end of `text`. A macro's variable takes the first value of its list. */
+async function valueAtEnd(text: string, context: CompletionContext): Promise<unknown> {
+  let expression = matchEnd(text, CHAIN);
   for (const { index, 1: name } of [...text.matchAll(/\.(?:all|exists|exists_one|filter|map)\((\w+),/g)].reverse()) {
-    const over = ending(text.slice(0, index), CHAIN) || ending(text.slice(0, index), /\[[^[\]]*\]$/);
+    const over = matchEnd(text.slice(0, index), CHAIN) || matchEnd(text.slice(0, index), /\[[^[\]]*\]$/);
     if (new RegExp(`(?<![\\w.])${name}\\b`).test(expression)) expression = `${over}.map(${name}, ${expression})[0]`;
   }
-  const result = await known.evaluate(expression);
+  const result = await context.evaluate(expression);
   return 'value' in result ? result.value : undefined;
 }
 
-const shortened = (text: string, length: number) => (text.length > length ? `${text.slice(0, length)}…` : text);
+const truncate = (text: string, length: number) => (text.length > length ? `${text.slice(0, length)}…` : text);
 
-async function inExpression(before: string, known: Knowledge): Promise<Offer[]> {
+async function expressionSuggestions(before: string, context: CompletionContext): Promise<Suggestion[]> {
   if (/['"]/.test(before.replace(/'[^']*'|"[^"]*"/g, '')))
-    return values([...known.machines, ...known.resources, ...known.nodes], ending(before, /[\w.-]*$/));
-  const replaces = ending(before, /\w*$/).length;
+    return values([...context.machines, ...context.resources, ...context.nodes], matchEnd(before, /[\w.-]*$/));
+  const replaces = matchEnd(before, /\w*$/).length;
   const head = before.slice(0, before.length - replaces);
-  const call = (insert: string, detail?: string): Offer => ({
+  const call = (insert: string, detail?: string): Suggestion => ({
     label: insert.replace(/\(.*/, ''),
     kind: 'Function',
     insert,
@@ -143,35 +153,35 @@ async function inExpression(before: string, known: Knowledge): Promise<Offer[]> 
   });
   if (!head.endsWith('.'))
     return [
-      ...known.roots.map((label): Offer => ({ label, kind: 'Field', replaces })),
-      ...Object.entries(known.functions).map(([name, signature]) => call(`${name}($1)`, signature)),
+      ...context.roots.map((label): Suggestion => ({ label, kind: 'Field', replaces })),
+      ...Object.entries(context.functions).map(([name, signature]) => call(`${name}($1)`, signature)),
       call('size($1)'),
       call('has($1)'),
     ];
-  const value = await valueAtEnd(head.slice(0, -1), known);
-  if (typeof value === 'string') return OF_TEXTS.map((each) => call(each));
-  if (Array.isArray(value)) return OF_LISTS.map((each) => call(each));
+  const value = await valueAtEnd(head.slice(0, -1), context);
+  if (typeof value === 'string') return STRING_METHODS.map((each) => call(each));
+  if (Array.isArray(value)) return LIST_METHODS.map((each) => call(each));
   return Object.entries(value ?? {}).map(([label, field]) => {
     const member = celMember(label);
     const written = member.startsWith('.') ? { replaces } : { insert: member, replaces: replaces + 1 };
-    return { label, kind: 'Field', detail: shortened(JSON.stringify(field), 40), ...written };
+    return { label, kind: 'Field', detail: truncate(JSON.stringify(field), 40), ...written };
   });
 }
 
-/** Markdown for what the pointer is on in lab.yaml: what a key means, or what a part of an expression is now. */
-export async function explain(source: string, offset: number, known: Knowledge): Promise<string | null> {
-  const word = wordsOf(source).find(({ from, to }) => from <= offset && offset <= to);
+/** Returns the hover text (Markdown) for lab.yaml: a key's description, or the current value of a CEL subexpression. */
+export async function hoverText(source: string, offset: number, context: CompletionContext): Promise<string | null> {
+  const word = scalarsOf(source).find(({ from, to }) => from <= offset && offset <= to);
   if (word?.isKey)
     return (
-      shapesAt(known.schema, [...word.path, word.text]).find(({ description }) => description)?.description ?? null
+      schemasAt(context.schema, [...word.path, word.text]).find(({ description }) => description)?.description ?? null
     );
   if (!word || languageAt(word.path) !== 'cel') return null;
   const text = source.slice(word.from, offset) + (/^\w*/.exec(source.slice(offset))?.[0] ?? '');
-  const chain = ending(text, CHAIN);
-  if (Object.hasOwn(known.functions, chain)) return `\`${known.functions[chain]}\``;
-  const value = await valueAtEnd(text, known);
-  // Indented, as code: nothing of a world is read as markdown.
+  const chain = matchEnd(text, CHAIN);
+  if (Object.hasOwn(context.functions, chain)) return `\`${context.functions[chain]}\``;
+  const value = await valueAtEnd(text, context);
+  // Indent it as a code block, so that data from the world is never interpreted as Markdown.
   return value === undefined
     ? null
-    : shortened(`${chain} = ${JSON.stringify(value, null, 2)}`, 1500).replace(/^/gm, '    ');
+    : truncate(`${chain} = ${JSON.stringify(value, null, 2)}`, 1500).replace(/^/gm, '    ');
 }

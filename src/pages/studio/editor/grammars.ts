@@ -17,7 +17,7 @@ export const CEL: languages.IMonarchLanguage = {
   },
 };
 
-/** Shell, with the prompts that a lab's scripts have. */
+/** Shell syntax, extended with the prompts of lab scripts. */
 export const SHELL: languages.IMonarchLanguage = {
   tokenizer: {
     root: [

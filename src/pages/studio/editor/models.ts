@@ -3,31 +3,32 @@ import type { LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import type { Problem } from '../../../lab/format/problem';
 import type { Translated } from '../../../lab/format/schema';
-import { change, useDraft } from '../drafts/draft';
+import { updateFiles, useDraft } from '../drafts/draft';
 import { fileOf, rangeIn } from './monaco';
-import { languageAt, wordsOf } from './place';
+import { languageAt, scalarsOf } from './place';
 
-/** Colours within lab.yaml follow typing after so long: they take a parse of the whole file. */
-const COLOURING_MS = 120;
+/** Debounce for highlighting embedded code in lab.yaml, which needs a parse of the whole file. */
+const HIGHLIGHT_DEBOUNCE_MS = 120;
 
-/** A file as Monaco has it, with its own undo; what is typed there goes to the draft. */
+/** Returns a file's Monaco model, creating it on first use. Edits to the model update the draft. */
 export function modelOf(file: string): editor.ITextModel {
-  const address = Uri.file(file);
-  const known = editor.getModel(address);
-  if (known) return known;
-  const { files, opening } = useDraft.getState();
-  const model = editor.createModel(files[file] ?? '', undefined, address);
+  const uri = Uri.file(file);
+  const existing = editor.getModel(uri);
+  if (existing) return existing;
+  const { files, generation } = useDraft.getState();
+  const model = editor.createModel(files[file] ?? '', undefined, uri);
   model.setEOL(editor.EndOfLineSequence.LF);
   model.onDidChangeContent(() => {
     const draft = useDraft.getState();
-    if (draft.opening === opening && model.getValue() !== draft.files[file]) change({ [file]: model.getValue() });
+    if (draft.generation === generation && model.getValue() !== draft.files[file])
+      updateFiles({ [file]: model.getValue() });
   });
-  if (file === 'lab.yaml') colourWithin(model);
+  if (file === 'lab.yaml') highlightEmbedded(model);
   return model;
 }
 
-/** What the studio itself writes is an edit like any other, and can be undone. */
-export function followFiles(files: LabFiles, before: LabFiles): void {
+/** Applies the studio's own changes to the models as edits, so that they can be undone. */
+export function syncModels(files: LabFiles, before: LabFiles): void {
   for (const model of editor.getModels()) {
     const text = files[fileOf(model)];
     if (text === before[fileOf(model)] || text === model.getValue()) continue;
@@ -57,23 +58,25 @@ export function markProblems(model: editor.ITextModel, problems: readonly Proble
   editor.setModelMarkers(model, 'lab', markers);
 }
 
-/** Which values are CEL or shell only the YAML parser can tell, whether they are plain, quoted, blocks or within braces. */
-function colourWithin(model: editor.ITextModel): void {
+/**
+ * Highlights CEL and shell inside lab.yaml. Only a YAML parser can find those values in every scalar and flow style.
+ */
+function highlightEmbedded(model: editor.ITextModel): void {
   let shown: string[] = [];
   let timer: number | undefined;
-  const colour = () => {
+  const highlight = () => {
     if (!model.isDisposed()) shown = model.deltaDecorations(shown, [...embedded(model)]);
   };
   model.onDidChangeContent(() => {
     clearTimeout(timer);
-    timer = window.setTimeout(colour, COLOURING_MS);
+    timer = window.setTimeout(highlight, HIGHLIGHT_DEBOUNCE_MS);
   });
-  colour();
+  highlight();
 }
 
 function* embedded(model: editor.ITextModel): Generator<editor.IModelDeltaDecoration> {
   const source = model.getValue();
-  for (const { path, isKey, from, to } of wordsOf(source)) {
+  for (const { path, isKey, from, to } of scalarsOf(source)) {
     const language = isKey ? null : languageAt(path);
     if (language === null || to - from > LIMITS.expression) continue;
     const text = source.slice(from, to);

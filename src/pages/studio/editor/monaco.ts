@@ -1,4 +1,4 @@
-// Only what the studio uses: the package's own entry brings eighty languages and a TypeScript compiler.
+// Import features one by one: the package's main entry includes 80 languages and a TypeScript compiler.
 import 'monaco-editor/editor/contrib/suggest/browser/suggestController';
 import 'monaco-editor/features/bracketMatching/register';
 import 'monaco-editor/features/codicon/register';
@@ -16,8 +16,8 @@ import 'monaco-editor/languages/definitions/yaml/register';
 import { editor, languages, Range } from 'monaco-editor/editor';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 import { useSettings } from '../../shared/state/settings';
-import { bench } from '../world';
-import { complete, explain, type Knowledge } from './completion';
+import { sandbox } from '../world';
+import { type CompletionContext, complete, hoverText } from './completion';
 import { CEL, SHELL } from './grammars';
 
 self.MonacoEnvironment = { getWorker: () => new EditorWorker() };
@@ -33,27 +33,29 @@ export const rangeIn = (model: editor.ITextModel, from: number, to: number): Ran
 
 export const fileOf = (model: editor.ITextModel): string => model.uri.path.slice(1);
 
-async function knowledge(): Promise<Knowledge> {
-  return { ...(await bench.vocabulary(useSettings.getState().language)), evaluate: bench.evaluate };
+async function completionContext(): Promise<CompletionContext> {
+  return { ...(await sandbox.vocabulary(useSettings.getState().language)), evaluate: sandbox.evaluate };
 }
 
 languages.registerCompletionItemProvider(['yaml', 'shell', 'markdown'], {
   triggerCharacters: ['.', "'", '{'],
   async provideCompletionItems(model, position) {
     const offset = model.getOffsetAt(position);
-    const offers = await complete(fileOf(model), model.getValue(), offset, await knowledge());
-    const suggestions = offers.map(({ label, kind, insert = label, replaces, detail, about, goesOn }, index) => ({
-      label,
-      detail,
-      documentation: about,
-      kind: languages.CompletionItemKind[kind],
-      insertText: insert,
-      insertTextRules: insert === label ? undefined : languages.CompletionItemInsertTextRule.InsertAsSnippet,
-      filterText: insert.startsWith('[') ? `.${label}` : label,
-      sortText: String(index).padStart(4, '0'),
-      range: rangeIn(model, offset - replaces, offset),
-      command: goesOn ? { id: 'editor.action.triggerSuggest', title: '' } : undefined,
-    }));
+    const items = await complete(fileOf(model), model.getValue(), offset, await completionContext());
+    const suggestions = items.map(
+      ({ label, kind, insert = label, replaces, detail, documentation, retrigger }, index) => ({
+        label,
+        detail,
+        documentation,
+        kind: languages.CompletionItemKind[kind],
+        insertText: insert,
+        insertTextRules: insert === label ? undefined : languages.CompletionItemInsertTextRule.InsertAsSnippet,
+        filterText: insert.startsWith('[') ? `.${label}` : label,
+        sortText: String(index).padStart(4, '0'),
+        range: rangeIn(model, offset - replaces, offset),
+        command: retrigger ? { id: 'editor.action.triggerSuggest', title: '' } : undefined,
+      }),
+    );
     return { suggestions };
   },
 });
@@ -61,12 +63,12 @@ languages.registerCompletionItemProvider(['yaml', 'shell', 'markdown'], {
 languages.registerHoverProvider('yaml', {
   async provideHover(model, position) {
     if (fileOf(model) !== 'lab.yaml') return null;
-    const told = await explain(model.getValue(), model.getOffsetAt(position), await knowledge());
-    return told === null ? null : { contents: [{ value: told }] };
+    const text = await hoverText(model.getValue(), model.getOffsetAt(position), await completionContext());
+    return text === null ? null : { contents: [{ value: text }] };
   },
 });
 
-/** Tokens by the page's colours, which keep their contrast in both themes. */
+/** Maps token types to the page's colour variables, which have enough contrast in both themes. */
 const COLOURS = {
   '': 'ink',
   comment: 'ink-soft',
@@ -80,9 +82,9 @@ const COLOURS = {
   variable: 'warn',
 };
 
-function followTheme(): void {
+function applyTheme(): void {
   const page = document.documentElement;
-  // A build shortens #ffffff to what Monaco doesn't read.
+  // The CSS minifier shortens #ffffff to #fff, which Monaco can't parse.
   const colour = (name: string) =>
     getComputedStyle(page)
       .getPropertyValue(`--${name}`)
@@ -96,6 +98,6 @@ function followTheme(): void {
   editor.setTheme('quorate');
 }
 
-followTheme();
-new MutationObserver(followTheme).observe(document.documentElement, { attributeFilter: ['data-theme'] });
+applyTheme();
+new MutationObserver(applyTheme).observe(document.documentElement, { attributeFilter: ['data-theme'] });
 document.fonts.addEventListener('loadingdone', () => editor.remeasureFonts());

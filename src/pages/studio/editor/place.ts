@@ -1,71 +1,83 @@
 import { type Document, isPair, isScalar, isSeq, type Node, type Scalar, visit } from 'yaml';
-import { skim } from '../lab-yaml';
+import { parseLeniently } from '../lab-yaml';
 
-/** Keys from the top of lab.yaml; `-` is an item of a list. */
+/** The keys from the root of lab.yaml. `-` stands for a list item. */
 export type Path = readonly string[];
 
-/** A key or a value of lab.yaml. */
-export interface Word {
-  /** Of a key: the way to its map. */
+/** A scalar key or value in lab.yaml. */
+export interface YamlScalar {
+  /** For a key, the path of its map. */
   readonly path: Path;
   readonly isKey: boolean;
   readonly text: string;
-  /** Offsets, within its quotes and below the head of its block. */
+  /** Offsets of the content, excluding quotes and block headers. */
   readonly from: number;
   readonly to: number;
   readonly style: Scalar['type'];
-  /** The map or pair that it stands in. */
+  /** The enclosing map or pair. */
   readonly parent: unknown;
 }
 
-export const wordsOf = (source: string): Word[] => skim(source, (document) => wordsIn(document, source)) ?? [];
+export const scalarsOf = (source: string): YamlScalar[] =>
+  parseLeniently(source, (document) => scalarsIn(document, source)) ?? [];
 
-function wordsIn(document: Document, source: string): Word[] {
-  const words: Word[] = [];
+function scalarsIn(document: Document, source: string): YamlScalar[] {
+  const scalars: YamlScalar[] = [];
   visit(document, {
     Scalar(role, { range, type, value }, above) {
       if (!range) return;
       const isKey = role === 'key';
-      const way = (isKey ? above.slice(0, -1) : above) as readonly Node[];
-      const path = way.flatMap((node) =>
+      const ancestors = (isKey ? above.slice(0, -1) : above) as readonly Node[];
+      const path = ancestors.flatMap((node) =>
         isSeq(node) ? '-' : isPair(node) && isScalar(node.key) ? String(node.key.value) : [],
       );
       const quote = type?.startsWith('QUOTE') ? 1 : 0;
       const from = type?.startsWith('BLOCK') ? source.indexOf('\n', range[0]) + 1 || range[1] : range[0] + quote;
-      words.push({ path, isKey, text: String(value), from, to: range[1] - quote, style: type, parent: way.at(-1) });
+      scalars.push({
+        path,
+        isKey,
+        text: String(value),
+        from,
+        to: range[1] - quote,
+        style: type,
+        parent: ancestors.at(-1),
+      });
     },
   });
-  return words;
+  return scalars;
 }
 
-/** Where the cursor is. */
-export interface Place {
+/** The position of the cursor in the YAML structure. */
+export interface Cursor {
   readonly path: Path;
   readonly isKey: boolean;
   /** The key or value up to the cursor. */
   readonly before: string;
-  /** Keys that its map has already. */
+  /** The keys already present in the same map. */
   readonly siblings: readonly string[];
 }
 
 const MARK = 'ǂ';
 
-/** Half a line is no YAML: a mark is put at the cursor, a word that stands alone is made a key, and the parser says where that is. */
-export function placeAt(source: string, offset: number): Place | null {
+/**
+ * Locates the cursor in a line that may not be valid YAML yet. It inserts a marker (as a key, if the word stands alone)
+ * and looks for the marker in the parsed document.
+ */
+export function cursorAt(source: string, offset: number): Cursor | null {
   const [head, tail] = [source.slice(0, offset), source.slice(offset)];
   const find = (inserted: string) => {
-    const words = wordsOf(head + inserted + tail);
-    return { words, word: words.find(({ text }) => text.includes(MARK)) };
+    const scalars = scalarsOf(head + inserted + tail);
+    return { scalars, scalar: scalars.find(({ text }) => text.includes(MARK)) };
   };
-  const asItIs = find(MARK);
+  const asValue = find(MARK);
   const alone = /^ *(?:- +)?\w*$/.test(head.slice(head.lastIndexOf('\n') + 1)) && /^ *(?:\n|$)/.test(tail);
-  const { words, word } = alone && (asItIs.word?.style ?? 'PLAIN') === 'PLAIN' ? find(`${MARK}: `) : asItIs;
-  if (!word) return null;
-  const siblings = words.filter(({ isKey, parent }) => isKey && parent === word.parent).map(({ text }) => text);
-  return { path: word.path, isKey: word.isKey, before: head.slice(word.from), siblings };
+  const { scalars, scalar } = alone && (asValue.scalar?.style ?? 'PLAIN') === 'PLAIN' ? find(`${MARK}: `) : asValue;
+  if (!scalar) return null;
+  const siblings = scalars.filter(({ isKey, parent }) => isKey && parent === scalar.parent).map(({ text }) => text);
+  return { path: scalar.path, isKey: scalar.isKey, before: head.slice(scalar.from), siblings };
 }
 
-/** The language of the value at a path, where it has one of its own. */
+/** The embedded language of the value at a path, if any. */
 export function languageAt(path: Path): 'cel' | 'shell' | null {
   const key = path.at(-1) ?? '';
   if (path[0] === 'variables') return null;

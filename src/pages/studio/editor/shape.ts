@@ -1,26 +1,29 @@
 import type { Path } from './place';
 
-/** As much of JSON Schema as zod makes of lab.yaml's schema. */
-export interface Shape {
+/** The subset of JSON Schema that zod generates for lab.yaml. */
+export interface JsonSchema {
   readonly type?: string;
   readonly description?: string;
-  readonly properties?: Readonly<Record<string, Shape>>;
-  readonly additionalProperties?: Shape | boolean;
+  readonly properties?: Readonly<Record<string, JsonSchema>>;
+  readonly additionalProperties?: JsonSchema | boolean;
   readonly required?: readonly string[];
-  readonly items?: Shape;
+  readonly items?: JsonSchema;
   readonly enum?: readonly unknown[];
   readonly const?: unknown;
-  readonly anyOf?: readonly Shape[];
-  readonly oneOf?: readonly Shape[];
+  readonly anyOf?: readonly JsonSchema[];
+  readonly oneOf?: readonly JsonSchema[];
 }
 
-const withChoices = (shape: Shape): Shape[] => [shape, ...(shape.anyOf ?? shape.oneOf ?? []).flatMap(withChoices)];
+const withChoices = (schema: JsonSchema): JsonSchema[] => [
+  schema,
+  ...(schema.anyOf ?? schema.oneOf ?? []).flatMap(withChoices),
+];
 
-/** All that may stand at a path. */
-export function shapesAt(top: Shape, path: Path): Shape[] {
+/** All schemas that can apply at a path. */
+export function schemasAt(top: JsonSchema, path: Path): JsonSchema[] {
   return path.reduce(
-    (shapes, key) =>
-      shapes.flatMap(({ items, properties, additionalProperties }) => {
+    (schemas, key) =>
+      schemas.flatMap(({ items, properties, additionalProperties }) => {
         const next = key === '-' ? items : (properties?.[key] ?? additionalProperties);
         return typeof next === 'object' ? withChoices(next) : [];
       }),
@@ -28,31 +31,34 @@ export function shapesAt(top: Shape, path: Path): Shape[] {
   );
 }
 
-export function valuesOf(shape: Shape): string[] {
+export function valuesOf(schema: JsonSchema): string[] {
   return (
-    shape.enum ?? (shape.const !== undefined ? [shape.const] : shape.type === 'boolean' ? [true, false] : [])
+    schema.enum ?? (schema.const !== undefined ? [schema.const] : schema.type === 'boolean' ? [true, false] : [])
   ).map(String);
 }
 
-/** Stands in an outline where something is to be written. */
-export const GAP = '\0';
+/** Marks a tab stop in an outline. */
+export const TAB_STOP = '\0';
 
-/** The lines of a key with all that must stand below it. */
-export function outline(key: string, shape: Shape): string[] {
-  const item = shape.items && required(shape.items);
-  if (item?.length === 0 && shape.items?.type === 'string') return [`${key}: [${GAP}]`];
-  const below = item ? asItem(item) : required(shape);
-  return below.length > 0 ? [`${key}:`, ...below.map((line) => `  ${line}`)] : [`${key}: ${GAP}`];
+/** The lines for a key and its required children. */
+export function outline(key: string, schema: JsonSchema): string[] {
+  const item = schema.items && required(schema.items);
+  if (item?.length === 0 && schema.items?.type === 'string') return [`${key}: [${TAB_STOP}]`];
+  const below = item ? asItem(item) : required(schema);
+  return below.length > 0 ? [`${key}:`, ...below.map((line) => `  ${line}`)] : [`${key}: ${TAB_STOP}`];
 }
 
-/** A check needs one of several keys, which a schema can't call required: the usual one stands for them. */
-export function required({ properties = {}, required: keys = [] }: Shape): string[] {
-  return Object.entries(properties).flatMap(([key, shape]) =>
-    keys.includes(key) || key === 'holds' ? outline(key, shape) : [],
+/**
+ * The outline of an object's required keys. A check needs one of several keys, which the schema can't mark as required,
+ * so `holds` is added.
+ */
+export function required({ properties = {}, required: keys = [] }: JsonSchema): string[] {
+  return Object.entries(properties).flatMap(([key, schema]) =>
+    keys.includes(key) || key === 'holds' ? outline(key, schema) : [],
   );
 }
 
-export const asItem = ([first = GAP, ...rest]: readonly string[]): string[] => [
+export const asItem = ([first = TAB_STOP, ...rest]: readonly string[]): string[] => [
   `- ${first}`,
   ...rest.map((line) => `  ${line}`),
 ];

@@ -6,11 +6,11 @@ import { chosenFiles } from '../../shared/files/dropped-files';
 import { useSettings } from '../../shared/state/settings';
 import { blankLab, FIRST_ID } from '../drafts/blank';
 import { openDraft } from '../drafts/draft';
-import { type Draft, shelf } from '../drafts/shelf';
-import { bringIn, choose, fromLink, fromStudentsPage } from '../drafts/sources';
+import { type Draft, draftStore } from '../drafts/shelf';
+import { fromLink, fromStudentsPage, importDraft, pickFiles } from '../drafts/sources';
 import { textAt } from '../lab-yaml';
 import { studioMessages } from '../messages';
-import { complain } from '../notices';
+import { showErrorNotice } from '../notices';
 
 function Choice({ title, note, pick }: { title: string; note?: string; pick: () => unknown }) {
   return (
@@ -20,36 +20,36 @@ function Choice({ title, note, pick }: { title: string; note?: string; pick: () 
   );
 }
 
-/** All that a draft can begin with. */
-export function Beginnings() {
-  const words = useMessages(studioMessages);
+/** Lists the ways to start a draft, and the existing drafts. */
+export function StartPage() {
+  const t = useMessages(studioMessages);
   const translate = useTranslate();
   return (
     <div className="beginnings">
       <section>
-        <h2>{words.newLab}</h2>
-        <Choice title={words.blank} note={words.blankNote} pick={() => bringIn(blankLab())} />
-        <Choice title={words.cluster} note={words.clusterNote} pick={() => bringIn(fromStudentsPage())} />
-        <h2>{words.templates}</h2>
+        <h2>{t.newLab}</h2>
+        <Choice title={t.blank} note={t.blankNote} pick={() => importDraft(blankLab())} />
+        <Choice title={t.cluster} note={t.clusterNote} pick={() => importDraft(fromStudentsPage())} />
+        <h2>{t.templates}</h2>
         {TEMPLATES.map(({ name, title, files }) => (
-          <Choice key={name} title={translate(title)} pick={() => bringIn(files(FIRST_ID))} />
+          <Choice key={name} title={translate(title)} pick={() => importDraft(files(FIRST_ID))} />
         ))}
-        <h2>{words.bringIn}</h2>
-        <p className="soft">{words.bringInNote}</p>
-        <Choice title={words.folder} pick={() => bringIn(choose({ webkitdirectory: true }).then(chosenFiles))} />
-        <Choice title={words.zip} pick={() => bringIn(choose({ accept: '.zip' }).then(chosenFiles))} />
-        <form className="beside" action={(form) => void bringIn(fromLink(String(form.get('link'))))}>
-          <input className="field" name="link" required aria-label={words.labLink} placeholder={words.labLink} />
+        <h2>{t.import}</h2>
+        <p className="soft">{t.importNote}</p>
+        <Choice title={t.folder} pick={() => importDraft(pickFiles({ webkitdirectory: true }).then(chosenFiles))} />
+        <Choice title={t.zip} pick={() => importDraft(pickFiles({ accept: '.zip' }).then(chosenFiles))} />
+        <form className="beside" action={(form) => void importDraft(fromLink(String(form.get('link'))))}>
+          <input className="field" name="link" required aria-label={t.labLink} placeholder={t.labLink} />
           <button type="submit" className="button">
-            {words.open}
+            {t.open}
           </button>
         </form>
       </section>
       <Drafts />
       <section>
-        <h2>{words.builtIn}</h2>
+        <h2>{t.builtIn}</h2>
         {labs.map(({ id, title }) => (
-          <Choice key={id} title={translate(title)} pick={() => bringIn(read(id))} />
+          <Choice key={id} title={translate(title)} pick={() => importDraft(read(id))} />
         ))}
       </section>
     </div>
@@ -57,25 +57,26 @@ export function Beginnings() {
 }
 
 function Drafts() {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const language = useSettings((settings) => settings.language);
   const [drafts, setDrafts] = useState<readonly Draft[] | null>([]);
-  useEffect(() => void shelf.list().then(setDrafts, () => setDrafts(null)), []);
+  useEffect(() => void draftStore.list().then(setDrafts, () => setDrafts(null)), []);
   return (
     <section>
-      <h2>{words.drafts}</h2>
-      {!drafts?.length && <p className="soft">{drafts ? words.noDrafts : words.notKept}</p>}
+      <h2>{t.drafts}</h2>
+      {!drafts?.length && <p className="soft">{drafts ? t.noDrafts : t.notKept}</p>}
       {drafts?.map((draft) => {
-        const name = textAt(draft.files['lab.yaml'], 'title', language) || words.newLab;
+        const name = textAt(draft.files['lab.yaml'], 'title', language) || t.newLab;
         const remove = () =>
-          confirm(words.removeFor(name)) && shelf.remove(draft.key).then(shelf.list).then(setDrafts, complain);
-        // Another tab may have written since the list was read.
-        const pick = () => shelf.find(draft.key).then((newest) => openDraft(newest ?? draft), complain);
+          confirm(t.removeFor(name)) &&
+          draftStore.remove(draft.key).then(draftStore.list).then(setDrafts, showErrorNotice);
+        // Read it again: another tab may have changed the draft since the list was loaded.
+        const pick = () => draftStore.find(draft.key).then((newest) => openDraft(newest ?? draft), showErrorNotice);
         return (
           <div key={draft.key} className="beside">
             <Choice title={name} note={new Date(draft.changed).toLocaleString(language)} pick={pick} />
-            <button type="button" className="quiet-button" aria-label={`${words.remove}: ${name}`} onClick={remove}>
-              {words.remove}
+            <button type="button" className="quiet-button" aria-label={`${t.remove}: ${name}`} onClick={remove}>
+              {t.remove}
             </button>
           </div>
         );

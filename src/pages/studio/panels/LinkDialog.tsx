@@ -7,34 +7,26 @@ import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
 
-/** Mail and messengers begin to cut links off at about so many characters. */
+/** Mail and chat applications start truncating links at about this length. */
 const SAFE_LENGTH = 8_000;
 
-/** The whole lab as one address of the student's page. */
+/** Shows a link to the student page that embeds the whole lab. */
 export function LinkDialog({ close }: { close: () => void }) {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const { app } = useMessages();
   const files = useDraft((draft) => draft.files);
   const { proof, problems } = useChecks();
   const link = useMemo(() => new URL(`./#${packLink(files)}`, location.href).href, [files]);
   const [copied, setCopied] = useState(false);
   const warnings = [
-    problems.length > 0
-      ? words.linkProblems
-      : (proof?.files !== files || proof.state !== 'holds') && words.linkUnproved,
-    link.length > SAFE_LENGTH && words.linkLong(link.length),
-    /^(localhost|127\.|\[::1\])/.test(location.hostname) && words.linkLocal,
+    problems.length > 0 ? t.linkProblems : (proof?.files !== files || proof.state !== 'holds') && t.linkUnproved,
+    link.length > SAFE_LENGTH && t.linkLong(link.length),
+    /^(localhost|127\.|\[::1\])/.test(location.hostname) && t.linkLocal,
   ];
   return (
-    <Dialog title={words.link} close={close}>
-      <p>{words.linkHolds}</p>
-      <input
-        className="field"
-        readOnly
-        aria-label={words.link}
-        value={link}
-        onFocus={({ target }) => target.select()}
-      />
+    <Dialog title={t.link} close={close}>
+      <p>{t.linkHolds}</p>
+      <input className="field" readOnly aria-label={t.link} value={link} onFocus={({ target }) => target.select()} />
       {warnings.map(
         (warning) =>
           warning && (
@@ -45,10 +37,10 @@ export function LinkDialog({ close }: { close: () => void }) {
       )}
       <div className="dialog-buttons">
         <a className="button" href={link.replace('#', 'class.html#')} target="_blank" rel="noreferrer">
-          {words.forClass}
+          {t.forClass}
         </a>
         <a className="button" href={link} target="_blank" rel="noreferrer">
-          {words.asStudent}
+          {t.asStudent}
         </a>
         <button
           type="button"

@@ -3,7 +3,7 @@ import { useMessages } from '../../messages';
 import type { PanelName } from '../layout';
 import { studioMessages } from '../messages';
 
-/** A panel's body, which scrolls below its head. */
+/** A panel with a fixed header and a scrolling body. */
 export function Pane({ name, head, children }: { name: PanelName; head?: ReactNode; children: ReactNode }) {
   return (
     <section className="pane" aria-label={useMessages(studioMessages).panels[name]}>
@@ -16,7 +16,7 @@ export function Pane({ name, head, children }: { name: PanelName; head?: ReactNo
   );
 }
 
-/** A shape beside the colour. */
+/** A pass or fail icon, so that the result doesn't depend on colour alone. */
 export function Mark({ good, label }: { good: boolean; label: string }) {
   return (
     <svg className={`icon ${good ? 'is-good' : 'is-bad'}`} viewBox="0 0 16 16" role="img" aria-label={label}>

@@ -10,8 +10,8 @@ import { valuesIn } from '../lab-yaml';
 import { studioMessages } from '../messages';
 import { Pane } from './Pane';
 
-/** Links lead where they lead from the student's page, and never away from the studio. */
-function followBeside(event: MouseEvent): void {
+/** Opens links in a new tab, resolved against the student page, so that the studio stays open. */
+function openLinkInNewTab(event: MouseEvent): void {
   const address = (event.target as Element).closest('a')?.getAttribute('href');
   if (!address) return;
   event.preventDefault();
@@ -19,11 +19,11 @@ function followBeside(event: MouseEvent): void {
   open(new URL(address, new URL('./', location.href)), '_blank', 'noopener');
 }
 
-/** The text that is being written, else that of the page's language, as students see it. */
+/** Renders the lab text as students see it: the file being edited, or else the one in the interface language. */
 export function Preview() {
-  const words = useMessages(studioMessages);
-  const ofPage = useSettings((settings) => settings.language);
-  const language = useDraft(({ shown }) => /^(ko|en)\.md$/.exec(shown.file)?.[1] ?? ofPage);
+  const t = useMessages(studioMessages);
+  const uiLanguage = useSettings((settings) => settings.language);
+  const language = useDraft(({ shown }) => /^(ko|en)\.md$/.exec(shown.file)?.[1] ?? uiLanguage);
   const files = useDeferredValue(useDraft((draft) => draft.files));
   const text = files[`${language}.md`]?.slice(0, LIMITS.text);
   const source = text?.includes('{{') ? files['lab.yaml'] : '';
@@ -31,11 +31,11 @@ export function Preview() {
   return (
     <Pane name="preview">
       {text ? (
-        <div lang={language} onClickCapture={followBeside}>
+        <div lang={language} onClickCapture={openLinkInNewTab}>
           <Markdown text={withPictures(filled(text, values), files)} />
         </div>
       ) : (
-        <p className="soft">{words.noText(`${language}.md`)}</p>
+        <p className="soft">{t.noText(`${language}.md`)}</p>
       )}
     </Pane>
   );

@@ -1,13 +1,13 @@
 import type { Problem } from '../../../lab/format/problem';
 import { useMessages, useTranslate } from '../../messages';
 import { useChecks } from '../checks';
-import { show, useDraft } from '../drafts/draft';
+import { showFile, useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
 import { Pane } from './Pane';
 
 export function LineLink({ at }: { at: Pick<Problem, 'file' | 'line' | 'column'> }) {
   return (
-    <button type="button" className="line-link" onClick={() => show(at)}>
+    <button type="button" className="line-link" onClick={() => showFile(at)}>
       {at.file}:{at.line}
     </button>
   );
@@ -28,15 +28,15 @@ export function ProblemList({ problems }: { problems: readonly Problem[] }) {
 }
 
 export function Problems() {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const { problems, reviewed } = useChecks();
-  const through = useDraft(({ files }) => files === reviewed);
+  const isReviewed = useDraft(({ files }) => files === reviewed);
   const unwritten = useDraft(({ files }) => files['solution.sh'] === '');
   return (
     <Pane name="problems">
-      {unwritten && <p className="advice">{words.firstSteps}</p>}
+      {unwritten && <p className="advice">{t.firstSteps}</p>}
       <ProblemList problems={problems} />
-      {problems.length === 0 && <p className="soft">{through ? words.noProblems : words.reviewing}</p>}
+      {problems.length === 0 && <p className="soft">{isReviewed ? t.noProblems : t.reviewing}</p>}
     </Pane>
   );
 }

@@ -6,15 +6,15 @@ import { studioMessages } from '../messages';
 import { Mark, Pane } from './Pane';
 import { LineLink, ProblemList } from './Problems';
 
-/** The prover's demands, those that fail first. */
+/** The prover's findings, failures first. */
 export function Proof() {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const proof = useChecks((checks) => checks.proof);
   const outdated = useDraft(({ files }) => files !== proof?.files);
   if (!proof)
     return (
       <Pane name="proof">
-        <p className="soft">{words.noProof}</p>
+        <p className="soft">{t.noProof}</p>
       </Pane>
     );
   const { state, findings, done, of } = proof;
@@ -22,17 +22,17 @@ export function Proof() {
   const head = (
     <>
       <strong role="status" data-proof={state}>
-        {words.proof[state](findings.length, failed)}
+        {t.proof[state](findings.length, failed)}
       </strong>
       {state === 'running' && (
         <>
-          <progress value={of > 0 ? done / of : undefined} aria-label={words.prove} />
+          <progress value={of > 0 ? done / of : undefined} aria-label={t.prove} />
           <button type="button" className="button" onClick={cancelProof}>
-            {words.cancel}
+            {t.cancel}
           </button>
         </>
       )}
-      {outdated && <span className="is-warn">{words.proofOutdated}</span>}
+      {outdated && <span className="is-warn">{t.proofOutdated}</span>}
     </>
   );
   const rows = [...findings.entries()].sort(([, one], [, other]) => Number(one.holds) - Number(other.holds));
@@ -41,8 +41,8 @@ export function Proof() {
       <table className="findings">
         <thead>
           <tr>
-            <th>{words.demand}</th>
-            <th>{words.noticedBy}</th>
+            <th>{t.demand}</th>
+            <th>{t.noticedBy}</th>
           </tr>
         </thead>
         <tbody>
@@ -56,12 +56,12 @@ export function Proof() {
 }
 
 function Row({ finding: { kind, holds, title, step, goals, problems } }: { finding: Finding }) {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const translate = useTranslate();
   return (
     <tr data-holds={holds}>
       <td>
-        <Mark good={holds} label={holds ? words.holds : words.fails} /> {translate(title)}
+        <Mark good={holds} label={holds ? t.holds : t.fails} /> {translate(title)}
         {step && (
           <p>
             {holds && <LineLink at={step} />} <code>{step.command.split('\n')[0]}</code>
@@ -69,7 +69,7 @@ function Row({ finding: { kind, holds, title, step, goals, problems } }: { findi
         )}
         {problems.length > 0 && <ProblemList problems={problems} />}
       </td>
-      <td>{kind === 'omission' && !holds ? <span className="is-bad">{words.nobody}</span> : goals?.join(', ')}</td>
+      <td>{kind === 'omission' && !holds ? <span className="is-bad">{t.nobody}</span> : goals?.join(', ')}</td>
     </tr>
   );
 }

@@ -1,45 +1,43 @@
 import { useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
-import { adopt } from '../adoption';
+import { addProposals } from '../adoption';
 import type { Proposal } from '../bench/proposals';
-import { change, show, useDraft } from '../drafts/draft';
-import { bringForward } from '../layout';
+import { showFile, updateFiles, useDraft } from '../drafts/draft';
+import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
-import { complain } from '../notices';
-import { useWorld } from '../world';
+import { showErrorNotice } from '../notices';
+import { useSandbox } from '../world';
 import { Pane } from './Pane';
 
-/** What has changed in the world, as goals to choose from. */
+/** Lists the changes in the world as goals that the author can add. */
 export function Proposals() {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const translate = useTranslate();
-  const { proposed, task } = useWorld();
+  const { proposed, task } = useSandbox();
   const [decided, setDecided] = useState(new Map<Proposal, boolean>());
   if (!proposed?.proposals.length || task === 'proposing')
     return (
       <Pane name="proposals">
-        <p className="soft">
-          {task === 'proposing' ? words.tasks[task] : proposed ? words.nothingChanged : words.noProposals}
-        </p>
+        <p className="soft">{task === 'proposing' ? t.tasks[task] : proposed ? t.nothingChanged : t.noProposals}</p>
       </Pane>
     );
-  const chosen = proposed.proposals.filter((proposal) => decided.get(proposal) ?? proposal.advised);
+  const chosen = proposed.proposals.filter((proposal) => decided.get(proposal) ?? proposal.recommended);
   const add = () => {
     const before = useDraft.getState().files['lab.yaml'] ?? '';
-    const after = adopt(before, chosen, proposed.steps);
-    if (after === null) return complain(words.mendYamlFirst);
-    change({ 'lab.yaml': after });
+    const after = addProposals(before, chosen, proposed.steps);
+    if (after === null) return showErrorNotice(t.fixYamlFirst);
+    updateFiles({ 'lab.yaml': after });
     const lines = before.split('\n');
-    show({ file: 'lab.yaml', line: after.split('\n').findIndex((line, at) => line !== lines[at]) + 1 });
-    useWorld.setState({ proposed: null });
-    bringForward('tester');
+    showFile({ file: 'lab.yaml', line: after.split('\n').findIndex((line, at) => line !== lines[at]) + 1 });
+    useSandbox.setState({ proposed: null });
+    showPanel('tester');
   };
   const head = (
     <>
       <button type="button" className="button primary" disabled={chosen.length === 0} onClick={add}>
-        {words.addGoals(chosen.length)}
+        {t.addGoals(chosen.length)}
       </button>
-      <span className="soft">{words.sideEffects}</span>
+      <span className="soft">{t.sideEffects}</span>
     </>
   );
   return (
@@ -58,7 +56,7 @@ export function Proposals() {
             <p className="soft">
               <code>{proposal.checks[0]?.holds}</code>
             </p>
-            {proposal.checks.some(({ step }) => step === null) && <p className="is-warn">{words.notInSolution}</p>}
+            {proposal.checks.some(({ step }) => step === null) && <p className="is-warn">{t.notInSolution}</p>}
           </li>
         ))}
       </ul>

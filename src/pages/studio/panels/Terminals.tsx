@@ -6,12 +6,12 @@ import { MoreIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { StateMark } from '../../shared/ui/StateMark';
 import { useDraft } from '../drafts/draft';
-import { bringIn, fromBench } from '../drafts/sources';
-import { bringForward } from '../layout';
+import { fromSandbox, importDraft } from '../drafts/sources';
+import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
-import { play, propose, record, restart, scriptFor, stopRecording, useWorld } from '../world';
+import { play, propose, record, restart, scriptFor, stopRecording, useSandbox } from '../world';
 
-/** The world beside the editor. */
+/** The sandbox's terminals and recording controls. */
 export function Terminals() {
   const { state, landmarks } = useMessages();
   const machines = useSession((session) => session.view.machines);
@@ -34,25 +34,25 @@ export function Terminals() {
 }
 
 function showProposals(): void {
-  bringForward('proposals');
+  showPanel('proposals');
   void stopRecording().then(propose);
 }
 
 function Controls() {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const { undo } = useMessages();
   const translate = useTranslate();
-  const { task, recording, standing, obstacle } = useWorld();
-  const warning = obstacle
-    ? `${translate(obstacle.message)} ${translate(obstacle.cure)}`
-    : standing.outdated && words.startChanged;
+  const { task, recording, status, startError } = useSandbox();
+  const warning = startError
+    ? `${translate(startError.message)} ${translate(startError.cure)}`
+    : status.outdated && t.startChanged;
   const script = useDraft(({ shown }) => scriptFor(shown.file));
   const busy = task !== null;
-  const held = busy || recording !== null;
+  const locked = busy || recording !== null;
   const more = () => [
-    { label: undo.action, act: act.undo, disabled: !useSession.getState().view.undo },
-    { label: words.play(script), act: () => play(script), disabled: held },
-    { label: words.fromBench, act: () => bringIn(fromBench()), disabled: held },
+    { label: undo.action, run: act.undo, disabled: !useSession.getState().view.undo },
+    { label: t.play(script), run: () => play(script), disabled: locked },
+    { label: t.fromSandbox, run: () => importDraft(fromSandbox()), disabled: locked },
   ];
   return (
     <div className="pane-head">
@@ -60,23 +60,23 @@ function Controls() {
         type="button"
         className={`button record ${recording ? 'is-recording' : ''}`}
         disabled={busy}
-        title={words.recordInto(recording ?? script)}
+        title={t.recordInto(recording ?? script)}
         onClick={() => (recording ? stopRecording() : record(script))}
       >
-        {recording ? words.stop : words.record}
+        {recording ? t.stop : t.record}
       </button>
       <button type="button" className="button" disabled={busy} onClick={showProposals}>
-        {words.propose}
+        {t.propose}
       </button>
-      <button type="button" className="button" disabled={held} onClick={restart}>
-        {words.restart}
+      <button type="button" className="button" disabled={locked} onClick={restart}>
+        {t.restart}
       </button>
-      <MenuButton label={words.moreOfWorld} items={more}>
+      <MenuButton label={t.moreOfWorld} items={more}>
         <MoreIcon />
       </MenuButton>
       {busy && <span className="spinner" />}
-      <span role="status" className={held ? 'soft' : 'is-warn'}>
-        {task ? words.tasks[task] : recording ? words.recording(recording) : warning}
+      <span role="status" className={locked ? 'soft' : 'is-warn'}>
+        {task ? t.tasks[task] : recording ? t.recording(recording) : warning}
       </span>
     </div>
   );

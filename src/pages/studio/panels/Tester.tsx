@@ -3,32 +3,32 @@ import { useMessages, useTranslate } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';
 import type { GoalTest, Outcome, Test } from '../bench/tester';
 import { studioMessages } from '../messages';
-import { complain } from '../notices';
-import { bench, useWorld } from '../world';
+import { showErrorNotice } from '../notices';
+import { sandbox, useSandbox } from '../world';
 import { Mark, Pane } from './Pane';
 
-const LOOK_EVERY_MS = 700;
+const POLL_INTERVAL_MS = 700;
 
-/** Every check and every hint of the draft, and any expression, against the world as it is. */
+/** Evaluates the draft's checks and hints, and any expression, against the current world. */
 export function Tester() {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const translate = useTranslate();
-  const readable = useWorld(({ standing }) => standing.readable);
+  const readable = useSandbox(({ status }) => status.readable);
   const [expression, setExpression] = useState('');
   const [test, setTest] = useState<Test>({ goals: [], value: null });
   const field = useRef<HTMLInputElement>(null);
 
-  // Goals speak of more than the engine tells the page, of files for one: so it is asked, while somebody looks.
+  // Goals depend on state that the view doesn't include, such as files, so poll while the panel is visible.
   useEffect(() => {
     let wanted = true;
-    const look = async () => {
+    const poll = async () => {
       if (wanted && !document.hidden && field.current?.offsetParent) {
-        const seen = await bench.test(expression);
-        if (wanted) setTest(seen);
+        const result = await sandbox.test(expression);
+        if (wanted) setTest(result);
       }
-      if (wanted) setTimeout(() => look().catch(complain), LOOK_EVERY_MS);
+      if (wanted) setTimeout(() => poll().catch(showErrorNotice), POLL_INTERVAL_MS);
     };
-    look().catch(complain);
+    poll().catch(showErrorNotice);
     return () => {
       wanted = false;
     };
@@ -39,8 +39,8 @@ export function Tester() {
       ref={field}
       className="field"
       spellCheck={false}
-      aria-label={words.expression}
-      placeholder={`${words.expression}: machines.node1.cluster.online`}
+      aria-label={t.expression}
+      placeholder={`${t.expression}: machines.node1.cluster.online`}
       value={expression}
       onChange={({ target }) => setExpression(target.value)}
     />
@@ -53,7 +53,7 @@ export function Tester() {
           {'error' in value ? translate(value.error) : JSON.stringify(value.value, null, 2)}
         </pre>
       )}
-      {!readable && <p className="soft">{words.noGoals}</p>}
+      {!readable && <p className="soft">{t.noGoals}</p>}
       <ul className="rows">
         {goals.map((goal) => (
           <Goal key={goal.id} goal={goal} />
@@ -63,19 +63,19 @@ export function Tester() {
   );
 }
 
-function Condition({ outcome: { source, holds, seen } }: { outcome: Outcome }) {
-  const words = useMessages(studioMessages);
+function Condition({ outcome: { source, holds, evidence: result } }: { outcome: Outcome }) {
+  const t = useMessages(studioMessages);
   const translate = useTranslate();
   return (
     <div className="condition">
-      <Mark good={holds} label={holds ? words.holds : words.fails} /> <code>{source}</code>
-      {seen.en !== '' && <pre className="soft">{translate(seen)}</pre>}
+      <Mark good={holds} label={holds ? t.holds : t.fails} /> <code>{source}</code>
+      {result.en !== '' && <pre className="soft">{translate(result)}</pre>}
     </div>
   );
 }
 
 function Goal({ goal }: { goal: GoalTest }) {
-  const words = useMessages(studioMessages);
+  const t = useMessages(studioMessages);
   const verdicts = useMessages().lab;
   const translate = useTranslate();
   const { id, text, verdict, reason } = goal;
@@ -91,7 +91,7 @@ function Goal({ goal }: { goal: GoalTest }) {
       {[...goal.hints.entries()].map(([index, { when, given, nudge, diagnosis, command }]) => (
         <details key={index}>
           <summary>
-            {verdicts.hint} {index + 1}: {translate(nudge)} {given && <span className="tag">{words.givenNow}</span>}
+            {verdicts.hint} {index + 1}: {translate(nudge)} {given && <span className="tag">{t.givenNow}</span>}
           </summary>
           {when && <Condition outcome={when} />}
           <p>{translate(diagnosis)}</p>
