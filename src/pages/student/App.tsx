@@ -3,14 +3,14 @@ import { useMessages } from '../messages';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
 import { TopBar } from './bar/TopBar';
 import { Dock } from './dock/Dock';
-import { installShortcuts } from './palette/keys';
+import { installShortcuts } from './palette/shortcuts';
 
-const NarrowLayout = lazy(async () => ({ default: (await import('./dock/SmallPage')).NarrowLayout }));
+const NarrowLayout = lazy(async () => ({ default: (await import('./dock/NarrowLayout')).NarrowLayout }));
 const StatusLine = lazy(async () => ({ default: (await import('./bar/StatusLine')).StatusLine }));
-const ResetDialog = lazy(async () => ({ default: (await import('./bar/Questions')).ResetDialog }));
+const ResetDialog = lazy(async () => ({ default: (await import('./bar/ResetDialog')).ResetDialog }));
 const Trouble = lazy(async () => ({ default: (await import('./bar/Trouble')).Trouble }));
 const Palette = lazy(() => import('./palette/Palette'));
-const ShortcutList = lazy(() => import('./palette/KeyList'));
+const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
 const narrow = matchMedia('(max-width: 899px)');
 

@@ -4,7 +4,7 @@ import { EXTRAS, openExtra } from './dock/extras';
 export async function followAddress(): Promise<void> {
   const address = new URLSearchParams(location.hash.slice(1));
   for (const name of Object.keys(EXTRAS)) if (address.has(name)) openExtra(name);
-  if (address.has('labzip') || address.has('laburl')) await (await import('./lab/foreign')).openAddress(address);
+  if (address.has('labzip') || address.has('laburl')) await (await import('./lab/import-lab')).openAddress(address);
   const student = address.get('student');
   if (student) (await import('../class/student/name')).useName.setState({ name: student });
   if (address.has('lms')) await (await import('../class/student/lms-link')).joinLms();

@@ -4,7 +4,7 @@ import '../shared/styles/fonts.css';
 import '../shared/styles/tokens.css';
 import '../shared/styles/page.css';
 import '../shared/styles/panels.css';
-import '../shared/styles/picture.css';
+import '../shared/styles/topology.css';
 import { engine, FIRST_TERMINAL, firstTerminalOpened, onEngineDeath } from '../shared/state/engine';
 import { afterFirstPrompt, firstPromptIsPast } from '../shared/state/first-prompt';
 import { connectSession } from '../shared/state/session';

@@ -7,13 +7,13 @@ import { LanguageMenu, ThemeMenu } from '../student/bar/menus';
 import { Trouble } from '../student/bar/Trouble';
 import { closeDraft, useDraft } from './drafts/draft';
 import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
-import { handleShortcut, startProof } from './keys';
 import { studioMessages } from './messages';
 import { showErrorNotice, showNotice, useNotice } from './notices';
-import { StartPage } from './panels/Beginnings';
 import { LinkDialog } from './panels/LinkDialog';
+import { StartPage } from './panels/StartPage';
+import { stopRecording } from './sandbox-client';
+import { handleShortcut, startProof } from './shortcuts';
 import { Workspace } from './Workspace';
-import { stopRecording } from './world';
 
 /** Shows the start page, or the workspace if a draft is open. */
 export function Studio() {

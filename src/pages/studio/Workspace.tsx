@@ -21,7 +21,7 @@ const PANELS: Record<PanelName, ComponentType> = {
   preview: Preview,
   tester: Tester,
   proposals: Proposals,
-  picture: lazy(async () => ({ default: (await import('../student/picture/PicturePanel')).TopologyPanel })),
+  picture: lazy(async () => ({ default: (await import('../student/topology/TopologyPanel')).TopologyPanel })),
   world: Terminals,
 };
 

@@ -2,10 +2,10 @@ import { create } from 'zustand';
 import type { LabFiles } from '../../lab/format/files';
 import type { Problem } from '../../lab/format/problem';
 import type { Finding } from '../../lab/prover/finding';
-import { remote } from './calls';
 import type { Checker, Progress } from './checker';
 import { onDraftChange, useDraft } from './drafts/draft';
 import { showErrorNotice } from './notices';
+import { remote } from './rpc';
 import { startWorker } from './workers';
 
 const DEBOUNCE_MS = 300;

@@ -5,7 +5,7 @@ import '../shared/styles/interface-font';
 import '../shared/styles/tokens.css';
 import '../shared/styles/page.css';
 import '../shared/styles/panels.css';
-import '../shared/styles/picture.css';
+import '../shared/styles/topology.css';
 import './studio.css';
 import { createRoot } from 'react-dom/client';
 import { droppedFiles } from '../shared/files/dropped-files';
@@ -15,7 +15,7 @@ import { checkOnEdit } from './checks';
 import { useDraft } from './drafts/draft';
 import { importDraft, openFromUrl } from './drafts/sources';
 import { Studio } from './Studio';
-import { launchSandbox, useSandbox } from './world';
+import { launchSandbox, useSandbox } from './sandbox-client';
 
 applySettings();
 launchSandbox();

@@ -1,12 +1,12 @@
 import type { ToEngine } from '../../engine/protocol';
-import type { Sandbox } from './bench/bench';
-import { answer } from './calls';
+import { answer } from './rpc';
+import type { Sandbox } from './sandbox/sandbox';
 
 let sandbox: Promise<Sandbox> | null = null;
 
 /** The page's first message starts the engine. Later messages wait for it. */
 async function startSandbox(start: ToEngine): Promise<Sandbox> {
-  const instance = new (await import('./bench/bench')).Sandbox((message) => self.postMessage(message));
+  const instance = new (await import('./sandbox/sandbox')).Sandbox((message) => self.postMessage(message));
   await instance.host.receive(start);
   return instance;
 }

@@ -4,7 +4,7 @@ import type { HandedIn } from '../../../engine/class/hand-in';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
-import { useImportState } from '../../student/lab/arrival';
+import { useImportState } from '../../student/lab/import-state';
 import { askClass } from './ask';
 
 /** What the frame of a SCORM or cmi5 package offers the page inside it, as `quorateLms`. */

@@ -7,7 +7,7 @@ import { terminalOf } from './pool';
 
 const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu')).TerminalMenu }));
 const TouchKeys = lazy(async () => ({ default: (await import('./TouchKeys')).TouchKeys }));
-const PasteDialog = lazy(async () => ({ default: (await import('./PasteQuestion')).PasteDialog }));
+const PasteDialog = lazy(async () => ({ default: (await import('./PasteDialog')).PasteDialog }));
 
 const touchScreen = matchMedia('(pointer: coarse)');
 

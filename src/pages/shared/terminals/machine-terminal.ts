@@ -10,10 +10,10 @@ import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { installCursorBlink, mayBlink } from './blink';
 import { copyText } from './clipboard';
-import { hasHardwareWebgl } from './graphics';
-import { renderEarly } from './lay-out';
+import { renderEarly } from './render-early';
 import { screens } from './screens';
 import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
+import { hasHardwareWebgl } from './webgl-support';
 
 const SCROLLBACK_LINES = 2_000;
 /** Added to the font size because the WebGL renderer rounds the cell width down, and 6.999 px would become 6. */

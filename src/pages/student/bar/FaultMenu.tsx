@@ -4,7 +4,7 @@ import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { BoltIcon } from '../../shared/ui/icons';
 
-const FaultPanel = lazy(() => import('../faults/FaultBench'));
+const FaultPanel = lazy(() => import('../faults/FaultPanel'));
 const Prediction = lazy(() => import('../faults/Prediction'));
 
 /** Opens the fault panel. It is not modal, so the cluster can be watched while faults are injected. */

@@ -2,9 +2,9 @@ import { RELEASE } from '../../../kernel/release';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { groupByPartition, partitionCount } from '../../shared/state/cluster';
-import { summarizeResources } from '../../shared/state/health';
+import { summarizeResources } from '../../shared/state/resource-summary';
 import { isSaved, useSession } from '../../shared/state/session';
-import { exportWorld } from '../../shared/state/transfer';
+import { exportWorld } from '../../shared/state/world-files';
 
 const exportCopy = () => void exportWorld();
 

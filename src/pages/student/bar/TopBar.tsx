@@ -1,9 +1,9 @@
 import { lazy, Suspense } from 'react';
 import { useMessages } from '../../messages';
 import { useFirstPromptPast } from '../../shared/state/first-prompt';
-import type { ShortcutHandlers } from '../palette/keys';
+import type { ShortcutHandlers } from '../palette/shortcuts';
 
-const Toolbar = lazy(async () => ({ default: (await import('./Tools')).Toolbar }));
+const Toolbar = lazy(async () => ({ default: (await import('./Toolbar')).Toolbar }));
 
 const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]')?.href;
 

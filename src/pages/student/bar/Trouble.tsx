@@ -1,7 +1,7 @@
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { type Trouble as TroubleState, useSession } from '../../shared/state/session';
-import { discardBroken, exportBroken, exportWorld } from '../../shared/state/transfer';
+import { discardBroken, exportBroken, exportWorld } from '../../shared/state/world-files';
 import { Dialog } from '../../shared/ui/Dialog';
 
 const close = () => useSession.setState({ trouble: null });

@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { confirmReset } from '../../shared/state/questions';
+import { confirmReset } from '../../shared/state/confirmation';
 import {
   FONT_SIZE_MAX,
   FONT_SIZE_MIN,
@@ -8,11 +8,11 @@ import {
   type Theme,
   useSettings,
 } from '../../shared/state/settings';
-import { exportWorld, importWorld } from '../../shared/state/transfer';
+import { exportWorld, importWorld } from '../../shared/state/world-files';
 import { BookIcon, GlobeIcon, LayoutIcon, MoreIcon, ThemeIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { resetLayout, usePreset } from '../dock/presets';
-import { OPEN_MENU_TITLE, openMenuItems } from './go-items';
+import { OPEN_MENU_TITLE, openMenuItems } from './open-menu';
 
 const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];

@@ -10,8 +10,8 @@ import { useDock } from '../dock/presets';
 import { Commands } from './Commands';
 import { ExplainerCard } from './ExplainerCard';
 import { courseMessages } from './messages';
-import { goTo, useChapter } from './place';
 import { QuestionCard } from './QuestionCard';
+import { goTo, useChapter } from './route';
 
 export function ChapterPage({ entry }: { entry: Entry }) {
   const t = useMessages(courseMessages);

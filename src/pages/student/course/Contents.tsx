@@ -2,9 +2,9 @@ import { ENTRIES, PARTS } from '../../../lab/course/contents';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { courseMessages } from './messages';
-import { goTo } from './place';
 import { useProgress } from './progress';
-import { completion } from './standing';
+import { goTo } from './route';
+import { completion } from './statistics';
 
 export function Contents() {
   const t = useMessages(courseMessages);

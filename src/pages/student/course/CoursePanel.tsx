@@ -3,13 +3,13 @@ import { useMessages, useTranslate } from '../../messages';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { ChapterPage } from './ChapterPage';
 import { Contents } from './Contents';
-import { cancelScenarios } from './films';
 import { courseMessages } from './messages';
-import { goTo, PAGES, restoreScroll, useRoute } from './place';
 import { useProgress } from './progress';
 import { Review } from './Review';
+import { goTo, PAGES, restoreScroll, useRoute } from './route';
 import { Strengths } from './Strengths';
-import { reviewQueue } from './standing';
+import { cancelScenarios } from './scenario-worker';
+import { reviewQueue } from './statistics';
 import './course.css';
 
 /** How often to re-render, since questions can become due while the panel is open. */

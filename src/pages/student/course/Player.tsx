@@ -3,9 +3,9 @@ import type { Film, Frame } from '../../../engine/labs/explainer-frames';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { entryText, toneOf } from '../timeline/entry-text';
+import { keyFrames, stepText } from './key-frames';
 import { courseMessages } from './messages';
-import { PlayerTopology, reducedMotion } from './Screen';
-import { keyFrames, stepText } from './shots';
+import { PlayerTopology, reducedMotion } from './PlayerTopology';
 
 /** Limits on how long a frame is shown, in real ms. Long waits are shortened and fast events are slowed down. */
 const FRAME_MS = { min: 400, max: 1300 };

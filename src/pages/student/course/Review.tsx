@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { courseMessages } from './messages';
-import { goTo, useChapter } from './place';
 import { useProgress } from './progress';
 import { QuestionCard } from './QuestionCard';
-import { reviewQueue } from './standing';
+import { goTo, useChapter } from './route';
+import { reviewQueue } from './statistics';
 import { whenText } from './when-text';
 
 type Due = ReturnType<typeof reviewQueue>[number];

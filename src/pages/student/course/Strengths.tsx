@@ -2,9 +2,9 @@ import { useMessages, useTranslate } from '../../messages';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { courseMessages } from './messages';
-import { goTo } from './place';
 import { clearProgress, useProgress } from './progress';
-import { strengthsOf } from './standing';
+import { goTo } from './route';
+import { strengthsOf } from './statistics';
 
 const TONES = { unknown: 'course-note', strong: 'is-good', fair: 'is-warn', weak: 'is-bad' };
 

@@ -5,10 +5,10 @@ import type { Explainer, Setting } from '../../../lab/course/schema';
 import { stepsOf } from '../../../lab/course/steps';
 import { useMessages, useTranslate } from '../../messages';
 import { AnswerField, readingText } from './AnswerField';
-import { cancelScenarios, runScenario } from './films';
+import { stepText } from './key-frames';
 import { courseMessages } from './messages';
 import { Player } from './Player';
-import { stepText } from './shots';
+import { cancelScenarios, runScenario } from './scenario-worker';
 
 const YEAR_SECONDS = 365 * 86_400;
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { agrees } from '../../../lab/course/answers';
 import { scheduleCard, variantOf } from './cards';
 import { parseProgress } from './progress';
-import { reviewQueue, strengthsOf } from './standing';
+import { reviewQueue, strengthsOf } from './statistics';
 
 const DAY = 86_400_000;
 const known = scheduleCard(undefined, 0, true, 0);

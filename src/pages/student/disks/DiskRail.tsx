@@ -2,8 +2,8 @@ import type { KeyboardEvent } from 'react';
 import type { DiskAccess } from '../../../engine/views/disk-view';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { RAIL } from '../picture/rails';
-import type { Scene } from '../picture/scene';
+import { RAIL } from '../topology/rails';
+import type { Scene } from '../topology/scene';
 import { diskMessages } from './messages';
 import './disks.css';
 

@@ -7,11 +7,11 @@ import { engine } from '../../shared/state/engine';
 import { type Question, usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
+import { FloatingPanel, type Position } from './FloatingPanel';
 import { faultText } from './fault-text';
 import { faultMessages } from './messages';
 import { isRight, type Outcome, outcomeOf, serviceOf } from './outcome';
 import { type PredictionMessages, predictionMessages } from './prediction-messages';
-import { FloatingPanel, type Position } from './Sheet';
 
 /** Long enough for token loss, delayed fencing and recovery. */
 const WATCH_MS = 60_000;

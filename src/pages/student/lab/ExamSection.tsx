@@ -6,7 +6,7 @@ import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { durationText } from '../../shared/time-text';
 
-const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/FaultBench')).FaultsBeforeExam }));
+const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/FaultPanel')).FaultsBeforeExam }));
 
 function FaultRow({ fault }: { fault: ExamFault }) {
   const t = useMessages().lab;

@@ -3,7 +3,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { HAND_IN, openExtra } from '../dock/extras';
-import { isImported } from './arrival';
+import { isImported } from './import-state';
 import { labMessages } from './messages';
 
 /** Shown once all required goals are met. Points to the exam, then to the next lab. */

@@ -5,7 +5,7 @@ import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
-import { isImported } from './arrival';
+import { isImported } from './import-state';
 import { labMessages } from './messages';
 
 function pickLab(source: 'zip' | 'folder'): void {
@@ -13,7 +13,8 @@ function pickLab(source: 'zip' | 'folder'): void {
   input.type = 'file';
   if (source === 'zip') input.accept = '.zip,application/zip';
   else input.webkitdirectory = true;
-  input.onchange = () => import('./foreign').then(({ openChosen }) => openChosen([...(input.files ?? [])]), showError);
+  input.onchange = () =>
+    import('./import-lab').then(({ openChosen }) => openChosen([...(input.files ?? [])]), showError);
   input.click();
 }
 

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { isImported, useImportState } from './arrival';
 import { ChapterMenu } from './ChapterMenu';
 import { ExamSection } from './ExamSection';
 import { Finish } from './Finish';
 import { Goals } from './Goals';
 import { Handouts } from './Handouts';
+import { isImported, useImportState } from './import-state';
 import { LabMenu } from './LabMenu';
 import { LabText } from './LabText';
 import './lab.css';

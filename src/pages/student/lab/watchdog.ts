@@ -1,6 +1,6 @@
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
-import { clearUrlFragment, isImported, useImportState } from './arrival';
+import { clearUrlFragment, isImported, useImportState } from './import-state';
 
 /**
  * The last resort against an imported lab that hangs the engine. The engine limits a lab's commands step by step, but a

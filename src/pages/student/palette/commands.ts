@@ -1,10 +1,10 @@
 import type { Messages } from '../../messages/en';
 import { act } from '../../shared/state/actions';
-import { confirmReset } from '../../shared/state/questions';
+import { confirmReset } from '../../shared/state/confirmation';
 import { type Session, useSession } from '../../shared/state/session';
 import { type Preset, useSettings } from '../../shared/state/settings';
-import { exportWorld, importWorld } from '../../shared/state/transfer';
-import { OPEN_MENU_TITLE, openMenuItems } from '../bar/go-items';
+import { exportWorld, importWorld } from '../../shared/state/world-files';
+import { OPEN_MENU_TITLE, openMenuItems } from '../bar/open-menu';
 import { choosePreset, resetLayout } from '../dock/presets';
 import { faultItems } from './faults';
 

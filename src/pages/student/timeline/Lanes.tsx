@@ -10,8 +10,8 @@ import { clockText } from '../../shared/time-text';
 import { clampRange, type Range, zoomRange } from './axis';
 import { entryText } from './entry-text';
 import { type Lane, lanesOf, type Mark, ticksOf } from './lanes';
-import { pendingSeek, seekTo } from './look';
 import { timelineMessages } from './messages';
+import { pendingSeek, seekTo } from './seek';
 
 const LANE_HEIGHT = 26;
 const AXIS_HEIGHT = 20;

@@ -8,15 +8,15 @@ import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { ListIcon } from '../../shared/ui/icons';
 import { type Range, zoomRange } from './axis';
+import { BranchComparison } from './BranchComparison';
 import { Causes } from './Causes';
 import { EventList } from './EventList';
 import { entryText, toneOf } from './entry-text';
-import { BranchComparison } from './Futures';
 import { Lanes } from './Lanes';
-import { seekTo } from './look';
 import { timelineMessages } from './messages';
+import { seekTo } from './seek';
 import { shareRun, useShareStatus } from './share';
-import { useBranches } from './use-courses';
+import { useBranches } from './use-branches';
 import './timeline.css';
 
 interface Selected {

@@ -3,7 +3,7 @@ import type { LabFiles } from '../../../lab/format/files';
 import { getMessages } from '../../messages';
 import { studioMessages } from '../messages';
 import { showNotice } from '../notices';
-import { type Draft, draftStore, newKey } from './shelf';
+import { type Draft, draftStore, newKey } from './draft-store';
 
 interface OpenDraft {
   /** Increases each time a draft is opened; 0 if none is open. */

@@ -3,11 +3,11 @@ import { unpackLink } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
 import { studioMessages } from '../messages';
 import { showErrorNotice, showNotice } from '../notices';
-import { sandbox, stopRecording } from '../world';
+import { sandbox, stopRecording } from '../sandbox-client';
 import { blankLab } from './blank';
 import { beginDraft, openDraft, showFile, updateFiles, useDraft } from './draft';
+import { draftStore } from './draft-store';
 import { fromKillercoda } from './killercoda';
-import { draftStore } from './shelf';
 
 /** Opens a lab or a Killercoda scenario as a new draft, or shows why it can't. */
 export async function importDraft(source: LabFiles | Promise<LabFiles>): Promise<void> {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { startWorld } from '../../../lab/worlds/worlds';
-import { runStep } from '../bench/rehearsal';
-import { evaluate } from '../bench/tester';
-import { vocabularyOf } from '../bench/vocabulary';
+import { runStep } from '../sandbox/recording-to-script';
+import { evaluate } from '../sandbox/tester';
+import { vocabularyOf } from '../sandbox/vocabulary';
 import { type CompletionContext, complete, hoverText } from './completion';
 
 const command = 'pcs resource create my-web ocf:pacemaker:Dummy';

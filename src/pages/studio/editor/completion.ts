@@ -1,8 +1,8 @@
-import { celMember } from '../bench/claim';
-import type { Value } from '../bench/tester';
 import { fieldsOf, goalIds } from '../lab-yaml';
-import { type Cursor, cursorAt, languageAt, scalarsOf } from './place';
-import { asItem, type JsonSchema, outline, required, schemasAt, TAB_STOP, valuesOf } from './shape';
+import { celMember } from '../sandbox/claim';
+import type { Value } from '../sandbox/tester';
+import { asItem, type JsonSchema, outline, required, schemasAt, TAB_STOP, valuesOf } from './json-schema';
+import { type Cursor, cursorAt, languageAt, scalarsOf } from './yaml-cursor';
 
 /** The names that a lab can use in the current world. */
 export interface Vocabulary {

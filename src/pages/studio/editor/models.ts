@@ -5,7 +5,7 @@ import type { Problem } from '../../../lab/format/problem';
 import type { Translated } from '../../../lab/format/schema';
 import { updateFiles, useDraft } from '../drafts/draft';
 import { fileOf, rangeIn } from './monaco';
-import { languageAt, scalarsOf } from './place';
+import { languageAt, scalarsOf } from './yaml-cursor';
 
 /** Debounce for highlighting embedded code in lab.yaml, which needs a parse of the whole file. */
 const HIGHLIGHT_DEBOUNCE_MS = 120;

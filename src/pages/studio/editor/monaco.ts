@@ -16,7 +16,7 @@ import 'monaco-editor/languages/definitions/yaml/register';
 import { editor, languages, Range } from 'monaco-editor/editor';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 import { useSettings } from '../../shared/state/settings';
-import { sandbox } from '../world';
+import { sandbox } from '../sandbox-client';
 import { type CompletionContext, complete, hoverText } from './completion';
 import { CEL, SHELL } from './grammars';
 

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
-import { addProposals } from '../adoption';
-import type { Proposal } from '../bench/proposals';
+import { addProposals } from '../add-proposals';
 import { showFile, updateFiles, useDraft } from '../drafts/draft';
 import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
-import { useSandbox } from '../world';
+import type { Proposal } from '../sandbox/proposals';
+import { useSandbox } from '../sandbox-client';
 import { Pane } from './Pane';
 
 /** Lists the changes in the world as goals that the author can add. */

@@ -9,7 +9,7 @@ import { useDraft } from '../drafts/draft';
 import { fromSandbox, importDraft } from '../drafts/sources';
 import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
-import { play, propose, record, restart, scriptFor, stopRecording, useSandbox } from '../world';
+import { play, propose, record, restart, scriptFor, stopRecording, useSandbox } from '../sandbox-client';
 
 /** The sandbox's terminals and recording controls. */
 export function Terminals() {

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';
-import type { GoalTest, Outcome, Test } from '../bench/tester';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
-import { sandbox, useSandbox } from '../world';
+import type { GoalTest, Outcome, Test } from '../sandbox/tester';
+import { sandbox, useSandbox } from '../sandbox-client';
 import { Mark, Pane } from './Pane';
 
 const POLL_INTERVAL_MS = 700;

@@ -1,8 +1,8 @@
 import type { MachineState, MachineView, PublicView } from '../../../engine/views/view';
 import { CHIP, type Stack, stackOn } from './chips';
+import { CARD_MARGIN, type Cell } from './grid';
 import type { Band } from './outline';
 import type { Point } from './point';
-import { CARD_MARGIN, type Cell } from './seats';
 
 /** Card sizes in CSS px: header height (normal and compact) and maximum width (normal and compact). */
 export const CARD = { header: 62, compactHeader: 24, wide: 164, widest: 196 } as const;

@@ -6,7 +6,7 @@ import type { Step } from '../script-text';
 import type { Claim } from './claim';
 import { clusterClaims } from './cluster-claims';
 import { fileClaims, machineClaims } from './machine-claims';
-import { afterIdling, runStep } from './rehearsal';
+import { afterIdling, runStep } from './recording-to-script';
 
 /** A candidate goal: false at the start and true now. */
 export interface Proposal {

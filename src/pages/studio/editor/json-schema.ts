@@ -1,4 +1,4 @@
-import type { Path } from './place';
+import type { Path } from './yaml-cursor';
 
 /** The subset of JSON Schema that zod generates for lab.yaml. */
 export interface JsonSchema {

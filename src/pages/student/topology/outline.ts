@@ -1,6 +1,6 @@
 import type { Partition } from '../../shared/state/cluster';
+import type { Cell } from './grid';
 import type { Point } from './point';
-import type { Cell } from './seats';
 
 /** A row of the grid with its vertical extent. Its cells have equal widths. */
 export interface Band {

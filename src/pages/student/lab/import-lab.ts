@@ -6,7 +6,7 @@ import { fetchLab } from '../../shared/files/fetch-lab';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
-import { clearUrlFragment, useImportState } from './arrival';
+import { clearUrlFragment, useImportState } from './import-state';
 
 /** Reads a lab and has the engine add and open it. Validation problems go to the import state. */
 

@@ -9,12 +9,12 @@ import { connectSession, useSession } from '../shared/state/session';
 import { useSettings } from '../shared/state/settings';
 import { screenText, syncTerminals } from '../shared/terminals/pool';
 import { screens } from '../shared/terminals/screens';
-import type { DraftStatus, Proposed, Sandbox } from './bench/bench';
-import { remote } from './calls';
 import { onDraftChange, showFile, updateFiles, useDraft } from './drafts/draft';
 import { textAt } from './lab-yaml';
 import { studioMessages } from './messages';
 import { showErrorNotice, showNotice } from './notices';
+import { remote } from './rpc';
+import type { DraftStatus, Proposed, Sandbox } from './sandbox/sandbox';
 import { startWorker } from './workers';
 
 const DEBOUNCE_MS = 500;

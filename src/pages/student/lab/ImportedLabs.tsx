@@ -5,7 +5,7 @@ import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { Dialog } from '../../shared/ui/Dialog';
-import { isImported, useImportState } from './arrival';
+import { isImported, useImportState } from './import-state';
 import { labMessages } from './messages';
 import { reportStoppedLab, stopLab, watchEngine } from './watchdog';
 import './lab.css';
@@ -30,7 +30,7 @@ function useDrop(): boolean {
     on('drop', (_, { items }) => {
       setOver(false);
       const entries = [...items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile());
-      import('./foreign').then(({ openDropped }) => openDropped(entries), showError);
+      import('./import-lab').then(({ openDropped }) => openDropped(entries), showError);
     });
     return () => listening.abort();
   }, []);

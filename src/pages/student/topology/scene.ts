@@ -3,11 +3,11 @@ import { groupByPartition } from '../../shared/state/cluster';
 import { type DiskRows, diskRows } from '../disks/rows';
 import { type Card, placeCards } from './cards';
 import { type Chip, type OverflowBadge, type Stack, trayOf } from './chips';
+import { arrangeGrid } from './grid';
 import { type Link, linksOf } from './links';
 import { type Hull, outlineOf } from './outline';
 import type { Point } from './point';
 import { RAIL, type Rail, railsOf } from './rails';
-import { arrangeGrid } from './seats';
 
 export interface Scene {
   /** Exceeds the container's height if even the smallest cards don't fit; the panel then scrolls. */

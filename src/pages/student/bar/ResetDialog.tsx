@@ -1,6 +1,6 @@
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { closeConfirmation, useConfirmation } from '../../shared/state/questions';
+import { closeConfirmation, useConfirmation } from '../../shared/state/confirmation';
 import { Dialog } from '../../shared/ui/Dialog';
 
 /** Asks for confirmation before the lab is reset. */

@@ -1,6 +1,6 @@
 import { quoteIfNeeded } from '../../shell/bash/quote';
-import type { Proposal } from './bench/proposals';
 import { fieldsOf, goalIds, uniqueId, withItems } from './lab-yaml';
+import type { Proposal } from './sandbox/proposals';
 import type { Step } from './script-text';
 
 /**

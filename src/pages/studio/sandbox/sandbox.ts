@@ -23,10 +23,10 @@ import { builtIn, findBuiltInLab } from '../built-in';
 import type { Vocabulary } from '../editor/completion';
 import { SEED, valuesIn } from '../lab-yaml';
 import { type Step, stepsOf } from '../script-text';
+import { DRAFT_ID, gradableLab, setupOnlyLab } from './partial-lab';
 import { type Proposal, propose } from './proposals';
 import { Recorder } from './recorder';
-import { recordingToScript } from './rehearsal';
-import { DRAFT_ID, gradableLab, setupOnlyLab } from './stage';
+import { recordingToScript } from './recording-to-script';
 import { evaluate, type GoalTest, type Test, testGoals, type Value } from './tester';
 import { vocabularyOf } from './vocabulary';
 

@@ -4,14 +4,14 @@ import { checkLab } from '../../../lab/prover/check';
 import { startWorld } from '../../../lab/worlds/worlds';
 import { TerminalSession } from '../../../shell/terminal';
 import { Simulation } from '../../../simulation/simulation';
-import { addProposals } from '../adoption';
+import { addProposals } from '../add-proposals';
 import { findBuiltInLab } from '../built-in';
 import { blankLab } from '../drafts/blank';
 import { stepsOf } from '../script-text';
+import { gradableLab } from './partial-lab';
 import { propose } from './proposals';
 import { Recorder } from './recorder';
-import { recordingToScript } from './rehearsal';
-import { gradableLab } from './stage';
+import { recordingToScript } from './recording-to-script';
 import { testGoals } from './tester';
 
 const CLUSTER = 'after-first-cluster';

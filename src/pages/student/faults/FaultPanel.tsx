@@ -7,9 +7,9 @@ import { clusterNetwork } from '../../shared/state/cluster';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
+import { FloatingPanel, type Position } from './FloatingPanel';
 import { faultTarget } from './fault-text';
 import { type FaultMessages, faultMessages } from './messages';
-import { FloatingPanel, type Position } from './Sheet';
 
 const DAY_MS = 86_400_000;
 const DAEMONS = ['corosync', 'pacemakerd', 'pacemaker-controld'] as const;

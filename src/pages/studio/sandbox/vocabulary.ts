@@ -5,7 +5,7 @@ import type { Translated } from '../../../lab/format/schema';
 import { worldNames } from '../../../lab/worlds/worlds';
 import type { World } from '../../../world/world';
 import type { Vocabulary } from '../editor/completion';
-import type { JsonSchema } from '../editor/shape';
+import type { JsonSchema } from '../editor/json-schema';
 
 /** Collects the names that completion offers, from the lab format and from a world. */
 export function vocabularyOf(world: World, language: keyof Translated): Omit<Vocabulary, 'labs' | 'variables'> {

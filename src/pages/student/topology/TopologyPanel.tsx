@@ -2,24 +2,24 @@ import { lazy, Suspense, useCallback, useEffect, useLayoutEffect, useMemo, useRe
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { groupByPartition, partitionCount } from '../../shared/state/cluster';
-import { summarizeResources } from '../../shared/state/health';
+import { summarizeResources } from '../../shared/state/resource-summary';
 import { useSession } from '../../shared/state/session';
 import { ListIcon } from '../../shared/ui/icons';
 import { PopupMenu } from '../../shared/ui/PopupMenu';
 import { DiskRail } from '../disks/DiskRail';
-import { PlaybackBar } from '../lab/ScreeningBar';
+import { PlaybackBar } from '../lab/PlaybackBar';
 import { type Cut, CutNote } from './CutNote';
 import { textWidth } from './chips';
 import { drawTopology } from './draw';
 import type { TopologyActions } from './drawing';
-import { MachineDetails } from './Facts';
+import { MachineDetails } from './MachineDetails';
 import { MachineList } from './MachineList';
 import { powerItems } from './power';
 import { layoutScene } from './scene';
 import '../../shared/styles/resources.css';
 
 const QuorumPanel = lazy(() => import('../why/QuorumPanel'));
-const Dangers = lazy(async () => ({ default: (await import('../faults/FaultBench')).Dangers }));
+const Dangers = lazy(async () => ({ default: (await import('../faults/FaultPanel')).Dangers }));
 const DiskPanel = lazy(() => import('../disks/DiskPanel'));
 const WhyPanel = lazy(() => import('../why/WhyPanel'));
 

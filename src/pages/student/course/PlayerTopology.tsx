@@ -2,10 +2,10 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { PublicView } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
 import { DiskRail } from '../disks/DiskRail';
-import { textWidth } from '../picture/chips';
-import { drawTopology } from '../picture/draw';
-import type { TopologyActions } from '../picture/drawing';
-import { layoutScene } from '../picture/scene';
+import { textWidth } from '../topology/chips';
+import { drawTopology } from '../topology/draw';
+import type { TopologyActions } from '../topology/drawing';
+import { layoutScene } from '../topology/scene';
 import '../../shared/styles/resources.css';
 
 export const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');

@@ -6,7 +6,7 @@ import { chosenFiles } from '../../shared/files/dropped-files';
 import { useSettings } from '../../shared/state/settings';
 import { blankLab, FIRST_ID } from '../drafts/blank';
 import { openDraft } from '../drafts/draft';
-import { type Draft, draftStore } from '../drafts/shelf';
+import { type Draft, draftStore } from '../drafts/draft-store';
 import { fromLink, fromStudentsPage, importDraft, pickFiles } from '../drafts/sources';
 import { textAt } from '../lab-yaml';
 import { studioMessages } from '../messages';
