@@ -3,7 +3,7 @@ import { CliError } from './failure';
 
 type Options = NonNullable<ParseArgsConfig['options']>;
 
-/** Node's argument parser with our error. Throws CliError. */
+/** Node's `parseArgs`, throwing CliError. */
 export function parseArguments<O extends Options>(args: readonly string[], options: O) {
   try {
     return parseArgs({ args: [...args], options, allowPositionals: true, strict: true });

@@ -1,2 +1,2 @@
-/** A wrong call of the command line: its message is for the user. */
+/** A command-line error whose message is shown to the user without a stack trace. */
 export class CliError extends Error {}

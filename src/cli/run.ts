@@ -37,7 +37,7 @@ type Entry =
 /** Simulated seconds that a step may take. */
 const DEFAULT_LIMIT = 3600;
 
-/** `quorate run`: plays a transcript and prints a JSON line a step. */
+/** `quorate run`: plays a transcript and prints one JSON line per step. */
 export async function runCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     world: { type: 'string', default: 'bare' },
@@ -64,7 +64,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   return failed ? 1 : 0;
 }
 
-/** What the watchers have said since, each with what led to it, the nearest first. */
+/** The safety violations recorded since sequence number `before`, each with its causes, nearest first. */
 function dangersSince(world: World, before: number, start: number): object[] {
   const shown = ({ time, kind, machine, facts }: HistoryEntry) => ({
     t: seconds(time - start),

@@ -13,7 +13,7 @@ import { applyDiff, EMPTY_VIEW, type PublicView } from './views/view';
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** An engine with what a page would have seen of it. */
+/** An engine, plus the state that a page would build from its notices. */
 class Page {
   readonly engine: Engine;
   readonly host: EngineHost;
@@ -77,7 +77,7 @@ beforeEach(async () => {
 
 afterEach(() => page.engine.close());
 
-test('the lab is opened behind the first prompt', async () => {
+test('the lab is loaded after the first prompt', async () => {
   const fresh = new Page();
   await fresh.engine.start(null, false);
   fresh.engine.openTerminal(1, 'node1', 80, 24);
@@ -92,26 +92,26 @@ describe('the clock', () => {
     const before = page.engine.world.now;
     await pause(800);
     const elapsed = page.engine.world.now - before;
-    // An idle engine looks at the wall four times a second.
+    // An idle engine reads the wall clock four times a second.
     expect(elapsed).toBeGreaterThan(400);
     expect(elapsed).toBeLessThan(2_000);
   });
 
-  test('hurries while a command only waits for simulated time', async () => {
+  test('fast-forwards while a command waits for simulated time', async () => {
     await page.type('sleep 600000\r');
     await pause(50);
     expect(page.engine.world.now).toBeGreaterThan(600_000);
     expect(page.shown.match(/\$ /g)).toHaveLength(2);
   });
 
-  test('keeps its speed for a program whose pace is its point', async () => {
+  test('keeps its speed for a real-time program', async () => {
     await page.type('ping\r');
     await pause(300);
     expect(page.engine.world.now).toBeLessThan(2_000);
     await page.type('\x03');
   });
 
-  test('stands still when paused, and typing goes on', async () => {
+  test('stands still when paused, while commands still run', async () => {
     page.engine.setSpeed(0);
     const before = page.engine.world.now;
     await page.type('name x\r');
@@ -130,7 +130,7 @@ describe('a program that never stops', () => {
     expect(page.engine.world.machines.node1?.hostname).toBe('after');
   });
 
-  test('stops writing when the page paints nothing, in a bounded buffer', async () => {
+  test('blocks when the page stops painting, so the buffer stays bounded', async () => {
     page.paints = false;
     await page.type('yes\r');
     await pause(200);
@@ -152,7 +152,7 @@ describe('the view', () => {
     expect(page.view.networks.internal?.bridge).toBe('virbr1');
   });
 
-  test('tells the verdicts of the goals when the world has changed', async () => {
+  test("updates the goals' verdicts when the world changes", async () => {
     await page.engine.openLab('names');
     await pause(20);
     page.engine.openTerminal(1, 'node1', 80, 24);
@@ -165,7 +165,7 @@ describe('the view', () => {
 });
 
 describe('undo and reset', () => {
-  test('bring the world before a command back, and tell the terminals', async () => {
+  test('restore the world before a command, and close the terminals', async () => {
     await page.type('name one\r');
     await page.type('name two\r');
     page.engine.undo();
@@ -174,7 +174,7 @@ describe('undo and reset', () => {
     expect(page.closed).toEqual(['replaced']);
   });
 
-  test('pass over commands that changed nothing', async () => {
+  test('skip commands that changed nothing', async () => {
     await page.type('name one\r');
     await page.type('sleep 5\r');
     page.engine.undo();
@@ -183,7 +183,7 @@ describe('undo and reset', () => {
 });
 
 describe('saving', () => {
-  test('writes the world soon after a change, and the next start goes on from there', async () => {
+  test('writes the world after a change, and the next start resumes from it', async () => {
     await page.type('name kept\r');
     await expect.poll(() => page.view.saving.state, { timeout: 10_000 }).toBe('saved');
     const second = new Page(page.store);
@@ -192,7 +192,7 @@ describe('saving', () => {
     await second.engine.close();
   });
 
-  test('says "saved" of what was written only: a second command a moment later counts', async () => {
+  test('reports "saved" only once the latest command has been written', async () => {
     await page.type('name first\r');
     await expect.poll(() => page.view.saving.state, { timeout: 10_000 }).toBe('saved');
     await page.type('name second\r');
@@ -203,17 +203,17 @@ describe('saving', () => {
     expect((await page.store.read('beside'))?.undo).toHaveLength(2);
   }, 20_000);
 
-  test('goes on after a write that failed', async () => {
+  test('retries after a failed write', async () => {
     const store = memoryStore();
-    let room = false;
+    let hasSpace = false;
     const full = {
       ...store,
-      write: (values: Partial<StoredData>) => (room ? store.write(values) : Promise.reject(new Error('full'))),
+      write: (values: Partial<StoredData>) => (hasSpace ? store.write(values) : Promise.reject(new Error('full'))),
     };
     const second = new Page(full);
     await second.engine.start(null, false);
     await expect.poll(() => second.view.saving.state).toBe('failed');
-    room = true;
+    hasSpace = true;
     await expect.poll(() => second.view.saving.state, { timeout: 5_000 }).toBe('saved');
     expect(await store.read('current')).toContain('fake');
     await second.engine.close();
@@ -235,7 +235,7 @@ describe('saving', () => {
     await second.engine.close();
   });
 
-  test('exports a world that import takes back, and refuses what is none', async () => {
+  test('exports a world that can be imported, and rejects an invalid file', async () => {
     await page.type('name carried\r');
     await page.host.receive({ id: 7, request: 'export', params: null });
     const answer = page.answers.find((message) => 'answer' in message && message.answerTo === 7);
@@ -252,7 +252,7 @@ describe('saving', () => {
 describe('work', () => {
   const nameOf = ({ engine }: Page) => engine.world.machines.node1?.hostname;
 
-  test('in a lab is as it was left when another one was open meanwhile', async () => {
+  test('in a lab survives switching to another lab and back', async () => {
     await page.type('name one\r');
     await page.type('name two\r');
     await page.engine.openLab('again');
@@ -264,7 +264,7 @@ describe('work', () => {
     expect(nameOf(page)).toBe('one');
   });
 
-  test('and its undo steps outlive the page, in the lab that was open and in others', async () => {
+  test('and its undo steps survive a reload, in every lab', async () => {
     await page.type('name one\r');
     await page.type('name two\r');
     await page.engine.openLab('again');
@@ -287,24 +287,24 @@ describe('work', () => {
     await second.engine.close();
   });
 
-  test('that was put away while the store was full is written with the next world', async () => {
+  test("that couldn't be stored on a lab switch is written with the next world", async () => {
     const store = memoryStore();
-    let room = false;
+    let hasSpace = false;
     const second = new Page({
       ...store,
-      write: (values) => (room ? store.write(values) : Promise.reject(new Error('full'))),
+      write: (values) => (hasSpace ? store.write(values) : Promise.reject(new Error('full'))),
     });
     await second.begin(null);
     await second.type('name left\r');
     await second.engine.openLab('again');
     await pause(50);
-    room = true;
+    hasSpace = true;
     await second.engine.persistence.flush('again');
     expect((await store.read('lab/names'))?.world.machines.node1?.hostname).toBe('left');
     await second.engine.close();
   });
 
-  /** A tab that was opened in the middle of the first one's work, and stays when that is closed. */
+  /** Opens a second tab while the first is working, then closes the first. */
   async function survivor(lab: string | null, typed: string): Promise<Page> {
     const store = async (keys: string) => {
       await page.type(keys);
@@ -325,7 +325,7 @@ describe('work', () => {
     return second;
   }
 
-  test('is not set back by a tab that was opened midway and only stood by', async () => {
+  test('is not overwritten by an idle second tab', async () => {
     const second = await survivor(null, '');
     expect(nameOf(second)).toBe('late');
     await second.engine.undo();
@@ -333,21 +333,21 @@ describe('work', () => {
     await second.engine.close();
   });
 
-  test('of two tabs in two labs is kept of both', async () => {
+  test('in two tabs and two labs is kept for both', async () => {
     const second = await survivor('again', 'name mine\r');
     expect(nameOf(second)).toBe('mine');
     expect((await page.store.read('lab/names'))?.world.machines.node1?.hostname).toBe('late');
     await second.engine.close();
   });
 
-  test('is marked when it is done', async () => {
+  test('is marked as done when its goals are met', async () => {
     await page.type('name right\r');
     await expect
       .poll(() => page.view.marks.names, { timeout: 5_000 })
       .toEqual({ met: 1, of: 1, done: true, examPassed: false });
   });
 
-  test('of another tab goes on here when that one has gone', async () => {
+  test('from another tab is taken over when that tab closes', async () => {
     let free = () => {};
     const acquired = new Promise<void>((resolve) => {
       free = resolve;

@@ -1,4 +1,4 @@
-import { noteReached } from '../lab/grading/reached';
+import { recordReached } from '../lab/grading/reached';
 import type { World } from '../world/world';
 import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
@@ -79,10 +79,10 @@ export class Engine implements EngineContext {
     this.persistence = new Persistence({
       store,
       wallClock,
-      closed: () => this.simulation.closed(),
+      closedWorld: () => this.simulation.closed(),
       moment: () => this.timeline.log.moment,
-      between: (action) => this.loop.betweenTurns(action),
-      recalled: (undo) => this.timeline.recall(undo, this.world),
+      betweenTurns: (action) => this.loop.betweenTurns(action),
+      onUndoRestored: (undo) => this.timeline.restoreCheckpoints(undo, this.world),
       parse: (text) => parseSaved(factory, text).world,
       adopt: ({ world, moment }) => this.install(world, moment ? { from: moment } : { world }),
       changed: () => this.wake(),
@@ -126,7 +126,7 @@ export class Engine implements EngineContext {
     const { answer, saved } = await installFirstWorld(this, this.#options, lab, fresh);
     this.loop.start();
     if (writeLock) void this.persistence.acquire(writeLock, saved);
-    else this.persistence.autosave.begin();
+    else this.persistence.autosave.start();
     return answer;
   }
 
@@ -171,7 +171,7 @@ export class Engine implements EngineContext {
   show(shown: Timeline['shown']): void {
     this.timeline.shown = shown;
     this.labSession.endPlayback();
-    this.#publisher.hurry();
+    this.#publisher.skipThrottle();
     this.loop.rebase();
   }
 
@@ -277,14 +277,14 @@ export class Engine implements EngineContext {
 
   /** Explains a resource's placement in the displayed world. Null if there is no cluster or no such resource. */
   async explain(resource: string): Promise<ResourceAnswer | null> {
-    const { answerWhy } = await import('./views/why');
+    const { explainPlacement: answerWhy } = await import('./views/why');
     const world = this.displayedWorld;
     return answerWhy(world, this.projector.machines(world), resource);
   }
 
   /** Explains each partition's quorum in the displayed world. */
   async quorum(options: Readonly<Record<string, string | null>>): Promise<QuorumAnswer[]> {
-    const { answerQuorum } = await import('./views/why');
+    const { explainQuorum: answerQuorum } = await import('./views/why');
     return answerQuorum(this.displayedWorld, options);
   }
 
@@ -304,14 +304,14 @@ export class Engine implements EngineContext {
       this.loop.noteCommandStart();
     }
     this.loop.resetFastForward();
-    this.labSession.postpone();
+    this.labSession.postponeGrading();
     this.terminals.input(terminal, data);
   }
 
   #latchGoals(lab: string, goals: readonly string[]): void {
     void this.act(() => {
       this.timeline.log.write({ kind: 'reached', lab, goals });
-      this.simulation.runtime.transact((world) => noteReached(world, lab, goals));
+      this.simulation.runtime.transact((world) => recordReached(world, lab, goals));
     });
   }
 
@@ -329,7 +329,7 @@ export class Engine implements EngineContext {
   #afterSlice(): void {
     const { machines } = this.world;
     this.terminals.flush((machine) => machines[machine]?.power === 'running');
-    this.labSession.pass(this.world);
+    this.labSession.observe(this.world);
   }
 
   #onIdle(): void {

@@ -12,7 +12,7 @@ import type {
   TerminalState,
 } from './ports';
 
-/** A small world and a toy shell for the engine's own tests. Nothing else may use it. */
+// Test doubles for the engine's unit tests: a small world, a toy shell and two labs.
 
 function fakeMachine(name: string, kind: Machine['kind']): Machine {
   const index = name.replace(/\D/g, '');
@@ -106,11 +106,11 @@ class FakeTerminal implements TerminalPort {
         this.command = line;
         const [name, argument = ''] = line.split(' ');
         this.state = name === 'ping' ? 'realtime' : 'work';
-        const goOn = () => !this.#stopped;
+        const isRunning = () => !this.#stopped;
         if (name === 'sleep') await task.sleep(Number(argument));
-        else if (name === 'ping') while (goOn()) await this.#print(task, 'pong\r\n', 1000);
-        else if (name === 'yes') while (goOn()) await this.#print(task, 'y\r\n'.repeat(100), 0);
-        else if (name === 'loop') while (goOn()) await task.pass();
+        else if (name === 'ping') while (isRunning()) await this.#print(task, 'pong\r\n', 1000);
+        else if (name === 'yes') while (isRunning()) await this.#print(task, 'y\r\n'.repeat(100), 0);
+        else if (name === 'loop') while (isRunning()) await task.pass();
         else if (name === 'name')
           runtime.transact((world) => {
             const machine = world.machines[this.machine];
@@ -198,7 +198,7 @@ export const fakeFactory: SimulationFactory = {
   },
 };
 
-/** Two labs that ask the same: give node1 the host name `right`. */
+/** Two labs with the same goal: set node1's host name to `right`. */
 export const fakeLabs: LabCatalogue = {
   labs: ['names', 'again'].map((id) => ({ id, title: { ko: id, en: id }, world: 'fake', prepared: false })),
   load: async (id) => ({
@@ -207,13 +207,13 @@ export const fakeLabs: LabCatalogue = {
     goals: [{ id: 'g1', level: 'required', text: { ko: '이름', en: 'Name' }, latched: false }],
     text: (language) => `# ${language}`,
     start: async () => fakeWorld(),
-    judge: async (world) => {
+    grade: async (world) => {
       const met = world.machines.node1?.hostname === 'right';
       return [
         { goal: 'g1', verdict: met ? 'met' : 'unmet', reason: { ko: met ? '' : '틀림', en: met ? '' : 'wrong' } },
       ];
     },
-    glimpse: () => [],
+    latchedGoalsMet: () => [],
     hint: async (_world, goal, step) => ({
       goal: goal ?? 'g1',
       step,
@@ -221,7 +221,7 @@ export const fakeLabs: LabCatalogue = {
       text: { ko: '힌트', en: 'hint' },
       type: null,
     }),
-    film: async (world) => [world],
+    recordTrial: async (world) => [world],
     exam: async (_world, progress) => {
       await progress(1, 1);
       return { passed: true, faults: [] };

@@ -2,7 +2,7 @@ import type { Patches } from 'mutative';
 import type { Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
-import type { Sheet, ShownGoal } from '../lab/grading/sheet';
+import type { DisplayedGoal, LabDisplay } from '../lab/grading/sheet';
 import type { LabHost } from '../lab/lab-command';
 import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';
@@ -10,59 +10,62 @@ import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 
 /**
- * What the foreground of a terminal does; it decides how the clock runs.
+ * The state of a terminal's foreground job, which decides how the clock runs.
  *
- * - `prompt`: waits for the user.
- * - `work`: a command runs or waits for simulated time: the clock hurries.
- * - `realtime`: a program whose pace is its point (`ping`, `watch`, `journalctl -f`): the clock keeps its speed.
- * - `closed`: the shell has ended.
+ * - `prompt`: waiting for the user.
+ * - `work`: a command is running or waiting for simulated time. The clock fast-forwards.
+ * - `realtime`: a program that is watched live (`ping`, `watch`, `journalctl -f`). The clock keeps its speed.
+ * - `closed`: the shell has exited.
  */
 export type TerminalState = 'prompt' | 'work' | 'realtime' | 'closed';
 
-/** A login shell on a tty, as the engine needs it. */
+/** A login shell on a tty. */
 export interface TerminalPort {
   readonly machine: string;
   readonly state: TerminalState;
-  /** Keys as a terminal sends them. */
+  /** Raw terminal input. */
   input(data: string): void;
   resize(columns: number, rows: number): void;
-  /** While paused, writes of programs block: the terminal can't keep up. */
+  /** Flow control: while paused, programs block on write. */
   pauseOutput(paused: boolean): void;
-  /** The line that is being run in the foreground, else ''. */
+  /** The foreground command line, or '' at a prompt. */
   readonly command: string;
   close(): void;
 }
 
 export interface TerminalEvents {
   output(data: string): void;
-  /** The line that was meant by one typed with the keyboard switched to Hangul. */
+  /** Suggests the intended command when a line was typed with the keyboard in Hangul mode. */
   offer(offer: Offer): void;
 }
 
-/** A running world, as the engine needs it. */
+/** A running world. */
 export interface SimulationPort {
   readonly runtime: Runtime;
-  /** Absent where no programs run. */
+  /** Absent in test doubles that run no programs. */
   readonly processes?: ProcessTable;
   openTerminal(machine: string, columns: number, rows: number, events: TerminalEvents): TerminalPort;
   /** The world as it would be if every terminal were closed now. */
   closed(): World;
-  /** Another moment of the world without its terminals, and how it differs from that moment as they left it. */
+  /**
+   * Prepares an earlier world for use: closes its terminals and carries over the current shell histories. `patches`
+   * describe the result relative to that world without its terminals, so that a replay can rebuild it.
+   */
   goneBack(moment: World): { readonly world: World; readonly patches: Patches };
 }
 
-/** Makes simulations; the only thing the engine knows of how rooms are joined. */
+/** Creates worlds and simulations. The engine depends on this interface, so that tests can substitute a fake. */
 export interface SimulationFactory {
   fresh(world: string, seed: number): Promise<World>;
-  /** The world that a lab begins in, where it was made beforehand. */
+  /** A lab's prebuilt start world, or null if it has none. */
   labStart(lab: string, seed: number): Promise<World | null>;
-  /** `lab` answers the command of that name in the terminals. */
+  /** Starts a simulation. `lab` serves the `lab` command in its terminals. */
   run(world: World, lab: LabHost): SimulationPort;
-  /** A world without what runs in its terminals. */
+  /** The world with all terminal sessions removed. */
   without(world: World): World;
-  /** Runs a copy of a world for a while; rejects when that fails. */
+  /** Runs a copy of a world briefly, and rejects if it crashes. */
   tryOut(world: World): Promise<void>;
-  /** Throws an error with a readable message for text that isn't a saved world. */
+  /** Throws an error with a readable message if the text isn't a saved world. */
   parse(saved: string): World;
 }
 
@@ -72,32 +75,34 @@ export type Translated = Readonly<Record<Language, string>>;
 export interface LabSummary {
   readonly id: string;
   readonly title: Translated;
-  /** Start world the lab begins from. */
+  /** Name of the lab's start world. */
   readonly world: string;
-  /** It begins in a world of its own making: another lab's end, or after what was typed before it. */
+  /** The start world needs preparation: another lab's solution, or a set-up script. */
   readonly prepared: boolean;
 }
 
-export type Goal = ShownGoal;
+export type Goal = DisplayedGoal;
 
-/** `unsettled`: the answer may still change by itself (a cluster that is just forming). */
+/**
+ * The grade of one goal. `unsettled`: not met, but it may be soon without any action (a cluster that is still forming).
+ */
 export interface Verdict {
   readonly goal: string;
   readonly verdict: 'met' | 'unmet' | 'unsettled';
-  /** What is missing now; '' when met. */
+  /** Why the goal isn't met; empty when it is. */
   readonly reason: Translated;
-  /** Of a goal with partial credit that isn't met: the share that is earned. */
+  /** For an unmet goal with partial credit: the fraction earned. */
   readonly credit?: number;
 }
 
-/** One rung of a hint ladder: nudge, diagnosis, command. */
+/** One step of a hint: a nudge, a diagnosis, or the command. */
 export interface Hint {
   readonly goal: string;
-  /** From 0. */
+  /** Zero-based. */
   readonly step: number;
   readonly steps: number;
   readonly text: Translated;
-  /** What to type, where this rung tells it. */
+  /** The command to type, if this step reveals it. */
   readonly type: { readonly machine: string; readonly text: string } | null;
 }
 
@@ -105,9 +110,9 @@ export interface ExamFault {
   readonly id: string;
   readonly title: Translated;
   readonly verdict: 'passed' | 'failed';
-  /** What was observed. */
+  /** The observation behind the verdict. */
   readonly detail: Translated;
-  /** Simulated milliseconds watched. */
+  /** How long the trial ran, in simulated time. */
   readonly watchedMs: Millis;
 }
 
@@ -116,49 +121,49 @@ export interface ExamResult {
   readonly faults: readonly ExamFault[];
 }
 
-/** One lab, loaded. */
+/** A loaded lab. */
 export interface LabPort {
   readonly id: string;
-  /** Machines that get a terminal, first the one to type on. */
+  /** Machines that get a terminal. The first is the one to type on. */
   readonly machines: readonly string[];
   readonly goals: readonly Goal[];
-  /** The goals in the words of one student's world, and what else is shown of it. */
-  sheet?(world: World): Sheet;
-  /** The content of a file that is handed out. */
+  /** The goals, answers and deadline to display, with the variables of this world's student filled in. */
+  display?(world: World): LabDisplay;
+  /** The content of a handout file. */
   handout?(world: World, path: string): string | undefined;
-  /** Markdown, with the values of that world's student. */
+  /** The lab text as Markdown, with the variables of this world's student filled in. */
   text(language: Language, world?: World): string;
   start(seed: number): Promise<World>;
-  judge(world: World): Promise<readonly Verdict[]>;
-  /** The rung `step` of the hint that fits the present state. `goal` null: the first unmet one. */
+  grade(world: World): Promise<readonly Verdict[]>;
+  /** One step of the hint that fits the world. A null `goal` means the first unmet one. */
   hint(world: World, goal: string | null, step: number): Promise<Hint | null>;
-  /** Latched goals that this world meets, as far as can be told at once. */
-  glimpse(world: World): readonly string[];
-  /** Injects faults into forks of the world and watches. `progress` is told after each, and waited for. */
+  /** The latched goals that this world meets, among those that need no probe. */
+  latchedGoalsMet(world: World): readonly string[];
+  /** Runs each trial on a copy of the world. `progress` is called and awaited after each. */
   exam(world: World, progress: (done: number, of: number) => Promise<void>): Promise<ExamResult>;
-  /** The moments of one trial in which something happens, from before its fault to its end. */
-  film(world: World, trial: string): Promise<readonly [World, ...World[]]>;
+  /** The worlds in which something happens during one trial, from before its fault to its end. */
+  recordTrial(world: World, trial: string): Promise<readonly [World, ...World[]]>;
 }
 
 export interface LabCatalogue {
   readonly labs: readonly LabSummary[];
   load(id: string): Promise<LabPort>;
   files?(id: string): Promise<LabFiles>;
-  /** Lists a foreign lab and gives its key. Rejects with LabError. */
+  /** Adds an imported lab and returns its id. Rejects with LabError. */
   add?(files: LabFiles): Promise<string>;
   registry?(): Promise<LabRegistryPort>;
-  /** Where `labs` begins short: adds one of them, or all. */
+  /** If `labs` starts out incomplete: adds one lab to it. `listAll` adds them all. */
   loadSummary?(id: string): Promise<void>;
   listAll?(): Promise<void>;
 }
 
-/** What a catalogue can do once the lab room is loaded. */
+/** Catalogue operations that need the lab reader to be loaded. */
 export interface LabRegistryPort {
   readonly catalogue: Catalogue;
   load(id: string): Promise<LabPort>;
   /** Throws LabError. */
   add(files: LabFiles): LabSummary;
-  /** Lists a foreign lab whose files are read when it is opened. */
+  /** Lists an imported lab whose files are read when it is opened. */
   list(summary: LabSummary, read: () => Promise<LabFiles>): void;
   remove(id: string): void;
 }

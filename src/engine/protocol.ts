@@ -11,153 +11,155 @@ import type { ExamResult, Hint, Language } from './ports';
 import type { BranchName, PublicView, Speed, ViewDiff } from './views/view';
 
 /**
- * What the page and the engine say to each other. Requests have an answer; notices have none. Everything is plain data
- * that `postMessage` can clone.
+ * The messages between the page and the engine. Requests are answered; notices are not. All of them are plain data that
+ * `postMessage` can clone.
  */
 
-/** A fault as the page asks for it; `undo` takes it back. */
+/** A fault to inject. `undo` reverts it. */
 export type FaultRequest = Fault;
 export type { PowerAction };
 
 /** Requests by name: parameters and answer. */
 export interface Requests {
-  /** First request: begins to run the saved world, or a fresh one. */
+  /** The first request: runs the saved world, or a new one. */
   start: { params: { language: Language; lab: string | null; fresh: boolean }; answer: StartAnswer };
   'terminal.open': { params: { terminal: number; machine: string; columns: number; rows: number }; answer: null };
   'terminal.close': { params: { terminal: number }; answer: null };
   speed: { params: { speed: Speed }; answer: null };
   /** Handles the next event and pauses. */
   step: { params: null; answer: null };
-  /** The answer is null or why it couldn't be done, as there is no such machine; then nothing has changed. */
+  /** Answers null on success, or else the reason (such as an unknown machine), in which case nothing has changed. */
   fault: { params: FaultRequest; answer: string | null };
-  /** A machine's browser loads a page, or with null stops. The answer is null when it was stopped. */
+  /** Loads a page in a machine's browser; null stops loading. Answers null if the load was stopped. */
   visit: { params: Visit | null; answer: Outcome | null };
   undo: { params: null; answer: null };
-  /** Shows a moment of the past; without a time, the present again. */
+  /** Displays a past moment, or the present if `time` is null. */
   look: { params: { branch: BranchName; time: Millis | null }; answer: null };
-  /** Makes the moment that is looked at the present; the future that was stays beside it. */
+  /** Continues from the displayed past moment. The abandoned future becomes the other branch. */
   fork: { params: null; answer: null };
-  courses: { params: null; answer: Courses };
-  /** The cluster at a moment that isn't shown; without a time, at the end of its course. */
-  glance: { params: { branch: BranchName; time: Millis | null }; answer: Glance };
-  /** The way to the present world as text, for a link. */
+  courses: { params: null; answer: BranchHistories };
+  /** The cluster's state at a moment, without displaying it. A null `time` means the end of the branch. */
+  glance: { params: { branch: BranchName; time: Millis | null }; answer: ClusterSnapshot };
+  /** Encodes the input log of the current world, for a link. */
   share: { params: null; answer: SharedRun };
-  /** Plays such a way again, and puts its world in place. */
+  /** Replays a shared input log and installs the resulting world. */
   replay: { params: { run: string }; answer: { error: string | null; print: string } };
-  /** Results and lectures: a name of class/requests.ts, and its parameters. */
+  /** Results and lectures: the name of a request in class/requests.ts, followed by its parameters. */
   class: { params: readonly unknown[]; answer: unknown };
-  /** Back to the beginning of the lab, or of the world without one. */
+  /** Restores the start world of the open lab, or the default world. */
   reset: { params: null; answer: null };
-  /** Another lab: its world as it was left, or the one it begins in. */
-  /** The machines as the course leaves them at the end of a chapter, without a lab. */
+  /** Installs the world at the end of a course chapter, outside any lab. */
   'chapter.open': { params: { chapter: string }; answer: null };
+  /** Switches to another lab: its saved world, or its start world. */
   'lab.open': { params: { lab: string }; answer: null };
   /** Keeps a foreign lab and opens it. The answer is its key, or why it can't run. `student`: a name that decides its variables. */
   'lab.add': {
     params: { files: LabFiles; student?: string };
     answer: { lab: string | null; problems: readonly Problem[] };
   };
-  /** Lists the foreign labs of earlier visits. */
+  /** Lists the labs imported in earlier visits. */
   'lab.recall': { params: null; answer: null };
   'lab.remove': { params: { lab: string }; answer: null };
   'lab.files': { params: { lab: string }; answer: LabFiles };
   'lab.handout': { params: { path: string }; answer: string | null };
   'lab.answer': { params: { goal: string; text: string }; answer: null };
-  /** Answered at once by an engine that isn't stuck. */
+  /** Liveness check: answered immediately unless the engine is stuck. */
   pulse: { params: null; answer: null };
   'lab.text': { params: { language: Language }; answer: string };
   'lab.hint': { params: { goal: string | null; step: number }; answer: Hint | null };
   'lab.exam': { params: null; answer: ExamResult };
-  /** Plays a trial of the exam in the picture; without one, shows the present again. */
+  /** Plays an exam trial in the topology view; null returns to the present. */
   'lab.watch': { params: { trial: string | null }; answer: null };
-  /** Why a resource is where it is now; null when there is no cluster, or no such resource in it. */
+  /** Explains a resource's placement; null if there is no cluster or no such resource. */
   explain: { params: { resource: string }; answer: ResourceAnswer | null };
-  /** What decided each partition's quorum; with options, also what would decide it then. */
+  /** Explains each partition's quorum and, given `options`, what it would be with those. */
   quorum: { params: { options: Readonly<Record<string, string | null>> }; answer: readonly QuorumAnswer[] };
   /** A gzipped world. */
   export: { params: null; answer: Uint8Array };
   import: { params: { bytes: Uint8Array<ArrayBuffer> }; answer: { error: string | null } };
   /** The saved text that could not be read. */
   'broken.export': { params: null; answer: string | null };
-  /** Drops the broken world and begins a fresh one. */
+  /** Deletes the unreadable saved world, so that saving can resume. */
   'broken.discard': { params: null; answer: null };
 }
 
 export type RequestName = keyof Requests;
 
-/** Something that was decided about a resource or happened to it. */
+/** A history entry about a resource. */
 export interface Decision {
   readonly entry: HistoryEntry;
-  /** What it follows from, the nearest first. */
+  /** The chain of causes, nearest first. */
   readonly causes: readonly HistoryEntry[];
 }
 
 export interface ResourceAnswer {
   readonly explanation: ResourceExplanation;
-  /** The newest first. */
+  /** Newest first. */
   readonly decisions: readonly Decision[];
 }
 
 export interface QuorumAnswer {
   readonly partition: PartitionExplanation;
-  /** With other options; a text says why corosync wouldn't start with them. Null: nothing else was supposed. */
+  /** The outcome with the requested options, or why corosync would reject them. Null if none were requested. */
   readonly supposed: QuorumExplanation | string | null;
 }
 
-/** What happened in one course of events; the history may begin before what can be looked at. */
-export interface Course {
+/** The time range and history of one timeline branch. The history may begin before `start`. */
+export interface BranchHistory {
   readonly start: Millis;
   readonly end: Millis;
   readonly history: readonly HistoryEntry[];
 }
 
-export interface Courses {
-  readonly present: Course;
-  /** The one that was left last, from where the two parted. */
-  readonly other: Course | null;
+export interface BranchHistories {
+  readonly present: BranchHistory;
+  /** The most recently abandoned branch, from the point where the two diverged. */
+  readonly other: BranchHistory | null;
 }
 
-export interface Glance extends Pick<PublicView, 'machines' | 'resources'> {
+export interface ClusterSnapshot extends Pick<PublicView, 'machines' | 'resources'> {
   readonly time: Millis;
 }
 
 export interface SharedRun {
   readonly run: string;
-  /** A fingerprint of the world that it leads to. */
+  /** Fingerprint of the world that the replay must produce. */
   readonly print: string;
 }
 
 export interface StartAnswer {
-  /** `fresh`: nothing was saved; `resumed`: goes on; `broken`: what was saved can't be read, and is kept. */
+  /**
+   * `fresh`: nothing was saved. `resumed`: the saved world runs. `broken`: it is unreadable, and was left in the store.
+   */
   readonly outcome: 'fresh' | 'resumed' | 'broken';
   /** Why the saved world can't be read. */
   readonly reason: string | null;
 }
 
-/** What the page says without waiting for an answer. */
+/** Messages from the page that need no answer. */
 export type PageNotice =
   | { readonly kind: 'terminal.input'; readonly terminal: number; readonly data: string }
   | { readonly kind: 'terminal.resize'; readonly terminal: number; readonly columns: number; readonly rows: number }
-  /** So many characters have been painted. */
+  /** Flow control: this many characters have been painted. */
   | { readonly kind: 'terminal.ack'; readonly terminal: number; readonly characters: number }
   | { readonly kind: 'visibility'; readonly visible: boolean };
 
 export type EngineNotice =
   | { readonly kind: 'view'; readonly diff: ViewDiff }
   | { readonly kind: 'terminal.output'; readonly terminal: number; readonly data: string }
-  /** The line that was probably meant; good until the next key. */
+  /** A suggested correction of the typed line, valid until the next key. */
   | { readonly kind: 'terminal.offer'; readonly terminal: number; readonly offer: Offer }
-  /** The world was replaced (undo, reset, import): the terminal's shell is gone. */
+  /** The terminal's shell has ended, or its world was replaced (undo, reset, import). */
   | {
       readonly kind: 'terminal.closed';
       readonly terminal: number;
-      /** `lab`: another one was opened. */
+      /** `lab`: another lab was opened. */
       readonly why: 'exit' | 'replaced' | 'lab' | 'power';
-      /** Where the new world belongs to another lab: the one before, and the one now. */
+      /** Set if the new world belongs to a different lab. */
       readonly labs?: { readonly from: string | null; readonly to: string | null };
     }
   | { readonly kind: 'exam.progress'; readonly done: number; readonly of: number }
-  /** A bug of ours. `kept` says whether the world before it is intact. */
+  /** An internal error. `kept` says whether the world is still intact. */
   | { readonly kind: 'failure'; readonly message: string; readonly detail: string; readonly kept: boolean };
 
 export type ToEngine =
@@ -166,8 +168,8 @@ export type ToEngine =
     }[RequestName]
   | { readonly notice: PageNotice };
 
-/** Requests that only ask. */
-const QUESTIONS: readonly RequestName[] = [
+/** Requests that change nothing worth saving. */
+const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'start',
   'terminal.open',
   'terminal.close',
@@ -188,11 +190,14 @@ const QUESTIONS: readonly RequestName[] = [
   'class',
 ];
 
-/** Whether a message may change what is worth keeping: both ends count these, so that the page knows what the store has. */
+/**
+ * Whether a message may change the saved state. Page and engine both count these messages, so the page can tell whether
+ * its latest action has been saved.
+ */
 export function isUserAction(message: ToEngine): boolean {
-  if ('request' in message) return !QUESTIONS.includes(message.request);
+  if ('request' in message) return !READ_ONLY_REQUESTS.includes(message.request);
   const { notice } = message;
-  // Control characters end a line or a program.
+  // Only control characters count: they submit a line or interrupt a program.
   return notice.kind === 'terminal.input' && /[\x00-\x1f]/.test(notice.data);
 }
 

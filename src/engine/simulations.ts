@@ -5,7 +5,6 @@ import { Simulation, withoutSessions } from '../simulation/simulation';
 import type { SimulationFactory, SimulationPort, TerminalEvents, TerminalPort } from './ports';
 import { fetchWorld, takeEarly } from './worlds/prebuilt-worlds';
 
-/** A simulation for the engine. */
 class EngineSimulation extends Simulation implements SimulationPort {
   openTerminal(machine: string, columns: number, rows: number, events: TerminalEvents): TerminalPort {
     return new TerminalSession(this.processes, {
@@ -20,10 +19,10 @@ class EngineSimulation extends Simulation implements SimulationPort {
 
 const labCommand = () => import('../lab/lab-command');
 
-/** Simulated ms in which a world from outside shows whether it can run. */
+/** Simulated ms for which an imported world is run, to check that it works. */
 const TRIAL_MS = 10_000;
 
-/** The real thing: what the worker runs. */
+/** The factory that the worker uses. */
 export const simulations: SimulationFactory = {
   async fresh(name, seed) {
     const world = await fetchWorld(name);
@@ -32,7 +31,7 @@ export const simulations: SimulationFactory = {
   },
   async labStart(lab, seed) {
     const world = await fetchWorld(`lab/${lab}`);
-    // What differs by student can't be made beforehand.
+    // A world with per-student variables can't be prebuilt.
     return world && world.lab?.seed === undefined ? { ...world, random: seedRandom(seed) } : null;
   },
   run: (world, lab) =>

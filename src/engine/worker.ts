@@ -16,7 +16,7 @@ if (self.name === 'checker') {
   self.onmessage = async ({ data }) => (await import('./class/checker').catch(reportError))?.answerChecker(data);
 } else if (self.name === 'films') {
   // The course's explainers are simulated by the same files, in a worker that has no store.
-  self.onmessage = async (order) => (await import('./labs/explainer-frames').catch(reportError))?.serveFilm(order);
+  self.onmessage = async (order) => (await import('./labs/explainer-frames').catch(reportError))?.serveExplainer(order);
 } else {
   // The worlds, saved and new, and the engine come side by side; what the page says meanwhile waits.
   expectWorld(FIRST_WORLD);

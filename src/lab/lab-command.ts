@@ -2,65 +2,65 @@ import { type Completer, operandsBefore } from '../shell/completion';
 import type { Process, Program } from '../shell/process';
 import type { World } from '../world/world';
 import type { Translated } from './format/schema';
-import { noteAnswer } from './grading/answers';
+import { recordAnswer } from './grading/answers';
 import type { Verdict } from './grading/goals';
 import type { Hint } from './grading/hints';
 import { isScored, scoreOf } from './grading/score';
-import { countdown, HIDDEN, isVeiled, type Sheet, type ShownGoal } from './grading/sheet';
+import { countdown, type DisplayedGoal, HIDDEN, isConcealed, type LabDisplay } from './grading/sheet';
 
-/** What the `lab` command needs of whoever runs the world. */
+/** The services that the `lab` command needs from the engine or a replay. */
 export interface LabHost {
   readonly language: 'ko' | 'en';
   readonly labs: readonly { readonly id: string; readonly title: Translated }[];
   /** The open lab, or null. */
   readonly open: {
     readonly id: string;
-    readonly goals: readonly ShownGoal[];
-    sheet?(world: World): Sheet;
+    readonly goals: readonly DisplayedGoal[];
+    display?(world: World): LabDisplay;
   } | null;
-  judge(): Promise<readonly Verdict[]>;
+  grade(): Promise<readonly Verdict[]>;
   hint(goal: string | null, step: number): Promise<Hint | null>;
-  /** Replaces the world: the terminal that asks for it ends with it. */
+  /** Replaces the world, which ends the calling terminal. */
   start(id: string): void;
   reset(): void;
 }
 
-const words = {
+const messages = {
   usage: {
     ko: '사용법: lab list | lab start 실습 | lab grade | lab hint [목표] | lab answer 목표 답 | lab reset\n',
     en: 'Usage: lab list | lab start LAB | lab grade | lab hint [GOAL] | lab answer GOAL TEXT | lab reset\n',
   },
-  none: {
+  noLab: {
     ko: 'lab: 열린 실습이 없습니다. lab list와 lab start를 씁니다.\n',
     en: 'lab: no lab is open; see lab list and lab start\n',
   },
   unknownLab: { ko: 'lab: 그런 실습이 없습니다: ', en: 'lab: there is no such lab: ' },
   unknownGoal: { ko: 'lab: 그런 목표가 없습니다: ', en: 'lab: there is no such goal: ' },
   noHint: { ko: '지금은 이 목표에 힌트가 필요하지 않습니다.\n', en: 'This goal needs no hint now.\n' },
-  helpless: { ko: '드릴 수 있는 힌트가 없습니다.\n', en: 'There is no hint to be had.\n' },
+  noHintAvailable: { ko: '드릴 수 있는 힌트가 없습니다.\n', en: 'There is no hint to be had.\n' },
   noQuestion: { ko: 'lab: 그런 질문이 없습니다: ', en: 'lab: there is no such question: ' },
-  over: {
+  timeUp: {
     ko: '시간이 끝났습니다. 그 순간의 상태로 채점했습니다.\n',
     en: 'Time is up: the machines were graded as they were then.\n',
   },
-  left: { ko: '남은 시간', en: 'Time left' },
+  timeLeft: { ko: '남은 시간', en: 'Time left' },
   score: { ko: '점수', en: 'Score' },
-  nothing: { ko: '모든 목표가 이루어졌습니다.\n', en: 'Every goal is met.\n' },
+  allMet: { ko: '모든 목표가 이루어졌습니다.\n', en: 'Every goal is met.\n' },
 } as const;
 
-const marks = {
+const verdictLabels = {
   met: { ko: '완료', en: 'met' },
   unmet: { ko: '미완', en: 'unmet' },
   unsettled: { ko: '대기', en: 'not yet' },
 } as const;
 
-/** The `lab` command: the lab room in the terminal, as vendors' courses have it. */
+/** The `lab` command, which offers the lab panel's functions in a terminal, as vendors' courses do. */
 export function labProgram(host: LabHost): Program {
   return async (process) => {
     const [action, operand, extra] = process.argv.slice(1);
     const { language } = host;
     if (action === undefined || (extra !== undefined) !== (action === 'answer'))
-      return complain(process, words.usage[language], 2);
+      return fail(process, messages.usage[language], 2);
     switch (action) {
       case 'list':
         for (const lab of host.labs) {
@@ -70,7 +70,7 @@ export function labProgram(host: LabHost): Program {
         return 0;
       case 'start':
         if (!host.labs.some((lab) => lab.id === operand)) {
-          return complain(process, `${words.unknownLab[language]}${operand ?? ''}\n`, 1);
+          return fail(process, `${messages.unknownLab[language]}${operand ?? ''}\n`, 1);
         }
         host.start(operand as string);
         return 0;
@@ -78,88 +78,91 @@ export function labProgram(host: LabHost): Program {
         host.reset();
         return 0;
       case 'grade':
-        return host.open ? grade(process, host) : complain(process, words.none[language], 1);
+        return host.open ? grade(process, host) : fail(process, messages.noLab[language], 1);
       case 'hint':
-        return host.open ? hint(process, host, operand) : complain(process, words.none[language], 1);
+        return host.open ? hint(process, host, operand) : fail(process, messages.noLab[language], 1);
       case 'answer':
-        return host.open ? answer(process, host, operand as string) : complain(process, words.none[language], 1);
+        return host.open ? answer(process, host, operand as string) : fail(process, messages.noLab[language], 1);
       default:
-        return complain(process, words.usage[language], 2);
+        return fail(process, messages.usage[language], 2);
     }
   };
 }
 
-/** Tab behind `lab`: its verbs, the labs, and the goals of the open one. */
+/** Completes the verbs of `lab`, lab ids, and the open lab's goals. */
 export function labCompleter(host: LabHost): Completer {
   return (context) => {
     const [action, operand] = operandsBefore(context);
     if (action === undefined) return ['answer', 'grade', 'hint', 'list', 'reset', 'start'];
     if (operand !== undefined) return [];
     if (action === 'start') return host.labs.map(({ id }) => id);
-    const fits = ({ hidden, question }: ShownGoal) => (action === 'hint' ? !hidden : action === 'answer' && question);
+    const fits = ({ hidden, question }: DisplayedGoal) =>
+      action === 'hint' ? !hidden : action === 'answer' && question;
     return host.open?.goals.filter(fits).map(({ id }) => id) ?? [];
   };
 }
 
-async function complain(process: Process, text: string, status: number): Promise<number> {
+async function fail(process: Process, text: string, status: number): Promise<number> {
   await process.stderr.write(text);
   return status;
 }
 
-const sheetOf = ({ open }: LabHost, world: World): Sheet => open?.sheet?.(world) ?? { goals: open?.goals ?? [] };
+const displayOf = ({ open }: LabHost, world: World): LabDisplay =>
+  open?.display?.(world) ?? { goals: open?.goals ?? [] };
 
-function verdictText({ goal: id, verdict, reason }: Verdict, sheet: Sheet, language: 'ko' | 'en'): string {
-  const goal = sheet.goals.find((each) => each.id === id);
-  const mark = `[${marks[verdict][language]}]`;
-  if (goal && isVeiled(goal, verdict, sheet)) return `${mark} ${HIDDEN[language]}\n`;
+function verdictText({ goal: id, verdict, reason }: Verdict, display: LabDisplay, language: 'ko' | 'en'): string {
+  const goal = display.goals.find((each) => each.id === id);
+  const mark = `[${verdictLabels[verdict][language]}]`;
+  if (goal && isConcealed(goal, verdict, display)) return `${mark} ${HIDDEN[language]}\n`;
   const head = `${mark} ${goal?.text[language] ?? id}\n`;
   if (verdict === 'met') return head;
-  const how = goal?.question && !sheet.isOver ? `    lab answer ${id} ${goal.question.choices.join('|') || '…'}\n` : '';
+  const how =
+    goal?.question && !display.isOver ? `    lab answer ${id} ${goal.question.choices.join('|') || '…'}\n` : '';
   return `${head}    ${reason[language]}\n${how}`;
 }
 
 async function grade(process: Process, host: LabHost): Promise<number> {
   const { language } = host;
-  const verdicts = await host.judge();
-  const sheet = sheetOf(host, process.world);
-  const lines = verdicts.map((verdict) => verdictText(verdict, sheet, language));
-  const { points, of } = scoreOf(sheet.goals, verdicts);
-  if (isScored(sheet.goals)) lines.push(`${words.score[language]}: ${points} / ${of}\n`);
-  if (sheet.isOver) lines.push(words.over[language]);
-  else if (sheet.deadline !== undefined)
-    lines.push(`${words.left[language]}: ${countdown(sheet.deadline - process.world.now)}\n`);
+  const verdicts = await host.grade();
+  const display = displayOf(host, process.world);
+  const lines = verdicts.map((verdict) => verdictText(verdict, display, language));
+  const { points, of } = scoreOf(display.goals, verdicts);
+  if (isScored(display.goals)) lines.push(`${messages.score[language]}: ${points} / ${of}\n`);
+  if (display.isOver) lines.push(messages.timeUp[language]);
+  else if (display.deadline !== undefined)
+    lines.push(`${messages.timeLeft[language]}: ${countdown(display.deadline - process.world.now)}\n`);
   for (const line of lines.join('').split(/(?<=\n)/)) await process.stdout.write(line);
   return verdicts.every(({ verdict }) => verdict === 'met') ? 0 : 1;
 }
 
 async function answer(process: Process, host: LabHost, goal: string): Promise<number> {
   const { language } = host;
-  const sheet = sheetOf(host, process.world);
-  if (!sheet.goals.some(({ id, question }) => id === goal && question))
-    return complain(process, `${words.noQuestion[language]}${goal}\n`, 1);
-  if (sheet.isOver) return complain(process, `lab: ${words.over[language]}`, 1);
-  process.transact((world) => noteAnswer(world, goal, process.argv.slice(3).join(' ')));
-  const verdict = (await host.judge()).find((each) => each.goal === goal) as Verdict;
-  await process.stdout.write(verdictText(verdict, sheet, language));
+  const display = displayOf(host, process.world);
+  if (!display.goals.some(({ id, question }) => id === goal && question))
+    return fail(process, `${messages.noQuestion[language]}${goal}\n`, 1);
+  if (display.isOver) return fail(process, `lab: ${messages.timeUp[language]}`, 1);
+  process.transact((world) => recordAnswer(world, goal, process.argv.slice(3).join(' ')));
+  const verdict = (await host.grade()).find((each) => each.goal === goal) as Verdict;
+  await process.stdout.write(verdictText(verdict, display, language));
   return verdict.verdict === 'met' ? 0 : 1;
 }
 
 async function hint(process: Process, host: LabHost, goal: string | undefined): Promise<number> {
   const { language } = host;
   if (goal !== undefined && !host.open?.goals.some((each) => each.id === goal)) {
-    return complain(process, `${words.unknownGoal[language]}${goal}\n`, 1);
+    return fail(process, `${messages.unknownGoal[language]}${goal}\n`, 1);
   }
   for (let step = 0; ; step++) {
-    const rung = await host.hint(goal ?? null, step);
-    if (!rung) {
-      const isOpen = (await host.judge()).some((each) => each.verdict !== 'met' && each.goal === (goal ?? each.goal));
+    const next = await host.hint(goal ?? null, step);
+    if (!next) {
+      const isOpen = (await host.grade()).some((each) => each.verdict !== 'met' && each.goal === (goal ?? each.goal));
       await process.stdout.write(
-        (isOpen ? words.helpless : goal === undefined ? words.nothing : words.noHint)[language],
+        (isOpen ? messages.noHintAvailable : goal === undefined ? messages.allMet : messages.noHint)[language],
       );
       return 0;
     }
-    await process.stdout.write(`${rung.text[language]}\n`);
-    if (rung.type) await process.stdout.write(`    ${rung.type.machine}# ${rung.type.text}\n`);
-    if (step + 1 >= rung.steps) return 0;
+    await process.stdout.write(`${next.text[language]}\n`);
+    if (next.type) await process.stdout.write(`    ${next.type.machine}# ${next.type.text}\n`);
+    if (step + 1 >= next.steps) return 0;
   }
 }

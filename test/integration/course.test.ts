@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { agrees, formOf } from '../../src/lab/course/answers';
+import { answerFormOf, isCorrectAnswer } from '../../src/lab/course/answers';
 import { ENTRIES, loadChapter, TOPICS } from '../../src/lab/course/contents';
 import { runExplainer } from '../../src/lab/course/run';
 import { stepsOf } from '../../src/lab/course/steps';
@@ -57,16 +57,16 @@ describe.each(chapters)('$entry.id', { timeout: 240_000 }, ({ after, text, expla
 
   test.each(explainers)('the knob of $id does what the text says', async (explainer) => {
     const { gauge, settings } = explainer;
-    const { pick, choices } = formOf(explainer);
+    const { pick, choices } = answerFormOf(explainer);
     const readings: string[] = [];
     for (const { value, gives, shows } of settings) {
       const { reading, moments } = await runExplainer(explainer, value);
-      expect(agrees(gauge, gives, reading), `"${value}" gives "${reading}", not "${gives}"`).toBe(true);
+      expect(isCorrectAnswer(gauge, gives, reading), `"${value}" gives "${reading}", not "${gives}"`).toBe(true);
       if (pick === 'some') expect(['', ...choices]).toEqual(expect.arrayContaining(reading.split(' ')));
       if (shows) expect(moments.map(({ output }) => output).join()).toContain(shows);
       readings.push(reading);
     }
     const [first = '', ...onKnob] = readings.slice(0, -1);
-    expect(onKnob.some((reading) => !agrees(gauge, first, reading))).toBe(true);
+    expect(onKnob.some((reading) => !isCorrectAnswer(gauge, first, reading))).toBe(true);
   });
 });

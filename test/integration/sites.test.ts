@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Projector } from '../../src/engine/views/projector';
 import { resourcesOf } from '../../src/engine/views/resources';
-import { answerQuorum, answerWhy } from '../../src/engine/views/why';
+import { explainPlacement, explainQuorum } from '../../src/engine/views/why';
 import type { Fault } from '../../src/faults/fault';
 import { injectFault } from '../../src/faults/inject';
 import { randomInteger } from '../../src/kernel/random';
@@ -92,6 +92,6 @@ it('shows two clusters apart, with the same ids of nodes and resources', async (
     'app@siteB': { idle: 'stopped' },
     'booth-booth-ip@siteB': { address: '192.168.90.222', parent: 'booth-booth-group@siteB' },
   });
-  expect(answerQuorum(world, {}).map(({ partition }) => partition.machines)).toEqual(SITES.slice(0, 2));
-  expect(JSON.stringify(answerWhy(world, machines, 'app@siteB')?.explanation)).not.toMatch(/node[12]/);
+  expect(explainQuorum(world, {}).map(({ partition }) => partition.machines)).toEqual(SITES.slice(0, 2));
+  expect(JSON.stringify(explainPlacement(world, machines, 'app@siteB')?.explanation)).not.toMatch(/node[12]/);
 });

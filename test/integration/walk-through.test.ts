@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readLab } from '../../src/lab/format/read-lab';
-import { judge } from '../../src/lab/grading/goals';
-import { settled } from '../../src/lab/grading/settle';
+import { grade } from '../../src/lab/grading/goals';
+import { settle } from '../../src/lab/grading/settle';
 import { labWorld } from '../../src/lab/worlds/lab-world';
 import { parseBlocks } from '../../src/pages/shared/markdown/blocks';
 import { Simulation } from '../../src/simulation/simulation';
@@ -17,7 +17,7 @@ test.each(['ko', 'en'] as const)(
     const simulation = Simulation.ofFork(await labWorld(lab, 1, async () => lab));
     for (const block of parseBlocks(lab.text[language]))
       if (block.kind === 'command') await simulation.command(block.machine, block.text, { limit: 600_000 });
-    const verdicts = await judge(lab, await settled(lab, simulation.world));
+    const verdicts = await grade(lab, await settle(lab, simulation.world));
     expect(verdicts.filter(({ verdict }) => verdict !== 'met')).toEqual([]);
   },
   120_000,

@@ -73,10 +73,10 @@ export class Witness {
   /** The goals that were met, world by world, the likeliest first. */
   async *#recall(present: World): AsyncGenerator<readonly string[]> {
     const met = async (world: World) =>
-      (await this.#lab.judge(world)).flatMap(({ goal, verdict }) => (verdict === 'met' ? [goal] : []));
+      (await this.#lab.grade(world)).flatMap(({ goal, verdict }) => (verdict === 'met' ? [goal] : []));
     yield met(present);
     const worlds = this.#seen.toReversed();
-    for (const world of worlds) yield this.#lab.glimpse(world);
+    for (const world of worlds) yield this.#lab.latchedGoalsMet(world);
     const stride = Math.ceil(worlds.length / WORLDS_PROBED);
     for (const [at, world] of worlds.entries()) if (at < WORLDS_PROBED || at % stride === 0) yield met(world);
   }

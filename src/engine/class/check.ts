@@ -61,7 +61,7 @@ export async function confirm(
   const transcript = new Transcript(start);
   const simulation = await play(run, { ...stage, start: async () => start }, [witness, transcript, ...others]);
   const { world } = simulation.runtime;
-  const verdicts = await lab.judge(world);
+  const verdicts = await lab.grade(world);
   const found = claimsOf(verdicts);
   const differing = Object.keys({ ...found, ...result.verdicts }).filter(
     (goal) => found[goal] !== result.verdicts[goal],

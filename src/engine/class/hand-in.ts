@@ -27,7 +27,7 @@ export async function handIn(engine: Engine, stage: Stage, name: string, rehears
   }));
   const lab = await stage.lab(world);
   if (!lab) throw new Error('no lab is open');
-  const verdicts = await lab.judge(world);
+  const verdicts = await lab.grade(world);
   const whole = sealed({
     quorate: 'result',
     format: 1,

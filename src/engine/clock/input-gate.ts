@@ -2,14 +2,14 @@ import type { RunEnd, Runtime } from '../../kernel/runtime';
 import type { Millis } from '../../world/time';
 
 /**
- * Keeps what comes from outside away from a simulation that runs: a message may arrive while code is being loaded in the
- * middle of a turn, and only moments between two turns have a name in the log.
+ * Holds back outside input while the simulation runs. A message can arrive in the middle of a turn, while a module is
+ * loading, but the input log can only address the points between two turns.
  */
 export class InputGate {
   #running: Promise<RunEnd> | null = null;
   readonly #waiting: (() => void)[] = [];
 
-  /** Runs a simulation; one at a time. */
+  /** Runs a simulation, after any run in progress has ended. */
   async run(runtime: Runtime, until: Millis, stop: () => boolean): Promise<RunEnd> {
     while (this.#running) await this.#running;
     this.#running = runtime.run(until, stop);
@@ -17,16 +17,16 @@ export class InputGate {
       return await this.#running;
     } finally {
       this.#running = null;
-      for (const act of this.#waiting.splice(0)) act();
+      for (const action of this.#waiting.splice(0)) action();
     }
   }
 
-  /** Does something at once, or as soon as no turn is in progress. */
-  betweenTurns<R>(act: () => R | Promise<R>): Promise<R> {
+  /** Runs an action now or, if a run is in progress, as soon as it ends. */
+  betweenTurns<R>(action: () => R | Promise<R>): Promise<R> {
     return new Promise<R>((resolve) => {
-      const turn = () => resolve(new Promise<R>((done) => done(act())));
-      if (this.#running) this.#waiting.push(turn);
-      else turn();
+      const perform = () => resolve(new Promise<R>((done) => done(action())));
+      if (this.#running) this.#waiting.push(perform);
+      else perform();
     });
   }
 }

@@ -1,19 +1,19 @@
 import type { Millis } from '../../world/time';
 import type { Speed } from '../views/view';
 
-/** Debt the simulation may have towards the wall, in wall ms; what is older is forgiven (a laptop that slept). */
-const DEBT_MS_MAX = 250;
+/** The furthest the simulation may lag, in wall-clock ms. Older lag is dropped, for example after a laptop slept. */
+const LAG_MS_MAX = 250;
 
-/** Says up to which simulated time the clock should have come, from wall time and speed. */
+/** Converts wall-clock time and speed into the simulated time that should have been reached. */
 export class Pacer {
   #speed: Speed = 1;
-  #wall: number;
-  /** Simulated time at `#wall`, with its fraction. */
-  #simulated: number;
+  #wallTime: number;
+  /** Simulated time at `#wallTime`, not rounded. */
+  #simulatedTime: number;
 
   constructor(wallNow: number, simulatedNow: Millis) {
-    this.#wall = wallNow;
-    this.#simulated = simulatedNow;
+    this.#wallTime = wallNow;
+    this.#simulatedTime = simulatedNow;
   }
 
   get speed(): Speed {
@@ -25,27 +25,27 @@ export class Pacer {
     this.rebase(wallNow, simulatedNow);
   }
 
-  /** Begins to count anew from here: after a hurry, a jump, another world. */
+  /** Restarts from the given times, after a fast-forward, a jump or a change of world. */
   rebase(wallNow: number, simulatedNow: Millis): void {
-    this.#wall = wallNow;
-    this.#simulated = simulatedNow;
+    this.#wallTime = wallNow;
+    this.#simulatedTime = simulatedNow;
   }
 
-  /** Simulated time that is due now; never before `simulatedNow`. */
+  /** The simulated time to run to. Never earlier than `simulatedNow`. */
   due(wallNow: number, simulatedNow: Millis): Millis {
-    const elapsed = wallNow - this.#wall;
+    const elapsed = wallNow - this.#wallTime;
     if (this.#speed === 0) return simulatedNow;
-    this.#wall = wallNow;
-    const debt = Math.max(0, this.#simulated - simulatedNow);
-    this.#simulated = Math.max(this.#simulated, simulatedNow);
-    this.#simulated += Math.min(elapsed, DEBT_MS_MAX) * this.#speed;
-    if (debt > DEBT_MS_MAX * this.#speed) this.#simulated = simulatedNow + DEBT_MS_MAX * this.#speed;
-    return Math.max(simulatedNow, Math.floor(this.#simulated));
+    this.#wallTime = wallNow;
+    const lag = Math.max(0, this.#simulatedTime - simulatedNow);
+    this.#simulatedTime = Math.max(this.#simulatedTime, simulatedNow);
+    this.#simulatedTime += Math.min(elapsed, LAG_MS_MAX) * this.#speed;
+    if (lag > LAG_MS_MAX * this.#speed) this.#simulatedTime = simulatedNow + LAG_MS_MAX * this.#speed;
+    return Math.max(simulatedNow, Math.floor(this.#simulatedTime));
   }
 
-  /** Wall ms until simulated time `next` is due; Infinity while paused. */
+  /** Wall-clock ms until simulated time `next` is due; Infinity while paused. */
   wait(next: Millis, simulatedNow: Millis): number {
     if (this.#speed === 0) return Number.POSITIVE_INFINITY;
-    return Math.max(0, (next - Math.max(this.#simulated, simulatedNow)) / this.#speed);
+    return Math.max(0, (next - Math.max(this.#simulatedTime, simulatedNow)) / this.#speed);
   }
 }

@@ -62,11 +62,11 @@ export class RunLoop {
     this.#pacer = new Pacer(options.wallClock.now(), 0);
   }
 
-  get view(): Pick<ClockView, 'speed' | 'hurrying' | 'waitingFor'> {
+  get view(): Pick<ClockView, 'speed' | 'fastForwarding' | 'waitingFor'> {
     const [working] = this.#options.terminals.working;
     return {
       speed: this.#pacer.speed,
-      hurrying: this.#fastForwarding,
+      fastForwarding: this.#fastForwarding,
       waitingFor: working ? `${working.machine}: ${working.command}` : null,
     };
   }

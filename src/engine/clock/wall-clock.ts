@@ -1,18 +1,18 @@
-/** The real clock and the real event loop, as far as the engine needs them. */
+/** Real time and the real event loop. */
 export interface WallClock {
   /** Milliseconds, monotonic. */
   now(): number;
-  /** Lets waiting messages be handled, with as little delay as possible. */
+  /** Lets pending messages be handled, with as little delay as possible. */
   yieldToEventLoop(): Promise<void>;
   /** Resolves after `ms`, or as soon as `wake` is called. */
   sleep(ms: number): { done: Promise<void>; wake: () => void };
 }
 
-/** The wall of a worker, a page, or Node. */
+/** Works in a worker, a page and Node. */
 export function realWallClock(): WallClock {
   return {
     now: () => performance.now(),
-    yieldToEventLoop: breather(),
+    yieldToEventLoop: makeYield(),
     sleep(ms) {
       let wake = () => {};
       const done = new Promise<void>((resolve) => {
@@ -27,8 +27,8 @@ export function realWallClock(): WallClock {
   };
 }
 
-/** A message to ourselves queues behind the messages that wait; timers would be clamped to 4 ms. */
-function breather(): () => Promise<void> {
+/** Yields by posting a message to itself, because browsers clamp nested timers to 4 ms. */
+function makeYield(): () => Promise<void> {
   if (typeof setImmediate === 'function') return () => new Promise((resolve) => setImmediate(resolve));
   const channel = new MessageChannel();
   const waiting: (() => void)[] = [];

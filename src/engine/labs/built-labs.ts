@@ -4,8 +4,8 @@ import { fetchPrebuilt } from '../worlds/prebuilt-worlds';
 import { labCatalogue } from './catalogue';
 
 /**
- * The labs that the page was built with. Their list grows with the course, so the first prompt doesn't wait for it: until
- * `listAll` the catalogue knows a newcomer's lab, and those that it has met by their cards.
+ * The built-in labs. The first prompt doesn't wait for the full list, which grows with the course. Until `listAll` is
+ * called, the catalogue holds only the first lab and those added by `loadSummary`.
  */
 export function builtLabs(): LabCatalogue {
   const index = () => import('virtual:labs');
@@ -17,7 +17,7 @@ export function builtLabs(): LabCatalogue {
   const knows = (id: string) => catalogue.labs.some((lab) => lab.id === id);
   catalogue.listAll = async () => list((await index()).labs);
   catalogue.loadSummary = async (id) => {
-    // Foreign labs come from the shelf.
+    // Imported labs (`name@hash`) are listed by ImportedLabs.
     if (knows(id) || id.includes('@')) return;
     const card = await fetchPrebuilt<LabSummary>(`card/${id}`);
     if (!card) await catalogue.listAll?.();

@@ -4,13 +4,13 @@ import type { LabCatalogue, LabRegistryPort, LabSummary } from '../ports';
 export type WholeCatalogue = Required<Omit<LabCatalogue, 'loadSummary' | 'listAll'>>;
 
 /**
- * The lab room for the engine. Reading a lab needs a YAML parser, a schema and CEL, which the first prompt must not wait
- * for: they come with the first lab.
+ * A catalogue that loads the lab reader on first use. Reading a lab needs a YAML parser, a schema and CEL, which the
+ * first prompt must not wait for.
  */
 export function labCatalogue(labs: readonly LabSummary[], read: (id: string) => Promise<LabFiles>): WholeCatalogue {
-  let made: Promise<LabRegistryPort> | undefined;
+  let loading: Promise<LabRegistryPort> | undefined;
   const registry = () =>
-    (made ??= import('./lab-registry').then(({ LabRegistry }) => new LabRegistry(catalogue, read)));
+    (loading ??= import('./lab-registry').then(({ LabRegistry }) => new LabRegistry(catalogue, read)));
   const catalogue: WholeCatalogue = {
     labs,
     registry,

@@ -2,15 +2,15 @@ import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import type { PlaybackView } from '../views/view';
 
-/** Wall ms for which the cluster is shown before the fault, and to which any longer wait is cut. */
+/** Wall-clock ms for which the cluster is shown before the fault. Longer gaps between frames are cut to this too. */
 const PAUSE_MS = 1_500;
 
-/** A trial of the exam, played in the picture instead of the present. Its last moment stays. */
+/** Plays one exam trial in the topology view, in place of the current world. Stops on its last frame. */
 export class ExamPlayback {
   readonly #trial: string;
   readonly #wallClock: WallClock;
   readonly #start: World;
-  /** Each with the wall time from which it is shown. */
+  /** `due` is the wall-clock time from which a frame is shown. */
   readonly #frames: { readonly world: World; readonly due: number }[] = [];
 
   constructor(trial: string, [start, ...moments]: readonly [World, ...World[]], wallClock: WallClock) {

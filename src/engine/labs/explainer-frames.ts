@@ -9,7 +9,7 @@ import { Projector } from '../views/projector';
 import { resourcesOf } from '../views/resources';
 import { diffViews, EMPTY_VIEW, type PublicView } from '../views/view';
 
-/** A moment of an explainer in which there is something new to see or to read. */
+/** One frame of an explainer: a moment at which the view changes or there is something new to read. */
 export interface Frame {
   readonly elapsed: Millis;
   readonly view: PublicView;
@@ -18,22 +18,24 @@ export interface Frame {
   readonly output?: string;
 }
 
-export interface Film {
+export interface ExplainerFrames {
   readonly frames: readonly Frame[];
   readonly reading: string;
 }
 
-export interface FilmOrder {
+export interface ExplainerRequest {
   readonly explainer: Explainer;
   readonly knob: string;
 }
 
-export type FilmAnswer = { readonly film: Film } | { readonly error: string };
+export type ExplainerResponse = { readonly film: ExplainerFrames } | { readonly error: string };
 
-/** Daemons' messages follow each other within ms: without an entry in the history, only what stands for so long is looked at. */
-const STANDING_MS = 200;
+/**
+ * A state without a history entry gets a frame only if it lasts this long. This skips the daemons' bursts of messages.
+ */
+const STABLE_MS = 200;
 
-export async function filmOf({ explainer, knob }: FilmOrder): Promise<Film> {
+export async function explainerFrames({ explainer, knob }: ExplainerRequest): Promise<ExplainerFrames> {
   const { moments, reading } = await runExplainer(explainer, knob);
   const projector = new Projector(() => {});
   const start = moments[0].world;
@@ -42,19 +44,19 @@ export async function filmOf({ explainer, knob }: FilmOrder): Promise<Film> {
   for (const [at, { world, step, output }] of moments.entries()) {
     const entries = entriesBetween(before, world);
     const next = moments[at + 1];
-    const tells = at === 0 || !next || entries.length > 0 || step || output;
+    const isNotable = at === 0 || !next || entries.length > 0 || step || output;
     before = world;
-    if (!tells && next.world.now - world.now < STANDING_MS) continue;
-    const former = frames.at(-1)?.view ?? null;
-    const view = pictureOf(world, projector);
-    // The same picture is the same object, also after it was posted.
-    const same = diffViews(former, view) ? null : former;
-    if (tells || !same) frames.push({ elapsed: world.now - start.now, view: same ?? view, entries, step, output });
+    if (!isNotable && next.world.now - world.now < STABLE_MS) continue;
+    const previous = frames.at(-1)?.view ?? null;
+    const view = topologyOf(world, projector);
+    // An unchanged view reuses the same object. `postMessage` preserves that identity, so the page needn't redraw.
+    const same = diffViews(previous, view) ? null : previous;
+    if (isNotable || !same) frames.push({ elapsed: world.now - start.now, view: same ?? view, entries, step, output });
   }
   return { frames, reading };
 }
 
-function pictureOf(world: World, projector: Projector): PublicView {
+function topologyOf(world: World, projector: Projector): PublicView {
   const machines = projector.machines(world);
   return {
     ...EMPTY_VIEW,
@@ -66,9 +68,9 @@ function pictureOf(world: World, projector: Projector): PublicView {
   };
 }
 
-/** Answers an order on the port that came with it. */
-export async function serveFilm({ data, ports: [port] }: MessageEvent<FilmOrder>): Promise<void> {
-  const answer: FilmAnswer = await filmOf(data).then(
+/** Runs the requested explainer and replies on the message's port. */
+export async function serveExplainer({ data, ports: [port] }: MessageEvent<ExplainerRequest>): Promise<void> {
+  const answer: ExplainerResponse = await explainerFrames(data).then(
     (film) => ({ film }),
     (error: Error) => ({ error: error.message }),
   );

@@ -16,7 +16,7 @@ export function labHostOf(engine: EngineContext): LabHost {
     get open() {
       return labSession.lab;
     },
-    judge: async () => (await labSession.lab?.judge(engine.world)) ?? [],
+    grade: async () => (await labSession.lab?.grade(engine.world)) ?? [],
     hint: (goal, step) => labSession.hint(engine.world, goal, step),
     start: (id) => detach(id === engine.lab ? engine.reset() : engine.openLab(id)),
     reset: () => detach(engine.reset()),

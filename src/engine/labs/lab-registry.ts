@@ -2,12 +2,12 @@ import { Catalogue, type LoadedLab } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import { labKey, readLab } from '../../lab/format/read-lab';
-import { filmTrial } from '../../lab/grading/exam';
-import { glimpse } from '../../lab/grading/goals';
-import type { Sheet } from '../../lab/grading/sheet';
+import { recordTrial } from '../../lab/grading/exam';
+import { latchedGoalsMet } from '../../lab/grading/goals';
+import type { LabDisplay } from '../../lab/grading/sheet';
 import type { LabPort, LabRegistryPort, LabSummary } from '../ports';
 
-/** The labs of an engine: those that are built in, and behind them the foreign ones, which it was given. */
+/** All labs that an engine can open: the built-in ones, followed by the imported ones. */
 export class LabRegistry implements LabRegistryPort {
   readonly catalogue: Catalogue;
   readonly #listed: { labs: readonly LabSummary[] };
@@ -41,41 +41,41 @@ export class LabRegistry implements LabRegistryPort {
 
   remove(id: string): void {
     if (this.#imported.delete(id)) this.#listed.labs = this.#listed.labs.filter((lab) => lab.id !== id);
-    this.catalogue.forget(id);
+    this.catalogue.evict(id);
   }
 }
 
-const sheets = new WeakMap<Lab, Sheet>();
+const displays = new WeakMap<Lab, LabDisplay>();
 
-/** The same value each time: the page is sent only what has changed. */
-function sheetOf(lab: Lab): Sheet {
-  const sheet = sheets.get(lab) ?? {
+/** Cached per lab, so that view diffs can skip it by identity. */
+function displayOf(lab: Lab): LabDisplay {
+  const sheet = displays.get(lab) ?? {
     goals: lab.goals.map(({ checks: _checks, settling: _settling, ...shown }) => shown),
     downloads: lab.handouts.flatMap(({ from, machine }) => (machine === undefined ? from : [])),
     without: { hints: lab.hints.length === 0, exam: lab.exam.length === 0 },
   };
-  sheets.set(lab, sheet);
+  displays.set(lab, sheet);
   return sheet;
 }
 
-/** A lab as the engine needs it. */
-export function portOf(session: LoadedLab): LabPort {
+/** Adapts a loaded lab to the engine's interface. */
+export function portOf(loaded: LoadedLab): LabPort {
   return {
-    id: session.id,
-    machines: session.lab.machines,
-    goals: sheetOf(session.lab).goals,
-    sheet(world) {
+    id: loaded.id,
+    machines: loaded.lab.machines,
+    goals: displayOf(loaded.lab).goals,
+    display(world) {
       const { seed, answers, deadline, handedIn } = world.lab ?? {};
-      const lab = session.in(world);
-      return { ...sheetOf(lab), machines: lab.machines, seed, answers, deadline, isOver: handedIn !== undefined };
+      const lab = loaded.variantFor(world);
+      return { ...displayOf(lab), machines: lab.machines, seed, answers, deadline, isOver: handedIn !== undefined };
     },
-    handout: (world, path) => session.in(world).handouts.find(({ from }) => from === path)?.content,
-    text: (language, world) => session.text(language, world),
-    start: (seed) => session.start(seed),
-    judge: (world) => session.judge(world),
-    glimpse: (world) => glimpse(session.in(world), world),
-    hint: (world, goal, step) => session.hint(world, goal, step),
-    film: (world, trial) => filmTrial(session.in(world), trial, world),
-    exam: (world, progress) => session.exam(world, progress),
+    handout: (world, path) => loaded.variantFor(world).handouts.find(({ from }) => from === path)?.content,
+    text: (language, world) => loaded.text(language, world),
+    start: (seed) => loaded.start(seed),
+    grade: (world) => loaded.grade(world),
+    latchedGoalsMet: (world) => latchedGoalsMet(loaded.variantFor(world), world),
+    hint: (world, goal, step) => loaded.hint(world, goal, step),
+    recordTrial: (world, trial) => recordTrial(loaded.variantFor(world), trial, world),
+    exam: (world, progress) => loaded.exam(world, progress),
   };
 }

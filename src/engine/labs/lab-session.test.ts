@@ -5,7 +5,7 @@ import { fakeLabs, fakeWorld } from '../fake';
 import type { Hint, LabCatalogue } from '../ports';
 import { LabSession } from './lab-session';
 
-/** A lab whose hint names the next letter of node1's host name; it has nothing to say once that is `abc`. */
+/** A lab whose hint names the next letter of node1's host name, until the name is `abc`. */
 const letters: LabCatalogue = {
   labs: fakeLabs.labs,
   load: async (id) => ({
@@ -26,23 +26,23 @@ function named(hostname: string): World {
   return world;
 }
 
-test('a hint once given follows the world: another thing to do begins with its first rung, and none is left at the end', async () => {
-  const desk = new LabSession(
+test('a requested hint restarts when the next command changes, and disappears when the goal is met', async () => {
+  const session = new LabSession(
     letters,
     realWallClock(),
     () => {},
     () => {},
   );
-  await desk.open('names');
-  const shown = () => desk.view?.hints.map((hint) => hint.type?.text ?? `${hint.step} ${hint.text.en}`);
-  for (const step of [0, 1, 2]) await desk.hint(named(''), 'g1', step);
+  await session.open('names');
+  const shown = () => session.view?.hints.map((hint) => hint.type?.text ?? `${hint.step} ${hint.text.en}`);
+  for (const step of [0, 1, 2]) await session.hint(named(''), 'g1', step);
   expect(shown()).toEqual(['0 a', '1 a', 'a']);
-  await desk.judge(named(''));
+  await session.grade(named(''));
   expect(shown()).toEqual(['0 a', '1 a', 'a']);
-  await desk.judge(named('a'));
+  await session.grade(named('a'));
   expect(shown()).toEqual(['0 ab']);
-  await desk.hint(named('a'), 'g1', 1);
+  await session.hint(named('a'), 'g1', 1);
   expect(shown()).toEqual(['0 ab', '1 ab']);
-  await desk.judge(named('abc'));
+  await session.grade(named('abc'));
   expect(shown()).toEqual([]);
 });

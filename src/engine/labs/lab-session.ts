@@ -5,55 +5,55 @@ import { sameExceptTime } from '../timeline/checkpoints';
 import type { LabView } from '../views/view';
 import type { ExamPlayback } from './exam-playback';
 
-/** Goals are judged so long after the last change of the world ... */
+/** Goals are graded once the world has been unchanged for this long. */
 const QUIET_MS = 250;
-/** ... or after the first unjudged one. */
-const UNJUDGED_MS_MAX = 1_500;
-/** An unsettled goal is asked again so often: time alone may settle it. */
+/** The longest that continuous changes can delay grading. */
+const GRADING_DELAY_MS_MAX = 1_500;
+/** How often an unsettled goal is graded again, since it may be met by time passing alone. */
 const UNSETTLED_MS = 1_000;
 
-/** How much of a goal's hint somebody has asked for, and what it leads to. */
-interface Asked {
-  readonly rungs: number;
+/** How many steps of a goal's hint were requested, and the command that the hint leads to. */
+interface RequestedHint {
+  readonly steps: number;
   readonly command: string;
 }
 
-type Shown = Pick<ExamPlayback, 'world' | 'view'>;
+type Playback = Pick<ExamPlayback, 'world' | 'view'>;
 
-/** The instructor's desk: the open lab, what its goals say of the present world, and the hints that were asked for. */
+/** The open lab: the verdicts on its goals, the requested hints, and exam playback. */
 export class LabSession {
   readonly catalogue: LabCatalogue;
   readonly #wallClock: WallClock;
   readonly #changed: () => void;
-  readonly #note: (lab: LabPort, goals: readonly string[]) => void;
+  readonly #latch: (lab: LabPort, goals: readonly string[]) => void;
   #lab: LabPort | null = null;
   #verdicts: readonly Verdict[] = [];
-  readonly #asked = new Map<string, Asked>();
+  readonly #requested = new Map<string, RequestedHint>();
   #hints: readonly Hint[] = [];
-  #judged: World | null = null;
-  /** The world that the verdicts are of. */
-  #accepted: World | null = null;
-  #judgedAt = 0;
-  #seen: World | null = null;
-  /** Worlds that came by and weren't looked at for moments yet: to keep one is to keep a reference. */
-  #passed: World[] = [];
-  #lastPassed: World['machines'] | null = null;
+  #lastGraded: World | null = null;
+  /** The world that `#verdicts` belong to. */
+  #verdictWorld: World | null = null;
+  #gradedAt = 0;
+  #latest: World | null = null;
+  /** Intermediate worlds not yet checked for latched goals. They are immutable, so keeping them is cheap. */
+  #intermediate: World[] = [];
+  #lastObserved: World['machines'] | null = null;
   #firstChange = 0;
   #lastChange = 0;
-  #judging = false;
-  #playback: Shown | null = null;
+  #grading = false;
+  #playback: Playback | null = null;
 
-  /** `changed` is told when `view` has changed, `note` when latched goals were met for the first time. */
+  /** `changed` is called when `view` changes, `latch` when latched goals are met for the first time. */
   constructor(
     catalogue: LabCatalogue,
     wallClock: WallClock,
     changed: () => void,
-    note: (lab: LabPort, goals: readonly string[]) => void,
+    latch: (lab: LabPort, goals: readonly string[]) => void,
   ) {
     this.catalogue = catalogue;
     this.#wallClock = wallClock;
     this.#changed = changed;
-    this.#note = note;
+    this.#latch = latch;
   }
 
   get lab(): LabPort | null {
@@ -63,85 +63,85 @@ export class LabSession {
   get view(): Omit<LabView, 'exam'> | null {
     if (!this.#lab) return null;
     const { id, machines, goals } = this.#lab;
-    // Of the world that was judged: an answer isn't shown beside the verdict on the one before it.
-    const world = this.#accepted ?? this.#seen;
+    // Use the graded world, so that a new answer is never shown beside the verdict on the previous one.
+    const world = this.#verdictWorld ?? this.#latest;
     return {
       id,
       machines,
       goals,
-      ...(world && this.#lab.sheet?.(world)),
+      ...(world && this.#lab.display?.(world)),
       verdicts: this.#verdicts,
       hints: this.#hints,
       playback: this.#playback?.view,
     };
   }
 
-  /** Reads a lab without opening it. */
+  /** Loads a lab without opening it. */
   load(id: string): Promise<LabPort> {
     return this.#lab?.id === id ? Promise.resolve(this.#lab) : this.catalogue.load(id);
   }
 
   async open(id: string): Promise<LabPort> {
     if (this.#lab?.id === id) {
-      this.#forget();
+      this.#clear();
       return this.#lab;
     }
     const lab = await this.catalogue.load(id);
     this.#lab = lab;
-    this.#forget();
+    this.#clear();
     return lab;
   }
 
   close(): void {
     this.#lab = null;
-    this.#forget();
+    this.#clear();
   }
 
   text(language: Language, world?: World): string {
     return this.#lab?.text(language, world) ?? '';
   }
 
-  /** Notes a world that comes by: what must have been so for a moment may be over when goals are judged. */
-  pass(world: World): void {
-    if (!this.#lab || world.machines === this.#lastPassed) return;
-    this.#lastPassed = world.machines;
-    this.#passed.push(world);
+  /** Records an intermediate world. A latched goal may hold only briefly and be over by the time goals are graded. */
+  observe(world: World): void {
+    if (!this.#lab || world.machines === this.#lastObserved) return;
+    this.#lastObserved = world.machines;
+    this.#intermediate.push(world);
   }
 
-  /** Judges `world` when it has changed and is quiet, or when something was unsettled. */
+  /** Grades `world` once it has stopped changing, and periodically while a goal is unsettled. */
   watch(world: World): void {
     if (!this.#lab) return;
-    this.#glimpse(this.#lab);
-    if (this.#judging) return;
+    this.#latchIntermediate(this.#lab);
+    if (this.#grading) return;
     const now = this.#wallClock.now();
-    if (world !== this.#seen) {
-      if (this.#seen === null || !sameExceptTime(this.#seen, world)) {
+    if (world !== this.#latest) {
+      if (this.#latest === null || !sameExceptTime(this.#latest, world)) {
         if (this.#firstChange === 0) this.#firstChange = now;
         this.#lastChange = now;
       }
-      this.#seen = world;
+      this.#latest = world;
     }
-    if (this.#due(now)) void this.judge(world);
+    if (this.#isGradingDue(now)) void this.grade(world);
   }
 
-  /** Somebody types: judging, which takes some milliseconds, waits for a pause. */
-  postpone(): void {
+  /** Called on each keystroke. Grading takes several milliseconds, so it waits for a pause in typing. */
+  postponeGrading(): void {
     this.#lastChange = this.#wallClock.now();
   }
 
-  async judge(world: World): Promise<void> {
+  async grade(world: World): Promise<void> {
     const lab = this.#lab;
     if (!lab) return;
-    this.#judging = true;
+    this.#grading = true;
     this.#firstChange = 0;
-    this.#judged = world;
+    this.#lastGraded = world;
     try {
-      const verdicts = await lab.judge(world);
+      const verdicts = await lab.grade(world);
       if (this.#lab === lab) this.#accept(lab, verdicts, world);
       await this.#refreshHints(lab, world);
     } finally {
-      this.#judging = false;
-      this.#judgedAt = this.#wallClock.now();
+      this.#grading = false;
+      this.#gradedAt = this.#wallClock.now();
       this.#changed();
     }
   }
@@ -150,7 +150,7 @@ export class LabSession {
     const lab = this.#lab;
     const hint = (await lab?.hint(world, goal, step)) ?? null;
     if (lab && hint) {
-      this.#asked.set(hint.goal, { rungs: hint.step + 1, command: await commandOf(lab, world, hint) });
+      this.#requested.set(hint.goal, { steps: hint.step + 1, command: await commandOf(lab, world, hint) });
       await this.#refreshHints(lab, world);
       this.#changed();
     }
@@ -162,21 +162,21 @@ export class LabSession {
     return this.#lab.exam(world, progress);
   }
 
-  get playback(): Shown | null {
+  get playback(): Playback | null {
     return this.#playback;
   }
 
-  /** Has the picture show what a trial of the exam does to a copy of the world. */
+  /** Runs one exam trial on a copy of the world and plays it in the topology view. */
   async playTrial(world: World, trial: string): Promise<void> {
     const lab = this.#lab;
     const { ExamPlayback } = await import('./exam-playback');
-    const moments = await lab?.film(world, trial);
+    const moments = await lab?.recordTrial(world, trial);
     if (moments && this.#lab === lab) this.#playback = new ExamPlayback(trial, moments, this.#wallClock);
     this.#changed();
   }
 
-  /** The same of any other world: a lecturer's, which is of no trial. */
-  show(shown: Shown): void {
+  /** Displays any other world in the same way, such as a step of a recorded lecture. */
+  show(shown: Playback): void {
     this.#playback = shown;
   }
 
@@ -186,34 +186,36 @@ export class LabSession {
 
   #accept(lab: LabPort, verdicts: readonly Verdict[], world: World): void {
     this.#verdicts = verdicts;
-    this.#accepted = world;
+    this.#verdictWorld = world;
     const reached = world.lab?.id === lab.id ? world.lab.reached : {};
     const met = new Set(verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
-    const newly = lab.goals.filter(({ id, latched }) => latched && met.has(id) && reached[id] === undefined);
-    if (newly.length > 0)
-      this.#note(
+    const newlyMet = lab.goals.filter(({ id, latched }) => latched && met.has(id) && reached[id] === undefined);
+    if (newlyMet.length > 0)
+      this.#latch(
         lab,
-        newly.map(({ id }) => id),
+        newlyMet.map(({ id }) => id),
       );
   }
 
-  /** Hints speak of the world as it is. Where another thing is to be done now, its hint begins with the first rung. */
+  /**
+   * Recomputes the requested hints for `world`. A hint that now leads to another command restarts at its first step.
+   */
   async #refreshHints(lab: LabPort, world: World): Promise<void> {
     const hints: Hint[] = [];
-    for (const goal of [...this.#asked.keys()]) {
+    for (const goal of [...this.#requested.keys()]) {
       const first = await lab.hint(world, goal, 0);
       const command = first && (await commandOf(lab, world, first));
-      // Somebody may have asked for more meanwhile.
-      const asked = this.#asked.get(goal);
+      // Read after the awaits: the user may have requested another step meanwhile.
+      const requested = this.#requested.get(goal);
       if (this.#lab !== lab) return;
-      if (!first || !asked || command === null) {
-        this.#asked.delete(goal);
+      if (!first || !requested || command === null) {
+        this.#requested.delete(goal);
         continue;
       }
-      const rungs = command === asked.command ? asked.rungs : 1;
-      this.#asked.set(goal, { rungs, command });
+      const steps = command === requested.command ? requested.steps : 1;
+      this.#requested.set(goal, { steps, command });
       hints.push(first);
-      for (let step = 1; step < rungs; step++) {
+      for (let step = 1; step < steps; step++) {
         const next = await lab.hint(world, goal, step);
         if (next) hints.push(next);
       }
@@ -221,37 +223,37 @@ export class LabSession {
     if (this.#lab === lab) this.#hints = hints;
   }
 
-  /** Looks for what must have been so for a moment in the worlds that came by. */
-  #glimpse(lab: LabPort): void {
-    const passed = this.#passed;
-    this.#passed = [];
-    const met = new Set(passed.flatMap((world) => lab.glimpse(world)));
-    if (met.size > 0) this.#note(lab, [...met]);
+  /** Latches the goals that were met in any intermediate world. */
+  #latchIntermediate(lab: LabPort): void {
+    const worlds = this.#intermediate;
+    this.#intermediate = [];
+    const met = new Set(worlds.flatMap((world) => lab.latchedGoalsMet(world)));
+    if (met.size > 0) this.#latch(lab, [...met]);
   }
 
-  #due(now: number): boolean {
-    if (this.#judged === null) return true;
+  #isGradingDue(now: number): boolean {
+    if (this.#lastGraded === null) return true;
     if (this.#firstChange > 0) {
-      return now - this.#lastChange >= QUIET_MS || now - this.#firstChange >= UNJUDGED_MS_MAX;
+      return now - this.#lastChange >= QUIET_MS || now - this.#firstChange >= GRADING_DELAY_MS_MAX;
     }
-    return this.#verdicts.some(({ verdict }) => verdict === 'unsettled') && now - this.#judgedAt >= UNSETTLED_MS;
+    return this.#verdicts.some(({ verdict }) => verdict === 'unsettled') && now - this.#gradedAt >= UNSETTLED_MS;
   }
 
-  #forget(): void {
+  #clear(): void {
     this.#playback = null;
-    this.#passed = [];
-    this.#lastPassed = null;
+    this.#intermediate = [];
+    this.#lastObserved = null;
     this.#verdicts = [];
-    this.#asked.clear();
+    this.#requested.clear();
     this.#hints = [];
-    this.#judged = null;
-    this.#accepted = null;
-    this.#seen = null;
+    this.#lastGraded = null;
+    this.#verdictWorld = null;
+    this.#latest = null;
     this.#firstChange = 0;
   }
 }
 
-/** What the last rung of a hint says to type: what tells one hint from another. */
+/** The command in a hint's last step, which identifies the hint. */
 async function commandOf(lab: LabPort, world: World, { goal, steps }: Hint): Promise<string> {
   const last = await lab.hint(world, goal, steps - 1);
   return last?.type ? `${last.type.machine} ${last.type.text}` : '';

@@ -26,7 +26,7 @@ export async function switchLab(engine: EngineContext, lab: string): Promise<voi
   await persistence.restore(engine.lab);
   await engine.act(() => persistence.switchLab(engine.lab, state));
   engine.install(world, start ? { start } : state.moment ? { from: state.moment } : { world }, 'lab');
-  engine.timeline.recall(state.undo, state.world);
+  engine.timeline.restoreCheckpoints(state.undo, state.world);
 }
 
 /** Installs a world and switches to its lab. That lab's previous world becomes an undo step called `label`. */

@@ -5,17 +5,15 @@ import type { SavingView } from '../views/view';
 import { hasShrunk, type LargeFile, largestFile, WorldTooLargeError } from './world-size';
 import type { StoredData, WorldStore } from './world-store';
 
-/** A world is written so long after its last change ... */
+/** The world is saved once it has been unchanged for this long. */
 const QUIET_MS = 250;
-/** ... or after its first unsaved one, whichever comes first. */
+/** The longest that continuous changes can delay a save. */
 const UNSAVED_MS_MAX = 2_000;
-/** After a failure it is tried again so soon. */
-const AGAIN_MS = 3_000;
+const RETRY_MS = 3_000;
 
-/** What stands in the way of saving, as long as it does. */
-type Hindrance = 'other-tab' | 'no-storage' | 'broken-world';
+type SuspendReason = 'other-tab' | 'no-storage' | 'broken-world';
 
-interface Failure {
+interface FailedWrite {
   readonly reason: 'too-large' | 'error';
   readonly at: number;
   readonly world: World;
@@ -25,30 +23,29 @@ interface Failure {
 export interface AutosaveOptions {
   readonly store: WorldStore;
   readonly wallClock: WallClock;
-  /** What is written for the present world. */
-  readonly print: () => Promise<Partial<StoredData>>;
-  /** Told of what the store has taken. */
+  /** Serializes the current world into the values to store. */
+  readonly serialize: () => Promise<Partial<StoredData>>;
+  /** Called after the values were stored. */
   readonly written: (values: Partial<StoredData>) => void;
-  /** Told when `view` has changed. */
+  /** Called when `view` changes. */
   readonly changed: () => void;
 }
 
-/** Writes the present world to the store, continuously and not too often; "saved" is said of nothing but what was written. */
+/** Saves the current world, debounced. Reports "saved" only after the write has completed. */
 export class Autosave {
   readonly #options: AutosaveOptions;
-  readonly #hindrances = new Set<Hindrance>();
-  /** The present world, and the one in the store. */
-  #present: World | null = null;
+  readonly #suspensions = new Set<SuspendReason>();
+  #current: World | null = null;
   #stored: World | null = null;
   #firstChange: number | null = null;
   #lastChange = 0;
-  #failure: Failure | null = null;
+  #failure: FailedWrite | null = null;
   #writing: Promise<void> | null = null;
-  /** Deeds of the page that have been heard, and those that the store has. */
-  #heard = 0;
-  #kept = 0;
-  /** Whether it has been found out who writes. */
-  #begun = false;
+  /** User actions received so far, and how many of them the stored world includes. */
+  #actions = 0;
+  #storedActions = 0;
+  /** Set once the write lock is held, or known to be unnecessary. */
+  #started = false;
   #view: SavingView = { state: 'saved', reason: null, actions: 0 };
 
   constructor(options: AutosaveOptions) {
@@ -60,47 +57,47 @@ export class Autosave {
   }
 
   get mayWrite(): boolean {
-    return this.#begun && this.#hindrances.size === 0;
+    return this.#started && this.#suspensions.size === 0;
   }
 
-  begin(): void {
-    this.#begun = true;
+  start(): void {
+    this.#started = true;
   }
 
-  /** Stops writing: another tab owns the store, or what is in it must be kept. */
-  suspend(reason: Hindrance): void {
-    this.#hindrances.add(reason);
-    this.#say();
+  /** Stops saving until `unsuspend` is called with the same reason. */
+  suspend(reason: SuspendReason): void {
+    this.#suspensions.add(reason);
+    this.#updateView();
   }
 
-  unsuspend(reason: Hindrance): void {
-    if (this.#hindrances.delete(reason)) this.#say();
+  unsuspend(reason: SuspendReason): void {
+    if (this.#suspensions.delete(reason)) this.#updateView();
   }
 
-  /** The store has this world already. */
+  /** Records that the store already holds this world. */
   markStored(world: World): void {
     this.#stored = world;
   }
 
-  /** What the store has is another tab's. */
+  /** Resumes after another tab closed. The stored world is that tab's, so the current one counts as unsaved. */
   takeOver(): void {
     this.#stored = null;
     this.unsuspend('other-tab');
   }
 
-  /** The page has done something that may change the world. */
+  /** Counts a user action that may have changed the world. */
   noteAction(): void {
-    this.#heard++;
+    this.#actions++;
   }
 
-  /** Tells which world is the present one; starts a write when it is time. */
+  /** Sets the current world, and starts a write if one is due. */
   watch(world: World): void {
     const now = this.#options.wallClock.now();
-    if (this.#present === null || !sameWork(this.#present, world)) this.#lastChange = now;
-    this.#present = world;
+    if (this.#current === null || !sameContent(this.#current, world)) this.#lastChange = now;
+    this.#current = world;
     if (this.#isStored()) this.#firstChange = null;
     else this.#firstChange ??= now;
-    this.#say();
+    this.#updateView();
     if (this.#firstChange === null || !this.mayWrite || this.#writing) return;
     const isQuiet = now - this.#lastChange >= QUIET_MS || now - this.#firstChange >= UNSAVED_MS_MAX;
     if (isQuiet && this.#mayTry(world, now)) void this.write();
@@ -109,71 +106,78 @@ export class Autosave {
   #mayTry(world: World, now: number): boolean {
     const failure = this.#failure;
     if (failure === null) return true;
-    if (now - failure.at < AGAIN_MS) return false;
-    // Printing such a world takes seconds: not again before something was removed.
+    if (now - failure.at < RETRY_MS) return false;
+    // Serializing an oversized world takes seconds, so don't retry until files were removed.
     return failure.reason !== 'too-large' || hasShrunk(failure.world, world);
   }
 
-  /** Writes at once what isn't written: the page is being hidden. */
+  /** Writes any unsaved changes now. */
   async write(): Promise<void> {
     await this.#writing;
     if (!this.mayWrite || this.#isStored()) return;
     this.#writing = this.#put();
     await this.#writing;
     this.#writing = null;
-    this.#say();
+    this.#updateView();
   }
 
   async #put(): Promise<void> {
-    const [world, heard] = [this.#present, this.#heard];
+    const [world, actionCount] = [this.#current, this.#actions];
     if (world === null) return;
     try {
-      const values = await this.#options.print();
+      const values = await this.#options.serialize();
       await this.#options.store.write(values);
       this.#options.written(values);
       this.#stored = world;
-      this.#kept = heard;
+      this.#storedActions = actionCount;
       this.#failure = null;
     } catch (error) {
-      // Whatever the browser's reason is (no room, a store closed behind our back): it may be over soon.
+      // Browsers fail for many reasons (quota, a closed database). Treat all of them as temporary.
       if (!(error instanceof Error)) throw error;
       const reason = error instanceof WorldTooLargeError ? 'too-large' : 'error';
       this.#failure = { reason, at: this.#options.wallClock.now(), world, file: largestFile(world) };
     }
   }
 
-  /** What was typed counts even where it changed nothing: shells remember it. */
+  /** A command that changed nothing still needs saving, because it is in the shell history. */
   #isStored(): boolean {
-    const [present, stored] = [this.#present, this.#stored];
-    return this.#heard === this.#kept && present !== null && stored !== null && sameWork(present, stored);
+    const [current, stored] = [this.#current, this.#stored];
+    return this.#actions === this.#storedActions && current !== null && stored !== null && sameContent(current, stored);
   }
 
-  #say(): void {
-    const [hindrance] = this.#hindrances;
-    const state = hindrance ? 'off' : this.#failure ? 'failed' : this.#isStored() ? 'saved' : 'unsaved';
-    const reason = hindrance ?? this.#failure?.reason ?? null;
+  #updateView(): void {
+    const [suspension] = this.#suspensions;
+    const state = suspension ? 'off' : this.#failure ? 'failed' : this.#isStored() ? 'saved' : 'unsaved';
+    const reason = suspension ?? this.#failure?.reason ?? null;
     const file = this.#failure?.file ?? undefined;
-    const actions = this.#kept;
-    const said = this.#view;
-    if (state === said.state && reason === said.reason && actions === said.actions && file === said.file) return;
+    const actions = this.#storedActions;
+    const previous = this.#view;
+    if (
+      state === previous.state &&
+      reason === previous.reason &&
+      actions === previous.actions &&
+      file === previous.file
+    )
+      return;
     this.#view = { state, reason, actions, ...(file && { file }) };
     this.#options.changed();
   }
 }
 
-/** Whether nothing was done between two worlds: only time has passed, and programs came and went. */
-function sameWork(a: World, b: World): boolean {
+/** Whether two worlds differ only in time and running processes. */
+function sameContent(a: World, b: World): boolean {
   if (a === b) return true;
   if (a.networks !== b.networks || a.faults !== b.faults || a.lab !== b.lab) return false;
   const names = Object.keys(a.machines);
   return (
-    names.length === Object.keys(b.machines).length && names.every((name) => same(a.machines[name], b.machines[name]))
+    names.length === Object.keys(b.machines).length &&
+    names.every((name) => sameMachine(a.machines[name], b.machines[name]))
   );
 }
 
-const PASSING: readonly (keyof Machine)[] = ['processes', 'nextPid'];
+const TRANSIENT_FIELDS: readonly (keyof Machine)[] = ['processes', 'nextPid'];
 
-function same(a: Machine | undefined, b: Machine | undefined): boolean {
+function sameMachine(a: Machine | undefined, b: Machine | undefined): boolean {
   if (a === b || !a || !b) return a === b;
-  return (Object.keys(a) as (keyof Machine)[]).every((key) => PASSING.includes(key) || a[key] === b[key]);
+  return (Object.keys(a) as (keyof Machine)[]).every((key) => TRANSIENT_FIELDS.includes(key) || a[key] === b[key]);
 }

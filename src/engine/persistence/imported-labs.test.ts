@@ -24,7 +24,7 @@ const numberOf = (student: string) => readLab(null, timed, studentSeed(student))
 const engines: Engine[] = [];
 afterEach(() => Promise.all(engines.splice(0).map((engine) => engine.close())));
 
-/** A visit to a page that has `small` built in. */
+/** Starts an engine that has the lab `small` built in. */
 async function visit(store = memoryStore()) {
   const engine = new Engine({
     factory: simulations,
@@ -40,51 +40,51 @@ async function visit(store = memoryStore()) {
   });
   engines.push(engine);
   await engine.start(null, false);
-  const shelf = new ImportedLabs(engine, store);
-  await shelf.restore();
+  const importedLabs = new ImportedLabs(engine, store);
+  await importedLabs.restore();
   let terminal = 0;
-  /** Gives what the line has printed. */
+  /** Types a line and returns its output. */
   const type = async (line: string) => {
     const done = `/tmp/said${++terminal}`;
     await engine.openTerminal(terminal, 'node1', 80, 24);
     engine.notice({ kind: 'terminal.input', terminal, data: `{ ${line}; } &>/tmp/o; mv /tmp/o ${done}\r` });
-    const said = () => readFileIfThere(engine.world.machines.node1!, done);
-    await expect.poll(said, { timeout: 30_000 }).toBeDefined();
-    return said();
+    const output = () => readFileIfThere(engine.world.machines.node1!, done);
+    await expect.poll(output, { timeout: 30_000 }).toBeDefined();
+    return output();
   };
-  const score = async () => scoreOf(engine.labSession.lab!.goals, await engine.labSession.lab!.judge(engine.world));
-  return { engine, shelf, store, type, score };
+  const score = async () => scoreOf(engine.labSession.lab!.goals, await engine.labSession.lab!.grade(engine.world));
+  return { engine, importedLabs, store, type, score };
 }
 
-test('a built-in lab, its namesake and another version each keep their own work, also for the next visit', async () => {
-  const { engine, shelf, store, type } = await visit();
+test('a built-in lab and two imported labs of the same name keep separate work across visits', async () => {
+  const { engine, importedLabs, store, type } = await visit();
   await type('hostname built-in');
-  const { lab: first } = await shelf.add({ files: small });
+  const { lab: first } = await importedLabs.add({ files: small });
   await type('hostname first');
-  const { lab: second } = await shelf.add({ files: { ...small, 'en.md': 'Second' } });
+  const { lab: second } = await importedLabs.add({ files: { ...small, 'en.md': 'Second' } });
   expect(await type('hostname')).toBe('node1.example.com\n');
   await vi.waitFor(async () => expect(await store.read('current')).toContain(second), 10_000);
   await engine.close();
 
   const next = await visit(store);
   expect(next.engine.labSession.text('en')).toBe('Second');
-  expect((await next.shelf.add({ files: small })).lab).toBe(first);
+  expect((await next.importedLabs.add({ files: small })).lab).toBe(first);
   expect(next.engine.world.machines.node1?.hostname).toBe('first');
-  await next.shelf.remove(first!);
+  await next.importedLabs.remove(first!);
   expect(next.engine.world.machines.node1?.hostname).toBe('built-in');
   expect(next.engine.labSession.catalogue.labs.map(({ id }) => id)).toEqual(['small', second]);
 });
 
-test("a lab that can't begin changes nothing", async () => {
-  const { engine, shelf, store } = await visit();
-  const refusal = await shelf.add({ files: { ...small, 'before.sh': '\nnode1# false' } });
+test("a lab that can't start changes nothing", async () => {
+  const { engine, importedLabs, store } = await visit();
+  const refusal = await importedLabs.add({ files: { ...small, 'before.sh': '\nnode1# false' } });
   expect(refusal).toMatchObject({ lab: null, problems: [{ file: 'before.sh', line: 2 }] });
   expect([engine.lab, engine.labSession.catalogue.labs.length, await store.read('shelf')]).toEqual(['small', 1, null]);
 });
 
 test("a student's values, answers and points replay elsewhere; what comes after the time limit doesn't count", async () => {
-  const { engine, shelf, type, score } = await visit();
-  await shelf.add({ files: timed, student: 'S 2024001' });
+  const { engine, importedLabs, type, score } = await visit();
+  await importedLabs.add({ files: timed, student: 'S 2024001' });
   const account = `op${numberOf('s2024001')}`;
   expect(await type('cat order.txt')).toContain(account);
   expect(await type(`useradd ${account}; lab answer address 10.0.0.1; lab grade`)).toMatch(
@@ -96,28 +96,28 @@ test("a student's values, answers and points replay elsewhere; what comes after 
   const { run, print } = await shareRun(engine);
 
   const other = await visit();
-  await other.shelf.add({ files: timed });
+  await other.importedLabs.add({ files: timed });
   expect(await openRun(other.engine, run, simulations)).toEqual({ error: null, print });
   expect(await other.score()).toEqual({ points: 6, of: 10, passed: false });
   await other.engine.reset();
   expect(await other.type('cat order.txt')).toContain(account);
 
-  await shelf.add({ files: timed, student: 's2024002' });
+  await importedLabs.add({ files: timed, student: 's2024002' });
   expect(await type('cat order.txt')).not.toContain(account);
   expect((await score()).points).toBe(0);
 });
 
-test('an exported world takes its lab along, and can be the start of another', async () => {
-  const { engine, shelf, type } = await visit();
-  const { lab } = await shelf.add({ files: timed });
+test("an exported world includes its lab, and can be another lab's start world", async () => {
+  const { engine, importedLabs, type } = await visit();
+  const { lab } = await importedLabs.add({ files: timed });
   await type('echo kept > note');
-  const exported = await shelf.embedLab(engine.simulation.closed());
+  const exported = await importedLabs.embedLab(engine.simulation.closed());
 
   const other = await visit();
-  await other.engine.replace(await other.shelf.extractLab(exported), 'import');
+  await other.engine.replace(await other.importedLabs.extractLab(exported), 'import');
   await expect.poll(() => other.engine.labSession.lab?.id).toBe(lab);
   const start = contentOf('start.json.gz', packWorld(exported));
-  await other.shelf.add({
+  await other.importedLabs.add({
     files: { ...small, 'lab.yaml': small['lab.yaml']!.replace('ready', 'start.json.gz'), 'start.json.gz': start },
   });
   expect(readFileIfThere(other.engine.world.machines.node1!, '/root/note')).toBe('kept\n');

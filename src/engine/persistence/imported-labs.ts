@@ -7,7 +7,7 @@ import type { LabRegistryPort, LabSummary } from '../ports';
 import type { Requests } from '../protocol';
 import type { StoredData, WorldStore } from './world-store';
 
-/** Foreign labs between visits: the store has their list and their files, beside the work done in each. */
+/** Stores imported labs between visits: their list (under the key `shelf`) and each lab's files. */
 export class ImportedLabs {
   constructor(
     readonly engine: Engine,
@@ -20,34 +20,34 @@ export class ImportedLabs {
     );
   }
 
-  async #kept(): Promise<readonly LabSummary[]> {
-    return (await whereStored(this.store.read('shelf'))) ?? [];
+  async #storedLabs(): Promise<readonly LabSummary[]> {
+    return (await ignoreStorageError(this.store.read('shelf'))) ?? [];
   }
 
-  /** Lists what was kept, and opens the lab of the present world if it is among that. */
+  /** Lists the stored labs, and opens the current world's lab if it is one of them. */
   async restore(): Promise<null> {
     const { engine, store } = this;
-    const kept = await this.#kept();
-    for (const summary of kept)
+    const stored = await this.#storedLabs();
+    for (const summary of stored)
       (await this.#registry).list(summary, async () => (await store.read(`files/${summary.id}`)) ?? {});
     const { lab } = engine;
-    if (lab !== null && engine.labSession.lab?.id !== lab && kept.some(({ id }) => id === lab))
+    if (lab !== null && engine.labSession.lab?.id !== lab && stored.some(({ id }) => id === lab))
       await engine.openLab(lab);
     engine.wake();
     return null;
   }
 
-  /** Keeps a lab and opens it, as it was left if it was here before. One that can't begin changes nothing. */
+  /** Stores a lab and opens it, resuming any earlier work in it. A lab that can't start changes nothing. */
   async add({ files, student }: Requests['lab.add']['params']): Promise<Requests['lab.add']['answer']> {
     const { engine } = this;
     const seed = student?.trim() ? studentSeed(student) : undefined;
     try {
-      const lab = await this.#admit(files, async (id) => {
-        const left = id === engine.lab ? engine : await engine.persistence.progress.find(id);
-        return left ? null : (await engine.startWorlds.of(id, '', seed)).world;
+      const lab = await this.#register(files, async (id) => {
+        const existing = id === engine.lab ? engine : await engine.persistence.progress.find(id);
+        return existing ? null : (await engine.startWorlds.of(id, '', seed)).world;
       });
       await engine.openLab(lab);
-      // Somebody else has worked at this computer: their world stays as a step to undo.
+      // Another student has used this computer. Their world is kept as an undo step.
       if (seed !== undefined && (engine.world.lab?.seed ?? seed) !== seed) {
         const { world, start } = await engine.startWorlds.of(lab, '', seed);
         await engine.replace(world, 'reset', { start });
@@ -60,57 +60,57 @@ export class ImportedLabs {
     }
   }
 
-  /** `trial` gives a world to try the lab in; null: it has run here before. */
-  async #admit(files: LabFiles, trial: (id: string) => Promise<World | null>): Promise<string> {
+  /** Validates and stores a lab. `testWorld` returns a world to test it in, or null if it has run here before. */
+  async #register(files: LabFiles, testWorld: (id: string) => Promise<World | null>): Promise<string> {
     const registry = await this.#registry;
     const before = this.engine.labSession.catalogue.labs;
     const summary = registry.add(files);
     const { id } = summary;
     try {
-      const world = await trial(id);
+      const world = await testWorld(id);
       const { excesses } = await import('../../lab/prover/review');
-      const problems = world ? await excesses((await registry.catalogue.load(id)).in(world), world) : [];
+      const problems = world ? await excesses((await registry.catalogue.load(id)).variantFor(world), world) : [];
       if (problems.length > 0) throw new LabError(problems);
     } catch (error) {
       if (!before.some((lab) => lab.id === id)) registry.remove(id);
       throw error;
     }
-    const others = (await this.#kept()).filter((lab) => lab.id !== id);
-    const kept: Partial<StoredData> = { shelf: [...others, summary] };
-    kept[`files/${id}`] = files;
-    await whereStored(this.store.write(kept));
+    const others = (await this.#storedLabs()).filter((lab) => lab.id !== id);
+    const stored: Partial<StoredData> = { shelf: [...others, summary] };
+    stored[`files/${id}`] = files;
+    await ignoreStorageError(this.store.write(stored));
     return id;
   }
 
-  /** Takes a lab off the list. The work in it stays, and is there when the same lab is opened again. */
+  /** Removes a lab from the list. The work in it is kept, in case the same lab is imported again. */
   async remove(id: string): Promise<null> {
     const { engine, store } = this;
     const other = engine.labSession.catalogue.labs.find(({ id, world }) => !id.includes('@') && world !== 'empty');
     if (engine.lab === id && other) await engine.openLab(other.id);
     (await this.#registry).remove(id);
-    await whereStored(store.write({ shelf: (await this.#kept()).filter((lab) => lab.id !== id) }));
-    await whereStored(store.remove(`files/${id}`));
+    await ignoreStorageError(store.write({ shelf: (await this.#storedLabs()).filter((lab) => lab.id !== id) }));
+    await ignoreStorageError(store.remove(`files/${id}`));
     engine.wake();
     return null;
   }
 
-  /** A world for a file: its foreign lab goes with it. */
+  /** Embeds an imported lab's files in a world that is being exported. */
   async embedLab(world: World): Promise<World> {
     const { lab } = world;
     if (!lab?.id.includes('@') || this.engine.labSession.lab?.id !== lab.id) return world;
     return { ...world, lab: { ...lab, files: await (await this.#registry).catalogue.files(lab.id) } };
   }
 
-  /** A world from a file, whose lab is kept. Throws LabError. */
+  /** Imports the lab embedded in a world, and returns the world without it. Throws LabError. */
   async extractLab(world: World): Promise<World> {
     if (!world.lab?.files) return world;
     const { files, ...progress } = world.lab;
-    return { ...world, lab: { ...progress, id: await this.#admit(files, async () => null) } };
+    return { ...world, lab: { ...progress, id: await this.#register(files, async () => null) } };
   }
 }
 
-/** In a browser without storage, or without room, a lab lasts for the visit: the saver says so. */
-async function whereStored<R>(access: Promise<R>): Promise<R | null> {
+/** Without storage or quota, a lab lasts only for this visit. Autosave already reports that to the user. */
+async function ignoreStorageError<R>(access: Promise<R>): Promise<R | null> {
   try {
     return await access;
   } catch (error) {

@@ -3,12 +3,15 @@ import type { LabState, StoredData, WorldStore } from './world-store';
 
 const keyOf = (lab: string | null): `lab/${string}` => `lab/${lab ?? ''}`;
 
-/** The work in labs that aren't open now, and the marks of all. In memory first: not every browser keeps something. */
+/**
+ * The state of every lab that isn't open, and the marks of all labs. Held in memory too, since storage may be
+ * unavailable.
+ */
 export class LabProgress {
   #marks: Marks = {};
   #marksRead = false;
-  readonly #away = new Map<string | null, LabState>();
-  /** What the store doesn't have yet. It goes there with the world that takes its place, all or nothing. */
+  readonly #inMemory = new Map<string | null, LabState>();
+  /** Not yet stored. Written in one transaction with the next current world, so that a lab switch is atomic. */
   readonly #unwritten = new Map<`lab/${string}`, LabState>();
   readonly #store: WorldStore;
   readonly #mayWrite: () => boolean;
@@ -27,24 +30,24 @@ export class LabProgress {
     this.#marksRead = true;
   }
 
-  /** Gives whether that is news. */
-  mark(lab: string, now: Mark): boolean {
+  /** Updates a lab's mark, and returns whether it changed. */
+  mark(lab: string, current: Mark): boolean {
     const before = this.#marks[lab];
     const mark = {
-      ...now,
-      done: now.done || before?.done === true,
-      examPassed: now.examPassed || before?.examPassed === true,
+      ...current,
+      done: current.done || before?.done === true,
+      examPassed: current.examPassed || before?.examPassed === true,
     };
     if (JSON.stringify(before) === JSON.stringify(mark)) return false;
     this.#marks = { ...this.#marks, [lab]: mark };
-    // What fails now is written with the next world; the saver tells of a store that can't be written.
+    // A failed write is repeated with the next world, and Autosave reports storage errors.
     if (this.#marksRead && this.#mayWrite()) void this.#store.write({ marks: this.#marks }).catch(() => {});
     return true;
   }
 
-  putAway(lab: string | null, work: LabState): void {
-    this.#away.set(lab, work);
-    this.#unwritten.set(keyOf(lab), work);
+  put(lab: string | null, state: LabState): void {
+    this.#inMemory.set(lab, state);
+    this.#unwritten.set(keyOf(lab), state);
   }
 
   get unwritten(): Partial<StoredData> {
@@ -52,25 +55,25 @@ export class LabProgress {
   }
 
   written(values: Partial<StoredData>): void {
-    for (const [key, work] of this.#unwritten) if (values[key] === work) this.#unwritten.delete(key);
+    for (const [key, state] of this.#unwritten) if (values[key] === state) this.#unwritten.delete(key);
   }
 
-  /** Gives up what was put away here, so that what another tab has written is found. */
+  /** Returns and clears the in-memory states, so that `find` sees what another tab has stored. */
   takeAll(): Map<string | null, LabState> {
-    const all = new Map(this.#away);
-    this.#away.clear();
+    const all = new Map(this.#inMemory);
+    this.#inMemory.clear();
     this.#unwritten.clear();
     return all;
   }
 
-  /** The work in a lab; null when there is none. It stays where it is until it is put away again. */
+  /** A lab's saved state, or null if it has none. */
   async find(lab: string | null): Promise<LabState | null> {
-    const here = this.#away.get(lab);
-    if (here) return here;
+    const cached = this.#inMemory.get(lab);
+    if (cached) return cached;
     try {
       return await this.#store.read(keyOf(lab));
     } catch (error) {
-      // No storage in this browser: the saver says so.
+      // This browser has no storage, which Autosave reports.
       if (error instanceof DOMException) return null;
       throw error;
     }

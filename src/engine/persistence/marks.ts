@@ -1,10 +1,10 @@
-/** How far somebody has come in a lab. */
+/** A student's progress in one lab, shown in the lab list. */
 export interface Mark {
   readonly met: number;
   readonly of: number;
-  /** All that is required was met once. */
+  /** All required goals have been met at some point. */
   readonly done: boolean;
-  /** ... and the exam passed. */
+  /** The exam has been passed at some point. */
   readonly examPassed: boolean;
 }
 

@@ -10,69 +10,70 @@ import { serializeWorld } from './world-size';
 import type { LabState, WorldStore } from './world-store';
 import type { WriteLock } from './write-lock';
 
-/** Undo steps are written when nothing was done for so long: there are more of them than of the world. */
+/** Undo steps are written after this long without an action. They are larger than the world, so they wait longer. */
 const QUIET_MS = 2_000;
-const AGAIN_MS = 5_000;
+const RETRY_MS = 5_000;
 
 export interface PersistenceOptions {
   readonly store: WorldStore;
   readonly wallClock: WallClock;
-  /** The present world as it would be if the page were closed now. */
-  readonly closed: () => World;
-  /** Its place in the log, which it has only between two turns ... */
+  /** The current world with all terminals closed, as a later visit will find it. */
+  readonly closedWorld: () => World;
+  /** The current position in the input log. Only valid between two turns. */
   readonly moment: () => Moment;
-  /** ... where this does what it is given. */
-  readonly between: <R>(act: () => R) => Promise<R>;
-  /** Told of undo steps of an earlier visit. */
-  readonly recalled: (undo: readonly Checkpoint[]) => void;
-  /** The world of a saved text; null where it is none. */
+  readonly betweenTurns: <R>(act: () => R) => Promise<R>;
+  /** Called with the undo steps of an earlier visit, once they are read. */
+  readonly onUndoRestored: (undo: readonly Checkpoint[]) => void;
+  /** Parses a saved world; null if it is unreadable. */
   readonly parse: (text: string) => World | null;
-  /** Has another tab's world go on here. */
-  readonly adopt: (work: LabState) => void;
-  /** Told when something has changed that the page shows. */
+  /** Installs the world that another tab left behind. */
+  readonly adopt: (state: LabState) => void;
+  /** Called when something that the page displays has changed. */
   readonly changed: () => void;
 }
 
-/** Sees to it that no work is lost: undo steps and the exam of the present world, work in other labs, all of it between visits. */
+/**
+ * Preserves the user's work between visits: the current world, its undo steps and exam result, and the state of other
+ * labs. The undo steps and exam result (the "extras") are stored separately from the world, under the key `beside`.
+ */
 export class Persistence {
   readonly autosave: Autosave;
   readonly progress: LabProgress;
   readonly checkpoints = new Checkpoints();
   readonly #options: PersistenceOptions;
   #exam: ExamResult | null = null;
-  /** The newest undo step and the exam in the store; undefined until they were read. */
-  #beside: readonly [Checkpoint | null, ExamResult | null] | undefined;
-  /** How their last write fares. */
-  #besideWrite: 'begun' | 'done' | 'refused' = 'done';
-  /** Wall time from which they may be written. */
-  #besideDue = 0;
-  /** The newest undo step of the present work when this tab took it up, and the labs in which it has done something since. */
-  #found: Checkpoint | null = null;
-  readonly #workedIn = new Set<string | null>();
+  /** The newest undo step and exam result in the store; undefined until they have been read. */
+  #storedExtras: readonly [Checkpoint | null, ExamResult | null] | undefined;
+  #extrasWrite: 'pending' | 'done' | 'failed' = 'done';
+  /** Wall-clock time from which the extras may be written. */
+  #extrasDue = 0;
+  /** The newest undo step when this tab opened the current lab. Any newer step means that this tab changed it. */
+  #baseline: Checkpoint | null = null;
+  readonly #modifiedLabs = new Set<string | null>();
 
   constructor(options: PersistenceOptions) {
     this.#options = options;
-    const { store, wallClock, closed, moment, between, changed } = options;
-    const print = () =>
-      between(() => {
-        const current = serializeWorld(closed());
+    const { store, wallClock, closedWorld, moment, betweenTurns, changed } = options;
+    const serialize = () =>
+      betweenTurns(() => {
+        const current = serializeWorld(closedWorld());
         return { ...this.progress.unwritten, current, way: { moment: moment(), length: current.length } };
       });
     this.autosave = new Autosave({
       store,
       wallClock,
       changed,
-      print,
+      serialize,
       written: (values) => this.progress.written(values),
     });
     this.progress = new LabProgress(store, () => this.autosave.mayWrite);
   }
 
-  /** "Saved" waits for the undo steps too: a write that begins when the tab is closed may not end. */
+  /** "Saved" waits for the undo steps too, because a write that starts as the tab closes may not finish. */
   get view(): SavingView {
     const { view } = this.autosave;
-    const waits = this.#besideWrite === 'done' ? this.#hasNewBeside() : this.#besideWrite === 'begun';
-    return view.state === 'saved' && waits ? { ...view, state: 'unsaved' } : view;
+    const isPending = this.#extrasWrite === 'done' ? this.#hasUnsavedExtras() : this.#extrasWrite === 'pending';
+    return view.state === 'saved' && isPending ? { ...view, state: 'unsaved' } : view;
   }
 
   get exam(): ExamResult | null {
@@ -81,69 +82,72 @@ export class Persistence {
 
   setExam(exam: ExamResult | null): void {
     this.#exam = exam;
-    this.#besideDue = 0;
+    this.#extrasDue = 0;
   }
 
-  /** Waits for this tab's turn to write. `opened`: the saved world that it began with. */
+  /** Waits for the write lock, then starts saving. `opened` is the saved text that this tab started from. */
   async acquire(writeLock: WriteLock, opened: string | null): Promise<void> {
     if (!(await writeLock.wasFree)) {
       this.autosave.suspend('other-tab');
       await writeLock.acquired;
       const text = await this.#options.store.read('current').catch(() => null);
       const world = text === null || text === opened ? null : this.#options.parse(text);
-      if (world) await this.#inherit(world, text?.length);
+      if (world) await this.#mergeClosedTab(world, text?.length);
       this.autosave.takeOver();
     }
-    this.autosave.begin();
+    this.autosave.start();
   }
 
-  /** Another tab has gone. Lab by lab its work goes on here, or stands before all undo steps where something was done here too. */
-  async #inherit(world: World, length?: number): Promise<void> {
-    const { store, closed, adopt } = this.#options;
+  /**
+   * Takes over the work of a tab that has closed. For each lab, its world replaces this tab's, unless this tab also
+   * changed the lab. In that case its world becomes the oldest undo step.
+   */
+  async #mergeClosedTab(world: World, length?: number): Promise<void> {
+    const { store, closedWorld, adopt } = this.#options;
     const { progress, checkpoints } = this;
-    const [beside, way] = await Promise.all([store.read('beside'), store.read('way'), progress.readMarks()]).catch(
+    const [extras, log] = await Promise.all([store.read('beside'), store.read('way'), progress.readMarks()]).catch(
       () => [],
     );
-    const moment = way?.length === length ? way?.moment : undefined;
-    const asStep = (work: LabState | null) =>
-      work ? [{ label: 'other tab', world: work.world, moment: work.moment }] : [];
-    const [open, theirLab] = [closed().lab?.id ?? null, world.lab?.id ?? null];
+    const moment = log?.length === length ? log?.moment : undefined;
+    const asStep = (state: LabState | null) =>
+      state ? [{ label: 'other tab', world: state.world, moment: state.moment }] : [];
+    const [open, theirLab] = [closedWorld().lab?.id ?? null, world.lab?.id ?? null];
     const ours = progress.takeAll();
-    progress.putAway(theirLab, { world, moment, undo: [], exam: null, ...(beside?.lab === theirLab && beside) });
-    for (const [lab, work] of ours) {
-      if (lab !== open && this.#workedIn.has(lab))
-        progress.putAway(lab, { ...work, undo: [...asStep(await progress.find(lab)), ...work.undo] });
+    progress.put(theirLab, { world, moment, undo: [], exam: null, ...(extras?.lab === theirLab && extras) });
+    for (const [lab, state] of ours) {
+      if (lab !== open && this.#modifiedLabs.has(lab))
+        progress.put(lab, { ...state, undo: [...asStep(await progress.find(lab)), ...state.undo] });
     }
     const theirs = await progress.find(open);
-    if (this.#workedIn.has(open) || checkpoints.newest !== this.#found) checkpoints.putBefore(asStep(theirs));
+    if (this.#modifiedLabs.has(open) || checkpoints.newest !== this.#baseline) checkpoints.prepend(asStep(theirs));
     else if (theirs) {
-      this.#takeUp(theirs);
+      this.#adoptExtras(theirs);
       adopt(theirs);
     }
   }
 
-  /** The page has done something that may change what is worth keeping. */
+  /** Counts a user action that may have changed the world. */
   noteAction(): void {
-    this.#besideDue = this.#options.wallClock.now() + QUIET_MS;
+    this.#extrasDue = this.#options.wallClock.now() + QUIET_MS;
     this.autosave.noteAction();
   }
 
-  /** What belongs to the present world and was left in the store; comes behind the first prompt. */
+  /** Reads the extras and marks, once. Deferred until after the first prompt. */
   async restore(lab: string | null): Promise<void> {
-    if (this.#beside) return;
-    this.#beside = [null, null];
-    const [beside] = await Promise.all([this.#options.store.read('beside'), this.progress.readMarks()]).catch(() => []);
-    if (beside?.lab === lab) {
-      this.checkpoints.putBefore(beside.undo);
-      this.#options.recalled(beside.undo);
-      this.#exam ??= beside.exam;
-      this.#found = beside.undo.at(-1) ?? null;
-      this.#beside = [this.#found, beside.exam];
+    if (this.#storedExtras) return;
+    this.#storedExtras = [null, null];
+    const [extras] = await Promise.all([this.#options.store.read('beside'), this.progress.readMarks()]).catch(() => []);
+    if (extras?.lab === lab) {
+      this.checkpoints.prepend(extras.undo);
+      this.#options.onUndoRestored(extras.undo);
+      this.#exam ??= extras.exam;
+      this.#baseline = extras.undo.at(-1) ?? null;
+      this.#storedExtras = [this.#baseline, extras.exam];
     }
     this.#options.changed();
   }
 
-  /** Notes how far the visitor has come in the open lab. */
+  /** Records the progress in the open lab. */
   mark(lab: Pick<LabView, 'id' | 'goals' | 'verdicts'> | null): void {
     if (!lab || lab.verdicts.length === 0) return;
     const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
@@ -155,56 +159,56 @@ export class Persistence {
     });
   }
 
-  /** Leaves the present world of a lab as it is, and goes on with another work. What was left in the store must have been recalled. */
+  /** Stores the state of the lab `from` and adopts the undo steps and exam result of `to`. Call `restore` first. */
   switchLab(from: string | null, to: Omit<LabState, 'world'>): void {
-    this.progress.putAway(from, {
-      world: this.#options.closed(),
+    this.progress.put(from, {
+      world: this.#options.closedWorld(),
       undo: this.checkpoints.all,
       exam: this.#exam,
       moment: this.#options.moment(),
     });
-    if (this.checkpoints.newest !== this.#found) this.#workedIn.add(from);
-    this.#takeUp(to);
+    if (this.checkpoints.newest !== this.#baseline) this.#modifiedLabs.add(from);
+    this.#adoptExtras(to);
   }
 
-  #takeUp({ undo, exam }: Omit<LabState, 'world'>): void {
+  #adoptExtras({ undo, exam }: Omit<LabState, 'world'>): void {
     this.checkpoints.replace(undo);
-    this.#found = this.checkpoints.newest;
+    this.#baseline = this.checkpoints.newest;
     this.setExam(exam);
   }
 
-  /** Tells which world is the present one, whenever there is time. */
+  /** Sets the current world, and starts any writes that are due. */
   watch(world: World, lab: string | null): void {
     this.autosave.watch(world);
-    this.checkpoints.lighten();
-    if (this.#options.wallClock.now() >= this.#besideDue) void this.#writeBeside(lab);
+    this.checkpoints.trim();
+    if (this.#options.wallClock.now() >= this.#extrasDue) void this.#writeExtras(lab);
   }
 
-  /** The page is being hidden, perhaps for good. */
+  /** Writes everything now. Called when the page is hidden, since it may be closing. */
   async flush(lab: string | null): Promise<void> {
-    await Promise.all([this.autosave.write(), this.#writeBeside(lab)]);
+    await Promise.all([this.autosave.write(), this.#writeExtras(lab)]);
   }
 
-  #hasNewBeside(): boolean {
-    const [newest = null, exam = null] = this.#beside ?? [];
+  #hasUnsavedExtras(): boolean {
+    const [newest = null, exam = null] = this.#storedExtras ?? [];
     return newest !== this.checkpoints.newest || exam !== this.#exam;
   }
 
-  async #writeBeside(lab: string | null): Promise<void> {
+  async #writeExtras(lab: string | null): Promise<void> {
     const { newest, all } = this.checkpoints;
-    if (!this.#beside || !this.autosave.mayWrite || !this.#hasNewBeside()) return;
-    const before = this.#beside;
-    this.#beside = [newest, this.#exam];
-    this.#besideWrite = 'begun';
+    if (!this.#storedExtras || !this.autosave.mayWrite || !this.#hasUnsavedExtras()) return;
+    const before = this.#storedExtras;
+    this.#storedExtras = [newest, this.#exam];
+    this.#extrasWrite = 'pending';
     try {
       await this.#options.store.write({ beside: { lab, undo: all, exam: this.#exam } });
-      this.#besideWrite = 'done';
+      this.#extrasWrite = 'done';
     } catch (error) {
-      // The saver tells of a store that can't be written.
+      // Autosave reports storage errors.
       if (!(error instanceof Error)) throw error;
-      this.#besideWrite = 'refused';
-      this.#beside = before;
-      this.#besideDue = this.#options.wallClock.now() + AGAIN_MS;
+      this.#extrasWrite = 'failed';
+      this.#storedExtras = before;
+      this.#extrasDue = this.#options.wallClock.now() + RETRY_MS;
     }
     this.#options.changed();
   }

@@ -6,16 +6,16 @@ interface Database extends DBSchema {
 }
 
 /**
- * Keeps worlds in IndexedDB; every method rejects where the browser refuses storage. The present world, which is asked for first, is on
- * its way at once: browsers take their time to open a database.
+ * A store in IndexedDB. Every method rejects if the browser denies storage. Opening a database is slow, so the read of
+ * the current world starts immediately.
  */
 export function indexedDbStore(name = 'quorate'): WorldStore {
   let opened: Promise<IDBPDatabase<Database>> | null = null;
   const close = () => {
     opened = null;
   };
-  /** A browser may close a database at any time, and opens it again for who asks. */
-  const use = async <R>(act: (database: IDBPDatabase<Database>) => Promise<R>): Promise<R> => {
+  /** Opens the database on demand, since a browser may close it at any time. */
+  const use = async <R>(operation: (database: IDBPDatabase<Database>) => Promise<R>): Promise<R> => {
     opened ??= openDB<Database>(name, 1, {
       upgrade: (database) => void database.createObjectStore('worlds'),
       blocking: (_version, _blocked, event) => {
@@ -25,7 +25,7 @@ export function indexedDbStore(name = 'quorate'): WorldStore {
       terminated: close,
     });
     try {
-      return await act(await opened);
+      return await operation(await opened);
     } catch (error) {
       close();
       throw error;
@@ -33,13 +33,13 @@ export function indexedDbStore(name = 'quorate'): WorldStore {
   };
   const read: WorldStore['read'] = (key) =>
     use(async (database) => ((await database.get('worlds', key)) as StoredData[typeof key] | undefined) ?? null);
-  let early: Promise<string | null> | null = read('current');
-  // Whoever takes it hears of the failure.
-  early.catch(() => {});
+  let prefetched: Promise<string | null> | null = read('current');
+  // The first `read('current')` receives the rejection.
+  prefetched.catch(() => {});
   return {
     read(key) {
-      const present = key === 'current' ? early : null;
-      if (present) early = null;
+      const present = key === 'current' ? prefetched : null;
+      if (present) prefetched = null;
       return (present as ReturnType<typeof read<typeof key>> | null) ?? read(key);
     },
     write: (values) =>
@@ -50,7 +50,7 @@ export function indexedDbStore(name = 'quorate'): WorldStore {
           try {
             return transaction.store.put(value, key);
           } catch (error) {
-            // A value that is refused at once would leave those before it written.
+            // `put` can throw synchronously. Without the abort, the values before it would be committed.
             transaction.abort();
             throw error;
           }
@@ -61,7 +61,7 @@ export function indexedDbStore(name = 'quorate'): WorldStore {
   };
 }
 
-/** Keeps worlds in memory: Node, tests, and browsers without storage. */
+/** A store in memory, for Node, tests and browsers without storage. */
 export function memoryStore(): WorldStore {
   const values = new Map<string, StoredData[keyof StoredData]>();
   return {

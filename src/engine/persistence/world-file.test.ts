@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { fakeWorld } from '../fake';
 import { packWorld, unpackWorld } from './world-file';
 
-test('a packed world unpacks, also from a file that somebody has saved again as text', async () => {
+test('a packed world unpacks, even after an editor has saved it with a BOM or as UTF-16', async () => {
   const text = JSON.stringify(fakeWorld());
   expect(await unpackWorld(new Uint8Array(packWorld(fakeWorld())))).toBe(text);
   expect(await unpackWorld(new TextEncoder().encode(`\ufeff${text}`))).toBe(text);

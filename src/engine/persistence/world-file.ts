@@ -7,7 +7,7 @@ export function packWorld(world: World): Uint8Array {
   return gzipSync(strToU8(serializeWorld(world)));
 }
 
-/** Text of an exported world: gzipped or plain. Rejects with what the user may read. */
+/** Returns the text of an exported world, gzipped or plain. Rejects with a message for the user. */
 export async function unpackWorld(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
   const gzipped = bytes[0] === 0x1f && bytes[1] === 0x8b;
   return decodeText(gzipped ? await gunzip(bytes) : bytes);

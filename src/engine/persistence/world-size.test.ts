@@ -10,7 +10,7 @@ import { packWorld } from './world-file';
 
 const MB = 2 ** 20;
 
-/** Writes files one after the other, an undo step and a second for each. */
+/** Writes each file in turn, with an undo step and one simulated second for each. */
 async function written(files: readonly (readonly [path: string, text: string])[]) {
   const runtime = new Runtime(new Kernel(testWorld({}), {}));
   const [checkpoints, branch] = [new Checkpoints(), new TimelineBranch()];
@@ -19,7 +19,7 @@ async function written(files: readonly (readonly [path: string, text: string])[]
     checkpoints.push(path, runtime.world);
     runtime.transact((world) => void writeFile(world.machines.node1 as Machine, path, text, { time: world.now }));
     await runtime.run(runtime.world.now + 1000);
-    checkpoints.lighten();
+    checkpoints.trim();
   }
   return { steps: checkpoints.count, moments: branch.worlds.length, world: runtime.world };
 }
@@ -34,11 +34,11 @@ test("undo steps and the timeline share a large file that didn't change", async 
   });
 });
 
-test('a large file that is rewritten again and again costs the oldest steps, not the tab', async () => {
+test('rewriting a large file drops the oldest steps instead of exhausting memory', async () => {
   expect(await written(forty('/big', 16 * MB))).toMatchObject({ steps: 9, moments: 9 });
 });
 
-test("a world that couldn't be opened again isn't exported, and names its largest file", async () => {
+test("an oversized world isn't exported, and the error names its largest file", async () => {
   const { world } = await written([
     ['/less', 'x'.repeat(2 * MB)],
     ['/most', '\x01'.repeat(22 * MB)],

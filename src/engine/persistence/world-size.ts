@@ -2,14 +2,16 @@ import { RELEASE } from '../../kernel/release';
 import type { Inode } from '../../world/file';
 import type { World } from '../../world/world';
 
-/** Most bytes that a world may have as text. */
+/** Size limit of a serialized world. */
 export const WORLD_BYTES_MAX = 128 * 2 ** 20;
-/** Characters of former contents of files that the past may hold: in undo steps, and on the timeline. */
+/** Limit on old file contents kept alive by undo steps, and separately by the timeline. */
 export const PAST_CHARACTERS_MAX = 128 * 2 ** 20;
-/** Smaller files are to blame for nothing. */
-const LARGE = 2 ** 20;
-/** Shorter texts aren't counted: daemons rewrite theirs all the time, and the number of worlds bounds that. */
-const SLIGHT = 2 ** 17;
+/** Files below this size are never named as the reason for an oversized world. */
+const LARGE_FILE = 2 ** 20;
+/**
+ * Shorter strings aren't counted. Daemons rewrite small files constantly, and the limit on worlds already bounds those.
+ */
+const COUNTED_LENGTH_MIN = 2 ** 17;
 
 export interface LargeFile {
   readonly machine: string;
@@ -17,7 +19,7 @@ export interface LargeFile {
   readonly megabytes: number;
 }
 
-/** A world that could be written, but not read again. */
+/** The world is larger than the limit for reading it back. */
 export class WorldTooLargeError extends Error {
   constructor(file: LargeFile | null) {
     super(`the world is too large${file ? `: ${file.machine}:${file.path} has ${file.megabytes} MB` : ''}`);
@@ -28,7 +30,7 @@ export class WorldTooLargeError extends Error {
 export function serializeWorld(world: World): string {
   try {
     const text = JSON.stringify({ ...world, release: RELEASE });
-    // No character takes more than three bytes, which spares most worlds the counting.
+    // A UTF-16 unit takes at most three bytes, so most worlds needn't be measured.
     if (text.length * 3 <= WORLD_BYTES_MAX || new Blob([text]).size <= WORLD_BYTES_MAX) return text;
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
@@ -36,18 +38,18 @@ export function serializeWorld(world: World): string {
   throw new WorldTooLargeError(largestFile(world));
 }
 
-/** The file whose removal would help most. What lies on a disk image counts as that image's. */
+/** The largest file on any machine. Data inside a disk image counts towards the image file. */
 export function largestFile(world: World): LargeFile | null {
   let largest: LargeFile | null = null;
-  let most = LARGE;
+  let largestSize = LARGE_FILE;
   for (const { name, root, links } of Object.values(world.machines)) {
     const visit = (inode: Inode, path: string): void => {
       if (inode.kind === 'directory')
-        for (const [entry, below] of Object.entries(inode.entries)) visit(below, `${path}/${entry}`);
+        for (const [entry, child] of Object.entries(inode.entries)) visit(child, `${path}/${entry}`);
       if (inode.kind !== 'file') return;
       const size = unshared(inode.link === undefined ? inode : links?.[inode.link], undefined, false);
-      if (size < most) return;
-      most = size;
+      if (size < largestSize) return;
+      largestSize = size;
       largest = { machine: name, path, megabytes: Math.round(size / 2 ** 20) };
     };
     visit(root, '');
@@ -56,10 +58,10 @@ export function largestFile(world: World): LargeFile | null {
 }
 
 /**
- * Characters of files that a world keeps alive beside a later one. `inMemory`: a text that has grown shares its beginning
- * with what it was, which it doesn't in a store.
+ * Characters of file content that `world` holds and `later` doesn't share. With `inMemory`, a string that has grown
+ * counts as shared: JavaScript engines share its prefix, while a store copies it.
  */
-export function bulkBeside(world: World, later: World, inMemory: boolean): number {
+export function unsharedSize(world: World, later: World, inMemory: boolean): number {
   let sum = 0;
   for (const name in world.machines) {
     for (const part of ['root', 'links', 'mounts'] as const)
@@ -68,15 +70,15 @@ export function bulkBeside(world: World, later: World, inMemory: boolean): numbe
   return sum;
 }
 
-/** Whether a later world has much less in its files. */
+/** Whether `later` holds substantially less file content. */
 export function hasShrunk(world: World, later: World): boolean {
-  return bulkBeside(world, later, false) - bulkBeside(later, world, false) >= LARGE;
+  return unsharedSize(world, later, false) - unsharedSize(later, world, false) >= LARGE_FILE;
 }
 
 function unshared(value: unknown, later: unknown, inMemory: boolean): number {
   if (typeof value === 'string') {
     const hasGrown = inMemory && typeof later === 'string' && later.length > value.length;
-    return hasGrown || value.length < SLIGHT ? 0 : value.length;
+    return hasGrown || value.length < COUNTED_LENGTH_MIN ? 0 : value.length;
   }
   if (typeof value !== 'object' || value === later) return 0;
   const [own, other] = [value, later] as (Record<string, unknown> | undefined)[];

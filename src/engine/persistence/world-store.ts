@@ -5,43 +5,43 @@ import type { Moment } from '../replay/input-log';
 import type { Checkpoint } from '../timeline/checkpoints';
 import type { Marks } from './marks';
 
-/** What somebody has done in one lab, or without one. */
+/** The user's work in one lab, or outside any lab. */
 export interface LabState {
   readonly world: World;
-  /** Newest last. Worlds share what didn't change, in the store too. */
+  /** Newest last. The worlds share unchanged parts, in the store too. */
   readonly undo: readonly Checkpoint[];
   readonly exam: ExamResult | null;
-  /** The way to the world; absent where none was kept. */
+  /** The input log that leads to the world; absent if none was kept. */
   readonly moment?: Moment;
 }
 
-/** The way to the saved world. */
+/** The input log that leads to the saved world. */
 export interface StoredLog {
   readonly moment: Moment;
-  /** Characters of the world as text: an earlier release writes the world without its way. */
+  /** Length of the serialized world. A mismatch means that an older release overwrote the world but not the log. */
   readonly length: number;
 }
 
-/** What is kept between visits, by key. */
+/** Everything stored between visits. The keys are part of the storage format and must not be renamed. */
 export interface StoredData {
-  /** The present world as text: what every release has kept. */
+  /** The current world, serialized. Every release reads and writes this key. */
   current: string;
   way: StoredLog | null;
-  /** What belongs to the present world. */
+  /** Undo steps and exam result of the current world. */
   beside: Omit<LabState, 'world'> & { readonly lab: string | null };
   marks: Marks;
-  /** The foreign labs, and the files of each. */
+  /** The list of imported labs. Each lab's files are under `files/ID`. */
   shelf: readonly LabSummary[];
   [files: `files/${string}`]: LabFiles;
-  /** Work in a lab that isn't open now. */
+  /** The state of a lab that isn't open. */
   [lab: `lab/${string}`]: LabState;
 }
 
-/** Where it is kept. Every method rejects where that isn't possible. */
+/** A key-value store. Every method rejects if storage is unavailable. */
 export interface WorldStore {
   /** Null when nothing was saved. */
   read<K extends keyof StoredData>(key: K): Promise<StoredData[K] | null>;
-  /** All of it or nothing. */
+  /** Writes all values atomically. */
   write(values: Partial<StoredData>): Promise<void>;
   remove(key: keyof StoredData): Promise<void>;
 }

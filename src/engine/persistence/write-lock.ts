@@ -1,38 +1,38 @@
-/** A tab's place at the store: one at a time writes. */
+/** A cross-tab lock, so that only one tab writes to the store. It is held until the tab closes. */
 export interface WriteLock {
-  /** Whether it was free at once. */
+  /** Whether no other tab held the lock when it was requested. */
   readonly wasFree: Promise<boolean>;
-  /** Resolves when it is this tab's. */
+  /** Resolves when this tab holds the lock. */
   readonly acquired: Promise<void>;
 }
 
-const NAME = 'quorate.world';
+const LOCK_NAME = 'quorate.world';
 
 export function requestWriteLock(): WriteLock {
   const locks = navigator.locks as LockManager | undefined;
-  return locks ? byLock(locks) : byDatabase();
+  return locks ? withWebLocks(locks) : withIndexedDb();
 }
 
-function byLock(locks: LockManager): WriteLock {
-  const held = () => new Promise<never>(() => {});
+function withWebLocks(locks: LockManager): WriteLock {
+  const holdForever = () => new Promise<never>(() => {});
   let grant = () => {};
   const acquired = new Promise<void>((resolve) => {
     grant = resolve;
   });
   const wasFree = new Promise<boolean>((resolve) => {
-    const asked = locks.request(NAME, { ifAvailable: true }, (lock) => {
+    const request = locks.request(LOCK_NAME, { ifAvailable: true }, (lock) => {
       resolve(lock !== null);
       if (lock) {
         grant();
-        return held();
+        return holdForever();
       }
-      return locks.request(NAME, () => {
+      return locks.request(LOCK_NAME, () => {
         grant();
-        return held();
+        return holdForever();
       });
     });
-    // Where site data is blocked there is nothing to quarrel about.
-    asked.catch(() => {
+    // If site data is blocked, nothing can be stored and no lock is needed.
+    request.catch(() => {
       resolve(true);
       grant();
     });
@@ -40,26 +40,26 @@ function byLock(locks: LockManager): WriteLock {
   return { wasFree, acquired };
 }
 
-/** How long a seat that is free takes to be given; a tab that waits longer stands behind another. */
-const FREE_MS = 600;
+/** An open that takes longer than this is assumed to be blocked by another tab. */
+const BLOCKED_AFTER_MS = 600;
 
 /**
- * Plain http has no locks. A database does the same: it gets a new version only when nobody has it open any more, and
- * who asked first is first. The version is the time, so that it is always a new one.
+ * Fallback for plain HTTP, which has no Web Locks. An IndexedDB upgrade waits until every other connection has closed,
+ * and upgrades are served in order. Using the time as the version makes every open an upgrade.
  */
-function byDatabase(): WriteLock {
+function withIndexedDb(): WriteLock {
   let grant = () => {};
   const acquired = new Promise<void>((resolve) => {
     grant = resolve;
   });
-  const ask = (version: number) => {
-    const request = indexedDB.open(NAME, version);
-    // The open database is the seat: it is never closed.
+  const open = (version: number) => {
+    const request = indexedDB.open(LOCK_NAME, version);
+    // The open connection is the lock, so it is never closed.
     request.onsuccess = grant;
-    // (Somebody's clock was ahead.) Where site data is blocked there is nothing to quarrel about.
-    request.onerror = () => (request.error?.name === 'VersionError' ? ask(version * 2) : grant());
+    // VersionError: an earlier tab's clock was ahead. Any other error: site data is blocked, so no lock is needed.
+    request.onerror = () => (request.error?.name === 'VersionError' ? open(version * 2) : grant());
   };
-  ask(Date.now() * 1000 + Math.floor(Math.random() * 1000));
-  const late = new Promise<false>((resolve) => setTimeout(() => resolve(false), FREE_MS));
+  open(Date.now() * 1000 + Math.floor(Math.random() * 1000));
+  const late = new Promise<false>((resolve) => setTimeout(() => resolve(false), BLOCKED_AFTER_MS));
   return { wasFree: Promise.race([acquired.then(() => true), late]), acquired };
 }

@@ -71,7 +71,7 @@ test('the present world follows from what was typed and done, to the byte', asyn
   await engine.look('present', before - 1);
   await engine.fork();
   expect(engine.world.machines.node2?.power).toBe('running');
-  expect(engine.timeline.courses(engine.world).other?.history.some(({ kind }) => kind === 'power.off')).toBe(true);
+  expect(engine.timeline.histories(engine.world).other?.history.some(({ kind }) => kind === 'power.off')).toBe(true);
   await engine.openTerminal(1, 'node1', 80, 24);
   await type('date > /root/later');
   await expectReplay();

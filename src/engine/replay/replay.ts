@@ -1,6 +1,6 @@
 import { apply } from 'mutative';
-import { noteAnswer } from '../../lab/grading/answers';
-import { noteReached } from '../../lab/grading/reached';
+import { recordAnswer } from '../../lab/grading/answers';
+import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -85,7 +85,7 @@ class Player {
       },
       labs: this.#options.labs.labs,
       open,
-      judge: async () => (await open?.judge(world())) ?? [],
+      grade: async () => (await open?.grade(world())) ?? [],
       hint: async (goal, step) => (await open?.hint(world(), goal, step)) ?? null,
       start: () => {},
       reset: () => {},
@@ -110,10 +110,10 @@ class Player {
         runtime.transact((world) => injectFault(world, deed.request));
         break;
       case 'reached':
-        runtime.transact((world) => noteReached(world, deed.lab, deed.goals));
+        runtime.transact((world) => recordReached(world, deed.lab, deed.goals));
         break;
       case 'answer':
-        runtime.transact((world) => noteAnswer(world, deed.goal, deed.text));
+        runtime.transact((world) => recordAnswer(world, deed.goal, deed.text));
         break;
       case 'language':
         this.language = deed.language;

@@ -37,7 +37,7 @@ export async function openRun(
     const branch = new TimelineBranch();
     const simulation = await replay(moment, {
       ...stageOf(engine, factory),
-      follow: ({ runtime }) => branch.goOn(runtime),
+      follow: ({ runtime }) => branch.continueWith(runtime),
     });
     const world = simulation.closed();
     if (fingerprint(JSON.stringify(world)) !== print)

@@ -1,11 +1,11 @@
-/** Characters on their way to a terminal at which its programs are made to wait. */
+/** Programs block when more than this many characters are waiting to be painted. */
 export const HIGH_WATER = 64 * 1024;
-/** ... and below which they may go on. */
+/** Blocked programs resume when fewer than this many are waiting. */
 const LOW_WATER = 16 * 1024;
-/** One message carries at most this much, so that painting stays smooth. */
+/** Size limit of one message, to keep painting smooth. */
 const CHUNK = 16 * 1024;
 
-/** What a terminal's programs have written and the page hasn't painted yet: batched and bounded. */
+/** Batches a terminal's output and applies flow control until the page has painted it. */
 export class OutputBuffer {
   #pending = '';
   /** Sent and not yet painted. */
@@ -25,10 +25,10 @@ export class OutputBuffer {
 
   write(data: string): void {
     this.#pending += data;
-    this.#regulate();
+    this.#updateFlowControl();
   }
 
-  /** Sends what may be sent. */
+  /** Sends pending output, up to the high-water mark. */
   flush(): void {
     while (this.#pending !== '' && this.#sent < HIGH_WATER) {
       const chunk = this.#pending.slice(0, CHUNK);
@@ -36,22 +36,22 @@ export class OutputBuffer {
       this.#sent += chunk.length;
       this.#send(chunk);
     }
-    this.#regulate();
+    this.#updateFlowControl();
   }
 
-  /** The page has painted so much. */
+  /** Records that the page has painted this many characters. */
   ack(characters: number): void {
     this.#sent = Math.max(0, this.#sent - characters);
     this.flush();
   }
 
-  /** Ctrl-C flushes a tty's output queue; a last line break keeps the prompt on its own line. */
+  /** Drops a backlog, as Ctrl-C does on a tty. A line break remains, to keep the prompt on its own line. */
   discard(): void {
     if (this.#pending.length > CHUNK) this.#pending = '\r\n';
-    this.#regulate();
+    this.#updateFlowControl();
   }
 
-  #regulate(): void {
+  #updateFlowControl(): void {
     const waiting = this.#pending.length + this.#sent;
     if (!this.#paused && waiting > HIGH_WATER) {
       this.#paused = true;

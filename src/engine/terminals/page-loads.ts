@@ -3,12 +3,12 @@ import type { Outcome, Visit } from '../../programs/network/browser/page';
 import type { Engine } from '../engine';
 import type { SimulationPort } from '../ports';
 
-/** Wall ms between two looks whether the world that a page is awaited from is still the present one. */
-const LOOK_MS = 250;
+/** How often a pending page load checks whether the world was replaced, in wall-clock ms. */
+const POLL_MS = 250;
 
 const loading = new WeakMap<SimulationPort, Browsing>();
 
-/** The deed itself: stops what the browser is loading, and begins the visit, if there is one. */
+/** Stops the browser's current load, and starts `visit` unless it is null. */
 export async function beginVisit(simulation: SimulationPort, visit: Visit | null): Promise<Outcome | null> {
   loading.get(simulation)?.stop();
   if (!visit || !simulation.processes) return null;
@@ -17,7 +17,7 @@ export async function beginVisit(simulation: SimulationPort, visit: Visit | null
   return browsing.outcome;
 }
 
-/** Every visit is logged, as even reading leaves a line in a server's log; sending a form is an undo step. */
+/** Every visit is logged, since even a GET adds a line to the server's log. Submitting a form is also an undo step. */
 export async function answerVisit(engine: Engine, visit: Visit | null): Promise<Outcome | null> {
   if (engine.timeline.shown) await engine.look('present', null);
   return engine.act(() => {
@@ -25,11 +25,11 @@ export async function answerVisit(engine: Engine, visit: Visit | null): Promise<
     if (visit?.form !== undefined)
       persistence.checkpoints.push(`${visit.machine}: POST ${visit.url}`, world, timeline.log.moment);
     timeline.log.write({ kind: 'visit', visit });
-    let looking: ReturnType<typeof setInterval>;
-    // A simulation that was replaced never runs again.
+    let poll: ReturnType<typeof setInterval>;
+    // A replaced simulation never runs again, so its load would never finish.
     const replaced = new Promise<null>((done) => {
-      looking = setInterval(() => engine.simulation !== simulation && done(null), LOOK_MS);
+      poll = setInterval(() => engine.simulation !== simulation && done(null), POLL_MS);
     });
-    return Promise.race([beginVisit(simulation, visit), replaced]).finally(() => clearInterval(looking));
+    return Promise.race([beginVisit(simulation, visit), replaced]).finally(() => clearInterval(poll));
   });
 }

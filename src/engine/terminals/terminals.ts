@@ -9,7 +9,7 @@ interface OpenTerminal {
 
 const INTERRUPT = '\x03';
 
-/** The terminals that the page has open, by the numbers the page gave them. */
+/** The page's open terminals, by the ids that the page assigned. */
 export class Terminals {
   readonly #open = new Map<number, OpenTerminal>();
   readonly #emit: (notice: EngineNotice) => void;
@@ -48,7 +48,7 @@ export class Terminals {
     entry.port.close();
   }
 
-  /** The world is being replaced, perhaps by another lab's: every shell is gone; the page opens new ones. */
+  /** Drops every terminal because the world is being replaced. The page opens new ones. */
   dropAll(why: 'replaced' | 'lab', from: string | null, to: string | null): void {
     for (const [terminal, entry] of this.#open) {
       entry.output.discard();
@@ -58,7 +58,7 @@ export class Terminals {
     this.#open.clear();
   }
 
-  /** Whether this input would run a command: Enter at a prompt. */
+  /** Returns the machine's name if this input runs a command (Enter at a prompt), or else null. */
   startsCommand(terminal: number, data: string): string | null {
     const entry = this.#open.get(terminal);
     if (entry?.port.state !== 'prompt') return null;
@@ -80,7 +80,7 @@ export class Terminals {
     this.#open.get(terminal)?.output.ack(characters);
   }
 
-  /** Sends what has gathered, and tells of shells that have ended. */
+  /** Sends buffered output, and reports shells that have exited. */
   flush(isRunning: (machine: string) => boolean): void {
     for (const [terminal, entry] of this.#open) {
       entry.output.flush();
@@ -94,7 +94,7 @@ export class Terminals {
     return [...this.#open.values()].map((entry) => entry.port.state);
   }
 
-  /** The commands that the clock hurries for. */
+  /** The running commands that aren't blocked on output. The clock fast-forwards for these. */
   get working(): { machine: string; command: string }[] {
     return [...this.#open.values()]
       .filter((entry) => entry.port.state === 'work' && !entry.output.paused)

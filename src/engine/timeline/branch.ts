@@ -2,31 +2,32 @@ import type { Runtime } from '../../kernel/runtime';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import { bulkBeside, PAST_CHARACTERS_MAX } from '../persistence/world-size';
+import { PAST_CHARACTERS_MAX, unsharedSize } from '../persistence/world-size';
 
-/** Worlds kept of one future; beyond it, moments close to others are let go. */
+/** The most snapshots kept per branch. Beyond this, closely spaced ones are dropped. */
 const FRAMES_MAX = 2_400;
-/** Events that may lie between two kept worlds: so many are soon replayed. */
+/** The most events between two snapshots, which bounds the time needed to rebuild a moment. */
 const EVENTS_MAX = 10;
 
-/** The last world of an instant. What follows it can be replayed from it, up to the moment `until`. */
+/** A snapshot: the last world of a simulated instant. Later moments before `until` can be rebuilt by running it. */
 interface Frame {
   readonly world: World;
   readonly until: Millis;
-  /** Characters of files that were overwritten or removed on the way here. */
-  readonly shed?: number;
+  /** Running total of file characters overwritten or removed up to this frame. */
+  readonly discarded?: number;
 }
 
 /**
- * One course of events: worlds on the way, kept as references, so that any moment can be looked at again. Events of the
- * world itself follow from the world before them; what was typed, and what processes did, doesn't: there a world is kept.
+ * One branch of the timeline: snapshots from which any past moment can be displayed. Kernel events are deterministic,
+ * so they are replayed from the previous snapshot. Changes made by input or by processes can't be replayed that way, so
+ * each of them gets a snapshot.
  */
 export class TimelineBranch {
-  /** By time. */
+  /** Sorted by time. */
   #frames: Frame[];
-  /** All that has happened; the world itself forgets. */
+  /** The complete history. The world itself keeps only recent entries. */
   readonly history: HistoryEntry[];
-  /** Of the runtime, when a world was kept last. */
+  /** The runtime's counters at the latest snapshot. */
   #steps = 0;
   #transactions = 0;
 
@@ -43,54 +44,54 @@ export class TimelineBranch {
     return this.#frames[0]?.world.now ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Sees what happens in a simulation from now on. */
+  /** Records a simulation from now on. */
   follow(runtime: Runtime): void {
     this.#steps = runtime.steps;
-    // Whatever comes first, follows from no world that is kept.
+    // Forces a snapshot of the first instant, which can't be rebuilt from an earlier one.
     this.#transactions = -1;
-    runtime.onLeave = (world) => this.#see(world, runtime);
+    runtime.onLeave = (world) => this.#record(world, runtime);
   }
 
-  /** Sees another simulation, which begins at a moment of this course or behind it. */
-  goOn(runtime: Runtime): void {
-    this.#forget(runtime.world);
+  /** Continues with another simulation, discarding anything recorded from its start onwards. */
+  continueWith(runtime: Runtime): void {
+    this.#truncate(runtime.world);
     this.follow(runtime);
   }
 
-  /** Told of the last world of each instant. */
-  #see(world: World, { steps, transactions }: Runtime): void {
-    const touched = transactions !== this.#transactions;
-    const noted = this.#note(world);
-    if (!touched && !noted && steps - this.#steps < EVENTS_MAX) return;
-    if (touched) this.#cutShort(world.now);
+  /** Called with the last world of each instant. */
+  #record(world: World, { steps, transactions }: Runtime): void {
+    const wasModified = transactions !== this.#transactions;
+    const hasNewHistory = this.#appendHistory(world);
+    if (!wasModified && !hasNewHistory && steps - this.#steps < EVENTS_MAX) return;
+    if (wasModified) this.#limitLastFrame(world.now);
     this.#transactions = transactions;
     this.#steps = steps;
-    this.#keep(world);
+    this.#snapshot(world);
   }
 
-  /** What is known of the time before: single moments. */
-  putBefore(worlds: readonly World[]): void {
+  /** Adds isolated snapshots from before the start of the branch, such as restored undo steps. */
+  prepend(worlds: readonly World[]): void {
     const before = worlds.filter(({ now }) => now < this.start).sort((a, b) => a.now - b.now);
     this.#frames = [...before.map((world) => ({ world, until: world.now + 1 })), ...this.#frames];
   }
 
-  #keep(world: World): void {
+  #snapshot(world: World): void {
     if (this.#frames.at(-1)?.world.now === world.now) this.#frames.pop();
     const last = this.#frames.at(-1);
-    const shed = last ? (last.shed ?? 0) + bulkBeside(last.world, world, true) : 0;
-    this.#frames.push({ world, until: Number.POSITIVE_INFINITY, shed });
-    while (shed - (this.#frames[0]?.shed ?? 0) > PAST_CHARACTERS_MAX) this.#frames.shift();
+    const discarded = last ? (last.discarded ?? 0) + unsharedSize(last.world, world, true) : 0;
+    this.#frames.push({ world, until: Number.POSITIVE_INFINITY, discarded });
+    while (discarded - (this.#frames[0]?.discarded ?? 0) > PAST_CHARACTERS_MAX) this.#frames.shift();
     if (this.#frames.length > FRAMES_MAX) this.#thin();
   }
 
-  /** From `time` on the last kept world doesn't tell what follows. */
-  #cutShort(time: Millis): void {
+  /** Marks the latest snapshot as unusable for moments from `time` on. */
+  #limitLastFrame(time: Millis): void {
     const last = this.#frames.at(-1);
     if (last && last.until > time) this.#frames[this.#frames.length - 1] = { ...last, until: time };
   }
 
-  /** Gives whether something has happened that is worth telling. */
-  #note({ history }: World): boolean {
+  /** Appends the world's new history entries, and returns whether there were any. */
+  #appendHistory({ history }: World): boolean {
     const known = this.history.at(-1)?.id ?? -1;
     let from = history.length;
     while (from > 0 && (history[from - 1]?.id ?? -1) > known) from--;
@@ -98,29 +99,29 @@ export class TimelineBranch {
     return from < history.length;
   }
 
-  /** Lets go a quarter of the worlds: those that lie closest to the one before them. */
+  /** Drops about a quarter of the snapshots: those closest to their predecessor. */
   #thin(): void {
     const gaps = this.#frames.map(({ world }, at) => world.now - (this.#frames[at - 1]?.world.now ?? -Infinity));
-    const least = [...gaps].sort((a, b) => a - b)[FRAMES_MAX >> 2] ?? 0;
+    const threshold = [...gaps].sort((a, b) => a - b)[FRAMES_MAX >> 2] ?? 0;
     const kept: Frame[] = [];
-    let spared = true;
+    let keep = true;
     for (const [at, frame] of this.#frames.entries()) {
       const last = kept.at(-1);
-      // Never two in a row, so that a busy minute keeps some of its moments.
-      spared = !spared || last === undefined || (gaps[at] as number) > least || at === this.#frames.length - 1;
-      if (spared || !last) kept.push(frame);
+      // Never drop two in a row, so that a busy minute keeps some of its snapshots.
+      keep = !keep || last === undefined || (gaps[at] as number) > threshold || at === this.#frames.length - 1;
+      if (keep || !last) kept.push(frame);
       else kept[kept.length - 1] = { ...last, until: Math.min(last.until, frame.world.now) };
     }
     this.#frames = kept;
   }
 
-  /** With what has happened in the last instant, which wasn't left yet. */
+  /** The history including `world`, whose instant hasn't ended and so hasn't been recorded yet. */
   historyUntil(world: World): readonly HistoryEntry[] {
-    this.#note(world);
+    this.#appendHistory(world);
     return this.history;
   }
 
-  /** The latest moment up to `time` that can be shown exactly. */
+  /** The latest world at or before `time` that can be rebuilt exactly. */
   async at(time: Millis, runtime: Runtime): Promise<World> {
     const frame = this.#frames[this.#find(time)];
     if (!frame) throw new RangeError('nothing is kept of this time');
@@ -132,7 +133,7 @@ export class TimelineBranch {
     return copy.world;
   }
 
-  /** The newest kept world that isn't later, else the first. */
+  /** Index of the latest frame at or before `time`, or 0 if there is none. */
   #find(time: Millis): number {
     let low = 0;
     let high = this.#frames.length;
@@ -144,17 +145,17 @@ export class TimelineBranch {
     return Math.max(0, low - 1);
   }
 
-  /** What lies before a moment of this branch: where another future begins. */
+  /** A copy of this branch up to `world`, from which a new future can start. */
   until(world: World): TimelineBranch {
     const branch = new TimelineBranch(this.#frames, this.history);
-    branch.#forget(world);
+    branch.#truncate(world);
     return branch;
   }
 
-  /** Forgets all that isn't before a moment. */
-  #forget({ now, sequence }: World): void {
+  /** Discards everything from the given world onwards. */
+  #truncate({ now, sequence }: World): void {
     this.#frames = this.#frames.filter(({ world }) => world.now < now);
-    this.#cutShort(now);
+    this.#limitLastFrame(now);
     const from = this.history.findIndex(({ id }) => id >= sequence);
     if (from >= 0) this.history.length = from;
   }

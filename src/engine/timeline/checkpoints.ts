@@ -1,77 +1,77 @@
 import type { World } from '../../world/world';
-import { bulkBeside, PAST_CHARACTERS_MAX } from '../persistence/world-size';
+import { PAST_CHARACTERS_MAX, unsharedSize } from '../persistence/world-size';
 import type { Moment } from '../replay/input-log';
 
-/** Worlds are values, so a checkpoint costs a reference and what has changed since. */
+/** Worlds are immutable and share structure, so a checkpoint costs only what has changed since. */
 const CHECKPOINTS_MAX = 200;
 
 export interface Checkpoint {
   readonly label: string;
   readonly world: World;
-  /** Its place in the log; absent where none was kept. */
+  /** The position in the input log; absent if no log was kept. */
   readonly moment?: Moment;
 }
 
-/** The worlds before each command and each fault, newest last. */
+/** The undo stack: the world before each command and each fault, newest last. */
 export class Checkpoints {
-  #kept: Checkpoint[] = [];
-  /** What each holds beside the next one. */
-  readonly #bulk = new WeakMap<Checkpoint, number>();
+  #stack: Checkpoint[] = [];
+  /** Cache of each checkpoint's file content that the next one doesn't share. */
+  readonly #sizes = new WeakMap<Checkpoint, number>();
 
   get newest(): Checkpoint | null {
-    return this.#kept.at(-1) ?? null;
+    return this.#stack.at(-1) ?? null;
   }
 
   get count(): number {
-    return this.#kept.length;
+    return this.#stack.length;
   }
 
   push(label: string, world: World, moment?: Moment): void {
     if (this.newest?.world === world) return;
-    this.#kept.push({ label, world, ...(moment && { moment }) });
-    if (this.#kept.length > CHECKPOINTS_MAX) this.#kept.shift();
+    this.#stack.push({ label, world, ...(moment && { moment }) });
+    if (this.#stack.length > CHECKPOINTS_MAX) this.#stack.shift();
   }
 
-  /** Lets the oldest steps go while they hold too much of files that have changed since. */
-  lighten(): void {
+  /** Drops the oldest checkpoints while the stack holds too much old file content. */
+  trim(): void {
     let sum = 0;
-    const lastTooMany = this.#kept.findLastIndex((checkpoint, at) => {
-      const next = this.#kept[at + 1];
+    const lastToDrop = this.#stack.findLastIndex((checkpoint, at) => {
+      const next = this.#stack[at + 1];
       if (!next) return false;
-      const bulk = this.#bulk.get(checkpoint) ?? bulkBeside(checkpoint.world, next.world, false);
-      this.#bulk.set(checkpoint, bulk);
-      sum += bulk;
+      const size = this.#sizes.get(checkpoint) ?? unsharedSize(checkpoint.world, next.world, false);
+      this.#sizes.set(checkpoint, size);
+      sum += size;
       return sum > PAST_CHARACTERS_MAX;
     });
-    this.#kept.splice(0, lastTooMany + 1);
+    this.#stack.splice(0, lastToDrop + 1);
   }
 
   /**
-   * Takes the newest checkpoint from which something really differs now. Those since which only time and terminals
-   * moved are dropped on the way: undoing `ls` would show nothing.
+   * Pops the newest checkpoint that differs from `present`. Those of commands that changed nothing are discarded on the
+   * way, because undoing `ls` would have no visible effect.
    */
   undo(present: World): Checkpoint | null {
     for (;;) {
-      const checkpoint = this.#kept.pop();
+      const checkpoint = this.#stack.pop();
       if (!checkpoint) return null;
       if (!sameExceptTime(checkpoint.world, present)) return checkpoint;
     }
   }
 
   get all(): readonly Checkpoint[] {
-    return [...this.#kept];
+    return [...this.#stack];
   }
 
-  putBefore(older: readonly Checkpoint[]): void {
-    this.#kept = [...older, ...this.#kept].slice(-CHECKPOINTS_MAX);
+  prepend(older: readonly Checkpoint[]): void {
+    this.#stack = [...older, ...this.#stack].slice(-CHECKPOINTS_MAX);
   }
 
-  replace(kept: readonly Checkpoint[]): void {
-    this.#kept = [...kept];
+  replace(checkpoints: readonly Checkpoint[]): void {
+    this.#stack = [...checkpoints];
   }
 }
 
-/** Whether two worlds differ in nothing that a user did: machines apart from their sessions' processes, networks, faults. */
+/** Whether two worlds differ only in time, processes and logs. */
 export function sameExceptTime(a: World, b: World): boolean {
   if (a.networks !== b.networks || a.faults !== b.faults) return false;
   if (a.lab?.answers !== b.lab?.answers || a.lab?.handedIn !== b.lab?.handedIn) return false;

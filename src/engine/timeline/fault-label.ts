@@ -2,7 +2,7 @@ import type { Fault, FaultOf } from '../../faults/fault';
 
 export { injectFault } from '../../faults/inject';
 
-/** What undo calls it. */
+/** The label of a fault's undo step. */
 export function faultLabel(fault: Fault): string {
   switch (fault.kind) {
     case 'power':

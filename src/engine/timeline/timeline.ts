@@ -1,41 +1,41 @@
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { SimulationPort } from '../ports';
-import type { Courses } from '../protocol';
+import type { BranchHistories } from '../protocol';
 import { InputLog, type Moment, type Origin } from '../replay/input-log';
 import type { BranchName, PastView } from '../views/view';
 import { TimelineBranch } from './branch';
 import type { Checkpoint } from './checkpoints';
 
-/** A future that somebody left by going back and on another way. */
-export interface Future {
+/** A branch that the user abandoned by going back in time. */
+export interface AbandonedBranch {
   readonly branch: TimelineBranch;
-  /** How it was when it was left. */
+  /** The last world of the branch. */
   readonly world: World;
   readonly moment: Moment;
-  /** When the two courses parted. */
-  readonly parted: Millis;
+  /** When it diverged from the current branch. */
+  readonly divergedAt: Millis;
 }
 
-/** The course that the present world has come, and the one that was left last. */
+/** The branch that led to the current world, and the most recently abandoned one. */
 export class Timeline {
   log!: InputLog;
   branch = new TimelineBranch();
-  other: Future | null = null;
-  /** A moment that is looked at instead of the present, which stands still meanwhile. */
+  other: AbandonedBranch | null = null;
+  /** The past moment being displayed, if any. The clock stands still meanwhile. */
   shown: { readonly world: World; readonly branch: BranchName } | null = null;
-  /** Counts the courses: another number, another timeline. */
-  course = 0;
-  /** Where kept worlds stand in the logs, and the courses of those that belong to another one. */
+  /** Incremented whenever a branch is replaced, so that the page knows to reload the timeline. */
+  revision = 0;
+  /** Log positions of restored checkpoints, and the branches of worlds that were left by a fork or reset. */
   readonly #moments = new WeakMap<World, Moment>();
   readonly #branches = new WeakMap<World, TimelineBranch>();
 
-  /** Another simulation is the present one. */
+  /** Starts recording a new simulation, on `branch` or on a new one. */
   begin(simulation: SimulationPort, origin: Origin, branch: TimelineBranch | null): void {
     this.log = new InputLog(simulation, origin);
     if (!branch) this.other = null;
     this.branch = branch ?? new TimelineBranch();
-    this.course++;
+    this.revision++;
     this.shown = null;
     this.branch.follow(simulation.runtime);
   }
@@ -44,61 +44,60 @@ export class Timeline {
     return this.shown && { branch: this.shown.branch, time: this.shown.world.now };
   }
 
-  /** What happened in the course of the present world, and in the one beside it. */
-  courses(present: World): Courses {
+  histories(present: World): BranchHistories {
     const { branch, other } = this;
     return {
       present: { start: Math.min(branch.start, present.now), end: present.now, history: branch.historyUntil(present) },
       other: other && {
-        start: other.parted,
+        start: other.divergedAt,
         end: other.world.now,
         history: other.branch.historyUntil(other.world),
       },
     };
   }
 
-  /** The present is left by going back to `to`: both futures stay in sight. */
-  keepOther(left: Omit<Future, 'parted'> | null, to: World): void {
+  /** Called after going back to `to`. Keeps `left` as the other branch or, if it is null, the existing one. */
+  keepOther(left: Omit<AbandonedBranch, 'divergedAt'> | null, to: World): void {
     const kept = left ?? this.other;
-    const parted = left || !this.other ? to.now : Math.min(this.other.parted, to.now);
-    this.other = kept && { ...kept, parted };
-    this.course++;
+    const divergedAt = left || !this.other ? to.now : Math.min(this.other.divergedAt, to.now);
+    this.other = kept && { ...kept, divergedAt };
+    this.revision++;
   }
 
-  /** A present world that is about to be left for another course. */
+  /** Remembers the branch of a world that is about to be replaced, so that undo can return to it. */
   leave(world: World): Moment {
     this.#branches.set(world, this.branch);
     return this.log.moment;
   }
 
-  /** What happened before a world that one goes back to. */
+  /** The branch to continue on after going back to a checkpoint. `jumped`: it isn't part of the current branch. */
   before({ world }: Pick<Checkpoint, 'world'>): { readonly branch: TimelineBranch; readonly jumped: boolean } {
     const own = this.#branches.get(world);
     return { branch: own ?? this.branch.until(world), jumped: own !== undefined };
   }
 
-  /** The place of a moment of a branch in the logs. */
+  /** The log position of a world on the branch that ends at `end`. */
   momentOf(world: World, end: Moment): Moment {
     return this.#moments.get(world) ?? momentAt(end, world.now);
   }
 
-  /** Moments on the way to a world that are known from an earlier visit. */
-  recall(checkpoints: readonly Checkpoint[], present: World): void {
-    const own = checkpoints.filter(({ world }) => isBefore(world, present));
+  /** Adds the checkpoints from an earlier visit that led to `present`. */
+  restoreCheckpoints(checkpoints: readonly Checkpoint[], present: World): void {
+    const own = checkpoints.filter(({ world }) => isAncestor(world, present));
     for (const { world, moment } of own) if (moment) this.#moments.set(world, moment);
-    this.branch.putBefore(own.map(({ world }) => world));
+    this.branch.prepend(own.map(({ world }) => world));
   }
 }
 
-/** Whether one world led to another: what had happened then is part of what has happened now. */
-function isBefore(world: World, later: World): boolean {
+/** Whether `world` is an ancestor of `later`, judged by its last history entry. */
+function isAncestor(world: World, later: World): boolean {
   const last = world.history.at(-1);
   if (!last) return true;
   const same = later.history.find(({ id }) => id === last.id);
   return same !== undefined && same.time === last.time && same.kind === last.kind;
 }
 
-/** When all that belongs to a time had happened, on the way to a moment. */
+/** The log position, on the path to `end`, at which everything up to `time` has happened. */
 function momentAt(end: Moment, time: number): Moment {
   const { origin, entries } = end.branch;
   if ('from' in origin && time < origin.from.time) return momentAt(origin.from, time);

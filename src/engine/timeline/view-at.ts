@@ -1,12 +1,15 @@
 import type { Millis } from '../../world/time';
 import type { Engine } from '../engine';
-import type { Glance } from '../protocol';
+import type { ClusterSnapshot } from '../protocol';
 import { Projector } from '../views/projector';
 import { resourcesOf } from '../views/resources';
 import type { BranchName } from '../views/view';
 
-/** How the cluster stood at a moment of either course, or at its end where that is earlier. What the page shows stays. */
-export async function glanceAt(engine: Engine, name: BranchName, time: Millis | null): Promise<Glance> {
+/**
+ * The cluster's state at a time on either branch, or at the branch's end if that is earlier. Doesn't change the
+ * display.
+ */
+export async function snapshotAt(engine: Engine, name: BranchName, time: Millis | null): Promise<ClusterSnapshot> {
   const { timeline, simulation } = engine;
   const { branch, world: end } = (name === 'other' && timeline.other) || {
     branch: timeline.branch,

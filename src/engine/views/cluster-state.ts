@@ -3,10 +3,10 @@ import type { CorosyncState } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
-import type { ClusterBelief, MachineState } from './view';
+import type { ClusterView, MachineState } from './view';
 
-/** What a machine's cluster daemons believe; null while corosync doesn't run. */
-export function beliefOf(world: World, machine: Machine): ClusterBelief | null {
+/** The cluster as one machine's daemons see it; null while corosync isn't running. */
+export function clusterViewOf(world: World, machine: Machine): ClusterView | null {
   const { corosync } = machine;
   if (!corosync) return null;
   const { totem, quorum } = corosync;
@@ -25,20 +25,20 @@ export function beliefOf(world: World, machine: Machine): ClusterBelief | null {
   };
 }
 
-/** The state that the picture shows for a machine whose corosync runs. */
-export function nodeState(machine: Machine, belief: ClusterBelief): MachineState {
+/** The displayed state of a machine whose corosync is running. */
+export function nodeState(machine: Machine, cluster: ClusterView): MachineState {
   const { corosync, pacemaker } = machine;
   const cib = pacemaker?.cib;
   if (corosync?.phase !== 'running' || !cib) return 'joining';
-  const status = child(child(cib, 'status'), 'node_state', 'uname', belief.nodeName);
+  const status = child(child(cib, 'status'), 'node_state', 'uname', cluster.nodeName);
   const online = status?.attributes.crmd === 'online' && status.attributes.join === 'member';
   if (!online) return 'joining';
-  if (nodeAttribute(cib, belief.nodeName, 'maintenance') === 'true') return 'maintenance';
-  if (nodeAttribute(cib, belief.nodeName, 'standby') === 'on') return 'standby';
+  if (nodeAttribute(cib, cluster.nodeName, 'maintenance') === 'true') return 'maintenance';
+  if (nodeAttribute(cib, cluster.nodeName, 'standby') === 'on') return 'standby';
   return 'member';
 }
 
-/** Whether a partition with quorum has lost a machine and hasn't managed to fence it yet: whether it is off, nobody there knows. */
+/** Whether a quorate partition has lost this machine and hasn't yet succeeded in fencing it. */
 export function isUnclean(world: World, { hostname, pacemaker: own }: Machine): boolean {
   const names = own ? [own.nodeName] : [hostname, hostname.replace(/\..*/, '')];
   return Object.values(world.machines).some(({ power, pacemaker }) => {

@@ -1,43 +1,43 @@
-/** A disk that machines share: a LUN's storage object, or an image of the hypervisor. */
+/** A shared disk: the backstore of an iSCSI LUN, or a disk image on the hypervisor. */
 export interface DiskView {
   readonly id: string;
   readonly name: string;
-  /** The machine on which it lies; empty while nobody serves it. */
+  /** The machine that serves it; empty while none does. */
   readonly server: string;
-  /** The network over which its initiators come; null: none does. */
+  /** The network that its initiators connect over; null if there are none. */
   readonly network: string | null;
   /** Bytes. */
   readonly size: number;
-  /** What lies on it. */
+  /** Partitions, volumes and file systems on the disk. */
   readonly layers: readonly LayerView[];
   readonly users: readonly DiskUserView[];
 }
 
-/** A disk, partition or logical volume, and what is in it. */
+/** A disk, partition or logical volume, with its contents. */
 export interface LayerView {
   readonly name: string;
   readonly size: number;
-  /** In the tools' words: `gpt`, `xfs`, `LVM2_member vg_web`; empty: nothing that they know. */
+  /** The type as the tools print it (`gpt`, `xfs`, `LVM2_member vg_web`); empty if unrecognized. */
   readonly content: string;
   readonly isDamaged?: boolean;
   readonly mountedAt?: readonly string[];
-  /** It has changes that aren't on the disk. */
+  /** Has changes that aren't yet written to the disk. */
   readonly isDirty?: boolean;
   readonly layers: readonly LayerView[];
 }
 
-/** `waiting`: its I/O waits for the target. `fenced`: it may read and not write. `lost`: its I/O fails. */
+/** `waiting`: I/O is blocked on the target. `fenced`: a reservation denies writes. `lost`: I/O fails. */
 export type DiskAccess = 'attached' | 'mounted' | 'waiting' | 'fenced' | 'lost';
 
 /** One machine's view of a disk. */
 export interface DiskUserView {
   readonly machine: string;
   readonly access: DiskAccess;
-  /** Its reservation key, hexadecimal. */
+  /** The machine's reservation key, in hexadecimal. */
   readonly key: string | null;
   readonly holdsReservation: boolean;
-  /** Its kernel has another partition table than the disk. */
+  /** The machine's kernel has an outdated partition table. */
   readonly isStale: boolean;
-  /** Its devices, a tree for each path. */
+  /** The machine's block devices, one tree per path. */
   readonly layers: readonly LayerView[];
 }

@@ -10,14 +10,14 @@ import type { BlockDevice } from '../../world/storage';
 import type { World } from '../../world/world';
 import type { DiskAccess, DiskUserView, DiskView, LayerView } from './disk-view';
 
-/** A disk that machines share, wherever it lies. */
-interface Shared extends Pick<DiskView, 'id' | 'name' | 'server' | 'size'> {
+/** A shared disk, whether an iSCSI backstore or an image file. */
+interface SharedDisk extends Pick<DiskView, 'id' | 'name' | 'server' | 'size'> {
   readonly extents: readonly Extent[];
   readonly registrations: readonly Registration[];
   readonly isSeenAs: (device: BlockDevice) => boolean;
 }
 
-/** What the picture shows of storage. */
+/** The shared disks, for the topology view. */
 export function disksOf(world: World): DiskView[] {
   const machines = Object.values(world.machines);
   const disks = machines.flatMap((machine) => [...exported(world, machine), ...sharedImages(machines, machine)]);
@@ -48,7 +48,7 @@ export function disksOf(world: World): DiskView[] {
 const hasSerial = (serial: string) => (device: BlockDevice) =>
   device.backing.driver === 'iscsi' && device.drive?.serial === serial;
 
-function exported(world: World, machine: Machine): Shared[] {
+function exported(world: World, machine: Machine): SharedDisk[] {
   return (machine.lio?.backstores ?? [])
     .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
     .map((backstore) => ({
@@ -62,7 +62,7 @@ function exported(world: World, machine: Machine): Shared[] {
     }));
 }
 
-function sharedImages(machines: readonly Machine[], host: Machine): Shared[] {
+function sharedImages(machines: readonly Machine[], host: Machine): SharedDisk[] {
   if (host.kind !== 'hypervisor') return [];
   const disks = machines.flatMap(({ disks = {} }) => Object.values(disks)).filter(({ shared }) => shared);
   return [...new Map(disks.map(({ source, size }) => [source, size]))].map(([path, size]) => ({
@@ -76,8 +76,8 @@ function sharedImages(machines: readonly Machine[], host: Machine): Shared[] {
   }));
 }
 
-/** LUNs that initiators still have, while their target is down or has dropped them. */
-function unserved(machines: readonly Machine[], served: readonly Shared[]): Shared[] {
+/** LUNs that initiators still list although their target is down or has removed them. */
+function unserved(machines: readonly Machine[], served: readonly SharedDisk[]): SharedDisk[] {
   const known = new Set(served.map(({ id }) => id));
   return machines
     .flatMap(({ devices = {} }) => Object.values(devices))
@@ -102,7 +102,7 @@ const ACCESS: Record<IoFailure, DiskAccess | null> = {
   EROFS: null,
 };
 
-function userOf(world: World, machine: Machine, paths: readonly BlockDevice[], disk: Shared): DiskUserView {
+function userOf(world: World, machine: Machine, paths: readonly BlockDevice[], disk: SharedDisk): DiskUserView {
   const devices = Object.values(machine.devices ?? {});
   const above = ({ name }: BlockDevice) => devices.filter(({ below }) => below.includes(name));
   const layerOf = (device: BlockDevice): LayerView => {
@@ -161,7 +161,7 @@ function layerAt(extents: readonly Extent[], name: string, at: number, size: num
     const layers = vg.lvs.flatMap((lv) => {
       const here = lv.segments.filter(({ pv }) => pv === signature.uuid);
       const bytes = here.reduce((sum, area) => sum + area.extents * vg.extentSize, 0);
-      // What is in a volume shows on the disk that has its beginning.
+      // A volume that spans disks shows its content on the one that holds its first segment.
       return here[0]
         ? layerAt(
             here[0] === lv.segments[0] ? extents : [],

@@ -4,7 +4,7 @@ import { familyLoader } from '../../simulation/families';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
 import type { World } from '../../world/world';
-import { beliefOf, isUnclean, nodeState } from './cluster-state';
+import { clusterViewOf, isUnclean, nodeState } from './cluster-state';
 import type { DiskView } from './disk-view';
 import type { disksOf } from './disks';
 import type { resourcesOf } from './resources';
@@ -18,15 +18,15 @@ const NOT_RUNNING: Partial<Record<Machine['power'], MachineState>> = {
   crashed: 'crashed',
 };
 
-/** Turns worlds into what the page shows of machines, resources and networks; what hasn't changed keeps its identity. */
+/** Derives the views of machines, resources, disks and networks. Unchanged views keep their identity. */
 export class Projector {
   #machines: Record<string, MachineView> = {};
   #machinesFrom: World['machines'] | null = null;
   #resources: ReturnType<typeof resourcesOf> = { resources: {}, hold: null };
   #resourcesFrom: Record<string, MachineView> | null = null;
-  /** Reads resources out of CIBs: loaded with the first cluster. */
-  #read: typeof resourcesOf | null = null;
-  /** Loaded with the first shared disk. */
+  /** Loaded on demand, when the first cluster appears. */
+  #readResources: typeof resourcesOf | null = null;
+  /** Loaded on demand, when the first shared disk appears. */
   #readDisks: typeof disksOf | null = null;
   #disks: readonly DiskView[] = [];
   #disksFrom: readonly unknown[] = [];
@@ -37,7 +37,7 @@ export class Projector {
   #repairs: readonly Fault[] = [];
   #repairsFrom: Pick<World, 'machines' | 'faults'> | null = null;
 
-  /** `changed` is called when there is more to be seen of the same world. */
+  /** `changed` is called when a module has loaded, so that the same world now yields a fuller view. */
   constructor(changed: () => void) {
     this.#changed = changed;
   }
@@ -50,16 +50,16 @@ export class Projector {
     return this.#machines;
   }
 
-  /** Resources of the cluster, and what keeps all of them from starting. */
+  /** The clusters' resources, and any condition that stops all of them from starting. */
   resources(world: World) {
     const machines = this.machines(world);
     if (machines !== this.#resourcesFrom) {
-      if (this.#read) {
+      if (this.#readResources) {
         this.#resourcesFrom = machines;
-        this.#resources = this.#read(world, machines);
+        this.#resources = this.#readResources(world, machines);
       } else if (Object.values(world.machines).some(({ pacemaker }) => pacemaker?.cib))
         void this.#load(async () => {
-          this.#read = (await import('./resources')).resourcesOf;
+          this.#readResources = (await import('./resources')).resourcesOf;
         });
     }
     return this.#resources;
@@ -68,7 +68,7 @@ export class Projector {
   disks(world: World): readonly DiskView[] {
     const machines = Object.values(world.machines);
     if (!machines.some(({ lio, devices }) => lio || devices)) return [];
-    // A world that was just opened may still wait for the drivers of its disks.
+    // The storage drivers of a newly opened world may still be loading.
     const drivers = familyLoader.missing(world);
     if (drivers || !this.#readDisks) {
       void this.#load(async () => {
@@ -129,7 +129,7 @@ function mapValues<A, B>(record: Record<string, A>, map: (value: A) => B): Recor
 }
 
 function viewOf(world: World, machine: Machine): MachineView {
-  const cluster = machine.power === 'running' ? beliefOf(world, machine) : null;
+  const cluster = machine.power === 'running' ? clusterViewOf(world, machine) : null;
   const state = NOT_RUNNING[machine.power] ?? (cluster ? nodeState(machine, cluster) : 'running');
   return {
     name: machine.name,

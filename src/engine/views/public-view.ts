@@ -20,7 +20,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     dangers: world.watch?.standing ?? [],
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
     past: timeline.past,
-    course: timeline.course,
+    timelineRevision: timeline.revision,
     saving: persistence.view,
     labs,
     lab: lab && { ...lab, exam },

@@ -3,11 +3,11 @@ import type { WallClock } from '../clock/wall-clock';
 import type { EngineNotice } from '../protocol';
 import { diffViews, type PublicView } from './view';
 
-/** Shortest wall time between two views: 20 a second. */
+/** Minimum wall-clock time between two view updates. */
 export const VIEW_MS = 50;
-const HISTORY_FIRST = 400;
+const INITIAL_HISTORY_MAX = 400;
 
-/** Tells the page what has changed since it was told last. */
+/** Sends view diffs to the page, throttled. */
 export class Publisher {
   readonly #wallClock: WallClock;
   readonly #emit: (notice: EngineNotice) => void;
@@ -15,7 +15,7 @@ export class Publisher {
   #publishedAt = Number.NEGATIVE_INFINITY;
   #historySent = -1;
   #historyRestart = true;
-  /** Something may have changed that was too early to tell. */
+  /** An update was throttled and is still due. */
   pending = false;
 
   constructor(wallClock: WallClock, emit: (notice: EngineNotice) => void) {
@@ -23,25 +23,25 @@ export class Publisher {
     this.#emit = emit;
   }
 
-  /** Another world is to be seen: its view needn't wait. */
-  hurry(): void {
+  /** Lets the next update bypass the throttle. */
+  skipThrottle(): void {
     this.#publishedAt = Number.NEGATIVE_INFINITY;
   }
 
-  /** Another world has another history. */
+  /** Makes the next update replace the page's history, after a change of world. */
   restart(): void {
     this.#historyRestart = true;
-    this.hurry();
+    this.skipThrottle();
   }
 
-  publish(history: World['history'], look: () => PublicView): void {
+  publish(history: World['history'], buildView: () => PublicView): void {
     const now = this.#wallClock.now();
     this.pending = now - this.#publishedAt < VIEW_MS;
     if (this.pending) return;
-    const view = look();
+    const view = buildView();
     const diff = diffViews(this.#published, view) ?? {};
-    const news = this.#newHistory(history);
-    if (news) diff.history = news;
+    const newEntries = this.#newHistory(history);
+    if (newEntries) diff.history = newEntries;
     if (Object.keys(diff).length === 0) return;
     this.#published = view;
     this.#publishedAt = now;
@@ -54,7 +54,7 @@ export class Publisher {
     if (!restart && newest === this.#historySent) return null;
     let from = history.length;
     while (from > 0 && (restart || (history[from - 1]?.id ?? -1) > this.#historySent)) from--;
-    const entries = history.slice(restart ? Math.max(0, history.length - HISTORY_FIRST) : from);
+    const entries = history.slice(restart ? Math.max(0, history.length - INITIAL_HISTORY_MAX) : from);
     this.#historySent = newest;
     this.#historyRestart = false;
     return { restart, entries };

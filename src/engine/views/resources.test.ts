@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { dummy, ran, type TestCluster, testCib } from '../../pacemaker/scheduler/testcib';
 import type { World } from '../../world/world';
 import { resourcesOf } from './resources';
-import type { ClusterBelief, MachineView } from './view';
+import type { ClusterView, MachineView } from './view';
 
 const lost = 'in_ccm="false" crmd="offline" join="down" expected="down"';
 
 function machine(name: string, members: readonly string[] | null, quorate = true): MachineView {
-  const cluster: ClusterBelief | null = members && {
+  const cluster: ClusterView | null = members && {
     nodeId: Number(name.slice(-1)),
     nodeName: name,
     site: 'lab',
@@ -24,8 +24,8 @@ function machine(name: string, members: readonly string[] | null, quorate = true
   return { name, kind: 'guest', hostname: `${name}.example.com`, power: 'running', state, nics: [], cluster };
 }
 
-/** A world of which only the CIBs matter. */
-function seen(machines: readonly MachineView[], cibs: Record<string, TestCluster>) {
+/** The resource views of a world that holds nothing but the given CIBs. */
+function viewsOf(machines: readonly MachineView[], cibs: Record<string, TestCluster>) {
   const built = new Map(Object.values(cibs).map((cluster) => [cluster, testCib(cluster)]));
   const pacemaker = Object.fromEntries(
     Object.entries(cibs).map(([name, cluster]) => [
@@ -42,12 +42,12 @@ const vip = dummy('vip');
 const resources = vip;
 
 describe('resources in the view', () => {
-  test('each is where the CIB says that it is active', () => {
+  test('places each resource where the CIB says it is active', () => {
     const cluster: TestCluster = {
       resources: `<group id="g">${dummy('a')}${dummy('b')}</group>`,
       history: { node2: ran('a', 'start') },
     };
-    const view = seen(
+    const view = viewsOf(
       all.map((name) => machine(name, all)),
       { node1: cluster },
     );
@@ -61,7 +61,7 @@ describe('resources in the view', () => {
     expect(view.resources.b).toMatchObject({ places: [], idle: 'stopped' });
   });
 
-  test('in a split brain it is seen on both sides', () => {
+  test('shows a resource on both sides of a split brain', () => {
     const machines = [
       machine('node1', ['node1', 'node2']),
       machine('node2', ['node1', 'node2']),
@@ -73,43 +73,43 @@ describe('resources in the view', () => {
       history: { node3: ran('vip', 'start') },
       states: { node1: lost, node2: lost },
     };
-    const { vip } = seen(machines, { node1: left, node2: left, node3: right }).resources;
+    const { vip } = viewsOf(machines, { node1: left, node2: left, node3: right }).resources;
     expect(vip?.places.map(({ machine: at }) => at)).toEqual(['node1', 'node3']);
   });
 
-  test('on a machine that is gone it is lost, until the others have noticed', () => {
+  test('marks a resource on a vanished machine as lost', () => {
     const machines = [
       machine('node1', ['node1', 'node2']),
       machine('node2', ['node1', 'node2']),
       machine('node3', null),
     ];
     const cluster: TestCluster = { resources, history: { node3: ran('vip', 'start') } };
-    expect(seen(machines, { node1: cluster, node2: cluster }).resources.vip?.places).toEqual([
+    expect(viewsOf(machines, { node1: cluster, node2: cluster }).resources.vip?.places).toEqual([
       { machine: 'node3', state: 'lost', managed: true },
     ]);
   });
 
-  test('a failed stop blocks it, and a disabled one says so', () => {
+  test('distinguishes blocked from disabled resources', () => {
     const machines = all.map((name) => machine(name, all));
-    const failed = seen(machines, { node1: { resources, history: { node1: ran('vip', 'stop', 1) } } });
+    const failed = viewsOf(machines, { node1: { resources, history: { node1: ran('vip', 'stop', 1) } } });
     expect(failed.resources.vip?.places).toEqual([{ machine: 'node1', state: 'blocked', managed: false }]);
-    const disabled = seen(machines, { node1: { resources: dummy('vip', { 'target-role': 'Stopped' }) } });
+    const disabled = viewsOf(machines, { node1: { resources: dummy('vip', { 'target-role': 'Stopped' }) } });
     expect(disabled.resources.vip?.idle).toBe('disabled');
   });
 
-  test('fencing that is asked for without a device holds the whole cluster', () => {
+  test('reports a hold when fencing is enabled without a device', () => {
     const machines = all.map((name) => machine(name, all));
-    expect(seen(machines, { node1: { resources, options: { 'stonith-enabled': 'true' } } }).hold).toBe('no-fencing');
-    expect(seen(machines, { node1: { options: { 'stonith-enabled': 'true' } } }).hold).toBeNull();
+    expect(viewsOf(machines, { node1: { resources, options: { 'stonith-enabled': 'true' } } }).hold).toBe('no-fencing');
+    expect(viewsOf(machines, { node1: { options: { 'stonith-enabled': 'true' } } }).hold).toBeNull();
   });
 
-  test('a guest is where it runs, and its implied connection is no resource of its own', () => {
+  test('places a guest on its host and hides its implicit connection resource', () => {
     const guest = dummy('vm', { 'remote-node': 'inside' });
     const cluster: TestCluster = {
       resources: guest + vip,
       history: { node2: ran('vm', 'start') + ran('inside', 'start').replace(/type="Dummy"/g, 'type="remote"') },
     };
-    const found = seen(
+    const found = viewsOf(
       all.map((name) => machine(name, all)),
       { node1: cluster },
     ).resources;
@@ -117,7 +117,7 @@ describe('resources in the view', () => {
     expect(Object.keys(found)).toEqual(['vm', 'vip']);
   });
 
-  test('a world without a cluster has none', () => {
-    expect(seen([machine('node1', null)], {})).toEqual({ resources: {}, hold: null });
+  test('is empty without a cluster', () => {
+    expect(viewsOf([machine('node1', null)], {})).toEqual({ resources: {}, hold: null });
   });
 });

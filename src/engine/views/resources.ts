@@ -9,11 +9,11 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import type { ClusterHold, IdleState, MachineView, PlaceState, ResourceView } from './view';
 
-/** A resource as one partition's CIB has it, by node names. */
-interface Believed extends Omit<ResourceView, 'places' | 'idle'> {
+/** A resource according to one partition's CIB, located by node names. */
+interface CibResource extends Omit<ResourceView, 'places' | 'idle'> {
   readonly places: readonly {
     readonly node: string;
-    /** Of a remote or guest node: the member that it is reached from. */
+    /** For a remote or guest node: the cluster member that holds its connection. */
     readonly host: string | null;
     readonly state: PlaceState;
     readonly managed: boolean;
@@ -21,21 +21,21 @@ interface Believed extends Omit<ResourceView, 'places' | 'idle'> {
   readonly idle: IdleState;
 }
 
-interface Belief {
-  readonly resources: readonly Believed[];
+interface CibState {
+  readonly resources: readonly CibResource[];
   readonly hold: ClusterHold;
 }
 
-/** A CIB is never changed in place: what was read from it once stays true. */
-const beliefs = new WeakMap<Element, Belief>();
+/** Cached per CIB, which is immutable. */
+const cibStates = new WeakMap<Element, CibState>();
 
-function believe(cib: Element, now: number): Belief {
-  const known = beliefs.get(cib);
+function readCib(cib: Element, now: number): CibState {
+  const known = cibStates.get(cib);
   if (known) return known;
   const ws = unpack(cib, now);
-  const belief = { resources: ws.resources.flatMap((top) => believedOf(ws, top)), hold: holdOf(ws) };
-  beliefs.set(cib, belief);
-  return belief;
+  const cibState = { resources: ws.resources.flatMap((top) => withMembers(ws, top)), hold: holdOf(ws) };
+  cibStates.set(cib, cibState);
+  return cibState;
 }
 
 function holdOf(ws: WorkingSet): ClusterHold {
@@ -47,15 +47,15 @@ function holdOf(ws: WorkingSet): ClusterHold {
   return stopAllResources ? 'stop-all' : null;
 }
 
-/** A resource and, of a group, its members. */
-function believedOf(ws: WorkingSet, top: Resource): Believed[] {
+/** A resource, followed by its members if it is a group. */
+function withMembers(ws: WorkingSet, top: Resource): CibResource[] {
   if (top.meta.get('internal_rsc') === 'true') return [];
   if (top.orphan && top.running.length === 0) return [];
-  if (top.variant !== 'group') return [believedOne(ws, top, null)];
-  return [believedOne(ws, top, null), ...top.children.map((member) => believedOne(ws, member, top.id))];
+  if (top.variant !== 'group') return [cibResource(ws, top, null)];
+  return [cibResource(ws, top, null), ...top.children.map((member) => cibResource(ws, member, top.id))];
 }
 
-function believedOne(ws: WorkingSet, resource: Resource, parent: string | null): Believed {
+function cibResource(ws: WorkingSet, resource: Resource, parent: string | null): CibResource {
   const primitives = [...primitivesOf(resource)];
   const [first] = primitives;
   const single = resource.variant === 'primitive' ? resource : resource.variant === 'clone' ? first : undefined;
@@ -63,7 +63,7 @@ function believedOne(ws: WorkingSet, resource: Resource, parent: string | null):
   for (const each of primitives) for (const node of each.running) if (!nodes.includes(node)) nodes.push(node);
   const failed = ws.failedOperations.some(({ element }) => {
     const name = (element.attributes.operation_key ?? '').replace(/_[a-z_]+_\d+$/, '');
-    return primitives.some(({ historyName }) => plain(historyName) === plain(name));
+    return primitives.some(({ historyName }) => withoutInstance(historyName) === withoutInstance(name));
   });
   return {
     id: resource.id,
@@ -93,12 +93,12 @@ function hostOf(node: Node): string | null {
   return host && host !== node ? (hostOf(host) ?? host.name) : '';
 }
 
-const plain = (id: string): string => id.replace(/:\d+$/, '');
+const withoutInstance = (id: string): string => id.replace(/:\d+$/, '');
 const isManaged = ({ managed }: Resource): boolean => managed;
 
 function partsOf(resource: Resource): string[] {
   const below = resource.variant === 'clone' ? (resource.children[0]?.children ?? []) : resource.children;
-  return resource.variant === 'primitive' ? [] : below.map(({ id }) => plain(id));
+  return resource.variant === 'primitive' ? [] : below.map(({ id }) => withoutInstance(id));
 }
 
 function idleState(primitives: readonly Resource[], failed: boolean): IdleState {
@@ -119,7 +119,7 @@ function stateOn(resource: Resource, node: Node): PlaceState {
   return resource.top.promotable ? 'unpromoted' : 'started';
 }
 
-/** Of several parts on one node the one that needs looking at, else the highest role. */
+/** When several parts run on one node, the state shown is the first of these that applies. */
 const SEVERITY: readonly PlaceState[] = [
   'blocked',
   'failed',
@@ -135,14 +135,14 @@ function worst(states: readonly PlaceState[]): PlaceState {
   return SEVERITY.find((state) => states.includes(state)) ?? 'started';
 }
 
-/** One partition, and the machine whose CIB speaks for it. */
+/** A partition, with the CIB of its DC or else of any member. */
 interface Partition {
   readonly members: readonly MachineView[];
   readonly cib: Element;
   readonly quorate: boolean;
 }
 
-/** Machines by what they themselves take for their membership; quorate and large partitions first. */
+/** Groups machines by the membership they report. Quorate partitions come first, then larger ones. */
 function partitionsOf(world: World, machines: Readonly<Record<string, MachineView>>): Partition[] {
   const byRing = new Map<string, MachineView[]>();
   for (const machine of Object.values(machines)) {
@@ -154,15 +154,15 @@ function partitionsOf(world: World, machines: Readonly<Record<string, MachineVie
   for (const members of byRing.values()) {
     const cibOf = ({ name }: MachineView) => world.machines[name]?.pacemaker?.cib ?? null;
     const dc = members.find(({ cluster }) => cluster?.dc === cluster?.nodeName);
-    const speaker = [dc, ...members].find((machine) => machine && cibOf(machine));
-    const cib = speaker && cibOf(speaker);
-    if (cib) found.push({ members, cib, quorate: speaker.cluster?.quorate ?? false });
+    const source = [dc, ...members].find((machine) => machine && cibOf(machine));
+    const cib = source && cibOf(source);
+    if (cib) found.push({ members, cib, quorate: source.cluster?.quorate ?? false });
   }
   return found.sort((a, b) => Number(b.quorate) - Number(a.quorate) || b.members.length - a.members.length);
 }
 
-/** Where the decision under way is about to start what isn't active now: between stop and start a resource is on its way. */
-function comingTo(world: World, members: readonly MachineView[]): Map<string, string> {
+/** The nodes on which the current transition is about to start resources, so that a move shows no gap. */
+function pendingStarts(world: World, members: readonly MachineView[]): Map<string, string> {
   const found = new Map<string, string>();
   for (const { name } of members) {
     const transition = world.machines[name]?.pacemaker?.controller.transition;
@@ -175,17 +175,20 @@ function comingTo(world: World, members: readonly MachineView[]): Map<string, st
   return found;
 }
 
-/** The partitions of each cluster, by its name; of clusters with one name, by their first addresses too. */
+/** The partitions of each cluster, by cluster name. Clusters that share a name are told apart by address. */
 function clustersOf(world: World, machines: Readonly<Record<string, MachineView>>): [string, Partition[]][] {
   const partitions = partitionsOf(world, machines);
   const siteOf = ({ members }: Partition) => members[0]?.cluster?.site ?? '';
   const sites = [...new Set(partitions.map(siteOf))];
   const nameOf = (site: string) => site.replace(/ .*/, '');
-  const isClear = new Set(sites.map(nameOf)).size === sites.length;
-  return sites.map((site) => [isClear ? nameOf(site) : site, partitions.filter((each) => siteOf(each) === site)]);
+  const namesAreUnique = new Set(sites.map(nameOf)).size === sites.length;
+  return sites.map((site) => [
+    namesAreUnique ? nameOf(site) : site,
+    partitions.filter((each) => siteOf(each) === site),
+  ]);
 }
 
-/** The CIBs that speak for whole clusters, or for one: each of the partition with quorum, else of the largest. */
+/** The CIB of each cluster's quorate partition, or else of its largest. `cluster` selects a single cluster. */
 export function leadingCibs(
   world: World,
   machines: Readonly<Record<string, MachineView>>,
@@ -201,7 +204,7 @@ interface Resources {
   readonly hold: ClusterHold;
 }
 
-/** The resources of all clusters. Those whose id several clusters have are `ID@CLUSTER`. */
+/** The resources of all clusters. An id that occurs in several clusters becomes `ID@CLUSTER`. */
 export function resourcesOf(world: World, machines: Readonly<Record<string, MachineView>>): Resources {
   const clusters = clustersOf(world, machines).map(([name, partitions]) => ({
     name,
@@ -224,15 +227,15 @@ export function resourcesOf(world: World, machines: Readonly<Record<string, Mach
 }
 
 /**
- * Every resource of a cluster with where it is active. Each partition speaks for its own machines, so that in a split brain a resource
- * can be seen on both sides; of machines without a cluster the leading partition tells what it thinks is active there.
+ * A cluster's resources and where they are active. Each partition reports on its own machines, so a split brain shows a
+ * resource on both sides. Machines outside any partition are reported by the leading one.
  */
 function resourcesIn(
   world: World,
   machines: Readonly<Record<string, MachineView>>,
   partitions: readonly Partition[],
 ): Resources {
-  /** A machine that is off has no cluster to tell its node name: its host name stands for it. */
+  /** Node name to machine name. A machine that is off reports no node name, so its host name is used. */
   const machineOf = new Map<string, string>();
   for (const { name, hostname } of Object.values(machines)) {
     machineOf.set(hostname.replace(/\..*/, ''), name);
@@ -244,29 +247,31 @@ function resourcesIn(
   const resources: Record<string, ResourceView> = {};
   let hold: ClusterHold = null;
   partitions.forEach(({ members, cib }, index) => {
-    const belief = believe(cib, world.epoch + world.now);
-    if (index === 0) hold = belief.hold;
+    const cibState = readCib(cib, world.epoch + world.now);
+    if (index === 0) hold = cibState.hold;
     const own = new Set(members.map(({ name }) => name));
-    const coming = comingTo(world, members);
-    for (const { places: active, idle, ...what } of belief.resources) {
-      const soon = active.length === 0 && what.kind === 'primitive' ? coming.get(what.id) : undefined;
+    const starting = pendingStarts(world, members);
+    for (const { places: active, idle, ...resource } of cibState.resources) {
+      const startingOn = active.length === 0 && resource.kind === 'primitive' ? starting.get(resource.id) : undefined;
       const places =
-        soon === undefined ? active : [{ node: soon, host: null, state: 'starting' as const, managed: true }];
-      const seen = places.flatMap(({ node, host, state, managed }) => {
+        startingOn === undefined
+          ? active
+          : [{ node: startingOn, host: null, state: 'starting' as const, managed: true }];
+      const reported = places.flatMap(({ node, host, state, managed }) => {
         const machine = machineOf.get(node) ?? machineOf.get(host ?? '') ?? node;
         if (own.has(machine)) return [{ machine, state, managed }];
         if (index === 0 && host !== null) return [{ machine, state, managed }];
-        const speaks = index === 0 && !inCluster.has(machine);
-        return speaks ? [{ machine, state: 'lost' as const, managed }] : [];
+        const isLost = index === 0 && !inCluster.has(machine);
+        return isLost ? [{ machine, state: 'lost' as const, managed }] : [];
       });
-      const before = resources[what.id];
-      resources[what.id] = before
+      const before = resources[resource.id];
+      resources[resource.id] = before
         ? {
             ...before,
-            places: [...before.places, ...seen],
-            idle: before.places.length + seen.length > 0 ? null : before.idle,
+            places: [...before.places, ...reported],
+            idle: before.places.length + reported.length > 0 ? null : before.idle,
           }
-        : { ...what, places: seen, idle: seen.length > 0 ? null : idle };
+        : { ...resource, places: reported, idle: reported.length > 0 ? null : idle };
     }
   });
   return { resources, hold };

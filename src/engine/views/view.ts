@@ -1,5 +1,5 @@
 import type { Fault } from '../../faults/fault';
-import type { Sheet } from '../../lab/grading/sheet';
+import type { LabDisplay } from '../../lab/grading/sheet';
 import type { Danger } from '../../world/danger';
 import type { LinkFault } from '../../world/fault';
 import type { HistoryEntry } from '../../world/history';
@@ -10,16 +10,16 @@ import type { LargeFile } from '../persistence/world-size';
 import type { ExamResult, Hint, LabSummary, Verdict } from '../ports';
 import type { DiskView } from './disk-view';
 
-/** What a machine is for the picture, the tabs and the lists: one state, one colour, one shape. */
+/** The one state shown for a machine in the topology view, tabs and lists. */
 export type MachineState =
   | 'off'
   | 'booting'
   | 'stopping'
   | 'paused'
   | 'crashed'
-  /** Runs, but no cluster daemons do. */
+  /** Powered on, without cluster daemons. */
   | 'running'
-  /** corosync or pacemaker runs, and it isn't a full member yet. */
+  /** corosync or Pacemaker is running, but the node isn't a full member yet. */
   | 'joining'
   | 'member'
   | 'standby'
@@ -34,11 +34,11 @@ export interface NicView {
   readonly addresses: readonly string[];
 }
 
-/** What one machine's corosync and pacemaker believe. */
-export interface ClusterBelief {
+/** The cluster as one machine's corosync and Pacemaker see it. */
+export interface ClusterView {
   readonly nodeId: number;
   readonly nodeName: string;
-  /** The cluster's name, and behind a blank what tells it from others of that name. */
+  /** The cluster's name, then a space and a suffix that distinguishes clusters of the same name. */
   readonly site: string;
   readonly ringId: string;
   /** Machine names of the membership, in the order of node ids. */
@@ -47,7 +47,7 @@ export interface ClusterBelief {
   readonly votes: number;
   readonly expectedVotes: number;
   readonly quorum: number;
-  /** Cluster name of the DC; null while none is elected or pacemaker doesn't run. */
+  /** Node name of the DC; null while none is elected or Pacemaker isn't running. */
   readonly dc: string | null;
   readonly pacemaker: boolean;
 }
@@ -59,12 +59,10 @@ export interface MachineView {
   readonly power: Power;
   readonly state: MachineState;
   readonly nics: readonly NicView[];
-  readonly cluster: ClusterBelief | null;
+  readonly cluster: ClusterView | null;
 }
 
-/**
- * How a resource stands on a machine. `lost`: the cluster thinks that it is active on a machine it doesn't hear of.
- */
+/** A resource's state on a machine. `lost`: the cluster believes it is active on an unreachable machine. */
 export type PlaceState =
   | 'started'
   | 'promoted'
@@ -75,13 +73,13 @@ export type PlaceState =
   | 'blocked'
   | 'lost';
 
-/** How a resource stands that is active nowhere. */
+/** The state of a resource that isn't active anywhere. */
 export type IdleState = 'stopped' | 'disabled' | 'failed' | 'blocked';
 
 export interface PlaceView {
   readonly machine: string;
   readonly state: PlaceState;
-  /** Whether the cluster may touch it. */
+  /** Whether the cluster may start and stop it. */
   readonly managed: boolean;
 }
 
@@ -90,9 +88,9 @@ export interface ResourceView {
   readonly kind: 'primitive' | 'group' | 'clone' | 'bundle';
   /** The group that it is a member of. */
   readonly parent: string | null;
-  /** `ocf:heartbeat:IPaddr2`; null for what only holds others. */
+  /** For example `ocf:heartbeat:IPaddr2`; null for collective resources without a single agent. */
   readonly agent: string | null;
-  /** Of an address resource. */
+  /** The `ip` parameter, if there is one. */
   readonly address: string | null;
   readonly isFenceDevice: boolean;
   readonly promotable: boolean;
@@ -103,7 +101,7 @@ export interface ResourceView {
   readonly idle: IdleState | null;
 }
 
-/** What keeps the whole cluster from starting anything. */
+/** A condition that stops the whole cluster from starting resources. */
 export type ClusterHold = 'no-fencing' | 'maintenance' | 'no-quorum' | 'stop-all' | null;
 
 export interface NetworkView {
@@ -115,7 +113,7 @@ export interface NetworkView {
 
 export type FaultView = LinkFault;
 
-/** Simulated milliseconds a wall millisecond; 0 = paused. */
+/** Simulated milliseconds per wall-clock millisecond; 0 is paused. */
 export type Speed = 0 | 1 | 10 | 60;
 
 export interface ClockView {
@@ -123,19 +121,19 @@ export interface ClockView {
   /** Unix ms of `now === 0`. */
   readonly epoch: number;
   readonly speed: Speed;
-  /** The clock runs ahead because a command only waits. */
-  readonly hurrying: boolean;
-  /** The command that is waited for, as `machine: command`; null when none. */
+  /** The clock is fast-forwarding because a command is waiting for simulated time. */
+  readonly fastForwarding: boolean;
+  /** The running command as `machine: command`, or null. */
   readonly waitingFor: string | null;
 }
 
-export interface LabView extends Sheet {
+export interface LabView extends LabDisplay {
   readonly id: string;
-  /** First the machine to type on. */
+  /** Machines that get a terminal. The first is the one to type on. */
   readonly machines: readonly string[];
   readonly verdicts: readonly Verdict[];
   readonly hints: readonly Hint[];
-  /** The last one taken in this world. */
+  /** The latest exam result in this world. */
   readonly exam: ExamResult | null;
   readonly playback?: PlaybackView;
 }
@@ -150,29 +148,29 @@ export interface SavingView {
   readonly state: 'saved' | 'unsaved' | 'off' | 'failed';
   /** Why it is off or failed. */
   readonly reason: 'other-tab' | 'no-storage' | 'broken-world' | 'too-large' | 'error' | null;
-  /** Where it has failed: the file that takes most room, if it is a large one. */
+  /** After a failure: the largest file, if it is large enough to matter. */
   readonly file?: LargeFile;
-  /** How many of the page's deeds (see protocol.ts) the store has. */
+  /** How many user actions the stored world includes (see `isUserAction`). */
   readonly actions: number;
 }
 
-/** A trial of the exam that the picture shows instead of the present. */
+/** An exam trial that is being played in place of the current world. */
 export interface PlaybackView {
   readonly trial: string;
   readonly elapsed: Millis;
   readonly over: boolean;
 }
 
-/** The course of events that the present world has come, or the one that was left for it. */
+/** The timeline branch that led to the current world, or the most recently abandoned one. */
 export type BranchName = 'present' | 'other';
 
-/** A moment that is looked at instead of the present, which stands still meanwhile. */
+/** The past moment being displayed. The clock stands still meanwhile. */
 export interface PastView {
   readonly branch: BranchName;
   readonly time: Millis;
 }
 
-/** Everything that the page shows of a simulation. Parts are replaced whole when they change. */
+/** Everything that the page displays of a simulation. A part that changes is replaced as a whole. */
 export interface PublicView {
   readonly world: string;
   readonly clock: ClockView;
@@ -182,26 +180,26 @@ export interface PublicView {
   readonly resources: Readonly<Record<string, ResourceView>>;
   readonly hold: ClusterHold;
   readonly disks: readonly DiskView[];
-  /** Of the network. */
+  /** Active network faults. */
   readonly faults: readonly FaultView[];
-  /** What would mend each thing that is broken now, those of the network included. */
+  /** For each thing that is broken, including the network, the fault request that repairs it. */
   readonly repairs: readonly Fault[];
-  /** What a cluster exists to prevent and is so now; it stands in the history too. */
+  /** Current violations of cluster safety, such as one address on two nodes. They appear in the history too. */
   readonly dangers: readonly Danger[];
   readonly undo: UndoView | null;
   readonly past: PastView | null;
-  /** Another number, another course of events: undo, a fork, another lab. */
-  readonly course: number;
+  /** Changes whenever the timeline is replaced: by undo, a fork or another lab. */
+  readonly timelineRevision: number;
   readonly saving: SavingView;
   readonly labs: readonly LabSummary[];
   readonly lab: LabView | null;
-  /** Id of the lab that the world belongs to, where this program doesn't have it. */
+  /** The id of the world's lab, if that lab isn't in the catalogue. */
   readonly unknownLab: string | null;
-  /** How far the visitor has come in the labs. */
+  /** Progress in each lab. */
   readonly marks: Marks;
 }
 
-/** What changed between two views: whole parts; machines, networks and resources one by one, null for one that is gone. */
+/** The parts that changed. Machines, networks and resources are listed individually; null removes one. */
 export interface ViewDiff {
   world?: string;
   clock?: ClockView;
@@ -215,13 +213,13 @@ export interface ViewDiff {
   dangers?: readonly Danger[];
   undo?: UndoView | null;
   past?: PastView | null;
-  course?: number;
+  timelineRevision?: number;
   saving?: SavingView;
   labs?: readonly LabSummary[];
   lab?: LabView | null;
   unknownLab?: string | null;
   marks?: Marks;
-  /** New entries of the history. `restart`: forget what you had. */
+  /** New history entries. With `restart`, they replace the existing ones. */
   history?: { restart: boolean; entries: readonly HistoryEntry[] };
 }
 
@@ -247,7 +245,7 @@ const WHOLE_PARTS = [
   'dangers',
   'undo',
   'past',
-  'course',
+  'timelineRevision',
   'saving',
   'labs',
   'lab',
@@ -255,7 +253,7 @@ const WHOLE_PARTS = [
   'marks',
 ] as const;
 
-/** What changed; undefined when nothing did. */
+/** Returns undefined if nothing changed. */
 export function diffViews(before: PublicView | null, after: PublicView): ViewDiff | undefined {
   const diff: ViewDiff = {};
   for (const part of WHOLE_PARTS) {
@@ -283,7 +281,7 @@ function applyRecord<T>(
   return after;
 }
 
-/** The view after a diff; unchanged parts keep their identity, so that what shows them needn't draw again. */
+/** Unchanged parts keep their identity, so that their components needn't render again. */
 export function applyDiff(view: PublicView, diff: ViewDiff): PublicView {
   const { machines, networks, resources, history: _history, ...whole } = diff;
   return {
@@ -297,7 +295,7 @@ export function applyDiff(view: PublicView, diff: ViewDiff): PublicView {
 
 export const EMPTY_VIEW: PublicView = {
   world: '',
-  clock: { now: 0, epoch: 0, speed: 1, hurrying: false, waitingFor: null },
+  clock: { now: 0, epoch: 0, speed: 1, fastForwarding: false, waitingFor: null },
   machines: {},
   networks: {},
   resources: {},
@@ -308,7 +306,7 @@ export const EMPTY_VIEW: PublicView = {
   dangers: [],
   undo: null,
   past: null,
-  course: 0,
+  timelineRevision: 0,
   saving: { state: 'saved', reason: null, actions: 0 },
   labs: [],
   lab: null,

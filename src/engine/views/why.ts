@@ -7,13 +7,13 @@ import type { Decision, QuorumAnswer, ResourceAnswer } from '../protocol';
 import { leadingCibs } from './resources';
 import type { MachineView } from './view';
 
-/** Decisions told: the newest. */
+/** How many of the newest decisions are returned. */
 const DECISIONS_MAX = 12;
-/** Links of a chain of causes. */
+/** How many causes are returned for each decision. */
 const CAUSES_MAX = 6;
 
-/** Why a resource of the cluster is where it is, and what was decided about it last. */
-export function answerWhy(
+/** Explains a resource's placement, and lists the latest decisions about it. */
+export function explainPlacement(
   world: World,
   machines: Readonly<Record<string, MachineView>>,
   resource: string,
@@ -29,18 +29,18 @@ export function answerWhy(
   return null;
 }
 
-/** What decided each partition's quorum, and what would with other options. */
-export function answerQuorum(world: World, options: Readonly<Record<string, string | null>>): QuorumAnswer[] {
+/** Explains each partition's quorum and, given `options`, what it would be with those. */
+export function explainQuorum(world: World, options: Readonly<Record<string, string | null>>): QuorumAnswer[] {
   return explainPartitions(world).map((partition) => {
     const corosync = world.machines[partition.machines[0] ?? '']?.corosync;
-    const isOtherwise = Object.keys(options).length > 0;
-    return { partition, supposed: corosync && isOtherwise ? supposeQuorum(corosync, { options }) : null };
+    const hasOptions = Object.keys(options).length > 0;
+    return { partition, supposed: corosync && hasOptions ? supposeQuorum(corosync, { options }) : null };
   });
 }
 
-const plain = (name: string): string => name.replace(/:\d+$/, '');
+const withoutInstance = (name: string): string => name.replace(/:\d+$/, '');
 
-/** Entries of the history that concern a resource or its parts, and decisions that changed it. */
+/** History entries about a resource or its members, including transitions that changed them. */
 function decisionsAbout(world: World, explanation: ResourceExplanation): Decision[] {
   const names = new Set([explanation.id, ...explanation.primitives]);
   const found: Decision[] = [];
@@ -55,7 +55,9 @@ function decisionsAbout(world: World, explanation: ResourceExplanation): Decisio
 function concerns({ kind, facts }: HistoryEntry, names: ReadonlySet<string>): boolean {
   if (kind === 'pacemaker.transition') {
     const { changes } = facts;
-    return Array.isArray(changes) && changes.some((change) => names.has(plain(String(change).split(' ')[1] ?? '')));
+    return (
+      Array.isArray(changes) && changes.some((change) => names.has(withoutInstance(String(change).split(' ')[1] ?? '')))
+    );
   }
-  return kind.startsWith('resource.') && names.has(plain(String(facts.resource ?? '')));
+  return kind.startsWith('resource.') && names.has(withoutInstance(String(facts.resource ?? '')));
 }

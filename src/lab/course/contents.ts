@@ -9,7 +9,7 @@ export const ENTRIES: readonly Entry[] = PARTS.flatMap(({ chapters }) => chapter
 
 const files = import.meta.glob<string>('../../../content/course/chapters/*.yaml', { query: '?raw', import: 'default' });
 
-/** Each is a chunk of its own. */
+/** Each chapter is a separate chunk, loaded on demand. */
 export async function loadChapter(id: string): Promise<Chapter> {
   const load = files[`../../../content/course/chapters/${id}.yaml`];
   if (!load) throw new Error(`the course has no chapter "${id}"`);

@@ -4,11 +4,11 @@ import type { CommandResult } from '../../shell/command';
 import type { Simulation } from '../../simulation/simulation';
 import type { Step } from './steps';
 
-/** Fence devices are reached over another network, and go on working through a split of this one. */
+/** Splits affect only this network. Fence devices use another one, so they keep working. */
 const CLUSTER_NETWORK = 'internal';
 const LIMIT_MS = 1_800_000;
 
-/** Gives what each machine has answered. */
+/** Performs one step, and returns the command's result on each machine. */
 export async function perform(simulation: Simulation, step: Step): Promise<CommandResult[]> {
   const results: CommandResult[] = [];
   if (step.kind === 'wait') await simulation.runtime.run(simulation.world.now + step.seconds * 1000);
@@ -26,7 +26,7 @@ export async function perform(simulation: Simulation, step: Step): Promise<Comma
   return results;
 }
 
-/** For steps of which none may fail, in any part of its line. */
+/** Performs steps under `set -e`, and throws if any fails. */
 export async function mustPerform(simulation: Simulation, steps: readonly Step[]): Promise<void> {
   for (const step of steps) {
     const strict = step.kind === 'type' ? { ...step, command: `set -e\n${step.command}` } : step;

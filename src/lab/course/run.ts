@@ -2,7 +2,7 @@ import type { CommandResult } from '../../shell/command';
 import { Simulation } from '../../simulation/simulation';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
-import { viewOf } from '../facts/view';
+import { worldFacts } from '../facts/view';
 import { startWorld } from '../worlds/worlds';
 import { mustPerform, perform } from './perform';
 import type { Explainer, Gauge } from './schema';
@@ -10,23 +10,23 @@ import { type Step, stepsOf } from './steps';
 
 export interface Moment {
   readonly world: World;
-  /** What is begun now. */
+  /** The step that starts at this moment. */
   readonly step?: Step;
-  /** What the step that ends now has printed. */
+  /** The output of the step that ends at this moment. */
   readonly output?: string;
 }
 
 export interface Run {
   readonly moments: readonly [Moment, ...Moment[]];
-  /** What the gauge shows at the end. */
+  /** The gauge's value at the end: the answer to the explainer's question. */
   readonly reading: string;
 }
 
-/** Everybody sees the run that the test has seen. */
+/** Fixed, so that learners see the same run that the tests check. */
 const SEED = 1;
 const SETTLE: Step = { kind: 'wait', seconds: 5 };
 
-/** Plays an explainer in a world of its own, with the knob at a value. */
+/** Runs an explainer in its own world, with `knob` as the value of its setting. */
 export async function runExplainer({ after, prepare, play, gauge }: Explainer, knob: string): Promise<Run> {
   const simulation = Simulation.ofFork(await startWorld(`after-${after}`, SEED));
   await mustPerform(simulation, [...stepsOf(prepare, knob), SETTLE]);
@@ -40,12 +40,12 @@ export async function runExplainer({ after, prepare, play, gauge }: Explainer, k
     moments.push({ world: simulation.world, output: results.map(outputOf).join('\n').trim() });
     last = results.at(-1) ?? last;
   }
-  return { moments, reading: read(gauge, start, simulation.world, last) };
+  return { moments, reading: readGauge(gauge, start, simulation.world, last) };
 }
 
 const outputOf = ({ stdout, stderr }: CommandResult) => (stdout + stderr).trim();
 
-/** What has happened between two moments. */
+/** The history entries added between two worlds. */
 export function entriesBetween(before: World, after: World): HistoryEntry[] {
   if (before.history === after.history) return [];
   const known = before.history.at(-1)?.id ?? -1;
@@ -55,13 +55,13 @@ export function entriesBetween(before: World, after: World): HistoryEntry[] {
 const machineOf = (node: unknown) => String(node).replace(/\..*/, '');
 const listOf = (machines: readonly string[]) => [...new Set(machines)].sort().join(' ');
 
-function read(gauge: Gauge, start: World, end: World, last: CommandResult | undefined): string {
-  const happened = (event: string) => entriesBetween(start, end).filter(({ kind }) => kind === event);
-  const clusters = () => Object.entries(viewOf(end).machines).map(([name, { cluster }]) => ({ ...cluster, name }));
+function readGauge(gauge: Gauge, start: World, end: World, last: CommandResult | undefined): string {
+  const entriesOfKind = (event: string) => entriesBetween(start, end).filter(({ kind }) => kind === event);
+  const clusters = () => Object.entries(worldFacts(end).machines).map(([name, { cluster }]) => ({ ...cluster, name }));
   switch (gauge.kind) {
     case 'runs':
     case 'promoted': {
-      // Each machine is asked about itself: what it believes of another partition may be long out of date.
+      // Ask each machine about itself, since its view of another partition may be long out of date.
       const role = gauge.kind === 'runs' ? 'running' : 'promoted';
       return listOf(
         clusters().flatMap(({ name, resources }) =>
@@ -73,16 +73,16 @@ function read(gauge: Gauge, start: World, end: World, last: CommandResult | unde
       return listOf(clusters().flatMap(({ name, quorate }) => (quorate ? name : [])));
     case 'fenced':
       return listOf(
-        happened('pacemaker.fenced').flatMap(({ facts }) =>
+        entriesOfKind('pacemaker.fenced').flatMap(({ facts }) =>
           facts.ok === false || facts.action === 'on' ? [] : machineOf(facts.node),
         ),
       );
     case 'seconds': {
-      const [first] = happened(gauge.event);
+      const [first] = entriesOfKind(gauge.event);
       return first ? ((first.time - start.now) / 1000).toFixed(1) : '';
     }
     case 'order':
-      return happened(gauge.event)
+      return entriesOfKind(gauge.event)
         .map(({ facts }) => facts.resource)
         .join(' → ');
     case 'works':

@@ -1,31 +1,33 @@
 import * as z from 'zod/mini';
 
-/* What contents.yaml and the files in chapters/ hold; docs/course.md explains them to authors. */
+/* Schemas of content/course/contents.yaml and the chapter files. docs/course.md explains them to authors. */
 
 const translated = z.strictObject({ ko: z.string(), en: z.string() });
 const names = z._default(z.array(z.string()), []);
-/** How many the learner chooses from. */
+/** The number of nodes offered as choices. */
 const nodes = z.int();
 
-/** What is read off a run: the answer to the explainer's question. */
+/** The measurement taken from a run, which answers the explainer's question. */
 const gauge = z.union([
   /** The machines on which a resource is active at the end. */
   z.strictObject({ kind: z.enum(['runs', 'promoted']), resource: z.string(), nodes }),
   z.strictObject({ kind: z.enum(['quorate', 'fenced']), nodes }),
-  /** Until the first such entry of the history. `yearly`: so often a year, to be shown as availability. */
+  /** Seconds until the first history entry of this kind. `yearly`: outages per year, to show as availability. */
   z.strictObject({ kind: z.literal('seconds'), event: z.string(), yearly: z.optional(z.number()) }),
-  /** The resources of such entries, as they came. */
+  /** The resources named in history entries of this kind, in order. */
   z.strictObject({ kind: z.literal('order'), event: z.string() }),
-  /** Of the last command: whether it succeeds, or its output. */
+  /** Whether the last command succeeds, or its output. */
   z.strictObject({ kind: z.enum(['works', 'prints']) }),
 ]);
 
 const setting = z.strictObject({
-  /** Takes the place of `{{knob}}`. */
+  /** Replaces `{{knob}}` in the scripts. */
   value: z.string(),
-  /** The reading that `because` explains. The test holds it against the simulation; learners are judged by their own run. */
+  /**
+   * The reading that `because` explains. Tests compare it with the simulation; learners are graded on their own run.
+   */
   gives: z.string(),
-  /** For the test too, where the reading could come about for another reason: words that a command must print. */
+  /** For tests: text that a command must print, in case the reading could have another cause. */
   shows: z.optional(z.string()),
   because: translated,
 });
@@ -33,21 +35,21 @@ const setting = z.strictObject({
 const explainer = z.strictObject({
   id: z.string(),
   title: translated,
-  /** It begins in the start world `after-…`. */
+  /** The explainer starts in the world `after-NAME`. */
   after: z.string(),
   story: translated,
   knob: translated,
-  /** Scripts: what is set up unseen, and what is watched. */
+  /** Scripts: `prepare` runs unseen, then `play` is shown. */
   prepare: z._default(z.string(), ''),
   play: z.string(),
   question: translated,
   gauge,
-  /** The last is kept off the knob until it has been the chapter's question. */
+  /** The last setting is hidden until it has been asked as the chapter's question. */
   settings: z.array(setting).check(z.minLength(3)),
 });
 
 export const chapterSchema = z.strictObject({
-  /** Its commands are for the start world `after-…`. */
+  /** The chapter's commands assume the world `after-NAME`. */
   after: z.string(),
   text: z.array(z.union([translated, z.strictObject({ type: z.string() })])),
   explainers: z.array(explainer).check(z.minLength(1)),
@@ -57,7 +59,7 @@ const entry = z.strictObject({
   id: z.string(),
   title: translated,
   topic: z.string(),
-  /** The chapters of the slides whose commands it holds. */
+  /** The slide chapters whose commands this chapter covers. */
   slides: names,
   explainers: names,
   labs: names,

@@ -9,12 +9,15 @@ const scripts = import.meta.glob<string>('../../../content/course/stages/*.sh', 
   eager: true,
 });
 
-/** Stages draw from seeds below this one, which neither students nor the ends of chapters get: else ids would come twice. */
+/** Stages use seeds below this, which students and chapter ends never get. A reused seed would repeat generated ids. */
 const FIRST_SEED = -1000;
 const SETTLE_MS = 10_000;
 
-/** What makes the start world `after-NAME`, where stages/ has a NAME.sh. Its line `# world:` says what it goes on from. */
-export function stageMaker(name: string, worldOf: (name: string, seed: number) => Promise<World>) {
+/**
+ * Returns a builder for the world `after-NAME` if stages/NAME.sh exists. The script's `# world:` line names its base
+ * world.
+ */
+export function stageBuilder(name: string, worldOf: (name: string, seed: number) => Promise<World>) {
   const script = scripts[name.replace(/^after-(.+)/, '../../../content/course/stages/$1.sh')];
   const from = script?.match(/^# world: (\S+)$/m)?.[1];
   if (script === undefined || from === undefined) return undefined;

@@ -1,20 +1,21 @@
 import { parseScript } from '../format/script';
 
-export interface Typed {
+export interface CommandStep {
   readonly kind: 'type';
   readonly machines: readonly string[];
   readonly command: string;
 }
 
 export type Step =
-  | Typed
+  | CommandStep
   | { readonly kind: 'wait'; readonly seconds: number }
   | { readonly kind: 'panic'; readonly machine: string }
   | { readonly kind: 'split'; readonly island: readonly string[] };
 
 /**
- * Reads a script as labs have them, with more prompts: `node1-4#` for each of these nodes, `wait# SECONDS`, `panic# MACHINE` and
- * `split# MACHINE…`, which parts these from the others on the cluster's network. A line that the knob leaves empty is none.
+ * Parses a lab script with extra prompts: `node1-4#` runs on each of those nodes, `wait# SECONDS` waits, `panic#
+ * MACHINE` crashes a machine, and `split# MACHINE…` isolates machines on the cluster network. Lines left empty by the
+ * knob are skipped.
  */
 export function stepsOf(script: string, knob = ''): Step[] {
   const text = script.replaceAll('{{knob}}', () => knob).replace(/^\S+# $/gm, '');

@@ -1,58 +1,59 @@
 import { CelScalar, type CelValue, celFunc, isCelList, isCelMap, parse } from '@bufbuild/cel';
-import { allOf, type Expression, partsOf } from './names';
+import { childrenOf, type Expression, nodesOf } from './names';
 
 /**
- * CEL always ends, but loops within loops, and values that double, can take years. The library counts nothing, so calls that do are
- * put into each expression. Work is counted and not time: every computer gives the same verdict.
+ * CEL always terminates, but nested loops and doubling values can take years. The library has no cost limit, so
+ * counting calls are inserted into each expression. Work is counted, not timed, so every computer gives the same
+ * verdict.
  */
 
-/** About one for each part that is evaluated and each value that is built. */
+/** The work limit of one evaluation: roughly one unit per node evaluated and per value built. */
 const WORK_MAX = 500_000;
-/** What a function costs that searches a text or the world. */
-const SEARCH = 200;
+/** The cost of a function that searches a string or the world. */
+const SEARCH_COST = 200;
 
-let left = WORK_MAX;
+let remaining = WORK_MAX;
 
 function spend(work: number): void {
-  left -= work;
-  if (left < 0) throw new RangeError('too much work');
+  remaining -= work;
+  if (remaining < 0) throw new RangeError('too much work');
 }
 
-function weigh(value: CelValue): void {
+function spendOnValue(value: CelValue): void {
   spend(typeof value === 'string' || value instanceof Uint8Array ? 1 + (value.length >> 6) : 1);
-  if (isCelList(value) || isCelMap(value)) for (const entry of value.values()) weigh(entry);
+  if (isCelList(value) || isCelMap(value)) for (const entry of value.values()) spendOnValue(entry);
 }
 
 export const meterFunction = celFunc('_metered', [CelScalar.INT, CelScalar.DYN], CelScalar.DYN, (work, value) => {
   spend(Math.abs(Number(work)));
-  weigh(value);
+  spendOnValue(value);
   return value;
 });
 
 function charge(expression: Expression, work: number): void {
   const call = parse(`_metered(${work}, 0)`).expr as Expression;
-  (partsOf(call)[1] as Expression).exprKind = expression.exprKind;
+  (childrenOf(call)[1] as Expression).exprKind = expression.exprKind;
   expression.exprKind = call.exprKind;
 }
 
-/** Changes an expression so that it counts its work. `searches`: the names of the dear functions. */
+/** Instruments an expression in place to count its work. `searches` names the expensive functions. */
 export function meter(expression: Expression, searches: readonly string[]): void {
-  for (const part of allOf(expression)) {
+  for (const part of nodesOf(expression)) {
     const kind = part.exprKind;
     if (kind.case === 'comprehensionExpr') {
-      charge(kind.value.loopCondition as Expression, allOf(part).length);
+      charge(kind.value.loopCondition as Expression, nodesOf(part).length);
     } else if (kind.case === 'callExpr') {
-      if (searches.includes(kind.value.function)) charge(part, SEARCH);
+      if (searches.includes(kind.value.function)) charge(part, SEARCH_COST);
       else if (kind.value.function === '_+_') charge(part, 0);
     } else if (kind.case === 'listExpr' || kind.case === 'structExpr') {
-      if (partsOf(part).some(({ exprKind }) => exprKind.case !== 'constExpr')) charge(part, 0);
+      if (childrenOf(part).some(({ exprKind }) => exprKind.case !== 'constExpr')) charge(part, 0);
     }
   }
 }
 
-/** Undefined when it was too much work, even where `||` has swallowed the error. */
+/** Returns undefined if the limit was exceeded, even if `||` swallowed the error. */
 export function metered<R>(evaluate: () => R): R | undefined {
-  left = WORK_MAX;
+  remaining = WORK_MAX;
   const result = evaluate();
-  return left < 0 ? undefined : result;
+  return remaining < 0 ? undefined : result;
 }

@@ -7,8 +7,8 @@ export interface Pattern {
 }
 
 /**
- * What `shows` says, in JavaScript's syntax. RE2 matches it, in linear time; only what that can't say (looking around,
- * references back) is left to JavaScript. Throws MistakeError.
+ * Compiles a `shows` pattern, written in JavaScript syntax. RE2 matches it in linear time; only patterns that RE2
+ * doesn't support (lookaround, backreferences) fall back to RegExp. Throws MistakeError.
  */
 export function compilePattern(source: string): Pattern {
   let native: RegExp;
@@ -18,7 +18,7 @@ export function compilePattern(source: string): Pattern {
     if (!(error instanceof SyntaxError)) throw error;
     throw new MistakeError(FIELDS.pattern(error.message));
   }
-  // Compiled for each use: a short pattern can make a large automaton, and a lab has many.
+  // Not cached: a short pattern can produce a large automaton, and a lab has many patterns.
   return {
     test(text) {
       try {

@@ -18,23 +18,23 @@ import type { World } from '../../world/world';
 import { selectPaths } from '../../xml/xpath';
 import { lvmFacts } from '../facts/lvm';
 import { mayLease } from '../facts/network';
-import type { LabView } from '../facts/view';
+import type { WorldFacts } from '../facts/view';
 import { EXPRESSIONS, unknown } from '../format/mistakes';
 import { MistakeError } from '../format/problem';
 import { nearest } from '../format/reading/nearest';
 import { meter, metered, meterFunction } from './meter';
-import { ANY, allOf, chainOf, type Expression, freeNames, isDeeper, literalOf } from './names';
+import { ANY, type Expression, fieldPathOf, freeNames, isDeeperThan, literalOf, nodesOf } from './names';
 
-/** A predicate that can't be parsed or evaluated: the lab's author made a mistake. */
+/** An expression in a lab can't be parsed or evaluated. */
 export class PredicateError extends MistakeError {}
 
-/** It is more work than a lab may ask for. */
-export class HeavyError extends PredicateError {}
+/** An expression exceeds the depth or work limit. */
+export class ExpressionLimitError extends PredicateError {}
 
 /** A compiled condition over a world. */
-export type Predicate = (view: LabView, world: World) => boolean;
+export type Predicate = (view: WorldFacts, world: World) => boolean;
 
-/** Objects as maps, whole numbers as CEL integers: what the evaluator takes. */
+/** Converts to CEL input: objects become maps, and whole numbers become integers. */
 function celInput(value: unknown): CelInput {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
   if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : value;
@@ -49,9 +49,9 @@ function celInput(value: unknown): CelInput {
   throw new TypeError(`a ${typeof value} has no place in a view`);
 }
 
-const inputs = new WeakMap<LabView, Record<string, CelInput>>();
+const inputs = new WeakMap<WorldFacts, Record<string, CelInput>>();
 
-function bindings(view: LabView): Record<string, CelInput> {
+function bindings(view: WorldFacts): Record<string, CelInput> {
   let bound = inputs.get(view);
   if (!bound) {
     bound = Object.fromEntries(Object.entries(view).map(([name, value]) => [name, celInput(value)]));
@@ -60,10 +60,10 @@ function bindings(view: LabView): Record<string, CelInput> {
   return bound;
 }
 
-/** What expressions may begin with. */
-const VIEW: Readonly<Record<keyof LabView, true>> = { now: true, idle: true, machines: true, networks: true };
+/** The top-level variables of an expression. */
+const VIEW: Readonly<Record<keyof WorldFacts, true>> = { now: true, idle: true, machines: true, networks: true };
 
-/** The functions that expressions have besides CEL's own. They look at the world that `present` gives. */
+/** The functions added to CEL's own. They read the world that `present` returns. */
 function functions(present: () => World | null) {
   const { STRING, BOOL } = CelScalar;
   return [
@@ -98,7 +98,7 @@ function functions(present: () => World | null) {
   ];
 }
 
-/** How the functions above are called; docs/labs.md says what each tells. */
+/** Signatures of the functions above. docs/labs.md documents them. */
 export const FUNCTIONS: Readonly<Record<string, string>> = {
   password: 'password(machine, user, text)',
   file: 'file(machine, path)',
@@ -109,9 +109,9 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   cib: 'cib(machine, xpath)',
 };
 
-/** The world of the evaluation under way, for the functions; evaluation is synchronous. */
-let evaluated: World | null = null;
-const environment = celEnv({ funcs: [...functions(() => evaluated), meterFunction] });
+/** The world that the functions read. A module variable is safe because evaluation is synchronous. */
+let currentWorld: World | null = null;
+const environment = celEnv({ funcs: [...functions(() => currentWorld), meterFunction] });
 const CALLABLE = [
   ...new Set([...environment.funcs].map(({ name }) => name)),
   'all',
@@ -127,24 +127,26 @@ const DEPTH_MAX = 100;
 /** A compiled CEL expression over the view's fields. */
 export interface Formula {
   readonly source: string;
-  /** The facts that it asks for, such as machines, node1, hostname. */
+  /** The field paths that it reads, such as machines, node1, hostname. */
   readonly chains: readonly (readonly string[])[];
   /** Throws PredicateError. */
-  evaluate(view: LabView, world: World): CelValue;
+  evaluate(view: WorldFacts, world: World): CelValue;
 }
 
 /** Throws PredicateError. */
 export function compileFormula(source: string): Formula {
-  const expression = parsed(source);
-  if (isDeeper(expression, DEPTH_MAX)) throw new HeavyError(EXPRESSIONS.heavy());
-  const stranger = freeNames(expression).find((name) => !Object.hasOwn(VIEW, name));
-  if (stranger !== undefined) {
-    const isMisspelt = nearest(stranger, Object.keys(VIEW)) !== undefined && !stranger.startsWith('node');
-    throw new PredicateError(isMisspelt ? unknown('fact', stranger, Object.keys(VIEW)) : EXPRESSIONS.name(stranger));
+  const expression = parseExpression(source);
+  if (isDeeperThan(expression, DEPTH_MAX)) throw new ExpressionLimitError(EXPRESSIONS.heavy());
+  const unknownName = freeNames(expression).find((name) => !Object.hasOwn(VIEW, name));
+  if (unknownName !== undefined) {
+    const isMisspelt = nearest(unknownName, Object.keys(VIEW)) !== undefined && !unknownName.startsWith('node');
+    throw new PredicateError(
+      isMisspelt ? unknown('fact', unknownName, Object.keys(VIEW)) : EXPRESSIONS.name(unknownName),
+    );
   }
-  const chains = allOf(expression).map((part) => {
+  const chains = nodesOf(expression).map((part) => {
     const call = part.exprKind.case === 'callExpr' ? part.exprKind.value : null;
-    if (!call || !/^[a-z]/i.test(call.function)) return chainOf(part);
+    if (!call || !/^[a-z]/i.test(call.function)) return fieldPathOf(part);
     if (!CALLABLE.includes(call.function)) throw new PredicateError(unknown('function', call.function, CALLABLE));
     const signature = FUNCTIONS[call.function];
     if (signature && signature.split(',').length !== call.args.length)
@@ -157,27 +159,27 @@ export function compileFormula(source: string): Formula {
     source,
     chains: chains.filter(([first]) => first !== ANY),
     evaluate(view, world) {
-      evaluated = world;
+      currentWorld = world;
       const result = metered(() => run(bindings(view)));
-      if (result === undefined) throw new HeavyError(EXPRESSIONS.heavy());
+      if (result === undefined) throw new ExpressionLimitError(EXPRESSIONS.heavy());
       if (isCelError(result)) throw new PredicateError(EXPRESSIONS.failed(source, result.message));
       return result;
     },
   };
 }
 
-function parsed(source: string): Expression {
+function parseExpression(source: string): Expression {
   try {
     return parse(source).expr as Expression;
   } catch (error) {
-    if (error instanceof RangeError) throw new HeavyError(EXPRESSIONS.heavy());
-    // The library keeps the class of its errors to itself; they say where in the text they arose.
+    if (error instanceof RangeError) throw new ExpressionLimitError(EXPRESSIONS.heavy());
+    // The library doesn't export its error class, so its errors are recognized by their `location`.
     if (!(error instanceof Error) || !('location' in error)) throw error;
     throw new PredicateError(EXPRESSIONS.syntax(source, error.message.replace(/^<input>:| but expecting .*/gs, '')));
   }
 }
 
-/** What a formula gives, as plain data. */
+/** Converts a CEL value to plain data. */
 export function plainValue(value: CelValue): unknown {
   if (isCelList(value)) return [...value].map(plainValue);
   if (isCelMap(value)) return Object.fromEntries([...value].map(([key, entry]) => [String(key), plainValue(entry)]));
@@ -196,8 +198,10 @@ export function conditionOf(formula: Formula): Predicate {
 /** Throws PredicateError. */
 export const compilePredicate = (source: string): Predicate => conditionOf(compileFormula(source));
 
-/** Whether a predicate is true; what speaks of something that isn't there (yet) isn't. */
-export function holds(predicate: Predicate, view: LabView, world: World): boolean {
+/**
+ * Evaluates a predicate. An evaluation error, such as a reference to something that doesn't exist yet, counts as false.
+ */
+export function holds(predicate: Predicate, view: WorldFacts, world: World): boolean {
   try {
     return predicate(view, world);
   } catch (error) {

@@ -5,7 +5,7 @@ import type { Machine } from '../../world/machine';
 import { descendant } from '../../xml/walk';
 
 export interface AlertFacts {
-  /** The executable files in /var/lib/pacemaker by name, with `user:group` that owns each. */
+  /** The owner (`user:group`) of each executable file in /var/lib/pacemaker, by file name. */
   readonly agents: Readonly<Record<string, string>>;
   /** Paths of the cluster's alerts. */
   readonly paths: readonly string[];

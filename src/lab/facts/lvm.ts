@@ -5,30 +5,30 @@ import { deviceOf, extentsPlace } from '../../storage/lvm/mapper';
 import { freeExtents, type Group, type Host } from '../../storage/lvm/metadata';
 import { scan } from '../../storage/lvm/scan';
 
-/** LVM as one machine finds it. */
+/** LVM as one machine sees it. */
 interface LvmFacts {
-  /** Empty: it has none. */
+  /** Empty if the machine has none. */
   readonly systemId: string;
-  /** By name, those of other hosts too. None while lvm.conf can't be read. */
+  /** Volume groups by name, including foreign ones. Empty if lvm.conf can't be parsed. */
   readonly vgs: Readonly<Record<string, GroupFacts>>;
 }
 
 interface GroupFacts {
   readonly systemId: string;
   readonly shared: boolean;
-  /** Extents. */
+  /** Free extents. */
   readonly free: number;
-  /** Paths. */
+  /** Device paths. */
   readonly pvs: readonly string[];
   readonly lvs: Readonly<Record<string, VolumeFacts>>;
 }
 
 interface VolumeFacts {
-  /** On this machine. */
+  /** Active on this machine. */
   readonly active: boolean;
-  /** The type of what lies on it; empty: none. */
+  /** The file system type; empty if there is none. */
   readonly filesystem: string;
-  /** Of GFS2: `lockproto`, `locktable`, `journals`. */
+  /** For GFS2: `lockproto`, `locktable`, `journals`. */
   readonly superblock: Readonly<Record<string, string | number>>;
 }
 

@@ -4,7 +4,7 @@ import type { Network } from '../../world/network';
 export interface NetworkFacts {
   readonly active: boolean;
   readonly autostart: boolean;
-  /** The host's, with its prefix length; empty where it has none. */
+  /** The hypervisor's address with its prefix length; empty if it has none. */
   readonly address: string;
 }
 
@@ -12,7 +12,7 @@ export function networkFacts({ active, autostart, address }: Network): NetworkFa
   return { active, autostart, address: address ?? '' };
 }
 
-/** Whether a network's DHCP server could give somebody this address. */
+/** Whether a network's DHCP server could lease this address. */
 export function mayLease(network: Network | undefined, address: string): boolean {
   const [first = 0, wanted = 0, last = 0] = [network?.dhcp?.first, address, network?.dhcp?.last].map(
     (text) => parseIpv4(text ?? '') ?? 0,

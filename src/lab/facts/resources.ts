@@ -4,25 +4,25 @@ import type { Resource } from '../../pacemaker/scheduler/model/types';
 import { unpack } from '../../pacemaker/scheduler/unpack';
 import type { Element } from '../../world/xml';
 
-/** What the CIB says of one primitive; a clone's instances are taken together under the primitive's own id. */
+/** One primitive according to the CIB. A clone's instances are merged under the primitive's id. */
 export interface ResourceFacts {
-  /** `ocf:heartbeat:IPaddr2`. */
+  /** For example `ocf:heartbeat:IPaddr2`. */
   readonly agent: string;
   /** Names of the nodes where it is active, sorted. */
   readonly running: readonly string[];
-  /** Of these, where it is promoted. */
+  /** The nodes where it is promoted. */
   readonly promoted: readonly string[];
   readonly failed: boolean;
   readonly managed: boolean;
-  /** Meta attributes in force, defaults of the cluster included: `meta['resource-stickiness']`. */
+  /** Effective meta attributes, including cluster defaults: `meta['resource-stickiness']`. */
   readonly meta: Readonly<Record<string, string>>;
 }
 
-const known = new WeakMap<Element, Readonly<Record<string, ResourceFacts>>>();
+const cache = new WeakMap<Element, Readonly<Record<string, ResourceFacts>>>();
 
-/** Every primitive of a CIB by its id. Made once for each CIB value; `now` is in unix milliseconds. */
+/** Every primitive by id, cached per CIB. `now` is in Unix milliseconds. */
 export function resourceFacts(cib: Element, now: number): Readonly<Record<string, ResourceFacts>> {
-  let facts = known.get(cib);
+  let facts = cache.get(cib);
   if (!facts) {
     const instances = new Map<string, Resource[]>();
     for (const resource of unpack(cib, now).resources)
@@ -31,7 +31,7 @@ export function resourceFacts(cib: Element, now: number): Readonly<Record<string
         instances.set(id, [...(instances.get(id) ?? []), primitive]);
       }
     facts = Object.fromEntries([...instances].map(([id, each]) => [id, factsOf(each)]));
-    known.set(cib, facts);
+    cache.set(cib, facts);
   }
   return facts;
 }

@@ -5,29 +5,29 @@ import { configuredName, setting } from '../../servers/iscsid/settings';
 import { allGroups, lioOf, saveFile } from '../../servers/lio/state';
 import type { Machine } from '../../world/machine';
 
-/** What a machine exports over iSCSI. */
+/** A machine's iSCSI target configuration. */
 export interface TargetFacts {
   readonly names: readonly string[];
-  /** `file` is without its directory. `exported`: it is a LUN. `keys`: those of persistent reservations. */
+  /** `file`: the base name. `exported`: mapped as a LUN. `keys`: registered persistent reservation keys. */
   readonly backstores: readonly { name: string; file: string; gib: number; exported: boolean; keys: string[] }[];
   /** How many LUNs are mapped, by initiator name. */
   readonly acls: Readonly<Record<string, number>>;
-  /** saveconfig.json has all of this, and nothing else. */
+  /** saveconfig.json matches the running configuration. */
   readonly saved: boolean;
 }
 
 export interface InitiatorFacts {
-  /** As initiatorname.iscsi has it. */
+  /** The name in initiatorname.iscsi. */
   readonly name: string;
-  /** The names under which it is logged in now, one for each session. */
+  /** The initiator name of each active session. */
   readonly sessions: readonly string[];
   /** WWNs of the disks of those sessions, sorted. */
   readonly disks: readonly string[];
-  /** Some node record says to log in at boot. */
+  /** At least one node record logs in at boot. */
   readonly automatic: boolean;
 }
 
-/** Every restoration turns the order of the objects round. */
+/** Each restore reverses the order of objects, so configurations are compared as sorted lines. */
 const unordered = (text = '') => text.split(/,?\n/).sort().join();
 
 export function targetFacts(machine: Machine): TargetFacts {

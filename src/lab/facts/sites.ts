@@ -5,21 +5,21 @@ import { grantedTickets } from '../../pacemaker/cib/tickets';
 import type { Machine } from '../../world/machine';
 import { descendant } from '../../xml/walk';
 
-/** A machine's part in what spans several clusters. */
+/** A machine's multi-site state: booth and disaster recovery. */
 export interface SiteFacts {
   /** The text of /etc/booth/booth.conf. */
   readonly boothConf: string;
-  /** A digest of it and of booth.key: the same on all members. */
+  /** A digest of booth.conf and booth.key, which must be equal on all members. */
   readonly boothFiles: string;
-  /** The address that boothd runs under here; empty where it doesn't. */
+  /** The address of this machine's boothd; empty if it isn't running. */
   readonly booth: string;
-  /** The running boothd has read another key, or other tickets, than the files have now. */
+  /** The key or tickets in the files have changed since boothd read them. */
   readonly boothStale: boolean;
-  /** Tickets that its cluster is granted. */
+  /** The tickets granted to this machine's cluster. */
   readonly tickets: readonly string[];
   /** The ticket that each resource depends on. */
   readonly needs: Readonly<Record<string, string>>;
-  /** `PRIMARY` or `RECOVERY`, as `pcs dr` has it; else empty. */
+  /** The `pcs dr` role, `PRIMARY` or `RECOVERY`; empty if there is none. */
   readonly role: string;
 }
 

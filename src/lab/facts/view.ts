@@ -12,24 +12,27 @@ import { type ResourceFacts, resourceFacts } from './resources';
 import { type InitiatorFacts, initiatorFacts, type TargetFacts, targetFacts } from './san';
 import { type SiteFacts, siteFacts } from './sites';
 
-/** The public view of a world: what the predicates of labs may speak of. Every field is always there. */
-export interface LabView {
+/**
+ * The facts that a lab's CEL expressions can read. Every field is always present. The field names are part of the lab
+ * format.
+ */
+export interface WorldFacts {
   /** Simulated seconds since the world began. */
   readonly now: number;
-  /** No cluster is deciding or carrying out anything; holds too when none runs. For `settling: '!idle'`. */
+  /** No cluster is computing or running a transition. Also true without a cluster. Meant for `settling: '!idle'`. */
   readonly idle: boolean;
   readonly machines: Readonly<Record<string, MachineFacts>>;
-  /** The hypervisor's. */
+  /** The hypervisor's virtual networks. */
   readonly networks: Readonly<Record<string, NetworkFacts>>;
 }
 
 export interface MachineFacts {
   readonly running: boolean;
-  /** It has power, and its system isn't up yet. */
+  /** Powered on, but not yet fully booted. */
   readonly booting: boolean;
-  /** It found a system on its disk when it was started last. */
+  /** Its disk held an operating system at the latest boot. */
   readonly installed: boolean;
-  /** What `now` was when its latest boot began. */
+  /** The value of `now` when its latest boot began. */
   readonly bootedAt: number;
   /** It starts with its hypervisor. */
   readonly autostart: boolean;
@@ -37,15 +40,15 @@ export interface MachineFacts {
   readonly networks: Readonly<Record<string, string>>;
   /** Interfaces that a default route goes through. */
   readonly defaultRoutes: readonly string[];
-  /** Where it takes TCP connections: `192.168.90.210:3306`, `*:80`. */
+  /** Listening TCP sockets: `192.168.90.210:3306`, `*:80`. */
   readonly listening: readonly string[];
-  /** The devices whose file systems it has mounted, besides the system's: `sdb`, `dm-0`. */
+  /** Mounted devices other than the system disk: `sdb`, `dm-0`. */
   readonly mounted: readonly string[];
   readonly hostname: string;
   /** Addresses by interface name, e.g. `machines.node1.addresses.eth1`. */
   readonly addresses: Readonly<Record<string, readonly string[]>>;
   readonly packages: readonly string[];
-  /** Units of interest by name without `.service`. */
+  /** The services in `UNITS`, by name without `.service`. */
   readonly units: Readonly<Record<string, { readonly active: boolean; readonly enabled: boolean }>>;
   readonly firewall: {
     readonly running: boolean;
@@ -59,7 +62,7 @@ export interface MachineFacts {
   readonly initiator: InitiatorFacts;
 }
 
-/** What one machine's configuration and daemons say of its cluster. */
+/** The cluster according to one machine's configuration and daemons. */
 export interface ClusterFacts {
   /** It has a corosync.conf. */
   readonly configured: boolean;
@@ -68,7 +71,7 @@ export interface ClusterFacts {
   readonly nodes: readonly string[];
   /** corosync runs. */
   readonly running: boolean;
-  /** Addresses that link 0 runs on, by node name. */
+  /** The address of link 0, by node name. */
   readonly link0: Readonly<Record<string, string>>;
   readonly members: readonly string[];
   readonly quorate: boolean;
@@ -76,7 +79,7 @@ export interface ClusterFacts {
   readonly expectedVotes: number;
   /** Name of the DC; empty while none is known. */
   readonly dc: string;
-  /** Names of nodes that pacemaker sees online (joined), sorted; and of all the others it knows. */
+  /** Names of the nodes that Pacemaker reports online, sorted. `offline` lists the other configured nodes. */
   readonly online: readonly string[];
   readonly offline: readonly string[];
   readonly standby: readonly string[];
@@ -85,7 +88,7 @@ export interface ClusterFacts {
   readonly resources: Readonly<Record<string, ResourceFacts>>;
 }
 
-/** Services that labs ask about; absent ones are neither active nor enabled. */
+/** The services that labs can query. One that isn't installed is neither active nor enabled. */
 const UNITS = [
   'pcsd',
   'corosync',
@@ -105,24 +108,24 @@ const UNITS = [
   'iscsi',
 ];
 
-const views = new WeakMap<World, LabView>();
+const worldCache = new WeakMap<World, WorldFacts>();
 
-/** The view of a world; made once for each world value. */
-export function viewOf(world: World): LabView {
-  let view = views.get(world);
+/** The facts of a world, cached per world. */
+export function worldFacts(world: World): WorldFacts {
+  let view = worldCache.get(world);
   if (!view) {
     view = {
       now: world.now / 1000,
-      // Right behind a command the DC has yet to hear of its change.
+      // Just after a command, the DC hasn't been notified of the change yet.
       idle:
         Object.values(world.machines).every(isIdle) &&
         !world.queue.some(({ type }) => type === 'pacemaker.cib-changed'),
       networks: Object.fromEntries(Object.values(world.networks).map((each) => [each.name, networkFacts(each)])),
       machines: Object.fromEntries(
-        Object.entries(world.machines).map(([name, machine]) => [name, factsOf(machine, world.epoch + world.now)]),
+        Object.entries(world.machines).map(([name, machine]) => [name, machineFacts(machine, world.epoch + world.now)]),
       ),
     };
-    views.set(world, view);
+    worldCache.set(world, view);
   }
   return view;
 }
@@ -133,22 +136,22 @@ function isIdle({ pacemaker }: Machine): boolean {
   return (state === 'S_IDLE' || state === 'S_NOT_DC') && abortReason === null;
 }
 
-/** What stands in a machine's files: dear to find out, and the same as long as they are. */
+/** Facts parsed from a machine's files. They are expensive, so they are cached until the files change. */
 interface FileFacts {
   readonly enabled: Readonly<Record<string, boolean>>;
-  /** Services that firewalld lets in from its next start on. */
+  /** Services allowed by firewalld's permanent configuration. */
   readonly permanent: readonly string[];
   readonly cluster: Pick<ClusterFacts, 'configured' | 'name' | 'nodes'>;
 }
 
-const read = new WeakMap<
+const fileCache = new WeakMap<
   Machine['root'],
   { packages: Machine['packages']; mounts: Machine['mounts']; facts: FileFacts }
 >();
 
 function fileFacts(machine: Machine): FileFacts {
   const { root, packages, mounts } = machine;
-  const known = read.get(root);
+  const known = fileCache.get(root);
   if (known?.packages === packages && known.mounts === mounts) return known.facts;
   const firewall = packages.firewalld ? loadState(machine) : null;
   const facts = {
@@ -156,14 +159,14 @@ function fileFacts(machine: Machine): FileFacts {
     permanent: firewall?.zones[firewall.defaultZone]?.services ?? [],
     cluster: configuredCluster(machine),
   };
-  read.set(root, { packages, mounts, facts });
+  fileCache.set(root, { packages, mounts, facts });
   return facts;
 }
 
 const facts = new WeakMap<Machine, MachineFacts>();
 
 /** `now` in unix milliseconds. */
-function factsOf(machine: Machine, now: number): MachineFacts {
+function machineFacts(machine: Machine, now: number): MachineFacts {
   let known = facts.get(machine);
   if (!known) {
     const { enabled, permanent, cluster } = fileFacts(machine);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { compilePredicate, PredicateError } from '../expressions/predicate';
-import { viewOf } from '../facts/view';
+import { worldFacts } from '../facts/view';
 import { labWorld } from '../worlds/lab-world';
 import { startWorld } from '../worlds/worlds';
 import { LabError, problemText } from './problem';
@@ -55,7 +55,7 @@ describe('lab files', () => {
 
 describe('predicates', async () => {
   const world = await startWorld('bare', 1);
-  const holds = (source: string) => compilePredicate(source)(viewOf(world), world);
+  const holds = (source: string) => compilePredicate(source)(worldFacts(world), world);
 
   it('see machines, addresses, packages, units and clusters', () => {
     expect(
@@ -99,7 +99,7 @@ describe('what is typed before a lab', () => {
     const setup = readFileSync(new URL('../../../labs/acl/before.sh', import.meta.url), 'utf8');
     const lab = readLab('tiny', { ...files, 'lab.yaml': yaml().replace('bare', 'ready'), 'before.sh': setup });
     const world = await labWorld(lab, 1, find);
-    const holds = (source: string) => compilePredicate(source)(viewOf(world), world);
+    const holds = (source: string) => compilePredicate(source)(worldFacts(world), world);
     expect(holds("idle && machines.node2.cluster.resources.web.agent == 'ocf:pacemaker:Dummy'")).toBe(true);
     expect(holds('size(machines.node2.cluster.resources.web.running) == 1')).toBe(true);
   }, 60_000);

@@ -7,16 +7,16 @@ import { MistakeError } from '../format/problem';
 import type { ActionFile } from '../format/schema';
 import type { Sandbox } from './sandbox';
 
-/** Does one action of `faults` or of a trial; gives what a command has said. Throws MistakeError. */
-export async function act(
-  copy: Sandbox,
+/** Performs one action from `faults` or a trial. Returns the result if it is a command. Throws MistakeError. */
+export async function performAction(
+  sandbox: Sandbox,
   action: ActionFile,
-  wait = (ms: Millis) => copy.wait(ms),
+  wait = (ms: Millis) => sandbox.wait(ms),
 ): Promise<CommandResult | null> {
-  if ('run' in action) return copy.type(action.run);
+  if ('run' in action) return sandbox.type(action.run);
   if ('wait' in action) await wait(Math.round(action.wait * 1000));
   else {
-    const problem = copy.runtime.transact((world) => injectFault(world, faultOf(action)));
+    const problem = sandbox.runtime.transact((world) => injectFault(world, faultOf(action)));
     if (problem !== null) throw new MistakeError(SCRIPTS.impossible(problem));
   }
   return null;
@@ -30,7 +30,7 @@ export function machinesOf(action: ActionFile): string[] {
   return names.filter((name) => name !== undefined);
 }
 
-/** The fault that a short form stands for. */
+/** Expands a shorthand such as `powerOff: node1`. */
 function faultOf(action: Exclude<ActionFile, { wait: number } | { run: unknown }>): Fault {
   if ('fault' in action) return action.fault;
   if ('powerOff' in action) return { kind: 'power', machine: action.powerOff, action: 'off' };

@@ -1,48 +1,47 @@
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { viewOf } from '../facts/view';
+import { worldFacts } from '../facts/view';
 import type { Lab, Trial } from '../format/model';
 import type { ActionFile, Translated } from '../format/schema';
-import { act } from './actions';
-import { graded, judge, openGoals } from './goals';
+import { performAction } from './actions';
+import { grade, unmetRequiredGoals, worldToGrade } from './goals';
 import { Sandbox } from './sandbox';
-import { settled } from './settle';
+import { settle } from './settle';
 
-/** What one trial of the exam showed. */
 export interface TrialResult {
   readonly id: string;
   readonly title: Translated;
   readonly verdict: 'passed' | 'failed';
-  /** What was observed. */
+  /** The observation behind the verdict. */
   readonly detail: Translated;
-  /** Simulated milliseconds watched. */
+  /** How long the trial ran, in simulated time. */
   readonly watchedMs: Millis;
 }
 
 export interface ExamResult {
   readonly passed: boolean;
-  /** None when a required goal was open: then there was nothing to examine yet. */
+  /** Empty if a required goal was unmet, in which case no trial runs. */
   readonly faults: readonly TrialResult[];
 }
 
-/** Has each action of a trial done, and sees what comes of it. */
-type Overseer = (action: ActionFile, deed: () => ReturnType<typeof act>) => Promise<unknown>;
+/** Wraps each action of a trial, so that the caller can inspect its result. */
+type ActionWrapper = (action: ActionFile, perform: () => ReturnType<typeof performAction>) => Promise<unknown>;
 
-/** How often the copy is looked at, in simulated ms. */
-const LOOK_EVERY_MS = 500;
+/** How often expectations are checked, in simulated ms. */
+const POLL_MS = 500;
 
 /**
- * Runs every trial in a copy of the world, once all that is required is there. `progress` is told after each, and waited
- * for: others may want a turn.
+ * Runs each trial on its own copy of the world, provided that all required goals are met. `progress` is called and
+ * awaited after each trial, which lets the caller yield.
  */
 export async function runExam(
   lab: Lab,
   world: World,
   progress: (done: number, of: number) => void | Promise<void> = () => {},
 ): Promise<ExamResult> {
-  const examined = await settled(lab, graded(world));
-  if (openGoals(lab, await judge(lab, examined)).length > 0) return { passed: false, faults: [] };
+  const examined = await settle(lab, worldToGrade(world));
+  if (unmetRequiredGoals(lab, await grade(lab, examined)).length > 0) return { passed: false, faults: [] };
   const faults: TrialResult[] = [];
   for (const trial of lab.exam) {
     faults.push(await runTrial(trial, examined));
@@ -52,50 +51,54 @@ export async function runExam(
 }
 
 /**
- * One trial in a copy of the world: its actions, then watching until time is up. What is expected must have come to stay:
- * right after a fault the cluster may not know of it yet, and all looks well.
+ * Runs one trial on a copy of the world: its actions, then a wait until every deadline. An expectation must hold at its
+ * deadline, not just once: right after a fault the cluster may not have noticed yet, and everything looks healthy.
  */
-export async function runTrial(trial: Trial, world: World, oversee?: Overseer): Promise<TrialResult> {
-  return tryOn(new Sandbox(world), trial, oversee);
+export async function runTrial(trial: Trial, world: World, wrap?: ActionWrapper): Promise<TrialResult> {
+  return runInSandbox(new Sandbox(world), trial, wrap);
 }
 
-/** The moments of a trial in which something happens, from before its first action to its end. */
-export async function filmTrial(lab: Lab, id: string, world: World): Promise<[World, ...World[]]> {
+/** The worlds in which something happens during a trial, from before its first action to its end. */
+export async function recordTrial(lab: Lab, id: string, world: World): Promise<[World, ...World[]]> {
   const trial = lab.exam.find((each) => each.id === id);
   if (!trial) throw new Error(`the exam has no trial ${id}`);
-  const copy = new Sandbox(await settled(lab, graded(world)));
-  const moments: [World, ...World[]] = [copy.world];
-  copy.runtime.onLeave = (moment) => {
+  const sandbox = new Sandbox(await settle(lab, worldToGrade(world)));
+  const moments: [World, ...World[]] = [sandbox.world];
+  sandbox.runtime.onLeave = (moment) => {
     if (moment.history !== moments.at(-1)?.history) moments.push(moment);
   };
-  await tryOn(copy, trial);
-  return [...moments, copy.world];
+  await runInSandbox(sandbox, trial);
+  return [...moments, sandbox.world];
 }
 
-async function tryOn(copy: Sandbox, trial: Trial, oversee: Overseer = (_, deed) => deed()): Promise<TrialResult> {
-  const start = copy.world.now;
+async function runInSandbox(
+  sandbox: Sandbox,
+  trial: Trial,
+  wrap: ActionWrapper = (_, perform) => perform(),
+): Promise<TrialResult> {
+  const start = sandbox.world.now;
   const broken = { at: null as Millis | null };
-  const watch = (until: Millis) => watchUntil(copy, trial, until, broken);
+  const watch = (until: Millis) => watchUntil(sandbox, trial, until, broken);
   for (const action of trial.actions) {
-    await oversee(action, () => act(copy, action, (ms) => watch(copy.world.now + ms)));
+    await wrap(action, () => performAction(sandbox, action, (ms) => watch(sandbox.world.now + ms)));
     if (broken.at !== null) break;
   }
-  const acted = copy.world.now;
-  const deadlines = trial.expect.map((expected) => acted + Math.round(expected.within * 1000));
-  /** Since when each expectation has held without a break. */
+  const actionsEnd = sandbox.world.now;
+  const deadlines = trial.expect.map((expected) => actionsEnd + Math.round(expected.within * 1000));
+  /** For each expectation, the time after the last action since which it has held continuously. */
   const since = trial.expect.map(() => null as Millis | null);
   while (broken.at === null) {
-    const { now } = copy.world;
-    const view = viewOf(copy.world);
+    const { now } = sandbox.world;
+    const view = worldFacts(sandbox.world);
     trial.expect.forEach((expected, index) => {
       if (now > (deadlines[index] as Millis)) return;
-      since[index] = holds(expected.predicate, view, copy.world) ? (since[index] ?? now - acted) : null;
+      since[index] = holds(expected.predicate, view, sandbox.world) ? (since[index] ?? now - actionsEnd) : null;
     });
     const ahead = deadlines.filter((deadline) => deadline > now);
     if (ahead.length === 0) break;
-    await watch(Math.min(...ahead, now + LOOK_EVERY_MS));
+    await watch(Math.min(...ahead, now + POLL_MS));
   }
-  const watchedMs = copy.world.now - start;
+  const watchedMs = sandbox.world.now - start;
   return {
     id: trial.id,
     title: trial.title,
@@ -133,26 +136,26 @@ function outcome(
     trial.expect
       .map(({ text }, index) => {
         const after = since[index] as Millis;
-        // What was so when the last action was done took no time that says anything.
+        // Omit the time if the expectation already held after the last action.
         return after === 0 ? text[language] : `${text[language]} (${seconds(after)}${language === 'ko' ? '초' : ' s'})`;
       })
       .join(' · ');
   return { verdict: 'passed', detail: { ko: all('ko'), en: all('en') } };
 }
 
-/** Runs the copy on, looking at what must always hold after each change. */
-async function watchUntil(copy: Sandbox, trial: Trial, until: Millis, broken: { at: Millis | null }): Promise<void> {
+/** Runs the sandbox, checking the trial's `always` condition after every change. */
+async function watchUntil(sandbox: Sandbox, trial: Trial, until: Millis, broken: { at: Millis | null }): Promise<void> {
   const { always } = trial;
   if (!always) {
-    await copy.runtime.run(until);
+    await sandbox.runtime.run(until);
     return;
   }
-  let looked: World | undefined;
-  await copy.runtime.run(until, () => {
-    const { world } = copy;
-    if (world !== looked && broken.at === null) {
-      looked = world;
-      if (!holds(always.predicate, viewOf(world), world)) broken.at = world.now;
+  let checked: World | undefined;
+  await sandbox.runtime.run(until, () => {
+    const { world } = sandbox;
+    if (world !== checked && broken.at === null) {
+      checked = world;
+      if (!holds(always.predicate, worldFacts(world), world)) broken.at = world.now;
     }
     return broken.at !== null;
   });

@@ -1,65 +1,65 @@
 import type { CommandResult } from '../../shell/command';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { viewOf } from '../facts/view';
+import { worldFacts } from '../facts/view';
 import type { Check, Goal, Lab } from '../format/model';
 import { MistakeError } from '../format/problem';
 import type { ProbeFile, Translated } from '../format/schema';
 import { Sandbox, type TurnBudget } from './sandbox';
 
-/** A goal's state. `unsettled`: it fails now, and may come true by itself. */
+/** The grade of one goal. `unsettled`: not met, but it may be soon without any action. */
 export interface Verdict {
   readonly goal: string;
   readonly verdict: 'met' | 'unmet' | 'unsettled';
-  /** What is missing now; empty when met. */
+  /** Why the goal isn't met; empty when it is. */
   readonly reason: Translated;
-  /** Of a goal with partial credit that isn't met: the share of its checks that pass. */
+  /** For an unmet goal with partial credit: the fraction of its checks that pass. */
   readonly credit?: number;
 }
 
-const nothing: Translated = { ko: '', en: '' };
+const NO_REASON: Translated = { ko: '', en: '' };
 const DEFAULT_LIMIT_SECONDS = 60;
 
-/** For all probes of one judging together. */
-export const probing = (): TurnBudget => ({ turns: 5_000 });
+/** The budget shared by all probes of one grading pass. */
+export const probeBudget = (): TurnBudget => ({ turns: 5_000 });
 
-/** The world that counts: the present one, or the one in which time was up. */
-export const graded = (world: World): World => world.lab?.handedIn ?? world;
+/** The world to grade: the current one or, after the time limit, the one at the deadline. */
+export const worldToGrade = (world: World): World => world.lab?.handedIn ?? world;
 
-const judged = new WeakMap<World, { readonly lab: Lab; readonly verdicts: Promise<Verdict[]> }>();
+const cache = new WeakMap<World, { readonly lab: Lab; readonly verdicts: Promise<Verdict[]> }>();
 
-/** Judges every goal of a lab in a world, once for each world value. Probes run in copies: the world isn't changed. */
-export function judge(lab: Lab, present: World): Promise<Verdict[]> {
-  const world = graded(present);
-  let known = judged.get(world);
+/** Grades every goal, cached per world. Probes run on copies, so the world isn't changed. */
+export function grade(lab: Lab, present: World): Promise<Verdict[]> {
+  const world = worldToGrade(present);
+  let known = cache.get(world);
   if (known?.lab !== lab) {
-    known = { lab, verdicts: judgeAll(lab, world) };
-    judged.set(world, known);
+    known = { lab, verdicts: gradeAll(lab, world) };
+    cache.set(world, known);
   }
   return known.verdicts;
 }
 
-async function judgeAll(lab: Lab, world: World): Promise<Verdict[]> {
-  const allowance = probing();
+async function gradeAll(lab: Lab, world: World): Promise<Verdict[]> {
+  const budget = probeBudget();
   const verdicts: Verdict[] = [];
-  for (const goal of lab.goals) verdicts.push(await judgeGoal(goal, lab, world, allowance));
+  for (const goal of lab.goals) verdicts.push(await gradeGoal(goal, lab, world, budget));
   return verdicts;
 }
 
 const isReached = (goal: Goal, lab: Lab, world: World) =>
   world.lab?.id === lab.id && Object.hasOwn(world.lab.reached, goal.id);
 
-async function judgeGoal(goal: Goal, lab: Lab, world: World, allowance: TurnBudget): Promise<Verdict> {
+async function gradeGoal(goal: Goal, lab: Lab, world: World, budget: TurnBudget): Promise<Verdict> {
   const failed: Check[] = [];
   for (const check of goal.latched && isReached(goal, lab, world) ? [] : goal.checks) {
-    if (await passes(check, world, allowance)) continue;
+    if (await passes(check, world, budget)) continue;
     failed.push(check);
     if (!goal.partial) break;
   }
   const [first] = failed;
-  if (!first) return { goal: goal.id, verdict: 'met', reason: nothing };
+  if (!first) return { goal: goal.id, verdict: 'met', reason: NO_REASON };
   const hasTime = world.now < (world.lab?.deadline ?? Number.POSITIVE_INFINITY);
-  const settling = hasTime && goal.settling !== null && holds(goal.settling, viewOf(world), world);
+  const settling = hasTime && goal.settling !== null && holds(goal.settling, worldFacts(world), world);
   return {
     goal: goal.id,
     verdict: settling ? 'unsettled' : 'unmet',
@@ -68,56 +68,56 @@ async function judgeGoal(goal: Goal, lab: Lab, world: World, allowance: TurnBudg
   };
 }
 
-export async function passes({ predicate, probe }: Check, world: World, allowance = probing()): Promise<boolean> {
-  if (predicate) return holds(predicate, viewOf(world), world);
+export async function passes({ predicate, probe }: Check, world: World, budget = probeBudget()): Promise<boolean> {
+  if (predicate) return holds(predicate, worldFacts(world), world);
   if (!probe) return false;
   try {
-    const result = await runProbe(probe, world, allowance);
+    const result = await runProbe(probe, world, budget);
     return result?.status === (probe.status ?? 0) && (probe.pattern?.test(result.stdout) ?? true);
   } catch (error) {
-    // What doesn't end may be the student's script: it has failed.
+    // The budget ran out, perhaps in a script of the student's. That fails the check.
     if (!(error instanceof MistakeError)) throw error;
     return false;
   }
 }
 
-/** Null where its machine doesn't run. Throws MistakeError when the allowance is spent. */
-export async function runProbe(probe: ProbeFile, world: World, allowance = probing()): Promise<CommandResult | null> {
+/** Returns null if the probe's machine isn't running. Throws MistakeError if the budget runs out. */
+export async function runProbe(probe: ProbeFile, world: World, budget = probeBudget()): Promise<CommandResult | null> {
   if (world.machines[probe.machine]?.power !== 'running') return null;
-  return new Sandbox(world, allowance).command(probe.machine, probe.run, {
+  return new Sandbox(world, budget).command(probe.machine, probe.run, {
     user: probe.user ?? 'root',
     limit: Math.round((probe.limit ?? DEFAULT_LIMIT_SECONDS) * 1000),
   });
 }
 
 /**
- * Latched goals that this very world meets, of those that need no probe. Quick enough to be asked of every world on the
- * way: what must have been so for a moment may be over when goals are judged.
+ * The latched goals that this world newly meets, among those that need no probe. Cheap enough to run on every
+ * intermediate world, which catches conditions that hold only briefly.
  */
-export function glimpse(lab: Lab, world: World): string[] {
+export function latchedGoalsMet(lab: Lab, world: World): string[] {
   const open = lab.goals.filter(
     (goal) => goal.latched && goal.checks.every((check) => check.predicate !== null) && !isReached(goal, lab, world),
   );
   if (open.length === 0) return [];
-  const view = viewOf(world);
+  const view = worldFacts(world);
   return open
     .filter((goal) => goal.checks.every((check) => check.predicate !== null && holds(check.predicate, view, world)))
     .map((goal) => goal.id);
 }
 
-/** Goals that are met now and stay met once reached, and aren't noted yet. */
+/** The latched goals that are met now and not yet recorded as reached. */
 export async function newlyReached(lab: Lab, world: World): Promise<string[]> {
-  const allowance = probing();
+  const budget = probeBudget();
   const found: string[] = [];
   for (const goal of lab.goals) {
     if (!goal.latched || isReached(goal, lab, world)) continue;
-    if ((await judgeGoal(goal, lab, world, allowance)).verdict === 'met') found.push(goal.id);
+    if ((await gradeGoal(goal, lab, world, budget)).verdict === 'met') found.push(goal.id);
   }
   return found;
 }
 
 /** The verdicts of required goals that aren't met. */
-export function openGoals(lab: Lab, verdicts: readonly Verdict[]): Verdict[] {
+export function unmetRequiredGoals(lab: Lab, verdicts: readonly Verdict[]): Verdict[] {
   const required = new Set(lab.goals.filter(({ level }) => level === 'required').map(({ id }) => id));
   return verdicts.filter(({ goal, verdict }) => verdict !== 'met' && required.has(goal));
 }

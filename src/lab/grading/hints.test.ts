@@ -5,7 +5,7 @@ import type { World } from '../../world/world';
 import { type Lab, readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
 import { runExam, runTrial } from './exam';
-import { hintFor, LAST_RUNG } from './hints';
+import { hintFor, LAST_HINT_STEP } from './hints';
 
 const text = '{ko: 가, en: a}';
 const ladder = (goal: string, when: string, type: string) => `
@@ -46,16 +46,17 @@ async function after(commands: string): Promise<World> {
   return simulation.world;
 }
 
-const typed = async (world: World, goal: string | null) => (await hintFor(lab, world, goal, LAST_RUNG))?.type?.text;
+const typed = async (world: World, goal: string | null) =>
+  (await hintFor(lab, world, goal, LAST_HINT_STEP))?.type?.text;
 
-test('a hint is that of the present state', async () => {
+test('a hint fits the current state', async () => {
   expect(await typed(await after('true'), null)).toBe('hostnamectl set-hostname b');
   expect(await typed(await after('hostnamectl set-hostname b'), null)).toBe('hostnamectl set-hostname a');
   expect(await typed(await after('hostnamectl set-hostname a'), null)).toBe('printf a > /a');
   expect(await typed(await after('hostnamectl set-hostname a; printf a > /a'), null)).toBeUndefined();
 }, 60_000);
 
-test('a goal that waits for another one says so, with the hint of that one', async () => {
+test("a goal that depends on another gets that goal's hint", async () => {
   const world = await after('true');
   expect(await typed(world, 'file')).toBe('hostnamectl set-hostname b');
   expect(await hintFor(lab, world, 'file', 0)).toMatchObject({
@@ -75,7 +76,7 @@ test('the exam begins when every required goal is met', async () => {
   expect(JSON.stringify(result)).not.toContain('machines.');
 });
 
-test('what is expected after a fault must come to stay', async () => {
+test('an expectation must still hold at its deadline', async () => {
   const [late, healed] = lab.exam;
   const world = await after('printf a > /a');
   expect(late && (await runTrial(late, world)).detail.en).toBe('Not so after 10 s: a');
@@ -90,7 +91,7 @@ test('the hints for eth1 never make a second connection of that name', async () 
   const world = await after(
     'nmcli con add con-name eth1 ipv4.addresses 10.0.0.1/24 ipv4.method manual type ethernet ifname eth1',
   );
-  const hint = await hintFor(first, world, 'network', LAST_RUNG);
+  const hint = await hintFor(first, world, 'network', LAST_HINT_STEP);
   const simulation = Simulation.ofFork(world);
   await simulation.command('node1', hint?.type?.text ?? '');
   const { stdout } = await simulation.command('node1', 'nmcli -g NAME con show; ip -br -4 addr show eth1');

@@ -1,56 +1,58 @@
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { viewOf } from '../facts/view';
+import { worldFacts } from '../facts/view';
 import type { HintLadder, Lab } from '../format/model';
 import type { Translated } from '../format/schema';
-import { judge, type Verdict } from './goals';
+import { grade, type Verdict } from './goals';
 
-/** One rung of the ladder: a nudge, a diagnosis, or the command itself. */
+/** One step of a hint: a nudge, a diagnosis, or the command. */
 export interface Hint {
   readonly goal: string;
-  /** From 0. */
+  /** Zero-based. */
   readonly step: number;
   readonly steps: number;
   readonly text: Translated;
-  /** What to type, on the last rung. */
+  /** The command to type. Only the last step has it. */
   readonly type: { readonly machine: string; readonly text: string } | null;
 }
 
-const RUNGS = 3;
-/** The rung that says what to type. */
-export const LAST_RUNG = RUNGS - 1;
+const STEPS = 3;
+/** The step that reveals the command. */
+export const LAST_HINT_STEP = STEPS - 1;
 
-const first: Translated = { ko: '먼저 할 일이 있습니다. ', en: 'Something else comes first. ' };
+const PREREQUISITE: Translated = { ko: '먼저 할 일이 있습니다. ', en: 'Something else comes first. ' };
 
 /**
- * The hint that fits the present state. `goal` null: of the first goal that isn't met. A goal for which no ladder fits now
- * waits for another one, and gets the hint of the first open goal that has one. Null: nothing to say.
+ * The hint that fits the world, or null. A null `goal` means the first unmet one. If none of a goal's hints applies
+ * yet, the goal depends on another, so the hint of the first unmet goal that has one is used.
  */
 export async function hintFor(lab: Lab, world: World, goal: string | null, step: number): Promise<Hint | null> {
   if (world.lab?.handedIn) return null;
-  const open = (await helpable(lab, world)).map((verdict) => verdict.goal);
+  const open = (await unmetVisibleGoals(lab, world)).map((verdict) => verdict.goal);
   const wanted = goal ?? open[0];
   if (wanted === undefined || !open.includes(wanted)) return null;
-  const view = viewOf(world);
-  const fitting = (id: string) =>
+  const view = worldFacts(world);
+  const applicableHint = (id: string) =>
     lab.hints.find((hint) => hint.goal === id && (hint.when === null || holds(hint.when, view, world)));
   for (const id of [wanted, ...open]) {
-    const ladder = fitting(id);
-    if (ladder) return rung(ladder, wanted, Math.min(Math.max(step, 0), LAST_RUNG));
+    const ladder = applicableHint(id);
+    if (ladder) return hintStep(ladder, wanted, Math.min(Math.max(step, 0), LAST_HINT_STEP));
   }
   return null;
 }
 
-/** The goals that aren't met, of those that students see. */
-export async function helpable(lab: Lab, world: World): Promise<Verdict[]> {
-  return (await judge(lab, world)).filter(({ verdict }, at) => verdict !== 'met' && !lab.goals[at]?.hidden);
+/** The verdicts of unmet goals that aren't hidden. */
+export async function unmetVisibleGoals(lab: Lab, world: World): Promise<Verdict[]> {
+  return (await grade(lab, world)).filter(({ verdict }, at) => verdict !== 'met' && !lab.goals[at]?.hidden);
 }
 
-function rung(ladder: HintLadder, goal: string, step: number): Hint {
+function hintStep(ladder: HintLadder, goal: string, step: number): Hint {
   const { machine, type } = ladder.command;
   const typed = { ko: `${machine}에서 입력합니다.`, en: `Type on ${machine}:` };
   const nudge =
-    ladder.goal === goal ? ladder.nudge : { ko: first.ko + ladder.nudge.ko, en: first.en + ladder.nudge.en };
+    ladder.goal === goal
+      ? ladder.nudge
+      : { ko: PREREQUISITE.ko + ladder.nudge.ko, en: PREREQUISITE.en + ladder.nudge.en };
   const text = [nudge, ladder.diagnosis, typed][step] as Translated;
-  return { goal, step, steps: RUNGS, text, type: step === LAST_RUNG ? { machine, text: type } : null };
+  return { goal, step, steps: STEPS, text, type: step === LAST_HINT_STEP ? { machine, text: type } : null };
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { compileFormula } from '../expressions/predicate';
-import { viewOf } from '../facts/view';
+import { worldFacts } from '../facts/view';
 import { startWorld } from '../worlds/worlds';
-import { answered } from './question';
+import { answerPredicate } from './question';
 
 const start = await startWorld('bare', 1);
 
@@ -15,7 +15,7 @@ test.each([
   ['machines.node1.cluster.online', 'none', 'node1'],
 ])('%s is answered by %j, and not by %j', (source, right, wrong) => {
   const passes = (text: string) =>
-    answered('q', compileFormula(source))(viewOf(start), {
+    answerPredicate('q', compileFormula(source))(worldFacts(start), {
       ...start,
       lab: { id: '', reached: {}, answers: { q: text } },
     });

@@ -6,54 +6,57 @@ import type { World } from '../../world/world';
 import { SCRIPTS } from '../format/mistakes';
 import { MistakeError } from '../format/problem';
 import type { ScriptStep } from '../format/script';
-import { noteAnswer } from './answers';
+import { recordAnswer } from './answers';
 
-/** Simulated time that a typed command may take. */
+/** Simulated time limit of one command. */
 const STEP_LIMIT_MS = 600_000;
 
-/** Turns of programs and events of the world that may still be spent. Counted, not timed: every computer gives the same verdict. */
+/** Remaining process turns and kernel events. Work is counted, not timed, so every computer gives the same verdict. */
 export interface TurnBudget {
   turns: number;
 }
 
-/** For a script, or a trial of the exam. */
-const TURNS = 30_000;
-/** Programs that may run at once. */
-const TASKS = 200;
-/** Characters by which the machines' files may grow, and how many turns lie between two looks at that. */
-const GROWTH = 64 * 2 ** 20;
-const WEIGH_EVERY = 16;
-/** What an empty file or a line of the journal counts for. */
-const ENTRY = 256;
+/** The default budget of a script or an exam trial. */
+const TURNS_MAX = 30_000;
+/** The most tasks that may run at once. */
+const TASKS_MAX = 200;
+/** The most characters by which files may grow, and the number of turns between two checks of that limit. */
+const GROWTH_MAX = 64 * 2 ** 20;
+const GROWTH_CHECK_TURNS = 16;
+/** The size charged for each new entry, such as an empty file or a journal line. */
+const ENTRY_SIZE = 256;
 
-/** Of the `lab` command, scripts need only this. */
+/** The only part of the `lab` command that scripts need. */
 const lab: Program = async (process) => {
   const [verb, goal, ...words] = process.argv.slice(1);
   if (verb !== 'answer' || goal === undefined) {
     await process.stderr.write('lab: a script can only say: lab answer GOAL TEXT\n');
     return 2;
   }
-  process.transact((world) => noteAnswer(world, goal, words.join(' ')));
+  process.transact((world) => recordAnswer(world, goal, words.join(' ')));
   return 0;
 };
 
-/** A copy of a world in which what a lab says is done. Running it throws MistakeError once the allowance is spent. */
+/**
+ * Runs a lab's scripts, probes and faults on a copy of a world. Labs are untrusted, so it throws MistakeError on
+ * exceeding a limit.
+ */
 export class Sandbox extends Simulation {
-  constructor(world: World, allowance: TurnBudget = { turns: TURNS }) {
+  constructor(world: World, budget: TurnBudget = { turns: TURNS_MAX }) {
     super(withoutSessions(world), { lab });
     const { runtime } = this;
     let counted = 0;
-    let weighed = { world, at: 0 };
+    let measured = { world, at: 0 };
     let grown = 0;
     runtime.onTurn = () => {
-      allowance.turns -= runtime.steps - counted;
+      budget.turns -= runtime.steps - counted;
       counted = runtime.steps;
-      if (counted >= weighed.at + WEIGH_EVERY) {
-        grown += filesGrowth(weighed.world, this.world);
-        weighed = { world: this.world, at: counted };
+      if (counted >= measured.at + GROWTH_CHECK_TURNS) {
+        grown += filesGrowth(measured.world, this.world);
+        measured = { world: this.world, at: counted };
       }
-      if (grown > GROWTH) throw new MistakeError(SCRIPTS.bulky(GROWTH));
-      if (allowance.turns < 0 || runtime.tasks.tasks.size > TASKS) throw new MistakeError(SCRIPTS.endless());
+      if (grown > GROWTH_MAX) throw new MistakeError(SCRIPTS.bulky(GROWTH_MAX));
+      if (budget.turns < 0 || runtime.tasks.tasks.size > TASKS_MAX) throw new MistakeError(SCRIPTS.endless());
     };
   }
 
@@ -70,7 +73,7 @@ export class Sandbox extends Simulation {
   }
 }
 
-/** The first line of what a command has said. */
+/** The first line of a command's stderr, or else of its stdout. */
 export const firstOutputLine = ({ stderr, stdout }: CommandResult): string =>
   (stderr || stdout).trim().split('\n', 1)[0] ?? '';
 
@@ -88,10 +91,10 @@ function filesGrowth(before: World, after: World): number {
   );
 }
 
-/** Quick, since worlds share all that hasn't changed. */
+/** Fast, because unchanged parts are shared and skipped by identity. */
 function growth(before: unknown, after: unknown): number {
   if (typeof after === 'string') return after.length - (typeof before === 'string' ? before.length : 0);
   if (after === before || typeof after !== 'object' || after === null) return 0;
-  const former = (before ?? {}) as Record<string, unknown>;
-  return Object.entries(after).reduce((sum, [key, part]) => sum + growth(former[key], part), before ? 0 : ENTRY);
+  const previous = (before ?? {}) as Record<string, unknown>;
+  return Object.entries(after).reduce((sum, [key, part]) => sum + growth(previous[key], part), before ? 0 : ENTRY_SIZE);
 }

@@ -1,10 +1,10 @@
-interface Weighed {
+interface WeightedGoal {
   readonly id: string;
   readonly level: 'required' | 'extended';
   readonly weight?: number;
 }
 
-interface Judged {
+interface GoalGrade {
   readonly goal: string;
   readonly verdict: string;
   readonly credit?: number;
@@ -19,20 +19,20 @@ export interface Score {
 
 const rounded = (points: number) => Math.round(points * 100) / 100;
 
-/** What verdicts are worth: a met goal its weight, another one its partial credit. */
-export function scoreOf(goals: readonly Weighed[], verdicts: readonly Judged[]): Score {
+/** A met goal earns its weight, and an unmet one its partial credit. */
+export function scoreOf(goals: readonly WeightedGoal[], verdicts: readonly GoalGrade[]): Score {
   let [points, of, passed] = [0, 0, true];
   for (const { id, level, weight = 1 } of goals) {
-    const judged = verdicts.find(({ goal }) => goal === id);
-    const isMet = judged?.verdict === 'met';
-    points += weight * (isMet ? 1 : (judged?.credit ?? 0));
+    const graded = verdicts.find(({ goal }) => goal === id);
+    const isMet = graded?.verdict === 'met';
+    points += weight * (isMet ? 1 : (graded?.credit ?? 0));
     of += weight;
     passed &&= isMet || level !== 'required';
   }
   return { points: rounded(points), of: rounded(of), passed };
 }
 
-/** Whether points say more than the number of met goals does. */
+/** Whether the lab uses weights or partial credit, so that points add something to the count of met goals. */
 export function isScored(goals: readonly { readonly weight?: number; readonly partial?: boolean }[]): boolean {
   return goals.some(({ weight = 1, partial }) => weight !== 1 || partial);
 }

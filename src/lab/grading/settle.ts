@@ -1,28 +1,28 @@
 import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
-import { judge, newlyReached } from './goals';
-import { noteReached } from './reached';
+import { grade, newlyReached } from './goals';
+import { recordReached } from './reached';
 import { Sandbox } from './sandbox';
 
-/** Simulated time that a world is given to come to rest. */
+/** The longest that a world is run to let it settle. */
 const SETTLE_MS = 120_000;
-const LOOK_EVERY_MS = 5_000;
+const POLL_MS = 5_000;
 
-/** What a world comes to by itself: a copy once no goal is unsettled any more, or time is up. */
-export async function settled(lab: Lab, world: World): Promise<World> {
+/** Runs a copy of the world until no goal is unsettled or the time limit is reached. */
+export async function settle(lab: Lab, world: World): Promise<World> {
   const simulation = new Sandbox(world);
   const deadline = world.now + SETTLE_MS;
   while (simulation.world.now < deadline) {
-    await noteMoment(lab, simulation);
-    const verdicts = await judge(lab, simulation.world);
+    await latchGoals(lab, simulation);
+    const verdicts = await grade(lab, simulation.world);
     if (!verdicts.some((verdict) => verdict.verdict === 'unsettled')) break;
-    await simulation.runtime.run(simulation.world.now + LOOK_EVERY_MS);
+    await simulation.runtime.run(simulation.world.now + POLL_MS);
   }
   return simulation.world;
 }
 
-/** Notes goals that stay met once reached, if they are met now. */
-export async function noteMoment(lab: Lab, simulation: Sandbox): Promise<void> {
+/** Records the latched goals that are met now. */
+export async function latchGoals(lab: Lab, simulation: Sandbox): Promise<void> {
   const reached = await newlyReached(lab, simulation.world);
-  if (reached.length > 0) simulation.runtime.transact((world) => noteReached(world, lab.id, reached));
+  if (reached.length > 0) simulation.runtime.transact((world) => recordReached(world, lab.id, reached));
 }

@@ -1,11 +1,11 @@
 import type { Translated } from '../format/schema';
 
-/** A goal as students are shown it, in the panel and by the `lab` command. */
-export interface ShownGoal {
+/** A goal as displayed in the lab panel and by the `lab` command. */
+export interface DisplayedGoal {
   readonly id: string;
   readonly level: 'required' | 'extended';
   readonly text: Translated;
-  /** Once met it stays met. */
+  /** Stays met once it has been met. */
   readonly latched: boolean;
   readonly weight?: number;
   readonly partial?: boolean;
@@ -13,10 +13,10 @@ export interface ShownGoal {
   readonly question?: { readonly choices: readonly string[] } | null;
 }
 
-/** What is to be shown of a lab in one student's world. */
-export interface Sheet {
-  readonly goals: readonly ShownGoal[];
-  /** What the student's values follow from, in a lab that has variables. */
+/** The displayed state of a lab in one student's world. */
+export interface LabDisplay {
+  readonly goals: readonly DisplayedGoal[];
+  /** The seed of the student's variables, if the lab has any. */
   readonly seed?: number;
   readonly answers?: Readonly<Record<string, string>>;
   /** Simulated time at which the time limit ends. */
@@ -29,11 +29,11 @@ export interface Sheet {
 
 export const HIDDEN: Translated = { ko: '숨겨진 목표', en: 'A hidden goal' };
 
-/** Whether a goal's words, and why it isn't met, are still kept from the student. */
-export const isVeiled = (goal: ShownGoal, verdict: string, sheet: Sheet): boolean =>
-  goal.hidden === true && verdict !== 'met' && !sheet.isOver;
+/** Whether a goal's text and failure reason are still hidden from the student. */
+export const isConcealed = (goal: DisplayedGoal, verdict: string, display: LabDisplay): boolean =>
+  goal.hidden === true && verdict !== 'met' && !display.isOver;
 
-/** Milliseconds as 12:05. */
+/** Formats milliseconds as `12:05`. */
 export function countdown(ms: number): string {
   const seconds = Math.max(Math.ceil(ms / 1000), 0);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

@@ -2,7 +2,7 @@ import type { CommandResult } from '../../shell/command';
 import { allCommands } from '../../simulation/families';
 import type { World } from '../../world/world';
 import { plainValue } from '../expressions/predicate';
-import { viewOf } from '../facts/view';
+import { worldFacts } from '../facts/view';
 import { HINTS, PROOFS, SCRIPTS, unknown } from '../format/mistakes';
 import type { Goal, Lab, Script } from '../format/model';
 import { type Problem, placed, problemIn } from '../format/problem';
@@ -10,10 +10,10 @@ import type { Translated } from '../format/schema';
 import type { ScriptStep } from '../format/script';
 import { otherSeeds } from '../format/variables';
 import { runTrial } from '../grading/exam';
-import { judge, openGoals, passes, runProbe, type Verdict } from '../grading/goals';
-import { helpable, hintFor, LAST_RUNG } from '../grading/hints';
+import { grade, passes, runProbe, unmetRequiredGoals, type Verdict } from '../grading/goals';
+import { hintFor, LAST_HINT_STEP, unmetVisibleGoals } from '../grading/hints';
 import { firstOutputLine, Sandbox } from '../grading/sandbox';
-import { noteMoment, settled } from '../grading/settle';
+import { latchGoals, settle } from '../grading/settle';
 import { type FindLab, labWorld } from '../worlds/lab-world';
 import { type Finding, findingOf, type Observed, type Proof } from './finding';
 import { failures } from './review';
@@ -85,7 +85,7 @@ class Prover {
 
   async nothing(): Promise<void> {
     const { lab } = this;
-    const verdicts = await judge(lab, await settled(lab, this.start));
+    const verdicts = await grade(lab, await settle(lab, this.start));
     const met = verdicts.flatMap(({ goal, verdict }, at) =>
       verdict === 'met' ? { ...lab.source.place(['goals', at, 'checks']), ...PROOFS.metAtStart(goal) } : [],
     );
@@ -129,10 +129,10 @@ class Prover {
     const states = await play(lab, this.start, script.steps, file, (step, result) =>
       failed.push(failure(file, step, result)),
     );
-    const end = await settled(lab, states.pop() as World);
+    const end = await settle(lab, states.pop() as World);
     const problems: Problem[] = [];
     if (end.lab?.handedIn) problems.push(lab.source.problem(['minutes'], PROOFS.late(file)));
-    for (const [at, { verdict }] of (await judge(lab, end)).entries()) {
+    for (const [at, { verdict }] of (await grade(lab, end)).entries()) {
       problems.push(...(verdict === 'met' ? unoffered(lab, at, end) : await whyUnmet(lab, at, end, file)));
     }
     // A solution may show a command that fails; it matters only where goals are missed.
@@ -160,7 +160,7 @@ class Prover {
   async #omission({ file, steps }: Script, at: number, before: World): Promise<void> {
     const { line, command } = steps[at] as ScriptStep;
     const end = await this.#after(before, { file, steps: steps.slice(at + 1) });
-    const goals = ids((await judge(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
+    const goals = ids((await grade(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
     this.#find(
       'omission',
       `leaving out ${file}:${line} is noticed`,
@@ -178,7 +178,7 @@ class Prover {
     const end = await this.#after(this.start, script, async (step, result) => {
       if (await isSlip(result)) slips.push(failure(file, step, result));
     });
-    const goals = ids(openGoals(this.lab, await judge(this.lab, end)));
+    const goals = ids(unmetRequiredGoals(this.lab, await grade(this.lab, end)));
     this.#find(
       'near-miss',
       `${file} doesn't pass`,
@@ -190,7 +190,7 @@ class Prover {
   }
 
   async #after(world: World, { file, steps }: Script, failed?: Failed): Promise<World> {
-    return settled(this.lab, (await play(this.lab, world, steps, file, failed)).at(-1) as World);
+    return settle(this.lab, (await play(this.lab, world, steps, file, failed)).at(-1) as World);
   }
 
   /**
@@ -262,7 +262,7 @@ async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promi
     const result = probe && (await placed(place, () => runProbe(probe, end)));
     const formula = lab.expressions.find((each) => isHere(each.path))?.formula;
     const seen = formula
-      ? `${formula.source}: ${JSON.stringify(plainValue(formula.evaluate(viewOf(end), end)))}`
+      ? `${formula.source}: ${JSON.stringify(plainValue(formula.evaluate(worldFacts(end), end)))}`
       : `${probe?.machine}# ${probe?.run}: ${result ? `$? = ${result.status}, "${firstOutputLine(result)}"` : 'power off'}`;
     return [{ ...place, ...PROOFS.unmet(file, id, check.otherwise, seen) }];
   }
@@ -295,11 +295,11 @@ async function follow(lab: Lab, start: World, ask: 0 | -1): Promise<Way> {
       : { ...start, lab: { ...start.lab, deadline: undefined, handedIn: undefined } };
   let former = '';
   for (let typed = 0; ; typed++) {
-    world = await settled(lab, world);
-    const open = (await helpable(lab, world)).at(ask);
+    world = await settle(lab, world);
+    const open = (await unmetVisibleGoals(lab, world)).at(ask);
     if (!open) return { typed, stuck: null };
     const { goal, reason } = open;
-    const hint = (await hintFor(lab, world, goal, LAST_RUNG))?.type;
+    const hint = (await hintFor(lab, world, goal, LAST_HINT_STEP))?.type;
     if (!hint) {
       const last = lab.hints.findLastIndex((each) => each.goal === goal);
       return { typed, stuck: { ...lab.source.place(['hints', last, 'when']), ...HINTS.noneFits(goal, reason) } };
@@ -341,7 +341,7 @@ export async function play(
   for (const step of steps) {
     const result = await placed({ file, line: step.line }, () => copy.type(step));
     if (result.status !== 0) await failed?.(step, result);
-    await noteMoment(lab, copy);
+    await latchGoals(lab, copy);
     states.push(copy.world);
   }
   return states;

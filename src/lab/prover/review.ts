@@ -1,14 +1,14 @@
 import type { World } from '../../world/world';
 import { ANY } from '../expressions/names';
-import { HeavyError, PredicateError } from '../expressions/predicate';
-import { viewOf } from '../facts/view';
+import { ExpressionLimitError, PredicateError } from '../expressions/predicate';
+import { worldFacts } from '../facts/view';
 import { unknown } from '../format/mistakes';
 import type { Lab } from '../format/model';
 import { LabError, lineAt, type Mistake, MistakeError, type Place, type Problem, problemIn } from '../format/problem';
 import { doubtsOf, TEXTS } from '../format/reading/doubts';
 import type { Path } from '../format/reading/source';
 import { machinesOf } from '../grading/actions';
-import { probing, runProbe } from '../grading/goals';
+import { probeBudget, runProbe } from '../grading/goals';
 import type { FindLab } from '../worlds/lab-world';
 
 /** What an author most probably didn't mean, though the lab can be read and begun. */
@@ -25,10 +25,10 @@ export async function review(lab: Lab, start: World, find: FindLab): Promise<Pro
 /** The first expression or probe that is too much work already where the lab begins. No page opens such a lab. */
 export async function excesses(lab: Lab, start: World): Promise<Problem[]> {
   for (const { path, predicate } of lab.expressions) {
-    const error = errorOf(() => predicate(viewOf(start), start));
-    if (error instanceof HeavyError) return [lab.source.problem(path, error.mistake)];
+    const error = errorOf(() => predicate(worldFacts(start), start));
+    if (error instanceof ExpressionLimitError) return [lab.source.problem(path, error.mistake)];
   }
-  const allowance = probing();
+  const allowance = probeBudget();
   for (const { path, probe } of probesOf(lab)) {
     try {
       await runProbe(probe, start, allowance);
@@ -43,7 +43,7 @@ export async function excesses(lab: Lab, start: World): Promise<Problem[]> {
 /** The expressions that have no answer in a world. */
 export function failures(lab: Lab, world: World, counts: (path: Path) => boolean = () => true): Problem[] {
   return lab.expressions.flatMap(({ path, predicate }) => {
-    const error = counts(path) ? errorOf(() => predicate(viewOf(world), world)) : null;
+    const error = counts(path) ? errorOf(() => predicate(worldFacts(world), world)) : null;
     return error ? lab.source.problem(path, error.mistake) : [];
   });
 }
@@ -113,7 +113,7 @@ const FIXED = /^(cluster|firewall|target|initiator|units|units\.[^.]+)?$/;
 
 /** Misspelt facts, also where evaluation never gets to: behind `&&`, or in a loop over nothing. */
 function unknownFacts({ expressions, source }: Lab, start: World): Problem[] {
-  const [sample = {}] = Object.values(viewOf(start).machines);
+  const [sample = {}] = Object.values(worldFacts(start).machines);
   return expressions.flatMap(({ path, formula }) =>
     formula.chains.flatMap(([first, , ...fields]) => {
       const found = first === 'machines' ? misspelt(fields, sample) : null;

@@ -3,25 +3,26 @@ import type { World } from '../../world/world';
 import type { Chapter } from './chapters';
 import { mustRun, withSan } from './san';
 
-/* What the chapters type, in the forms that work, and with what the slides take for granted. */
+/* The commands of each course chapter, corrected where needed and including the steps that the slides assume. */
 
-type Typed = readonly [machine: string, ...lines: string[]];
+type Commands = readonly [machine: string, ...lines: string[]];
 
 const NODES = ['node1', 'node2', 'node3', 'node4'];
 const NAMES = NODES.map((node) => `${node}.example.com`);
 const AUTH = `pcs host auth -u hacluster -p centos ${NAMES.join(' ')}`;
 const SETTLE_MS = 60_000;
 
-const everywhere = (...lines: string[]) => NODES.map((node): Typed => [node, ...lines]);
+const onAllNodes = (...lines: string[]) => NODES.map((node): Commands => [node, ...lines]);
 const setup = (count: number) =>
   `pcs cluster setup ha_cluster_lab ${NAMES.slice(0, count).join(' ')} --enable --start --wait=120`;
-const letIn = (services: string) => `firewall-cmd --permanent --add-service={${services}}; firewall-cmd --reload`;
-const group = (name: string, ...resources: string[]): Typed => [
+const allowServices = (services: string) =>
+  `firewall-cmd --permanent --add-service={${services}}; firewall-cmd --reload`;
+const group = (name: string, ...resources: string[]): Commands => [
   'node1',
   ...resources.map((each) => `pcs resource create ${each} --group ${name} --wait`),
 ];
 
-function network(name: string, address: string, dhcp = ''): Typed {
+function network(name: string, address: string, dhcp = ''): Commands {
   return [
     'host',
     `echo "<network><name>${name}</name><ip address='${address}' netmask='255.255.255.0'>${dhcp}</ip></network>" > ${name}-network.xml`,
@@ -29,8 +30,11 @@ function network(name: string, address: string, dhcp = ''): Typed {
   ];
 }
 
-/** XFS on a volume that fills a shared disk, which every node can take over. `filled` runs while it is on /mnt. */
-function volume(disk: string, name: string, filled = ''): Typed[] {
+/**
+ * Creates XFS on a logical volume that fills a shared disk, usable from every node. `populate` runs while it is on
+ * /mnt.
+ */
+function volume(disk: string, name: string, populate = ''): Commands[] {
   const device = `/dev/vg_${name}/lv_${name}`;
   return [
     [
@@ -38,10 +42,10 @@ function volume(disk: string, name: string, filled = ''): Typed[] {
       `parted --script ${disk} mklabel gpt mkpart primary 0% 100% set 1 lvm on`,
       `vgcreate --setautoactivation n vg_${name} ${disk}1; lvcreate -l 100%FREE -n lv_${name} vg_${name}; mkfs.xfs ${device}`,
       `mount ${device} /mnt`,
-      filled,
+      populate,
       `umount /mnt; vgchange -an vg_${name}`,
     ],
-    ...everywhere(`partprobe ${disk}; lvmdevices --adddev ${disk}1`),
+    ...onAllNodes(`partprobe ${disk}; lvmdevices --adddev ${disk}1`),
   ];
 }
 
@@ -50,7 +54,7 @@ const mount = (id: string, name: string, directory: string) =>
   `${id} Filesystem device=/dev/vg_${name}/lv_${name} directory=${directory} fstype=xfs`;
 const EXPORT = 'exportfs clientspec=192.168.90.0/255.255.255.0 options=rw,sync,no_root_squash';
 
-const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Typed[]]>> = {
+const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Commands[]]>> = {
   'vm-prepare': [
     'empty',
     [
@@ -70,7 +74,7 @@ const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Typed[]]>> = {
   net: [
     'after-snapshot',
     ...NODES.map(
-      (node, at): Typed => [
+      (node, at): Commands => [
         node,
         `nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.1${at + 1}0/24 ipv4.never-default yes`,
         `hostnamectl set-hostname ${node}.example.com`,
@@ -79,7 +83,7 @@ const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Typed[]]>> = {
   ],
   'hosts-ssh': [
     'after-net',
-    ...everywhere(
+    ...onAllNodes(
       `echo '${NODES.map((node, at) => `192.168.90.1${at + 1}0 ${node}.example.com ${node}`).join('\n')} storage cli' >> /etc/hosts`,
       'dnf --enablerepo=highavailability -y install pacemaker pcs firewalld; systemctl enable --now firewalld pcsd',
       'firewall-cmd --add-service=high-availability; firewall-cmd --runtime-to-permanent; echo centos | passwd --stdin hacluster',
@@ -89,7 +93,7 @@ const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Typed[]]>> = {
       'dnf -y install sshpass; ssh-keygen -t rsa -N "" -f ~/.ssh/id_rsa; echo StrictHostKeyChecking=no > ~/.ssh/config',
     ],
   ],
-  // Before its last slide destroys the cluster: the next chapter needs it.
+  // Stops before the last slide, which destroys the cluster that the next chapter needs.
   'first-cluster': ['after-hosts-ssh', ['node4', AUTH, setup(3)]],
   'node-add': [
     'after-first-cluster',
@@ -99,7 +103,7 @@ const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Typed[]]>> = {
   'ha-rebuild': ['after-iscsi-client', ['node4', AUTH, setup(4)]],
   fencing: [
     'after-ha-rebuild',
-    ...everywhere('dnf --enablerepo=highavailability -y install fence-agents-scsi'),
+    ...onAllNodes('dnf --enablerepo=highavailability -y install fence-agents-scsi'),
     [
       'node4',
       `pcs stonith create scsi-shooter fence_scsi pcmk_host_list="${NAMES.join(' ')}" devices=$(ls /dev/disk/by-id/wwn-* | paste -sd,) meta provides=unfencing --wait`,
@@ -107,13 +111,13 @@ const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Typed[]]>> = {
   ],
   lvm: [
     'after-fencing',
-    ...everywhere(`sed -i 's/^.*system_id_source = .*/\tsystem_id_source = "uname"/' /etc/lvm/lvm.conf`),
+    ...onAllNodes(`sed -i 's/^.*system_id_source = .*/\tsystem_id_source = "uname"/' /etc/lvm/lvm.conf`),
     ...volume('/dev/sdb', 'ha_lvm'),
     group('ha_lvm_group', activation('lvm_ha_iscsi', 'ha_lvm'), mount('lvm_ha_mount', 'ha_lvm', '/home/lvm_directory')),
   ],
   nfs: [
     'after-lvm',
-    ...everywhere('dnf -y install nfs-utils; mkdir /nfs_root /nfs_share02', letIn('nfs3,mountd,rpc-bind,nfs')),
+    ...onAllNodes('dnf -y install nfs-utils; mkdir /nfs_root /nfs_share02', allowServices('nfs3,mountd,rpc-bind,nfs')),
     ...volume('/dev/sdc', 'nfs'),
     group(
       'nfs_iscsi_group',
@@ -128,9 +132,9 @@ const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Typed[]]>> = {
   ],
   apache: [
     'after-nfs',
-    ...everywhere(
+    ...onAllNodes(
       'dnf -y install httpd',
-      letIn('http,https'),
+      allowServices('http,https'),
       "echo '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>' > /etc/httpd/conf.d/server-status.conf",
     ),
     ...volume('/dev/sdd', 'httpd', 'echo Hello Pacemaker > /mnt/index.html'),
@@ -144,13 +148,16 @@ const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Typed[]]>> = {
   ],
 };
 
-/** The machines as a chapter leaves them; `worldOf` gives the start world that it goes on from. */
-export async function endOf(chapter: Chapter, worldOf: (name: string, seed: number) => Promise<World>): Promise<World> {
-  const [from, ...typed] = ENDS[chapter];
-  // A seed for each, and none that students get: else two chapters would draw the same ids.
+/** Builds the world at the end of a chapter. `worldOf` supplies the world that the chapter starts from. */
+export async function chapterEndWorld(
+  chapter: Chapter,
+  worldOf: (name: string, seed: number) => Promise<World>,
+): Promise<World> {
+  const [from, ...commands] = ENDS[chapter];
+  // Each chapter has its own seed, which students never get. A shared seed would repeat generated ids.
   const before = await worldOf(from, -1 - Object.keys(ENDS).indexOf(chapter));
   const simulation = Simulation.ofFork(chapter === 'iscsi-client' ? await withSan(before, NODES) : before);
-  for (const [machine, ...lines] of typed) await mustRun(simulation, machine, ...lines);
+  for (const [machine, ...lines] of commands) await mustRun(simulation, machine, ...lines);
   await simulation.runtime.run(simulation.world.now + SETTLE_MS);
   return { ...simulation.world, name: `after-${chapter}` };
 }

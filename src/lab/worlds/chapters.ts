@@ -1,4 +1,4 @@
-/** The chapters of the course that leave the machines changed for those that follow. The start world `after-NAME` is where each ends. */
+/** The course chapters whose result later chapters build on. Each one ends in the start world `after-NAME`. */
 export const CHAPTERS = {
   'vm-prepare': { ko: '가상머신 설치 준비', en: 'Preparing the hypervisor' },
   'vm-network': { ko: '가상 내부 네트워크 생성', en: 'Virtual networks' },

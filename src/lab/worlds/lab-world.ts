@@ -12,32 +12,33 @@ import { LIMITS } from '../format/limits';
 import { FIELDS, FILES, SCRIPTS, unknown } from '../format/mistakes';
 import type { Lab, Script } from '../format/model';
 import { LabError, MistakeError, placed } from '../format/problem';
-import { act, machinesOf } from '../grading/actions';
+import { machinesOf, performAction } from '../grading/actions';
 import { firstOutputLine, Sandbox } from '../grading/sandbox';
 import { startWorld, UnknownWorldError, worldNames } from './worlds';
 
 const SETTLE_MS = 60_000;
 
-/** Finds a lab by id: for labs that begin where another ends. */
+/** Looks up a lab by id, for labs that start where another ends. */
 export type FindLab = (id: string) => Promise<Lab>;
 
 /**
- * The world a lab begins in: its start world, or where the first solution of the lab it follows ends; then its files, what its
- * `before.sh` types, and its faults. `later`: the labs that wait for this one. Throws LabError.
+ * Builds the world that a lab starts in. The base is its named world, or the result of the first solution of the lab it
+ * follows. Its files, `before.sh` and faults are then applied. `dependents` lists the labs being built on top of this
+ * one, to detect cycles. Throws LabError.
  */
 export async function labWorld(
-  general: Lab,
+  template: Lab,
   seed: number,
   find: FindLab,
-  later: readonly string[] = [],
+  dependents: readonly string[] = [],
 ): Promise<World> {
-  const lab = general.variant(seed);
+  const lab = template.variant(seed);
   const { source, after, minutes } = lab;
-  const ground = await placed(source.place([after === null ? 'world' : 'after']), () =>
-    after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, later),
+  const base = await placed(source.place([after === null ? 'world' : 'after']), () =>
+    after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
   const progress = { id: lab.id, reached: {}, ...(lab.values.size > 0 && { seed }) };
-  const world = { ...(await prepared(lab, ground)), lab: progress };
+  const world = { ...(await applySetup(lab, base)), lab: progress };
   if (minutes === null) return world;
   const timed = new Sandbox({ ...world, lab: { ...progress, deadline: world.now + Math.ceil(minutes * 60_000) } });
   timed.runtime.transact(approachDeadline);
@@ -51,7 +52,7 @@ async function namedWorld({ world: name, files }: Lab, seed: number): Promise<Wo
     const { gunzip } = await import('../format/pack');
     const text = bytes[0] === 0x1f ? gunzip(bytes, name, LIMITS.world, FILES.world('gzip')) : bytes;
     const world = { ...parseWorld(new TextDecoder().decode(text)), random: seedRandom(seed) };
-    // A world from outside shows whether it can run.
+    // Run a supplied world briefly, to check that it works.
     await new Sandbox(world).wait(SETTLE_MS);
     return new Sandbox(world).world;
   } catch (error) {
@@ -65,13 +66,13 @@ async function namedWorld({ world: name, files }: Lab, seed: number): Promise<Wo
   }
 }
 
-async function solvedWorld(id: string, seed: number, find: FindLab, later: readonly string[]): Promise<World> {
-  if (later.includes(id)) throw new MistakeError(FIELDS.circle([...later, id]));
+async function solvedWorld(id: string, seed: number, find: FindLab, dependents: readonly string[]): Promise<World> {
+  if (dependents.includes(id)) throw new MistakeError(FIELDS.circle([...dependents, id]));
   try {
     const lab = (await find(id)).variant(seed);
-    const copy = new Sandbox(await labWorld(lab, seed, find, [...later, id]));
-    await type(copy, lab.solutions[0] as Script);
-    return copy.world;
+    const sandbox = new Sandbox(await labWorld(lab, seed, find, [...dependents, id]));
+    await runScript(sandbox, lab.solutions[0] as Script);
+    return sandbox.world;
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     throw new LabError(
@@ -80,31 +81,31 @@ async function solvedWorld(id: string, seed: number, find: FindLab, later: reado
   }
 }
 
-async function prepared({ handouts, before, faults, source }: Lab, ground: World): Promise<World> {
-  if (handouts.length === 0 && !before && faults.length === 0) return ground;
-  const copy = new Sandbox(ground);
+async function applySetup({ handouts, before, faults, source }: Lab, base: World): Promise<World> {
+  if (handouts.length === 0 && !before && faults.length === 0) return base;
+  const sandbox = new Sandbox(base);
   for (const [at, handout] of handouts.entries())
-    await placed(source.place(['files', at]), async () => handOut(copy, handout));
-  if (before) await type(copy, before, mustSucceed);
+    await placed(source.place(['files', at]), async () => installHandout(sandbox, handout));
+  if (before) await runScript(sandbox, before, mustSucceed);
   for (const [at, action] of faults.entries()) {
     await placed(source.place(['faults', at]), async () => {
-      for (const machine of machinesOf(action)) mustExist(copy, machine);
-      const result = await act(copy, action);
+      for (const machine of machinesOf(action)) mustExist(sandbox, machine);
+      const result = await performAction(sandbox, action);
       if (result && 'run' in action) mustSucceed(action.run.command, result);
     });
   }
-  return copy.world;
+  return sandbox.world;
 }
 
-function handOut(
-  copy: Sandbox,
+function installHandout(
+  sandbox: Sandbox,
   { from, machine, to = '/root/', mode = '644', content }: Lab['handouts'][number],
 ): void {
   if (machine === undefined) return;
-  mustExist(copy, machine);
+  mustExist(sandbox, machine);
   const path = to.endsWith('/') ? to + from.split('/').at(-1) : to;
   try {
-    copy.runtime.transact(({ machines, epoch, now }) => {
+    sandbox.runtime.transact(({ machines, epoch, now }) => {
       writeFile(machines[machine] as Machine, path, content, {
         time: epoch + now,
         mode: Number.parseInt(mode, 8),
@@ -121,20 +122,20 @@ function mustExist({ world: { machines } }: Sandbox, name: string): void {
   if (!Object.hasOwn(machines, name)) throw new MistakeError(unknown('machine', name, Object.keys(machines)));
 }
 
-/** Or the lab wouldn't begin where its author thinks. */
+/** A failed set-up command is an error, since the lab wouldn't start in the state its author intended. */
 function mustSucceed(command: string, result: CommandResult): void {
   if (result.status === 124) throw new MistakeError(SCRIPTS.endless());
   if (result.status !== 0) throw new MistakeError(SCRIPTS.failed(command, result.status, firstOutputLine(result)));
 }
 
-/** Types a script, and lets the world settle. */
-async function type(copy: Sandbox, { file, steps }: Script, check?: typeof mustSucceed): Promise<void> {
+/** Runs a script, then lets the world settle. */
+async function runScript(sandbox: Sandbox, { file, steps }: Script, check?: typeof mustSucceed): Promise<void> {
   for (const step of steps) {
     await placed({ file, line: step.line }, async () => {
-      mustExist(copy, step.machine);
-      const result = await copy.type(step);
+      mustExist(sandbox, step.machine);
+      const result = await sandbox.type(step);
       check?.(step.command, result);
     });
   }
-  await placed({ file, line: steps.at(-1)?.line ?? 1 }, () => copy.wait(SETTLE_MS));
+  await placed({ file, line: steps.at(-1)?.line ?? 1 }, () => sandbox.wait(SETTLE_MS));
 }

@@ -5,7 +5,7 @@ const PREFIX = 'iqn.2023-02.com.example';
 const GROUP = `iscsi/${PREFIX}:blocks/tpg1`;
 const SETTLE_MS = 5000;
 
-/** What the course types to export files of this size to these nodes, made to last. */
+/** The course's commands to export file-backed disks to the given nodes, persistently. */
 export function targetScript(disks: readonly string[], size: string, nodes: readonly string[]): string {
   return `systemctl enable --now target
 mkdir -p /var/lib/iscsi_disks
@@ -18,13 +18,13 @@ for node in ${nodes.join(' ')}; do targetcli ${GROUP}/acls create ${PREFIX}:$nod
 targetcli saveconfig`;
 }
 
-/** What it types on each of those nodes. */
+/** The course's commands to log a node in to the target. */
 export function initiatorScript(node: string, portal: string): string {
   return `echo InitiatorName=${PREFIX}:${node}.init > /etc/iscsi/initiatorname.iscsi
 iscsiadm -m discovery -t sendtargets -p ${portal} --login`;
 }
 
-/** Runs lines of our own, none of which may fail. */
+/** Runs set-up commands under `set -e`, and throws if any fails. */
 export async function mustRun(simulation: Simulation, machine: string, ...lines: string[]): Promise<void> {
   const { status, stderr } = await simulation.command(machine, ['set -e', ...lines].join('\n'));
   if (status !== 0) throw new Error(`a start world can't be set up on ${machine}: ${stderr}`);

@@ -12,7 +12,10 @@ const PULL = 'pcs booth pull node1.example.com';
 const SETUP = `pcs booth setup sites ${SITES.map(({ address }) => address).join(' ')} arbitrators 192.168.90.150
 pcs booth ticket add webticket expire=120`;
 
-/** `sites` with two clusters that don't fence, booth on them and on the arbitrator, and `app` where the ticket is: on siteA. */
+/**
+ * Adds two clusters without fencing to `sites`, with booth on both and on the arbitrator. siteA holds the ticket and
+ * runs `app`.
+ */
 export async function withBooth(sites: World): Promise<World> {
   const simulation = Simulation.ofFork({ ...sites, name: 'booth' });
   for (const { name, first, second, address } of SITES) {

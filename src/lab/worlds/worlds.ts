@@ -41,7 +41,7 @@ function courseHost(environment: readonly string[]): Machine {
   return host;
 }
 
-/** Where the course begins: a host without libvirt. */
+/** The start of the course: a host without libvirt. */
 function empty(): World {
   return assemble('empty', [withLabCommand(courseHost([]))], {}, COURSE_EPOCH);
 }
@@ -53,7 +53,7 @@ function bare(): World {
   return assemble('bare', [host, ...nodes].map(withLabCommand), networks, COURSE_EPOCH);
 }
 
-/** What firewall-cmd --permanent --add-service=high-availability leaves. */
+/** The zone file after `firewall-cmd --permanent --add-service=high-availability`. */
 const OPEN_ZONE = `<?xml version="1.0" encoding="utf-8"?>
 <zone>
   <short>Public</short>
@@ -95,8 +95,8 @@ function ready(): World {
   };
 }
 
-/** `ready` with one machine more that belongs to no cluster: it may decide for one. */
-function thirdVote(name: string): World {
+/** `ready` plus one machine outside the cluster, to serve as a quorum device or booth arbitrator. */
+function withArbiter(name: string): World {
   const world = ready();
   const machine = makeMachine({
     name,
@@ -121,8 +121,8 @@ function thirdVote(name: string): World {
   return { ...world, name, machines };
 }
 
-/** So many machines with the cluster's packages on one network, booted, without a cluster: for measuring. */
-export async function manyNodes(count: number, further: readonly string[] = []): Promise<World> {
+/** For benchmarks: `count` booted machines on one network, with the cluster packages but no cluster. */
+export async function manyNodes(count: number, extraPackages: readonly string[] = []): Promise<World> {
   await offerPackages();
   const names = Array.from({ length: count }, (_, index) => `node${index + 1}`);
   const hosts = names.map((name, index) => `192.168.90.${index + 1} ${name}.example.com ${name}`).join('\n');
@@ -131,7 +131,7 @@ export async function manyNodes(count: number, further: readonly string[] = []):
       name,
       hostname: `${name}.example.com`,
       nics: [{ name: 'eth1', network: 'internal', address: `192.168.90.${index + 1}/24` }],
-      packages: ['pcs', 'pacemaker', ...further],
+      packages: ['pcs', 'pacemaker', ...extraPackages],
       enabled: ['pcsd.service'],
       users: [{ name: 'hacluster', password: 'centos' }],
       time: IMAGE_TIME,
@@ -143,47 +143,46 @@ export async function manyNodes(count: number, further: readonly string[] = []):
   return booted(assemble('many', machines, { internal }, COURSE_EPOCH), names);
 }
 
-/** The lab room's own command, on machines that a student types on. */
+/** Installs the `lab` command. */
 function withLabCommand(machine: Machine): Machine {
   const file = writeFile(machine, '/usr/local/bin/lab', '', { time: IMAGE_TIME, mode: 0o755, makeParents: true });
   file.program = 'lab';
   return machine;
 }
 
-const makers: Record<string, () => World | Promise<World>> = {
+const builders: Record<string, () => World | Promise<World>> = {
   empty: () => booted(empty(), ['host']),
   bare: () => booted(bare(), ['host', ...NODES]),
   ready: () => booted(ready(), ['host', ...NODES]),
-  qdevice: () => booted(thirdVote('qdevice'), ['host', ...NODES, 'qdevice']),
-  sites: () => booted({ ...thirdVote('arbitrator'), name: 'sites' }, ['host', ...NODES, 'arbitrator']),
+  qdevice: () => booted(withArbiter('qdevice'), ['host', ...NODES, 'qdevice']),
+  sites: () => booted({ ...withArbiter('arbitrator'), name: 'sites' }, ['host', ...NODES, 'arbitrator']),
   booth: async () => (await import('./two-sites')).withBooth(await startWorld('sites', 0)),
   san: async () => (await import('./san')).withSan(await startWorld('ready', 0), NODES),
   ...Object.fromEntries(
     (Object.keys(CHAPTERS) as Chapter[]).map((chapter) => [
       `after-${chapter}`,
-      async () => (await import('./chapter-ends')).endOf(chapter, startWorld),
+      async () => (await import('./chapter-ends')).chapterEndWorld(chapter, startWorld),
     ]),
   ),
 };
 
 /** Names of the start worlds. */
-export const worldNames: readonly string[] = Object.keys(makers);
+export const worldNames: readonly string[] = Object.keys(builders);
 
-/** A start world that doesn't exist. */
 export class UnknownWorldError extends Error {}
 
-const made = new Map<string, Promise<World>>();
+const cache = new Map<string, Promise<World>>();
 
-/** A start world; the seed decides every later chance. Throws UnknownWorldError. */
+/** Builds a start world, cached by name. `seed` determines all later randomness. Throws UnknownWorldError. */
 export async function startWorld(name: string, seed: number): Promise<World> {
-  const maker = Object.hasOwn(makers, name)
-    ? makers[name]
-    : (await import('../course/stages')).stageMaker(name, startWorld);
-  let world = made.get(name);
+  const builder = Object.hasOwn(builders, name)
+    ? builders[name]
+    : (await import('../course/stages')).stageBuilder(name, startWorld);
+  let world = cache.get(name);
   if (!world) {
-    if (!maker) throw new UnknownWorldError(`no start world "${name}"; there are: ${worldNames.join(', ')}`);
-    world = offerPackages().then(maker);
-    made.set(name, world);
+    if (!builder) throw new UnknownWorldError(`no start world "${name}"; there are: ${worldNames.join(', ')}`);
+    world = offerPackages().then(builder);
+    cache.set(name, world);
   }
   return { ...(await world), random: seedRandom(seed) };
 }

@@ -1,6 +1,6 @@
 import { compilePattern, type Pattern } from '../../expressions/pattern';
 import { compileFormula, conditionOf, type Formula, type Predicate } from '../../expressions/predicate';
-import { answered } from '../../grading/question';
+import { answerPredicate } from '../../grading/question';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
 import { type Mistake, MistakeError, type Problem } from '../problem';
@@ -62,7 +62,7 @@ export class Compiler {
       predicate:
         answer === undefined
           ? this.#optional(holds, [...path, 'holds'])
-          : this.#predicate(answer, [...path, 'answer'], (formula) => answered(goal, formula)),
+          : this.#predicate(answer, [...path, 'answer'], (formula) => answerPredicate(goal, formula)),
       probe: probe ? { ...probe, pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']) } : null,
       otherwise,
     };

@@ -1,11 +1,11 @@
-import type { ClusterBelief, MachineView, PublicView } from '../../../engine/views/view';
+import type { ClusterView, MachineView, PublicView } from '../../../engine/views/view';
 
 /** A set of machines that report the same corosync membership. */
 export interface Partition {
   /** Derived from the ring id, so it stays the same until the membership changes. */
   readonly id: string;
   readonly members: readonly MachineView[];
-  readonly belief: ClusterBelief;
+  readonly belief: ClusterView;
 }
 
 export interface ClusterLayout {

@@ -16,7 +16,10 @@ export function Clock() {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset can't be laid out in the bar
     <div className="clock" role="group" aria-label={t.title}>
-      <span className={`clock-face ${paused ? 'is-paused' : clock.hurrying ? 'is-hurrying' : ''}`} title={t.title}>
+      <span
+        className={`clock-face ${paused ? 'is-paused' : clock.fastForwarding ? 'is-hurrying' : ''}`}
+        title={t.title}
+      >
         <span className="clock-date">{date}</span>
         <time className="clock-time">{time}</time>
       </span>
@@ -53,7 +56,7 @@ export function Clock() {
           </button>
         ))}
       </div>
-      <span className="clock-note">{paused ? t.paused : clock.hurrying ? t.hurrying : ''}</span>
+      <span className="clock-note">{paused ? t.paused : clock.fastForwarding ? t.hurrying : ''}</span>
     </div>
   );
 }

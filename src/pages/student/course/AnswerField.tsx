@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import { formOf } from '../../../lab/course/answers';
+import { answerFormOf } from '../../../lab/course/answers';
 import type { Explainer, Gauge } from '../../../lab/course/schema';
 import { useMessages } from '../../messages';
 import { type CourseMessages, courseMessages } from './messages';
@@ -21,7 +21,7 @@ interface Props {
 export function AnswerField({ explainer, answer, onChange }: Props) {
   const t = useMessages(courseMessages);
   const name = useId();
-  const { pick, choices } = formOf(explainer);
+  const { pick, choices } = answerFormOf(explainer);
   if (pick === 'number') {
     return (
       <label>

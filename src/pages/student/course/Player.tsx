@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import type { Film, Frame } from '../../../engine/labs/explainer-frames';
+import type { ExplainerFrames, Frame } from '../../../engine/labs/explainer-frames';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { entryText, toneOf } from '../timeline/entry-text';
@@ -11,7 +11,7 @@ import { PlayerTopology, reducedMotion } from './PlayerTopology';
 const FRAME_MS = { min: 400, max: 1300 };
 
 /** Plays a recorded scenario in the topology, with a log of the events so far. */
-export function Player({ film, fromEnd, onEnd }: { film: Film; fromEnd: boolean; onEnd: () => void }) {
+export function Player({ film, fromEnd, onEnd }: { film: ExplainerFrames; fromEnd: boolean; onEnd: () => void }) {
   const t = useMessages(courseMessages);
   const frames = useMemo(() => keyFrames(film), [film]);
   const last = frames.length - 1;

@@ -1,6 +1,6 @@
 import { type SyntheticEvent, useState } from 'react';
-import type { Film } from '../../../engine/labs/explainer-frames';
-import { agrees } from '../../../lab/course/answers';
+import type { ExplainerFrames } from '../../../engine/labs/explainer-frames';
+import { isCorrectAnswer } from '../../../lab/course/answers';
 import type { Explainer, Setting } from '../../../lab/course/schema';
 import { stepsOf } from '../../../lab/course/steps';
 import { useMessages, useTranslate } from '../../messages';
@@ -27,7 +27,7 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
   const translate = useTranslate();
   const [answer, setAnswer] = useState<string | null>(null);
   const [isRunning, setRunning] = useState(false);
-  const [film, setFilm] = useState<Film | null>(null);
+  const [film, setFilm] = useState<ExplainerFrames | null>(null);
   const [failure, setFailure] = useState<string | null>(null);
   const [verdict, setVerdict] = useState<{ right: boolean | null; reading: string } | null>(null);
   const { gauge, prepare, play, question } = explainer;
@@ -41,9 +41,9 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
       .then(setFilm, (error: Error) => setFailure(error.message))
       .finally(() => setRunning(false));
   };
-  const end = ({ reading }: Film) => {
+  const end = ({ reading }: ExplainerFrames) => {
     if (verdict) return;
-    const right = answer === null ? null : agrees(gauge, answer, reading);
+    const right = answer === null ? null : isCorrectAnswer(gauge, answer, reading);
     setVerdict({ right, reading });
     onEnd(right, readingText(gauge, reading, t));
   };

@@ -1,4 +1,4 @@
-import type { Film, Frame } from '../../../engine/labs/explainer-frames';
+import type { ExplainerFrames, Frame } from '../../../engine/labs/explainer-frames';
 import type { Step } from '../../../lab/course/steps';
 import type { HistoryEntry } from '../../../world/history';
 import type { CourseMessages } from './messages';
@@ -10,7 +10,7 @@ const RELEVANT_KINDS =
 const DUPLICATED_KINDS = /^(token|membership|quorum|pacemaker)\./;
 
 /** Selects the frames to show: those with a topology change or a relevant event. Duplicate events are removed. */
-export function keyFrames({ frames }: Film): Frame[] {
+export function keyFrames({ frames }: ExplainerFrames): Frame[] {
   const lastSeen = new Map<string, number>();
   const isRelevant = ({ kind, facts, time }: HistoryEntry) => {
     const key = JSON.stringify([kind, facts]);

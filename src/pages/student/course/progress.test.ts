@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { agrees } from '../../../lab/course/answers';
+import { isCorrectAnswer } from '../../../lab/course/answers';
 import { scheduleCard, variantOf } from './cards';
 import { parseProgress } from './progress';
 import { reviewQueue, strengthsOf } from './statistics';
@@ -40,7 +40,7 @@ test('strengths count the fault bench too, and name the chapters that were misse
 
 test('a time may be a fifth off', () => {
   const right = ['', 'x', '15', '17', '24', '25'].filter((answer) =>
-    agrees({ kind: 'seconds', event: '' }, answer, '20'),
+    isCorrectAnswer({ kind: 'seconds', event: '' }, answer, '20'),
   );
   expect(right).toEqual(['17', '24']);
 });

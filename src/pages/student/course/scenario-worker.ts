@@ -1,11 +1,11 @@
-import type { Film, FilmAnswer, FilmOrder } from '../../../engine/labs/explainer-frames';
+import type { ExplainerFrames, ExplainerRequest, ExplainerResponse } from '../../../engine/labs/explainer-frames';
 import { startWorker } from '../../shared/state/worker';
 
 /** Scenarios run in a second worker, so they cannot affect the student's world or block the terminals. */
 let worker: Worker | null = null;
-const pending = new Set<(answer: FilmAnswer | null) => void>();
+const pending = new Set<(answer: ExplainerResponse | null) => void>();
 
-function stopWorker(answer: FilmAnswer | null): void {
+function stopWorker(answer: ExplainerResponse | null): void {
   worker?.terminate();
   worker = null;
   for (const settle of pending) settle(answer);
@@ -15,10 +15,10 @@ function stopWorker(answer: FilmAnswer | null): void {
 export const cancelScenarios = () => stopWorker(null);
 
 /** Runs a scenario and resolves to its recording, or to null if it was cancelled. */
-export function runScenario(order: FilmOrder): Promise<Film | null> {
+export function runScenario(order: ExplainerRequest): Promise<ExplainerFrames | null> {
   return new Promise((resolve, reject) => {
     const { port1, port2 } = new MessageChannel();
-    const settle = (answer: FilmAnswer | null) => {
+    const settle = (answer: ExplainerResponse | null) => {
       pending.delete(settle);
       port1.close();
       if (answer && 'error' in answer) reject(new Error(answer.error));
@@ -26,7 +26,8 @@ export function runScenario(order: FilmOrder): Promise<Film | null> {
     };
     pending.add(settle);
     // A worker caches failed imports, so a retry needs a new worker.
-    port1.onmessage = ({ data }: MessageEvent<FilmAnswer>) => ('error' in data ? stopWorker(data) : settle(data));
+    port1.onmessage = ({ data }: MessageEvent<ExplainerResponse>) =>
+      'error' in data ? stopWorker(data) : settle(data);
     worker ??= startWorker('films');
     worker.onerror = ({ message }) => stopWorker({ error: message ?? '' });
     worker.postMessage(order, [port2]);

@@ -31,7 +31,7 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: Pos
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const [refused, setRefused] = useState(false);
   const isOver = useSession(({ view }) => since !== null && !view.past && view.clock.now >= since + WATCH_MS);
-  const isUndone = useSession(({ view }) => view.course !== before.course);
+  const isUndone = useSession(({ view }) => view.timelineRevision !== before.timelineRevision);
   const service = serviceOf(before);
   const questions = QUESTIONS.filter((question) => service || question !== 'place');
   const nodes = Object.values(before.machines).flatMap(({ name, cluster }) => (cluster ? name : []));

@@ -1,4 +1,4 @@
-import type { Glance } from '../../../engine/protocol';
+import type { ClusterSnapshot } from '../../../engine/protocol';
 import type { ResourceView } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Question } from '../../shared/state/predictions';
@@ -6,7 +6,7 @@ import type { Question } from '../../shared/state/predictions';
 /** For each question, the machines that make up its answer. */
 export type Outcome = Readonly<Record<Question, readonly string[]>>;
 
-type Cluster = Pick<Glance, 'machines' | 'resources'>;
+type Cluster = Pick<ClusterSnapshot, 'machines' | 'resources'>;
 
 /** Picks the resource to ask about: one with an IP address, or else any primitive that is not a fence device. */
 export function serviceOf({ resources }: Cluster): ResourceView | undefined {

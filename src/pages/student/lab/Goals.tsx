@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { Goal, Verdict } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
 import { isScored, scoreOf } from '../../../lab/grading/score';
-import { HIDDEN, isVeiled } from '../../../lab/grading/sheet';
+import { HIDDEN, isConcealed } from '../../../lab/grading/sheet';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { Answer } from './Answer';
@@ -30,7 +30,7 @@ function GoalRow({ goal, verdict, lab }: { goal: Goal; verdict: Verdict | undefi
   const steps = hints.length;
   const last = hints.at(-1);
   const panelText = useMessages(labMessages);
-  const isHidden = isVeiled(goal, state, lab);
+  const isHidden = isConcealed(goal, state, lab);
   const hasHints = !goal.hidden && !lab.isOver && !lab.without?.hints;
   const requestHint = async () => {
     const hint = await act.hint(goal.id, steps);

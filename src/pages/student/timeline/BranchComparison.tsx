@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Glance } from '../../../engine/protocol';
+import type { ClusterSnapshot } from '../../../engine/protocol';
 import { useMessages } from '../../messages';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
@@ -57,9 +57,9 @@ export function BranchComparison() {
   );
 }
 
-function useSnapshots(): readonly Glance[] {
-  const [snapshots, setSnapshots] = useState<readonly Glance[]>([]);
-  const { machines, resources, course, past } = useSession((session) => session.view);
+function useSnapshots(): readonly ClusterSnapshot[] {
+  const [snapshots, setSnapshots] = useState<readonly ClusterSnapshot[]>([]);
+  const { machines, resources, timelineRevision: course, past } = useSession((session) => session.view);
   const time = past?.time ?? null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: asked again when the cluster has changed
   useEffect(() => {

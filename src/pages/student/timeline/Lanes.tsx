@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Courses } from '../../../engine/protocol';
+import type { BranchHistories } from '../../../engine/protocol';
 import type { BranchName } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
@@ -25,7 +25,7 @@ const MINUTE = 60_000;
 const WHEEL_ZOOM = 1.003;
 
 interface LanesProps {
-  readonly branches: Courses;
+  readonly branches: BranchHistories;
   readonly range: Range | null;
   readonly setRange: (range: Range | null) => void;
   readonly selected: HistoryEntry | null;

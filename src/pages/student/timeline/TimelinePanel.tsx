@@ -29,7 +29,7 @@ export function TimelinePanel() {
   const core = useMessages();
   const t = useMessages(timelineMessages);
   const branches = useBranches();
-  const course = useSession((session) => session.view.course);
+  const course = useSession((session) => session.view.timelineRevision);
   const [asList, setAsList] = useState(false);
   const [comparing, setComparing] = useState(false);
   const [range, setRange] = useState<Range | null>(null);

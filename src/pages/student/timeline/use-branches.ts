@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Course, Courses } from '../../../engine/protocol';
+import type { BranchHistories, BranchHistory } from '../../../engine/protocol';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 
 /** The history of the current branch and of the other one; null until the engine has answered. */
-export function useBranches(): Courses | null {
-  const [known, setKnown] = useState<Courses | null>(null);
-  const course = useSession((session) => session.view.course);
+export function useBranches(): BranchHistories | null {
+  const [known, setKnown] = useState<BranchHistories | null>(null);
+  const course = useSession((session) => session.view.timelineRevision);
   const history = useSession((session) => session.history);
   const past = useSession((session) => session.view.past);
   // Rounded to seconds to avoid rendering on every clock tick.
@@ -31,7 +31,7 @@ export function useBranches(): Courses | null {
   return useMemo(() => {
     if (!known) return null;
     const last = known.present.history.at(-1)?.id ?? -1;
-    const present: Course = {
+    const present: BranchHistory = {
       start: known.present.start,
       end,
       history: [...known.present.history, ...history.filter(({ id }) => id > last)],

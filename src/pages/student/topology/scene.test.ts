@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { ClusterBelief, MachineView, PublicView } from '../../../engine/views/view';
+import type { ClusterView, MachineView, PublicView } from '../../../engine/views/view';
 import { EMPTY_VIEW } from '../../../engine/views/view';
 import type { Point } from './point';
 import { layoutScene } from './scene';
 
-function machine(name: string, cluster: ClusterBelief | null, address = true): MachineView {
+function machine(name: string, cluster: ClusterView | null, address = true): MachineView {
   return {
     name,
     kind: 'guest',
@@ -16,7 +16,7 @@ function machine(name: string, cluster: ClusterBelief | null, address = true): M
   };
 }
 
-function belief(nodeId: number, members: string[], quorate: boolean): ClusterBelief {
+function belief(nodeId: number, members: string[], quorate: boolean): ClusterView {
   return {
     nodeId,
     nodeName: `node${nodeId}`,

@@ -1,4 +1,4 @@
-import { type ClusterFacts, viewOf } from '../../../lab/facts/view';
+import { type ClusterFacts, worldFacts } from '../../../lab/facts/view';
 import type { World } from '../../../world/world';
 import type { Element } from '../../../world/xml';
 import { descendant, walk } from '../../../xml/walk';
@@ -8,7 +8,7 @@ type Claims = Generator<Omit<Claim, 'machine'>>;
 
 /** Collects the claims about the cluster as seen from the `witness` machine. */
 export function clusterClaims(world: World, witness: string): Claim[] {
-  const facts = viewOf(world).machines[witness]?.cluster;
+  const facts = worldFacts(world).machines[witness]?.cluster;
   const cib = world.machines[witness]?.pacemaker?.cib;
   const configuration = cib && descendant(cib, 'configuration');
   if (!facts || !configuration) return [];

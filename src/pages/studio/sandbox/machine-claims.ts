@@ -1,5 +1,5 @@
 import { lvmFacts } from '../../../lab/facts/lvm';
-import { type MachineFacts, viewOf } from '../../../lab/facts/view';
+import { type MachineFacts, worldFacts } from '../../../lab/facts/view';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { changedFiles } from './changes';
@@ -9,7 +9,7 @@ type Claims = Generator<Omit<Claim, 'machine'>>;
 
 /** Collects the claims about one machine. */
 export function machineClaims(world: World, machine: Machine): Claim[] {
-  const facts = viewOf(world).machines[machine.name] as MachineFacts;
+  const facts = worldFacts(world).machines[machine.name] as MachineFacts;
   const subject = `machines${celMember(machine.name)}`;
   const power = {
     name: 'running',
@@ -110,7 +110,7 @@ function* network(subject: string, { firewall, addresses, cluster }: MachineFact
 }
 
 function* virtualNetworks(world: World): Claims {
-  for (const [name, { active, autostart }] of Object.entries(viewOf(world).networks)) {
+  for (const [name, { active, autostart }] of Object.entries(worldFacts(world).networks)) {
     const subject = `${celText(name)} in networks && networks${celMember(name)}`;
     if (active)
       yield {

@@ -1,5 +1,5 @@
 import { compilePredicate, holds } from '../../../lab/expressions/predicate';
-import { viewOf } from '../../../lab/facts/view';
+import { worldFacts } from '../../../lab/facts/view';
 import type { Translated } from '../../../lab/format/schema';
 import type { World } from '../../../world/world';
 import type { Step } from '../script-text';
@@ -47,7 +47,7 @@ export async function propose(start: World, present: World, steps: readonly Step
 
 function testOf({ holds: source }: Claim): (world: World) => boolean {
   const predicate = compilePredicate(source);
-  return (world) => holds(predicate, viewOf(world), world);
+  return (world) => holds(predicate, worldFacts(world), world);
 }
 
 function newClaims(start: World, end: World, typed: string): { claims: Claim[]; settling: string | null } {

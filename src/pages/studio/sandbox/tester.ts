@@ -1,10 +1,10 @@
 import { compileFormula, holds, PredicateError, plainValue } from '../../../lab/expressions/predicate';
-import { viewOf } from '../../../lab/facts/view';
+import { worldFacts } from '../../../lab/facts/view';
 import type { Check, HintLadder, Lab } from '../../../lab/format/model';
 import { MistakeError } from '../../../lab/format/problem';
 import type { Translated } from '../../../lab/format/schema';
 import { filled } from '../../../lab/format/variables';
-import { judge, passes, probing, runProbe, type Verdict } from '../../../lab/grading/goals';
+import { grade, passes, probeBudget, runProbe, type Verdict } from '../../../lab/grading/goals';
 import type { TurnBudget } from '../../../lab/grading/sandbox';
 import type { World } from '../../../world/world';
 
@@ -41,7 +41,7 @@ const untranslated = (text: string): Translated => ({
 
 export function evaluate(expression: string, world: World): Value {
   try {
-    return { value: plainValue(compileFormula(expression).evaluate(viewOf(world), world)) };
+    return { value: plainValue(compileFormula(expression).evaluate(worldFacts(world), world)) };
   } catch (error) {
     if (!(error instanceof PredicateError)) throw error;
     const { message, cure } = error.mistake;
@@ -53,12 +53,12 @@ export function evaluate(expression: string, world: World): Value {
  * Evaluates every check and hint. Grading, by contrast, stops at the first failed check and the first matching hint.
  */
 export async function testGoals(lab: Lab, world: World): Promise<GoalTest[]> {
-  const verdicts = await judge(lab, world);
-  const allowance = probing();
+  const verdicts = await grade(lab, world);
+  const allowance = probeBudget();
   const written = (...path: (string | number)[]) => filled(String(lab.source.valueAt(path) ?? ''), lab.values);
   const ladders = lab.hints.map(({ when, ...ladder }, at) => ({
     ...ladder,
-    when: when && outcomeOf(written('hints', at, 'when'), holds(when, viewOf(world), world), world),
+    when: when && outcomeOf(written('hints', at, 'when'), holds(when, worldFacts(world), world), world),
   }));
   const tests: GoalTest[] = [];
   for (const [at, { id, text, checks }] of lab.goals.entries()) {

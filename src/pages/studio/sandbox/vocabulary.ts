@@ -1,5 +1,5 @@
 import { FUNCTIONS } from '../../../lab/expressions/predicate';
-import { viewOf } from '../../../lab/facts/view';
+import { worldFacts } from '../../../lab/facts/view';
 import { labJsonSchema } from '../../../lab/format/json-schema';
 import type { Translated } from '../../../lab/format/schema';
 import { worldNames } from '../../../lab/worlds/worlds';
@@ -9,7 +9,7 @@ import type { JsonSchema } from '../editor/json-schema';
 
 /** Collects the names that completion offers, from the lab format and from a world. */
 export function vocabularyOf(world: World, language: keyof Translated): Omit<Vocabulary, 'labs' | 'variables'> {
-  const view = viewOf(world);
+  const view = worldFacts(world);
   const machines = Object.entries(view.machines);
   return {
     schema: labJsonSchema(language) as JsonSchema,
