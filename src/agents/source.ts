@@ -1,3 +1,4 @@
+import { profileOf } from '../machine/distribution/profile';
 import type { Machine } from '../world/machine';
 import type { DescribedAgent, MetadataProblem } from './describe';
 import { fenceTypes, isOwnFenceAgent, isOwnScript, ocfProviders, ocfTypes, unitPurpose, unitTypes } from './installed';
@@ -113,8 +114,7 @@ export class AgentSource {
       .filter((name) => name.startsWith(prefix))
       .map((name) => name.slice(prefix.length));
     if (!machine || standard !== 'stonith') return known;
-    // Debian brings the plug-ins of the old cluster-glue along; elsewhere fence agents are programs.
-    const plugins = machine.distribution === 'debian-12' ? known.filter((type) => !type.startsWith('fence_')) : [];
+    const plugins = profileOf(machine).pacemaker.gluePlugins ? known.filter((type) => !type.startsWith('fence_')) : [];
     const present = fenceTypes(machine).filter((type) => known.includes(type) || isOwnFenceAgent(machine, type));
     return [...plugins, ...present].sort();
   }

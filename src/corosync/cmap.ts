@@ -1,5 +1,7 @@
 /** The configuration map (cmap) of a running daemon: every key that tools show, made from the state. */
+
 import { findGroup } from '../machine/accounts';
+import { profileOf } from '../machine/distribution/profile';
 import type { CmapValue, CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -7,7 +9,6 @@ import { groupMembers } from './groups';
 import type { CorosyncMachine } from './nodes';
 import { endsOf } from './quorum';
 import { requestCancelWaiting } from './services';
-import { buildOf } from './startup';
 
 export type CmapTable = ReadonlyMap<string, CmapValue>;
 
@@ -91,7 +92,7 @@ function putConfiguration(machine: CorosyncMachine, put: Put): void {
 }
 
 function putServices(machine: CorosyncMachine, put: Put): void {
-  const build = buildOf(machine);
+  const build = profileOf(machine).corosync;
   const { totem, settings } = machine.corosync;
   const groups = groupMembers(machine);
   const formed = totem.counters.operationalEntered;

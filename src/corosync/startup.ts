@@ -1,4 +1,5 @@
 /** What the daemon logs while it starts and stops. */
+import { profileOf } from '../machine/distribution/profile';
 import type { CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -11,29 +12,6 @@ import { givenIn, quorumRemarks } from './quorum-options';
 
 export const COROSYNC_VERSION = '3.1.7';
 
-/** How the distribution built the daemon. */
-export interface BuildFeatures {
-  features: string;
-  /** Resource monitoring and watchdog services are built in. */
-  watchdog: boolean;
-  knetDirectory: string;
-}
-
-/** Debian builds with everything, CentOS without monitoring and watchdog. */
-export function buildOf(machine: Machine): BuildFeatures {
-  return machine.distribution === 'debian-12'
-    ? {
-        features: 'dbus monitoring watchdog augeas systemd xmlconf vqsim nozzle snmp pie relro bindnow',
-        watchdog: true,
-        knetDirectory: '/usr/lib/x86_64-linux-gnu/kronosnet',
-      }
-    : {
-        features: 'dbus systemd xmlconf vqsim nozzle snmp pie relro bindnow',
-        watchdog: false,
-        knetDirectory: '/usr/lib64/kronosnet',
-      };
-}
-
 /** The first lines of every start. */
 export function logStarting(world: World, machine: Machine, pid: number): void {
   const line = (text: string, priority: 'notice' | 'info') => {
@@ -41,7 +19,7 @@ export function logStarting(world: World, machine: Machine, pid: number): void {
     else say(world, machine, 'MAIN', text, priority);
   };
   line(`Corosync Cluster Engine ${COROSYNC_VERSION} starting up`, 'notice');
-  line(`Corosync built-in features: ${buildOf(machine).features}`, 'info');
+  line(`Corosync built-in features: ${profileOf(machine).corosync.features}`, 'info');
 }
 
 /** Why the daemon can't start, as it says it. */
@@ -62,7 +40,7 @@ export const REFUSED_EXIT_STATUS = 20;
 /** The transport and the service engines come up, unless votequorum refuses. */
 export function logServices(world: World, machine: CorosyncMachine, refusal: string | null = null): void {
   const { settings } = machine.corosync;
-  const build = buildOf(machine);
+  const build = profileOf(machine).corosync;
   const knet = settings.transport === 'knet';
   if (knet) {
     say(world, machine, 'TOTEM', 'totemknet initialized', 'info');
@@ -133,7 +111,7 @@ function logConfiguredLinks(world: World, machine: CorosyncMachine): void {
 
 function logCryptoModule(world: World, machine: CorosyncMachine): void {
   const module = `crypto_${machine.corosync.settings.crypto.model}.so`;
-  const path = `${buildOf(machine).knetDirectory}/${module}`;
+  const path = `${profileOf(machine).corosync.knetDirectory}/${module}`;
   say(world, machine, 'KNET', `common: ${module} has been loaded from ${path}`, 'info');
 }
 
@@ -163,7 +141,7 @@ export function logReloadedLinks(
 
 /** The service engines are unloaded. */
 export function logUnloading(world: World, machine: CorosyncMachine): void {
-  const build = buildOf(machine);
+  const build = profileOf(machine).corosync;
   say(world, machine, 'SERV', 'Unloading all Corosync service engines.');
   const withdrawn = [
     ...(machine.corosync.settings.quorum.provider !== null ? ['vote quorum service v1.0'] : []),

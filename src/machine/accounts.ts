@@ -2,6 +2,7 @@ import { randomWord } from '../kernel/random';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { cryptPassword, makeSalt, matchesHash } from './crypt';
+import { profileOf } from './distribution/profile';
 import { lookup, makeDirectory, readFileIfThere, writeFile } from './files';
 
 /** A line of /etc/passwd. */
@@ -159,7 +160,7 @@ function replaceLine(machine: Machine, path: string, name: string, line: string 
     if (at >= 0) all.splice(at, 1);
   } else if (at >= 0) all[at] = line;
   else all.push(line);
-  const mode = path.includes('shadow') ? (machine.distribution === 'debian-12' ? 0o640 : 0o000) : 0o644;
+  const mode = path.includes('shadow') ? profileOf(machine).accounts.shadowMode : 0o644;
   writeFile(machine, path, all.map((text) => `${text}\n`).join(''), { time, mode });
 }
 

@@ -4,6 +4,7 @@ import { lookup } from '../network/resolve';
 import { listen } from '../network/sockets';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { profileOf } from './distribution/profile';
 import { readFileIfThere } from './files';
 import { logTo } from './log';
 import type { ServiceBehaviour, ServiceTable } from './service';
@@ -26,13 +27,10 @@ export interface TimeSource {
   reachable: boolean;
 }
 
-function confPath(machine: Machine): string {
-  return machine.distribution === 'debian-12' ? '/etc/chrony/chrony.conf' : '/etc/chrony.conf';
-}
-
 /** The sources that chrony.conf names and that resolve; a pool gives up to four. */
 export function timeSources(world: World, machine: Machine): TimeSource[] {
-  const text = readFileIfThere(machine, confPath(machine)) ?? readFileIfThere(machine, '/etc/chrony.conf') ?? '';
+  const text =
+    readFileIfThere(machine, profileOf(machine).chrony.config) ?? readFileIfThere(machine, '/etc/chrony.conf') ?? '';
   const sources: TimeSource[] = [];
   for (const line of text.split('\n')) {
     const [kind = '', name = ''] = line.trim().split(/\s+/);
@@ -49,33 +47,30 @@ export function timeSources(world: World, machine: Machine): TimeSource[] {
 
 /** Whether the clock follows a source: what timedatectl and chronyc tell. */
 export function isSynchronized(world: World, machine: Machine): boolean {
-  const unit = chronyUnit(machine);
+  const unit = profileOf(machine).chrony.unit;
   const state = machine.units[unit];
   if (state?.active !== 'active' || world.now - state.since < SELECT_MS) return false;
   return timeSources(world, machine).some((source) => source.reachable);
 }
 
-/** Name of the unit that runs chronyd. */
-export function chronyUnit(machine: Machine): string {
-  return machine.distribution === 'debian-12' ? 'chrony.service' : 'chronyd.service';
-}
+const chronyCommand = (machine: Machine) => `/usr/sbin/chronyd -F ${profileOf(machine).chrony.seccompLevel}`;
 
-const FEATURES = '+CMDMON +NTP +REFCLOCK +RTC +PRIVDROP +SCFILTER +SIGND +ASYNCDNS +NTS +SECHASH +IPV6 +DEBUG';
+const FEATURES = '+CMDMON +NTP +REFCLOCK +RTC +PRIVDROP +SCFILTER +SIGND +ASYNCDNS +NTS +SECHASH +IPV6';
 
 function chronyLog(world: World, machine: Machine, pid: number, message: string, priority = 6): void {
-  logTo(world, machine, { identifier: 'chronyd', pid, unit: chronyUnit(machine), message, priority });
+  logTo(world, machine, { identifier: 'chronyd', pid, unit: profileOf(machine).chrony.unit, message, priority });
 }
 
 const chronyd: ServiceBehaviour = {
   start(world, machine, pid) {
     const version = machine.packages.chrony?.version.replace(/-.*/, '') ?? '4.3';
-    const features = machine.distribution === 'debian-12' ? FEATURES.replace('+DEBUG', '-DEBUG') : FEATURES;
+    const { debugBuild, logsKeys, seccompLevel } = profileOf(machine).chrony;
+    const features = `${FEATURES} ${debugBuild ? '+' : '-'}DEBUG`;
     chronyLog(world, machine, pid, `chronyd version ${version} starting (${features})`);
-    const isDebian = machine.distribution === 'debian-12';
-    if (!isDebian) chronyLog(world, machine, pid, 'Loaded 0 symmetric keys');
+    if (logsKeys) chronyLog(world, machine, pid, 'Loaded 0 symmetric keys');
     chronyLog(world, machine, pid, 'Using right/UTC timezone to obtain leap second data');
-    chronyLog(world, machine, pid, `Loaded seccomp filter (level ${isDebian ? 1 : 2})`);
-    const unit = chronyUnit(machine);
+    chronyLog(world, machine, pid, `Loaded seccomp filter (level ${seccompLevel})`);
+    const unit = profileOf(machine).chrony.unit;
     for (const address of ['127.0.0.1', '::1']) {
       listen(machine, { protocol: 'udp', address, port: 323, process: 'chronyd', pid, unit });
     }
@@ -83,12 +78,12 @@ const chronyd: ServiceBehaviour = {
     return { kind: 'starting', readyAfter: 120 };
   },
   stop(world, machine) {
-    chronyLog(world, machine, machine.units[chronyUnit(machine)]?.mainPid ?? 0, 'chronyd exiting');
+    chronyLog(world, machine, machine.units[profileOf(machine).chrony.unit]?.mainPid ?? 0, 'chronyd exiting');
     return 30;
   },
   ended() {},
-  command: (machine) => (machine.distribution === 'debian-12' ? '/usr/sbin/chronyd -F 1' : '/usr/sbin/chronyd -F 2'),
-  children: (machine) => (machine.distribution === 'debian-12' ? ['/usr/sbin/chronyd -F 1'] : []),
+  command: chronyCommand,
+  children: (machine) => (profileOf(machine).chrony.forksHelper ? [chronyCommand(machine)] : []),
 };
 
 /** A oneshot of the boot whose work is done elsewhere, or needn't be done. */
@@ -112,7 +107,7 @@ export const services: ServiceTable = {
 export const handlers: EventHandlers = {
   'chronyd.select': (world, { machine: name, pid }) => {
     const machine = world.machines[name];
-    if (!machine || machine.units[chronyUnit(machine)]?.mainPid !== pid) return;
+    if (!machine || machine.units[profileOf(machine).chrony.unit]?.mainPid !== pid) return;
     const source = timeSources(world, machine).find((candidate) => candidate.reachable);
     if (source) chronyLog(world, machine, pid, `Selected source ${source.address}`);
     else schedule(world, RETRY_MS, 'chronyd.select', { machine: name, pid }, { machine: name });

@@ -1,15 +1,8 @@
 import type { Machine } from '../world/machine';
+import { profileOf } from './distribution/profile';
 import { lookup, makeDirectory, makeSymlink, removeDirectory, removeFile } from './files';
 import { expandSpecifiers, templateOf } from './unitfile';
-import {
-  definitionOf,
-  findUnitFile,
-  readUnit,
-  TRANSIENT_PATH,
-  unitFileNames,
-  unitPaths,
-  vendorUnitPath,
-} from './unitload';
+import { definitionOf, findUnitFile, readUnit, TRANSIENT_PATH, unitFileNames, unitPaths } from './unitload';
 
 const CONFIG = '/etc/systemd/system';
 const RUNTIME = '/run/systemd/system';
@@ -225,37 +218,11 @@ export function enablementOf(machine: Machine, unit: string): Enablement {
   return alsoOnly ? 'indirect' : 'disabled';
 }
 
-/** What the distribution's presets say about a unit. Debian enables all. */
+/** What the distribution's presets say about a unit. */
 export function presetOf(machine: Machine, unit: string): 'enabled' | 'disabled' {
-  if (machine.distribution === 'debian-12') return 'enabled';
-  return PRESETS.includes(unit) ? 'enabled' : 'disabled';
+  const { presets } = profileOf(machine).systemd;
+  return presets === 'all' || presets.includes(unit) ? 'enabled' : 'disabled';
 }
-
-/** Units that CentOS Stream 9's 90-default.preset and its supplements enable, of those that exist here. */
-const PRESETS: readonly string[] = [
-  'NetworkManager.service',
-  'NetworkManager-dispatcher.service',
-  'NetworkManager-wait-online.service',
-  'auditd.service',
-  'chronyd.service',
-  'crond.service',
-  'dbus-broker.service',
-  'dbus.socket',
-  'firewalld.service',
-  'getty@.service',
-  'irqbalance.service',
-  'iscsi.service',
-  'iscsid.socket',
-  'multipathd.service',
-  'libvirtd.service',
-  'lvm2-monitor.service',
-  'remote-fs.target',
-  'rpcbind.service',
-  'rpcbind.socket',
-  'rsyslog.service',
-  'sshd.service',
-  'systemd-resolved.service',
-];
 
 export type MaskResult = { changes: LinkChange[]; error: { kind: 'exists'; path: string } | null; missing: string[] };
 
@@ -297,7 +264,7 @@ export function unmaskUnits(machine: Machine, units: readonly string[], time: nu
 export function listUnitFiles(
   machine: Machine,
 ): { name: string; state: Enablement; preset: 'enabled' | 'disabled' | '-' }[] {
-  const vendor = vendorUnitPath(machine);
+  const vendor = profileOf(machine).systemd.vendorUnitPath;
   return unitFileNames(machine).map((name) => {
     const linked = unitPaths(machine).some((directory) => {
       const inode = lookup(machine, `${directory}/${name}`, { follow: false });

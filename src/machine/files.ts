@@ -3,6 +3,7 @@ import type { Directory, FileTree, Inode, RegularFile, Symlink } from '../world/
 import type { Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import { byteLength, join, sliceBytes } from './bytes';
+import { profileOf } from './distribution/profile';
 import { FileError } from './errno';
 import {
   type Actor,
@@ -159,15 +160,15 @@ export function listDirectory(machine: Machine, path: string, as: Actor | null =
 /** XFS keeps a small directory inside its inode; beyond this it takes a block. */
 const XFS_INLINE_DIRECTORY = 336;
 
-/** Size in bytes as `ls -l` shows it; directories as XFS has them (CentOS), or as ext4 (Debian). */
-export function fileSize(inode: Inode, distribution: Machine['distribution'] = 'centos-stream-9'): number {
+/** Size in bytes as `ls -l` shows it; a directory's depends on the machine's root file system, and is XFS's without one. */
+export function fileSize(inode: Inode, machine?: Machine): number {
   switch (inode.kind) {
     case 'file':
       return inode.size ?? byteLength(inode.content);
     case 'symlink':
       return byteLength(inode.target);
     case 'directory': {
-      if (distribution === 'debian-12') return 4096;
+      if (machine && profileOf(machine).rootFilesystem === 'ext4') return 4096;
       const inline = Object.keys(inode.entries).reduce((sum, name) => sum + byteLength(name) + 8, 6);
       return inline <= XFS_INLINE_DIRECTORY ? inline : 4096;
     }

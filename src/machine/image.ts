@@ -4,41 +4,29 @@ import type { Machine } from '../world/machine';
 import type { Nic } from '../world/network';
 import { addUser, findGroup, findShadow, findUser, makeHome, writeGroup, writeShadow } from './accounts';
 import { cryptPassword, saltFrom } from './crypt';
+import { baseImageOf } from './distribution/base-image';
+import { profileOf } from './distribution/profile';
 import { enableLinks } from './enablement';
 import { lookup, makeDirectory, makeSymlink, writeFile } from './files';
 import { writeBaseAccounts } from './image/accounts';
-import { centosFiles, debianFiles } from './image/etc';
 import { mountKernelTrees } from './image/kernelfs';
 import type { ImageNic, ImageOptions, ImageUser } from './image/options';
-import { debianPackages } from './packages/debian';
 import { closure, knownPackage, placePackage } from './packages/install';
-import { INSTALLER } from './packages/installer';
-
-/** What a minimal CentOS Stream 9 has, as its cloud and virt-builder images do; no firewall daemon among it. */
-const CENTOS_MINIMAL: readonly string[] = [
-  'centos-stream-release centos-stream-repos setup filesystem kernel systemd systemd-udev rsyslog cronie audit dnf yum',
-  'dnf-plugins-core rpm tzdata ca-certificates openssl openssl-libs selinux-policy-targeted xfsprogs e2fsprogs parted',
-  'coreutils bash glibc grep sed gawk findutils diffutils util-linux procps-ng psmisc hostname which less file tar gzip',
-  'ncurses man-db vim-minimal nano sudo curl dracut kmod shadow-utils passwd libselinux-utils policycoreutils',
-  'iproute iputils ethtool NetworkManager NetworkManager-config-server openssh openssh-clients openssh-server chrony nftables bash-completion python3',
-].flatMap((line) => line.split(' '));
 
 const BOOT_MS = { none: 20_000, kvm: 5_000, container: 700 } as const;
-const KERNEL = { 'centos-stream-9': '5.14.0-239.el9.x86_64', 'debian-12': '6.1.0-56-amd64' } as const;
 
 /** A freshly installed machine, powered off. Plain data; the same options always give the same machine. */
 export function makeMachine(options: ImageOptions): Machine {
   const machine = emptyMachine(options);
   const { time } = options;
+  const { accounts, files, timeZone } = baseImageOf(machine);
   layDirectories(machine, time);
-  writeBaseAccounts(machine, options.rootPassword ?? 'centos', time);
-  const files = machine.distribution === 'debian-12' ? debianFiles : centosFiles;
+  writeBaseAccounts(machine, accounts, options.rootPassword ?? 'centos', time);
   for (const [path, content, mode] of files({ hostname: machine.hostname })) {
     writeFile(machine, path, content, { time, makeParents: true, ...(mode === undefined ? {} : { mode }) });
   }
   makeSymlink(machine, '../usr/lib/os-release', '/etc/os-release', { time });
-  const zone = machine.distribution === 'debian-12' ? 'Etc/UTC' : 'UTC';
-  makeSymlink(machine, `../usr/share/zoneinfo/${zone}`, '/etc/localtime', { time });
+  makeSymlink(machine, `../usr/share/zoneinfo/${timeZone}`, '/etc/localtime', { time });
   writeFile(machine, '/etc/machine-id', `${machine.machineId}\n`, { time, mode: 0o444 });
   installImagePackages(machine, options);
   defaultTarget(machine, time);
@@ -52,6 +40,7 @@ export function makeMachine(options: ImageOptions): Machine {
 /** A machine with nothing on its disk. */
 export function emptyMachine(options: ImageOptions): Machine {
   const distribution = options.distribution ?? 'centos-stream-9';
+  const image = baseImageOf({ distribution });
   const kind = options.kind ?? 'guest';
   const virtualization = options.virtualization ?? (kind === 'hypervisor' ? 'none' : 'kvm');
   const root: Directory = { kind: 'directory', mode: 0o755, uid: 0, gid: 0, mtime: options.time, entries: {} };
@@ -60,14 +49,14 @@ export function emptyMachine(options: ImageOptions): Machine {
     kind,
     distribution,
     virtualization,
-    kernel: KERNEL[distribution],
+    kernel: image.kernel,
     bootMs: options.bootMs ?? BOOT_MS[virtualization],
     power: 'off',
     boot: 0,
     bootedAt: 0,
     bootId: idFrom(`${options.name}:boot0`),
     machineId: idFrom(`${options.name}:machine`),
-    hostname: options.hostname ?? (distribution === 'debian-12' ? options.name : 'localhost.localdomain'),
+    hostname: options.hostname ?? image.hostname ?? options.name,
     root,
     network: {
       nics: (options.nics ?? []).map((nic) => makeNic(options.name, nic)),
@@ -148,7 +137,7 @@ function layDirectories(machine: Machine, time: number): void {
     '/var/log/journal',
   ])
     make(path);
-  make('/root', machine.distribution === 'debian-12' ? 0o700 : 0o550);
+  make('/root', baseImageOf(machine).rootHomeMode);
   make('/tmp', 0o1777);
   make('/var/tmp', 0o1777);
   for (const [target, path] of [
@@ -165,12 +154,12 @@ function layDirectories(machine: Machine, time: number): void {
 }
 
 function installImagePackages(machine: Machine, options: ImageOptions): void {
-  const minimal = machine.distribution === 'debian-12' ? debianPackages : CENTOS_MINIMAL;
-  for (const entry of closure(machine, [...minimal, ...(options.environment ?? [])])) {
+  const { packages, repository } = baseImageOf(machine);
+  for (const entry of closure(machine, [...packages, ...(options.environment ?? [])])) {
     placePackage(machine, entry, {
       time: options.time,
       wanted: true,
-      repository: machine.distribution === 'debian-12' ? 'debian' : INSTALLER,
+      repository,
       version: entry.imageVersion ?? entry.version,
     });
   }
@@ -184,7 +173,7 @@ function installImagePackages(machine: Machine, options: ImageOptions): void {
 function defaultTarget(machine: Machine, time: number): void {
   makeDirectory(machine, '/etc/systemd/system', { time, parents: true });
   if (lookup(machine, '/etc/systemd/system/default.target')) return;
-  const folder = machine.distribution === 'debian-12' ? '/lib/systemd/system' : '/usr/lib/systemd/system';
+  const folder = profileOf(machine).systemd.vendorUnitPath;
   makeSymlink(machine, `${folder}/multi-user.target`, '/etc/systemd/system/default.target', { time });
   if (machine.virtualization === 'kvm') enableLinks(machine, ['serial-getty@ttyS0.service'], time);
 }
@@ -212,7 +201,7 @@ function addImageUser(machine: Machine, user: ImageUser, time: number): void {
 /** Connection profiles (CentOS) or /etc/network/interfaces (the recorded containers). */
 function writeConnections(machine: Machine, options: ImageOptions): void {
   const { time } = options;
-  if (machine.distribution === 'debian-12') {
+  if (profileOf(machine).networkConfig === 'ifupdown') {
     let text = 'auto lo\niface lo inet loopback\n';
     for (const nic of options.nics ?? []) {
       if (nic.address === 'none') continue;

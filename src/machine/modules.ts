@@ -1,6 +1,8 @@
 /** The kernel's modules. /proc/modules is the list of those that are loaded. */
+
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { profileOf } from './distribution/profile';
 import {
   exists,
   makeDirectory,
@@ -67,12 +69,9 @@ function withUser(machine: Machine, user: string, needs: readonly string[]): str
 
 export const moduleNeeds = (name: string): readonly string[] => LOADABLE[name]?.[1] ?? [];
 
-/** Debian's kernel brings DRBD along; on CentOS it is a package of ELRepo. */
-export const drbdVersion = ({ distribution }: Machine): string => (distribution === 'debian-12' ? '8.4.11' : '9.1.14');
-
 /** Writes /proc/drbd: the module's version, and below it what DRBD has to tell. */
 export function writeProcDrbd(world: World, machine: Machine, text = ''): void {
-  const version = drbdVersion(machine);
+  const version = profileOf(machine).drbd.version;
   const more =
     version < '9'
       ? '(api:1/proto:86-101)\nsrcversion: F73C670A7EC572DB9CF3E5B '
@@ -84,8 +83,8 @@ export function writeProcDrbd(world: World, machine: Machine, text = ''): void {
 }
 
 export function hasModule(machine: Machine, name: string): boolean {
-  if (name === 'drbd' && machine.distribution !== 'debian-12' && !machine.packages['kmod-drbd9x'])
-    return isLoaded(machine, name);
+  const { kernelPackage } = profileOf(machine).drbd;
+  if (name === 'drbd' && kernelPackage && !machine.packages[kernelPackage]) return isLoaded(machine, name);
   return Object.hasOwn(LOADABLE, name) || isLoaded(machine, name);
 }
 

@@ -13,6 +13,7 @@ import { requestLease } from '../network/dhcp';
 import { addAddress, resetNetwork, setLink } from '../network/links';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { profileOf } from './distribution/profile';
 import { beginDomain, endDomain, forgetIfUndefined, stopNetwork } from './domain';
 import { lookup, readFileIfThere, removeDirectory } from './files';
 import { mountKernelTrees } from './image/kernelfs';
@@ -242,10 +243,7 @@ function boot(world: World, name: string): void {
   machine.power = 'running';
   record(world, 'power.booted', name, { boot: machine.boot });
   logBoot(world, machine);
-  const init =
-    machine.distribution === 'debian-12'
-      ? '/sbin/init'
-      : '/usr/lib/systemd/systemd --switched-root --system --deserialize 31';
+  const init = profileOf(machine).systemd.initCommand;
   addProcess(world, machine, { command: init, unit: 'init.scope', ppid: 0, pid: 1 });
   for (const unit of ['-.slice', 'system.slice', 'user.slice', 'init.scope', '-.mount']) {
     ensureState(world, machine, unit);
@@ -292,7 +290,7 @@ function logBoot(world: World, machine: Machine): void {
       for (const line of ['Mounting V5 Filesystem', 'Ending clean mount'])
         kernelLog(world, machine.name, `XFS (${root.name}): ${line}`);
   }
-  const version = machine.distribution === 'debian-12' ? '252.31-1~deb12u1' : '252-2.el9';
+  const { version } = profileOf(machine).systemd;
   logTo(world, machine, { identifier: 'systemd', pid: 1, message: `systemd ${version} running in system mode` });
   const place = machine.virtualization === 'none' ? null : machine.virtualization === 'kvm' ? 'kvm' : 'systemd-nspawn';
   if (place) logTo(world, machine, { identifier: 'systemd', pid: 1, message: `Detected virtualization ${place}.` });

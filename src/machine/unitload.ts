@@ -1,5 +1,6 @@
 import type { Machine } from '../world/machine';
 import type { LoadedUnit } from '../world/unit';
+import { profileOf } from './distribution/profile';
 import { baseName, look } from './files';
 import { templateOf, UnitDefinition } from './unitfile';
 
@@ -9,9 +10,9 @@ export const TRANSIENT_PATH = '/run/systemd/transient';
 /** Units that systemd makes of other configuration, anew at each reload. */
 export const GENERATOR_PATH = '/run/systemd/generator';
 
-/** Where unit files lie, most important first. Debian names the last one without `/usr`. */
+/** Where unit files lie, most important first. */
 export function unitPaths(machine: Machine): readonly string[] {
-  return machine.distribution === 'debian-12' ? DEBIAN_PATHS : PATHS;
+  return [...OWN_PATHS, profileOf(machine).systemd.vendorUnitPath];
 }
 
 const OWN_PATHS = [
@@ -21,15 +22,8 @@ const OWN_PATHS = [
   GENERATOR_PATH,
   '/usr/local/lib/systemd/system',
 ];
-const PATHS = [...OWN_PATHS, '/usr/lib/systemd/system'];
-const DEBIAN_PATHS = [...OWN_PATHS, '/lib/systemd/system'];
 /** Where `systemctl set-property` writes: only drop-ins lie there. */
 const CONTROL_PATHS = ['/etc/systemd/system.control', '/run/systemd/system.control'];
-
-/** The directory for units of the distribution. */
-export function vendorUnitPath(machine: Machine): string {
-  return machine.distribution === 'debian-12' ? '/lib/systemd/system' : '/usr/lib/systemd/system';
-}
 
 /** What the search path has for a name. */
 export type FoundUnit =
@@ -137,7 +131,7 @@ export function definitionOf(loaded: LoadedUnit): UnitDefinition {
 /** A unit as its package defines it, without what the administrator has changed. */
 export function packagedDefinition(machine: Machine, unit: string): UnitDefinition | undefined {
   for (const name of [unit, templateOf(unit)?.template]) {
-    const path = `${vendorUnitPath(machine)}/${name}`;
+    const path = `${profileOf(machine).systemd.vendorUnitPath}/${name}`;
     const file = name === undefined ? undefined : look(machine, path);
     if (file?.kind === 'file') return definitionOf({ path, mtime: 0, texts: [file.content], dropIns: [] });
   }

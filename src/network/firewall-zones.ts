@@ -1,4 +1,3 @@
-import type { Distribution } from '../world/machine';
 import type { FirewallPolicy, FirewallZone } from '../world/network';
 import { formatPackagedService, formatPolicy, formatZone, type PolicyFile, type ZoneFile } from './firewall-files';
 import { PACKAGED_SERVICES } from './firewall-services';
@@ -101,15 +100,14 @@ const ZONES: Readonly<Record<string, PackagedZone>> = {
   },
 };
 
-/** The packaged zones; CentOS lets Cockpit in where ssh is for daily work. */
-export function packagedZones(distribution: Distribution): Record<string, ZoneFile> {
+/** The packaged zones; a distribution may admit `extraServices` in those for daily work. */
+export function packagedZones(extraServices: readonly string[]): Record<string, ZoneFile> {
   const zones: Record<string, ZoneFile> = {};
   for (const [name, packaged] of Object.entries(ZONES)) {
     const zone = emptyZone();
     zone.target = packaged.target ?? 'default';
     zone.services = [...(packaged.services ?? [])];
-    const withCockpit = ['public', 'home', 'internal', 'work'].includes(name);
-    if (distribution === 'centos-stream-9' && withCockpit) zone.services.push('cockpit');
+    if (['public', 'home', 'internal', 'work'].includes(name)) zone.services.push(...extraServices);
     zone.masquerade = packaged.masquerade ?? false;
     zone.forward = true;
     zones[name] = { zone, short: packaged.short, description: packaged.description };
@@ -118,8 +116,8 @@ export function packagedZones(distribution: Distribution): Record<string, ZoneFi
 }
 
 /** The files of the firewalld package below /usr/lib/firewalld. */
-export function packagedFirewallFiles(distribution: Distribution): { path: string; content: string }[] {
-  const zones = Object.entries(packagedZones(distribution)).map(([name, file]) => ({
+export function packagedFirewallFiles(extraServices: readonly string[]): { path: string; content: string }[] {
+  const zones = Object.entries(packagedZones(extraServices)).map(([name, file]) => ({
     path: `/usr/lib/firewalld/zones/${name}.xml`,
     content: formatZone(file),
   }));

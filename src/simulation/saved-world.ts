@@ -1,3 +1,4 @@
+import { isKnownDistribution } from '../machine/distribution/profile';
 import type { World } from '../world/world';
 import { fromFormat2 } from './format-2';
 
@@ -55,6 +56,8 @@ export function parseWorld(text: string): World {
 
 function checkMachine(machine: unknown, name: string): void {
   check(machine, MACHINE, name);
+  if (!isKnownDistribution((machine as Record<string, unknown>).distribution))
+    throw new SavedWorldError(`${name} has an unknown distribution`);
   const { root, network, packages } = machine as Record<'root' | 'network' | 'packages', Record<string, unknown>>;
   check(network, MACHINE_NETWORK, `the network of ${name}`);
   for (const nic of network.nics as unknown[]) check(nic, NIC, `a NIC of ${name}`);

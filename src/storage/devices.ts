@@ -1,4 +1,5 @@
 import { peek, plain } from '../kernel/plain';
+import { profileOf } from '../machine/distribution/profile';
 import { look } from '../machine/files';
 import { systemDevices, virtualDisk } from '../machine/image/system-disk';
 import type { Machine } from '../world/machine';
@@ -79,7 +80,7 @@ export function freeScsiNames(machine: Machine, count: number): string[] {
 export function freeMapperDevice(machine: Machine): Pick<BlockDevice, 'name' | 'major' | 'minor'> {
   let minor = 0;
   while (machine.devices?.[`dm-${minor}`]) minor++;
-  return { name: `dm-${minor}`, major: machine.distribution === 'debian-12' ? 252 : 253, minor };
+  return { name: `dm-${minor}`, major: profileOf(machine).kernel.deviceMapperMajor, minor };
 }
 
 /** The device that a guest's kernel makes of a disk. */

@@ -1,3 +1,4 @@
+import { profileOf } from '../machine/distribution/profile';
 import { type QuantityDialect, readQuantity } from '../machine/quantity';
 import type { Machine } from '../world/machine';
 
@@ -31,7 +32,7 @@ export function ownOptions(options: readonly string[]): string[] {
 /** Options as the kernel shows them: the common flags of those that were asked for, then the driver's own. */
 export function shownOptions(machine: Machine, asked: readonly string[], own: readonly string[]): string {
   const flags = chosen(asked).map((word) => (word === 'atime' ? 'relatime' : word));
-  if (machine.distribution === 'centos-stream-9') flags.splice(2, 0, 'seclabel');
+  if (profileOf(machine).selinux) flags.splice(2, 0, 'seclabel');
   return [...flags.filter((word) => !UNSHOWN.includes(word)), ...own].join(',');
 }
 

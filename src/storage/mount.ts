@@ -1,3 +1,4 @@
+import { profileOf } from '../machine/distribution/profile';
 import { errorText, type FileErrorCode, look, normalizePath, realPath } from '../machine/files';
 import { systemMounts } from '../machine/image/system-disk';
 import { kernelLog } from '../machine/log';
@@ -78,11 +79,11 @@ export function mountTree(world: World, machine: Machine, asked: MountRequest): 
   return mountSource(world, machine, request);
 }
 
-/** A failure as `mount` prints it; newer versions (Debian's) say where to look further. */
+/** A failure as `mount` prints it; newer versions say where to look further. */
 export function mountComplaint(machine: Machine, { message, status }: MountFailure): string {
   // The helpers of network file systems speak for themselves.
   if (message.startsWith('mount.')) return `${message}\n`;
-  const isKernels = status === 32 && machine.distribution === 'debian-12';
+  const isKernels = status === 32 && profileOf(machine).utilLinux.mountMentionsDmesg;
   return `mount: ${message}\n${isKernels ? '       dmesg(1) may have more information after failed mount system call.\n' : ''}`;
 }
 

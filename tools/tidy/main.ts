@@ -6,6 +6,7 @@ import { bans } from './bans';
 import { borders } from './borders';
 import { catches } from './catches';
 import { circle } from './circles';
+import { distributions } from './distributions';
 import { houseProblems } from './house';
 import { leftovers } from './leftovers';
 import { manifests } from './manifests';
@@ -22,7 +23,7 @@ const files = FOLDERS.flatMap((folder) =>
 const sources = files.sort().map((path) => new Source(path, readFileSync(join(ROOT, path), 'utf8')));
 const problems = houseProblems(ROOT);
 for (const source of sources)
-  for (const rule of [borders, bans, catches, leftovers, manifests])
+  for (const rule of [borders, bans, catches, distributions, leftovers, manifests])
     for (const { line, problem } of rule(source)) problems.push(`${source.path}:${line}: ${problem}`);
 const round = circle(sources);
 if (round.length > 0) problems.push(`a circle of imports: ${round.join(' > ')}`);

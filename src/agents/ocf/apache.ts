@@ -1,9 +1,9 @@
+import { profileOf } from '../../machine/distribution/profile';
 import { lookup } from '../../machine/files';
 import { killProcess } from '../../machine/units';
 import { fetchAtOnce } from '../../network/http-client';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import type { HttpdConfig } from '../../servers/httpd/config';
-import { flavourOf } from '../../servers/httpd/flavour';
 import { underRoot } from '../../servers/httpd/log';
 import { loadConfig, runningMain, startHttpd, stopHttpd } from '../../servers/httpd/server';
 import { ConfigProblem } from '../../servers/httpd/syntax';
@@ -29,7 +29,7 @@ function isProgram({ machine }: AgentCall, path: string): boolean {
 }
 
 function placeOf(call: AgentCall): Place {
-  const { name, config } = flavourOf(call.machine);
+  const { name, config } = profileOf(call.machine).httpd;
   const { httpd } = call.parameters;
   return {
     binary: httpd && isProgram(call, httpd) ? httpd : `/usr/sbin/${name}`,
@@ -56,7 +56,7 @@ function configuration(call: AgentCall): HttpdConfig | null {
 /** The PID file: the configuration's own, else one by the resource's name. */
 function pidFile(call: AgentCall): string {
   const config = configuration(call);
-  const flavour = flavourOf(call.machine);
+  const flavour = profileOf(call.machine).httpd;
   const usual = config === null || config.pidFile === flavour.pidFile;
   if (!usual || flavour.name === 'apache2') return config ? underRoot(config, config.pidFile) : flavour.pidFile;
   return `/var/run/${flavour.name}-${call.resource.id}.pid`;

@@ -1,4 +1,5 @@
 import { credentialsFor, findGroup, findUser } from '../../machine/accounts';
+import { profileOf } from '../../machine/distribution/profile';
 import {
   type Actor,
   changeOwner,
@@ -14,7 +15,7 @@ import { addProcess } from '../../machine/systemd/processes';
 import { killProcess } from '../../machine/units';
 import { type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { connectMysql, MysqlError } from '../../servers/mysql/client';
-import { DEBIAN, flavourOf, isMariadb } from '../../servers/mysql/flavour';
+import { flavourOf, isMariadb } from '../../servers/mysql/flavour';
 import { initialise, isInitialised, startMysql } from '../../servers/mysql/server';
 import { obstacleIn, StartFailure } from '../../servers/sql/server';
 import { agentLog, agentPrints } from './agent-log';
@@ -26,22 +27,9 @@ const STOP_POLL = 1000;
 /** So long before the stop's time is up the server is killed. */
 const KILL_MARGIN = 5000;
 
-const CENTOS_PATHS = {
-  config: '/etc/my.cnf',
-  log: '/var/log/mysqld.log',
-  pid: '/var/run/mysql/mysqld.pid',
-  socket: '/var/lib/mysql/mysql.sock',
-};
-const DEBIAN_PATHS = {
-  config: '/etc/mysql/my.cnf',
-  log: '/var/log/mysql/error.log',
-  pid: '/var/run/mysqld/mysqld.pid',
-  socket: '/var/run/mysqld/mysqld.sock',
-};
-
 const settingsOf = (call: AgentCall) =>
   parametersOf(call, {
-    ...(flavourOf(call.machine) === DEBIAN ? DEBIAN_PATHS : CENTOS_PATHS),
+    ...profileOf(call.machine).mysqlAgent,
     binary: '/usr/bin/mysqld_safe',
     client_binary: 'mysql',
     datadir: '/var/lib/mysql',

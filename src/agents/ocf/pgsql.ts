@@ -4,7 +4,7 @@ import { killProcess } from '../../machine/units';
 import { type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { Connection } from '../../servers/postgresql/connection';
 import { PostgresError } from '../../servers/postgresql/error';
-import { SOCKET_DIRECTORY } from '../../servers/postgresql/flavour';
+import { SOCKET_DIRECTORY } from '../../servers/postgresql/paths';
 import { postmasterOf, spawnPostgres } from '../../servers/postgresql/server';
 import { Stalled } from '../../servers/sql/fault';
 import { appendLog, obstacleIn } from '../../servers/sql/server';

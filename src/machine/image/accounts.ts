@@ -1,6 +1,7 @@
 import type { Machine } from '../../world/machine';
 import { dayNumber } from '../accounts';
 import { cryptPassword, saltFrom } from '../crypt';
+import { profileOf } from '../distribution/profile';
 import { writeFile } from '../files';
 
 /** name, uid, gid, comment, home, shell */
@@ -90,11 +91,22 @@ const debianGroups: readonly (readonly [string, number])[] = [
   ['nogroup', 65_534],
 ];
 
+export interface BaseAccounts {
+  readonly users: readonly UserRow[];
+  readonly groups: readonly (readonly [name: string, gid: number])[];
+}
+
+export const centosAccounts: BaseAccounts = { users: centosUsers, groups: centosGroups };
+export const debianAccounts: BaseAccounts = { users: debianUsers, groups: debianGroups };
+
 /** Writes passwd, shadow, group and gshadow with the accounts that every installation has. */
-export function writeBaseAccounts(machine: Machine, rootPassword: string, time: number): void {
-  const debian = machine.distribution === 'debian-12';
-  const users = debian ? debianUsers : centosUsers;
-  const groups = debian ? debianGroups : centosGroups;
+export function writeBaseAccounts(
+  machine: Machine,
+  { users, groups }: BaseAccounts,
+  rootPassword: string,
+  time: number,
+): void {
+  const { shadowMode } = profileOf(machine).accounts;
   const day = dayNumber(time);
   const file = (path: string, rows: readonly string[], mode: number) =>
     writeFile(machine, path, rows.map((row) => `${row}\n`).join(''), { time, mode });
@@ -107,7 +119,7 @@ export function writeBaseAccounts(machine: Machine, rootPassword: string, time: 
   file(
     '/etc/shadow',
     users.map(([name]) => `${name}:${name === 'root' ? hash : '*'}:${name === 'root' ? day : 19_347}:0:99999:7:::`),
-    debian ? 0o640 : 0o000,
+    shadowMode,
   );
   file(
     '/etc/group',
@@ -117,6 +129,6 @@ export function writeBaseAccounts(machine: Machine, rootPassword: string, time: 
   file(
     '/etc/gshadow',
     groups.map(([name]) => `${name}:::`),
-    debian ? 0o640 : 0o000,
+    shadowMode,
   );
 }

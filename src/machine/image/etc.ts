@@ -141,12 +141,10 @@ nfs 2049/tcp nfsd
 nfs 2049/udp nfsd
 `;
 
-const HOSTS = {
-  'centos-stream-9':
-    '127.0.0.1   localhost localhost.localdomain localhost4 localhost4.localdomain4\n::1         localhost localhost.localdomain localhost6 localhost6.localdomain6\n',
-  'debian-12':
-    '127.0.0.1\tlocalhost\n::1\t\tlocalhost ip6-localhost ip6-loopback\nff02::1\t\tip6-allnodes\nff02::2\t\tip6-allrouters\n',
-} as const;
+const CENTOS_HOSTS =
+  '127.0.0.1   localhost localhost.localdomain localhost4 localhost4.localdomain4\n::1         localhost localhost.localdomain localhost6 localhost6.localdomain6\n';
+const DEBIAN_HOSTS =
+  '127.0.0.1\tlocalhost\n::1\t\tlocalhost ip6-localhost ip6-loopback\nff02::1\t\tip6-allnodes\nff02::2\t\tip6-allrouters\n';
 
 /** Files of a fresh CentOS Stream 9. */
 export function centosFiles(options: Required<Pick<ImageOptions, 'hostname'>>): EtcFile[] {
@@ -154,7 +152,7 @@ export function centosFiles(options: Required<Pick<ImageOptions, 'hostname'>>): 
     ...commonFiles(options.hostname),
     ['/usr/lib/os-release', centosRelease],
     ['/etc/centos-release', 'CentOS Stream release 9\n'],
-    ['/etc/hosts', HOSTS['centos-stream-9']],
+    ['/etc/hosts', CENTOS_HOSTS],
     [
       '/etc/fstab',
       '\n#\n# /etc/fstab\n#\nUUID=8c3b2a9d-6f5e-4d0b-9a41-7d2c5b1e0f63 /                       xfs     defaults        0 0\nUUID=0f1c2d3e-aa55-4b66-8c77-9d88ee99ff00 /boot                   xfs     defaults        0 0\n',
@@ -185,7 +183,7 @@ export function debianFiles(options: Required<Pick<ImageOptions, 'hostname'>>): 
     ...commonFiles(options.hostname),
     ['/usr/lib/os-release', debianRelease],
     ['/etc/debian_version', '12.7\n'],
-    ['/etc/hosts', HOSTS['debian-12']],
+    ['/etc/hosts', DEBIAN_HOSTS],
     ['/etc/fstab', '# UNCONFIGURED FSTAB FOR BASE SYSTEM\n'],
     ['/etc/profile', profile.replaceAll('/etc/bashrc', '/etc/bash.bashrc')],
     [

@@ -1,6 +1,7 @@
 import type { Inode } from '../../world/file';
 import type { Machine } from '../../world/machine';
 import { listPartitions, placeNode } from '../device-nodes';
+import { profileOf } from '../distribution/profile';
 import { lookup, makeDirectory, makeSymlink, placeInode, writeFile } from '../files';
 import { systemDevices, systemMounts } from './system-disk';
 
@@ -134,12 +135,14 @@ const MODULES: readonly (readonly [string, number, string])[] = [
   ['dm_mod', 249856, '-'],
 ];
 
-/** CentOS has the watchdogs' core built in, and no ext4 until it is needed. */
-const DEBIAN_MODULES: typeof MODULES = [
-  ['iTCO_wdt', 16384, '-'],
-  ['watchdog', 45056, 'iTCO_wdt,'],
-  ['ext4', 983040, '-'],
-];
+/** The modules that are loaded after a boot. Of the file systems, only the root's is among them. */
+function bootModules(machine: Machine): typeof MODULES {
+  const { kernel, rootFilesystem } = profileOf(machine);
+  const modules = MODULES.filter(([name]) => name !== 'xfs' || rootFilesystem === 'xfs');
+  if (kernel.modularWatchdog) modules.push(['iTCO_wdt', 16384, '-'], ['watchdog', 45056, 'iTCO_wdt,']);
+  if (rootFilesystem === 'ext4') modules.push(['ext4', 983040, '-']);
+  return modules;
+}
 
 export const SWAPS_HEADING = 'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n';
 
@@ -159,9 +162,7 @@ function fillProc(machine: Machine, time: number): void {
   write('/proc/filesystems', 'nodev\tsysfs\nnodev\ttmpfs\nnodev\tproc\nnodev\tcgroup2\nnodev\tdevpts\n\txfs\n\text4\n');
   write(
     '/proc/modules',
-    [...MODULES, ...(machine.distribution === 'debian-12' ? DEBIAN_MODULES : [])]
-      // Debian boots from ext4.
-      .filter(([name]) => name !== 'xfs' || machine.distribution !== 'debian-12')
+    bootModules(machine)
       .map(
         ([name, size, users]) =>
           `${name} ${size} ${users === '-' ? 0 : users.split(',').length - 1} ${users} Live 0x0000000000000000\n`,
@@ -181,7 +182,7 @@ function fillProc(machine: Machine, time: number): void {
   makeDirectory(machine, '/sys/fs', { time, mode: 0o555 });
   makeDirectory(machine, '/sys/class', { time, mode: 0o555 });
   makeDirectory(machine, '/sys/block', { time, mode: 0o555 });
-  if (machine.distribution === 'centos-stream-9') placeSelinux(machine, time);
+  if (profileOf(machine).selinux) placeSelinux(machine, time);
 }
 
 /** SELinux's interface: `enforce` is what getenforce reads and setenforce writes. */
@@ -236,5 +237,5 @@ tmpfs /run tmpfs rw,seclabel,nosuid,nodev,size=${run}k,nr_inodes=819200,mode=755
 cgroup2 /sys/fs/cgroup cgroup2 rw,seclabel,nosuid,nodev,noexec,relatime,nsdelegate,memory_recursiveprot 0 0
 ${disks.join('') || 'overlay / overlay rw,relatime 0 0\n'}`;
   // Only SELinux labels files.
-  return machine.distribution === 'debian-12' ? text.replaceAll('seclabel,', '') : text;
+  return profileOf(machine).selinux ? text : text.replaceAll('seclabel,', '');
 }

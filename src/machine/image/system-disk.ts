@@ -1,6 +1,7 @@
 import type { Machine } from '../../world/machine';
 import type { Signature } from '../../world/medium';
 import type { BlockDevice } from '../../world/storage';
+import { profileOf } from '../distribution/profile';
 
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
@@ -24,7 +25,7 @@ function diskIndex(name: string): number {
 /** Device numbers of a SCSI or virtio disk. Each has sixteen minor numbers; SCSI has majors for sixteen disks each. */
 export function diskNumbers(machine: Machine, name: string): { major: number; minor: number } {
   const index = diskIndex(name);
-  if (name.startsWith('vd')) return { major: machine.distribution === 'debian-12' ? 254 : 252, minor: 16 * index };
+  if (name.startsWith('vd')) return { major: profileOf(machine).kernel.virtioBlockMajor, minor: 16 * index };
   const group = (index >> 4) % 16;
   return { major: group === 0 ? 8 : group + (group < 8 ? 64 : 120), minor: 16 * (index % 16) + (index & ~255) };
 }
@@ -49,7 +50,7 @@ export function virtualDisk(machine: Machine, name: string, size: number): Omit<
 /** The devices that a machine boots from; a container has none. */
 export function systemDevices(machine: Machine): BlockDevice[] {
   if (machine.virtualization === 'container') return [];
-  if (machine.distribution === 'debian-12') return debianDevices(machine);
+  if (profileOf(machine).diskLayout === 'whole-disk') return wholeDiskDevices(machine);
   const { name, size } = machine.systemDisk ?? { name: 'sda', size: USUAL_SIZE[machine.kind] };
   const disk = virtualDisk(machine, name, size);
   const part = (number: number, start: number, length: number, uuid?: string): BlockDevice => ({
@@ -72,8 +73,8 @@ export function systemDevices(machine: Machine): BlockDevice[] {
   ];
 }
 
-/** Debian's image is one file system without a partition table, in a machine with an empty DVD drive. */
-function debianDevices(machine: Machine): BlockDevice[] {
+/** One file system without a partition table, in a machine with an empty DVD drive. */
+function wholeDiskDevices(machine: Machine): BlockDevice[] {
   const { name, size } = machine.systemDisk ?? { name: 'vda', size: machine.kind === 'guest' ? 8 * GIB : 500 * GIB };
   const signature: Signature = { type: 'ext4', version: '1.0', label: 'root', uuid: ROOT_UUID, blockSize: 4096 };
   const port = 'disk/by-path/pci-0000:00:1f.2-ata-3';

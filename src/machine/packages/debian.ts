@@ -1,4 +1,5 @@
 import { packagedFirewallFiles } from '../../network/firewall-zones';
+import { profileOf } from '../distribution/profile';
 import { catalogue } from './catalogue';
 import { DEBIAN_DATABASES } from './debian-databases';
 import { DEBIAN_ISCSI } from './debian-iscsi';
@@ -188,7 +189,9 @@ const cronService = unitFile(
 );
 
 /** Debian lets nobody in to Cockpit. */
-const debianZones = packagedFirewallFiles('debian-12').filter(({ path }) => path.includes('/zones/'));
+const debianZones = packagedFirewallFiles(profileOf({ distribution: 'debian-12' }).firewalld.extraServices).filter(
+  ({ path }) => path.includes('/zones/'),
+);
 
 /** What virtual machines have beside those: the recorded clusters were containers. */
 const FURTHER: Readonly<Record<string, DebianEntry>> = {

@@ -1,4 +1,5 @@
 import type { Machine } from '../../world/machine';
+import { profileOf } from '../distribution/profile';
 import { enableLinks, presetOf } from '../enablement';
 import { catalogue, packagesFor } from './catalogue';
 import { debianPackage } from './debian';
@@ -15,7 +16,7 @@ export class UnknownPackage extends Error {
 
 /** What the distribution of a machine knows under a package name. */
 export function knownPackage(machine: Machine, name: string): Package | undefined {
-  return machine.distribution === 'debian-12' ? debianPackage(name) : catalogue.get(name);
+  return profileOf(machine).packageFormat === 'deb' ? debianPackage(name) : catalogue.get(name);
 }
 
 /** Whether something installed is, or provides, this name. */
@@ -60,7 +61,7 @@ export function closure(machine: Machine, names: readonly string[]): Package[] {
   const visit = (name: string, required: boolean) => {
     if (seen.has(name) || isProvided(machine, name)) return;
     const entry =
-      knownPackage(machine, name) ?? (machine.distribution === 'debian-12' ? undefined : packagesFor(name)[0]);
+      knownPackage(machine, name) ?? (profileOf(machine).packageFormat === 'deb' ? undefined : packagesFor(name)[0]);
     if (!entry) {
       if (required) throw new UnknownPackage(name);
       return;

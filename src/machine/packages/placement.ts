@@ -1,27 +1,16 @@
 import type { Machine } from '../../world/machine';
 import { addUser, findGroup, findUser, freeId, listGroups, listUsers, writeGroup } from '../accounts';
+import { profileOf } from '../distribution/profile';
 import { lookup, makeDirectory, makeSymlink, parentPath, placeInode, removeDirectory, removeFile } from '../files';
 import type { Package, PackageFile } from './package';
-
-/** How Debian's paths differ from CentOS's, applied to paths and texts of files in this order. */
-const DEBIAN_PATHS: readonly (readonly [string, string])[] = [
-  ['/etc/sysconfig/', '/etc/default/'],
-  ['/usr/libexec/pacemaker/', '/usr/lib/pacemaker/'],
-  ['/usr/lib/pcsd/pcsd', '/usr/share/pcsd/pcsd'],
-  ['/var/log/cluster', '/var/log/corosync'],
-  ['/usr/libexec/openssh/', '/usr/lib/openssh/'],
-  ['/usr/lib64/', '/usr/lib/x86_64-linux-gnu/'],
-];
-
-function debianText(text: string): string {
-  return DEBIAN_PATHS.reduce((result, [from, to]) => result.replaceAll(from, to), text);
-}
 
 /** A package's file where and as this machine's distribution has it. */
 export function placedFile(machine: Machine, file: PackageFile): PackageFile {
   if (file.generate) return { ...file, content: file.generate(machine) };
-  if (machine.distribution !== 'debian-12') return file;
-  return { ...file, path: debianText(file.path), content: debianText(file.content) };
+  const replacements = profileOf(machine).packagePathReplacements;
+  if (replacements.length === 0) return file;
+  const replaced = (text: string) => replacements.reduce((result, [from, to]) => result.replaceAll(from, to), text);
+  return { ...file, path: replaced(file.path), content: replaced(file.content) };
 }
 
 /** Adds the groups and users of a package that aren't there yet. `time` is Unix ms. */

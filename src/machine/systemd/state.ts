@@ -1,9 +1,10 @@
 import type { Machine } from '../../world/machine';
 import type { LoadedUnit, UnitState } from '../../world/unit';
 import type { World } from '../../world/world';
+import { profileOf } from '../distribution/profile';
 import { systemdLog } from '../log';
 import { UnitDefinition, unitType } from '../unitfile';
-import { definitionOf, findUnitFile, readUnit, vendorUnitPath } from '../unitload';
+import { definitionOf, findUnitFile, readUnit } from '../unitload';
 import { ignoredLines, refusedFor } from './verify';
 
 /** Units that systemd makes itself; no file stands for them. */
@@ -93,7 +94,7 @@ function complain(world: World, machine: Machine, unit: string, loaded: LoadedUn
   for (const [at, text] of loaded.texts.entries()) {
     const path = [loaded.path, ...loaded.dropIns][at] ?? '';
     // Packages' own files are right.
-    if (path === '' || path.startsWith(vendorUnitPath(machine))) continue;
+    if (path === '' || path.startsWith(profileOf(machine).systemd.vendorUnitPath)) continue;
     for (const problem of ignoredLines(text)) unitLog(world, machine, unit, `${path}:${problem}`, 4);
   }
   const refused = refusedFor(unit, definitionOf(loaded));
@@ -115,7 +116,7 @@ function expandName(text: string, unit: string): string {
 /** How messages name a unit: by its description on CentOS, by both on Debian. */
 export function statusName(machine: Machine, unit: string): string {
   const description = descriptionOf(machine, unit);
-  if (machine.distribution !== 'debian-12' || description === unit) return description;
+  if (profileOf(machine).systemd.statusUnitFormat === 'description' || description === unit) return description;
   return `${unit} - ${description}`;
 }
 

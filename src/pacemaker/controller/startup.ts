@@ -1,5 +1,6 @@
 import { localMembership } from '../../corosync/membership';
 import { cancelEvent, schedule } from '../../kernel/events';
+import { profileOf } from '../../machine/distribution/profile';
 import type { ServiceChild } from '../../machine/service';
 import type { Machine } from '../../world/machine';
 import type { PacemakerDaemon } from '../../world/pacemaker';
@@ -81,7 +82,7 @@ export function eventOf(machine: Machine, kind: string): { key: string; machine:
 
 /** The daemons below pacemakerd: those that need no root's rights run as the cluster's user. */
 export function daemonCommands(machine: Machine): ServiceChild[] {
-  const folder = machine.distribution === 'debian-12' ? '/usr/lib/pacemaker' : '/usr/libexec/pacemaker';
+  const folder = profileOf(machine).pacemaker.daemonDirectory;
   return DAEMONS.map((daemon) => ({
     command: `${folder}/pacemaker-${daemon}`,
     user: ROOT_DAEMONS.includes(daemon) ? 'root' : 'hacluster',

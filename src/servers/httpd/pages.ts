@@ -1,3 +1,4 @@
+import { profileOf } from '../../machine/distribution/profile';
 import { fileSize } from '../../machine/files';
 import { strftime } from '../../machine/strftime';
 import type { HttpRequest } from '../../network/http';
@@ -5,7 +6,6 @@ import type { Directory } from '../../world/file';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { REASONS } from '../html';
-import { flavourOf } from './flavour';
 
 function explanation(status: number, location: string | null, path: string): string {
   switch (status) {
@@ -30,7 +30,7 @@ function explanation(status: number, location: string | null, path: string): str
 
 /** The server's own page for a status. */
 export function errorPage(machine: Machine, request: HttpRequest, status: number, location: string | null): string {
-  const { product, signature } = flavourOf(machine);
+  const { product, signature } = profileOf(machine).httpd;
   const title = REASONS[status] ?? '';
   const name = request.host.replace(/:\d+$/, '');
   const foot = signature ? `<hr>\n<address>${product} Server at ${name} Port ${request.port}</address>\n` : '';
@@ -61,7 +61,7 @@ function inWords(seconds: number): string {
 export function statusPage(world: World, machine: Machine, pid: number, request: HttpRequest): string {
   const started = machine.processes[pid]?.startedAt ?? world.now;
   const uptime = Math.floor((world.now - started) / 1000);
-  const { product, workers } = flavourOf(machine);
+  const { product, workers } = profileOf(machine).httpd;
   if (/\?.*auto/.test(request.path)) {
     return `${request.host}\nServerVersion: ${product}\nServerMPM: event\nServerUptimeSeconds: ${uptime}\nBusyWorkers: 1\nIdleWorkers: ${workers * 25 - 1}\n`;
   }

@@ -1,5 +1,6 @@
 import { findUser } from '../../machine/accounts';
 import { byteLength } from '../../machine/bytes';
+import { profileOf } from '../../machine/distribution/profile';
 import { baseName, FileError, readFile, stat } from '../../machine/files';
 import { strftime } from '../../machine/strftime';
 import type { HttpRequest, HttpResponse } from '../../network/http';
@@ -9,7 +10,6 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { mediaType, pathOf, REASONS } from '../html';
 import type { Host, HttpdConfig, Section } from './config';
-import { flavourOf } from './flavour';
 import { appendLog, errorLog, underRoot } from './log';
 import { errorPage, indexPage, statusPage } from './pages';
 import { type Relayed, toFastCgi, toHttp } from './proxy';
@@ -257,7 +257,7 @@ function failure(exchange: Exchange, status: number): HttpResponse {
 
 function withHeaders({ world, machine, request }: Exchange, response: HttpResponse): HttpResponse {
   const date = new Date(world.epoch + world.now).toUTCString();
-  const headers = { Date: date, Server: flavourOf(machine).product, ...response.headers };
+  const headers = { Date: date, Server: profileOf(machine).httpd.product, ...response.headers };
   return { ...response, headers, body: request.method === 'HEAD' ? '' : response.body };
 }
 

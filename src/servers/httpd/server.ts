@@ -1,4 +1,5 @@
 import { findUser } from '../../machine/accounts';
+import { profileOf } from '../../machine/distribution/profile';
 import { FileError, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
 import { addProcess } from '../../machine/systemd/processes';
 import { listen } from '../../network/sockets';
@@ -6,7 +7,6 @@ import type { Machine } from '../../world/machine';
 import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
 import { type HttpdConfig, readConfig } from './config';
-import { flavourOf } from './flavour';
 import { errorLog, logDirectory, underRoot } from './log';
 import { ConfigProblem } from './syntax';
 
@@ -33,7 +33,7 @@ export type HttpdStart =
 
 /** Reads the configuration as the server would now. Throws ConfigProblem. */
 export function loadConfig(machine: Machine, path: string, defines: readonly string[]): HttpdConfig {
-  const flavour = flavourOf(machine);
+  const flavour = profileOf(machine).httpd;
   return readConfig(machine, path, { root: flavour.root, pidFile: flavour.pidFile, defines });
 }
 
@@ -41,12 +41,12 @@ export function loadConfig(machine: Machine, path: string, defines: readonly str
 export function nameWarning(machine: Machine, config: HttpdConfig): string {
   if (config.serverName !== null || /\./.test(machine.hostname)) return '';
   const address = machine.network.nics.flatMap((nic) => nic.addresses)[0]?.address ?? '127.0.0.1';
-  return `AH00558: ${flavourOf(machine).name}: Could not reliably determine the server's fully qualified domain name, using ${address}. Set the 'ServerName' directive globally to suppress this message\n`;
+  return `AH00558: ${profileOf(machine).httpd.name}: Could not reliably determine the server's fully qualified domain name, using ${address}. Set the 'ServerName' directive globally to suppress this message\n`;
 }
 
 /** Starts a server on a draft: configuration, sockets, processes, PID file. */
 export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch): HttpdStart {
-  const flavour = flavourOf(machine);
+  const flavour = profileOf(machine).httpd;
   let config: HttpdConfig;
   try {
     config = loadConfig(machine, launch.config, launch.defines);
@@ -92,7 +92,7 @@ export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch):
 }
 
 function openSockets(machine: Machine, config: HttpdConfig, pid: number, unit: string | null): string | null {
-  const { name } = flavourOf(machine);
+  const { name } = profileOf(machine).httpd;
   let text = '';
   let fd = 4;
   for (const { address, port } of config.listen) {
@@ -190,7 +190,7 @@ export function reloadHttpd(world: World, machine: Machine, main: number, path: 
   for (const worker of workersOf(machine, main)) delete machine.processes[worker.pid];
   if (openSockets(machine, config, main, unit) !== null) return false;
   record.daemon.memory = JSON.stringify(config);
-  const { product, workers } = flavourOf(machine);
+  const { product, workers } = profileOf(machine).httpd;
   for (let n = 0; n < workers; n++) addWorker(world, machine, main);
   const text = `AH00489: ${product} configured -- resuming normal operations`;
   errorLog(world, machine, config, main, 'mpm_event:notice', text);

@@ -1,11 +1,11 @@
 import { type EventHandlers, schedule } from '../../kernel/events';
 import type { DaemonBehaviour } from '../../machine/daemon';
+import { profileOf } from '../../machine/distribution/profile';
 import { logTo } from '../../machine/log';
 import type { ServiceBehaviour, ServiceTable } from '../../machine/service';
 import { serviceExited } from '../../machine/units';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { flavourOf } from './flavour';
 import { orphanWorkers, reloadHttpd, startHttpd, stopHttpd, workerGone } from './server';
 
 declare module '../../kernel/events' {
@@ -24,13 +24,13 @@ const READY_MS = 180;
 const STOP_MS = 1100;
 
 function unitOf(machine: Machine): string {
-  return `${flavourOf(machine).name}.service`;
+  return `${profileOf(machine).httpd.name}.service`;
 }
 
 /** The web server as its unit runs it. */
 const service: ServiceBehaviour = {
   start(world, machine, pid) {
-    const { name, config } = flavourOf(machine);
+    const { name, config } = profileOf(machine).httpd;
     const unit = unitOf(machine);
     const say = (message: string) => logTo(world, machine, { identifier: name, pid, unit, message });
     const command = machine.processes[pid]?.command ?? '';
@@ -51,7 +51,7 @@ const service: ServiceBehaviour = {
   ended() {},
   reload(world, machine) {
     const main = machine.units[unitOf(machine)]?.mainPid ?? 0;
-    reloadHttpd(world, machine, main, flavourOf(machine).config);
+    reloadHttpd(world, machine, main, profileOf(machine).httpd.config);
   },
 };
 
@@ -65,7 +65,7 @@ const daemon: DaemonBehaviour = {
       return;
     }
     if (signal === 'HUP' || signal === 'USR1') {
-      const path = / -f (\S+)/.exec(process.command)?.[1] ?? flavourOf(machine).config;
+      const path = / -f (\S+)/.exec(process.command)?.[1] ?? profileOf(machine).httpd.config;
       reloadHttpd(world, machine, pid, path);
       return;
     }

@@ -1,5 +1,6 @@
 import { type EventHandlers, schedule } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
+import { profileOf } from '../../machine/distribution/profile';
 import { loadModule } from '../../machine/modules';
 import type { ServiceBehaviour } from '../../machine/service';
 import type { Machine } from '../../world/machine';
@@ -21,15 +22,13 @@ declare module '../../kernel/events' {
 const START_MS = 20;
 
 const reviewSoon = (world: World) => schedule(world, 0, 'iscsi.review', {}, { key: 'iscsi.review' });
-/** Debian's goes into the background, and leaves a second process to write its log. */
-const forks = ({ distribution }: Machine) => distribution === 'debian-12';
 
 export const iscsid: ServiceBehaviour = {
   start(world, machine, pid) {
     const name = configuredName(machine);
     openInitiator(machine).daemon = { pid, name };
     loadModule(world, machine, 'iscsi_tcp');
-    if (forks(machine)) {
+    if (profileOf(machine).iscsi.daemonForks) {
       say({ world, machine }, `iSCSI logger with pid=${pid + 1} started!`);
       schedule(world, START_MS + 1, 'iscsi.forked', { machine: machine.name, pid }, { machine: machine.name });
     }
@@ -46,7 +45,7 @@ export const iscsid: ServiceBehaviour = {
   ended(_world, machine) {
     delete machine.iscsi?.daemon;
   },
-  children: (machine) => (forks(machine) ? ['/sbin/iscsid'] : []),
+  children: (machine) => (profileOf(machine).iscsi.daemonForks ? ['/sbin/iscsid'] : []),
 };
 
 export const targetWatcher: Reaction = {

@@ -1,4 +1,5 @@
 import { peek, plain } from '../../kernel/plain';
+import { profileOf } from '../../machine/distribution/profile';
 import type { Lio, Path, PortalGroup } from '../../world/lio';
 import type { Machine } from '../../world/machine';
 
@@ -29,8 +30,8 @@ export function groupAt(lio: Lio, { target, tag }: Pick<Path, 'target' | 'tag'>)
 }
 
 /** Where the target keeps what outlasts a boot. */
-export function configDirectory({ distribution }: Machine): string {
-  return distribution === 'debian-12' ? '/etc/rtslib-fb-target' : '/etc/target';
+export function configDirectory(machine: Machine): string {
+  return profileOf(machine).target.configDirectory;
 }
 
 export const saveFile = (machine: Machine): string => `${configDirectory(machine)}/saveconfig.json`;

@@ -1,3 +1,4 @@
+import type { MysqlBuild } from '../../machine/distribution/types';
 import { killProcess } from '../../machine/units';
 import { reverseLookup } from '../../network/resolve';
 import type { Machine } from '../../world/machine';
@@ -11,7 +12,7 @@ import { Cursor } from '../sql/tokens';
 import { authenticate, grantsIn, isSame } from './accounts';
 import { isOn } from './config';
 import { errorOf, fail, MysqlError } from './error';
-import { DEBIAN, type Flavour, flavourOf } from './flavour';
+import { flavourOf } from './flavour';
 import { type MysqlServer, report, storeOf } from './server';
 import { Session, type SessionState } from './session';
 import { commitsAtOnce, runStatement } from './statements';
@@ -36,7 +37,7 @@ function linkTo(world: World, from: string, login: Login): Link {
   const link = host === 'localhost' ? dialSocket(world, from, 'mysql', socket) : dial(world, from, 'mysql', host, port);
   if (!('failure' in link)) return link;
   const { failure } = link;
-  const server = flavour === DEBIAN ? 'server' : 'MySQL server';
+  const server = flavour.serverInErrors;
   const errno = {
     refused: 111,
     timeout: 110,
@@ -64,7 +65,7 @@ function linkTo(world: World, from: string, login: Login): Link {
 export class Connection {
   readonly link: Link;
   /** The server's. */
-  readonly flavour: Flavour;
+  readonly flavour: MysqlBuild;
   state: SessionState;
   #changes: Changes = new Map();
 

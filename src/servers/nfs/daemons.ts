@@ -1,3 +1,4 @@
+import { profileOf } from '../../machine/distribution/profile';
 import { logTo } from '../../machine/log';
 import type { ServiceBehaviour, ServiceTable } from '../../machine/service';
 import type { Subsystem } from '../../machine/subsystem';
@@ -6,12 +7,10 @@ import { closeSockets } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { offer, offers, RPCBIND_PORT, versionsOf } from './rpc';
-import { isDebian, numberSetting } from './state';
+import { numberSetting } from './state';
 
 const SOCKET = 'rpcbind.socket';
 const MOUNTD_PORT = 20048;
-
-export const utilsVersion = (machine: Machine) => (isDebian(machine) ? '2.6.2' : '2.5.4');
 
 /** systemd holds rpcbind's port, and starts it for the first who calls. */
 export const subsystem: Subsystem = {
@@ -43,7 +42,8 @@ function rpcDaemon(
 ): ServiceBehaviour {
   const process = `rpc.${name}`;
   const bind = (world: World, machine: Machine, pid: number) => {
-    const port = numberSetting(machine, name, 'port') ?? (isDebian(machine) ? undefined : usualPort);
+    const port =
+      numberSetting(machine, name, 'port') ?? (profileOf(machine).nfs.usesUsualPorts ? usualPort : undefined);
     return (port ? [versions] : versions.map((version) => [version])).every((served) =>
       (['udp', 'tcp'] as const).every((protocol) =>
         offer(world, machine, { process, pid, unit }, protocol, versionsOf(program, ...served), port),
@@ -54,7 +54,7 @@ function rpcDaemon(
     start(world, machine, pid) {
       const isBound = bind(world, machine, pid);
       const message = isBound
-        ? `Version ${utilsVersion(machine)} starting`
+        ? `Version ${profileOf(machine).nfs.version} starting`
         : 'Could not bind socket: (98) Address already in use';
       logTo(world, machine, { identifier: process, pid, unit, message });
       if (offers(machine, 'portmapper')) enqueue(world, machine, 'rpcbind.service', 'start');

@@ -1,3 +1,4 @@
+import { profileOf } from '../../machine/distribution/profile';
 import { FileError, look, readFileIfThere, writeFile } from '../../machine/files';
 import { walk } from '../../machine/walk';
 import { writeBack } from '../../storage/cache';
@@ -18,10 +19,8 @@ export const SCOPE = '/run/nfs-server.scope';
 /** The kernel's switches. */
 export const NFSD = '/proc/fs/nfsd';
 
-export const isDebian = (machine: Machine) => machine.distribution === 'debian-12';
-
 /** Its `sm` has a file for each client of version 3 that has taken locks. */
-export const statdDirectory = (machine: Machine) => (isDebian(machine) ? STATE : `${STATE}/statd`);
+export const statdDirectory = (machine: Machine) => profileOf(machine).nfs.statdDirectory;
 
 export function linesOf(machine: Machine, path: string): string[] {
   return (readFileIfThere(machine, path) ?? '').split('\n').filter((line) => line !== '');

@@ -2,7 +2,7 @@ import { readFileIfThere } from '../../machine/files';
 import { inPrefix, isAddress, parseCidr, prefixOfNetmask } from '../../network/addresses';
 import type { Machine } from '../../world/machine';
 import { StartFailure } from '../sql/server';
-import { SOCKET_DIRECTORY } from './flavour';
+import { SOCKET_DIRECTORY } from './paths';
 
 export const DEFAULTS: Readonly<Record<string, string>> = {
   client_encoding: 'UTF8',

@@ -1,3 +1,4 @@
+import { profileOf } from '../../machine/distribution/profile';
 import { killProcess } from '../../machine/units';
 import { reverseLookup } from '../../network/resolve';
 import type { Machine } from '../../world/machine';
@@ -10,7 +11,7 @@ import { Cursor } from '../sql/tokens';
 import { accessTo, databasesIn, hashOf, rolesIn } from './catalogue';
 import { ruleFor } from './config';
 import { errorOf, PostgresError } from './error';
-import { flavourOf, socketIn } from './flavour';
+import { socketIn } from './paths';
 import { type Postmaster, report, storeOf } from './server';
 import { Session, type SessionState } from './session';
 import { runStatement } from './statements';
@@ -44,7 +45,7 @@ const hostText = (host: string, address?: string) => `"${host}"${address === hos
 
 /** From version 14 on libpq begins with the connection that it speaks of. */
 function preamble(client: Machine, { host, port }: Login, address?: string): string {
-  if (flavourOf(client).major < 14) return '';
+  if (profileOf(client).postgresql.major < 14) return '';
   return `connection to server ${address ? `at ${hostText(host, address)}, port ${port}` : `on socket "${socketIn(host, port)}"`} failed: `;
 }
 

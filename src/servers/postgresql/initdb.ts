@@ -1,6 +1,6 @@
+import { profileOf } from '../../machine/distribution/profile';
 import type { Store } from '../sql/store';
 import { folderOf, hashOf, putDatabases, putRoles } from './catalogue';
-import { flavourOf } from './flavour';
 
 const CONFIG = `# Read when the server starts. What is commented out is the default.
 
@@ -41,7 +41,7 @@ export function initialise(store: Store, { superuser, password, local, host }: N
     { oid: 13433, datname: 'template0', ...template },
   ];
   for (const folder of ['global', 'pg_wal', ...databases.map(folderOf)]) store.makeFolder(folder);
-  store.write('PG_VERSION', `${flavourOf(store.machine).major}\n`);
+  store.write('PG_VERSION', `${profileOf(store.machine).postgresql.major}\n`);
   store.write('postgresql.conf', CONFIG);
   store.write('postgresql.auto.conf', '');
   store.write('pg_hba.conf', rules(local, host));

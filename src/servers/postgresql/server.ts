@@ -1,4 +1,5 @@
 import { credentialsFor, findUser } from '../../machine/accounts';
+import { profileOf } from '../../machine/distribution/profile';
 import { type Actor, exists, look, makeDirectory, normalizePath, readFileIfThere, realPath } from '../../machine/files';
 import { logTo } from '../../machine/log';
 import { strftime } from '../../machine/strftime';
@@ -20,7 +21,7 @@ import {
 } from '../sql/server';
 import { type Changes, Store } from '../sql/store';
 import { DEFAULTS, isSetting, itemsOf, type Rule, readRules, readSettings } from './config';
-import { flavourOf, SOCKET_DIRECTORY, socketIn } from './flavour';
+import { SOCKET_DIRECTORY, socketIn } from './paths';
 
 export interface Postmaster extends Server {
   readonly rules: readonly Rule[];
@@ -212,7 +213,7 @@ export function startPostgres(
       );
       log = normalizePath(`${directory}/postgresql-${strftime('%a', world.epoch + world.now)}.log`, datadir);
     }
-    say(`LOG:  starting PostgreSQL ${flavourOf(machine).version}`);
+    say(`LOG:  starting PostgreSQL ${profileOf(machine).postgresql.version}`);
     const sockets = openSockets(world, machine, server, say);
     if (exists(machine, pidFile))
       say('LOG:  database system was not properly shut down; automatic recovery in progress');
@@ -242,7 +243,7 @@ export function spawnPostgres(
   uid: number,
   launch: Launch,
 ): ReturnType<typeof startPostgres> {
-  const command = `${flavourOf(machine).programs}/postgres -D ${launch.datadir} ${launch.options}`.trim();
+  const command = `${profileOf(machine).postgresql.programs}/postgres -D ${launch.datadir} ${launch.options}`.trim();
   const pid = addProcess(world, machine, { command, unit: null, uid });
   const start = startPostgres(world, machine, pid, launch);
   if (!start.isUp) delete machine.processes[pid];

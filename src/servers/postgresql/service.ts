@@ -1,10 +1,11 @@
 import { findUser } from '../../machine/accounts';
+import { profileOf } from '../../machine/distribution/profile';
 import { exists } from '../../machine/files';
 import { logTo } from '../../machine/log';
 import type { ServiceBehaviour } from '../../machine/service';
 import { closeSockets } from '../../network/sockets';
 import { tellUnitServer } from '../sql/server';
-import { DEBIAN_CLUSTER, flavourOf } from './flavour';
+import { DEBIAN_CLUSTER } from './paths';
 import { reload, shutDown, startPostgres } from './server';
 
 const READY_MS = 150;
@@ -22,28 +23,34 @@ function serviceLoggingTo(log: string | null): ServiceBehaviour {
           'Use "/usr/bin/postgresql-setup --initdb"',
           'to initialize the database cluster.',
         ])
-          logTo(world, machine, { identifier: 'postgresql-check-db-dir', pid, unit: flavourOf(machine).unit, message });
+          logTo(world, machine, {
+            identifier: 'postgresql-check-db-dir',
+            pid,
+            unit: profileOf(machine).postgresql.unit,
+            message,
+          });
       else if (startPostgres(world, machine, pid, { datadir, options, log }).isUp)
         return { kind: 'starting', readyAfter: READY_MS };
       return { kind: 'failed', status: 1, after: 30 };
     },
     stop(world, machine) {
-      tellUnitServer(world, machine, flavourOf(machine).unit, 'postgres', shutDown);
+      tellUnitServer(world, machine, profileOf(machine).postgresql.unit, 'postgres', shutDown);
       return STOP_MS;
     },
-    reload: (world, machine) => tellUnitServer(world, machine, flavourOf(machine).unit, 'postgres', reload),
-    ended: (_world, machine) => closeSockets(machine, flavourOf(machine).unit),
+    reload: (world, machine) => tellUnitServer(world, machine, profileOf(machine).postgresql.unit, 'postgres', reload),
+    ended: (_world, machine) => closeSockets(machine, profileOf(machine).postgresql.unit),
   };
 }
 
-const centos = serviceLoggingTo(null);
-
 /** On Debian postgresql.service has no server of its own: it only stands for the units of the clusters. */
 export const units: Readonly<Record<string, ServiceBehaviour>> = {
-  'postgresql.service': { ...centos, isFor: (machine) => machine.distribution !== 'debian-12' },
+  'postgresql.service': {
+    ...serviceLoggingTo(null),
+    isFor: (machine) => profileOf(machine).postgresql.unit === 'postgresql.service',
+  },
   'postgresql@15-main.service': {
     ...serviceLoggingTo(DEBIAN_CLUSTER.log),
     command: (machine) =>
-      `${flavourOf(machine).programs}/postgres -D ${DEBIAN_CLUSTER.datadir} -c config_file=${DEBIAN_CLUSTER.config}`,
+      `${profileOf(machine).postgresql.programs}/postgres -D ${DEBIAN_CLUSTER.datadir} -c config_file=${DEBIAN_CLUSTER.config}`,
   },
 };

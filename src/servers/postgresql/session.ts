@@ -1,3 +1,4 @@
+import { profileOf } from '../../machine/distribution/profile';
 import { fault } from '../sql/fault';
 import { onTexts } from '../sql/functions';
 import type { Link } from '../sql/link';
@@ -8,7 +9,6 @@ import { type Table, tableOf } from '../sql/table';
 import type { TableName } from '../sql/tokens';
 import { type Database, databasesIn, folderOf, ROLE, type Role, rolesIn, tablesIn } from './catalogue';
 import { fail } from './error';
-import { flavourOf } from './flavour';
 import { type Postmaster, reload } from './server';
 
 /** What a server knows of a connection between two statements. */
@@ -77,7 +77,7 @@ export class Session implements Scope {
   setting(name: string): string {
     const all = {
       ...this.server.settings,
-      server_version: flavourOf(this.store.machine).version,
+      server_version: profileOf(this.store.machine).postgresql.version,
       ...this.state.settings,
     };
     return new Map(Object.entries(all)).get(name) ?? fail(`unrecognized configuration parameter "${name}"`);
@@ -86,7 +86,7 @@ export class Session implements Scope {
   get functions(): Record<string, SqlFunction> {
     const { store, server, state } = this;
     return {
-      version: () => `PostgreSQL ${flavourOf(store.machine).version} on x86_64-pc-linux-gnu, 64-bit`,
+      version: () => `PostgreSQL ${profileOf(store.machine).postgresql.version} on x86_64-pc-linux-gnu, 64-bit`,
       current_user: () => state.user,
       current_database: () => state.database,
       current_setting: onTexts((name) => this.setting(name)),

@@ -1,4 +1,5 @@
 import { listUsers } from '../../machine/accounts';
+import { profileOf } from '../../machine/distribution/profile';
 import { exists, FileError, listDirectory, lookup, permitted, readFileIfThere } from '../../machine/files';
 import { DEFAULT_PATH } from '../lookup';
 import type { Completion } from '../readline/editor';
@@ -66,7 +67,7 @@ function commandName(words: readonly string[]): string {
 /** Completers of commands come with the package bash-completion, which is among Debian's standard ones. */
 function hasCompletions(shell: Shell): boolean {
   const { machine } = shell.process;
-  return machine.distribution === 'debian-12' || exists(machine, '/usr/share/bash-completion');
+  return profileOf(machine).tools.completionBuiltIn || exists(machine, '/usr/share/bash-completion');
 }
 
 function together(first: Completion, second: Completion): Completion {

@@ -19,7 +19,7 @@ import {
   sidesOn,
   timerOf,
 } from './side';
-import { diskState, isNine, usesFencing } from './states';
+import { diskState, isDrbd9, usesFencing } from './states';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -152,7 +152,7 @@ export const handlers: EventHandlers = {
       say(
         each,
         'connection',
-        `Handshake successful: Agreed network protocol version ${isNine(each.machine) ? 121 : 101}`,
+        `Handshake successful: Agreed network protocol version ${isDrbd9(each.machine) ? 121 : 101}`,
       );
     meet(side, other);
   },

@@ -19,7 +19,7 @@ import {
   sidesOn,
   sizeOf,
 } from './side';
-import { diskState, hasGoodData, hasQuorum, isNine, suspension } from './states';
+import { diskState, hasGoodData, hasQuorum, isDrbd9, suspension } from './states';
 
 const sideOf = ({ world, machine, device }: Place<'drbd'>) =>
   sideAt(world, { machine: machine.name, resource: device.backing.resource });
@@ -35,7 +35,7 @@ function goodCopy(side: Side | undefined, access: Access): Attached | undefined 
 /** A secondary can't be opened, unless DRBD 9 could promote it for the opener. */
 function secondaryFailure(side: Side, access: Access): IoFailure | undefined {
   const { machine, resource } = side;
-  if (isNine(machine) && resource.options['auto-promote'] !== 'no' && !promotionDenial(side)) return undefined;
+  if (isDrbd9(machine) && resource.options['auto-promote'] !== 'no' && !promotionDenial(side)) return undefined;
   return access === 'write' && hasGoodData(resource) ? 'EROFS' : 'EMEDIUMTYPE';
 }
 

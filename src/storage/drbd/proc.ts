@@ -2,7 +2,7 @@ import { writeProcDrbd } from '../../machine/modules';
 import type { DrbdResource, DrbdSync } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { isNine, oldConnectionState, statesOf, suspension } from './states';
+import { isDrbd9, oldConnectionState, statesOf, suspension } from './states';
 
 function progress({ state, total, left, rate }: DrbdSync): string {
   const done = total === 0 ? 1 : 1 - left / total;
@@ -40,5 +40,5 @@ ${sync ? progress(sync) : ''}`;
 /** /proc/drbd: DRBD 9 tells only its version there. */
 export function showProc(world: World, machine: Machine): void {
   const resources = Object.values(machine.drbd ?? {}).sort((a, b) => a.minor - b.minor);
-  if (!isNine(machine)) writeProcDrbd(world, machine, resources.map(minorLines).join(''));
+  if (!isDrbd9(machine)) writeProcDrbd(world, machine, resources.map(minorLines).join(''));
 }

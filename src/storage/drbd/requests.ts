@@ -15,7 +15,7 @@ import {
   diskState,
   hasGoodData,
   hasQuorum,
-  isNine,
+  isDrbd9,
   statesOf,
   usesFencing,
 } from './states';
@@ -102,7 +102,7 @@ export function attach(side: Side, disk: DrbdDisk): Outcome {
 export function dropDisk(side: Side): void {
   if (side.resource.disk) {
     const { outOfSync } = side.resource.disk.meta;
-    logStates(side, { disk: isNine(side.machine) ? 'Detaching' : 'Failed' });
+    logStates(side, { disk: isDrbd9(side.machine) ? 'Detaching' : 'Failed' });
     say(side, 'device', `${outOfSync} KB (${Math.ceil(outOfSync / 4)} bits) marked out-of-sync by on disk bit-map.`);
   }
   delete side.resource.disk;
@@ -121,7 +121,7 @@ export function detach(side: Side): Outcome {
 
 export function connect({ machine, resource }: Side, link: NonNullable<DrbdResource['link']>): Outcome {
   if (link.discardsData && resource.role === 'Primary') return 'primaryDiscards';
-  if (resource.link) return isNine(machine) ? 'hasLink' : 'addressTaken';
+  if (resource.link) return isDrbd9(machine) ? 'hasLink' : 'addressTaken';
   if (!listen(machine, { protocol: 'tcp', ...link.local, process: '', pid: 0, unit: null })) return 'addressTaken';
   resource.link = link;
 }
@@ -134,7 +134,7 @@ export function disconnect(side: Side, isLeaving = false): Outcome {
   const [primary, secondary] = ['Primary', 'Secondary'].map(
     (role) => both.find((each) => each.role === role)?.disk?.meta,
   );
-  if (primary && secondary && (usesFencing(side.resource) || (isLeaving && isNine(side.machine)))) {
+  if (primary && secondary && (usesFencing(side.resource) || (isLeaving && isDrbd9(side.machine)))) {
     primary.peerOutdated = true;
     if (secondary.state === 'UpToDate') secondary.state = 'Outdated';
   }

@@ -10,7 +10,7 @@ import { type Place, placeOf, writeContent } from '../io';
 import { changeDevice } from '../udev';
 import { diverge, KIB } from './metadata';
 import { showProc } from './proc';
-import { deviceName, diskState, isNine, oldConnectionState, statesOf } from './states';
+import { deviceName, diskState, isDrbd9, oldConnectionState, statesOf } from './states';
 
 /** One of the two sides of a resource. Changing it needs drafts. */
 export interface Side {
@@ -78,14 +78,14 @@ export function say(
   priority?: number,
 ): void {
   const { name, peerName } = resource;
-  const device = `${isNine(machine) ? `drbd ${name}/0` : 'block'} ${deviceName(resource)}`;
+  const device = `${isDrbd9(machine) ? `drbd ${name}/0` : 'block'} ${deviceName(resource)}`;
   const who =
-    about === 'device' ? device : `drbd ${name}${about === 'connection' && isNine(machine) ? ` ${peerName}` : ''}`;
+    about === 'device' ? device : `drbd ${name}${about === 'connection' && isDrbd9(machine) ? ` ${peerName}` : ''}`;
   kernelLog(world, machine.name, `${who}: ${text}`, priority);
 }
 
 export function endThread(side: Side, thread: 'receiver' | 'worker'): void {
-  const name = isNine(side.machine) ? `${thread} thread` : `drbd_${thread[0]}_${side.resource.name}`;
+  const name = isDrbd9(side.machine) ? `${thread} thread` : `drbd_${thread[0]}_${side.resource.name}`;
   say(side, thread === 'worker' ? 'resource' : 'connection', `Terminating ${name}`);
 }
 
@@ -115,7 +115,7 @@ export function logStates(side: Side, passing: Record<string, string> = {}): boo
   const { machine, resource } = side;
   const states = {
     ...statesOf(resource),
-    ...(!isNine(machine) && { conn: oldConnectionState(resource), repl: 'Off' }),
+    ...(!isDrbd9(machine) && { conn: oldConnectionState(resource), repl: 'Off' }),
     ...passing,
   };
   const changed = Object.entries(states).filter(([name, state]) => resource.logged[name] !== state);
@@ -123,7 +123,7 @@ export function logStates(side: Side, passing: Record<string, string> = {}): boo
   const first = changed[0]?.[0];
   const about = first === 'role' ? 'resource' : first === 'conn' || first === 'peer' ? 'connection' : 'device';
   const text = changed.map(([name, state]) => `${name}( ${resource.logged[name]} -> ${state} ) `).join('');
-  say(side, about, isNine(machine) ? text.trimEnd() : text);
+  say(side, about, isDrbd9(machine) ? text.trimEnd() : text);
   resource.logged = states;
   return true;
 }
@@ -133,7 +133,7 @@ function publishOwn(side: Side, other: Side | undefined): void {
   const { disk, peer, role } = resource;
   if (peer && other) Object.assign(peer, { role: other.resource.role, disk: diskState(other.resource) });
   // DRBD 8 doesn't wait for the first write.
-  if (disk?.meta.state === 'UpToDate' && role === 'Primary' && !peer && !isNine(machine)) diverge(world, disk.meta);
+  if (disk?.meta.state === 'UpToDate' && role === 'Primary' && !peer && !isDrbd9(machine)) diverge(world, disk.meta);
   const good = [disk, other?.resource.disk].find((each) => each?.meta.state === 'UpToDate');
   if (role === 'Secondary') delete resource.exposed;
   else if (good) resource.exposed = good.meta.current;

@@ -1,8 +1,9 @@
+import { profileOf } from '../../machine/distribution/profile';
 import type { DiskState, DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 
-/** Debian's kernel brings DRBD 8.4; ELRepo's module is DRBD 9. */
-export const isNine = ({ distribution }: Machine): boolean => distribution !== 'debian-12';
+/** Whether the machine's module is DRBD 9; otherwise it is 8.4. */
+export const isDrbd9 = (machine: Machine): boolean => profileOf(machine).drbd.version.startsWith('9.');
 
 export const deviceName = ({ minor }: { readonly minor: number }): string => `drbd${minor}`;
 export const diskState = ({ disk }: DrbdResource): DiskState => disk?.meta.state ?? 'Diskless';

@@ -1,3 +1,4 @@
+import { profileOf } from '../../machine/distribution/profile';
 import { readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import { listOf, nodeAt, overlay, ParseError, parseText, type Section } from './text';
@@ -11,9 +12,9 @@ export class ConfigError extends Error {
 }
 
 /** The settings that have an effect here, as they are where nobody sets them. */
-export function defaultSettings({ distribution }: Machine): Section {
+export function defaultSettings(machine: Machine): Section {
   return parseText(`config { checks=1 }
-    devices { use_devicesfile=${distribution === 'debian-12' ? 0 : 1} devicesfile="system.devices" filter=["a|.*|"] global_filter=["a|.*|"]
+    devices { use_devicesfile=${Number(profileOf(machine).lvm.useDevicesFile)} devicesfile="system.devices" filter=["a|.*|"] global_filter=["a|.*|"]
       scan_lvs=0 multipath_component_detection=1 }
     backup { backup=1 archive=1 }
     global { units="r" event_activation=1 use_lvmlockd=0 system_id_source="none" }

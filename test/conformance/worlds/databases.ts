@@ -1,8 +1,8 @@
 import { credentialsFor } from '../../../src/machine/accounts';
 import { type Actor, parentPath, removeFile, rename } from '../../../src/machine/files';
 import { initialise as initialiseMysql } from '../../../src/servers/mysql/server';
-import { DEBIAN_CLUSTER } from '../../../src/servers/postgresql/flavour';
 import { initialise } from '../../../src/servers/postgresql/initdb';
+import { DEBIAN_CLUSTER } from '../../../src/servers/postgresql/paths';
 import { storeOf } from '../../../src/servers/postgresql/server';
 import type { Machine } from '../../../src/world/machine';
 import type { World } from '../../../src/world/world';

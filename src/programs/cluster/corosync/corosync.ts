@@ -1,5 +1,6 @@
 import { CONFIG_EXIT_STATUS, configWarnings, loadConfig } from '../../../corosync/problems';
-import { buildOf, COROSYNC_VERSION } from '../../../corosync/startup';
+import { COROSYNC_VERSION } from '../../../corosync/startup';
+import { profileOf } from '../../../machine/distribution/profile';
 import { strftimeExtended } from '../../../machine/strftime';
 import type { Program } from '../../../shell/process';
 import { letters } from '../../kit/options';
@@ -22,7 +23,7 @@ export const corosync: Program = async (process) => {
       `Corosync Cluster Engine, version '${COROSYNC_VERSION}'`,
       'Copyright (c) 2006-2021 Red Hat, Inc.',
       '',
-      `Built-in features: ${buildOf(process.machine).features}`,
+      `Built-in features: ${profileOf(process.machine).corosync.features}`,
       'Available crypto models: nss openssl',
       'Available compression models: zlib lz4 lz4hc lzo2 lzma bzip2 zstd',
     ];

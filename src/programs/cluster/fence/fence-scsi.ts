@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { FileError, look, normalizePath, readFileIfThere, writeFile } from '../../../machine/files';
 import { md5 } from '../../../machine/md5';
 import type { Process } from '../../../shell/process';
@@ -64,7 +65,7 @@ class Registrar {
   }
 
   #notePath(kind: 'key' | 'dev'): string {
-    return `/var/run/cluster${this.process.machine.distribution === 'debian-12' ? '' : '/fence_scsi'}.${kind}`;
+    return `${profileOf(this.process.machine).fenceScsi.storePath}.${kind}`;
   }
 
   /** What this node's unfencing has noted since the boot. */

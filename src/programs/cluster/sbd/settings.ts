@@ -1,10 +1,11 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { readFileIfThere } from '../../../machine/files';
 import type { Machine } from '../../../world/machine';
 import type { SbdState } from '../../../world/sbd';
 
 /** Where the daemon is configured. */
 export function configPath(machine: Machine): string {
-  return machine.distribution === 'debian-12' ? '/etc/default/sbd' : '/etc/sysconfig/sbd';
+  return profileOf(machine).sbd.config;
 }
 
 /** The assignments of the configuration, quotes taken off. */

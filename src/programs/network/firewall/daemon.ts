@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { logTo } from '../../../machine/log';
 import type { ServiceBehaviour } from '../../../machine/service';
 import { bindInterface } from '../../../network/firewall';
@@ -24,8 +25,7 @@ export function bindManaged(machine: Machine): void {
 /** Reads the permanent configuration again; what was only in memory is gone. */
 export function reloadFirewall(machine: Machine): void {
   machine.network.firewall = loadState(machine);
-  // Debian's build asks NetworkManager nothing: there the interfaces fall to the default zone unnamed.
-  if (machine.distribution !== 'debian-12') bindManaged(machine);
+  if (profileOf(machine).firewalld.usesNetworkManager) bindManaged(machine);
 }
 
 function complain(world: World, machine: Machine, message: string): void {
@@ -49,8 +49,7 @@ export const firewalld: ServiceBehaviour = {
     bindManaged(machine);
     return { kind: 'starting', readyAfter: START_MS };
   },
-  command: (machine) =>
-    `/usr/bin/python3${machine.distribution === 'debian-12' ? '' : ' -s'} /usr/sbin/firewalld --nofork --nopid`,
+  command: (machine) => `${profileOf(machine).firewalld.interpreter} /usr/sbin/firewalld --nofork --nopid`,
   stop() {
     return STOP_MS;
   },

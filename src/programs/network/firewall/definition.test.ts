@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { profileOf } from '../../../machine/distribution/profile';
 import { formatService, formatZone } from '../../../network/firewall-files';
 import { PACKAGED_SERVICES } from '../../../network/firewall-services';
 import { packagedFirewallFiles } from '../../../network/firewall-zones';
@@ -99,7 +100,9 @@ describe("firewalld's files", () => {
   });
 
   it('say the same after they were written, for each packaged service', () => {
-    const files = packagedFirewallFiles('centos-stream-9').filter(({ path }) => path.includes('/services/'));
+    const files = packagedFirewallFiles(profileOf({ distribution: 'centos-stream-9' }).firewalld.extraServices).filter(
+      ({ path }) => path.includes('/services/'),
+    );
     expect(files.length).toBe(PACKAGED_SERVICES.size);
     for (const { content } of files) {
       const service = readService(content);

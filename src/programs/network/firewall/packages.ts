@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { configFile, directory, type Package, programs, textFile, unitFile } from '../../../machine/packages/package';
 import { packagedFirewallFiles } from '../../../network/firewall-zones';
 
@@ -95,7 +96,9 @@ export const packages: readonly Package[] = [
       directory('/etc/firewalld', { mode: 0o750 }),
       directory('/etc/firewalld/zones', { mode: 0o750 }),
       directory('/etc/firewalld/services', { mode: 0o750 }),
-      ...packagedFirewallFiles('centos-stream-9').map((file) => textFile(file.path, file.content)),
+      ...packagedFirewallFiles(profileOf({ distribution: 'centos-stream-9' }).firewalld.extraServices).map((file) =>
+        textFile(file.path, file.content),
+      ),
       configFile(
         '/etc/firewalld/firewalld.conf',
         'DefaultZone=public\nCleanupOnExit=yes\nCleanupModulesOnExit=no\nLockdown=no\nIPv6_rpfilter=yes\nIndividualCalls=no\nLogDenied=off\nFirewallBackend=nftables\nFlushAllOnReload=yes\nRFC3964_IPv4=yes\nAllowZoneDrifting=no\n',

@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { listDirectory, lookup, readFileIfThere, writeFile } from '../../../machine/files';
 import {
   formatPolicy,
@@ -41,7 +42,7 @@ export function permanentZones(
   machine: Machine,
   directories: readonly string[] = [PACKAGED_DIRECTORY, CONFIG_DIRECTORY],
 ): Record<string, ZoneFile> {
-  const zones = packagedZones(machine.distribution);
+  const zones = packagedZones(profileOf(machine).firewalld.extraServices);
   for (const directory of directories) {
     for (const { name, content } of filesIn(machine, `${directory}/zones`)) {
       const file = unlessRefused(readZone, content);

@@ -1,4 +1,5 @@
 import { byteLength } from '../../../machine/bytes';
+import { profileOf } from '../../../machine/distribution/profile';
 import { FileError, normalizePath, readFile, writeFile } from '../../../machine/files';
 import type { HttpResponse } from '../../../network/http';
 import type { Message } from '../../../network/http-client';
@@ -209,8 +210,7 @@ async function request(process: Process, options: Given, target: Target, message
     if (connection.kind === 'timeout' && limit !== null) {
       throw new TransferError(28, `Connection timed out after ${elapsed + 1} milliseconds`);
     }
-    const debian = process.machine.distribution === 'debian-12';
-    const reason = debian
+    const reason = profileOf(process.machine).curl.timesConnectErrors
       ? `port ${port} after ${elapsed} ms: Couldn't connect to server`
       : `port ${port}: ${connectError(connection)}`;
     throw new TransferError(connection.kind === 'timeout' ? 28 : 7, `Failed to connect to ${host} ${reason}`);

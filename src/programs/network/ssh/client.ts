@@ -1,4 +1,5 @@
 import { checkPassword, findUser } from '../../../machine/accounts';
+import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, readFileIfThere } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import { reach } from '../../../network/reach';
@@ -207,7 +208,7 @@ async function askAboutHost(
   const shown = session.host === session.address ? session.host : `${session.host} (${session.address})`;
   const named =
     session.port === 22 ? shown : `[${session.host}]:${session.port} ([${session.address}]:${session.port})`;
-  const period = process.machine.distribution === 'debian-12' ? '.' : '';
+  const period = profileOf(process.machine).ssh.periodAfterOtherNames ? '.' : '';
   const others = entries.filter((entry) => entry.key.blob === key.blob);
   const home = process.credentials.home;
   const list = others.map((entry) => `    ${entry.file.replace(home, '~')}:${entry.line}: ${entry.names.join(',')}\n`);
@@ -237,8 +238,9 @@ async function reportChanged(
 ): Promise<void> {
   const kind = kindName(key);
   const rule = '@'.repeat(59);
-  const debian = process.machine.distribution === 'debian-12';
-  const remedy = debian ? ['  remove with:', `  ssh-keygen -f "${offending.file}" -R "${session.host}"`] : [];
+  const remedy = profileOf(process.machine).ssh.suggestsKeyRemoval
+    ? ['  remove with:', `  ssh-keygen -f "${offending.file}" -R "${session.host}"`]
+    : [];
   await complain(
     process,
     settings,

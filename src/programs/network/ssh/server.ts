@@ -1,4 +1,5 @@
 import { findShadow, findUser } from '../../../machine/accounts';
+import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, readFileIfThere, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import type { ServiceBehaviour } from '../../../machine/service';
@@ -31,7 +32,7 @@ export function makeHostKeys(world: World, machine: Machine): KeyType[] {
   const made: KeyType[] = [];
   for (const type of HOST_KEY_TYPES) {
     if (lookup(machine, hostKeyPath(type))) continue;
-    const comment = machine.distribution === 'debian-12' ? `root@${machine.hostname}` : '';
+    const comment = profileOf(machine).ssh.commentsHostKeys ? `root@${machine.hostname}` : '';
     const key = generateKey(world, type, DEFAULT_BITS[type], comment, '');
     const options = { time: world.epoch + world.now, makeParents: true };
     writeFile(machine, hostKeyPath(type), formatPrivate(key), { ...options, mode: 0o600 });
@@ -96,7 +97,7 @@ export function serverConfig(machine: Machine): ServerConfig {
     authorizedKeysFiles: files.length > 0 ? files : ['.ssh/authorized_keys', '.ssh/authorized_keys2'],
     allowUsers: words('allowusers'),
     denyUsers: words('denyusers'),
-    gssapi: machine.distribution === 'centos-stream-9' && yes('gssapiauthentication', true),
+    gssapi: profileOf(machine).ssh.gssapi && yes('gssapiauthentication', true),
   };
 }
 

@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import type { Program } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
 import { letters } from '../../kit/options';
@@ -26,8 +27,7 @@ export const sshKeyscan: Program = async (process) => {
   const port = Number(options.value('p') ?? 22);
   const patience = Number(options.value('T') ?? 5) * 1000;
   const types = (options.value('t') ?? KEY_TYPES.join(',')).split(',');
-  const debian = process.machine.distribution === 'debian-12';
-  const banner = debian ? 'SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u2' : 'SSH-2.0-OpenSSH_8.7';
+  const { banner } = profileOf(process.machine).ssh;
   let found = 0;
   for (const host of options.operands.flatMap((word) => word.split(','))) {
     const result = await resolve(process, host);

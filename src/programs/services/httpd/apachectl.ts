@@ -1,10 +1,10 @@
-import { flavourOf } from '../../../servers/httpd/flavour';
+import { profileOf } from '../../../machine/distribution/profile';
 import type { Program } from '../../../shell/process';
 import { USAGE } from './httpd';
 
 /** The front end of administrators: on CentOS it hands starts and stops to systemd. */
 export const apachectl: Program = async (process) => {
-  const { name } = flavourOf(process.machine);
+  const { name } = profileOf(process.machine).httpd;
   const [verb = '', ...rest] = process.argv.slice(1);
   switch (verb) {
     case 'start':

@@ -1,5 +1,6 @@
+import { profileOf } from '../../../machine/distribution/profile';
+import type { HttpdBuild } from '../../../machine/distribution/types';
 import type { HttpdConfig } from '../../../servers/httpd/config';
-import { type Flavour, flavourOf } from '../../../servers/httpd/flavour';
 import { underRoot } from '../../../servers/httpd/log';
 import {
   loadConfig,
@@ -42,7 +43,7 @@ const SHOWS: Readonly<Record<string, CommandLine['show']>> = {
 };
 
 /** What a call asks for; null: how it is to be called. */
-function parse(given: Given, flavour: Flavour): CommandLine | null {
+function parse(given: Given, flavour: HttpdBuild): CommandLine | null {
   const verb = given.value('k') ?? 'start';
   if (given.has('h') || given.operands.length > 0 || !VERBS.includes(verb)) return null;
   const defines = given.values('D');
@@ -61,7 +62,7 @@ function parse(given: Given, flavour: Flavour): CommandLine | null {
 
 /** The server's program: tells of itself, tests its configuration, and starts and stops the server. */
 export const httpd: Program = async (process) => {
-  const flavour = flavourOf(process.machine);
+  const flavour = profileOf(process.machine).httpd;
   const usage = USAGE(process.argv[0] ?? flavour.name);
   const given = await readCall(process, {
     options: letters('C:D:E:LMSTVXc:d:e:f:hk:ltv'),
@@ -112,7 +113,7 @@ async function tell(process: Process, what: 'test' | 'hosts' | 'modules', config
   return 0;
 }
 
-async function control(process: Process, line: CommandLine, config: HttpdConfig, flavour: Flavour): Promise<number> {
+async function control(process: Process, line: CommandLine, config: HttpdConfig, flavour: HttpdBuild): Promise<number> {
   const { name } = flavour;
   const main = runningMain(process.machine, line.pidFile ?? underRoot(config, config.pidFile));
   if (process.credentials.uid !== 0) {

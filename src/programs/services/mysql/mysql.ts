@@ -1,5 +1,5 @@
 import { MysqlError } from '../../../servers/mysql/error';
-import { DEBIAN, flavourOf, isMariadb } from '../../../servers/mysql/flavour';
+import { flavourOf, isMariadb } from '../../../servers/mysql/flavour';
 import type { Result } from '../../../servers/sql/table';
 import { identifier } from '../../../servers/sql/translation';
 import type { Process } from '../../../shell/process';
@@ -136,7 +136,7 @@ Type 'help;' or '\\h' for help. Type '\\c' to clear the current input statement.
       } catch (error) {
         if (!(error instanceof MysqlError)) throw error;
         if (this.#isInteractive) refuse(errorLine(error));
-        const echo = sql && flavourOf(this.#process.machine) === DEBIAN ? `${RULE}${sql}\n${RULE}\n` : '';
+        const echo = sql && flavourOf(this.#process.machine).echoesFailedStatement ? `${RULE}${sql}\n${RULE}\n` : '';
         refuse(echo + errorLine(error, ` at line ${this.#line}`));
       }
     });

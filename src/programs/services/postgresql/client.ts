@@ -1,7 +1,8 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { look } from '../../../machine/files';
 import { Connection, type Login } from '../../../servers/postgresql/connection';
 import { PostgresError } from '../../../servers/postgresql/error';
-import { flavourOf, SOCKET_DIRECTORY } from '../../../servers/postgresql/flavour';
+import { SOCKET_DIRECTORY } from '../../../servers/postgresql/paths';
 import type { Session } from '../../../servers/postgresql/session';
 import { Stalled } from '../../../servers/sql/fault';
 import type { Result } from '../../../servers/sql/table';
@@ -40,7 +41,7 @@ export function postgresTool<K extends string>(
     const name = programName(process);
     const hint = `Try "${name} --help" for more information.`;
     const answers = {
-      version: `${name} (PostgreSQL) ${flavourOf(process.machine).version}\n`,
+      version: `${name} (PostgreSQL) ${profileOf(process.machine).postgresql.version}\n`,
       help: `Usage:\n  ${name} [OPTION]... ${operands}\n\nOptions:\n${optionLines(options)}`,
     };
     return tool({ options, answers, usage: `${hint}\n` }, async (_, given) => {

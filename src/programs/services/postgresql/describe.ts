@@ -1,5 +1,5 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { databasesIn, rolesIn } from '../../../servers/postgresql/catalogue';
-import { flavourOf } from '../../../servers/postgresql/flavour';
 import { type Session, sequenceOf } from '../../../servers/postgresql/session';
 import { isLike } from '../../../servers/sql/functions';
 import { type Key, listing, type Table } from '../../../servers/sql/table';
@@ -25,7 +25,7 @@ function fits(name: string, pattern = '*'): boolean {
 }
 
 function databases({ store }: Session, pattern?: string): Report {
-  const { locale, major } = flavourOf(store.machine);
+  const { locale, major } = profileOf(store.machine).postgresql;
   const icu = major >= 15 ? { 'ICU Locale': '', 'Locale Provider': 'libc' } : {};
   const rows = databasesIn(store)
     .filter(({ datname }) => fits(datname, pattern))

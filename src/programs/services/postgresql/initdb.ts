@@ -1,6 +1,6 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { changeMode, exists, listDirectory, makeDirectory, normalizePath } from '../../../machine/files';
 import { isMethod } from '../../../servers/postgresql/config';
-import { flavourOf } from '../../../servers/postgresql/flavour';
 import { initialise } from '../../../servers/postgresql/initdb';
 import { storeOf } from '../../../servers/postgresql/server';
 import { onDisk } from '../../../servers/sql/server';
@@ -63,7 +63,7 @@ export const initdb = postgresTool('[DATADIR]', options, async (process, given) 
   await process.stdout.write(`The files belonging to this database system will be owned by user "${owner.user}".
 This user must also own the server process.
 
-The database cluster will be initialized with locale "${flavourOf(process.machine).locale}".\n\n`);
+The database cluster will be initialized with locale "${profileOf(process.machine).postgresql.locale}".\n\n`);
   const wasThere = exists(process.machine, datadir);
   await process.sleep(INIT_MS);
   if (!isEmpty(process, datadir)) {

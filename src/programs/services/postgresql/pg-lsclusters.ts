@@ -1,6 +1,6 @@
 import { exists } from '../../../machine/files';
 import { readSettings } from '../../../servers/postgresql/config';
-import { DEBIAN_CLUSTER } from '../../../servers/postgresql/flavour';
+import { DEBIAN_CLUSTER } from '../../../servers/postgresql/paths';
 import { postmasterOf } from '../../../servers/postgresql/server';
 import { orRefuse } from '../../kit/database';
 import { optionList } from '../../kit/options';

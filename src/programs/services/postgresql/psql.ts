@@ -1,5 +1,5 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { PostgresError } from '../../../servers/postgresql/error';
-import { flavourOf } from '../../../servers/postgresql/flavour';
 import { done, type Result } from '../../../servers/sql/table';
 import { quoted, unescaped } from '../../../servers/sql/tokens';
 import type { Process } from '../../../shell/process';
@@ -106,13 +106,14 @@ class Psql {
       throw error;
     }
     await end('COMMIT');
-    for (const result of results.slice(flavourOf(this.process.machine).major < 15 ? -1 : 0)) await this.#show(result);
+    for (const result of results.slice(profileOf(this.process.machine).postgresql.major < 15 ? -1 : 0))
+      await this.#show(result);
     return undefined;
   }
 
   async #converse(): Promise<void> {
     this.#isInteractive = true;
-    await this.#tell(`psql (${flavourOf(this.process.machine).version})\nType "help" for help.\n\n`);
+    await this.#tell(`psql (${profileOf(this.process.machine).postgresql.version})\nType "help" for help.\n\n`);
     const prompter = new Prompter(this.process);
     await this.#read(async () => {
       const { state, isSuperuser } = this.client.connection;

@@ -3,7 +3,7 @@ import type { Process, Program } from '../../../shell/process';
 import { peerFenced } from '../../../storage/drbd/connection';
 import { showGenerations } from '../../../storage/drbd/metadata';
 import { type Side, say } from '../../../storage/drbd/side';
-import { isNine } from '../../../storage/drbd/states';
+import { isDrbd9 } from '../../../storage/drbd/states';
 import { attempt, refuse } from '../../kit/errors';
 import { type Given, type Option, optionList } from '../../kit/options';
 import { readCall } from '../../kit/program';
@@ -49,7 +49,7 @@ const LISTED =
   invalidate-remote outdate resize verify pause-sync resume-sync adjust adjust-with-progress wait-connect wait-con-int role cstate
   dstate dump dump-xml create-md show-gi get-gi dump-md wipe-md apply-al hidden-commands`.split(/\s+/);
 
-const apiOf = ({ machine }: Process) => (isNine(machine) ? 2 : 1);
+const apiOf = ({ machine }: Process) => (isDrbd9(machine) ? 2 : 1);
 const inColumns = (verbs: readonly string[]) =>
   verbs.map((verb, at) => (at % 2 === 0 ? '\n ' : '') + verb.padEnd(35)).join('');
 
@@ -58,7 +58,7 @@ function usage(process: Process): string {
 }
 
 function version(process: Process): string {
-  const module = process.transact(loadDrbd) ? (isNine(process.machine) ? '09010e' : '08040b') : '000000';
+  const module = process.transact(loadDrbd) ? (isDrbd9(process.machine) ? '09010e' : '08040b') : '000000';
   return `DRBDADM_BUILDTAG=${BUILD.replace(/[ ,]/g, '\\$&')}\nDRBDADM_API_VERSION=${apiOf(process)}\nDRBD_KERNEL_VERSION_CODE=0x${module}\nDRBDADM_VERSION_CODE=0x091600\nDRBDADM_VERSION=9.22.0\n`;
 }
 

@@ -1,6 +1,6 @@
 import { live, type Process } from '../../../shell/process';
 import { type Side, sidesOn } from '../../../storage/drbd/side';
-import { deviceName, isNine } from '../../../storage/drbd/states';
+import { deviceName, isDrbd9 } from '../../../storage/drbd/states';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { refuse, tool } from '../../kit/errors';
@@ -64,7 +64,7 @@ function sidesNamed({ world, machine }: Process, object: string): Side[] {
 export async function showAll(process: Process, given: Given): Promise<void> {
   const shown = sidesNamed(process, 'all').map((side) => status(side, given.has('verbose'), given.has('statistics')));
   await process.stdout.write(
-    shown.join('') || (isNine(process.machine) ? '# No currently configured DRBD found.\n' : ''),
+    shown.join('') || (isDrbd9(process.machine) ? '# No currently configured DRBD found.\n' : ''),
   );
 }
 

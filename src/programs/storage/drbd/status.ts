@@ -1,10 +1,10 @@
 import { type Side, sizeOf } from '../../../storage/drbd/side';
-import { hasQuorum, isNine, oldConnectionState, statesOf, suspension } from '../../../storage/drbd/states';
+import { hasQuorum, isDrbd9, oldConnectionState, statesOf, suspension } from '../../../storage/drbd/states';
 
 const line = (indent: number, ...fields: (string | false | undefined)[]) =>
   `${' '.repeat(indent)}${fields.filter(Boolean).join(' ')}\n`;
-const peerNameOf = ({ machine, resource }: Side) => (isNine(machine) ? resource.peerName : 'peer');
-const hasConnection = ({ machine, resource }: Side) => isNine(machine) || resource.link !== undefined;
+const peerNameOf = ({ machine, resource }: Side) => (isDrbd9(machine) ? resource.peerName : 'peer');
+const hasConnection = ({ machine, resource }: Side) => isDrbd9(machine) || resource.link !== undefined;
 
 /** What is as it should be is left out, unless `verbose`. */
 export function status(side: Side, verbose: boolean, statistics: boolean): string {
@@ -34,7 +34,7 @@ export function status(side: Side, verbose: boolean, statistics: boolean): strin
       line(
         4,
         verbose && 'volume:0',
-        unusual('replication', repl, isNine(side.machine) ? 'Established' : undefined),
+        unusual('replication', repl, isDrbd9(side.machine) ? 'Established' : undefined),
         `peer-disk:${pdsk}`,
         done,
         unusual('resync-suspended', sync?.pausedBy ?? 'no', 'no'),
@@ -54,7 +54,7 @@ export function objectsOf(side: Side): [object: string, fields: string[]][] {
   const { resource } = side;
   const { role, conn, peer, disk, pdsk, repl } = statesOf(resource);
   const name = `name:${resource.name}`;
-  const toPeer = `${name} peer-node-id:${Number(isNine(side.machine) && resource.peerName > side.machine.hostname)} conn-name:${peerNameOf(side)}`;
+  const toPeer = `${name} peer-node-id:${Number(isDrbd9(side.machine) && resource.peerName > side.machine.hostname)} conn-name:${peerNameOf(side)}`;
   return Object.entries({
     [`resource ${name}`]: [`role:${role}`, `suspended:${suspension(resource)}`],
     [`connection ${toPeer}`]: [`connection:${conn}`, `role:${peer}`],
@@ -71,7 +71,7 @@ export function objectsOf(side: Side): [object: string, fields: string[]][] {
 export function shortStates({ machine, resource }: Side) {
   const { role, conn, peer, disk, pdsk } = statesOf(resource);
   const dstate = `${disk}/${pdsk}`;
-  return isNine(machine)
+  return isDrbd9(machine)
     ? { role, cstate: conn, dstate }
     : { role: `${role}/${peer}`, cstate: oldConnectionState(resource), dstate };
 }

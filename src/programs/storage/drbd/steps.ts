@@ -3,7 +3,7 @@ import { deviceNamed, findDevice, isBusy } from '../../../storage/devices';
 import { layoutOf } from '../../../storage/drbd/metadata';
 import * as kernel from '../../../storage/drbd/requests';
 import { partnerOf, publish, type Side, sideAt } from '../../../storage/drbd/side';
-import { deviceName, isNine } from '../../../storage/drbd/states';
+import { deviceName, isDrbd9 } from '../../../storage/drbd/states';
 import { readContent } from '../../../storage/io';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
@@ -41,7 +41,7 @@ interface Subject {
 
 /** drbdsetup names a resource, or a minor number. */
 function objectOf(machine: Machine, verb: string, { name, minor }: Subject): string {
-  const byName = isNine(machine)
+  const byName = isDrbd9(machine)
     ? /^(?!attach|detach|resize|outdate|invalidate$|dstate)/
     : /^(down|status|connect|disconnect)$/;
   return byName.test(verb) ? name : String(minor);
@@ -54,7 +54,7 @@ export class SetupFailure extends Refusal {
   constructor(machine: Machine, verb: string, subject: Subject, text: string, status: number) {
     const object = objectOf(machine, verb, subject);
     super(
-      `${object}: ${text}\nCommand 'drbdsetup${isNine(machine) ? '' : '-84'} ${verb} ${object}' terminated with exit code ${status}`,
+      `${object}: ${text}\nCommand 'drbdsetup${isDrbd9(machine) ? '' : '-84'} ${verb} ${object}' terminated with exit code ${status}`,
       status,
     );
     this.said = `${object}: ${text}`;
@@ -98,7 +98,7 @@ export function knownSide(world: World, machine: Machine, plan: Plan, verb: stri
   throw new SetupFailure(machine, verb, subjectOf(plan), text, 10);
 }
 
-export const formatOf = (machine: Machine): string => (isNine(machine) ? 'v09' : 'v08');
+export const formatOf = (machine: Machine): string => (isDrbd9(machine) ? 'v09' : 'v08');
 
 /** drbdmeta has failed. */
 export function metaFailure(machine: Machine, { own }: Plan, verb: string, text: string, code = 20): never {

@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import {
   exists,
   look,
@@ -27,9 +28,8 @@ import { complaint, errorText } from './call';
 /** A target at one portal, by one interface. */
 export type NodeRecord = Readonly<Pick<Session, 'target' | 'tag' | 'portal' | 'iface' | 'settings'>>;
 
-const isDebian = ({ distribution }: Machine) => distribution === 'debian-12';
-const rootOf = (machine: Machine) => (isDebian(machine) ? '/etc/iscsi' : '/var/lib/iscsi');
-export const versionOf = (machine: Machine): string => (isDebian(machine) ? '2.1.8' : '6.2.1.4');
+const rootOf = (machine: Machine) => profileOf(machine).iscsi.database;
+export const versionOf = (machine: Machine): string => profileOf(machine).iscsi.version;
 
 function entries(machine: Machine, path: string): string[] {
   const folder = look(machine, path);

@@ -1,4 +1,5 @@
 import { randomHex } from '../../../kernel/random';
+import { profileOf } from '../../../machine/distribution/profile';
 import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 
@@ -8,8 +9,7 @@ const usage = 'Usage: iscsi-iname [-h | --help | -p <prefix>]\n';
 export const iname = program(
   { options: optionList('-p, --prefix=PREFIX', '-h, --help'), usage, answers: { help: usage } },
   async (process, given) => {
-    const usual =
-      process.machine.distribution === 'debian-12' ? 'iqn.2016-04.com.open-iscsi' : 'iqn.1994-05.com.redhat';
+    const usual = profileOf(process.machine).iscsi.namePrefix;
     await process.stdout.write(
       `${given.value('prefix') ?? usual}:${process.transact((world) => randomHex(world, 12))}\n`,
     );

@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { initiatorName } from '../../../machine/packages/debian-iscsi';
 import { binary, configFile, directory, type Package, programs, unitFile } from '../../../machine/packages/package';
 
@@ -88,7 +89,7 @@ export const packages: readonly Package[] = [
       initiatorName('iqn.1994-05.com.redhat'),
       configFile('/etc/iscsi/iscsid.conf', '', {
         mode: 0o600,
-        generate: ({ distribution }) => configuration(distribution === 'debian-12' ? 'manual' : 'automatic'),
+        generate: (machine) => configuration(profileOf(machine).iscsi.startup),
       }),
       ...['ifaces', 'nodes', 'send_targets', 'static'].map((name) => directory(`/var/lib/iscsi/${name}`)),
       ...Object.entries(UNITS).map(([name, text]) => unitFile(name, text)),

@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { errorText, exists, look, normalizePath, readFileIfThere, realPath, volumeAt } from '../../../machine/files';
 import { resolveHost } from '../../../network/resolve';
 import { clientNetwork } from '../../../servers/nfs/access';
@@ -12,7 +13,7 @@ import {
   readExports,
   spelledOut,
 } from '../../../servers/nfs/exports';
-import { ETAB, isDebian, keepLines, NFSD, namesIn, STATE } from '../../../servers/nfs/state';
+import { ETAB, keepLines, NFSD, namesIn, STATE } from '../../../servers/nfs/state';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
 import { type Given, letters } from '../../kit/options';
@@ -41,7 +42,11 @@ class Reading {
 
   async file(path: string): Promise<Export[]> {
     const { machine } = this.process;
-    const { entries, warnings, error } = readExports(readFileIfThere(machine, path) ?? '', path, isDebian(machine));
+    const { entries, warnings, error } = readExports(
+      readFileIfThere(machine, path) ?? '',
+      path,
+      profileOf(machine).nfs.warnsOfSubtreeCheck,
+    );
     for (const warning of warnings) await this.warn(warning);
     if (error) await this.fail(error);
     return entries;

@@ -1,5 +1,5 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { exportTable } from '../../../servers/nfs/access';
-import { utilsVersion } from '../../../servers/nfs/daemons';
 import { clientKind } from '../../../servers/nfs/exports';
 import { linesOf, RMTAB } from '../../../servers/nfs/state';
 import type { Machine } from '../../../world/machine';
@@ -46,7 +46,7 @@ const options = optionList(
 
 /** showmount of nfs-utils. It asks mountd, which knows nothing of the clients of version 4. */
 export const showmount = tool({ options, usage: USAGE, answers: { help: USAGE } }, async (process, given) => {
-  if (given.has('version')) return process.stdout.write(`showmount for ${utilsVersion(process.machine)}\n`);
+  if (given.has('version')) return process.stdout.write(`showmount for ${profileOf(process.machine).nfs.version}\n`);
   const [list, second] = (['exports', 'all', 'directories'] as const).filter((key) => given.has(key));
   if (second) refuse('showmount: only one of -a, -d or -e is allowed');
   const [host = process.machine.hostname, further] = given.operands;

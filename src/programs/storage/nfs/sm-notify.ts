@@ -1,7 +1,7 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { exists } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import { resolveHost, reverseLookup } from '../../../network/resolve';
-import { utilsVersion } from '../../../servers/nfs/daemons';
 import { notifyClients } from '../../../servers/nfs/locks';
 import { keepLines } from '../../../servers/nfs/state';
 import { letters } from '../../kit/options';
@@ -18,7 +18,7 @@ export const smNotify = program(
         logTo(world, machine, { identifier: 'sm-notify', pid: process.pid, priority: status ? 3 : 5, message });
         return status;
       };
-      say(`Version ${utilsVersion(machine)} starting`);
+      say(`Version ${profileOf(machine).nfs.version} starting`);
       if (process.credentials.uid !== 0) return say(`Unable to open ${PID_FILE}: Permission denied`, 1);
       if (exists(machine, PID_FILE) && !given.has('f')) return say('Already notifying clients; Exiting!');
       keepLines(world, machine, PID_FILE, [String(process.pid)]);

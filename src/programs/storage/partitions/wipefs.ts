@@ -1,10 +1,11 @@
 import { baseName } from '../../../machine/files';
 import { layoutOf } from '../../../storage/drbd/metadata';
+import { isDrbd9 } from '../../../storage/drbd/states';
 import { refuse } from '../../kit/errors';
 import { chooseFields, type Field, listing } from '../../kit/listing';
 import { optionList } from '../../kit/options';
 import { RawDevice } from '../storage-utils/raw-device';
-import { isDebian, utilLinuxTool, wrongUsage } from '../storage-utils/util-linux';
+import { utilLinuxTool, wrongUsage } from '../storage-utils/util-linux';
 import { informKernel, SECTOR } from './label';
 
 /** The bytes by which a content is known. */
@@ -30,7 +31,7 @@ const MARKS: Readonly<Record<string, readonly [offset: number, bytes: string]>> 
 /** DRBD's metadata lies at the end, beside whatever the device begins with. */
 function drbdMagic(disk: RawDevice): Magic[] {
   const start = layoutOf(disk.device).metaOffset;
-  const bytes = `\x83\x74\x02${isDebian(disk.process) ? '\x6b' : '\x6d'}`;
+  const bytes = `\x83\x74\x02${isDrbd9(disk.process.machine) ? '\x6d' : '\x6b'}`;
   return disk.content(start)?.kind === 'drbd' ? [{ disk, type: 'drbd', start, offset: start + 0x3c, bytes }] : [];
 }
 

@@ -1,13 +1,12 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import type { Process, Program } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
 import { type Given, type Option, optionList } from '../../kit/options';
 import { showSize, utilLinuxSize } from '../../kit/size';
 import { optionLines } from '../../kit/usage';
 
-/** Debian 12 has later versions of the disk tools than CentOS Stream 9, and they differ in places. */
-export const isDebian = ({ machine }: Process): boolean => machine.distribution === 'debian-12';
-
-export const utilLinuxVersion = (process: Process): string => `util-linux ${isDebian(process) ? '2.38.1' : '2.37.4'}`;
+export const utilLinuxVersion = (process: Process): string =>
+  `util-linux ${profileOf(process.machine).utilLinux.version}`;
 
 /** `1.5 GiB`. */
 export function spelledSize(bytes: number, decimals = 1): string {

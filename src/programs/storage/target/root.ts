@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { readFileIfThere } from '../../../machine/files';
 import { allGroups, LioError, saveFile } from '../../../servers/lio/state';
 import { backstoresNode } from './backstores';
@@ -65,7 +66,7 @@ function otherFabric(name: string): Node {
 
 export function rootNode(context: Context): Node {
   const { machine, out } = context;
-  const others = machine.distribution === 'debian-12' ? ['loopback', 'vhost', 'xen-pvscsi'] : ['loopback'];
+  const others = profileOf(machine).target.otherFabrics;
   return {
     name: '/',
     children: () => [backstoresNode(context), iscsiNode(context), ...others.map(otherFabric)],

@@ -76,5 +76,3 @@ export const userOptions = optionList(
   '--badname',
   'nolog: -l, --no-log-init',
 );
-
-export const NAME = /^[a-zA-Z_][a-zA-Z0-9_.-]*\$?$/;

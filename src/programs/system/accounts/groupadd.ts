@@ -1,6 +1,8 @@
 import { findGroup, freeId, listGroups, writeGroup } from '../../../machine/accounts';
 import { optionList } from '../../kit/options';
-import { NAME, number, Refused, tool } from './account-tool';
+import { number, Refused, tool } from './account-tool';
+
+const GROUP_NAME = /^[a-zA-Z_][a-zA-Z0-9_.-]*\$?$/;
 
 /** `groupadd`. */
 export const groupadd = tool(
@@ -8,7 +10,7 @@ export const groupadd = tool(
   'Usage: groupadd [options] GROUP\n',
   async (process, options, name) => {
     const { machine } = process;
-    if (!NAME.test(name)) throw new Refused(`'${name}' is not a valid group name`, 3);
+    if (!GROUP_NAME.test(name)) throw new Refused(`'${name}' is not a valid group name`, 3);
     if (findGroup(machine, name)) {
       if (options.has('force')) return 0;
       throw new Refused(`group '${name}' already exists`, 9);

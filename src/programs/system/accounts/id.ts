@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { readFileIfThere } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
@@ -38,7 +39,7 @@ function fullIdentity(process: Process, who: Identity): string {
   const { machine } = process;
   const named = (number: number, name: string) => (name === String(number) ? name : `${number}(${name})`);
   const groups = who.groups.map((gid) => named(gid, groupName(machine, gid))).join(',');
-  const selinux = machine.distribution === 'centos-stream-9' && process.argv.length === 1;
+  const selinux = profileOf(machine).selinux && process.argv.length === 1;
   const context =
     selinux && readFileIfThere(machine, '/sys/fs/selinux/enforce') !== undefined
       ? ' context=unconfined_u:unconfined_r:unconfined_t:s0-s0:c0.c1023'

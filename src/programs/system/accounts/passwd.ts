@@ -1,4 +1,5 @@
 import { checkPassword, findShadow, findUser, type ShadowEntry, writeShadow } from '../../../machine/accounts';
+import { profileOf } from '../../../machine/distribution/profile';
 import type { Process, Program } from '../../../shell/process';
 import { popt } from '../../kit/dialects';
 import { type Given, optionList } from '../../kit/options';
@@ -26,16 +27,16 @@ const TRIES = 3;
 
 /** The words of a distribution's passwd. */
 interface Wording {
-  centos: boolean;
+  standalone: boolean;
   unknown: (name: string) => string;
 }
 
-/** `passwd`, as CentOS has it (of the package passwd), or Debian's of shadow where the machine is one. */
+/** `passwd`: the standalone program of the package passwd, or the one of shadow, whichever the distribution ships. */
 export const passwd: Program = async (process) => {
-  const centos = process.machine.distribution !== 'debian-12';
+  const standalone = profileOf(process.machine).accounts.passwdPackage === 'passwd';
   const options = await readCall(process, {
-    options: centos ? specs : specs.filter(({ key }) => key !== 'stdin'),
-    ...(centos
+    options: standalone ? specs : specs.filter(({ key }) => key !== 'stdin'),
+    ...(standalone
       ? { dialect: { ...popt, complaint: (program, said) => `${program}: bad argument ${said}\n` } }
       : { usage: 'Usage: passwd [options] [LOGIN]\n', status: 6 }),
   });
@@ -43,12 +44,13 @@ export const passwd: Program = async (process) => {
   const root = process.credentials.uid === 0;
   const name = options.operands[0] ?? process.credentials.user;
   const words: Wording = {
-    centos,
-    unknown: (user) => (centos ? `passwd: Unknown user name '${user}'.\n` : `passwd: user '${user}' does not exist\n`),
+    standalone,
+    unknown: (user) =>
+      standalone ? `passwd: Unknown user name '${user}'.\n` : `passwd: user '${user}' does not exist\n`,
   };
   if (!root && name !== process.credentials.user) {
     await process.stderr.write(
-      centos
+      standalone
         ? 'passwd: Only root can specify a user name.\n'
         : `passwd: You may not view or modify password information for ${name}.\n`,
     );
@@ -59,13 +61,13 @@ export const passwd: Program = async (process) => {
     await process.stderr.write(words.unknown(name));
     return 1;
   }
-  if (options.has('status')) return status(process, entry, centos);
+  if (options.has('status')) return status(process, entry, standalone);
   const change = administrative(options.given.map(({ key }) => key));
   if (change && !root) {
     await process.stderr.write('passwd: Only root can do that.\n');
     return 1;
   }
-  if (change) return administer(process, entry, change, centos);
+  if (change) return administer(process, entry, change, standalone);
   if (options.has('max') || options.has('min') || options.has('warn') || options.has('inactive')) {
     return adjustAging(process, entry, options);
   }
@@ -74,7 +76,7 @@ export const passwd: Program = async (process) => {
     return 1;
   }
   if (options.has('stdin')) return fromStdin(process, name);
-  return centos ? interactive(process, name, root) : debianInteractive(process, name);
+  return standalone ? interactive(process, name, root) : shadowInteractive(process, name);
 };
 
 type Change = 'lock' | 'unlock' | 'delete' | 'expire';
@@ -83,10 +85,10 @@ function administrative(keys: readonly string[]): Change | undefined {
   return (['lock', 'unlock', 'delete', 'expire'] as const).find((change) => keys.includes(change));
 }
 
-async function administer(process: Process, entry: ShadowEntry, change: Change, centos: boolean): Promise<number> {
+async function administer(process: Process, entry: ShadowEntry, change: Change, standalone: boolean): Promise<number> {
   const time = process.world.epoch + process.world.now;
   const next = { ...entry };
-  if (change === 'lock' && !next.hash.startsWith('!')) next.hash = `!${centos ? '!' : ''}${next.hash}`;
+  if (change === 'lock' && !next.hash.startsWith('!')) next.hash = `!${standalone ? '!' : ''}${next.hash}`;
   if (change === 'unlock') next.hash = next.hash.replace(/^!+/, '');
   if (change === 'delete') next.hash = '';
   if (change === 'expire') next.changed = 0;
@@ -105,7 +107,7 @@ async function administer(process: Process, entry: ShadowEntry, change: Change, 
     expire: 'Expiring password',
   }[change];
   await process.stdout.write(
-    centos ? `${verb} for user ${entry.name}.\npasswd: Success\n` : 'passwd: password changed.\n',
+    standalone ? `${verb} for user ${entry.name}.\npasswd: Success\n` : 'passwd: password changed.\n',
   );
   return 0;
 }
@@ -122,9 +124,9 @@ async function adjustAging(process: Process, entry: ShadowEntry, options: Given)
   return 0;
 }
 
-async function status(process: Process, entry: ShadowEntry, centos: boolean): Promise<number> {
+async function status(process: Process, entry: ShadowEntry, standalone: boolean): Promise<number> {
   const locked = entry.hash.startsWith('!') || entry.hash.startsWith('*');
-  const code = entry.hash === '' ? 'NP' : locked ? (centos ? 'LK' : 'L') : centos ? 'PS' : 'P';
+  const code = entry.hash === '' ? 'NP' : locked ? (standalone ? 'LK' : 'L') : standalone ? 'PS' : 'P';
   const day = formatDate(process, (entry.changed ?? 0) * 86_400_000, '%Y-%m-%d');
   const rest = `${day} ${entry.minDays ?? -1} ${entry.maxDays ?? -1} ${entry.warnDays ?? -1} ${entry.inactive ?? -1}`;
   const notes: Readonly<Record<string, string>> = {
@@ -132,7 +134,7 @@ async function status(process: Process, entry: ShadowEntry, centos: boolean): Pr
     LK: 'Password locked.',
     PS: 'Password set, SHA512 crypt.',
   };
-  const note = centos ? notes[code] : undefined;
+  const note = standalone ? notes[code] : undefined;
   await process.stdout.write(`${entry.name} ${code} ${rest}${note === undefined ? '' : ` (${note})`}\n`);
   return 0;
 }
@@ -182,7 +184,7 @@ async function interactive(process: Process, name: string, root: boolean): Promi
   return 1;
 }
 
-async function debianInteractive(process: Process, name: string): Promise<number> {
+async function shadowInteractive(process: Process, name: string): Promise<number> {
   const first = await askSecret(process, 'New password: ');
   const second = first === null ? null : await askSecret(process, 'Retype new password: ');
   if (first !== null && first === second && first !== '') {

@@ -9,16 +9,16 @@ import {
   type User,
   writeGroup,
 } from '../../../machine/accounts';
+import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import type { Process } from '../../../shell/process';
-import { groupOf, NAME, number, Refused, tool, userOptions } from './account-tool';
+import { groupOf, number, Refused, tool, userOptions } from './account-tool';
 
 const USER_USAGE = 'Usage: useradd [options] LOGIN\n       useradd -D\n       useradd -D [options]\n';
 
 function checkName(process: Process, name: string, badAllowed: boolean): void {
-  const debian = process.machine.distribution === 'debian-12';
-  const fine = debian ? !/[\s:/,]/.test(name) && !/^[-+~]/.test(name) : NAME.test(name);
+  const fine = profileOf(process.machine).accounts.useradd.validName.test(name);
   if (!fine && !badAllowed) throw new Refused(`invalid user name '${name}': use --badname to ignore`, 3);
 }
 
@@ -43,24 +43,24 @@ export const useradd = tool(userOptions, USER_USAGE, async (process, options, na
   const groups = listGroups(machine).map((group) => group.gid);
   const ownGid = groups.includes(uid) ? freeId(groups, system) : uid;
   const gid = gidText ? groupOf(machine, gidText).gid : options.has('nogroup') ? 100 : ownGid;
-  const debian = machine.distribution === 'debian-12';
-  const shell = options.value('shell') ?? (debian ? '/bin/sh' : '/bin/bash');
+  const defaults = profileOf(machine).accounts.useradd;
+  const shell = options.value('shell') ?? defaults.shell;
   const home = options.value('home') ?? `${options.value('base') ?? '/home'}/${name}`;
   const user: User = { name, uid, gid, comment: options.value('comment') ?? '', home, shell };
-  const wantsHome = options.has('create') || (!debian && !system && !options.has('nocreate'));
+  const wantsHome = options.has('create') || (defaults.createHome && !system && !options.has('nocreate'));
   const homeExists = lookup(machine, home) !== undefined;
   process.transact((world, draft) => {
     const time = world.epoch + world.now;
     if (!gidText && !options.has('nogroup')) writeGroup(draft, { name, gid, members: [] }, time);
     const aging = system ? { minDays: null, maxDays: null, warnDays: null } : {};
     addUser(draft, user, time, {
-      ...(debian ? { hash: '!' } : {}),
+      hash: defaults.lockedHash,
       ...aging,
       ...(options.value('password') ? { hash: options.value('password') ?? '' } : {}),
     });
     for (const group of extra) writeGroup(draft, { ...group, members: [...group.members, name] }, time);
-    if (wantsHome) makeHome(draft, user, time, debian ? 0o755 : 0o700);
-    if (wantsHome && !debian) {
+    if (wantsHome) makeHome(draft, user, time, defaults.homeMode);
+    if (wantsHome && defaults.createMailSpool) {
       writeFile(draft, `/var/spool/mail/${name}`, '', {
         time,
         mode: 0o660,

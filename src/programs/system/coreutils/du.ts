@@ -33,7 +33,7 @@ export const du: Program = (process) =>
       const inBytes = options.has('apparent') || options.has('bytes');
       // What a file takes on the disk, or how long it is: in KiB, or in bytes.
       const measure = (inode: Inode) =>
-        inBytes ? fileSize(inode, process.machine.distribution) : blocks(inode, process.machine.distribution) * 1024;
+        inBytes ? fileSize(inode, process.machine) : blocks(inode, process.machine) * 1024;
       const limit = options.has('summary') ? 0 : Number(options.value('depth') ?? Number.POSITIVE_INFINITY);
       const unit = options.has('bytes') ? 1 : options.has('mega') ? 2 ** 20 : 1024;
       const show = (bytes: number) =>

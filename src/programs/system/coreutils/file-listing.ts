@@ -6,8 +6,8 @@ import { unixNow } from './common';
 import { formatDate } from './dates';
 
 /** Disk use in 1 KiB blocks, of a file system with 4 KiB clusters. */
-export function blocks(inode: Inode, distribution: Machine['distribution']): number {
-  if (inode.kind === 'directory') return fileSize(inode, distribution) === 4096 ? 4 : 0;
+export function blocks(inode: Inode, machine: Machine): number {
+  if (inode.kind === 'directory') return fileSize(inode, machine) === 4096 ? 4 : 0;
   if (inode.kind !== 'file') return 0;
   // A sparse file holds no more than what was written to it.
   const held = inode.program === undefined ? Math.min(fileSize(inode), inode.content.length * 4) : fileSize(inode);

@@ -240,9 +240,9 @@ class Expression {
   #listing({ path, inode }: Found): string {
     const { machine } = this.#process;
     const place = String(inodeNumber(absolute(this.#process, path), inode)).padStart(9);
-    const used = String(blocks(inode, machine.distribution)).padStart(6);
+    const used = String(blocks(inode, machine)).padStart(6);
     const owner = `${userName(machine, inode.uid).padEnd(8)} ${groupName(machine, inode.gid).padEnd(8)}`;
-    const size = String(fileSize(inode, machine.distribution)).padStart(8);
+    const size = String(fileSize(inode, machine)).padStart(8);
     const target = inode.kind === 'symlink' ? ` -> ${inode.target}` : '';
     const links = String(linkCount(inode)).padStart(3);
     return `${place} ${used} ${modeString(inode)} ${links} ${owner} ${size} ${listTime(this.#process, inode.mtime)} ${path}${target}\n`;
@@ -443,7 +443,7 @@ class Expression {
       f: () => found.base,
       h: () => found.path.replace(/\/[^/]*$/, '') || '/',
       d: () => String(found.depth),
-      s: () => String(fileSize(inode, machine.distribution)),
+      s: () => String(fileSize(inode, machine)),
       m: () => inode.mode.toString(8),
       M: () => modeString(inode),
       u: () => userName(machine, inode.uid),
@@ -455,8 +455,8 @@ class Expression {
       n: () => String(linkCount(inode)),
       i: () => String(inodeNumber(absolute(this.#process, found.path), inode)),
       P: () => found.path.replace(/^[^/]*\/?/, ''),
-      b: () => String(blocks(inode, machine.distribution) * 2),
-      k: () => String(blocks(inode, machine.distribution)),
+      b: () => String(blocks(inode, machine) * 2),
+      k: () => String(blocks(inode, machine)),
       '%': () => '%',
       t: () => formatDate(this.#process, inode.mtime, '%a %b %e %H:%M:%S.%N %Y'),
     };

@@ -137,7 +137,7 @@ async function listOne(
   const ordered = order(entries, options, process.env);
   if (options.has('long') || options.has('numeric') || options.has('blocks')) {
     await process.stdout.write(
-      `total ${ordered.reduce((sum, entry) => sum + blocks(entry.inode, process.machine.distribution), 0)}\n`,
+      `total ${ordered.reduce((sum, entry) => sum + blocks(entry.inode, process.machine), 0)}\n`,
     );
   }
   await print(process, ordered, options);
@@ -186,7 +186,7 @@ async function print(process: Process, entries: Entry[], options: Given): Promis
     );
     return;
   }
-  const sizes = entries.map((entry) => String(blocks(entry.inode, process.machine.distribution)));
+  const sizes = entries.map((entry) => String(blocks(entry.inode, process.machine)));
   const room = Math.max(...sizes.map((size) => size.length));
   const names = entries.map(
     (entry, i) =>
@@ -307,7 +307,7 @@ function longLines(process: Process, entries: Entry[], options: Given): string[]
   const rows = entries.map((entry) => {
     const { inode } = entry;
     const below = inode.kind === 'directory' ? Object.values(inode.entries) : null;
-    const size = fileSize(inode, machine.distribution);
+    const size = fileSize(inode, machine);
     const time =
       options.has('fullTime') || options.value('timeStyle') === 'full-iso'
         ? formatDate(process, inode.mtime, '%Y-%m-%d %H:%M:%S.%N %z')
@@ -316,7 +316,7 @@ function longLines(process: Process, entries: Entry[], options: Given): string[]
           : listTime(process, inode.mtime);
     return [
       ...(options.has('inode') ? [String(inodeNumber(entry.path, inode))] : []),
-      ...(options.has('blocks') ? [String(blocks(inode, machine.distribution))] : []),
+      ...(options.has('blocks') ? [String(blocks(inode, machine))] : []),
       `${modeString(inode)}${process.machine.kind === 'guest' && options.has('context') ? '.' : ''}`,
       String(below ? 2 + below.filter(({ kind }) => kind === 'directory').length : linkCount(inode)),
       ...(options.has('noOwner') ? [] : [numeric ? String(inode.uid) : userName(machine, inode.uid)]),

@@ -68,11 +68,11 @@ function statFormat(process: Process, operand: string, path: string, inode: Inod
     g: () => String(inode.gid),
     U: () => userName(process.machine, inode.uid),
     G: () => groupName(process.machine, inode.gid),
-    s: () => String(fileSize(inode, process.machine.distribution)),
+    s: () => String(fileSize(inode, process.machine)),
     F: () => kindName(inode),
     i: () => String(inodeNumber(path, inode)),
     h: () => String(linkCount(inode)),
-    b: () => String(blocks(inode, process.machine.distribution) * 2),
+    b: () => String(blocks(inode, process.machine) * 2),
     B: () => '512',
     o: () => '4096',
     Y: () => String(Math.floor(inode.mtime / 1000)),
@@ -92,7 +92,7 @@ function statText(process: Process, operand: string, path: string, inode: Inode)
   const name = inode.kind === 'symlink' ? `${operand} -> ${inode.target}` : operand;
   return [
     `  File: ${name}`,
-    `  Size: ${String(fileSize(inode, process.machine.distribution)).padEnd(10)}\tBlocks: ${String(blocks(inode, process.machine.distribution) * 2).padEnd(10)} IO Block: 4096   ${kindName(inode)}`,
+    `  Size: ${String(fileSize(inode, process.machine)).padEnd(10)}\tBlocks: ${String(blocks(inode, process.machine) * 2).padEnd(10)} IO Block: 4096   ${kindName(inode)}`,
     `Device: 8,4\tInode: ${String(inodeNumber(path, inode)).padEnd(11)} Links: ${linkCount(inode)}`,
     `Access: (${inode.mode.toString(8).padStart(4, '0')}/${modeString(inode)})  Uid: (${String(inode.uid).padStart(5)}/${userName(process.machine, inode.uid).padStart(8)})   Gid: (${String(inode.gid).padStart(5)}/${groupName(process.machine, inode.gid).padStart(8)})`,
     at('Access'),

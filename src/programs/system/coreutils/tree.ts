@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
@@ -42,8 +43,7 @@ export const tree: Program = (process) =>
         status = 2;
         continue;
       }
-      // tree 2.1, which Debian has, counts the directory that it begins at.
-      if (process.machine.distribution === 'debian-12' && Object.keys(inode.entries).length > 0) view.directories++;
+      if (profileOf(process.machine).tools.treeCountsRoot && Object.keys(inode.entries).length > 0) view.directories++;
       await process.stdout.write(`${view.label(operand, inode)}\n${view.below(operand, inode, '', 1)}`);
     }
     if (!options.has('noReport')) {

@@ -1,4 +1,4 @@
-import { lookup } from '../../../machine/files';
+import { profileOf } from '../../../machine/distribution/profile';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
@@ -24,17 +24,12 @@ export const uname: Program = (process) =>
         await process.stderr.write("Try 'uname --help' for more information.\n");
         return 1;
       }
-      const debian = lookup(process.machine, '/etc/debian_version') !== undefined;
+      const { kernel, tools } = profileOf(process.machine);
       const facts: ['s' | 'n' | 'r' | 'v' | 'm' | 'p' | 'i' | 'o', string][] = [
         ['s', 'Linux'],
         ['n', process.machine.hostname],
         ['r', process.machine.kernel],
-        [
-          'v',
-          debian
-            ? '#1 SMP PREEMPT_DYNAMIC Debian 6.1.187-1 (2026-10-18)'
-            : '#1 SMP PREEMPT_DYNAMIC Fri Apr 14 15:51:13 UTC 2023',
-        ],
+        ['v', kernel.build],
         ['m', 'x86_64'],
         ['p', 'x86_64'],
         ['i', 'x86_64'],
@@ -42,7 +37,7 @@ export const uname: Program = (process) =>
       ];
       const shown = facts.filter(([key]) =>
         options.has('all')
-          ? !(debian && 'pi'.includes(key))
+          ? tools.unameShowsPlatform || !'pi'.includes(key)
           : options.given.length === 0
             ? key === 's'
             : options.has(key),

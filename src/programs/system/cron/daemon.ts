@@ -1,6 +1,7 @@
 import { cancelEvent, type EventHandlers, type EventMap, pendingEvents, schedule } from '../../../kernel/events';
 import type { Reaction } from '../../../kernel/kernel';
 import { findUser } from '../../../machine/accounts';
+import { profileOf } from '../../../machine/distribution/profile';
 import { HOUR, MINUTE } from '../../../machine/duration';
 import { exists, look, readFileIfThere, writeFile } from '../../../machine/files';
 import { localTime, machineZone } from '../../../machine/localtime';
@@ -23,24 +24,18 @@ const LATE = 1000;
 /** In the memory of the boot: commands for the boot have been run. */
 const BOOTED = '/run/crond.reboot';
 
-/** What differs between cronie and Debian's cron. */
-const KINDS = {
-  'centos-stream-9': { unit: 'crond.service', spool: '/var/spool/cron', job: 'CROND', process: '/usr/sbin/CROND -n' },
-  'debian-12': { unit: 'cron.service', spool: '/var/spool/cron/crontabs', job: 'CRON', process: '/usr/sbin/CRON -f' },
-} as const;
-
 const keyOf = (machine: Machine) => `cron.wake/${machine.name}`;
 
 /** Where the tables of the machine's users lie. */
-export const spoolOf = (machine: Machine): string => KINDS[machine.distribution].spool;
+export const spoolOf = (machine: Machine): string => profileOf(machine).cron.spool;
 
 const mainPid = (machine: Machine): number => {
-  const state = machine.units[KINDS[machine.distribution].unit];
+  const state = machine.units[profileOf(machine).cron.unit];
   return state?.active === 'active' ? state.mainPid : 0;
 };
 
 function say(world: World, machine: Machine, pid: number, message: string, identifier?: string): void {
-  const { unit } = KINDS[machine.distribution];
+  const { unit } = profileOf(machine).cron;
   logTo(world, machine, { identifier: identifier ?? unit.replace('.service', ''), pid, unit, message });
 }
 
@@ -121,8 +116,8 @@ function wake(world: World, machine: Machine, wait: number, changed: Record<stri
 function run(world: World, machine: Machine, entry: Entry): void {
   const user = findUser(machine, entry.user ?? 'root');
   if (!user) return;
-  const { unit, job, process } = KINDS[machine.distribution];
-  const isDebian = machine.distribution === 'debian-12';
+  const { implementation, unit, jobIdentifier: job, jobProcess: process } = profileOf(machine).cron;
+  const isVixie = implementation === 'vixie';
   const { command, stdin } = splitCommand(entry.command);
   const env = {
     SHELL: '/bin/sh',
@@ -135,11 +130,11 @@ function run(world: World, machine: Machine, entry: Entry): void {
   const parent = addProcess(world, machine, { command: process, unit, ppid: mainPid(machine) });
   const pid = addProcess(world, machine, { command: `${env.SHELL} -c ${command}`, unit, ppid: parent, uid: user.uid });
   const session = (what: string) => `pam_unix(cron:session): session ${what} for user ${user.name}`;
-  if (isDebian) say(world, machine, parent, `${session('opened')}(uid=${user.uid}) by (uid=0)`, job);
+  if (isVixie) say(world, machine, parent, `${session('opened')}(uid=${user.uid}) by (uid=0)`, job);
   if (!entry.isQuiet) say(world, machine, pid, `(${user.name}) CMD (${command})`, job);
   const record = machine.processes[pid];
   if (!record) return;
-  const last = isDebian ? session('closed') : entry.isQuiet ? null : `(${user.name}) CMDEND (${command})`;
+  const last = isVixie ? session('closed') : entry.isQuiet ? null : `(${user.name}) CMDEND (${command})`;
   record.execute = {
     unit,
     argv: [env.SHELL, '-c', command],
@@ -147,9 +142,9 @@ function run(world: World, machine: Machine, entry: Entry): void {
     cwd: env.HOME,
     user: user.name,
     identifier: job,
-    // Nobody carries mail here: cronie tells the journal what a command prints, Debian's cron drops it.
+    // Nobody carries mail here: cronie tells the journal what a command prints, Vixie cron drops it.
     frame: { pid: parent, before: `(${user.name}) CMDOUT (`, after: ')', last },
-    ...(isDebian ? { streams: { stdout: 'null', stderr: 'null' } } : {}),
+    ...(isVixie ? { streams: { stdout: 'null', stderr: 'null' } } : {}),
     ...(stdin === null ? {} : { stdin }),
   };
 }
@@ -157,9 +152,9 @@ function run(world: World, machine: Machine, entry: Entry): void {
 const cron: ServiceBehaviour = {
   start(world, machine, pid) {
     const isFirst = !exists(machine, BOOTED);
-    const isDebian = machine.distribution === 'debian-12';
+    const isVixie = profileOf(machine).cron.implementation === 'vixie';
     const tell = (message: string) => say(world, machine, pid, `(CRON) ${message}`);
-    if (isDebian) tell('INFO (pidfile fd = 3)');
+    if (isVixie) tell('INFO (pidfile fd = 3)');
     else {
       tell('STARTUP (1.5.7)');
       tell('INFO (Syslog will be used instead of sendmail.)');
@@ -168,7 +163,7 @@ const cron: ServiceBehaviour = {
       );
     }
     const entries = entriesOf(machine, (_path, message) => say(world, machine, pid, message));
-    if (isDebian) tell(isFirst ? 'INFO (Running @reboot jobs)' : 'INFO (Skipping @reboot jobs -- not system startup)');
+    if (isVixie) tell(isFirst ? 'INFO (Running @reboot jobs)' : 'INFO (Skipping @reboot jobs -- not system startup)');
     else {
       tell('INFO (running with inotify support)');
       if (!isFirst) tell("INFO (@reboot jobs will be run at computer's startup.)");
@@ -187,7 +182,7 @@ const cron: ServiceBehaviour = {
   executed(world, machine, { frame }) {
     if (!frame) return;
     delete machine.processes[frame.pid];
-    if (frame.last !== null) say(world, machine, frame.pid, frame.last, KINDS[machine.distribution].job);
+    if (frame.last !== null) say(world, machine, frame.pid, frame.last, profileOf(machine).cron.jobIdentifier);
   },
 };
 

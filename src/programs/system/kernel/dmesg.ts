@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
@@ -23,7 +24,7 @@ export const dmesg: Program = (process) =>
     ),
     async (options) => {
       const { machine } = process;
-      if (process.credentials.uid !== 0 && machine.distribution === 'debian-12') {
+      if (process.credentials.uid !== 0 && profileOf(machine).kernel.dmesgRestrict) {
         await process.stderr.write('dmesg: read kernel buffer failed: Operation not permitted\n');
         return 1;
       }

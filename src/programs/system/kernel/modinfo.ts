@@ -1,4 +1,5 @@
-import { drbdVersion, hasModule, moduleNeeds } from '../../../machine/modules';
+import { profileOf } from '../../../machine/distribution/profile';
+import { hasModule, moduleNeeds } from '../../../machine/modules';
 import type { Machine } from '../../../world/machine';
 import { attempt, refuse, tool } from '../../kit/errors';
 import { labels } from '../../kit/labels';
@@ -21,10 +22,9 @@ const FOLDERS: readonly (readonly [RegExp, string])[] = [
 
 function factsOf(machine: Machine, name: string): Record<string, string> {
   const folder = FOLDERS.find(([pattern]) => pattern.test(name))?.[1].replace('$', name) ?? 'drivers';
-  const file = `kernel/${folder}/${name}.ko`;
-  const packaged =
-    machine.distribution === 'debian-12' ? file : name === 'drbd' ? 'weak-updates/drbd9x/drbd.ko' : `${file}.xz`;
-  const version = drbdVersion(machine);
+  const { drbd: build, kernel } = profileOf(machine);
+  const packaged = name === 'drbd' ? build.modulePath : `kernel/${folder}/${name}${kernel.moduleExtension}`;
+  const version = profileOf(machine).drbd.version;
   const drbd = {
     alias: 'block-major-147-*',
     license: 'GPL',

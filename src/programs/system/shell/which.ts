@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { readCall } from '../../kit/program';
@@ -18,7 +19,7 @@ export const which: Program = async (process) => {
     if (found.kind === 'program' || found.kind === 'script') await process.stdout.write(`${found.path}\n`);
     else {
       const where = name.includes('/') ? name.slice(0, name.lastIndexOf('/')) : (process.env.PATH ?? '');
-      if (process.machine.distribution !== 'debian-12')
+      if (profileOf(process.machine).tools.whichReportsMissing)
         await process.stderr.write(`/usr/bin/which: no ${name.slice(name.lastIndexOf('/') + 1)} in (${where})\n`);
       status++;
     }

@@ -1,4 +1,5 @@
-import { chronyUnit, isSynchronized, timeSources } from '../../../machine/daemons';
+import { isSynchronized, timeSources } from '../../../machine/daemons';
+import { profileOf } from '../../../machine/distribution/profile';
 import { isActive } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
 import { type Labelled, labels } from '../../kit/labels';
@@ -30,7 +31,7 @@ export const chronyVerbs: Verbs<(process: Process, operands: readonly string[]) 
 
 export const chronyc: Program = async (process) => {
   const words = process.argv.slice(1).filter((word) => !/^-[na46]$/.test(word));
-  if (!isActive(process.machine, chronyUnit(process.machine))) {
+  if (!isActive(process.machine, profileOf(process.machine).chrony.unit)) {
     await process.sleep(100);
     await process.stdout.write(NO_DAEMON);
     return 1;
@@ -57,7 +58,9 @@ function sources(process: Process, verbose: boolean): string {
   text += 'MS Name/IP address         Stratum Poll Reach LastRx Last sample               \n';
   text += '===============================================================================\n';
   const synchronized = isSynchronized(process.world, process.machine);
-  const age = Math.floor((process.world.now - (process.machine.units[chronyUnit(process.machine)]?.since ?? 0)) / 1000);
+  const age = Math.floor(
+    (process.world.now - (process.machine.units[profileOf(process.machine).chrony.unit]?.since ?? 0)) / 1000,
+  );
   const list = timeSources(process.world, process.machine);
   const best = list.findIndex((source) => source.reachable);
   for (const [at, source] of list.entries()) {

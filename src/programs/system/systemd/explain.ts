@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import type { Process } from '../../../shell/process';
 import type { LogEntry } from '../../../world/unit';
 
@@ -54,8 +55,7 @@ function subjectOf(entry: LogEntry): Subject | null {
 export function explanation(process: Process, entry: LogEntry): string {
   const found = subjectOf(entry);
   if (!found) return '';
-  const support =
-    process.machine.distribution === 'debian-12' ? 'https://www.debian.org/support' : 'https://centos.org/';
+  const support = profileOf(process.machine).supportUrl;
   const lines = [
     `Subject: ${found.subject}`,
     'Defined-By: systemd',

@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { readFileIfThere, removeFileIfThere, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import type { Process } from '../../../shell/process';
@@ -181,10 +182,7 @@ function hostStatus(process: Process): string {
     ['Architecture', 'x86-64'],
     ['Hardware Vendor', guest ? 'QEMU' : undefined],
     ['Hardware Model', guest ? 'Standard PC _Q35 + ICH9, 2009_' : undefined],
-    [
-      'Firmware Version',
-      guest ? (machine.distribution === 'debian-12' ? '1.16.2-debian-1.16.2-1' : '1.16.1-1.el9') : undefined,
-    ],
+    ['Firmware Version', guest ? profileOf(machine).virtualization.seabiosVersion : undefined],
   ];
   return labels(rows, { align: 'right', between: ': ' });
 }

@@ -1,9 +1,10 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { enablementOf } from '../../../machine/enablement';
 import { lookup, makeSymlink, readFileIfThere, removeFileIfThere } from '../../../machine/files';
 import { forgetUnit } from '../../../machine/systemd/forget';
 import { unitProcesses } from '../../../machine/systemd/processes';
 import { realUnitName } from '../../../machine/systemd/state';
-import { dropInPaths, findUnitFile, vendorUnitPath } from '../../../machine/unitload';
+import { dropInPaths, findUnitFile } from '../../../machine/unitload';
 import { killProcess, reloadDaemon } from '../../../machine/units';
 import { table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
@@ -156,7 +157,7 @@ const setDefault: RunVerb = async (call) => {
     return 1;
   }
   const link = '/etc/systemd/system/default.target';
-  const file = `${vendorUnitPath(process.machine)}/${target}`;
+  const file = `${profileOf(process.machine).systemd.vendorUnitPath}/${target}`;
   const removed = process.transact((world, machine) => {
     const time = world.epoch + world.now;
     const there = removeFileIfThere(machine, link, time) || lookup(machine, link, { follow: false }) !== undefined;

@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { enablementOf, presetOf } from '../../../machine/enablement';
 import { readQuantity } from '../../../machine/quantity';
 import { failedAssertion, unmetCondition } from '../../../machine/systemd/conditions';
@@ -239,10 +240,7 @@ function processRows(process: Process, unit: string, state: UnitState): string {
   return text;
 }
 
-/** Debian leaves a unit 15 % of the threads that the kernel allows, CentOS 80 %. */
-function taskLimit({ distribution, memoryMib }: Machine): number {
-  return distribution === 'debian-12' ? Math.floor(memoryMib * 1.0775) : Math.round(memoryMib * 5.6);
-}
+const taskLimit = (machine: Machine): number => profileOf(machine).systemd.defaultTasksMax(machine.memoryMib);
 
 /** What a unit uses, and what `MemoryMax=` leaves. */
 function memoryText(machine: Machine, unit: string, used: number): string {

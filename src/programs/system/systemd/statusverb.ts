@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { unitProcesses } from '../../../machine/systemd/processes';
 import { realUnitName } from '../../../machine/systemd/state';
 import type { Process } from '../../../shell/process';
@@ -63,7 +64,7 @@ export function systemStatus(process: Process): string {
   const state = systemState(process);
   const failed = failedUnits(process);
   const paint = state === 'running' ? ansi.green : state === 'degraded' ? ansi.red : ansi.yellow;
-  const version = machine.distribution === 'debian-12' ? '252.31-1~deb12u1' : '252-2.el9';
+  const { version } = profileOf(machine).systemd;
   let text = `${colour(process, paint, '●')} ${machine.hostname}\n`;
   text += `    State: ${colour(process, paint, state)}\n`;
   text += `    Units: ${countLoaded(process)} loaded (incl. loaded aliases)\n`;

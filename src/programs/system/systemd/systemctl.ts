@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { isManaged } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
 import { type Given, optionList } from '../../kit/options';
@@ -155,7 +156,7 @@ export const systemctl: Program = async (process) => {
   const options = await readCall(process, { options: specs, answers: { help: USAGE } });
   if (typeof options === 'number') return options;
   if (options.has('version')) {
-    const version = process.machine.distribution === 'debian-12' ? '252.31-1~deb12u1' : '252-2.el9';
+    const { version } = profileOf(process.machine).systemd;
     await process.stdout.write(
       `systemd 252 (${version})\n+PAM +AUDIT +SELINUX -APPARMOR +IMA +SMACK +SECCOMP +GCRYPT +GNUTLS +OPENSSL +ACL +BLKID +CURL +ELFUTILS -FIDO2 +IDN2 -IDN -IPTC +KMOD +LIBCRYPTSETUP +LIBFDISK +PCRE2 -PWQUALITY +P11KIT -QRENCODE +TPM2 +BZIP2 +LZ4 +XZ +ZLIB +ZSTD -BPF_FRAMEWORK +XKBCOMMON +UTMP +SYSVINIT default-hierarchy=unified\n`,
     );

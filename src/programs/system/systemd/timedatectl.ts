@@ -1,4 +1,5 @@
-import { chronyUnit, isSynchronized } from '../../../machine/daemons';
+import { isSynchronized } from '../../../machine/daemons';
+import { profileOf } from '../../../machine/distribution/profile';
 import { enablementOf } from '../../../machine/enablement';
 import { lookup, makeSymlink, readFileIfThere, removeFileIfThere, writeFile } from '../../../machine/files';
 import { findUnitFile } from '../../../machine/unitload';
@@ -13,11 +14,11 @@ import { print, type RunTool, tool } from './tool';
 import { timeZones } from './zones';
 
 function ntpActive(process: Process): boolean {
-  return isActive(process.machine, chronyUnit(process.machine));
+  return isActive(process.machine, profileOf(process.machine).chrony.unit);
 }
 
 function hasNtp(process: Process): boolean {
-  return findUnitFile(process.machine, chronyUnit(process.machine)).kind === 'file';
+  return findUnitFile(process.machine, profileOf(process.machine).chrony.unit).kind === 'file';
 }
 
 /** What the services say that somebody may not change. */
@@ -81,7 +82,7 @@ async function changeTime(process: Process, verb: string, value: string): Promis
       await process.stderr.write('Failed to set ntp: NTP not supported\n');
       return 1;
     }
-    const unit = chronyUnit(process.machine);
+    const unit = profileOf(process.machine).chrony.unit;
     process.transact((world) => {
       if (on) enableUnit(world, process.machineName, unit);
       else disableUnit(world, process.machineName, unit);
@@ -151,7 +152,7 @@ async function showTime(process: Process, parsed: Given): Promise<number> {
       'NTP',
       yes(
         hasNtp(process) &&
-          (ntpActive(process) || enablementOf(process.machine, chronyUnit(process.machine)) === 'enabled'),
+          (ntpActive(process) || enablementOf(process.machine, profileOf(process.machine).chrony.unit) === 'enabled'),
       ),
     ],
     ['NTPSynchronized', yes(isSynchronized(process.world, process.machine))],

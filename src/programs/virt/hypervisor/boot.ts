@@ -1,3 +1,4 @@
+import { profileOf } from '../../../machine/distribution/profile';
 import { startProblem } from '../../../machine/domain';
 import { exists, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
@@ -25,7 +26,7 @@ const libvirtd: ServiceBehaviour = {
         forward: 'nat',
         dhcp: { first: '192.168.122.2', last: '192.168.122.254' },
         active: false,
-        autostart: host.distribution !== 'debian-12',
+        autostart: profileOf(host).virtualization.autostartsDefaultNetwork,
       };
     }
     for (const network of Object.values(world.networks)) network.active ||= network.autostart;

@@ -1,4 +1,5 @@
 import { checkPassword } from '../../../machine/accounts';
+import { profileOf } from '../../../machine/distribution/profile';
 import { logTo } from '../../../machine/log';
 import { accountCredentials, findAccount, loginEnvironment } from '../../../shell/login';
 import type { Credentials, Process, Program } from '../../../shell/process';
@@ -35,14 +36,8 @@ export const getty =
   };
 
 async function logIn(process: Process): Promise<string> {
-  const {
-    stdin,
-    stdout,
-    machine: { distribution, kernel },
-  } = process;
-  await stdout.write(
-    `\n${distribution === 'debian-12' ? 'Debian GNU/Linux 12' : 'CentOS Stream 9'}\nKernel ${kernel} on an x86_64\n\n`,
-  );
+  const { stdin, stdout, machine } = process;
+  await stdout.write(`\n${profileOf(machine).name}\nKernel ${machine.kernel} on an x86_64\n\n`);
   for (;;) {
     await stdout.write(`${process.machine.hostname.split('.')[0]} login: `);
     const user = (await stdin.readLine()) ?? process.exit(0);

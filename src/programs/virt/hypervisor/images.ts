@@ -1,4 +1,5 @@
 import { plain } from '../../../kernel/plain';
+import { profileOf } from '../../../machine/distribution/profile';
 import { type Actor, fileSize, look, placeInode, writeFile } from '../../../machine/files';
 import { makeMachine } from '../../../machine/image';
 import { selfContained, systemOf } from '../../../machine/system';
@@ -50,14 +51,16 @@ export function installedSystem(
   { rootPassword = '', hostname = '' } = {},
 ): System {
   const time = world.epoch + world.now;
-  const isDebian = template.startsWith('debian');
+  const distribution = template.startsWith('debian') ? 'debian-12' : 'centos-stream-9';
+  // A guest's network is brought up by NetworkManager, which not every base image has.
+  const lacksNetworkManager = profileOf({ distribution }).networkConfig !== 'NetworkManager';
   const machine = makeMachine({
     // It decides the machine's id.
     name: `${template}-${time}-${world.sequence}`,
     hostname: hostname || 'localhost.localdomain',
-    distribution: isDebian ? 'debian-12' : 'centos-stream-9',
+    distribution,
     nics: [{ name: 'eth0', network: null, address: 'dhcp' }],
-    environment: isDebian ? ['network-manager'] : template.endsWith('cloud') ? ['cloud-init'] : [],
+    environment: lacksNetworkManager ? ['network-manager'] : template.endsWith('cloud') ? ['cloud-init'] : [],
     rootPassword,
     time,
   });

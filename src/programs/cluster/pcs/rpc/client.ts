@@ -1,3 +1,4 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import { isAddress } from '../../../../network/addresses';
 import { connect, type Failure } from '../../../../network/reach';
 import { resolveHost } from '../../../../network/resolve';
@@ -148,7 +149,7 @@ function curlReason(
   timeout: number,
 ): string {
   if (spent >= timeout) return `Connection timed out after ${timeout + 1} milliseconds`;
-  if (machine.distribution === 'debian-12') {
+  if (profileOf(machine).curl.timesConnectErrors) {
     return `Failed to connect to ${address} port ${port} after ${spent} ms: Couldn't connect to server`;
   }
   return `Failed to connect to ${address} port ${port}: ${STRERROR[way.kind]}`;

@@ -1,10 +1,10 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import { localTime, machineZone } from '../../../../machine/localtime';
 import { readQuantity } from '../../../../machine/quantity';
 import { ctime } from '../../../../pacemaker/time';
 import type { Process } from '../../../../shell/process';
 import { imageSize } from '../../../kit/size';
 import { isUuid, newUuid, type RawDevice } from '../../storage-utils/raw-device';
-import { isDebian } from '../../storage-utils/util-linux';
 import { filesystemOn } from '../device';
 import { superblockOf } from './superblock';
 
@@ -13,7 +13,7 @@ export const BAD_MAGIC = 'Bad magic number in super-block';
 export const NO_SUPERBLOCK = "Couldn't find valid filesystem superblock.";
 
 export const banner = (process: Process, program: string): string =>
-  `${program} ${isDebian(process) ? '1.47.0 (5-Feb-2023)' : '1.46.5 (30-Dec-2021)'}\n`;
+  `${program} ${profileOf(process.machine).e2fsprogs.version}\n`;
 export const cannotOpen = (program: string, path: string, reason: string): string =>
   `${program}: ${reason} while trying to open ${path}`;
 export const shownTime = ({ machine }: Process, time: number): string =>

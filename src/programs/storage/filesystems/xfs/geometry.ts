@@ -1,20 +1,24 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import type { Process } from '../../../../shell/process';
 import { BLOCK, xfsSpace } from '../../../../storage/filesystem';
 import { refuse } from '../../../kit/errors';
 import { RawDevice } from '../../storage-utils/raw-device';
-import { isDebian } from '../../storage-utils/util-linux';
 import { type Found, filesystemOn, type Layout, MIB } from '../device';
 
 export const FATAL = "\n\nfatal error -- couldn't initialize XFS library";
 
 export const versionOf = (process: Process, program: string): string =>
-  `${program} version ${isDebian(process) ? '6.1.0' : '5.14.2'}\n`;
+  `${program} version ${profileOf(process.machine).xfsprogs.version}\n`;
 
 /** What mkfs.xfs chooses for a size. Sizes are blocks. */
 export function usualGeometry(process: Process, bytes: number, bsize = BLOCK) {
   const blocks = Math.floor(bytes / bsize);
   const groups = bytes >= 64 * MIB ? Math.max(4, Math.ceil(bytes / 2 ** 40)) : bytes >= 32 * MIB ? 2 : 1;
-  const leastLog = isDebian(process) ? 64 * MIB : bytes < 1024 * MIB ? 1368 * BLOCK : 10 * MIB;
+  const leastLog = profileOf(process.machine).xfsprogs.enforcesMinimumSize
+    ? 64 * MIB
+    : bytes < 1024 * MIB
+      ? 1368 * BLOCK
+      : 10 * MIB;
   const log = Math.floor(Math.min(2038 * MIB, Math.max(leastLog, bytes / 2048)) / bsize);
   const features = { crc: 1, finobt: 1, sparse: 1, rmapbt: 0, reflink: 1, bigtime: 1, inobtcount: 1, ftype: 1 };
   return {
@@ -75,7 +79,7 @@ export function describe(process: Process, path: string, geometry: Geometry): st
       '',
       '',
       `reflink=${reflink}`,
-      `bigtime=${bigtime} inobtcount=${inobtcount}${isDebian(process) ? ' nrext64=0' : ''}`,
+      `bigtime=${bigtime} inobtcount=${inobtcount}${profileOf(process.machine).xfsprogs.showsNrext64 ? ' nrext64=0' : ''}`,
     ],
     ['data', '', `bsize=${bsize}`, `blocks=${blocks}, imaxpct=${imaxpct}`],
     ['', '', 'sunit=0', 'swidth=0 blks'],

@@ -1,3 +1,4 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import { readQuantity } from '../../../../machine/quantity';
 import type { Process } from '../../../../shell/process';
 import { BLOCK } from '../../../../storage/filesystem';
@@ -6,7 +7,6 @@ import { refuse, tool } from '../../../kit/errors';
 import { type Dialect, type Given, letters } from '../../../kit/options';
 import { imageSize } from '../../../kit/size';
 import { isUuid, newUuid, RawDevice } from '../../storage-utils/raw-device';
-import { isDebian } from '../../storage-utils/util-linux';
 import { format, labelled, MIB, occupant } from '../device';
 import { describe, type Geometry, groupsOf, layoutOf, usualGeometry, versionOf } from './geometry';
 
@@ -108,8 +108,10 @@ function plan(process: Process, settings: Settings, room: number): Geometry {
   if (log) geometry.log = Math.floor(log / bsize);
   if (geometry.agsize * bsize < 16 * MIB)
     wrong(`agsize (${geometry.agsize} blocks) too small, need at least ${(16 * MIB) / bsize} blocks`);
-  if (isDebian(process) && size < 300 * MIB) wrong('Filesystem must be larger than 300MB.');
-  if (isDebian(process) && groupsOf(geometry) < 2) wrong('Filesystem must have at least 2 superblocks for redundancy!');
+  const { enforcesMinimumSize } = profileOf(process.machine).xfsprogs;
+  if (enforcesMinimumSize && size < 300 * MIB) wrong('Filesystem must be larger than 300MB.');
+  if (enforcesMinimumSize && groupsOf(geometry) < 2)
+    wrong('Filesystem must have at least 2 superblocks for redundancy!');
   if (geometry.log >= geometry.agsize)
     wrong(`internal log size ${geometry.log} too large, must fit in allocation group`);
   return geometry;

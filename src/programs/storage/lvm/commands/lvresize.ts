@@ -1,3 +1,4 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import { devicePath } from '../../../../storage/devices';
 import { copiesOf, isContested } from '../../../../storage/lockspaces';
 import { Config, ConfigError } from '../../../../storage/lvm/config';
@@ -34,7 +35,7 @@ function newExtents(lvm: Session, vg: VolumeGroup, lv: LogicalVolume, space: rea
 }
 
 async function fsadm(lvm: Session, action: 'check' | 'resize', ...operands: string[]): Promise<void> {
-  const path = lvm.machine.distribution === 'debian-12' ? '/sbin/fsadm' : '/usr/sbin/fsadm';
+  const path = profileOf(lvm.machine).lvm.fsadm;
   await lvm.flush();
   const status = await lvm.process.run([path, ...(lvm.given.has('yes') ? ['--yes'] : []), action, ...operands]);
   if (status !== 0 && status !== FSADM_MOUNTED)

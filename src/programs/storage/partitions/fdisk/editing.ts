@@ -1,9 +1,10 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import { DECIMAL, readQuantity } from '../../../../machine/quantity';
 import type { Process } from '../../../../shell/process';
 import { refuse } from '../../../kit/errors';
 import { truncateSize } from '../../../kit/size';
 import { isUuid, RawDevice } from '../../storage-utils/raw-device';
-import { isDebian, spelledSize } from '../../storage-utils/util-linux';
+import { spelledSize } from '../../storage-utils/util-linux';
 import {
   alignDown,
   alignUp,
@@ -51,7 +52,7 @@ export const shownType = ({ type }: Entry): string => (isUuid(type) ? type.toUpp
 
 export function createdLabel(label: Label): string {
   if (label.scheme === 'gpt') return `Created a new GPT disklabel (GUID: ${shownId(label)}).`;
-  return `Created a new DOS ${isDebian(label.disk.process) ? '(MBR) ' : ''}disklabel with disk identifier ${shownId(label)}.`;
+  return `Created a new ${profileOf(label.disk.process.machine).utilLinux.dosLabelName} disklabel with disk identifier ${shownId(label)}.`;
 }
 
 export const createdEntry = (entry: Entry): string =>
@@ -69,7 +70,9 @@ export function rooms(label: Label, logical = false): Span[] {
 /** Where a partition ends that takes all of a free space. */
 export function usualEnd({ scheme, disk }: Label, { first, last }: Span): number {
   const aligned = alignDown(last + 1, alignmentOf(disk)) - 1;
-  return scheme === 'gpt' && isDebian(disk.process) && aligned > first ? aligned : last;
+  return scheme === 'gpt' && profileOf(disk.process.machine).utilLinux.alignsPartitionEnd && aligned > first
+    ? aligned
+    : last;
 }
 
 /** `500M`, or a number of sectors. */
@@ -87,7 +90,7 @@ export function alignedEnd({ disk }: Label, room: Span, last: number): number {
 }
 
 export const placeOfType = ({ disk }: Label, { places }: PartitionType): number | undefined =>
-  places[isDebian(disk.process) ? 1 : 0];
+  places[profileOf(disk.process.machine).utilLinux.version.startsWith('2.37.') ? 0 : 1];
 
 /** A type by its code, its place in the list, its name or an alias. */
 export function readType(label: Label, text: string): string | undefined {

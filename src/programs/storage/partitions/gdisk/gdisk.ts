@@ -1,7 +1,7 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import type { Process } from '../../../../shell/process';
 import { attempt, refuse, tool } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
-import { isDebian } from '../../storage-utils/util-linux';
 import { alignDown, type Entry, holds, Label, type Span } from '../label';
 import { linuxType } from '../types';
 import {
@@ -145,7 +145,7 @@ class Editor {
       'Last',
       room,
       room.first - 1,
-      isDebian(this.process) && holds(room, aligned) ? aligned : room.last,
+      profileOf(this.process.machine).gdisk.alignsPartitionEnd && holds(room, aligned) ? aligned : room.last,
     );
     return this.#retype(label.add(number, { ...room, last }, linuxType('gpt')));
   }

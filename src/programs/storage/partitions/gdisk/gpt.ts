@@ -1,7 +1,7 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import type { Process } from '../../../../shell/process';
 import { refuse } from '../../../kit/errors';
 import { isUuid, RawDevice } from '../../storage-utils/raw-device';
-import { isDebian } from '../../storage-utils/util-linux';
 import {
   alignDown,
   alignUp,
@@ -23,7 +23,7 @@ const SUCCESS = 'The operation has completed successfully.\n';
 const STARS = '*'.repeat(63);
 
 export const versionOf = (process: Process, program: string): string =>
-  `GPT fdisk (${program}) version ${isDebian(process) ? '1.0.9' : '1.0.7'}\n\n`;
+  `GPT fdisk (${program}) version ${profileOf(process.machine).gdisk.version}\n\n`;
 
 export function openDisk(process: Process, path: string, status: number): Promise<RawDevice> {
   const reasons: Record<string, string> = {

@@ -1,4 +1,5 @@
 import { plain } from '../../../../kernel/plain';
+import { profileOf } from '../../../../machine/distribution/profile';
 import { hypervisorOf } from '../../../../machine/domain';
 import { exists, look, parentPath } from '../../../../machine/files';
 import type { Machine } from '../../../../world/machine';
@@ -6,9 +7,6 @@ import type { World } from '../../../../world/world';
 import { domains } from '../domains';
 import { freeName, IMAGES, writeImage } from '../images';
 import { ensurePool } from './pool';
-
-/** What the course asks of virt-builder. */
-const CAPACITY = 30 * 2 ** 30;
 
 /** Guests that came with their world, or from an earlier release, and whose system no image file stands for yet. */
 export function strays(world: World): Machine[] {
@@ -31,9 +29,8 @@ function pathFor(host: Machine, { name, disk }: Machine): string {
 export function adoptGuests(world: World): void {
   const host = hypervisorOf(world) as Machine;
   for (const guest of strays(world)) {
-    const isDebian = guest.distribution === 'debian-12';
-    const { name, size } =
-      guest.systemDisk ?? (isDebian ? { name: 'vda', size: 8 * 2 ** 30 } : { name: 'sda', size: CAPACITY });
+    const usual = profileOf(guest).defaultGuestDisk;
+    const { name, size } = guest.systemDisk ?? { name: usual.name, size: usual.gib * 2 ** 30 };
     guest.disk = { path: pathFor(host, guest), target: name };
     guest.systemDisk = { name, size };
     writeImage(world, host, guest.disk.path, { format: 'qcow2', capacity: size, system: { heldBy: guest.name } });

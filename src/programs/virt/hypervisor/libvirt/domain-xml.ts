@@ -1,4 +1,5 @@
 import { plain } from '../../../../kernel/plain';
+import { profileOf } from '../../../../machine/distribution/profile';
 import { readQuantity } from '../../../../machine/quantity';
 import type { Hardware } from '../../../../world/libvirt';
 import type { Machine, MachineState } from '../../../../world/machine';
@@ -31,10 +32,6 @@ const PARTS =
   'name uuid title description metadata memory currentMemory vcpu resource os features cpu clock on_poweroff on_reboot on_crash pm devices';
 const DEVICES =
   'emulator disk controller interface serial console channel input graphics audio video watchdog memballoon rng';
-const QEMU = {
-  'centos-stream-9': { emulator: '/usr/libexec/qemu-kvm', machine: 'pc-q35-rhel9.2.0' },
-  'debian-12': { emulator: '/usr/bin/qemu-system-x86_64', machine: 'pc-q35-7.2' },
-};
 /** virt-install leaves room for what is plugged in later. */
 const ROOT_PORTS = 14;
 
@@ -100,7 +97,7 @@ export function completeDomain(host: Machine, domain: Element): Element {
 
 /** What every machine of QEMU's has. */
 function addChipset(host: Machine, domain: Element): void {
-  const { emulator, machine } = QEMU[host.distribution];
+  const { emulator, machineType: machine } = profileOf(host).virtualization;
   const { attributes } = part(part(domain, 'os'), 'type');
   if ((attributes.machine ?? 'q35') === 'q35') attributes.machine = machine;
   if (!childNamed(domain, 'cpu'))

@@ -1,3 +1,4 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import { interfacesOf, LOOPBACK } from '../../../../network/interfaces';
 import type { Nic } from '../../../../world/network';
 import { element } from '../../../../xml/new';
@@ -9,9 +10,7 @@ import { isListed } from './objects';
 import { dump } from './xml';
 
 const version: Command = ({ libvirt: { host, isMock }, args }) => {
-  const [driver, release] = isMock
-    ? ['TEST', '0.0.2']
-    : ['QEMU', host.distribution === 'debian-12' ? '7.2.22' : '7.2.0'];
+  const [driver, release] = isMock ? ['TEST', '0.0.2'] : ['QEMU', profileOf(host).virtualization.qemuVersion];
   return lines([
     'Compiled against library: libvirt 9.0.0',
     'Using library: libvirt 9.0.0',

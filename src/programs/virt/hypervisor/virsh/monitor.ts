@@ -1,3 +1,4 @@
+import { profileOf } from '../../../../machine/distribution/profile';
 import type { Machine } from '../../../../world/machine';
 import type { Nic } from '../../../../world/network';
 import type { World } from '../../../../world/world';
@@ -92,7 +93,7 @@ const info = ofDomain((guest, { libvirt: { world, host, isMock } }) => {
     ['Persistent', yesNo(isPersistent(guest))],
     ['Autostart', guest.autostart ? 'enable' : 'disable'],
     ['Managed save', yesNo(guest.saved)],
-    ['Security model', isMock ? 'testSecurity' : host.distribution === 'debian-12' ? 'none' : 'selinux'],
+    ['Security model', isMock ? 'testSecurity' : profileOf(host).selinux ? 'selinux' : 'none'],
     ['Security DOI', isMock ? '' : '0'],
     ['Security label', isMock && isOn(guest) ? 'libvirt-test (enforcing)' : undefined],
   ]);

@@ -1,0 +1,54 @@
+import type { Distribution } from '../../world/machine';
+import { type BaseAccounts, centosAccounts, debianAccounts } from '../image/accounts';
+import { centosFiles, debianFiles } from '../image/etc';
+import { debianPackages } from '../packages/debian';
+import { INSTALLER } from '../packages/installer';
+
+/** A fresh installation. This part of a profile is separate because it is large and only needed to make a machine. */
+interface BaseImage {
+  readonly kernel: string;
+  readonly timeZone: string;
+  /** Null: the machine's name. */
+  readonly hostname: string | null;
+  readonly rootHomeMode: number;
+  readonly accounts: BaseAccounts;
+  readonly files: typeof centosFiles;
+  readonly packages: readonly string[];
+  /** The repository that those packages are recorded as coming from. */
+  readonly repository: string;
+}
+
+/** What a minimal CentOS Stream 9 has, as its cloud and virt-builder images do; no firewall daemon among it. */
+const CENTOS_MINIMAL: readonly string[] = [
+  'centos-stream-release centos-stream-repos setup filesystem kernel systemd systemd-udev rsyslog cronie audit dnf yum',
+  'dnf-plugins-core rpm tzdata ca-certificates openssl openssl-libs selinux-policy-targeted xfsprogs e2fsprogs parted',
+  'coreutils bash glibc grep sed gawk findutils diffutils util-linux procps-ng psmisc hostname which less file tar gzip',
+  'ncurses man-db vim-minimal nano sudo curl dracut kmod shadow-utils passwd libselinux-utils policycoreutils',
+  'iproute iputils ethtool NetworkManager NetworkManager-config-server openssh openssh-clients openssh-server chrony nftables bash-completion python3',
+].flatMap((line) => line.split(' '));
+
+const IMAGES: Readonly<Record<Distribution, BaseImage>> = {
+  'centos-stream-9': {
+    kernel: '5.14.0-239.el9.x86_64',
+    timeZone: 'UTC',
+    hostname: 'localhost.localdomain',
+    rootHomeMode: 0o550,
+    accounts: centosAccounts,
+    files: centosFiles,
+    packages: CENTOS_MINIMAL,
+    repository: INSTALLER,
+  },
+  'debian-12': {
+    kernel: '6.1.0-56-amd64',
+    timeZone: 'Etc/UTC',
+    hostname: null,
+    rootHomeMode: 0o700,
+    accounts: debianAccounts,
+    files: debianFiles,
+    packages: debianPackages,
+    repository: 'debian',
+  },
+};
+
+export const baseImageOf = ({ distribution }: { readonly distribution: Distribution }): BaseImage =>
+  IMAGES[distribution];

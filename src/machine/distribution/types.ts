@@ -1,0 +1,208 @@
+/**
+ * Everything in which the distributions differ at run time. Name a field for the fact that it states, and give it a value
+ * in each profile. Profiles load with the engine, so bulky data belongs in base-image.ts or in the packages.
+ */
+export type Profile = Readonly<SystemFacts & NetworkFacts & StorageFacts & ClusterFacts & ServerFacts>;
+
+interface SystemFacts {
+  /** As the login banner shows it. */
+  name: string;
+  supportUrl: string;
+  /** Selects the package catalogue. */
+  packageFormat: 'rpm' | 'deb';
+  /** Package files are written with CentOS's paths. These replacements are applied, in order, to their paths and contents. */
+  packagePathReplacements: readonly (readonly [from: string, to: string])[];
+  selinux: boolean;
+  rootFilesystem: 'xfs' | 'ext4';
+  /** `partitioned`: a GPT with boot and root partitions. `whole-disk`: one file system and no table. */
+  diskLayout: 'partitioned' | 'whole-disk';
+  /** The system disk of a guest that was created without one. */
+  defaultGuestDisk: { name: string; gib: number };
+  kernel: {
+    /** `uname -v`. */
+    build: string;
+    virtioBlockMajor: number;
+    deviceMapperMajor: number;
+    moduleExtension: string;
+    /** Whether the watchdog core is a loaded module; otherwise it is built in. */
+    modularWatchdog: boolean;
+    /** Whether only root may read the kernel's log. */
+    dmesgRestrict: boolean;
+  };
+  systemd: {
+    version: string;
+    /** The command line of process 1. */
+    initCommand: string;
+    vendorUnitPath: string;
+    /** The units that the presets enable, of those that are simulated. */
+    presets: readonly string[] | 'all';
+    /** `StatusUnitFormat=`: `combined` puts the unit's name before its description. */
+    statusUnitFormat: 'description' | 'combined';
+    defaultTasksMax(memoryMib: number): number;
+  };
+  accounts: {
+    shadowMode: number;
+    /** The package that provides `passwd`. The two programs differ in options and messages. */
+    passwdPackage: 'passwd' | 'shadow';
+    /** The defaults of `useradd`. */
+    useradd: {
+      validName: RegExp;
+      shell: string;
+      lockedHash: string;
+      createHome: boolean;
+      homeMode: number;
+      createMailSpool: boolean;
+    };
+  };
+  cron: {
+    implementation: 'cronie' | 'vixie';
+    unit: string;
+    spool: string;
+    /** The journal identifier and the command line of the process that runs a job. */
+    jobIdentifier: string;
+    jobProcess: string;
+  };
+  chrony: {
+    unit: string;
+    config: string;
+    debugBuild: boolean;
+    seccompLevel: number;
+    logsKeys: boolean;
+    forksHelper: boolean;
+  };
+  tools: {
+    /** Whether commands complete their arguments without the package bash-completion being installed. */
+    completionBuiltIn: boolean;
+    /** Whether `uname -a` prints the processor and the hardware platform. */
+    unameShowsPlatform: boolean;
+    whichReportsMissing: boolean;
+    /** Whether `tree` counts the directory that it starts in, as version 2.1 does. */
+    treeCountsRoot: boolean;
+  };
+  virtualization: {
+    qemuVersion: string;
+    emulator: string;
+    machineType: string;
+    seabiosVersion: string;
+    autostartsDefaultNetwork: boolean;
+  };
+}
+
+interface NetworkFacts {
+  /** What configures the interfaces of a fresh installation. */
+  networkConfig: 'NetworkManager' | 'ifupdown';
+  firewalld: {
+    interpreter: string;
+    /** Whether it asks NetworkManager for the zones of interfaces. If not, they fall to the default zone unnamed. */
+    usesNetworkManager: boolean;
+    /** Services that the zones public, home, internal and work admit besides upstream's. */
+    extraServices: readonly string[];
+  };
+  ssh: {
+    banner: string;
+    gssapi: boolean;
+    /** Whether generated host keys have `root@HOST` as their comment. */
+    commentsHostKeys: boolean;
+    /** Whether "This key is not known by any other names" ends with a period. */
+    periodAfterOtherNames: boolean;
+    /** Whether the warning about a changed host key gives the command that removes it. */
+    suggestsKeyRemoval: boolean;
+  };
+  /** Whether libcurl says how long a failed connection took, instead of the system's reason. */
+  curl: { timesConnectErrors: boolean };
+}
+
+interface StorageFacts {
+  utilLinux: {
+    version: string;
+    /** Whether a failed mount(2) refers to dmesg. */
+    mountMentionsDmesg: boolean;
+    dosLabelName: string;
+    /** Whether fdisk aligns the default end of a GPT partition. */
+    alignsPartitionEnd: boolean;
+  };
+  gdisk: { version: string; alignsPartitionEnd: boolean };
+  e2fsprogs: { version: string };
+  xfsprogs: {
+    version: string;
+    /** Whether mkfs.xfs demands 300 MB and two allocation groups, and makes a log of at least 64 MiB. */
+    enforcesMinimumSize: boolean;
+    showsNrext64: boolean;
+  };
+  lvm: { useDevicesFile: boolean; fsadm: string };
+  /** `kernelPackage`: the package that has the module; null if the kernel has it. `modulePath` is below /lib/modules/RELEASE. */
+  drbd: { version: string; kernelPackage: string | null; modulePath: string };
+  iscsi: {
+    version: string;
+    database: string;
+    namePrefix: string;
+    /** `node.startup` in the packaged iscsid.conf. */
+    startup: 'automatic' | 'manual';
+    /** Whether iscsid goes into the background and leaves a second process to write its log. */
+    daemonForks: boolean;
+  };
+  target: { configDirectory: string; otherFabrics: readonly string[] };
+  nfs: {
+    version: string;
+    statdDirectory: string;
+    /** Whether the daemons take their usual ports when nfs.conf names none; otherwise they take free ones. */
+    usesUsualPorts: boolean;
+    /** Whether exportfs warns about an export with neither `subtree_check` nor `no_subtree_check`. */
+    warnsOfSubtreeCheck: boolean;
+  };
+}
+
+interface ClusterFacts {
+  corosync: {
+    features: string;
+    /** Whether the resource monitoring and watchdog services are built in. */
+    watchdog: boolean;
+    knetDirectory: string;
+  };
+  pacemaker: {
+    daemonDirectory: string;
+    /** Whether the stonith plug-ins of cluster-glue are installed beside the fence agents. */
+    gluePlugins: boolean;
+  };
+  sbd: { config: string };
+  /** fence_scsi keeps its key and its devices in this path with `.key` and `.dev` appended. */
+  fenceScsi: { storePath: string };
+}
+
+export interface HttpdBuild {
+  /** Name of the program and of its processes. */
+  name: 'httpd' | 'apache2';
+  root: string;
+  config: string;
+  pidFile: string;
+  /** The server's name in headers and logs. */
+  product: string;
+  workers: number;
+  /** Whether error pages end with the server's name. */
+  signature: boolean;
+}
+
+export interface MysqlBuild {
+  product: 'MariaDB' | 'MySQL';
+  version: string;
+  comment: string;
+  binary: string;
+  unit: string;
+  socket: string;
+  schemas: readonly string[];
+  /** The client's word for the server in "Can't connect to …". */
+  serverInErrors: string;
+  /** Whether the client in batch mode prints a failed statement before its error. */
+  echoesFailedStatement: boolean;
+}
+
+interface ServerFacts {
+  httpd: HttpdBuild;
+  mariadb: MysqlBuild;
+  /** Oracle's MySQL; null if the distribution doesn't package it. */
+  mysql: MysqlBuild | null;
+  /** The default paths of the agent ocf:heartbeat:mysql. */
+  mysqlAgent: { config: string; log: string; pid: string; socket: string };
+  /** `unit` is the unit that runs the server. */
+  postgresql: { major: number; version: string; programs: string; unit: string; locale: string };
+}
