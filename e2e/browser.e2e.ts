@@ -21,8 +21,8 @@ test('the final exercise, typed from its Korean text: the post is read before an
 }) => {
   test.slow();
   const student = new Student(page);
-  await student.arrive('ko', { lab: 'wordpress' });
-  await student.sit('node1');
+  await student.open('ko', { lab: 'wordpress' });
+  await student.focusTerminal('node1');
   for (const [, block = ''] of readFileSync('labs/wordpress/ko.md', 'utf8').matchAll(/```sh node1\n(.*?)\n```/gs))
     for (const line of block.split('\n')) await student.type(line, 'node1');
 
@@ -40,10 +40,10 @@ test('the final exercise, typed from its Korean text: the post is read before an
   const text = "전원을 뽑아도 <b>'이 글'</b>은 남습니다.";
   await send({ Title: '첫 글', Content: text }, 'Publish');
   await expect(site.getByRole('article')).toContainText(text);
-  await student.goalsMet();
+  await student.waitForGoals();
 
   const active = (await status.textContent())?.match(/node\d/)?.[0] ?? 'none';
-  // The clock waits, so that even a slow test sees the outage.
+  // Pause the clock, so that even a slow test sees the outage.
   await page.getByRole('button', { name: '일시 정지' }).click();
   await page.getByRole('tab', { name: '그림' }).click();
   await page.getByRole('button', { name: `${active} 전원`, exact: true }).click();
@@ -68,12 +68,12 @@ test("a student's page runs no script and loads nothing real; pcsd's buttons act
   baseURL,
 }) => {
   const student = new Student(page);
-  await student.arrive('en', { lab: 'nfs-vdo', machine: 'node3', theme: 'dark' });
-  // The test's own server stands for the real network.
+  await student.open('en', { lab: 'nfs-vdo', machine: 'node3', theme: 'dark' });
+  // The test's own server stands in for the real network.
   const real = `${baseURL}leak`;
   const leaks: string[] = [];
   page.on('response', (response) => response.url().includes('leak') && leaks.push(response.url()));
-  await student.sit('node4');
+  await student.focusTerminal('node4');
   await page.keyboard.insertText(
     `dnf -qy install httpd; systemctl start httpd; cd /var/www/html; echo 'h1{color:green}' > s.css; echo second > b.txt; echo '` +
       `<meta http-equiv=refresh content="0;${real}"><link rel=stylesheet href=s.css><link rel=prefetch href=${real}>` +

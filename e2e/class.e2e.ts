@@ -15,11 +15,11 @@ const SETUP =
 
 test('results are played again by the class page, which tells the good from the others', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en', { lab: 'first-cluster' });
-  await student.sit('node1');
+  await student.open('en', { lab: 'first-cluster' });
+  await student.focusTerminal('node1');
   await student.type(SETUP, 'node1');
   const half = await handIn(page, '=1+1');
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   await student.type('pcs property set stonith-enabled=false', 'node1');
   await student.type('pcs node standby --all', 'node1');
   await page.keyboard.press('Control+Shift+Z');
@@ -27,11 +27,11 @@ test('results are played again by the class page, which tells the good from the 
   await page.locator('[data-goal] .quiet-button').last().click();
   await expect(page.locator('.status-line')).toContainText('Saved');
   await page.reload();
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   await student.type('pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30', 'node1');
-  await student.sit('host');
+  await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 20; virsh start node1; sleep 90', 'host');
-  await student.goalsMet();
+  await student.waitForGoals();
   await page.locator('.exam .button').first().click();
   await expect(page.locator('.exam-passed').first()).toBeVisible();
   const { file, code } = await handIn(page, '학생 가');
@@ -45,7 +45,7 @@ test('results are played again by the class page, which tells the good from the 
   await expect(rowOf(page, 'tampered.json')).toHaveText(/Refused.*claims verdicts/);
   await expect(rowOf(page, 'essay.txt')).toHaveText(/Refused.*can’t be read/);
 
-  // A run without an end holds nobody else up.
+  // An endless run must not block the other results.
   const endless = JSON.parse(tamper(file));
   const log = [
     [1e6, { kind: 'open', terminal: 0, machine: 'node1', columns: 80, rows: 24 }],
@@ -86,7 +86,7 @@ test('results are played again by the class page, which tells the good from the 
 
 test('a lecturer presents by remote, and a student follows the run', async ({ page, browser }) => {
   const lecturer = new Student(page);
-  await lecturer.arrive('en', { lab: 'first-cluster' });
+  await lecturer.open('en', { lab: 'first-cluster' });
   const first = (await page.locator('#lab-text .command code').first().textContent()) ?? '';
   await openFromMenu(page, /Presenter mode/);
   await expect(page.locator('.presenter')).toContainText(/0 \/ [1-9]/);
@@ -95,12 +95,12 @@ test('a lecturer presents by remote, and a student follows the run', async ({ pa
   await page.keyboard.press('PageDown');
   await expect(cast).toHaveText(first);
   await page.keyboard.press('PageUp');
-  await lecturer.prompt('node1');
+  await lecturer.waitForPrompt('node1');
   await page.keyboard.press('PageDown');
   await expect.poll(() => lecturer.screen('node1')).toContain('pcs cluster setup');
   await page.keyboard.press('PageDown');
-  await lecturer.prompt('node1');
-  // In one piece with its Enter, as fast typing arrives.
+  await lecturer.waitForPrompt('node1');
+  // Send the line and its Enter as one input event, as happens with fast typing.
   await page.evaluate(() =>
     document.activeElement?.dispatchEvent(
       new InputEvent('input', { inputType: 'insertText', data: 'passwd hacluster\r' }),
@@ -111,7 +111,7 @@ test('a lecturer presents by remote, and a student follows the run', async ({ pa
   await expect(cast).toHaveText('passwd hacluster');
   await page.keyboard.press('Control+c');
   await expect(page.locator('.key-cast kbd')).toHaveText('Ctrl+C');
-  await lecturer.prompt('node1');
+  await lecturer.waitForPrompt('node1');
   await lecturer.type('sleep 30; pcs status', 'node1');
   await expect(page.locator('[data-goal]').first()).toHaveAttribute('data-verdict', 'met');
   await expectAccessible(page);
@@ -122,14 +122,14 @@ test('a lecturer presents by remote, and a student follows the run', async ({ pa
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
   const student = new Student(await (await browser.newContext()).newPage());
-  await student.arrive('ko', { address: link, theme: 'dark' });
+  await student.open('ko', { address: link, theme: 'dark' });
   const panel = student.page.locator('.follow');
   await expect(panel).toContainText('0 / 3', { timeout: 60_000 });
   for (let step = 0; step < 3; step++) await panel.getByRole('button', { name: '다음' }).press('Enter');
   await expect(panel.locator('.follow-output')).toContainText('partition with quorum');
-  await expect(student.page.locator('.screening')).toContainText('강사의 클러스터');
+  await expect(student.page.locator('.playback-bar')).toContainText('강사의 클러스터');
   await expectAccessible(student.page);
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   expect(await student.type('pcs status', 'node1')).toContain('Error');
   await panel.getByRole('button', { name: '이 단계부터' }).click();
   await expect(student.page.locator('.status-line')).toContainText('DC');

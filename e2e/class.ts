@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from '@playwright/test';
 
-/** What a student and an instructor do with results, in either language. */
+/** Helpers for handing in and checking results. They work in both languages. */
 
 export async function openFromMenu(page: Page, item: RegExp): Promise<void> {
   await page
@@ -16,7 +16,7 @@ export async function downloaded(button: Locator): Promise<Buffer> {
   return readFile(await download.path());
 }
 
-/** On the student's page: gives the saved file's text, and the code. */
+/** Hands in a result on the student page and returns the saved file's text and the result code. */
 export async function handIn(page: Page, name: string): Promise<{ file: string; code: string }> {
   await openFromMenu(page, /Hand in|결과 제출/);
   const panel = page.locator('.hand-in');
@@ -26,7 +26,7 @@ export async function handIn(page: Page, name: string): Promise<{ file: string; 
   return { file: file.toString(), code: await panel.locator('textarea').inputValue() };
 }
 
-/** A copy that claims the same verdicts, though no line was ever entered. */
+/** Returns a copy of a result that claims the same verdicts but has an empty input log. */
 export function tamper(file: string): string {
   const result = JSON.parse(file);
   for (const leg of result.run.legs) Object.assign(leg, { log: [], steps: undefined });
@@ -35,7 +35,7 @@ export function tamper(file: string): string {
 
 export const rowOf = (page: Page, fileName: string): Locator => page.locator(`tr[data-source="${fileName}"]`);
 
-/** Opens the class page with the link that was handed out, gives it files by name, and waits until all are checked. */
+/** Opens the class page for a lab link, uploads the files and waits until all of them are checked. */
 export async function checkResults(page: Page, labLink: string, files: Record<string, string>): Promise<void> {
   await page.goto('./class.html');
   await page.locator('input[name="link"]').fill(labLink);

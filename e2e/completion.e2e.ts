@@ -3,8 +3,8 @@ import { Student } from './student';
 
 test('Tab completes commands, their arguments and labs', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
-  await student.sit('node1');
+  await student.open('en');
+  await student.focusTerminal('node1');
   const press = async (line: string, completed: RegExp) => {
     await page.keyboard.type(line);
     await page.keyboard.press('Tab');

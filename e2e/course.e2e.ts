@@ -2,8 +2,8 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { Student } from './student';
 
-/** An explainer's first run builds its cluster. */
-const BUILT = { timeout: 60_000 };
+/** An explainer's first run has to build its cluster. */
+const BUILD_TIMEOUT = { timeout: 60_000 };
 
 const button = (within: Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true });
 
@@ -15,7 +15,7 @@ async function expectAccessible(page: Page): Promise<void> {
 async function answer(question: Locator, choice: string, check: string, verdict: string): Promise<void> {
   await question.getByLabel(choice, { exact: true }).check();
   await button(question, check).click();
-  await expect(question.getByRole('status')).toContainText(verdict, BUILT);
+  await expect(question.getByRole('status')).toContainText(verdict, BUILD_TIMEOUT);
 }
 
 test('a chapter in Korean: the explainer by keyboard beside an untouched world, then its commands', async ({
@@ -23,7 +23,7 @@ test('a chapter in Korean: the explainer by keyboard beside an untouched world, 
 }) => {
   const student = new Student(page);
   const course = page.locator('.course');
-  await student.arrive('ko', { address: './#course' });
+  await student.open('ko', { address: './#course' });
   await button(course, /^시작하기/).press('Enter');
   await expect(course.getByRole('heading', { level: 2 })).toBeFocused();
 
@@ -31,19 +31,19 @@ test('a chapter in Korean: the explainer by keyboard beside an untouched world, 
   await expect(explainer.getByRole('radio')).toHaveCount(2);
   await explainer.getByRole('radio').first().focus();
   for (const key of ['ArrowDown', 'Tab', 'Tab', 'Tab', 'Space', 'Enter']) await page.keyboard.press(key);
-  await expect(button(explainer, '멈춤')).toBeFocused(BUILT);
-  await expect(explainer.getByRole('status')).toContainText('맞았습니다. 결과: node2', BUILT);
+  await expect(button(explainer, '멈춤')).toBeFocused(BUILD_TIMEOUT);
+  await expect(explainer.getByRole('status')).toContainText('맞았습니다. 결과: node2', BUILD_TIMEOUT);
   await expect(explainer.getByRole('list')).toContainText('node2: web 시작');
   const chip = explainer.locator('.chip', { hasText: 'web' });
   await expect(chip).toHaveAttribute('aria-label', /node2/);
   await explainer.getByRole('slider').press('Home');
   await expect(chip).toHaveAttribute('aria-label', /node1/);
   await expectAccessible(page);
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   expect(await student.type('pcs status', 'node1')).toContain('command not found');
 
   await button(course, '이 장에 맞게 머신 준비').click();
-  await expect(course).toContainText('머신을 준비했습니다', BUILT);
+  await expect(course).toContainText('머신을 준비했습니다', BUILD_TIMEOUT);
   await course.locator('.command button').first().click();
   await expect.poll(() => student.screen('node2')).toMatch(/# pcs status$/);
   await page.keyboard.press('Enter');
@@ -53,7 +53,7 @@ test('a chapter in Korean: the explainer by keyboard beside an untouched world, 
 test('a missed question is kept, comes again later, and shows among the strengths', async ({ page }) => {
   const course = page.locator('.course');
   const question = course.locator('[data-question]');
-  await new Student(page).arrive('en', { address: './#course=first-cluster', theme: 'dark' });
+  await new Student(page).open('en', { address: './#course=first-cluster', theme: 'dark' });
   await expect(button(question, 'Check')).toBeDisabled();
   await answer(question, 'No node', 'Check', 'Not so. Result: node2 node3');
   await expectAccessible(page);
@@ -88,11 +88,11 @@ test('where nothing can be stored the course says so, and counts for as long as 
   );
   const course = page.locator('.course');
   await page.goto('./#course=snapshot');
-  await expect(course.locator('p.is-warn')).toBeVisible(BUILT);
+  await expect(course.locator('p.is-warn')).toBeVisible(BUILD_TIMEOUT);
   const question = course.locator('[data-question]');
   await question.getByRole('radio').first().check();
   await question.getByRole('button').click();
-  await expect(question.locator('[data-right="true"]')).toBeVisible(BUILT);
+  await expect(question.locator('[data-right="true"]')).toBeVisible(BUILD_TIMEOUT);
   await course.locator('.course-pages button').first().click();
   await expect(course.getByText('✓ 1/1')).toHaveCount(1);
 });

@@ -4,8 +4,8 @@ import { Student } from './student';
 
 test('a LUN in the picture shows who has it, with which key, and who sees an old partition table', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en', { lab: 'lvm', machine: 'node3' });
-  await student.sit('node1');
+  await student.open('en', { lab: 'lvm', machine: 'node3' });
+  await student.focusTerminal('node1');
   const lun = page.getByRole('button', { name: /^Disk sdb/ });
   await expect(lun).toHaveAccessibleName(/node1 attached, node2 attached/);
 
@@ -29,7 +29,7 @@ test('a LUN in the picture shows who has it, with which key, and who sees an old
       ({ impact }) => impact === 'serious' || impact === 'critical',
     ),
   ).toEqual([]);
-  await student.sit('node2');
+  await student.focusTerminal('node2');
   await student.type('partprobe /dev/sdb', 'node2');
   await expect(other).toContainText('sdb1');
   await expect(other).not.toContainText('older partition table');
@@ -41,11 +41,11 @@ test('a LUN in the picture shows who has it, with which key, and who sees an old
 
 test('a bad fstab ends in emergency mode, and undo leads back', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
-  await student.sit('node1');
+  await student.open('en');
+  await student.focusTerminal('node1');
   await page.keyboard.type('echo /dev/sda1 /data xsf defaults >> /etc/fstab; reboot\n');
   await expect.poll(() => student.screen('node1'), { timeout: 60_000 }).toContain('Give root password for maintenance');
   await page.getByRole('button', { name: /^Undo/ }).click();
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   expect(await student.type('grep -c xsf /etc/fstab', 'node1')).toMatch(/\n0\n/);
 });

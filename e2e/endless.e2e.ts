@@ -10,8 +10,8 @@ const endless = [
 for (const { name, line } of endless) {
   test(`${name} leaves the page responsive, and Ctrl-C ends it`, async ({ page }) => {
     const student = new Student(page);
-    await student.arrive('en');
-    await student.sit('node1');
+    await student.open('en');
+    await student.focusTerminal('node1');
     await page.keyboard.type(line);
     await page.keyboard.press('Enter');
     await page.waitForTimeout(1_000);
@@ -19,7 +19,7 @@ for (const { name, line } of endless) {
     await expect(page.getByRole('radio', { name: '10×' })).toHaveAttribute('aria-checked', 'true');
     await page.locator('.terminal-panel[data-machine="node1"] .xterm-helper-textarea').focus();
     await page.keyboard.press('Control+c');
-    await student.prompt('node1');
+    await student.waitForPrompt('node1');
     expect(await student.type('echo alive', 'node1')).toContain('alive');
   });
 }

@@ -4,22 +4,22 @@ import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-const islands = (page: Page) => page.locator('.hull-votes');
+const voteLabels = (page: Page) => page.locator('.hull-votes');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-async function arrive(page: Page, lab: string): Promise<Student> {
+async function openLab(page: Page, lab: string): Promise<Student> {
   const student = new Student(page);
-  await student.arrive('en', { lab });
-  await expect(islands(page)).toHaveCount(1);
+  await student.open('en', { lab });
+  await expect(voteLabels(page)).toHaveCount(1);
   return student;
 }
 
 async function wait(student: Student, seconds: number): Promise<void> {
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   await student.type(`sleep ${seconds}`, 'node1');
 }
 
-/** A line has no area: the pointer goes to its middle. */
+/** Clicks a link at its midpoint. A straight line has an empty bounding box, so Playwright can't click it. */
 async function clickLine(page: Page, name: string): Promise<void> {
   const line = button(page, name);
   await expect(async () => {
@@ -31,7 +31,7 @@ async function clickLine(page: Page, name: string): Promise<void> {
   await page.mouse.up();
 }
 
-/** Pairs of cards and islands' votes that lie on each other. */
+/** Counts the overlapping pairs among cards, vote labels and plugs. */
 function overlaps(page: Page): Promise<number> {
   return page.locator('.card-box, .hull-votes text, .plug-box').evaluateAll((parts) => {
     const boxes = parts.map((part) => part.getBoundingClientRect());
@@ -42,7 +42,7 @@ function overlaps(page: Page): Promise<number> {
 }
 
 test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal and share', async ({ page, browser }) => {
-  const student = await arrive(page, 'fence-race');
+  const student = await openLab(page, 'fence-race');
   const cut = 'Cut the link node1 – node2';
   await clickLine(page, cut);
   await page.locator('.picture-head').getByRole('button', { name: 'Undo' }).click();
@@ -52,31 +52,31 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
   await wait(student, 600);
   await clickLine(page, cut);
   await wait(student, 120);
-  await expect(islands(page)).toHaveCount(2);
+  await expect(voteLabels(page)).toHaveCount(2);
   await expect(page.locator('.picture-panel').getByRole('alert').first()).toContainText('node1, node2');
   await expect.poll(() => overlaps(page)).toBe(0);
 
   await student.scrub(0.6);
-  await expect(islands(page)).toHaveCount(1);
+  await expect(voteLabels(page)).toHaveCount(1);
   await button(page, 'Go on from here').click();
   await button(page, 'Compare').click();
-  await expect(page.locator('.futures .is-different').first()).toHaveText(/node1.*2\/2 votes.*1\/2 votes/);
+  await expect(page.locator('.branch-comparison .is-different').first()).toHaveText(/node1.*2\/2 votes.*1\/2 votes/);
 
   await button(page, cut).press('Enter');
   await wait(student, 20);
-  await expect(islands(page)).toHaveCount(2);
+  await expect(voteLabels(page)).toHaveCount(2);
   await button(page, 'Heal the link node1 – node2').press('Enter');
   await wait(student, 20);
-  await expect(islands(page)).toHaveText(['quorate · 2/2 votes']);
+  await expect(voteLabels(page)).toHaveText(['quorate · 2/2 votes']);
   await expect(page.locator('.picture-panel').getByRole('alert')).toHaveCount(0);
 
-  const other = await student.share(browser);
-  await expect(islands(other.page)).toHaveText(['quorate · 2/2 votes']);
+  const other = await student.shareRun(browser);
+  await expect(voteLabels(other.page)).toHaveText(['quorate · 2/2 votes']);
   await other.page.context().close();
 });
 
 test('a prediction is asked for, held against what happened, and kept', async ({ page }) => {
-  const student = await arrive(page, 'tie-breaker');
+  const student = await openLab(page, 'tie-breaker');
   await button(page, 'Faults').click();
   await page.getByLabel('Ask me first what will happen').check();
   await page.getByRole('button', { name: /halves/i }).click();
@@ -88,7 +88,7 @@ test('a prediction is asked for, held against what happened, and kept', async ({
   await expect(quorum).toContainText('Not so. It was: no node');
   await expect(page.getByRole('dialog')).toContainText('quorum 0/1 · fencing 1/1 · the service 1/1');
   await expect.poll(() => overlaps(page)).toBe(0);
-  expect((await new AxeBuilder({ page }).include('.fault-bench').analyze()).violations).toEqual([]);
+  expect((await new AxeBuilder({ page }).include('.fault-panel').analyze()).violations).toEqual([]);
 
   await button(page, 'Why this quorum?').click();
   await page.getByLabel('auto_tie_breaker').check();
@@ -96,7 +96,7 @@ test('a prediction is asked for, held against what happened, and kept', async ({
   await expect.poll(() => overlaps(page)).toBe(0);
 
   await page.reload();
-  await student.prompt('node1');
+  await student.waitForPrompt('node1');
   await button(page, 'Faults').click();
   await button(page, 'Mend everything').click();
   await wait(student, 20);
@@ -108,10 +108,10 @@ test('a prediction is asked for, held against what happened, and kept', async ({
 });
 
 test('a node that can’t be fenced is unclean until somebody confirms it', async ({ page }) => {
-  const student = await arrive(page, 'broken-fence');
+  const student = await openLab(page, 'broken-fence');
   const card = page.locator('.card[data-machine=node3]');
   await expect(card).toHaveAttribute('data-state', 'unclean');
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   await student.type('pcs stonith confirm node3.example.com --force', 'node1');
   await expect(card).toHaveAttribute('data-state', 'off');
 });

@@ -3,26 +3,26 @@ import { Student } from './student';
 
 test('a newcomer gets a prompt, types, errs, and interrupts', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('ko');
-  await student.sit('node1');
+  await student.open('ko');
+  await student.focusTerminal('node1');
   expect(await student.type('hostname', 'node1')).toMatch(/localhost|node1/);
   expect(await student.type('psc status', 'node1')).toContain('-bash: psc: command not found');
   await page.keyboard.type('sleep 100000; ping -c 1000 192.168.122.1');
   await page.keyboard.press('Control+c');
-  await student.prompt('node1');
+  await student.waitForPrompt('node1');
   expect(await student.type('echo $?', 'node1')).toContain('130');
   await page.keyboard.type('ping 127.0.0.1');
   await page.keyboard.press('Enter');
   await expect.poll(() => student.screen('node1')).toContain('icmp_seq=2');
   await page.keyboard.press('Control+c');
-  await student.prompt('node1');
+  await student.waitForPrompt('node1');
   expect(await student.screen('node1')).toContain('packets transmitted');
 });
 
 test('Ctrl-C copies only when something is selected', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
-  await student.sit('node1');
+  await student.open('en');
+  await student.focusTerminal('node1');
   await student.type('echo copied-text', 'node1');
   const line = page.locator('.terminal-panel[data-machine="node1"] .xterm-screen');
   await line.dblclick({ position: { x: 30, y: 24 } });
@@ -35,8 +35,8 @@ test('Ctrl-C copies only when something is selected', async ({ page }) => {
 
 test('several pasted lines wait for Enter at a prompt, and are asked for first elsewhere', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
-  await student.sit('node1');
+  await student.open('en');
+  await student.focusTerminal('node1');
   await page.evaluate(() => navigator.clipboard.writeText('echo one\necho two\n'));
   await page.keyboard.press('Control+v');
   await expect.poll(() => student.screen('node1')).toContain('echo two');
@@ -53,9 +53,9 @@ test('several pasted lines wait for Enter at a prompt, and are asked for first e
 
 test('a click on a tab is enough to type there', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
+  await student.open('en');
   await page.getByRole('tab', { name: /\bnode2\b/ }).click();
-  await student.prompt('node2');
+  await student.waitForPrompt('node2');
   await page.keyboard.type('echo typed-here');
   await expect.poll(() => student.screen('node2')).toContain('echo typed-here');
   await expect(page.getByRole('tab', { name: /\bnode2\b/ }).locator('.unseen-mark')).toHaveCount(0);
@@ -63,7 +63,7 @@ test('a click on a tab is enough to type there', async ({ page }) => {
 
 test('pulling a plug darkens the machine, and undo brings it back', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
+  await student.open('en');
   await page.getByRole('button', { name: 'Power of node3' }).click();
   await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
   await expect(page.locator('.card[data-machine="node3"]')).toHaveAttribute('data-state', 'off');
@@ -73,8 +73,8 @@ test('pulling a plug darkens the machine, and undo brings it back', async ({ pag
 
 test('vi edits in the place of the terminal', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
-  await student.sit('node1');
+  await student.open('en');
+  await student.focusTerminal('node1');
   await page.keyboard.type('vi /root/notes');
   await page.keyboard.press('Enter');
   await expect.poll(() => student.screen('node1')).toContain('"/root/notes" [New]');
@@ -82,6 +82,6 @@ test('vi edits in the place of the terminal', async ({ page }) => {
   await page.keyboard.press('Escape');
   await page.keyboard.type(':wq');
   await page.keyboard.press('Enter');
-  await student.prompt('node1');
+  await student.waitForPrompt('node1');
   expect(await student.type('cat /root/notes', 'node1')).toContain('hello from vi');
 });

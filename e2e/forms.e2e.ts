@@ -14,12 +14,12 @@ test('the page in one file runs without a server', async ({ page }) => {
   test.skip(!existsSync(ONE_FILE), 'npm run build:file makes it');
   await page.goto(pathToFileURL(ONE_FILE).href);
   const student = new Student(page);
-  await student.prompt('node1');
-  await student.sit('node1');
+  await student.waitForPrompt('node1');
+  await student.focusTerminal('node1');
   expect(
     await student.type('dnf install -y httpd >/dev/null; systemctl start httpd; curl -sI localhost', 'node1'),
   ).toContain('403 Forbidden');
-  // SQLite's WebAssembly lies in the file too.
+  // SQLite's WebAssembly is embedded in the file too.
   const sql = "dnf install -y mariadb-server >/dev/null; systemctl start mariadb; mysql -e 'SELECT 6 * 7 AS n'";
   expect(await student.type(sql, 'node1')).toContain('| 42 |');
   await expect(page.locator('[data-goal]').first()).toBeVisible();
@@ -38,8 +38,8 @@ test('the zip runs in a folder of any web server', async ({ page }) => {
   try {
     await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/course/quorate/`);
     const student = new Student(page);
-    await student.prompt('node1');
-    await student.sit('node1');
+    await student.waitForPrompt('node1');
+    await student.focusTerminal('node1');
     expect(await student.type('rpm -q bash', 'node1')).toContain('bash-5');
     await expect(page.locator('[data-goal]').first()).toBeVisible();
   } finally {
@@ -49,15 +49,15 @@ test('the zip runs in a folder of any web server', async ({ page }) => {
 
 test('once loaded the page opens without a network', async ({ page, context }) => {
   const student = new Student(page);
-  await student.arrive('en');
+  await student.open('en');
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
   });
   await context.setOffline(true);
   await page.reload();
-  await student.prompt('node1');
-  await student.sit('node1');
-  // A program that nobody has typed yet comes from what was kept.
+  await student.waitForPrompt('node1');
+  await student.focusTerminal('node1');
+  // This program hasn't been loaded yet, so it must come from the offline cache.
   expect(await student.type('rpm -q bash', 'node1')).toContain('bash-5');
 });
 
@@ -66,9 +66,9 @@ test('a phone has the keys that its keyboard lacks, and everything within its wi
   const context = await browser.newContext({ ...phone, ...(baseURL && { baseURL }) });
   const page = await context.newPage();
   const student = new Student(page);
-  await student.arrive('en');
+  await student.open('en');
   await page.locator('.terminal-panel[data-machine="node1"]').waitFor();
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   await student.type('echo phone', 'node1');
   await page.getByRole('button', { name: '↑' }).tap();
   await expect.poll(() => student.screen('node1')).toMatch(/# echo phone$/);

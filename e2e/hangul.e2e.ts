@@ -3,8 +3,8 @@ import { Student } from './student';
 
 test('a Hangul syllable typed through an IME arrives once', async ({ page, context }) => {
   const student = new Student(page);
-  await student.arrive('ko');
-  await student.sit('node1');
+  await student.open('ko');
+  await student.focusTerminal('node1');
   const devtools = await context.newCDPSession(page);
   await page.keyboard.type('echo ');
   for (const syllable of [
@@ -24,8 +24,8 @@ test('a Hangul syllable typed through an IME arrives once', async ({ page, conte
 
 test('a command typed on the Hangul layout is offered in Latin letters', async ({ page, context }) => {
   const student = new Student(page);
-  await student.arrive('ko');
-  await student.sit('node1');
+  await student.open('ko');
+  await student.focusTerminal('node1');
   const devtools = await context.newCDPSession(page);
   for (const text of ['ㅕ', 'ㅔ', '샤', 'ㅡ', 'ㄷ']) await devtools.send('Input.insertText', { text });
   await page.keyboard.press('Enter');

@@ -7,30 +7,30 @@ const INSTALL = `virt-install -n node5 --memory 2048 --disk ${IMAGE} -w network=
 test('a machine that is built gets a terminal at once, and its text outlasts its removal', async ({ page }, info) => {
   const student = new Student(page);
   const tab = (name: string) => page.getByRole('tab', { name: new RegExp(`\\b${name}\\b`) });
-  await student.arrive('en', { lab: 'building', machine: 'host' });
+  await student.open('en', { lab: 'building', machine: 'host' });
   await expect(tab('node1')).toHaveCount(0);
   await expect(page.locator('[data-goal="libvirt"]')).toHaveAttribute('data-verdict', 'unmet', { timeout: 60_000 });
   await page.screenshot({ path: info.outputPath('empty.png') });
   await page.getByRole('button', { name: 'Begin where a chapter ends' }).click();
   await page.getByText('Images and machines', { exact: true }).click();
   await expect(tab('node1')).toHaveCount(1, { timeout: 60_000 });
-  await student.sit('node1');
+  await student.focusTerminal('node1');
 
-  await student.sit('host');
+  await student.focusTerminal('host');
   await student.type(`virt-builder -q --format qcow2 -o ${IMAGE} --hostname node5 centosstream-9; ${INSTALL}`, 'host');
   await tab('node5').click();
-  await student.prompt('node5');
+  await student.waitForPrompt('node5');
   expect(await student.type('echo $((6 * 7)) on $(hostname) | tee note', 'node5')).toContain('42 on node5');
   const card = page.locator('svg').getByText('node5', { exact: true });
   await expect(card.first()).toBeVisible();
   await page.screenshot({ path: info.outputPath('five.png') });
 
-  await student.sit('host');
+  await student.focusTerminal('host');
   await student.type('virsh destroy node5; virsh undefine node5', 'host');
   await expect(tab('node5')).toHaveCount(0);
   await expect(card).toHaveCount(0);
   await student.type(INSTALL, 'host');
-  await student.sit('node5');
+  await student.focusTerminal('node5');
   expect(await student.screen('node5')).toContain('42 on node5');
   expect(await student.type('cat note', 'node5')).toContain('42 on node5');
 });

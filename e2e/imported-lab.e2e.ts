@@ -14,9 +14,9 @@ const SMALL = resolve('content/templates/small');
 const small = readFolder(SMALL);
 const timed = readFolder('content/templates/test');
 
-const follow = (page: Page, files: LabFiles) => page.goto(`./#${packLink(files)}`);
+const openLabLink = (page: Page, files: LabFiles) => page.goto(`./#${packLink(files)}`);
 
-/** As from a file manager. */
+/** Drops a file or folder on the page, as from a file manager. */
 async function drop(page: Page, path: string): Promise<void> {
   const session = await page.context().newCDPSession(page);
   const data = { items: [], files: [path], dragOperationsMask: 1 };
@@ -30,7 +30,7 @@ async function expectAccessible(page: Page, part: string): Promise<void> {
 
 test('a test from a link is answered by keyboard, kept over a reload, and ends in time', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en', { address: `./#${packLink(timed)}&student=2024001` });
+  await student.open('en', { address: `./#${packLink(timed)}&student=2024001` });
   const goals = page.locator('.goals');
   await expect(goals).toContainText('A hidden goal');
   const account = (await goals.innerText()).match(/op\d+/)?.[0];
@@ -42,20 +42,20 @@ test('a test from a link is answered by keyboard, kept over a reload, and ends i
   await expect(goals).toContainText("isn't right");
   await expectAccessible(page, '.lab-panel');
   await page.keyboard.type('0\n');
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   await student.type(`useradd ${account}`, 'node1');
   await expect(goals).toContainText('6/10 pts');
   await expect(page.locator('.status-line')).toContainText('Saved');
   await page.reload();
   await expect(goals).toContainText('6/10 pts');
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   await student.type('sleep 1200; rm -f order.txt', 'node1');
   await expect(goals).toContainText('Time is up');
   await expect(goals).toContainText('It is still in /root.');
 });
 
 test('a lab comes as a dropped folder, a dropped zip, or from beside the page', async ({ page }, info) => {
-  await new Student(page).arrive('en');
+  await new Student(page).open('en');
   const text = page.locator('.prose');
   await expect(text).toBeVisible();
   await drop(page, SMALL);
@@ -80,21 +80,21 @@ test('a lab runs no script and asks no server', async ({ page }) => {
   const asked: unknown[] = [];
   const server = createServer((request, response) => response.end(String(asked.push(request.url)))).unref();
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
-  const bait = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-  const script = `fetch(\`${bait}\`)`;
-  const html = `<img src="${bait}" onerror="${script}">`;
-  await new Student(page).arrive('en');
-  await follow(page, {
+  const trapUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  const script = `fetch(\`${trapUrl}\`)`;
+  const html = `<img src="${trapUrl}" onerror="${script}">`;
+  await new Student(page).open('en');
+  await openLabLink(page, {
     ...small,
     'lab.yaml': small['lab.yaml']?.replace(/^( +en:) .*/gm, `$1 '${html}'`) ?? '',
-    'before.sh': `node1# curl ${bait} || true`,
-    'own.svg': `<svg xmlns="http://www.w3.org/2000/svg" width="40" height="9" onload="${script}"><image href="${bait}"/></svg>`,
-    'en.md': `${html}<script>${script}</script> ![a](${bait}) ![b][r] ![c](beside.png) [d](javascript:${script}) ![own](own.svg)\n\n[r]: ${bait}`,
+    'before.sh': `node1# curl ${trapUrl} || true`,
+    'own.svg': `<svg xmlns="http://www.w3.org/2000/svg" width="40" height="9" onload="${script}"><image href="${trapUrl}"/></svg>`,
+    'en.md': `${html}<script>${script}</script> ![a](${trapUrl}) ![b][r] ![c](beside.png) [d](javascript:${script}) ![own](own.svg)\n\n[r]: ${trapUrl}`,
   });
   await expect(page.locator('.goals')).toContainText(html);
   await expect(page.locator('.lab-panel img')).toHaveJSProperty('naturalWidth', 40);
   await expect(page.locator('.lab-panel :is(a[href], script)')).toHaveCount(0);
-  await page.goto(`./#laburl=${bait}`);
+  await page.goto(`./#laburl=${trapUrl}`);
   await expect(page.getByRole('dialog')).toContainText('another server');
   await expectAccessible(page, 'dialog');
   server.close();
@@ -104,8 +104,8 @@ test('a lab runs no script and asks no server', async ({ page }) => {
 test('big and endless labs are refused or stopped, and the work stays', async ({ page }, info) => {
   test.setTimeout(180_000);
   const student = new Student(page);
-  await student.arrive('en');
-  await student.sit('node1');
+  await student.open('en');
+  await student.focusTerminal('node1');
   await student.type('echo mine > note', 'node1');
   const refused = async (why: RegExp) => {
     await expect(page.getByRole('dialog')).toContainText(why, { timeout: 60_000 });
@@ -114,20 +114,20 @@ test('big and endless labs are refused or stopped, and the work stays', async ({
   writeFileSync(info.outputPath('big.zip'), zipSync({ 'lab.yaml': new Uint8Array(2 ** 24) }, { level: 1 }));
   await drop(page, info.outputPath('big.zip'));
   await refused(/more than 8 MB/);
-  await follow(page, { ...small, 'lab.yaml': 'a: &a [*a, *a]' });
+  await openLabLink(page, { ...small, 'lab.yaml': 'a: &a [*a, *a]' });
   await refused(/aliases/);
-  await follow(page, { ...small, 'before.sh': 'node1# while true; do sleep 0.001; done' });
+  await openLabLink(page, { ...small, 'before.sh': 'node1# while true; do sleep 0.001; done' });
   await refused(/before.sh.*doesn't end/);
   const hoard = `awk 'BEGIN { s = sprintf("%999999s", "x"); while (1) a[i++] = toupper(s i) }'`;
-  await follow(page, { ...small, 'before.sh': `node1# ${hoard}` });
+  await openLabLink(page, { ...small, 'before.sh': `node1# ${hoard}` });
   await refused(/before.sh.*memory exhausted/);
   await expect(page.locator('.status-line')).toContainText('Saved');
 
-  // One turn that never ends: nothing in the engine can count that.
-  await follow(page, { ...small, 'before.sh': `node1# echo ${'a'.repeat(60)}b | grep -P '^(a+)+\\1$'` });
-  await expect(page.locator('.lab-veil')).toContainText('Setting up');
+  // A single step that never ends: the engine can't interrupt it, so the page's watchdog must.
+  await openLabLink(page, { ...small, 'before.sh': `node1# echo ${'a'.repeat(60)}b | grep -P '^(a+)+\\1$'` });
+  await expect(page.locator('.lab-overlay')).toContainText('Setting up');
   await page.getByRole('button', { name: 'Stop the lab' }).click();
   await refused(/was stopped/);
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   expect(await student.type('cat note', 'node1')).toContain('mine');
 });

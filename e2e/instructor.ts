@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { Student } from './student';
 
-/** Someone in the studio, in English. */
+/** Page object for the studio, in English. */
 export class Instructor {
   constructor(readonly page: Page) {}
 
@@ -18,13 +18,13 @@ export class Instructor {
     return this.page.locator('.editor .view-lines');
   }
 
-  async begin(choice = /^An empty lab/): Promise<void> {
+  async startDraft(choice = /^An empty lab/): Promise<void> {
     await this.page.goto('./studio.html');
     await this.button(choice).click();
     await expect(this.editor).toContainText('id:');
   }
 
-  /** From where drafts begin. */
+  /** Imports a zip from the studio's start page. */
   async importZip(files: Readonly<Record<string, string>> | Buffer): Promise<void> {
     const buffer = Buffer.isBuffer(files)
       ? files
@@ -43,13 +43,13 @@ export class Instructor {
   }
 
   async type(machine: string, ...lines: string[]): Promise<void> {
-    const hands = new Student(this.page);
+    const terminal = new Student(this.page);
     await this.button(new RegExp(` ${machine}$`)).click();
-    await hands.sit(machine);
-    for (const line of lines) await hands.type(line, machine);
+    await terminal.focusTerminal(machine);
+    for (const line of lines) await terminal.type(line, machine);
   }
 
-  /** Gives whether the lab is proved. */
+  /** Runs the prover and returns whether the lab passed. */
   async prove(): Promise<boolean> {
     await this.button('Prove').click();
     const verdict = this.page.locator('[data-proof]');
@@ -57,9 +57,9 @@ export class Instructor {
     return (await verdict.getAttribute('data-proof')) === 'holds';
   }
 
-  async saveAs(way: string): Promise<void> {
+  async saveAs(format: string): Promise<void> {
     await this.button('Save as').click();
-    await this.page.getByRole('menuitem', { name: way }).click();
+    await this.page.getByRole('menuitem', { name: format }).click();
   }
 
   async link(): Promise<string> {

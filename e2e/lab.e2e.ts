@@ -6,7 +6,7 @@ import { type Language, Student } from './student';
 const LAB = 'cluster-lab';
 const solution = parseScript(readFileSync(`labs/${LAB}/solution.sh`, 'utf8'));
 
-const words = {
+const labels = {
   ko: { exam: '시험 보기', passed: '통과했습니다' },
   en: { exam: 'Take the exam', passed: 'Passed' },
 } satisfies Record<Language, unknown>;
@@ -17,12 +17,12 @@ for (const language of ['ko', 'en'] as const) {
   }) => {
     test.setTimeout(300_000);
     const student = new Student(page);
-    await student.arrive(language, { lab: LAB });
+    await student.open(language, { lab: LAB });
     await expect(page.locator('[data-goal]').first()).toBeVisible();
     await expect(page.locator('[data-goal][data-verdict="met"]')).toHaveCount(0);
     let at = '';
     for (const { machine, command } of solution) {
-      if (machine !== at) await student.sit(machine);
+      if (machine !== at) await student.focusTerminal(machine);
       at = machine;
       const lines = command.split('\n');
       for (const line of lines.slice(0, -1)) {
@@ -31,28 +31,28 @@ for (const language of ['ko', 'en'] as const) {
       }
       await student.type(lines.at(-1) ?? '', machine);
     }
-    await student.goalsMet();
-    await page.getByRole('button', { name: words[language].exam }).click();
+    await student.waitForGoals();
+    await page.getByRole('button', { name: labels[language].exam }).click();
     await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
-    await expect(page.locator('.exam-result')).toContainText(words[language].passed);
+    await expect(page.locator('.exam-result')).toContainText(labels[language].passed);
     await expect(page.locator('.status-line')).toContainText(/저장됨|Saved/, { timeout: 20_000 });
     await page.reload();
-    await student.sit('node1');
-    await student.goalsMet();
+    await student.focusTerminal('node1');
+    await student.waitForGoals();
     expect(await student.type('pcs cluster status', 'node1')).toContain('node1.example.com');
   });
 }
 
 test('a command typed for me arrives in a terminal that has yet to be opened', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
+  await student.open('en');
   await page.getByTitle("Type it into node2's terminal").first().click();
   await expect.poll(() => student.screen('node2')).toMatch(/# nmcli con add [\s\S]*nmcli con up eth1$/);
 });
 
 test('the first lab leads a newcomer to a shorter one, and back', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
+  await student.open('en');
   await page.getByRole('link', { name: 'your first cluster in a minute' }).click();
   await expect(page.locator('[data-goal="survived"]')).toBeVisible();
   await page.getByRole('link', { name: 'Create the cluster cluster-lab' }).click();

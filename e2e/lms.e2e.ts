@@ -9,16 +9,16 @@ import { TestLms, verbOf } from './lms';
 
 declare const window: Window & { Scorm12API: typeof Scorm12API; API: Scorm12API; refusals: string[] };
 
-const words = (text: string) => ({ ko: text, en: text });
+const inBothLanguages = (text: string) => ({ ko: text, en: text });
 const goals = ['one', 'two'].map((id) => ({
   id,
-  text: words(id),
-  checks: [{ probe: { machine: 'node1', run: `test -f /root/${id}` }, otherwise: words('missing') }],
+  text: inBothLanguages(id),
+  checks: [{ probe: { machine: 'node1', run: `test -f /root/${id}` }, otherwise: inBothLanguages('missing') }],
 }));
 const FILES = {
   'lab.yaml': JSON.stringify({
     id: 'files',
-    title: words('파일 <one> & "two"'),
+    title: inBothLanguages('파일 <one> & "two"'),
     world: 'bare',
     unaided: true,
     machines: ['node1'],
@@ -46,8 +46,8 @@ const verbs = () =>
     .filter((verb) => verb !== 'progressed')
     .join(' ');
 
-/** Of a manifest, as the browser's XML parser reads it. */
-const read = (page: Page, manifest: string, selector: string) =>
+/** Queries a manifest with the browser's XML parser. */
+const queryManifest = (page: Page, manifest: string, selector: string) =>
   page.evaluate(
     ({ xml, selector }) =>
       [...new DOMParser().parseFromString(xml, 'text/xml').querySelectorAll(`parsererror, ${selector}`)].map(
@@ -58,7 +58,7 @@ const read = (page: Page, manifest: string, selector: string) =>
 
 async function launchScorm(page: Page, cmi: Record<string, unknown>): Promise<FrameLocator> {
   await page.goto(`${lms.address}/course.html`);
-  const [href] = await read(page, 'imsmanifest.xml', 'resource');
+  const [href] = await queryManifest(page, 'imsmanifest.xml', 'resource');
   await page.evaluate(
     ({ cmi, href }) => {
       const api = new window.Scorm12API({});
@@ -93,7 +93,7 @@ test('a SCORM 1.2 package from the class page reports to scorm-again, and goes o
   await page.goto(`./class.html${LINK}`);
   lms = new TestLms(await downloaded(page.getByRole('button', { name: 'SCORM 1.2 package' })));
   await lms.listen();
-  expect([...(await read(page, 'imsmanifest.xml', 'file')), 'imsmanifest.xml'].sort()).toEqual(
+  expect([...(await queryManifest(page, 'imsmanifest.xml', 'file')), 'imsmanifest.xml'].sort()).toEqual(
     Object.keys(lms.files).sort(),
   );
 
@@ -105,7 +105,7 @@ test('a SCORM 1.2 package from the class page reports to scorm-again, and goes o
   const half = await finishScorm(page);
   expect(half.core).toMatchObject({ lesson_status: 'incomplete', exit: 'suspend', score: { raw: '50' } });
 
-  // The next one at this computer doesn't get that work.
+  // Another student at the same computer must not get that work.
   frame = await launchScorm(page, { core: { ...core, student_id: 's2' } });
   await expectReported(frame, 'has 0 %');
 
@@ -129,7 +129,7 @@ test('a cmi5 package from the command line keeps the rules for assignable units'
   execFileSync(process.execPath, ['bin/quorate.mjs', 'package', 'cmi5', folder, '-o', zip]);
   lms = new TestLms(readFileSync(zip));
   await lms.listen();
-  expect(await read(page, 'cmi5.xml', 'au > title > [lang="ko-KR"]')).toEqual(['파일 <one> & "two"']);
+  expect(await queryManifest(page, 'cmi5.xml', 'au > title > [lang="ko-KR"]')).toEqual(['파일 <one> & "two"']);
 
   await page.goto(lms.launch());
   await expectReported(page, 'has 0 %');
@@ -142,7 +142,7 @@ test('a cmi5 package from the command line keeps the rules for assignable units'
   await page.waitForURL(/course\.html/);
   expect(verbs()).toBe('initialized completed passed terminated');
 
-  // Nothing is said twice, and a window that is just left ends its session too.
+  // No statement is repeated, and navigating away also terminates the session.
   await page.goto(lms.launch());
   await expectReported(page, 'has 100 %');
   await page.goto(`${lms.address}/course.html`);

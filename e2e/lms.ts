@@ -52,8 +52,8 @@ const newSession = (mode: string) => ({
 });
 
 /**
- * Serves an unpacked package on loopback. For SCORM the run-time is scorm-again's. For cmi5 this is the LMS itself: it holds
- * statements against Learning Locker's xAPI validator and against the standard's rules for assignable units, by their sections.
+ * A mock LMS that serves an unpacked package on loopback. SCORM uses scorm-again's runtime. For cmi5, it validates
+ * statements with Learning Locker's xAPI validator and against the standard's numbered rules for assignable units.
  */
 export class TestLms {
   readonly files: Record<string, Uint8Array>;
@@ -83,7 +83,7 @@ export class TestLms {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo | null)?.port ?? 0}`;
   }
 
-  /** Begins a cmi5 session, and gives the address to open. */
+  /** Starts a cmi5 session and returns its launch URL. */
   launch(mode = 'Normal'): string {
     this.#session = newSession(mode);
     const query = new URLSearchParams({
@@ -105,23 +105,23 @@ export class TestLms {
     if (top === 'xapi')
       return this.isDown ? 503 : this.#xapi(rest.join('/'), url.searchParams, request, await text(request));
     if (top !== 'fetch') return 404;
-    this.#demand({ '8.2 the token is fetched once, by POST': request.method === 'POST' && !this.#session.fetched });
+    this.#checkRules({ '8.2 the token is fetched once, by POST': request.method === 'POST' && !this.#session.fetched });
     this.#session.fetched = true;
     return JSON.stringify({ 'auth-token': this.#session.id });
   }
 
   #xapi(resource: string, query: URLSearchParams, { method, headers }: IncomingMessage, body: string): string | number {
     const session = this.#session;
-    this.#demand({
+    this.#checkRules({
       '8.1.2 the token': headers.authorization === `Basic ${session.id}`,
       'the version of xAPI': headers['x-experience-api-version'] === '1.0.3',
     });
-    if (resource === 'statements') return this.#take(JSON.parse(body), query.get('statementId'));
-    this.#demand({ '8.1.3 the actor': isDeepStrictEqual(JSON.parse(query.get('agent') ?? '{}'), ACTOR) });
+    if (resource === 'statements') return this.#acceptStatement(JSON.parse(body), query.get('statementId'));
+    this.#checkRules({ '8.1.3 the actor': isDeepStrictEqual(JSON.parse(query.get('agent') ?? '{}'), ACTOR) });
     session.preferences ||= query.get('profileId') === 'cmi5LearnerPreferences';
     if (resource !== 'activities/state') return 404;
     const id = query.get('stateId') ?? '';
-    this.#demand({
+    this.#checkRules({
       '8.1.4 the registration': query.get('registration') === this.#registration,
       '8.1.5 the activity': query.get('activityId') === ACTIVITY,
       '10.2.1 launch data is only read': id !== 'LMS.LaunchData' || method === 'GET',
@@ -140,7 +140,7 @@ export class TestLms {
     });
   }
 
-  #take(statement: Statement, id: string | null): number {
+  #acceptStatement(statement: Statement, id: string | null): number {
     const { verbs, mode, preferences, id: session } = this.#session;
     const {
       result = {},
@@ -149,27 +149,27 @@ export class TestLms {
     const verb = verbOf(statement);
     const has = (category: string) =>
       (contextActivities.category ?? []).some(({ id }) => id === `${CONTEXT}/categories/${category}`);
-    const judges = verb === 'passed' || verb === 'failed';
-    const movesOn = verb === 'completed' || judges;
+    const isVerdict = verb === 'passed' || verb === 'failed';
+    const movesOn = verb === 'completed' || isVerdict;
     const isDefined = movesOn || verb === 'initialized' || verb === 'terminated';
     this.violations.push(...xapiWarnings(statement).map((warning) => JSON.stringify(warning)));
-    this.#demand({
+    this.#checkRules({
       '9.1 the id': statement.id === id,
       '9.2 the actor': isDeepStrictEqual(statement.actor, ACTOR),
       '9.3 initialized is first': (verb === 'initialized') === (verbs.length === 0),
       '9.3 terminated is last': !verbs.includes('terminated'),
-      '9.3 once in a registration': !movesOn || !this.statements.map(verbOf).includes(judges ? 'passed' : verb),
-      '9.3 one judgement a session': !judges || !verbs.includes('failed'),
-      '9.3.4, 9.3.5 mastery': !judges || (result.score?.scaled ?? 0) >= MASTERY === (verb === 'passed'),
+      '9.3 once in a registration': !movesOn || !this.statements.map(verbOf).includes(isVerdict ? 'passed' : verb),
+      '9.3 one judgement a session': !isVerdict || !verbs.includes('failed'),
+      '9.3.4, 9.3.5 mastery': !isVerdict || (result.score?.scaled ?? 0) >= MASTERY === (verb === 'passed'),
       '9.4 the object': statement.object.id === ACTIVITY,
-      '9.5.1 the score': !isDefined || judges || !result.score,
-      '9.5.2 success': result.success === (judges ? verb === 'passed' : undefined),
+      '9.5.1 the score': !isDefined || isVerdict || !result.score,
+      '9.5.2 success': result.success === (isVerdict ? verb === 'passed' : undefined),
       '9.5.3 completion': result.completion === (verb === 'completed' || undefined),
       '9.5.4 the duration': verb === 'initialized' || result.duration !== undefined,
       '9.6.1 the registration': registration === this.#registration,
       '9.6.2 the categories': has('cmi5') === isDefined && has('moveon') === movesOn,
       '9.6.3.1 the session': extensions[`${CONTEXT}/extensions/sessionid`] === session,
-      '9.6.3.2 the mastery score': !judges || extensions[`${CONTEXT}/extensions/masteryscore`] === MASTERY,
+      '9.6.3.2 the mastery score': !isVerdict || extensions[`${CONTEXT}/extensions/masteryscore`] === MASTERY,
       '9.7 UTC': statement.timestamp.endsWith('Z'),
       '10.2.1 the template': contextActivities.grouping?.[0]?.id === `${ACTIVITY}/group`,
       '10.2.2 the launch mode': mode === 'Normal' || !movesOn,
@@ -180,7 +180,7 @@ export class TestLms {
     return 204;
   }
 
-  #demand(rules: Record<string, boolean>): void {
+  #checkRules(rules: Record<string, boolean>): void {
     this.violations.push(...Object.keys(rules).filter((rule) => !rules[rule]));
   }
 }

@@ -2,12 +2,12 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { type Language, Student } from './student';
 
-/** Begins with three members, fencing on and no fence device. */
+/** This lab starts with three nodes, fencing enabled and no fence device. */
 const LAB = 'node-add-remove';
 const CREATE = 'pcs resource create vip ocf:heartbeat:IPaddr2 ip=192.168.90.50 cidr_netmask=24';
 const BAN = 'pcs resource ban vip node1.example.com';
 
-const words = {
+const labels = {
   ko: {
     trap: '펜스 장치가 없어서',
     stays: 'vip 리소스는 node1에서 실행 중입니다',
@@ -33,12 +33,12 @@ for (const [language, theme] of [
   test(`a VIP's chip says why it is where it is (${language}, ${theme})`, async ({ page }) => {
     test.setTimeout(300_000);
     const student = new Student(page);
-    const text = words[language];
-    await student.arrive(language, { lab: LAB, theme });
-    await student.sit('node1');
+    const text = labels[language];
+    await student.open(language, { lab: LAB, theme });
+    await student.focusTerminal('node1');
     await student.type(CREATE, 'node1');
 
-    // The newcomer's trap: it lies in the tray until fencing is dealt with.
+    // A common beginner's problem: the resource stays stopped until fencing is configured or disabled.
     const chip = page.locator('.chip[data-resource="vip"]');
     await expect(chip).toHaveAttribute('data-state', 'stopped', { timeout: 60_000 });
     await expect(chip).toHaveAttribute('data-machine', '');
@@ -49,7 +49,7 @@ for (const [language, theme] of [
     await why.getByRole('button', { name: text.typeForMe }).click();
     await expect.poll(() => student.screen('node1')).toContain('stonith-enabled=false');
     await page.keyboard.press('Enter');
-    await student.prompt('node1', 60_000);
+    await student.waitForPrompt('node1', 60_000);
 
     await expect(chip).toHaveAttribute('data-state', 'started', { timeout: 60_000 });
     await expect(chip).toHaveAttribute('data-machine', 'node1');
@@ -57,7 +57,7 @@ for (const [language, theme] of [
     await expect(sentence).toContainText(text.stays, { timeout: 30_000 });
     await expect(why.getByRole('table', { name: text.scores }).locator('thead .is-chosen')).toContainText('node1');
 
-    await student.sit('node1');
+    await student.focusTerminal('node1');
     await student.type(BAN, 'node1');
     await expect(chip).toHaveAttribute('data-machine', 'node2', { timeout: 60_000 });
     await expect(sentence).toContainText(text.moved, { timeout: 30_000 });
@@ -74,8 +74,8 @@ for (const [language, theme] of [
 test('what the picture shows of resources can be reached by keyboard, as a list too', async ({ page }) => {
   test.setTimeout(300_000);
   const student = new Student(page);
-  await student.arrive('en', { lab: LAB });
-  await student.sit('node1');
+  await student.open('en', { lab: LAB });
+  await student.focusTerminal('node1');
   await student.type('pcs property set stonith-enabled=false', 'node1');
   await student.type('pcs resource create a ocf:pacemaker:Dummy --group g', 'node1');
   await student.type('pcs resource create b ocf:pacemaker:Dummy --group g', 'node1');

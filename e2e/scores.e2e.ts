@@ -10,11 +10,11 @@ test('a lab that begins with a running cluster: scores are set, both resources m
 }) => {
   test.setTimeout(180_000);
   const student = new Student(page);
-  await student.arrive('en', { lab: 'score' });
-  await student.sit('node4');
+  await student.open('en', { lab: 'score' });
+  await student.focusTerminal('node4');
   expect(await student.type('pcs status nodes', 'node4')).toContain('Online: node1.example.com node2.example.com');
   for (const { command } of solution) await student.type(command, 'node4');
-  await student.goalsMet();
+  await student.waitForGoals();
   await page.getByRole('button', { name: 'Take the exam' }).click();
   await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
 
@@ -24,7 +24,7 @@ test('a lab that begins with a running cluster: scores are set, both resources m
       .getByText(/standby/i)
       .first();
     await page.getByRole('button', { name: 'Watch it in the picture' }).first().click();
-    await expect(page.locator('.screening')).toContainText('at the end', { timeout: 60_000 });
+    await expect(page.locator('.playback-bar')).toContainText('at the end', { timeout: 60_000 });
     await expect(standby).toBeAttached();
     await page.getByRole('button', { name: 'Back to my cluster' }).click();
     await expect(standby).not.toBeAttached();

@@ -5,12 +5,12 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 test('two clusters are two islands, and no partitions', async ({ page }, info) => {
   const student = new Student(page);
-  await student.arrive('en', { lab: 'dr' });
+  await student.open('en', { lab: 'dr' });
   for (const [site, node, other] of [
     ['PRsite', 'node1', 'node2'],
     ['DRsite', 'node3', 'node4'],
   ] as const) {
-    await student.sit(node);
+    await student.focusTerminal(node);
     await student.type('pcs host auth -u hacluster -p centos node{1..4}.example.com', node);
     await student.type(`pcs cluster setup ${site} {${node},${other}}.example.com --start --wait=90`, node);
     await student.type('pcs property set stonith-enabled=false', node);

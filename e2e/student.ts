@@ -2,12 +2,12 @@ import { type Browser, expect, type Page } from '@playwright/test';
 
 export type Language = 'ko' | 'en';
 
-/** Someone at the page: types, looks, clicks. */
+/** Page object for the student page. */
 export class Student {
   constructor(readonly page: Page) {}
 
   /** Opens the page in a language and waits for the first prompt. */
-  async arrive(
+  async open(
     language: Language = 'ko',
     options: { theme?: 'light' | 'dark'; lab?: string; machine?: string; address?: string } = {},
   ): Promise<void> {
@@ -24,7 +24,7 @@ export class Student {
         localStorage.setItem('quorate.settings', JSON.stringify({ state, version: 1 }));
     }, settings);
     await this.page.goto(options.address ?? (options.lab ? `./#lab=${options.lab}` : './'));
-    await this.prompt(options.machine ?? 'node1');
+    await this.waitForPrompt(options.machine ?? 'node1');
   }
 
   screen(machine: string): Promise<string> {
@@ -32,31 +32,31 @@ export class Student {
   }
 
   /** Waits until the machine's terminal ends with a prompt. */
-  async prompt(machine: string, timeout = 30_000): Promise<void> {
+  async waitForPrompt(machine: string, timeout = 30_000): Promise<void> {
     await expect
       .poll(async () => lastLine(await this.screen(machine)), { timeout, intervals: [30, 60, 120, 250] })
       .toMatch(/[#$]$/);
   }
 
-  /** Brings a machine's terminal to the front, with the focus in it. */
-  async sit(machine: string): Promise<void> {
+  /** Brings a machine's terminal to the front, focuses it and waits for its prompt. */
+  async focusTerminal(machine: string): Promise<void> {
     const panel = this.page.locator(`.terminal-panel[data-machine="${machine}"]`);
     if (!(await panel.isVisible())) await this.page.getByRole('tab', { name: new RegExp(`\\b${machine}\\b`) }).click();
     await panel.locator('.xterm-helper-textarea').focus();
-    await this.prompt(machine);
+    await this.waitForPrompt(machine);
   }
 
-  /** Types a line as a person would, and Enter; waits for the next prompt. */
+  /** Types a line and Enter, waits for the next prompt and returns the new output. */
   async type(line: string, machine: string): Promise<string> {
     const before = await this.screen(machine);
     await this.page.keyboard.type(line);
     await this.page.keyboard.press('Enter');
-    const prompts = count(before);
+    const prompts = countPrompts(before);
     await expect
       .poll(
         async () => {
           const now = await this.screen(machine);
-          return count(now) > prompts && /[#$]$/.test(lastLine(now));
+          return countPrompts(now) > prompts && /[#$]$/.test(lastLine(now));
         },
         { timeout: 60_000, intervals: [20, 40, 80, 160, 250] },
       )
@@ -64,39 +64,40 @@ export class Student {
     return (await this.screen(machine)).slice(before.length);
   }
 
-  /** Drags along the timeline, to a share of the way from its first moment to the last. */
-  async scrub(share: number): Promise<void> {
+  /** Drags the timeline's playhead to a fraction of the whole duration. */
+  async scrub(shareRun: number): Promise<void> {
     const { mouse } = this.page;
     const box = await this.page.getByRole('slider', { name: 'Moment shown' }).boundingBox();
     if (!box) throw new Error('there are no lanes');
     await mouse.move(box.x + box.width - 12, box.y + 8);
     await mouse.down();
-    await mouse.move(box.x + 50 + (box.width - 60) * share, box.y + 8, { steps: 4 });
+    await mouse.move(box.x + 50 + (box.width - 60) * shareRun, box.y + 8, { steps: 4 });
     await mouse.up();
   }
 
-  /** Gives the run's link to somebody with a fresh profile, who must get a world with the same fingerprint. */
-  async share(browser: Browser): Promise<Student> {
+  /** Opens the run's link in a fresh browser profile and checks that the world has the same fingerprint. */
+  async shareRun(browser: Browser): Promise<Student> {
     const { page } = this;
     await page.getByRole('button', { name: 'Pause' }).click();
     await page.getByRole('button', { name: 'Copy link' }).click();
-    const said = page.locator('output.timeline-said');
-    await expect(said).toContainText('World');
-    const print = (await said.textContent())?.match(/[0-9a-f]{16}/)?.[0] ?? 'none';
+    const status = page.locator('output.timeline-status');
+    await expect(status).toContainText('World');
+    const fingerprint = (await status.textContent())?.match(/[0-9a-f]{16}/)?.[0] ?? 'none';
     const link = await page.evaluate(() => navigator.clipboard.readText());
     const profile = await browser.newContext({ baseURL: page.url().replace(/#.*/, ''), viewport: page.viewportSize() });
     const other = new Student(await profile.newPage());
-    await other.arrive('en', { address: link });
-    await expect(other.page.locator('output.timeline-said')).toContainText(`Played again to the byte. World ${print}`);
+    await other.open('en', { address: link });
+    await expect(other.page.locator('output.timeline-status')).toContainText(
+      `Played again to the byte. World ${fingerprint}`,
+    );
     return other;
   }
 
-  /** Verdict of a goal as the page shows it. */
   verdict(goal: string): Promise<string | null> {
     return this.page.locator(`[data-goal="${goal}"]`).getAttribute('data-verdict');
   }
 
-  async goalsMet(timeout = 60_000): Promise<void> {
+  async waitForGoals(timeout = 60_000): Promise<void> {
     await expect
       .poll(() => this.page.locator('[data-goal][data-verdict="met"]').count(), { timeout })
       .toBe(await this.page.locator('[data-goal]').count());
@@ -105,5 +106,4 @@ export class Student {
 
 const lastLine = (screen: string): string => screen.split('\n').at(-1)?.trimEnd() ?? '';
 
-/** Prompts on a screen. */
-const count = (screen: string): number => screen.match(/^\[?\w+@[\w.-]+ ?[^\n]*[#$]( |$)/gm)?.length ?? 0;
+const countPrompts = (screen: string): number => screen.match(/^\[?\w+@[\w.-]+ ?[^\n]*[#$]( |$)/gm)?.length ?? 0;

@@ -5,7 +5,7 @@ import { checkResults, handIn, rowOf, tamper } from './class';
 import { Instructor } from './instructor';
 import { Student } from './student';
 
-async function problemsOf(page: Page) {
+async function accessibilityProblems(page: Page) {
   return (await new AxeBuilder({ page }).exclude('.xterm').analyze()).violations;
 }
 
@@ -14,7 +14,7 @@ test.use({ locale: 'en-US', viewport: { width: 1366, height: 768 }, actionTimeou
 test('a lab is written from nothing, proved, handed out, solved and checked', async ({ page, browser, baseURL }) => {
   const solution = ['hostnamectl set-hostname web1', 'echo welcome > /etc/motd'];
   const instructor = new Instructor(page);
-  await instructor.begin();
+  await instructor.startDraft();
   await instructor.append('en.md', '\nCall node1 **web1**.');
   await expect(instructor.panel('Preview').locator('strong')).toHaveText('web1');
   await instructor.button('Record').click();
@@ -28,7 +28,7 @@ test('a lab is written from nothing, proved, handed out, solved and checked', as
   await expect(instructor.editor).toContainText('# This failed:');
   await expect(instructor.editor).not.toContainText('undone');
 
-  // With one goal too few, the prover says which step nobody would miss.
+  // With one goal missing, the prover reports the step that no goal detects.
   await instructor.button('Propose goals').click();
   await page.getByRole('checkbox', { name: '/etc/motd' }).uncheck();
   await instructor.button('Add 1 to lab.yaml').click();
@@ -40,17 +40,17 @@ test('a lab is written from nothing, proved, handed out, solved and checked', as
   await instructor.button('Start over').click();
   await expect(page.locator('[data-verdict="unmet"]')).toHaveCount(2);
   expect(await instructor.prove()).toBe(true);
-  expect.soft(await problemsOf(page)).toEqual([]);
+  expect.soft(await accessibilityProblems(page)).toEqual([]);
   const link = await instructor.link();
 
   const profile = await browser.newContext({ baseURL });
   const student = new Student(await profile.newPage());
-  await student.arrive('en', { address: link });
+  await student.open('en', { address: link });
   await expect(student.page.locator('.prose')).toContainText('Call node1 web1.');
   await expect(student.page.locator('[data-verdict="unmet"]')).toHaveCount(2);
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   for (const line of solution) await student.type(line, 'node1');
-  await student.goalsMet();
+  await student.waitForGoals();
   const { file } = await handIn(student.page, 'Student 1');
   await profile.close();
 
@@ -68,7 +68,7 @@ test('the editor completes a goal from schema and world, and marks a mistake in 
     await expect(page.locator('.suggest-widget.visible .focused')).toContainText(offer);
     await keyboard.press('Tab');
   };
-  await instructor.begin();
+  await instructor.startDraft();
   await expect(instructor.button('Record')).toBeEnabled();
   await instructor.append('solution.sh', 'node1# hostname web1');
   await instructor.append('lab.yaml', '');
@@ -102,13 +102,13 @@ test('the editor completes a goal from schema and world, and marks a mistake in 
 });
 
 test('drafts outlive a reload and a second tab, and come back from zip, link and folder', async ({ page, context }) => {
-  // The browser's own file system stands in for the folder that a person would pick.
+  // The origin private file system stands in for the folder that a user would pick.
   await page.addInitScript(() => {
     window.showDirectoryPicker = () => navigator.storage.getDirectory();
   });
   const instructor = new Instructor(page);
   const preview = instructor.panel('Preview');
-  await instructor.begin();
+  await instructor.startDraft();
   const other = new Instructor(await context.newPage());
   await other.page.goto(page.url());
   await expect(other.editor).toBeVisible();
@@ -133,7 +133,7 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
   await expect(instructor.button(/^A new lab/)).toHaveCount(2);
   await instructor.importZip(Buffer.from('no zip'));
   await expect(page.locator('.notice')).toContainText('lab.zip');
-  expect.soft(await problemsOf(page)).toEqual([]);
+  expect.soft(await accessibilityProblems(page)).toEqual([]);
   await instructor.importZip(await readFile(await zip.path()));
   await expect(preview).toContainText('Mine');
   await instructor.button('New or open').click();
@@ -152,19 +152,19 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
 
 test("a lab begins in the student's cluster, which stays as it is", async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en', { theme: 'dark' });
+  await student.open('en', { theme: 'dark' });
   await expect(page.locator('[data-goal]').first()).toBeVisible();
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   await student.type('touch of-student', 'node1');
   await expect(page.locator('.status-line')).toContainText('Saved');
   const instructor = new Instructor(page);
-  await instructor.begin(/^The cluster in front/);
+  await instructor.startDraft(/^The cluster in front/);
   await instructor.type('node1', 'mv of-student of-studio');
   expect(await student.type('ls', 'node1')).toContain('of-studio');
-  expect.soft(await problemsOf(page)).toEqual([]);
-  await student.arrive('en');
+  expect.soft(await accessibilityProblems(page)).toEqual([]);
+  await student.open('en');
   await expect(page.locator('[data-goal]').first()).toBeVisible();
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   expect(await student.type('ls', 'node1')).toContain('of-student');
   expect(await student.screen('node1')).not.toContain('of-studio');
 });

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { Student } from './student';
 
-/** How many marks say that a machine is off. */
+/** Locates the "off" mark in a machine's tab. */
 const off = (page: Page, machine: string) => page.getByRole('tab', { name: machine }).locator('.state-off');
 
 test('back to before a fault, another way from there, and the same world in a fresh profile', async ({
@@ -9,35 +9,35 @@ test('back to before a fault, another way from there, and the same world in a fr
   browser,
 }) => {
   const student = new Student(page);
-  await student.arrive('en', { lab: 'first-cluster' });
-  await student.sit('node1');
+  await student.open('en', { lab: 'first-cluster' });
+  await student.focusTerminal('node1');
   await student.type('echo one > /root/note', 'node1');
-  // What is done within a moment of simulated time is shown together.
+  // Let simulated time pass, because simultaneous events are shown together.
   await page.waitForTimeout(500);
   await page.getByRole('button', { name: 'Power of node3' }).click();
   await page.getByRole('menuitem', { name: 'Pull the plug' }).click();
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   await student.type('sleep 300; echo two > /root/note', 'node1');
   await expect(off(page, 'node3')).toHaveCount(1);
 
-  // The mouse shows the past, the keyboard the command before the fault.
+  // Go back in time with the mouse, then step to the command before the fault with the keyboard.
   await student.scrub(0.1);
   await expect(off(page, 'node3')).toHaveCount(0);
   await page.getByRole('slider', { name: 'Moment shown' }).press('End');
   await expect(off(page, 'node3')).toHaveCount(1);
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('ArrowLeft');
-  await expect(page.locator('.timeline-chosen')).toContainText('power off');
+  await expect(page.locator('.timeline-event')).toContainText('power off');
   await page.keyboard.press('ArrowLeft');
-  await expect(page.locator('.timeline-chosen')).toContainText('echo one > /root/note');
+  await expect(page.locator('.timeline-event')).toContainText('echo one > /root/note');
   await expect(off(page, 'node3')).toHaveCount(0);
 
   await page.getByRole('button', { name: 'Go on from here' }).click();
   await expect(page.locator('.lanes-other')).toBeVisible();
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   expect(await student.type('cat /root/note', 'node1')).toContain('one');
-  const other = await student.share(browser);
-  await other.sit('node1');
+  const other = await student.shareRun(browser);
+  await other.focusTerminal('node1');
   expect(await other.type('cat /root/note', 'node1')).toContain('one');
   await other.page.context().close();
 });

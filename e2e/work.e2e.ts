@@ -13,25 +13,25 @@ async function openLab(page: Page, title: string): Promise<void> {
 
 test('two labs side by side: each is as it was left', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
-  await student.sit('node1');
+  await student.open('en');
+  await student.focusTerminal('node1');
   await student.type('echo here > /root/first', 'node1');
   await expect(saved(page)).toBeVisible();
   await openLab(page, 'Add and remove a node');
   await expect.poll(() => student.screen('node1')).not.toContain('/root/first');
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   expect(await student.type('ls /root/first', 'node1')).toContain('No such file');
   await openLab(page, 'Create the cluster cluster-lab');
   await expect.poll(() => student.screen('node1')).toContain('You are back in this lab');
-  await student.sit('node1');
+  await student.focusTerminal('node1');
   expect(await student.type('cat /root/first', 'node1')).toContain('here');
   expect(await student.screen('node1')).toContain('echo here > /root/first');
 });
 
 test('closing the tab loses nothing: the last command, undo steps, history and screen', async ({ context }) => {
   const first = new Student(await context.newPage());
-  await first.arrive('en');
-  await first.sit('node1');
+  await first.open('en');
+  await first.focusTerminal('node1');
   await first.type('echo one > /root/note', 'node1');
   await first.page.waitForTimeout(1_000);
   await first.type('echo two > /root/note', 'node1');
@@ -39,21 +39,21 @@ test('closing the tab loses nothing: the last command, undo steps, history and s
   await first.page.close({ runBeforeUnload: true });
 
   const again = new Student(await context.newPage());
-  await again.arrive('en');
+  await again.open('en');
   expect(await again.screen('node1')).toContain('echo two > /root/note');
-  await again.sit('node1');
+  await again.focusTerminal('node1');
   expect(await again.type('cat /root/note', 'node1')).toContain('two');
   await again.page.keyboard.press('ArrowUp');
   await again.page.keyboard.press('ArrowUp');
   await expect.poll(() => again.screen('node1')).toMatch(/# echo two > \/root\/note$/);
   await again.page.keyboard.press('Control+C');
   await again.page.getByRole('button', { name: /^Undo/ }).click();
-  await again.sit('node1');
+  await again.focusTerminal('node1');
   expect(await again.type('cat /root/note', 'node1')).toContain('one');
 });
 
 test('a second tab says that it saves nothing, and goes on where the first one was when that is closed', async () => {
-  // A name that isn't this computer's own has no secure context over http: no locks there, and no clipboard.
+  // Over http, a host other than localhost is not a secure context, so it has no Web Locks and no clipboard API.
   const intranet = await chromium.launch({
     executablePath: test.info().project.use.launchOptions?.executablePath,
     args: ['--no-sandbox', '--disable-background-networking', '--host-resolver-rules=MAP lab.example 127.0.0.1'],
@@ -64,16 +64,16 @@ test('a second tab says that it saves nothing, and goes on where the first one w
     viewport: { width: 1440, height: 900 },
   });
   const first = new Student(await context.newPage());
-  await first.arrive('en');
+  await first.open('en');
   const second = new Student(await context.newPage());
-  await second.arrive('en');
+  await second.open('en');
   await expect(second.page.getByText('Not saved: Quorate is open in another tab')).toBeVisible();
-  await first.sit('node1');
+  await first.focusTerminal('node1');
   await first.type('echo theirs > /root/tab', 'node1');
   await expect(saved(first.page)).toBeVisible();
   await first.page.close();
   await expect(saved(second.page)).toBeVisible({ timeout: 10_000 });
-  await second.sit('node1');
+  await second.focusTerminal('node1');
   expect(await second.type('cat /root/tab', 'node1')).toContain('theirs');
   await intranet.close();
 });
@@ -101,8 +101,8 @@ test('with site data blocked the page runs, and says that nothing is kept', asyn
     }),
   ).toBe('blocked');
   const student = new Student(page);
-  await student.prompt('node1');
-  await student.sit('node1');
+  await student.waitForPrompt('node1');
+  await student.focusTerminal('node1');
   expect(await student.type('hostname', 'node1')).toContain('localhost');
   await expect(page.getByText('Not saved: this browser allows no storage')).toBeVisible();
   await context.close();
@@ -110,7 +110,7 @@ test('with site data blocked the page runs, and says that nothing is kept', asyn
 });
 
 test('a save that fails is tried again', async ({ page }) => {
-  // The engine's worker finds the store full once.
+  // Make one write in the engine's worker fail with a quota error.
   const full = `{
     const { put } = IDBObjectStore.prototype;
     let puts = 0;
@@ -124,8 +124,8 @@ test('a save that fails is tried again', async ({ page }) => {
     await route.fulfill({ response, body: `${full}${await response.text()}` });
   });
   const student = new Student(page);
-  await student.arrive('en');
-  await student.sit('node1');
+  await student.open('en');
+  await student.focusTerminal('node1');
   await student.type('echo much > /root/full', 'node1');
   await expect(page.getByText('Saving failed.')).toBeVisible();
   await expect(saved(page)).toBeVisible({ timeout: 10_000 });
@@ -133,8 +133,8 @@ test('a save that fails is tried again', async ({ page }) => {
 
 test('a world too large to save says which file makes it so, and is saved again without it', async ({ page }) => {
   const student = new Student(page);
-  await student.arrive('en');
-  await student.sit('node1');
+  await student.open('en');
+  await student.focusTerminal('node1');
   // A control character takes six bytes in a saved world.
   await student.type(`python3 -c 'print(chr(1) * 23 * 2**20)' > /root/huge`, 'node1');
   await expect(page.locator('.status-line')).toContainText('too large. Largest file: node1:/root/huge (23 MB)', {

@@ -18,7 +18,7 @@ export function FloatingPanel(props: { title: string; at: Position; close: () =>
   useEffect(() => panel.current?.focus(), []);
   return createPortal(
     <section
-      className="fault-bench"
+      className="fault-panel"
       role="dialog"
       aria-label={title}
       tabIndex={-1}

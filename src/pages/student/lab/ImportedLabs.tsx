@@ -66,7 +66,7 @@ function ImportStatus() {
   }, [unknown]);
 
   const close = () => useImportState.setState({ problems: [], stall: null });
-  if (isOver) return <p className="lab-veil">{t.drop}</p>;
+  if (isOver) return <p className="lab-overlay">{t.drop}</p>;
   if (stall === 'stopped')
     return (
       <Dialog title={t.stopped} close={close}>
@@ -91,7 +91,7 @@ function ImportStatus() {
   // Cover the page while loading, because the terminals still belong to the previous lab.
   if (isOpening)
     return (
-      <p className="lab-veil" role="status">
+      <p className="lab-overlay" role="status">
         {t.opening}
       </p>
     );

@@ -16,7 +16,7 @@ export function PlaybackBar() {
   const { trial, elapsed, over } = lab.playback;
   const title = trial === '' ? LECTURE : lab.exam?.faults.find(({ id }) => id === trial)?.title;
   return (
-    <div className="screening">
+    <div className="playback-bar">
       <span>
         <b>{title && translate(title)}</b> {trial !== '' && t.screening(durationText(elapsed, language), over)}
       </span>

@@ -33,7 +33,7 @@ export function BranchComparison() {
   const when = (at: number) => (at === 0 && !isPast ? t.now : clockText(epoch, snapshots[at]?.time ?? 0).time);
   if (!current || !other) return null;
   return (
-    <table className="futures" aria-label={t.compare}>
+    <table className="branch-comparison" aria-label={t.compare}>
       <thead>
         <tr>
           <td />

@@ -141,13 +141,15 @@ function TimeControls() {
         <button type="button" className="bar-button" title={t.shareHint} onClick={() => void shareRun()}>
           {t.share}
         </button>
-        <output className="timeline-said">{shared && t[shared.message](shared.detail)}</output>
+        <output className="timeline-status">{shared && t[shared.message](shared.detail)}</output>
       </>
     );
   const { time } = clockText(epoch, past.time);
   return (
     <>
-      <span className="timeline-said timeline-past">{past.branch === 'other' ? t.otherPast(time) : t.past(time)}</span>
+      <span className="timeline-status timeline-past">
+        {past.branch === 'other' ? t.otherPast(time) : t.past(time)}
+      </span>
       <button type="button" className="button primary" onClick={() => void engine().ask('fork', null)}>
         {t.fork}
       </button>
@@ -165,7 +167,7 @@ function EventDetails(props: Selected & { history: readonly HistoryEntry[]; clos
   const language = useSettings((settings) => settings.language);
   const epoch = useSession((session) => session.view.clock.epoch);
   return (
-    <aside className="timeline-chosen" aria-live="polite">
+    <aside className="timeline-event" aria-live="polite">
       <p>
         <time>{clockText(epoch, entry.time).time}</time> <b>{entry.machine}</b>{' '}
         <span className={`event-${toneOf(entry)}`}>{entryText(entry, language)}</span>

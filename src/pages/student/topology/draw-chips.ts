@@ -18,9 +18,9 @@ const lastPositions = new WeakMap<Element, ChipPosition>();
 
 /** Draws the tray that holds stopped resources. */
 export function drawTray(parent: Group<unknown>, { tray }: Scene, { t }: DrawOptions): void {
-  const trays = parent.selectAll<SVGGElement, NonNullable<Scene['tray']>>('g.tray-ledge').data(tray ? [tray] : []);
+  const trays = parent.selectAll<SVGGElement, NonNullable<Scene['tray']>>('g.tray-box').data(tray ? [tray] : []);
   trays.exit().remove();
-  const entered = trays.enter().append('g').attr('class', 'tray-ledge');
+  const entered = trays.enter().append('g').attr('class', 'tray-box');
   entered.append('rect').attr('rx', 8);
   entered.append('text');
   const all = entered.merge(trays);

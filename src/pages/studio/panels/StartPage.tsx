@@ -25,7 +25,7 @@ export function StartPage() {
   const t = useMessages(studioMessages);
   const translate = useTranslate();
   return (
-    <div className="beginnings">
+    <div className="start-page">
       <section>
         <h2>{t.newLab}</h2>
         <Choice title={t.blank} note={t.blankNote} pick={() => importDraft(blankLab())} />
