@@ -98,7 +98,7 @@ test('a prediction is asked for, held against what happened, and kept', async ({
   await page.reload();
   await student.waitForPrompt('node1');
   await button(page, 'Faults').click();
-  await button(page, 'Mend everything').click();
+  await button(page, 'Clear all faults').click();
   await wait(student, 20);
   await page.getByRole('button', { name: /isolate/i }).click();
   for (const node of ['node2', 'node3', 'node4']) await quorum.getByLabel(node).check();

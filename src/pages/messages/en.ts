@@ -100,7 +100,7 @@ export const en = {
     none: 'No lab is open. The machines are yours: type what you like, or choose a lab above.',
     unknown: (id: string) =>
       `This world belongs to the lab “${id}”, which isn’t here. You can go on, but nothing is graded.`,
-    done: 'Everything that was asked is done. Whether it holds, the exam tells.',
+    done: 'All required goals are met. Run the exam to see whether your cluster survives a failure.',
     passed: 'This lab is done, and the exam passed.',
     nextLab: (title: string) => `Next: ${title}`,
     allDone: 'You have done every lab.',
@@ -140,7 +140,7 @@ export const en = {
     notRunning: (machine: string) => `${machine} isn't running yet.`,
     powerOn: 'Power on',
     ended: 'The session has ended. Press Enter to log in again.',
-    replaced: 'The world was put back; this is a new session.',
+    replaced: 'Lab state restored; this is a new session.',
     reloaded: 'The page was loaded again; this is a new session.',
     returned: 'You are back in this lab; this is a new session.',
     lostPower: 'The machine has stopped.',
@@ -257,7 +257,7 @@ export const en = {
   palette: {
     open: 'Find a command',
     placeholder: 'Command, machine, resource, lab…',
-    none: 'Nothing fits.',
+    none: 'No results.',
     goTo: (machine: string) => `Go to ${machine}'s terminal`,
     openLab: (title: string) => `Open lab: ${title}`,
     explain: (resource: string) => `Why is ${resource} where it is?`,
@@ -289,11 +289,11 @@ export const en = {
     engineTitle: 'The engine has stopped',
     engine:
       'The part of Quorate that simulates the cluster could not go on. Your world as last saved is kept. Reload the page to go on from there.',
-    failureTitle: 'An error of ours',
+    failureTitle: 'Internal error',
     failure:
       'Quorate met an error in its own program and paused the clock. Your world is kept and nothing of it was lost. You can go on, undo the last step, or export the world.',
     pageTitle: 'A part of the page has failed',
-    page: 'An error of ours stopped this part of the page. The simulation goes on and is kept. Show the part again, or reload the page.',
+    page: 'An internal error stopped this part of the page. The simulation goes on and is kept. Show the part again, or reload the page.',
     importTitle: 'The file cannot be opened',
     import: 'It is not a world that Quorate exported, or it is damaged. Your present world is unchanged.',
     reload: 'Reload the page',

@@ -42,7 +42,7 @@ export const ko: Messages = {
   faults: {
     menu: '장애',
     split: '클러스터 네트워크를 둘로 나누기',
-    splitHint: (island) => `${island}을(를) 떼어 놓습니다`,
+    splitHint: (island) => `${island} 노드를 분리합니다`,
     heal: '모든 네트워크와 케이블 복구',
     powerOff: (machine) => `${machine} 전원 뽑기`,
     crash: (machine) => `${machine} 커널 패닉`,
@@ -100,7 +100,7 @@ export const ko: Messages = {
     choose: '랩 고르기',
     none: '열린 랩이 없습니다. 머신을 자유롭게 사용하시거나 위에서 랩을 고르십시오.',
     unknown: (id) => `이 월드는 여기 없는 랩 “${id}”의 것입니다. 계속 사용할 수 있지만 채점하지 않습니다.`,
-    done: '요구한 것을 모두 마쳤습니다. 잘 버티는지는 시험에서 확인합니다.',
+    done: '필수 목표를 모두 달성했습니다. 클러스터가 장애를 견디는지 시험으로 확인하십시오.',
     passed: '이 랩을 마치고 시험에 통과했습니다.',
     nextLab: (title) => `다음: ${title}`,
     allDone: '모든 랩을 마쳤습니다.',
@@ -138,10 +138,10 @@ export const ko: Messages = {
   terminal: {
     title: (machine) => `${machine} 터미널`,
     off: (machine) => `${machine}의 전원이 꺼져 있습니다.`,
-    notRunning: (machine) => `${machine}이(가) 아직 실행 중이 아닙니다.`,
+    notRunning: (machine) => `${machine} 머신이 아직 실행 중이 아닙니다.`,
     powerOn: '전원 켜기',
     ended: '세션이 끝났습니다. Enter를 누르면 다시 로그인합니다.',
-    replaced: '월드를 되돌렸습니다. 새 세션입니다.',
+    replaced: '실습 상태를 복원했습니다. 새 세션입니다.',
     reloaded: '페이지를 다시 불러왔습니다. 새 세션입니다.',
     returned: '이 랩으로 돌아왔습니다. 새 세션입니다.',
     lostPower: '머신이 멈췄습니다.',
@@ -262,7 +262,7 @@ export const ko: Messages = {
   palette: {
     open: '명령 찾기',
     placeholder: '명령, 머신, 리소스, 랩…',
-    none: '맞는 것이 없습니다.',
+    none: '검색 결과가 없습니다.',
     goTo: (machine) => `${machine} 터미널로 가기`,
     openLab: (title) => `랩 열기: ${title}`,
     explain: (resource) => `${resource} 리소스가 왜 거기 있습니까?`,
@@ -294,11 +294,11 @@ export const ko: Messages = {
     engineTitle: '엔진이 멈췄습니다',
     engine:
       '클러스터를 시뮬레이션하는 부분이 계속할 수 없게 되었습니다. 마지막으로 저장된 월드는 보관되어 있습니다. 페이지를 새로 고치면 거기서부터 이어집니다.',
-    failureTitle: '저희 쪽 오류입니다',
+    failureTitle: '내부 오류',
     failure:
       'Quorate 프로그램 자체에서 오류가 나서 시계를 멈췄습니다. 월드는 보관되어 있고 잃은 것은 없습니다. 계속하거나, 마지막 동작을 취소하거나, 월드를 내보낼 수 있습니다.',
     pageTitle: '페이지의 한 부분이 멈췄습니다',
-    page: '저희 쪽 오류로 페이지의 이 부분이 멈췄습니다. 시뮬레이션은 계속되고 보관됩니다. 이 부분을 다시 표시하거나 페이지를 새로 고치십시오.',
+    page: '내부 오류로 페이지의 이 부분이 멈췄습니다. 시뮬레이션은 계속되고 보관됩니다. 이 부분을 다시 표시하거나 페이지를 새로 고치십시오.',
     importTitle: '파일을 열 수 없습니다',
     import: 'Quorate가 내보낸 월드가 아니거나 손상된 파일입니다. 지금 월드는 그대로입니다.',
     reload: '페이지 새로 고침',

@@ -115,7 +115,7 @@ const en = {
   addGoals: (count: number) => `Add ${count} to lab.yaml`,
   sideEffects: 'What looks like a side effect isn’t ticked.',
   notInSolution: 'solution.sh doesn’t bring this about, so it gets no hint.',
-  fixYamlFirst: 'Goals can’t be added to lab.yaml as it is. Mend its problems first.',
+  fixYamlFirst: 'Goals can’t be added to lab.yaml as it is. Fix its problems first.',
   expression: 'Try an expression',
   noGoals: 'Goals are tested here as soon as lab.yaml has some, and no problems.',
   givenNow: 'given now',

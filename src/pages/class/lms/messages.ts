@@ -9,7 +9,7 @@ const en = {
     `The LMS has ${percent} %, ${passed ? 'complete' : 'not complete yet'}.`,
   refused: 'Not reported.',
   failed: (why: string) =>
-    `The LMS didn’t take it (${why}). Your work is kept in this browser: try again, or launch the lab anew from its course.`,
+    `The LMS didn’t take it (${why}). Your work is kept in this browser: try again, or launch the lab again from its course.`,
   ended: 'You may close this window.',
 };
 

@@ -15,7 +15,7 @@ const en = {
   remove: 'Take this lab off the list',
   drop: "Drop a lab's zip or folder to open it",
   refused: "This lab can't be opened",
-  unchanged: 'Your work is as it was. Whoever wrote the lab can mend it with this:',
+  unchanged: 'Your work is as it was. Whoever wrote the lab can fix these problems:',
   opening: 'Setting up the lab’s machines…',
   busy: 'This lab keeps the simulator busy',
   busyText: 'A large lab can take a while. After two minutes it is stopped. What has been saved stays.',

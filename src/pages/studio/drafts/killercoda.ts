@@ -43,7 +43,7 @@ const importError = (what: string) =>
       message: { ko: `시나리오를 읽을 수 없습니다: ${what}`, en: `The scenario can't be read: ${what}` },
       cure: {
         ko: '이 파일을 고치고, 여기에 적힌 파일을 모두 함께 가져옵니다.',
-        en: 'Mend this file, and import it with all the files that it names.',
+        en: 'Fix this file, and import it with all the files that it names.',
       },
     }),
   ]);
