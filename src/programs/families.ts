@@ -1,21 +1,21 @@
 import { offer } from '../machine/packages/catalogue';
 import type { Manifest } from './kit/family';
 
-/** A folder of programs and what it brings. */
+/** A family's manifest and the name of its folder. */
 export interface Family extends Manifest {
   readonly name: string;
 }
 
 const found = import.meta.glob<{ readonly manifest: Manifest }>(['./*/*/manifest.ts', '!./kit/**'], { eager: true });
 
-/** Every family there is, in the order of their names. */
+/** All families, sorted by name. Services and event handlers run in this order, so a rename can change behaviour. */
 export const families: readonly Family[] = Object.entries(found)
   .map(([path, { manifest }]) => ({ ...manifest, name: path.split('/')[2] ?? path }))
   .sort((a, b) => (a.name < b.name ? -1 : 1));
 
 let offered: Promise<void> | null = null;
 
-/** Puts the packages of all families into the repositories. To be awaited before a machine is made or dnf is run. */
+/** Adds every family's packages to the repositories. Await it before creating a machine or running dnf. */
 export function offerPackages(): Promise<void> {
   offered ??= (async () => {
     const loading = families.map(({ packages }) => packages?.());

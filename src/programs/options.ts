@@ -1,13 +1,13 @@
 import type { Process } from '../shell/process';
-import type { Given, Option } from './kit/options';
-import { programName, readCall } from './kit/program';
+import type { Option, ParsedArgs } from './kit/options';
+import { parseCommandLine, programName } from './kit/program';
 import { helpText, versionText } from './synopsis';
 
-/** Runs a program of the base system, which all know `--help`, and coreutils' `--version` too. */
+/** Parses a base-system program's options, then runs `body`. Adds `--help` and, for coreutils, `--version`. */
 export async function withOptions<K extends string>(
   process: Process,
   known: readonly Option<K>[],
-  body: (given: Given<K>) => Promise<number>,
+  body: (given: ParsedArgs<K>) => Promise<number>,
   settings: { status?: number; stopAtOperand?: boolean; argv?: readonly string[] } = {},
 ): Promise<number> {
   const name = programName(process);
@@ -16,7 +16,7 @@ export async function withOptions<K extends string>(
   const answers: Record<string, string> = {};
   if (!own('help')) answers['--help'] = helpText(name, known);
   if (!own('version') && version !== null) answers['--version'] = version;
-  const given = await readCall<string>(
+  const given = await parseCommandLine<string>(
     process,
     {
       options: [...known, ...Object.keys(answers).map((key) => ({ key, long: [key.slice(2)] }))],
@@ -27,5 +27,5 @@ export async function withOptions<K extends string>(
     },
     settings.argv,
   );
-  return typeof given === 'number' ? given : body(given as Given<K>);
+  return typeof given === 'number' ? given : body(given as ParsedArgs<K>);
 }

@@ -1,4 +1,4 @@
-/** What of an option is shown. */
+/** The parts of an option that `--help` shows. */
 interface ShownOption {
   readonly short?: string;
   readonly long?: readonly string[];
@@ -66,7 +66,7 @@ const SYNOPSES: Readonly<Record<string, readonly string[]>> = {
   who: ['[OPTION]... [ FILE | ARG1 ARG2 ]'],
 };
 
-/** The answer to `--help`: synopsis lines, then the options that are understood. */
+/** The output of `--help`: the synopsis, then the supported options. */
 export function helpText(name: string, specs: readonly ShownOption[]): string {
   const [first = '[OPTION]...', ...others] = SYNOPSES[name] ?? [];
   const lines = [`Usage: ${name} ${first}`, ...others.map((synopsis) => `  or:  ${name} ${synopsis}`), ''];
@@ -82,7 +82,7 @@ export function helpText(name: string, specs: readonly ShownOption[]): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** The answer to `--version`; null for programs whose version isn't known here. */
+/** The output of `--version`, or null for a program that is not listed in `SYNOPSES`. */
 export function versionText(name: string): string | null {
   return SYNOPSES[name] ? `${name} (GNU coreutils) 8.32\n` : null;
 }

@@ -13,8 +13,11 @@ import { refuse } from './errors';
 const RETRY_MS = 1000;
 
 /**
- * A client's turn with its database server. It hangs while no answer comes, or for `patience` ms and then throws Stalled.
- * A refusal is thrown only after the transaction: what the server has logged, or its crash, must stay.
+ * Runs one client request against a database server, in a transaction. While the server does not answer, it retries
+ * every second; after `patience` ms (default: never) it throws `Stalled`.
+ *
+ * A `DatabaseError` is thrown only after the transaction has committed, so that the server's log entries or crash are
+ * kept.
  */
 export async function exchange<T>(
   process: Process,
@@ -42,7 +45,7 @@ export async function exchange<T>(
   }
 }
 
-/** Work on files that is refused in the tool's own words where it fails. */
+/** Runs `work`, turning a file error or a failed server start into a `CommandError` worded by `complaint`. */
 export function orRefuse<T>(work: () => T, complaint = (reason: string) => reason, status = 1): T {
   try {
     return work();
@@ -56,8 +59,8 @@ export function orRefuse<T>(work: () => T, complaint = (reason: string) => reaso
 export const readScript = (process: Process, path: string) =>
   readFile(process.machine, normalizePath(path, process.cwd), process.credentials);
 
-/** A dump goes to its file, else to the standard output. */
-export async function deliver(
+/** Writes a dump to `path`, or to standard output if there is none. Throws `CommandError` if the write fails. */
+export async function writeDump(
   process: Process,
   text: string,
   path: string | undefined,
@@ -71,16 +74,16 @@ export async function deliver(
   );
 }
 
-/** Hands out a text line by line; null at its end. */
+/** Returns a function that yields the text's lines one by one, and then null. */
 export function linesOf(text: string): () => Promise<string | null> {
   const lines = text.replace(/\n$/, '').split('\n').reverse();
   return async () => lines.pop() ?? null;
 }
 
-/** Gathers the lines that a client reads into statements. */
+/** Collects a client's input lines into SQL statements. */
 export class StatementBuffer {
   text = '';
-  /** A quote or comment that goes on in the next line. */
+  /** An unterminated quote or comment that continues on the next line. */
   open = '';
   depth = 0;
 
@@ -90,7 +93,7 @@ export class StatementBuffer {
     return this.text === '' && this.open === '';
   }
 
-  /** Takes a line up to its first `;` or backslash, and gives the rest from there on. */
+  /** Consumes a line up to its first statement-ending `;` or backslash, and returns the rest from that character on. */
   feed(line: string): string {
     const input = `${this.open}${line}\n`;
     this.open = '';
@@ -110,41 +113,43 @@ export class StatementBuffer {
   }
 }
 
-/** Asks on the terminal also while a script comes in on the standard input. */
+/** Prompts for a password on the terminal, even if standard input is a script. */
 export function askPassword(process: Process, prompt: string): Promise<string | null> {
   return process.tty ? askOnTerminal(process, prompt, false) : askSecret(process, prompt);
 }
 
-export function isGone(process: Process, pid: number, patience?: number): Promise<true | undefined> {
+export function waitForExit(process: Process, pid: number, patience?: number): Promise<true | undefined> {
   return process.until((world) => (world.machines[process.machineName]?.processes[pid] ? undefined : true), patience);
 }
 
-/** Stays in the foreground for as long as a server runs, and hands it the signals that end it. */
-export async function attend(process: Process, pid: number): Promise<void> {
+/** Blocks while the server process runs, and forwards TERM, INT and QUIT to it. */
+export async function waitInForeground(process: Process, pid: number): Promise<void> {
   for (const signal of ['TERM', 'INT', 'QUIT'] as const)
     process.onSignal(signal, () => process.transact((world) => killProcess(world, process.machineName, pid, signal)));
-  await isGone(process, pid);
+  await waitForExit(process, pid);
 }
 
 const cancelled = new WeakSet<Process>();
 
-/** Sleeps in steps, and gives up where ^C has come meanwhile. */
+/** Sleeps for `ms`. Inside `cancellable`, ^C interrupts it within a second. */
 export async function pause(process: Process, ms: number): Promise<void> {
   for (let left = Math.ceil(ms); left > 0; left -= RETRY_MS) {
     await process.sleep(Math.min(left, RETRY_MS));
-    if (cancelled.delete(process)) throw new Cancelled();
+    if (cancelled.delete(process)) throw new CancelledError();
   }
 }
 
-class Cancelled extends Error {}
+class CancelledError extends Error {}
 
-/** At a client's prompt ^C ends the statement that it waits for, with this complaint, and not the client. */
+/**
+ * Runs `work` so that ^C cancels the statement instead of the client. It then throws `CommandError` with `complaint`.
+ */
 export async function cancellable<T>(process: Process, complaint: string, work: () => Promise<T>): Promise<T> {
   process.onSignal('INT', () => cancelled.add(process));
   try {
     return await work();
   } catch (error) {
-    if (!(error instanceof Cancelled)) throw error;
+    if (!(error instanceof CancelledError)) throw error;
     return refuse(complaint);
   } finally {
     process.onSignal('INT', null);

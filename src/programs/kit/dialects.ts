@@ -1,10 +1,10 @@
-import type { Dialect, Mistake } from './options';
+import type { Dialect, InvalidOption } from './options';
 
-const isLong = ({ option }: Mistake) => option.startsWith('--');
-const letterOf = ({ option }: Mistake) => option.slice(1);
+const isLong = ({ option }: InvalidOption) => option.startsWith('--');
+const letterOf = ({ option }: InvalidOption) => option.slice(1);
 const withUsage = (program: string, said: string, usage: string) => `${program}: ${said}\n${usage}`;
 
-/** GNU's getopt_long: most programs written in C. */
+/** GNU getopt_long, used by most programs written in C. */
 export const getopt: Dialect = {
   names: 'unique',
   status: 1,
@@ -28,7 +28,7 @@ export const getopt: Dialect = {
   },
 };
 
-/** BSD's getopt, which OpenSSH brings along: letters only. */
+/** BSD getopt, used by OpenSSH. It has short options only. */
 export const bsd: Dialect = {
   names: 'whole',
   status: 1,
@@ -37,7 +37,7 @@ export const bsd: Dialect = {
     `${mistake.kind === 'missing' ? 'option requires an argument' : 'unknown option'} -- ${isLong(mistake) ? '-' : letterOf(mistake)}`,
 };
 
-/** GLib's GOptionContext, behind which Pacemaker's tools first take letters apart. */
+/** GLib's GOptionContext as Pacemaker's tools use it: they split combined letters before parsing. */
 export const glib: Dialect = {
   names: 'whole',
   ignoresValues: true,
@@ -50,7 +50,7 @@ export const glib: Dialect = {
       : `Unknown option ${isLong(mistake) ? mistake.word : mistake.option}`,
 };
 
-/** popt, which rpm and many tools of Red Hat use. */
+/** popt, used by rpm and many Red Hat tools. */
 export const popt: Dialect = {
   names: 'whole',
   status: 1,
@@ -63,8 +63,8 @@ export const popt: Dialect = {
 export const argparse: Dialect = {
   names: 'unique',
   optionalNext: true,
-  shyValues: true,
-  patient: true,
+  rejectsOptionAsValue: true,
+  collectsUnknown: true,
   operand: /^-\d+$|^-\d*\.\d+$|^-[^=]* /,
   status: 2,
   complaint: (program, said, usage) => `${usage}${program}: error: ${said}\n`,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { gnuDuration, systemdSpan } from '../../machine/duration';
 import { readQuantity } from '../../machine/quantity';
-import { opensshTime, showSpan, upText } from './duration';
+import { formatSpan, formatUptime, opensshTime } from './duration';
 
 /** `systemd-analyze timespan` of these. */
 test.each([
@@ -19,12 +19,12 @@ test.each([
   ['0', 0, '0'],
 ])('systemd reads %s', (text, ms, shown) => {
   expect(readQuantity(text, systemdSpan)).toBe(ms);
-  expect(showSpan(ms)).toBe(shown);
+  expect(formatSpan(ms)).toBe(shown);
 });
 
 test('seconds are told with their milliseconds', () => {
-  expect(showSpan(3034)).toBe('3.034s');
-  expect(showSpan(61_500)).toBe('1min 1.500s');
+  expect(formatSpan(3034)).toBe('3.034s');
+  expect(formatSpan(61_500)).toBe('1min 1.500s');
 });
 
 test('nonsense is no time', () => {
@@ -45,9 +45,9 @@ test('sleep takes fractions, ssh sums in any case', () => {
 });
 
 test('uptime', () => {
-  expect(upText(59_000)).toBe('0 min');
-  expect(upText(12 * 60_000)).toBe('12 min');
-  expect(upText(3 * 3_600_000 + 5 * 60_000)).toBe(' 3:05');
-  expect(upText(86_400_000 + 12 * 60_000)).toBe('1 day, 12 min');
-  expect(upText(50 * 3_600_000)).toBe('2 days,  2:00');
+  expect(formatUptime(59_000)).toBe('0 min');
+  expect(formatUptime(12 * 60_000)).toBe('12 min');
+  expect(formatUptime(3 * 3_600_000 + 5 * 60_000)).toBe(' 3:05');
+  expect(formatUptime(86_400_000 + 12 * 60_000)).toBe('1 day, 12 min');
+  expect(formatUptime(50 * 3_600_000)).toBe('2 days,  2:00');
 });

@@ -1,8 +1,8 @@
 import { DAY, HOUR, MINUTE, MONTH, SECOND, WEEK, YEAR } from '../../machine/duration';
 import type { QuantityDialect } from '../../machine/quantity';
-import { counted, two } from './text';
+import { counted, twoDigits } from './text';
 
-/** OpenSSH's times: `90`, `1h30m`. */
+/** OpenSSH's time format: `90`, `1h30m`. */
 export const opensshTime: QuantityDialect = {
   units: { '': SECOND, s: SECOND, m: MINUTE, h: HOUR, d: DAY, w: WEEK },
   anyCase: true,
@@ -20,8 +20,8 @@ const SPANS = [
   [1, 'ms'],
 ] as const;
 
-/** A span of time as systemd prints it: `171ms`, `1.274s`, `5min 3.120s`. */
-export function showSpan(ms: number): string {
+/** Formats a duration as systemd does: `171ms`, `1.274s`, `5min 3.120s`. */
+export function formatSpan(ms: number): string {
   const parts: string[] = [];
   let rest = Math.max(0, Math.floor(ms));
   for (const [unit, name] of SPANS) {
@@ -33,11 +33,11 @@ export function showSpan(ms: number): string {
   return parts.join(' ') || '0';
 }
 
-/** How long a machine is up, as uptime, w and top tell it: `12 min`, ` 3:05`, `2 days,  3:05`. */
-export function upText(ms: number): string {
+/** Formats an uptime as uptime, w and top do: `12 min`, ` 3:05`, `2 days,  3:05`. */
+export function formatUptime(ms: number): string {
   const days = Math.floor(ms / DAY);
   const hours = Math.floor((ms % DAY) / HOUR);
   const minutes = Math.floor((ms % HOUR) / MINUTE);
-  const time = hours > 0 ? `${String(hours).padStart(2)}:${two(minutes)}` : `${minutes} min`;
+  const time = hours > 0 ? `${String(hours).padStart(2)}:${twoDigits(minutes)}` : `${minutes} min`;
   return `${days > 0 ? `${counted(days, 'day')}, ` : ''}${time}`;
 }

@@ -1,10 +1,13 @@
 import type { Process, Program } from '../../shell/process';
-import type { Given } from './options';
-import { type Call, program } from './program';
+import type { ParsedArgs } from './options';
+import { type CommandSpec, program } from './program';
 
-/** A program gives up: what it says on standard error, without the last newline, and its exit status. */
-export class Refusal extends Error {
-  override readonly name = 'Refusal';
+/**
+ * Ends a command. `attempt` prints the message and a newline to standard error and returns `status` (default 1). An
+ * empty message prints nothing.
+ */
+export class CommandError extends Error {
+  override readonly name = 'CommandError';
 
   constructor(
     message = '',
@@ -15,24 +18,27 @@ export class Refusal extends Error {
 }
 
 export function refuse(message?: string, status?: number): never {
-  throw new Refusal(message, status);
+  throw new CommandError(message, status);
 }
 
-/** Does a piece of work and gives its exit status: 0 where it names none, that of its refusal where it ends in one. */
+/**
+ * Runs `work` and returns its exit status, or 0 if it returns none. A `CommandError` is printed and becomes the status;
+ * other errors propagate.
+ */
 export async function attempt(process: Process, work: () => Promise<number | void>): Promise<number> {
   try {
     return (await work()) ?? 0;
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof CommandError)) throw error;
     if (error.message !== '') await process.stderr.write(`${error.message}\n`);
     return error.status;
   }
 }
 
-/** A program that reads its options first, and may refuse at any depth. */
+/** Like `program`, but `run` may throw `CommandError`, usually through `refuse`. */
 export function tool<K extends string>(
-  call: Call<K>,
-  run: (process: Process, given: Given<K>) => Promise<number | void>,
+  call: CommandSpec<K>,
+  run: (process: Process, given: ParsedArgs<K>) => Promise<number | void>,
 ): Program {
   return program(call, (process, given) => attempt(process, () => run(process, given)));
 }

@@ -13,49 +13,53 @@ import type { BlockDriverTable } from '../../storage/io';
 import type { MounterTable } from '../../storage/mount';
 
 /**
- * What a family of programs brings into the simulation. A family is a folder beside this one whose `manifest.ts` exports
- * one of these as `manifest`; nothing else lists it. Everything behind a `load` comes when it is first needed: simulated
- * time stands still meanwhile, and no start of the page waits for it.
+ * Everything a family of programs adds to the simulation. A family is a folder `src/programs/GROUP/NAME` whose
+ * `manifest.ts` exports this as `manifest`; it needs no other registration.
+ *
+ * Code behind a `load` function is fetched on first use. Simulated time is paused while it loads.
  */
 export interface Manifest {
-  /** The packages that dnf finds. */
+  /** Packages that the family adds to the dnf repositories. */
   readonly packages?: () => Promise<{ readonly packages: readonly Package[] }>;
-  /** Programs by the keys that the packages' files name. */
+  /** Programs, keyed by the `program` field of the packages' files. */
   readonly programs?: ProgramTable;
-  /** What Tab knows of commands' arguments. */
+  /** Tab completion for the commands' arguments, keyed by command name. */
   readonly completions?: CompletionTable;
-  /** What runs without being typed, for worlds in which one of these packages is installed somewhere. */
+  /** Daemons, drivers and event handlers. Each entry loads once one of its packages is installed on any machine. */
   readonly services?: readonly ServiceEntry[];
 }
 
 export interface ServiceEntry {
-  /** None: every machine has it, and needs it from the first command, boot or disk on. */
+  /** The packages that trigger loading. If empty, the entry loads at the first command, boot or attached disk. */
   readonly packages: readonly string[];
   readonly load: () => Promise<{ readonly services: Services }>;
 }
 
 /**
- * What runs on machines by itself. The daemons of a fresh installation are there from the beginning: their family exports
- * them as `services` from a file `boot.ts`.
+ * Code that runs without a command being typed. Daemons of a fresh installation are needed from the start, so their
+ * family exports them as `services` from a file `boot.ts`, which is not loaded lazily.
  */
 export interface Services {
-  /** Main processes of systemd's units. */
+  /** Main processes of systemd units, keyed by unit name. */
   readonly units?: ServiceTable;
   readonly handlers?: EventHandlers;
   /** Servers that run without a unit of their own. */
   readonly daemons?: Readonly<Record<string, DaemonBehaviour>>;
-  /** Who answers HTTP requests, by the name of the listening process. */
+  /** HTTP request handlers, keyed by the name of the listening process. */
   readonly responders?: ResponderTable;
   readonly agents?: AgentTable;
   readonly blockDrivers?: BlockDriverTable;
   readonly filesystems?: FilesystemTable;
   readonly mounters?: MounterTable;
   readonly subsystem?: Subsystem;
-  /** What follows at once from changes that others make. */
+  /** Functions that the kernel calls after each change to the world. */
   readonly reactions?: readonly Reaction[];
 }
 
-/** Entries that come together: their names, and how to load the table that has them. */
+/**
+ * Declares programs or completers that load in one chunk. `names` is separated by spaces, and `load` returns the table
+ * that contains them. Loading an entry that is missing from the table throws.
+ */
 export function lazyGroup<Entry extends (...args: never[]) => unknown>(
   names: string,
   load: () => Promise<Readonly<Record<string, Entry | { readonly load: () => Promise<Entry> }>>>,

@@ -1,10 +1,13 @@
 import type { Gunzip, Inflate, Unzlib } from 'fflate';
 import { holding } from '../../shell/memory';
 
-/** Unpacks to 16 MB at most. */
+/** Input bytes per step. Deflate expands by about 1000 at most, so one step yields up to 16 MB. */
 const PIECE = 16_384;
 
-/** Unpacks piece by piece, as a few bytes may stand for gigabytes. Throws fflate's errors, and MemoryExhausted. */
+/**
+ * Decompresses in steps and checks the memory limit after each, because a small input can expand to gigabytes. Throws
+ * fflate's errors and `MemoryExhausted`.
+ */
 export function inflated(stream: Gunzip | Inflate | Unzlib, bytes: Uint8Array): Uint8Array {
   const parts: { at: number; part: Uint8Array }[] = [];
   let size = 0;

@@ -1,21 +1,21 @@
 import { displayWidth, fill } from './width';
 
-/** A label and its value; a line without a value (undefined) is left out. */
+/** A label and its value. The line is omitted if the value is undefined. */
 export type Labelled = readonly [label: string, value: string | undefined];
 
 export interface LabelStyle {
-  /** Cells of the labels; else as many as the longest needs. */
+  /** The width of the label column. Defaults to the longest label. */
   readonly width?: number;
   readonly align?: 'left' | 'right';
-  /** What parts labels from values. Without it a colon follows each label at once and blanks follow the colon. */
+  /** The separator between label and value. By default a colon is appended to the label before it is padded. */
   readonly between?: string;
 }
 
-/** Facts below each other, a line each, the values lined up: `virsh dominfo`, `timedatectl`, `rpm -qi`. */
+/** Formats one label and value per line, with the values aligned: `virsh dominfo`, `timedatectl`, `rpm -qi`. */
 export function labels(facts: readonly Labelled[], { width, align, between }: LabelStyle): string {
   const shown = facts.flatMap(([label, value]) =>
     value === undefined ? [] : [[between === undefined ? `${label}:` : label, value] as const],
   );
-  const room = width ?? Math.max(0, ...shown.map(([label]) => displayWidth(label)));
-  return shown.map(([label, value]) => `${fill(label, room, align)}${between ?? ''}${value}\n`).join('');
+  const columnWidth = width ?? Math.max(0, ...shown.map(([label]) => displayWidth(label)));
+  return shown.map(([label, value]) => `${fill(label, columnWidth, align)}${between ?? ''}${value}\n`).join('');
 }

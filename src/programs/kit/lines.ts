@@ -2,22 +2,22 @@ import { join, joinAll } from '../../machine/bytes';
 import { holding } from '../../shell/memory';
 import type { Input, Output } from '../../shell/process';
 
-/** Reads lines, a block at a time, as buffered programs do. */
+/** A buffered line reader. */
 export class LineReader {
   #text = '';
   #at = 0;
   #ended = false;
-  /** Whether the line that was given last ended with the separator. */
+  /** Whether the last line returned ended with the separator. */
   terminated = true;
 
-  /** `beforeWaiting`: what is to be done before more is read, which may take long: what is written must be out by then. */
+  /** `beforeWaiting` runs before each read that may block. Use it to flush pending output. */
   constructor(
     readonly input: Pick<Input, 'read'>,
     readonly beforeWaiting: () => Promise<void> = async () => {},
     readonly separator = '\n',
   ) {}
 
-  /** The next line without its separator; null at the end. */
+  /** Returns the next line without its separator, or null at the end of the input. */
   async next(): Promise<string | null> {
     for (let searched = this.#at; ; ) {
       const end = this.#text.indexOf(this.separator, searched);
@@ -36,7 +36,7 @@ export class LineReader {
     }
   }
 
-  /** Blocks up to one in which a line ends. */
+  /** Reads until a block contains the separator or the input ends. */
   async #more(): Promise<string> {
     const parts: string[] = [];
     for (let size = 0; !this.#ended && !parts.at(-1)?.includes(this.separator); ) {
@@ -56,14 +56,14 @@ export class LineReader {
     return line;
   }
 
-  /** What was read and not given yet. */
+  /** Buffered input that `next` has not returned yet. */
   get rest(): string {
     return this.#text.slice(this.#at);
   }
 }
 
-/** Gathers what is written, so that not every line costs a call. `flush` before anything that blocks, and at the end. */
-export class Buffered {
+/** Buffers output to save a call per line. Call `flush` before anything that blocks, and at the end. */
+export class BufferedWriter {
   #parts: string[] = [];
   #size = 0;
 
@@ -73,7 +73,7 @@ export class Buffered {
     if (this.add(text)) await this.flush();
   }
 
-  /** `write` for who can't wait: gives whether it is time to flush. */
+  /** The synchronous form of `write`. Returns true if the caller should flush. */
   add(text: string): boolean {
     this.#parts.push(text);
     this.#size += text.length;
@@ -89,7 +89,7 @@ export class Buffered {
   };
 }
 
-/** A text to read, as standard input of a program that is started. */
+/** A string as an input stream, for a child process's standard input. */
 export class TextInput implements Input {
   readonly isTerminal = false;
   #rest: string;

@@ -1,18 +1,18 @@
 import { type Column, table } from './table';
 import { utilLinux } from './table-styles';
 
-/** A column that a user can ask for by its name, as in `-o NAME,SIZE`. */
+/** A column that the user can select by name, as in `-o NAME,SIZE`. */
 export interface Field<Item> {
   readonly name: string;
   readonly align?: Column['align'];
-  /** The rows' tree hangs on this column. */
+  /** Whether the tree lines are drawn in this column. */
   readonly tree?: boolean;
   readonly value: (item: Item) => string;
-  /** How JSON has it where it isn't a text. */
+  /** The value's type in JSON output. Defaults to a string. */
   readonly json?: 'number' | 'boolean' | 'list';
 }
 
-/** A row, and the rows that hang on it. */
+/** A row and its child rows. */
 export interface Branch<Item> {
   readonly item: Item;
   readonly below: readonly Branch<Item>[];
@@ -21,8 +21,8 @@ export interface Branch<Item> {
 export type ListingFormat = 'table' | 'raw' | 'pairs' | 'json';
 
 /**
- * The fields that an `-o` list names, in any case; `+` before the list adds them to the usual ones. A text: what follows
- * from the first name that there isn't.
+ * Resolves an `-o` list, ignoring case. A leading `+` appends to the `usual` fields, which are also the default. If a
+ * name is unknown, it returns the list from that name on, as a string for the error message.
  */
 export function chooseFields<F extends { readonly name: string }>(
   all: readonly F[],
@@ -40,12 +40,12 @@ export function chooseFields<F extends { readonly name: string }>(
   return fields;
 }
 
-/** Rows without their tree. */
+/** Flattens a tree of rows, depth first. */
 export function flat<Item>(branches: readonly Branch<Item>[]): Branch<Item>[] {
   return branches.flatMap(({ item, below }) => [{ item, below: [] }, ...flat(below)]);
 }
 
-/** Each row with what is drawn before its text: `├─`, `└─`, and lines that go on to later rows. */
+/** Pairs each row with its tree prefix: `├─`, `└─` and the vertical lines to later rows. */
 function drawn<Item>(branches: readonly Branch<Item>[], lead: string | null = null): { item: Item; mark: string }[] {
   return branches.flatMap(({ item, below }, at) => {
     const last = at === branches.length - 1;
@@ -54,7 +54,7 @@ function drawn<Item>(branches: readonly Branch<Item>[], lead: string | null = nu
   });
 }
 
-/** What parts cells or can't be seen, as its code. */
+/** Replaces the characters that match `special` with `\xNN`. */
 function escaped(text: string, special: RegExp): string {
   return text.replace(special, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`);
 }
@@ -81,7 +81,7 @@ function jsonRows<Item>(fields: readonly Field<Item>[], branches: readonly Branc
   return `${indent}${objects.join(',')}`;
 }
 
-/** A listing of util-linux: as a table with a tree, `--raw`, `--pairs` or `--json`. */
+/** Formats rows as util-linux does: a table with a tree (the default), `--raw`, `--pairs` or `--json`. */
 export function listing<Item>(
   title: string,
   fields: readonly Field<Item>[],
@@ -94,7 +94,7 @@ export function listing<Item>(
   if (format === 'table') {
     const columns = fields.map(({ name, align }): Column => (align ? { heading: name, align } : { heading: name }));
     const cells = rows.flatMap(({ item, mark }) => {
-      // A cell of several lines makes its row that high.
+      // A multi-line cell makes the whole row taller.
       const lines = fields.map(({ value }) => value(item).split('\n'));
       const below = mark.replace('├─', '│ ').replace('└─', '  ');
       return Array.from({ length: Math.max(...lines.map(({ length }) => length)) }, (_, line) =>

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { argparse, bsd, getopt, glib, pythonGetopt } from './dialects';
-import { type Dialect, type Given, letters, optionList, optionsIn, readOptions, WrongCall } from './options';
+import { type Dialect, letters, optionList, optionsIn, type ParsedArgs, readOptions, UsageError } from './options';
 import { optionLines } from './usage';
 
 /** What a call comes to, in short: `a=1 b | operands`, or what is said of it. */
 function read(dialect: Dialect, known: Parameters<typeof readOptions>[1], line: string): string {
-  let result: Given;
+  let result: ParsedArgs;
   try {
     result = readOptions(line === '' ? [] : line.split(' '), known, dialect);
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     return error.message;
   }
   const given = result.given.map(({ key, value }) => (value === null ? key : `${key}=${value}`));

@@ -1,16 +1,16 @@
-/** An option of a program. */
+/** A command-line option. */
 export interface Option<K extends string = string> {
-  /** What the program asks for it by: its first long name, or its first letter, where nothing else is said. */
+  /** The key for `ParsedArgs` lookups. `optionList` defaults it to the first long name, or else the first letter. */
   readonly key: K;
-  /** Its letters, one after the other. */
+  /** The short forms, one letter each: `rR` for `-r` and `-R`. */
   readonly short?: string;
   readonly long?: readonly string[];
-  /** `optional` values are attached: `-n5`, `--color=auto`. */
+  /** Defaults to `none`. An `optional` value must be attached: `-n5`, `--color=auto`. */
   readonly value?: 'none' | 'required' | 'optional';
-  /** What the value is called in the usage screen. */
+  /** The value's name in the usage text. */
   readonly placeholder?: string;
   readonly help?: string;
-  /** Of the options of a group one may be given. */
+  /** Options with the same group are mutually exclusive. */
   readonly group?: string;
 }
 
@@ -28,9 +28,10 @@ type KeyOf<Line extends string> = Key<Before<Line, '  '>>;
 const LAST_NAME = /^(--?[^\s=[]+)(?:\[=?(.+)\]|[= ](.+))?$/;
 
 /**
- * Describes options by the lines that a usage screen has for them:
- * `-a, --all`, `-n, --lines=N`, `--color[=WHEN]`, `-p PORT`, with an explanation behind two spaces.
- * A program that asks for it by another name says so before it: `human: -h, --human-readable`.
+ * Declares options in the notation of a usage text: `-a, --all`, `-n, --lines=N`, `--color[=WHEN]`, `-p PORT`. Help
+ * text may follow after two spaces. A prefix sets the key: `human: -h, --human-readable`.
+ *
+ * Throws if a line is not an option.
  */
 export function optionList<const Line extends string>(...lines: readonly Line[]): readonly Option<KeyOf<Line>>[] {
   return lines.map((line) => {
@@ -54,12 +55,12 @@ export function optionList<const Line extends string>(...lines: readonly Line[])
   });
 }
 
-/** The options that a usage screen lists, each on a line of its own. */
+/** Extracts the options from a usage text: every indented line that starts with a dash. */
 export function optionsIn(screen: string): readonly Option[] {
   return optionList(...(screen.match(/^\s+-.*/gm) ?? []).map((line) => line.trim()));
 }
 
-/** Describes letters as C's getopt has them: `ab:c::` are a flag, one with a value, one whose value may be left out. */
+/** Declares options in C's getopt notation: in `ab:c::`, `a` is a flag, `b` requires a value and `c` may have one. */
 export function letters(text: string): readonly Option[] {
   return [...text.matchAll(/([^:])(:{0,2})/g)].map(([, letter = '', colons = '']) => ({
     key: letter,
@@ -68,75 +69,77 @@ export function letters(text: string): readonly Option[] {
   }));
 }
 
-/** What was given: in order, and by key. */
-export interface Given<K extends string = string> {
+/** A parsed command line. `given` lists the options in the order in which they were typed. */
+export interface ParsedArgs<K extends string = string> {
   readonly operands: string[];
-  /** How many of the operands, the last ones, stand behind `--`. */
+  /** The number of trailing operands that came after `--`. */
   readonly literal: number;
   readonly given: { readonly key: K; readonly value: string | null }[];
   has(key: K): boolean;
-  /** Value of the last occurrence; undefined when it wasn't given or has none. */
+  /** The value of the option's last occurrence, or undefined if the option is absent or has no value. */
   value(key: K): string | undefined;
   values(key: K): string[];
   count(key: K): number;
 }
 
-/** What is wrong with a call. */
-export interface Mistake {
+/** Describes an invalid option, for a dialect to put into words. */
+export interface InvalidOption {
   readonly kind: 'unknown' | 'ambiguous' | 'missing' | 'unwanted' | 'excluded';
-  /** The option with its dashes: as it was typed, or by its whole name where it is known. */
+  /** The option with its dashes: its full name if it was recognized, otherwise as typed. */
   readonly option: string;
-  /** The word in which it stands. */
+  /** The whole argument that contains the option. */
   readonly word: string;
-  /** Long names that it could be short for, with dashes. */
+  /** For `ambiguous`: the long names that match, with dashes. */
   readonly candidates?: readonly string[];
-  /** The value that it doesn't take, or the option that excludes it. */
+  /** For `unwanted`: the rejected value. For `excluded`: the conflicting option. */
   readonly value?: string;
   /** Every name of the option, with dashes. */
   readonly names?: readonly string[];
 }
 
-/** How a family of programs reads options, and what it says of wrong ones. */
+/**
+ * The parsing rules and error messages of one option library, such as getopt or argparse. All flags default to false.
+ */
 export interface Dialect {
-  /** How much of a long name must be typed: all, what begins no other, or any beginning (the first that fits counts). */
+  /** Whether long names can be abbreviated: not at all, to a unique prefix, or to any prefix (the first match wins). */
   readonly names: 'whole' | 'unique' | 'first';
-  /** `-name` is as good as `--name`; letters can't be put together. */
-  readonly oneDash?: boolean;
-  /** A value of an option that takes none is no mistake. */
+  /** `-name` means `--name`, so letters cannot be combined. */
+  readonly singleDash?: boolean;
+  /** A value attached to a flag is ignored instead of rejected. */
   readonly ignoresValues?: boolean;
-  /** An optional value may also be the next word, unless that is an option. */
+  /** An optional value may also be the next argument, unless that argument is an option. */
   readonly optionalNext?: boolean;
-  /** A value that is a word of its own may not look like an option. */
-  readonly shyValues?: boolean;
-  /** Unknown options are complained about together, when everything else is right. */
-  readonly patient?: boolean;
-  /** Words that begin with a dash and are operands all the same. */
+  /** A required value in a separate argument must not look like an option. */
+  readonly rejectsOptionAsValue?: boolean;
+  /** Unknown options are reported together, after the rest has parsed without error. */
+  readonly collectsUnknown?: boolean;
+  /** Matches arguments that start with a dash but are operands, such as negative numbers. */
   readonly operand?: RegExp;
-  say(mistake: Mistake): string;
-  /** All that is printed: the program's name and its usage around what was said. */
+  say(mistake: InvalidOption): string;
+  /** Builds the complete error output from the program's name, the message and the usage text. */
   complaint(program: string, said: string, usage: string): string;
-  /** Exit status of a wrong call. */
+  /** The exit status for a usage error. */
   readonly status: number;
 }
 
-/** A wrong call, in the words of its dialect. */
-export class WrongCall extends Error {
-  override readonly name = 'WrongCall';
+/** The command line is invalid. The program that catches the error adds its usage text and exit status. */
+export class UsageError extends Error {
+  override readonly name = 'UsageError';
 }
 
 /**
- * Where operands may stand: anywhere; behind all options, which the first of them ends (POSIXLY_CORRECT); or nowhere,
- * which patient dialects complain about as they do about unknown options.
+ * Where operands may appear. `mixed`: anywhere. `first`: the first operand ends the options, as with POSIXLY_CORRECT.
+ * `none`: operands are reported like unknown options.
  */
-export type Order = 'mixed' | 'first' | 'none';
+export type OperandOrder = 'mixed' | 'first' | 'none';
 
-/** Reads the words behind a program's name. Throws WrongCall. */
+/** Parses the arguments after the program's name. Throws `UsageError`, worded by the dialect. */
 export function readOptions<K extends string>(
   words: readonly string[],
   known: readonly Option<K>[],
   dialect: Dialect,
-  order: Order = 'mixed',
-): Given<K> {
+  order: OperandOrder = 'mixed',
+): ParsedArgs<K> {
   const reader = new Reader(words, known, dialect);
   reader.read(order);
   const { operands, given, literal } = reader;
@@ -166,7 +169,7 @@ class Reader<K extends string> {
     this.#queue = [...words];
   }
 
-  read(order: Order): void {
+  read(order: OperandOrder): void {
     for (let word = this.#queue.shift(); word !== undefined; word = this.#queue.shift()) {
       if (order === 'none' && (word === '--' || !this.#isOption(word))) {
         this.#unknown.push(word, ...(word === '--' ? this.#queue.splice(0) : []));
@@ -176,7 +179,7 @@ class Reader<K extends string> {
       } else if (!this.#isOption(word)) {
         this.operands.push(word);
         if (order === 'first') this.operands.push(...this.#queue.splice(0));
-      } else if (word.startsWith('--') || this.dialect.oneDash) this.#long(word);
+      } else if (word.startsWith('--') || this.dialect.singleDash) this.#long(word);
       else this.#letters(word);
     }
     const [word] = this.#unknown;
@@ -187,12 +190,12 @@ class Reader<K extends string> {
     return word.startsWith('-') && word !== '-' && !this.dialect.operand?.test(word);
   }
 
-  #fail(mistake: Mistake): never {
-    throw new WrongCall(this.dialect.say(mistake));
+  #fail(mistake: InvalidOption): never {
+    throw new UsageError(this.dialect.say(mistake));
   }
 
   #reject(option: string, word: string): void {
-    if (this.dialect.patient) this.#unknown.push(word);
+    if (this.dialect.collectsUnknown) this.#unknown.push(word);
     else this.#fail({ kind: 'unknown', option, word });
   }
 
@@ -232,12 +235,12 @@ class Reader<K extends string> {
     this.given.push({ key: option.key, value });
   }
 
-  /** The option with that long name or one that begins so, and its whole name. */
+  /** Finds the option with this long name or, if the dialect allows it, with this prefix. */
   #named(typed: string, word: string): { option: Option<K>; name: string } | null {
     const all = this.known.flatMap((option) => (option.long ?? []).map((name) => ({ option, name })));
     const exact = all.find(({ name }) => name === typed);
     if (exact) return exact;
-    if (this.dialect.oneDash && typed.length === 1) {
+    if (this.dialect.singleDash && typed.length === 1) {
       const option = this.known.find(({ short }) => short?.includes(typed));
       if (option) return { option, name: typed };
     }
@@ -258,8 +261,8 @@ class Reader<K extends string> {
       const option = this.known.find(({ short }) => short?.includes(letter));
       const rest = word.slice(at + 1);
       if (!option) {
-        // Who is patient with unknown words takes what follows a letter for its value.
-        if (before && this.dialect.patient) {
+        // argparse treats the text after a known flag as that flag's value.
+        if (before && this.dialect.collectsUnknown) {
           const value = word.slice(at);
           this.#fail({ kind: 'unwanted', option: `-${word.charAt(at - 1)}`, word, value, names: allNames(before) });
         }
@@ -268,7 +271,7 @@ class Reader<K extends string> {
       }
       if ((option.value ?? 'none') !== 'none') {
         const value = rest === '' ? this.#next(option, `-${letter}`, word) : rest;
-        this.#give(option, this.dialect.patient ? (value?.replace(/^=/, '') ?? null) : value, word);
+        this.#give(option, this.dialect.collectsUnknown ? (value?.replace(/^=/, '') ?? null) : value, word);
         return;
       }
       this.#give(option, null, word);
@@ -276,12 +279,12 @@ class Reader<K extends string> {
     }
   }
 
-  /** The value that isn't attached to its option. */
+  /** Takes an option's value from the next argument. */
   #next(option: Option<K>, shown: string, word: string): string | null {
     const [next] = this.#queue;
     const apart = next !== undefined && !this.#isOption(next);
     if (option.value === 'optional') return this.dialect.optionalNext && apart ? (this.#queue.shift() ?? null) : null;
-    if (next === undefined || (this.dialect.shyValues && !apart)) {
+    if (next === undefined || (this.dialect.rejectsOptionAsValue && !apart)) {
       this.#fail({ kind: 'missing', option: shown, word, names: allNames(option) });
     }
     return this.#queue.shift() ?? null;

@@ -1,41 +1,44 @@
 import type { Process, Program } from '../../shell/process';
 import { getopt } from './dialects';
-import { type Dialect, type Given, type Option, type Order, readOptions, WrongCall } from './options';
+import { type Dialect, type OperandOrder, type Option, type ParsedArgs, readOptions, UsageError } from './options';
 
-/** How a program is called, and what it answers to a wrong call. */
-export interface Call<K extends string = string> {
+/** A program's options, and how it reports usage errors. */
+export interface CommandSpec<K extends string = string> {
   readonly options: readonly Option<K>[];
-  /** GNU's getopt where it isn't said. */
+  /** Defaults to GNU getopt. */
   readonly dialect?: Dialect;
-  /** How it names itself; the name that it was called by where it isn't said. */
+  /** The program's name in error messages. Defaults to the name it was invoked by. */
   readonly name?: string;
-  /** What is printed with a complaint. */
+  /** The text printed with a usage error. Defaults to nothing. */
   readonly usage?: string;
-  /** Exit status of a wrong call where it isn't the dialect's. */
+  /** The exit status for a usage error. Defaults to the dialect's. */
   readonly status?: number;
-  readonly order?: Order;
-  /** Options that are answered with a text and nothing else; the first of them that was given counts. */
+  readonly order?: OperandOrder;
+  /** Options that only print a text and exit with 0, such as `--help`. The first one on the command line wins. */
   readonly answers?: Readonly<Partial<Record<NoInfer<K>, string>>>;
 }
 
-/** How a program names itself in messages: argv[0] as it was typed. */
+/** The name a program was invoked by: argv[0] without its directory. */
 export function programName(process: Process): string {
   const first = process.argv[0] ?? '';
   return first.slice(first.lastIndexOf('/') + 1);
 }
 
-/** What the program was given; its exit status where the call is wrong or only asks for an answer. */
-export async function readCall<K extends string>(
+/**
+ * Parses a process's command line. After a usage error or an option listed in `answers`, it prints the text and returns
+ * the exit status instead of the arguments.
+ */
+export async function parseCommandLine<K extends string>(
   process: Process,
-  call: Call<K>,
+  call: CommandSpec<K>,
   argv: readonly string[] = process.argv,
-): Promise<Given<K> | number> {
+): Promise<ParsedArgs<K> | number> {
   const { dialect = getopt, answers = {} } = call;
-  let given: Given<K>;
+  let given: ParsedArgs<K>;
   try {
     given = readOptions(argv.slice(1), call.options, dialect, call.order);
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     const name = call.name ?? programName(process);
     await process.stderr.write(dialect.complaint(name, error.message, call.usage ?? ''));
     return call.status ?? dialect.status;
@@ -49,13 +52,13 @@ export async function readCall<K extends string>(
   return given;
 }
 
-/** A program that reads its options first. */
+/** Builds a program that parses its command line and then calls `run`. */
 export function program<K extends string>(
-  call: Call<K>,
-  run: (process: Process, given: Given<K>) => Promise<number> | number,
+  call: CommandSpec<K>,
+  run: (process: Process, given: ParsedArgs<K>) => Promise<number> | number,
 ): Program {
   return async (process) => {
-    const given = await readCall(process, call);
+    const given = await parseCommandLine(process, call);
     return typeof given === 'number' ? given : run(process, given);
   };
 }

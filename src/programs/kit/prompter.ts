@@ -1,10 +1,10 @@
 import type { Process } from '../../shell/process';
 import { type EditorResult, LineEditor } from '../../shell/readline/editor';
 
-/** What Tab completes to: always the same, or by the words before the one being typed. */
+/** Completion candidates: a fixed list, or a function of the preceding words and the current one. */
 type Words = readonly string[] | ((before: readonly string[], current: string) => readonly string[]);
 
-/** Asks for lines as programs with readline do: on a terminal with editing, history and Tab, else as they come. */
+/** Reads lines as readline does. On a terminal it offers editing, history and Tab; otherwise it reads plain lines. */
 export class Prompter {
   #typedAhead = '';
 

@@ -1,6 +1,6 @@
 import { characterWidth } from '../../shell/readline/width';
 
-/** The second half of a wide character has no text. `style`: the sequences that set its colours. */
+/** One screen cell. `text` is empty in the second half of a wide character. `style` holds the SGR escape sequences. */
 export interface Cell {
   readonly text: string;
   readonly style: string;
@@ -16,14 +16,14 @@ export const rowText = (row: readonly Cell[]) =>
     .join('')
     .trimEnd();
 
-/** What a terminal shows: as much of a VT100 as the programs here use. */
+/** A terminal's screen contents. It emulates the part of a VT100 that the simulated programs use. */
 export class Screen {
   rows: Cell[][];
-  /** Rows that have left at the top, the oldest first. */
+  /** The scrollback, oldest row first. */
   readonly history: Cell[][] = [];
   row = 0;
   column = 0;
-  /** Private modes that are on: 25 shows the cursor, 2004 marks pasted text. */
+  /** The enabled private modes: `?25` shows the cursor, `?2004` is bracketed paste. */
   readonly modes = new Set(['?25']);
   #style = '';
   #other: { rows: Cell[][]; row: number; column: number } | null = null;
@@ -39,7 +39,7 @@ export class Screen {
     return Array.from({ length: this.height }, () => []);
   }
 
-  /** The cursor's row stays in sight. Rows aren't wrapped anew. */
+  /** Resizes the screen and keeps the cursor's row visible. Rows are not rewrapped. */
   resize(width: number, height: number): void {
     [this.width, this.height] = [width, height];
     for (; this.row >= height; this.row--) this.#scroll();

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { readQuantity } from '../../machine/quantity';
 import {
   dnfSize,
+  formatSize,
   freeSize,
   gnuBinary,
   gnuDecimal,
@@ -11,7 +12,6 @@ import {
   libvirtSize,
   qemuSize,
   scpSize,
-  showSize,
   systemdSize,
   truncateSize,
   utilLinuxSize,
@@ -65,22 +65,22 @@ test.each([
   [1_048_575, '1.0M', '1.1M', '1024K'],
   [1_073_741_823, '1.0G', '1.1G', '1024M'],
 ])('%i bytes', (bytes, binary, decimal, utilLinux) => {
-  expect(showSize(bytes, gnuBinary)).toBe(binary);
-  expect(showSize(bytes, gnuDecimal)).toBe(decimal);
-  expect(showSize(bytes, utilLinuxSize)).toBe(utilLinux);
+  expect(formatSize(bytes, gnuBinary)).toBe(binary);
+  expect(formatSize(bytes, gnuDecimal)).toBe(decimal);
+  expect(formatSize(bytes, utilLinuxSize)).toBe(utilLinux);
 });
 
 test('other tools have their own idea', () => {
-  expect(showSize(8 * 2 ** 20, systemdSize)).toBe('8.0M');
-  expect(showSize(0, freeSize)).toBe('0B');
-  expect(showSize(6.94 * 2 ** 30, freeSize)).toBe('6.9Gi');
-  expect(showSize(364.9 * 2 ** 20, freeSize)).toBe('364Mi');
-  expect(showSize(28 * 1024, dnfSize)).toBe('28 k');
-  expect(showSize(9 * 2 ** 20, dnfSize)).toBe('9.0 M');
-  expect(showSize(30 * 2 ** 30, qemuSize)).toBe('30 GiB');
-  expect(showSize(1536 * 2 ** 20, qemuSize)).toBe('1.5 GiB');
-  expect(showSize(1000 * 2 ** 20, qemuSize)).toBe('0.977 GiB');
-  expect(showSize(30 * 2 ** 30, libguestfsSize)).toBe('30.0G');
-  expect(showSize(9999, scpSize)).toBe('9999  ');
-  expect(showSize(10_240, scpSize)).toBe('10KB');
+  expect(formatSize(8 * 2 ** 20, systemdSize)).toBe('8.0M');
+  expect(formatSize(0, freeSize)).toBe('0B');
+  expect(formatSize(6.94 * 2 ** 30, freeSize)).toBe('6.9Gi');
+  expect(formatSize(364.9 * 2 ** 20, freeSize)).toBe('364Mi');
+  expect(formatSize(28 * 1024, dnfSize)).toBe('28 k');
+  expect(formatSize(9 * 2 ** 20, dnfSize)).toBe('9.0 M');
+  expect(formatSize(30 * 2 ** 30, qemuSize)).toBe('30 GiB');
+  expect(formatSize(1536 * 2 ** 20, qemuSize)).toBe('1.5 GiB');
+  expect(formatSize(1000 * 2 ** 20, qemuSize)).toBe('0.977 GiB');
+  expect(formatSize(30 * 2 ** 30, libguestfsSize)).toBe('30.0G');
+  expect(formatSize(9999, scpSize)).toBe('9999  ');
+  expect(formatSize(10_240, scpSize)).toBe('10KB');
 });

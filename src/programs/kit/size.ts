@@ -1,21 +1,21 @@
 import { DECIMAL, type QuantityDialect } from '../../machine/quantity';
 
-/** `K`, `M`, `G` … with an ending, as powers of a base. */
+/** Maps `K`, `M`, `G` …, each followed by `ending`, to successive powers of `base`. */
 function powers(base: number, letters: string, ending = ''): Record<string, number> {
   return Object.fromEntries([...letters].map((letter, at) => [letter + ending, base ** (at + 1)]));
 }
 
-/** `10M` and `10MiB` are binary, `10MB` decimal, for these letters. */
+/** GNU's suffixes for these letters: `10M` and `10MiB` are binary, `10MB` is decimal. */
 function gnuUnits(letters: string): Record<string, number> {
   return { ...powers(1024, letters), ...powers(1024, letters, 'iB'), ...powers(1000, letters, 'B') };
 }
 
-/** Sizes as `truncate` takes them, in bytes as in all dialects of size. */
+/** Sizes as `truncate` accepts them. All size dialects yield bytes. */
 export const truncateSize: QuantityDialect = {
   units: { '': 1, ...gnuUnits('KMGTPE'), ...gnuUnits('kmgt') },
 };
 
-/** Counts as `head` and `tail` take them. */
+/** Counts as `head` and `tail` accept them. */
 export const headCount: QuantityDialect = {
   units: { '': 1, b: 512, ...gnuUnits('KMGTPE'), ...gnuUnits('km') },
 };
@@ -27,7 +27,7 @@ export const imageSize: QuantityDialect = {
   number: DECIMAL,
 };
 
-/** libvirt's definitions: a bare number counts KiB. */
+/** Sizes in libvirt's XML. A number without a unit is in KiB. */
 export const libvirtSize: QuantityDialect = {
   units: {
     '': 1024,
@@ -40,29 +40,29 @@ export const libvirtSize: QuantityDialect = {
   anyCase: true,
 };
 
-/** systemd's limits of memory. */
+/** systemd's memory limits. */
 export const memorySize: QuantityDialect = {
   units: { '': 1, ...powers(1024, 'KMGTPE') },
   number: DECIMAL,
   endless: /^infinity$/,
 };
 
-/** How a program prints sizes for people. */
+/** How a program formats human-readable sizes. */
 export interface SizeStyle {
   readonly base: 1000 | 1024;
   /** Units from bytes upwards. */
   readonly units: readonly string[];
-  /** The number before the unit; bytes are always whole. */
+  /** Formats the number before the unit. It is not used for plain bytes, which are always integers. */
   readonly number: (value: number) => string;
-  /** The first number that is told in the next unit, where it isn't the base. */
+  /** The value at which the next unit takes over. Defaults to `base`. */
   readonly limit?: number;
-  /** A number that is rounded up to the next unit is told in that unit. */
+  /** Whether a value that rounds up to `base` is shown in the next unit. */
   readonly carry?: boolean;
 }
 
 const tenths = (value: number, round: (value: number) => number): number => round(value * 10) / 10;
 
-/** One decimal below ten, everything rounded up: `9.9K`, `11K`. */
+/** Rounds up, with one decimal below ten: `9.9K`, `11K`. */
 function gnuNumber(value: number): string {
   const shown = tenths(value, Math.ceil);
   return shown < 10 ? shown.toFixed(1) : String(Math.ceil(value));
@@ -79,14 +79,14 @@ export const gnuBinary: SizeStyle = {
 /** `df -H`, `ls --si`. */
 export const gnuDecimal: SizeStyle = { ...gnuBinary, base: 1000, units: ['', 'k', 'M', 'G', 'T', 'P', 'E'] };
 
-/** lsblk and findmnt: a decimal where there is one. */
+/** lsblk and findmnt: one decimal, omitted if it is zero. */
 export const utilLinuxSize: SizeStyle = {
   base: 1024,
   units: ['B', 'K', 'M', 'G', 'T', 'P', 'E'],
   number: (value) => String(tenths(value, Math.round)),
 };
 
-/** systemd: always a decimal, what is beyond it cut off. */
+/** systemd: always one decimal, rounded down. */
 export const systemdSize: SizeStyle = {
   base: 1024,
   units: ['B', 'K', 'M', 'G', 'T', 'P', 'E'],
@@ -100,7 +100,7 @@ export const freeSize: SizeStyle = {
   number: (value) => (value < 10 ? value.toFixed(1) : String(Math.floor(value))),
 };
 
-/** dnf: the unit stands apart, and nothing for bytes. */
+/** dnf: a space before the unit, and no unit for bytes. */
 export const dnfSize: SizeStyle = {
   base: 1024,
   units: ['  ', ' k', ' M', ' G'],
@@ -110,7 +110,7 @@ export const dnfSize: SizeStyle = {
 /** virt-builder. */
 export const libguestfsSize: SizeStyle = { ...systemdSize, number: (value) => value.toFixed(1) };
 
-/** qemu-img: three digits. */
+/** qemu-img: three significant digits. */
 export const qemuSize: SizeStyle = {
   base: 1024,
   limit: 1000,
@@ -118,7 +118,7 @@ export const qemuSize: SizeStyle = {
   number: (value) => String(Number(value.toPrecision(3))),
 };
 
-/** scp's meter. */
+/** scp's progress meter. */
 export const scpSize: SizeStyle = {
   base: 1024,
   limit: 10_000,
@@ -126,8 +126,8 @@ export const scpSize: SizeStyle = {
   number: (value) => String(Math.floor(value)),
 };
 
-/** A number of bytes for people. */
-export function showSize(bytes: number, { base, limit = base, units, number, carry }: SizeStyle): string {
+/** Formats a number of bytes in the given style. */
+export function formatSize(bytes: number, { base, limit = base, units, number, carry }: SizeStyle): string {
   let value = bytes;
   let at = 0;
   while (value >= limit && at < units.length - 1) {

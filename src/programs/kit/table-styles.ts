@@ -2,10 +2,10 @@ import type { TableStyle } from './table';
 
 const total = (widths: readonly number[]): number => widths.reduce((sum, width) => sum + width, 0);
 
-/** Columns a blank apart: systemctl, df. */
+/** One space between columns: systemctl, df. */
 export const plain: TableStyle = { between: ' ' };
 
-/** The same, the last column filled up too: ss, dmsetup. */
+/** Like `plain`, with the last column padded too: ss, dmsetup. */
 export const filled: TableStyle = { between: ' ', last: 'filled' };
 
 /** util-linux: lsblk, findmnt, column. */
@@ -18,7 +18,7 @@ export const virsh: TableStyle = {
   rule: (widths) => '-'.repeat(total(widths) + 3 * widths.length),
 };
 
-/** nmcli: every column is filled up, and a blank ends the line. */
+/** nmcli: every column is padded, and each line ends with a space. */
 export const nmcli: TableStyle = { between: '  ', end: ' ', last: 'filled', empty: '--' };
 
 /** nmcli with `--pretty`. */

@@ -15,7 +15,7 @@ describe('styles', () => {
     );
   });
 
-  test('systemctl list-unit-files makes no room for headings that it leaves out, column does', () => {
+  test('systemctl list-unit-files ignores the width of hidden headings, column counts it', () => {
     const columns = ['UNIT FILE', 'STATE', 'PRESET'];
     const rows = [['a.path', 'static', '-']];
     expect(table(plain, columns, rows)).toBe('UNIT FILE STATE  PRESET\na.path    static -\n');
@@ -69,7 +69,7 @@ describe('narrow terminals', () => {
     ['one', 'two words here and there'],
     ['x', 'short'],
   ];
-  const columns = (tooWide: Column['tooWide']): (Column | string)[] => ['A', { heading: 'B', tooWide }];
+  const columns = (overflow: Column['overflow']): (Column | string)[] => ['A', { heading: 'B', overflow }];
 
   test('column cuts with -T and folds with -W', () => {
     expect(tableLines(utilLinux, columns('cut'), rows, { width: 16 })).toEqual([
@@ -97,8 +97,8 @@ describe('narrow terminals', () => {
   test('a column that may not give way keeps its width', () => {
     expect(tableLines(plain, ['A', 'B'], rows, { width: 14 })[1]).toBe('one two words here and there');
     const least: Column[] = [
-      { heading: 'A', least: 3, tooWide: 'cut' },
-      { heading: 'B', least: 8, tooWide: 'cut' },
+      { heading: 'A', minWidth: 3, overflow: 'cut' },
+      { heading: 'B', minWidth: 8, overflow: 'cut' },
     ];
     expect(tableLines(plain, least, rows, { width: 2 })[1]).toBe('one two word');
   });
@@ -108,8 +108,8 @@ describe('narrow terminals', () => {
       ['노드 하나', 'running', 'a long description of it'],
       ['node2', '멈춤', ''],
     ];
-    for (const tooWide of ['cut', 'ellipsize', 'fold'] as const) {
-      const giving = ['Name', 'State', 'Description'].map((heading) => ({ heading, tooWide, least: 2 }));
+    for (const overflow of ['cut', 'ellipsize', 'fold'] as const) {
+      const giving = ['Name', 'State', 'Description'].map((heading) => ({ heading, overflow, minWidth: 2 }));
       for (let width = 8; width < 60; width++) {
         for (const line of tableLines(plain, giving, wide, { width })) {
           expect(displayWidth(line)).toBeLessThanOrEqual(width);

@@ -1,20 +1,20 @@
 import { cut, displayWidth, ellipsize, fill } from './width';
 import { fold, wrap } from './wrap';
 
-/** A column: its heading, and how wide it may be in terminal cells. */
+/** A table column. Widths are in terminal cells, and the default alignment is left. */
 export interface Column {
   readonly heading: string;
   readonly align?: 'left' | 'right';
-  /** Always this wide; or as wide as its texts, within limits. */
+  /** A fixed width. By default the column fits its contents, within `minWidth` and `maxWidth`. */
   readonly width?: number;
-  readonly least?: number;
-  readonly most?: number;
+  readonly minWidth?: number;
+  readonly maxWidth?: number;
   /**
-   * What becomes of a text that is wider than its column. Where it is said, the column also gives way when the terminal
-   * is too narrow. Else the text pushes what follows to the right.
+   * How to handle text that is wider than the column. If set, the column also shrinks to fit a narrow terminal. By
+   * default the text pushes the following columns to the right.
    */
-  readonly tooWide?: 'cut' | 'ellipsize' | 'wrap' | 'fold';
-  /** Nothing stands between this column and the one before it. */
+  readonly overflow?: 'cut' | 'ellipsize' | 'wrap' | 'fold';
+  /** Omits the separator before this column. */
   readonly joined?: boolean;
 }
 
@@ -23,40 +23,43 @@ export interface TableStyle {
   readonly start?: string;
   readonly between: string;
   readonly end?: string;
-  /** Whether blanks fill up the last column (`filled`), never end a line (`trimmed`), or only keep it to the right (`open`). */
+  /**
+   * Padding of the last column. `open` (default): only if right-aligned. `filled`: always. `trimmed`: trailing spaces
+   * are removed.
+   */
   readonly last?: 'open' | 'filled' | 'trimmed';
-  /** What stands in an empty cell. */
+  /** The placeholder for an empty cell. */
   readonly empty?: string;
-  /** The line under the headings, for the widths of the columns; in a `boxed` table also above them and at the end. */
+  /** Builds the rule under the headings. A `boxed` table also has it at the top and bottom. */
   readonly rule?: (widths: readonly number[]) => string;
   readonly boxed?: boolean;
-  /** Columns make room for their headings also where these aren't shown. */
+  /** Whether headings count towards column widths even when they are hidden. */
   readonly headingsCount?: boolean;
 }
 
 export interface TableOptions {
-  /** False: rows only. */
+  /** Whether to print the headings. Defaults to true. */
   readonly headings?: boolean;
-  /** Cells of the terminal; columns that can give way do so until a line fits. */
+  /** The terminal's width. Columns with `overflow` shrink until a line fits. Unlimited by default. */
   readonly width?: number;
 }
 
 type Cells = readonly string[];
 
-const PARTS: Readonly<Record<NonNullable<Column['tooWide']>, (text: string, width: number) => string[]>> = {
+const PARTS: Readonly<Record<NonNullable<Column['overflow']>, (text: string, width: number) => string[]>> = {
   cut: (text, width) => [cut(text, width)],
   ellipsize: (text, width) => [ellipsize(text, width)],
   wrap,
   fold,
 };
 
-/** Takes from the widest columns that can give way until `excess` cells are gone, or none has any left to give. */
-function giveWay(columns: readonly Column[], widths: number[], excess: number): void {
+/** Narrows the widest shrinkable columns by `excess` cells in total, or as far as their minimums allow. */
+function shrinkColumns(columns: readonly Column[], widths: number[], excess: number): void {
   for (let left = excess; left > 0; left--) {
     let widest = -1;
     for (const [at, column] of columns.entries()) {
       const width = widths[at] ?? 0;
-      if (column.tooWide && width > Math.max(1, column.width ?? column.least ?? 0) && width > (widths[widest] ?? 0))
+      if (column.overflow && width > Math.max(1, column.width ?? column.minWidth ?? 0) && width > (widths[widest] ?? 0))
         widest = at;
     }
     if (widest < 0) return;
@@ -64,7 +67,7 @@ function giveWay(columns: readonly Column[], widths: number[], excess: number): 
   }
 }
 
-/** Lines of a table, without their newlines. A column may be given as its heading alone. */
+/** Formats a table as lines without newlines. A string in `columns` is shorthand for `{ heading }`. */
 export function tableLines(
   style: TableStyle,
   columns: readonly (Column | string)[],
@@ -76,17 +79,17 @@ export function tableLines(
   const headings = all.map(({ heading }) => heading);
   const headed = options.headings ?? true;
   const measured = headed || style.headingsCount ? [headings, ...shown] : shown;
-  const widths = all.map(({ width, least = width ?? 0, most = width ?? Number.POSITIVE_INFINITY }, at) =>
+  const widths = all.map(({ width, minWidth = width ?? 0, maxWidth = width ?? Number.POSITIVE_INFINITY }, at) =>
     Math.min(
-      most,
-      measured.reduce((width, row) => Math.max(width, displayWidth(row[at] ?? '')), least),
+      maxWidth,
+      measured.reduce((width, row) => Math.max(width, displayWidth(row[at] ?? '')), minWidth),
     ),
   );
   const { start = '', between, end = '', last = 'open' } = style;
   if (options.width !== undefined) {
     const gaps = all.filter((column, at) => at > 0 && !column.joined).length * between.length;
     const total = widths.reduce((sum, width) => sum + width, start.length + gaps + end.length);
-    giveWay(all, widths, total - options.width);
+    shrinkColumns(all, widths, total - options.width);
   }
 
   const line = (cells: Cells): string => {
@@ -99,9 +102,9 @@ export function tableLines(
     return last === 'trimmed' ? text.trimEnd() : text + end;
   };
   const lines = (cells: Cells): string[] => {
-    const parts = all.map(({ tooWide }, at) => {
+    const parts = all.map(({ overflow }, at) => {
       const cell = cells[at] ?? '';
-      return tooWide ? PARTS[tooWide](cell, widths[at] ?? 0) : [cell];
+      return overflow ? PARTS[overflow](cell, widths[at] ?? 0) : [cell];
     });
     const height = Math.max(...parts.map((part) => part.length));
     return Array.from({ length: height }, (_, row) => line(parts.map((part) => part[row] ?? '')));
@@ -113,7 +116,7 @@ export function tableLines(
   return [...edge, ...head, ...shown.flatMap(lines), ...edge];
 }
 
-/** A table as text. */
+/** Formats a table as text in which every line ends with a newline. */
 export function table(
   style: TableStyle,
   columns: readonly (Column | string)[],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { counted, plural, shellWord } from './text';
+import { counted, plural, quoteShellWord } from './text';
 
 test('numbers and their words', () => {
   expect([0, 1, 2].map((count) => counted(count, 'reply', 'replies'))).toEqual(['0 replies', '1 reply', '2 replies']);
@@ -8,6 +8,6 @@ test('numbers and their words', () => {
 });
 
 test('words for the shell are quoted where they must be', () => {
-  expect(['a=1', 'a b', '', "it's"].map((word) => shellWord(word))).toEqual(['a=1', "'a b'", "''", "'it'\\''s'"]);
-  expect(shellWord("it's", `'"'"'`)).toBe(`'it'"'"'s'`);
+  expect(['a=1', 'a b', '', "it's"].map((word) => quoteShellWord(word))).toEqual(['a=1', "'a b'", "''", "'it'\\''s'"]);
+  expect(quoteShellWord("it's", `'"'"'`)).toBe(`'it'"'"'s'`);
 });

@@ -1,6 +1,6 @@
 import type { Option } from './options';
 
-/** An option's names and value as usage screens show them: `-n, --lines=N`. */
+/** Formats an option's names and value for a usage text: `-n, --lines=N`. */
 export function synopsisOf({ short = '', long = [], value = 'none', placeholder = 'VALUE' }: Option): string {
   const names = [...[...short].map((letter) => `-${letter}`), ...long.map((name) => `--${name}`)].join(', ');
   const equals = long.length > 0 ? '=' : '';
@@ -8,7 +8,7 @@ export function synopsisOf({ short = '', long = [], value = 'none', placeholder 
   return value === 'required' ? `${names}${equals || ' '}${placeholder}` : names;
 }
 
-/** The lines of a usage screen for options, explanations in a column of their own. */
+/** Formats the option lines of a usage text, with the help in an aligned column. */
 export function optionLines(options: readonly Option[]): string {
   const rows = options.map((option) => [`  ${synopsisOf(option)}`, option.help ?? ''] as const);
   const width = Math.max(...rows.map(([synopsis]) => synopsis.length)) + 2;

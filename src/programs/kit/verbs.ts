@@ -1,21 +1,18 @@
-/**
- * Commands of a program by the words that name them: `start`, `device show`. Who calls `show` alone means an entry of
- * that name, whatever else begins with it.
- */
+/** A program's subcommands, keyed by their words: `start`, `device show`. The longest match wins. */
 export type Verbs<Entry> = Readonly<Record<string, Entry>>;
 
-/** A command: what it runs, and what its line in a usage screen says. */
+/** A subcommand: its handler and its line in the usage text. */
 export interface Verb<Run> {
   readonly run: Run;
   /** `UNIT...`, `<domain> [--inactive]`. */
   readonly operands: string;
-  /** Empty where usage screens leave the command out. */
+  /** The help text. If empty, the usage text omits the subcommand. */
   readonly help: string;
 }
 
 /**
- * Describes commands by the lines of a usage screen, and says what each runs:
- * `{ 'start UNIT...  Start units': start, 'device show [NAME]': show }`. Small letters name the command.
+ * Declares subcommands by mapping usage lines to handlers: `{ 'start UNIT...  Start units': start, 'device show
+ * [NAME]': show }`. The leading lower-case words are the name. Throws if a line has none.
  */
 export function verbTable<Run>(lines: Readonly<Record<string, Run>>): Verbs<Verb<Run>> {
   return Object.fromEntries(
@@ -28,14 +25,14 @@ export function verbTable<Run>(lines: Readonly<Record<string, Run>>): Verbs<Verb
   );
 }
 
-/** How many operands a synopsis asks for, and how many it leaves room for. */
+/** The minimum and maximum number of operands that a synopsis allows. */
 export function operandCount(operands: string): readonly [least: number, most: number] {
   const words = operands.match(/\[[^\]]*\]\S*|\S+/g) ?? [];
   const most = operands.includes('...') ? Number.POSITIVE_INFINITY : words.length;
   return [words.filter((word) => !word.startsWith('[')).length, most];
 }
 
-/** The lines of a usage screen for commands, explanations from a column on. */
+/** Formats the subcommand lines of a usage text. The help starts at `column`. */
 export function verbLines(
   verbs: Verbs<Verb<unknown>>,
   column: number,
@@ -50,17 +47,17 @@ export function verbLines(
     .join('');
 }
 
-/** How much of a word must be typed: all, or any beginning; the first that fits counts. */
+/** Whether subcommands can be abbreviated: not at all, or to any prefix (the first match wins). */
 export type Spelling = 'whole' | 'first';
 
-/** A command that was called, by its whole name, and the words behind it. */
+/** A matched subcommand: its full name, its table entry and the remaining arguments. */
 export interface CalledVerb<Entry> {
   readonly name: string;
   readonly entry: Entry;
   readonly operands: readonly string[];
 }
 
-/** Words that may follow those typed so far; none where the commands end. */
+/** The words that can follow `typed`, for Tab completion. Empty if no subcommand continues. */
 export function wordsAfter(names: readonly string[], typed: readonly string[], spelling: Spelling = 'whole'): string[] {
   const before = follow(names, typed, spelling);
   return before.length < typed.length ? [] : following(names, before);
@@ -74,7 +71,7 @@ function following(names: readonly string[], before: readonly string[]): string[
   return [...new Set(next)];
 }
 
-/** The whole words that typed ones stand for, as far as they name commands. */
+/** Expands typed words to full subcommand words, stopping at the first that doesn't match. */
 function follow(names: readonly string[], typed: readonly string[], spelling: Spelling): string[] {
   const path: string[] = [];
   for (const word of typed) {
@@ -86,7 +83,7 @@ function follow(names: readonly string[], typed: readonly string[], spelling: Sp
   return path;
 }
 
-/** The command that words call; undefined where they name none. */
+/** Finds the subcommand that `typed` starts with, or returns undefined. */
 export function findVerb<Entry>(
   verbs: Verbs<Entry>,
   typed: readonly string[],

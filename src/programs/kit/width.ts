@@ -1,10 +1,10 @@
 import { codePointWidth } from '../../shell/readline/width';
 
 const PLAIN = /^[\x20-\x7e]*$/;
-/** Colours and hyperlinks: they take no room. */
+/** Colour and hyperlink escape sequences, which have no width. */
 const ESCAPES = /\u001b\[[0-9;]*[A-Za-z]|\u001b\]8;[^\u0007]*\u0007/g;
 
-/** Cells that a text takes on a terminal: two for Hangul and its like, none for colours. */
+/** The width of a text in terminal cells. Wide characters such as Hangul count as two, escape sequences as none. */
 export function displayWidth(text: string): number {
   if (PLAIN.test(text)) return text.length;
   let cells = 0;
@@ -12,13 +12,13 @@ export function displayWidth(text: string): number {
   return cells;
 }
 
-/** A text filled up with blanks to a number of cells; a wider one stays as it is. */
+/** Pads a text with spaces to `width` cells. A wider text is returned unchanged. */
 export function fill(text: string, width: number, align: 'left' | 'right' = 'left'): string {
   const blanks = ' '.repeat(Math.max(0, width - displayWidth(text)));
   return align === 'right' ? blanks + text : text + blanks;
 }
 
-/** The beginning of a text that fits in a number of cells. */
+/** Truncates a text to at most `width` cells. */
 export function cut(text: string, width: number): string {
   if (displayWidth(text) <= width) return text;
   let kept = '';
@@ -31,7 +31,7 @@ export function cut(text: string, width: number): string {
   return kept;
 }
 
-/** A text that fits in a number of cells, with a mark where its end is missing. */
+/** Truncates a text to at most `width` cells, ending it with `mark` if anything was removed. */
 export function ellipsize(text: string, width: number, mark = '…'): string {
   if (displayWidth(text) <= width) return text;
   return cut(text, Math.max(0, width - displayWidth(mark))) + cut(mark, width);

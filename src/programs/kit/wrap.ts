@@ -1,11 +1,11 @@
 import { cut, displayWidth } from './width';
 
-/** A text in pieces of at most `width` cells, broken wherever a piece is full. */
+/** Splits a text into pieces of at most `width` cells, ignoring word boundaries. */
 export function fold(text: string, width: number): string[] {
   const pieces: string[] = [];
   let rest = text;
   while (displayWidth(rest) > width) {
-    // One character is taken even where it is wider than the room.
+    // Take at least one character, even if it is wider than `width`, so that the loop ends.
     const piece = cut(rest, width) || (rest.match(/^./su)?.[0] ?? rest);
     pieces.push(piece);
     rest = rest.slice(piece.length);
@@ -13,7 +13,7 @@ export function fold(text: string, width: number): string[] {
   return rest === '' && pieces.length > 0 ? pieces : [...pieces, rest];
 }
 
-/** A text in lines of at most `width` cells, broken between words; a word that is wider than a line has its own. */
+/** Wraps a text at spaces into lines of at most `width` cells. A longer word gets a line of its own. */
 export function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = '';

@@ -1,5 +1,5 @@
 import type { DiskAccess, LayerView } from '../../../engine/views/disk-view';
-import { showSize, utilLinuxSize } from '../../../programs/kit/size';
+import { formatSize, utilLinuxSize } from '../../../programs/kit/size';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { Explanation } from '../why/Explanation';
@@ -48,7 +48,7 @@ function Layers({ layers }: { layers: readonly LayerView[] }) {
     <ul className="disk-layers">
       {layers.map(({ name, size, content, mountedAt, isDirty, isDamaged, layers: inside }) => (
         <li key={name}>
-          {name} <span className="disk-size">{showSize(size, utilLinuxSize)}</span>{' '}
+          {name} <span className="disk-size">{formatSize(size, utilLinuxSize)}</span>{' '}
           {content || (inside.length === 0 && t.blank)}
           {mountedAt && ` → ${mountedAt.join(' ')}`}
           {isDirty && <span className="is-warn"> {t.dirty}</span>}

@@ -2,8 +2,8 @@
 
 import type { Process, Program } from '../../../shell/process';
 import { attempt, refuse } from '../../kit/errors';
-import { type Given, letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { letters, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { plural } from '../../kit/text';
 import { absolute } from '../../system/coreutils/common';
 import { BoothError, configPath, readConfig } from './boothd/config';
@@ -63,7 +63,7 @@ const verbs = new Map(
   }),
 );
 
-function checkCall(verb: string, given: Given): void {
+function checkCall(verb: string, given: ParsedArgs): void {
   const changes = verb === 'grant' || verb === 'revoke';
   if (given.has('F') && verb !== 'grant') throw new BoothError('use "-F" only for client grant');
   if (given.has('C') && verb !== 'grant') throw new BoothError('use "-C" only for grant');
@@ -82,7 +82,11 @@ async function run(process: Process): Promise<number> {
     return 0;
   }
   const work = verbs.get(verb) ?? refuse(`client operation "${verb}" is unknown`);
-  const given = await readCall(process, { options: letters('c:s:FwCSh'), usage: HINT, answers: { h: USAGE } }, words);
+  const given = await parseCommandLine(
+    process,
+    { options: letters('c:s:FwCSh'), usage: HINT, answers: { h: USAGE } },
+    words,
+  );
   if (typeof given === 'number') return given;
   try {
     checkCall(verb, given);

@@ -5,7 +5,7 @@ import { connect } from '../../../network/reach';
 import { resolveHost } from '../../../network/resolve';
 import type { Process } from '../../../shell/process';
 import type { BoothConfig, BoothDaemon } from '../../../world/booth';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
 import { formatDate } from '../../system/coreutils/dates';
 import { BoothError } from './boothd/config';
 import { grant, revoke } from './boothd/election';
@@ -15,7 +15,7 @@ const CONNECT_MS = 10_000;
 
 export interface Call {
   readonly process: Process;
-  readonly given: Given;
+  readonly given: ParsedArgs;
   readonly config: BoothConfig;
 }
 

@@ -4,8 +4,8 @@ import { loadConfig } from '../../../corosync/problems';
 import { requestKill, requestReload, shutDown } from '../../../corosync/services';
 import type { Process, Program } from '../../../shell/process';
 import type { LinkState } from '../../../world/corosync';
-import { type Given, letters, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { letters, optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { connectDaemon, failWith, withDaemon } from './common';
 
 const OPTIONS = [...letters('snbRLhHi:k:a:'), ...optionList('--force')];
@@ -35,7 +35,7 @@ const INVALID_PARAMETER = 7;
 const NOT_EXIST = 12;
 
 export const cfgtool: Program = async (process) => {
-  const options = await readCall(process, { options: OPTIONS });
+  const options = await parseCommandLine(process, { options: OPTIONS });
   if (typeof options === 'number') return options;
   const action = options.given.find(({ key }) => 'snRLkaHh'.includes(key))?.key;
   if (action === undefined || action === 'h') {
@@ -81,7 +81,7 @@ function transportOf(machine: CorosyncMachine, link: string): string {
   return settings.transport === 'knet' ? (settings.totem.interfaces[link]?.transport ?? 'udp') : settings.transport;
 }
 
-async function linkStatus(process: Process, machine: CorosyncMachine, options: Given): Promise<number> {
+async function linkStatus(process: Process, machine: CorosyncMachine, options: ParsedArgs): Promise<number> {
   const { corosync } = machine;
   const wanted = options.value('i');
   const brief = options.has('b');

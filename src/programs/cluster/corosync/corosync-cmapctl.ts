@@ -12,8 +12,8 @@ import type { CorosyncMachine } from '../../../corosync/nodes';
 import { FileError, readFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import type { World } from '../../../world/world';
-import { type Given, letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { letters, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { connectDaemon, failWith, withDaemon } from './common';
 
 const OPTIONS = letters('hqgsdDtTbm:p:C:');
@@ -74,7 +74,7 @@ const MAPS = ['default', 'icmap', 'stats'];
 const STATS = ['knet', 'totem', 'ipc', 'schedmiss', 'all'];
 
 export const cmapctl: Program = async (process) => {
-  const options = await readCall(process, { options: OPTIONS, answers: { h: USAGE } });
+  const options = await parseCommandLine(process, { options: OPTIONS, answers: { h: USAGE } });
   if (typeof options === 'number') return options;
   const map = options.value('m') ?? 'default';
   if (!MAPS.includes(map)) return failWith(process, "invalid map name, must be 'default', 'icmap' or 'stats'");
@@ -179,7 +179,7 @@ async function removePrefixes(process: Process, prefixes: readonly string[]): Pr
   return status;
 }
 
-async function load(process: Process, options: Given): Promise<number> {
+async function load(process: Process, options: ParsedArgs): Promise<number> {
   const path = options.value('p') ?? '';
   let text: string;
   try {

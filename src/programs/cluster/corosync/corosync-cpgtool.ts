@@ -3,7 +3,7 @@ import { clusterDaemons } from '../../../corosync/nodes';
 import type { Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { connectDaemon, failWith } from './common';
 
 const CPGTOOL_USAGE = `corosync-cpgtool [-d delimiter] [-e] [-n] [-h]
@@ -17,7 +17,7 @@ options:
 `;
 
 export const cpgtool: Program = async (process) => {
-  const options = await readCall(process, { options: letters('d:ehn'), answers: { h: CPGTOOL_USAGE } });
+  const options = await parseCommandLine(process, { options: letters('d:ehn'), answers: { h: CPGTOOL_USAGE } });
   if (typeof options === 'number') return options;
   const machine = await connectDaemon(process);
   if (machine === null) return failWith(process, 'Could not initialize corosync cpg API error 2');

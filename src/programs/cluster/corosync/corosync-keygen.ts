@@ -4,7 +4,7 @@ import { textOf } from '../../../machine/bytes';
 import { FileError, removeFileIfThere, writeFile } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { failWith } from './common';
 
 const KEYGEN_USAGE = `Usage: corosync-keygen [-k <keyfile>] [-s size] [-m <randomfile>] [-l] [-h]
@@ -21,7 +21,7 @@ const KEYGEN_USAGE = `Usage: corosync-keygen [-k <keyfile>] [-s size] [-m <rando
 const KEY_SIZE = { default: 256, least: 128, most: 4096 } as const;
 
 export const keygen: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: optionList(
       '-k, --key-file=VALUE',
       '-r, --random-file=VALUE',

@@ -9,8 +9,8 @@ import { COROSYNC_VERSION } from '../../../corosync/startup';
 import { reverseLookup } from '../../../network/resolve';
 import type { Process, Program } from '../../../shell/process';
 import type { World } from '../../../world/world';
-import { type Given, letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { letters, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { formatDate } from '../../system/coreutils/dates';
 import { connectDaemon, failWith, withDaemon } from './common';
 
@@ -49,7 +49,7 @@ function positive(text: string | null | undefined, lowest = 1): number | null {
 }
 
 export const quorumtool: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: OPTIONS,
     answers: { h: USAGE, V: `corosync-quorumtool version: ${COROSYNC_VERSION}\n` },
   });
@@ -77,7 +77,7 @@ export const quorumtool: Program = async (process) => {
   return machine.corosync.quorum.quorate ? 0 : NOT_QUORATE;
 };
 
-function wrongValue(options: Given): string | null {
+function wrongValue(options: ParsedArgs): string | null {
   if (options.has('e') && positive(options.value('e')) === null) {
     return 'New expected votes value was not valid, try a positive number';
   }
@@ -107,7 +107,7 @@ async function changeExpected(process: Process, machine: CorosyncMachine, votes:
   return 0;
 }
 
-async function changeVotes(process: Process, machine: CorosyncMachine, options: Given): Promise<number> {
+async function changeVotes(process: Process, machine: CorosyncMachine, options: ParsedArgs): Promise<number> {
   if (machine.corosync.settings.quorum.provider === null) {
     return failWith(process, 'You cannot change node votes, corosync is not using votequorum');
   }
@@ -144,7 +144,7 @@ async function settle(process: Process): Promise<void> {
 }
 
 /** Prints the status now and after each change, until it is interrupted. */
-async function monitor(process: Process, options: Given): Promise<number> {
+async function monitor(process: Process, options: ParsedArgs): Promise<number> {
   const name = process.machineName;
   const state = (world: World) => {
     const corosync = world.machines[name]?.corosync;
@@ -161,7 +161,7 @@ async function monitor(process: Process, options: Given): Promise<number> {
   }
 }
 
-function statusText(process: Process, machine: CorosyncMachine, options: Given): string {
+function statusText(process: Process, machine: CorosyncMachine, options: ParsedArgs): string {
   const { world } = process;
   const { quorum, settings, nodeId } = machine.corosync;
   const provider = settings.quorum.provider;
@@ -202,7 +202,7 @@ interface Row {
   name: string;
 }
 
-function nodeTable(world: World, machine: CorosyncMachine, options: Given): string {
+function nodeTable(world: World, machine: CorosyncMachine, options: ParsedArgs): string {
   const { quorum, settings, nodeId } = machine.corosync;
   const withDevice = quorum.device !== null || options.has('p');
   const rows = sortedRows(world, machine, options);
@@ -233,7 +233,7 @@ function deviceRow(machine: CorosyncMachine): string {
   return `${'0'.padStart(10)} ${String(cast ? device.votes : 0).padStart(10)} ${''.padStart(10)} ${label}`;
 }
 
-function sortedRows(world: World, machine: CorosyncMachine, options: Given): Row[] {
+function sortedRows(world: World, machine: CorosyncMachine, options: ParsedArgs): Row[] {
   const rows = machine.corosync.quorum.members.map((nodeId) => rowOf(world, machine, nodeId, options));
   const order = (options.value('o') ?? 'a').charAt(0);
   return rows.sort((a, b) => {
@@ -254,7 +254,7 @@ function addressOrder(address: string): string {
     .join('.');
 }
 
-function rowOf(world: World, machine: CorosyncMachine, nodeId: number, options: Given): Row {
+function rowOf(world: World, machine: CorosyncMachine, nodeId: number, options: ParsedArgs): Row {
   const { corosync } = machine;
   const addresses =
     nodeId === corosync.nodeId

@@ -4,7 +4,7 @@ import { profileOf } from '../../../machine/distribution/profile';
 import { strftimeExtended } from '../../../machine/strftime';
 import type { Program } from '../../../shell/process';
 import { letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { failWith } from './common';
 
 const DAEMON_USAGE = `usage:
@@ -16,7 +16,7 @@ const DAEMON_USAGE = `usage:
 
 /** The daemon run by hand: its version and the test of a configuration. Starting it is systemd's. */
 export const corosync: Program = async (process) => {
-  const options = await readCall(process, { options: letters('c:ftv'), usage: DAEMON_USAGE });
+  const options = await parseCommandLine(process, { options: letters('c:ftv'), usage: DAEMON_USAGE });
   if (typeof options === 'number') return options;
   if (options.has('v')) {
     const lines = [

@@ -12,8 +12,8 @@ import { formatXml } from '../../../xml/format';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { elementAt, withAttributes } from '../../../xml/tree';
 import { describePath, selectPaths, XPathError } from '../../../xml/xpath';
-import { type Given, optionsIn } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionsIn, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { type AccessStyle, accessView } from './access-view';
 import { EX, versionText } from './tool';
 
@@ -82,7 +82,7 @@ const DANGEROUS =
 
 /** `cibadmin`: queries and changes the CIB. */
 export const cibadmin: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: OPTIONS,
     usage: USAGE,
     status: EX.usage,
@@ -108,13 +108,13 @@ export const cibadmin: Program = async (process) => {
   return runCommand(process, command, options);
 };
 
-function commandOf(options: Given): Command | null {
+function commandOf(options: ParsedArgs): Command | null {
   const known: readonly string[] = [...COMMANDS, 'empty', 'md5-sum', 'md5-sum-versioned'];
   const found = options.given.findLast((option) => known.includes(option.key));
   return found ? (found.key as Command) : options.has('show-access') ? 'query' : null;
 }
 
-async function runCommand(process: Process, command: Command, options: Given): Promise<number> {
+async function runCommand(process: Process, command: Command, options: ParsedArgs): Promise<number> {
   const input = await readInput(process, options);
   if (input === 'unreadable') return EX.config;
   if (command === 'md5-sum' || command === 'md5-sum-versioned') return digest(process, command, input);
@@ -148,7 +148,7 @@ async function runCommand(process: Process, command: Command, options: Given): P
 }
 
 /** Marks what the user of -U may do; colours are for terminals, unless they are asked for. */
-async function showAccess(process: Process, cib: Element, options: Given): Promise<number> {
+async function showAccess(process: Process, cib: Element, options: ParsedArgs): Promise<number> {
   const user = options.value('user') ?? '';
   const style = ['text', 'color', 'namespace'].find((each) => each === options.value('show-access')) as
     | AccessStyle
@@ -176,7 +176,7 @@ async function complain(process: Process, error: CibError): Promise<number> {
 }
 
 /** The XML of -X, -x or -p; a broken one counts as far as it could be read, as libxml2 recovers. */
-async function readInput(process: Process, options: Given): Promise<Element | undefined | 'unreadable'> {
+async function readInput(process: Process, options: ParsedArgs): Promise<Element | undefined | 'unreadable'> {
   const text = options.value('xml-text');
   const file = options.value('xml-file');
   if (text !== undefined && text !== null) return parseInput(process, text, 'input string');
@@ -221,7 +221,7 @@ async function digest(process: Process, command: Command, input: Element | undef
   return EX.ok;
 }
 
-async function query(process: Process, cib: Element, options: Given): Promise<number> {
+async function query(process: Process, cib: Element, options: ParsedArgs): Promise<number> {
   const bare = (element: Element) => (options.has('no-children') ? { ...element, children: [] } : element);
   const xpath = options.value('xpath');
   if (xpath === undefined || xpath === null) {
@@ -254,7 +254,7 @@ function pathsOf(cib: Element, xpath: string) {
 }
 
 /** The change that a command asks for; null where it needs XML and got none. */
-function operationOf(command: Command, options: Given, input: Element | undefined): CibOperation | null {
+function operationOf(command: Command, options: ParsedArgs, input: Element | undefined): CibOperation | null {
   const section = options.value('scope') ?? undefined;
   const xpath = options.value('xpath') ?? undefined;
   switch (command) {

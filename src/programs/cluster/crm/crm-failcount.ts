@@ -1,7 +1,7 @@
 import { parseInterval } from '../../../pacemaker/scheduler/values/interval';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { crmAttribute } from './crm-attribute';
 import { crmResource } from './crm-resource';
 import { EX, versionText } from './tool';
@@ -37,7 +37,7 @@ Additional Options:
 
 /** `crm_failcount`: failures of a resource on a node. */
 export const crmFailcount: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: FAILCOUNT,
     usage: FAILCOUNT_USAGE,
     status: EX.usage,
@@ -67,7 +67,7 @@ export const crmFailcount: Program = async (process) => {
 };
 
 /** Sums the attributes of all operations (or of one) up. */
-async function showFailures(process: Process, options: Given, resource: string, node: string): Promise<number> {
+async function showFailures(process: Process, options: ParsedArgs, resource: string, node: string): Promise<number> {
   const operation = options.value('operation');
   const suffix = operation ? `#${operation}_${parseInterval(options.value('interval') ?? undefined)}` : '';
   const pattern = operation ? `^fail-count-${resource}${suffix}$` : `^fail-count-${resource}(#|$)`;

@@ -1,6 +1,6 @@
 import type { Program } from '../../../shell/process';
 import { getopt } from '../../kit/dialects';
-import { type Given, optionList, readOptions, WrongCall } from '../../kit/options';
+import { optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { crmAttribute } from './crm-attribute';
 import { runAs } from './wrapper-scripts';
 
@@ -32,11 +32,11 @@ export const crmMaster: Program = async (process) => {
     await process.stdout.write(`\n${MASTER_USAGE}`);
     return 1;
   };
-  let call: Given<(typeof MASTER)[number]['key']>;
+  let call: ParsedArgs<(typeof MASTER)[number]['key']>;
   try {
     call = readOptions(process.argv.slice(1), MASTER, getopt);
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     return wrong(`crm_master: ${error.message}`);
   }
   const words: string[] = [];

@@ -7,8 +7,8 @@ import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
 import { parseXml } from '../../../xml/parse';
 import { descendant } from '../../../xml/walk';
-import { type Given, optionList, optionsIn } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, optionsIn, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { EX, versionText } from './tool';
 
 const COMMANDS = ['which', 'display', 'file', 'create', 'create-empty', 'commit', 'delete', 'reset', 'switch'] as const;
@@ -57,14 +57,14 @@ const DANGEROUS =
 /** One run: where the copy lies, and who does it. */
 interface Run {
   process: Process;
-  options: Given;
+  options: ParsedArgs;
   name: string;
   path: string;
 }
 
 /** `crm_shadow`: copies of the configuration to try things on. */
 export const crmShadow: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: OPTIONS,
     usage: USAGE,
     status: EX.usage,

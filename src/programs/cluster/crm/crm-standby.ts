@@ -1,6 +1,6 @@
 import { hasPacemaker } from '../../../pacemaker/peers';
 import type { Process, Program } from '../../../shell/process';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { crmAttribute } from './crm-attribute';
 import { EX, versionText } from './tool';
 import { captureAs, runAs, STANDBY } from './wrapper-scripts';
@@ -35,7 +35,7 @@ async function localNodeWords({ machine, stderr }: Process): Promise<string[]> {
 
 /** `crm_standby`: the node attribute `standby`, by way of crm_attribute. */
 export const crmStandby: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: STANDBY,
     usage: STANDBY_USAGE,
     status: EX.usage,

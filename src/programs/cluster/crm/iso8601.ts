@@ -1,7 +1,7 @@
 import { addDuration, DateError, type Duration, daysInMonth, parseDuration } from '../../../pacemaker/duration';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { counted, two } from '../../kit/text';
+import { counted, twoDigits } from '../../kit/text';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
 /** A point of civil time as the tool computes with it: fields first, so that months and years keep their days. */
@@ -81,19 +81,19 @@ function showMoment(moment: Moment, form: Form, local: boolean): string {
   }
   const shown = local ? moment.seconds : moment.seconds - moment.offset;
   const date = new Date(shown * 1000);
-  const clock = `${two(date.getUTCHours())}:${two(date.getUTCMinutes())}:${two(date.getUTCSeconds())}`;
+  const clock = `${twoDigits(date.getUTCHours())}:${twoDigits(date.getUTCMinutes())}:${twoDigits(date.getUTCSeconds())}`;
   return `${dayText(date, form)} ${clock}${local && moment.offset !== 0 ? ` ${zoneText(moment.offset)}` : 'Z'}`;
 }
 
 function zoneText(offset: number): string {
   const size = Math.abs(offset);
-  return `${offset < 0 ? '-' : '+'}${two(Math.floor(size / 3600))}:${two(Math.floor((size % 3600) / 60))}`;
+  return `${offset < 0 ? '-' : '+'}${twoDigits(Math.floor(size / 3600))}:${twoDigits(Math.floor((size % 3600) / 60))}`;
 }
 
 function dayText(date: Date, form: Form): string {
   const year = date.getUTCFullYear();
   if (form === 'date')
-    return `${String(year).padStart(4, '0')}-${two(date.getUTCMonth() + 1)}-${two(date.getUTCDate())}`;
+    return `${String(year).padStart(4, '0')}-${twoDigits(date.getUTCMonth() + 1)}-${twoDigits(date.getUTCDate())}`;
   const midnight = Date.UTC(year, date.getUTCMonth(), date.getUTCDate());
   if (form === 'ordinal')
     return `${year}-${String((midnight - Date.UTC(year, 0, 1)) / 86_400_000 + 1).padStart(3, '0')}`;
@@ -101,7 +101,7 @@ function dayText(date: Date, form: Form): string {
   const thursday = new Date(midnight + (4 - weekday) * 86_400_000);
   const weekYear = thursday.getUTCFullYear();
   const week = Math.floor((thursday.getTime() - Date.UTC(weekYear, 0, 1)) / 604_800_000) + 1;
-  return `${weekYear}-W${two(week)}-${weekday}`;
+  return `${weekYear}-W${twoDigits(week)}-${weekday}`;
 }
 
 function formOf(tool: Tool): Form {

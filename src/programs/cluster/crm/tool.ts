@@ -8,8 +8,8 @@ import type { Process, Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { glib } from '../../kit/dialects';
-import { type Given, type Option, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { type Option, optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 import { exitText } from './exit-codes';
 import { resultDocument } from './output';
@@ -72,7 +72,7 @@ export interface ToolSpec {
 export class Tool {
   readonly process: Process;
   readonly name: string;
-  readonly args: Given;
+  readonly args: ParsedArgs;
   readonly format: string;
   readonly target: CibTarget;
   /** What has been printed on stdout, or the children of the XML document. */
@@ -86,7 +86,7 @@ export class Tool {
   /** The usage screen. */
   readonly usage: string;
 
-  constructor(process: Process, name: string, args: Given, usage: string) {
+  constructor(process: Process, name: string, args: ParsedArgs, usage: string) {
     this.process = process;
     this.usage = usage;
     this.name = name;
@@ -241,7 +241,7 @@ export function defineTool(spec: ToolSpec): Program {
   ];
   return async (process) => {
     const screen = usageScreen(spec.name, spec.purpose, options);
-    const args = await readCall(process, {
+    const args = await parseCommandLine(process, {
       options,
       dialect: glib,
       name: spec.name,

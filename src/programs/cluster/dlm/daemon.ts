@@ -8,7 +8,7 @@ import { resumeLockspaces } from '../../../storage/lockspaces';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { getopt } from '../../kit/dialects';
-import { type Given, optionList, readOptions, WrongCall } from '../../kit/options';
+import { optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { isNode, lose, reviewRing, ringOf, say } from './peers';
 
 declare module '../../../kernel/events' {
@@ -41,7 +41,7 @@ function obstacle(machine: Machine): string | undefined {
 }
 
 /** False: it has ended at once, and the journal says why. */
-export function begin(world: World, machine: Machine, pid: number, given: Given): boolean {
+export function begin(world: World, machine: Machine, pid: number, given: ParsedArgs): boolean {
   say(world, machine, `${NAME} ${VERSION} started`, pid);
   const problem = obstacle(machine);
   if (problem) say(world, machine, problem, pid);
@@ -97,7 +97,7 @@ export const service: ServiceBehaviour = {
       const words = machine.processes[pid]?.command.match(/\S+/g)?.slice(1) ?? [];
       if (begin(world, machine, pid, readOptions(words, options, getopt))) return { kind: 'starting', readyAfter: 100 };
     } catch (error) {
-      if (!(error instanceof WrongCall)) throw error;
+      if (!(error instanceof UsageError)) throw error;
       say(world, machine, error.message, pid);
     }
     return { kind: 'failed', status: 1, after: 20 };

@@ -121,7 +121,7 @@ function review(world: World, node: Node): void {
   resumeLockspaces(world, node);
 }
 
-/** Has all daemons of a machine's ring look at members, quorum and fencings anew. */
+/** Makes all daemons in a machine's ring re-evaluate membership, quorum and fencing. */
 export function reviewRing(world: World, machine: Machine | undefined): void {
   if (machine?.dlm && machine.corosync)
     for (const node of ringOf(world, machine as CorosyncMachine)) review(world, node);

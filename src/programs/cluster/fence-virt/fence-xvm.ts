@@ -3,7 +3,7 @@ import { connect } from '../../../network/reach';
 import { closeSockets, listen } from '../../../network/sockets';
 import type { Process, Program } from '../../../shell/process';
 import { getopt } from '../../kit/dialects';
-import { readOptions, WrongCall } from '../../kit/options';
+import { readOptions, UsageError } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { factsOf } from '../fence/facts';
 import { metadata } from '../fence/usage';
@@ -89,7 +89,7 @@ export const fenceXvm: Program = async (process) => {
       facts.options.map(({ key }) => key),
     );
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     await process.stderr.write(`${process.argv[0]}: ${error.message}\n`);
     return say(screen, 0);
   }

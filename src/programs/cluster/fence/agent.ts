@@ -3,7 +3,7 @@ import { programName } from '../../kit/program';
 import { addDefaults, needsPlug, problems, readSettings, type Settings } from './call';
 import { type Device, Operator, seconds } from './device';
 import { type FenceFacts, factsOf } from './facts';
-import { AgentLog, Failed } from './log';
+import { AgentLog, FenceError } from './log';
 import { metadata, print, usage } from './usage';
 
 const VERSION = '4.12.1';
@@ -32,7 +32,7 @@ export function fenceAgent(connect: Connect): Program {
     try {
       return await run(process, facts, log, connect, began);
     } catch (error) {
-      if (!(error instanceof Failed)) throw error;
+      if (!(error instanceof FenceError)) throw error;
       await log.say('ERROR', error.usage ? `${error.message}\n` : error.message);
       if (error.usage) await log.say('ERROR', "Please use '-h' for usage\n");
       return error.status;
@@ -58,10 +58,10 @@ async function run(
   log.verbose = settings.has('verbose');
   // Every agent with plugs takes `list`, whether or not its metadata offers it.
   if (!facts.actions.includes(asked) && !(asked === 'list' && needsPlug(facts)))
-    throw new Failed(`Failed: Unrecognised action '${asked}'`, true);
+    throw new FenceError(`Failed: Unrecognised action '${asked}'`, true);
   settings.set('action', asked);
   if (asked === 'validate-all') return validate(process, settings, facts, log);
-  for (const problem of problems(process, settings, facts)) throw new Failed(problem, true);
+  for (const problem of problems(process, settings, facts)) throw new FenceError(problem, true);
   const script = settings.get('password_script');
   if (script !== undefined) settings.set('password', (await process.capture(['sh', '-c', script])).stdout.trimEnd());
   forgetTimeouts(process, settings);
@@ -76,7 +76,7 @@ async function validate(process: Process, settings: Settings, facts: FenceFacts,
   const all = [...problems(process, settings, facts)];
   if (all.length === 0) return 0;
   for (const problem of all) await log.say('ERROR', `${problem}\n`);
-  throw new Failed('validate-all failed', true);
+  throw new FenceError('validate-all failed', true);
 }
 
 /** The fencer has limits of its own: an agent that it runs waits without any. */

@@ -1,8 +1,8 @@
 import { lookup } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
-import { type Dialect, readOptions, WrongCall } from '../../kit/options';
+import { type Dialect, readOptions, UsageError } from '../../kit/options';
 import type { FenceFacts, FenceOption } from './facts';
-import { type AgentLog, Failed } from './log';
+import { type AgentLog, FenceError } from './log';
 
 /** What an agent was told, by the names that its options have on standard input; defaults are in it. */
 export type Settings = Map<string, string>;
@@ -43,11 +43,11 @@ async function fromWords(process: Process, facts: FenceFacts, log: AgentLog): Pr
     }
     const settings: Settings = new Map(given.map(({ key, value }) => [key, value ?? '']));
     if (facts.options.some(({ key }) => key === 'port_as_ip') && settings.has('plug') && !settings.has('port_as_ip'))
-      throw new Failed('Parser error: option -n/--plug is not recognized', true);
+      throw new FenceError('Parser error: option -n/--plug is not recognized', true);
     return settings;
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
-    throw new Failed(`Parse error: ${error.message}`, true);
+    if (!(error instanceof UsageError)) throw error;
+    throw new FenceError(`Parse error: ${error.message}`, true);
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Process } from '../../../shell/process';
 import type { Settings } from './call';
-import { Failed } from './log';
+import { FenceError } from './log';
 
 export type PowerState = 'on' | 'off';
 
@@ -36,7 +36,7 @@ export const failures = {
 } as const;
 
 export const fail = (why: keyof typeof failures): never => {
-  throw new Failed(`${failures[why]}\n`);
+  throw new FenceError(`${failures[why]}\n`);
 };
 
 export const seconds = (settings: Settings, key: string): number => Number.parseInt(settings.get(key) ?? '0', 10) || 0;

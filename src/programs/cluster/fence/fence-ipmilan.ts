@@ -4,7 +4,7 @@ import { fenceAgent } from './agent';
 import type { Settings } from './call';
 import type { PowerState } from './device';
 import { fail, seconds } from './device';
-import { Failed } from './log';
+import { FenceError } from './log';
 
 /** ipmitool's words for a board, without the command. */
 function words(settings: Settings): string[] {
@@ -32,7 +32,8 @@ function words(settings: Settings): string[] {
 /** fence_ipmilan and those that are it by another name: ask the management board of a server, by ipmitool. */
 export const fenceIpmilan = fenceAgent((process, settings) => {
   const program = settings.get('ipmitool_path') ?? '/usr/bin/ipmitool';
-  if (lookup(process.machine, program)?.kind !== 'file') throw new Failed('Ipmitool not found or not accessible', true);
+  if (lookup(process.machine, program)?.kind !== 'file')
+    throw new FenceError('Ipmitool not found or not accessible', true);
   const call = async (action: string) => {
     const result = await limited(process, settings, [program, ...words(settings), 'chassis', 'power', action]);
     return result.status === 0 ? result.stdout : null;

@@ -3,7 +3,7 @@ import type { Process } from '../../../shell/process';
 import { fenceAgent } from './agent';
 import type { Settings } from './call';
 import type { Outlet, PowerState } from './device';
-import { Failed } from './log';
+import { FenceError } from './log';
 
 /** What a message in a node's slot says of the node. */
 const STATES: Readonly<Record<string, PowerState>> = { clear: 'on', off: 'off', reset: 'off' };
@@ -12,17 +12,17 @@ const UNCHECKED = ['reboot', 'off', 'list'];
 
 async function check(process: Process, settings: Settings, disk: string): Promise<void> {
   const kind = lookup(process.machine, disk)?.kind;
-  if (kind === undefined) throw new Failed(`"${disk}" does not exist`, false, 255);
-  if (kind !== 'block') throw new Failed(`"${disk}" is not a valid block device`, false, 254);
+  if (kind === undefined) throw new FenceError(`"${disk}" does not exist`, false, 255);
+  if (kind !== 'block') throw new FenceError(`"${disk}" is not a valid block device`, false, 254);
   const { status } = await process.capture([program(settings), '-d', disk, 'dump']);
-  if (status !== 0) throw new Failed(`"${disk}" is not initialized`, false, 253);
+  if (status !== 0) throw new FenceError(`"${disk}" is not initialized`, false, 253);
 }
 
 /** fence_sbd: writes messages into the slots of shared disks, which the nodes' own daemons read. */
 export const fenceSbd = fenceAgent(async (process, settings, _facts, log) => {
   const disks = (settings.get('devices') ?? '').split(/[ ,]+/).filter((disk) => disk !== '');
   if (disks.length === 0)
-    throw new Failed('No SBD devices specified.                 At least one SBD device is required.', true);
+    throw new FenceError('No SBD devices specified.                 At least one SBD device is required.', true);
   if (!UNCHECKED.includes(settings.get('action') ?? '')) for (const disk of disks) await check(process, settings, disk);
   const call = (...words: string[]) => process.capture([program(settings), ...words]);
   const list = async (): Promise<Outlet[]> => {

@@ -6,7 +6,7 @@ import { findDevice } from '../../../storage/devices';
 import { fenceAgent } from './agent';
 import type { Settings } from './call';
 import { fail, type PowerState, seconds } from './device';
-import { type AgentLog, Failed } from './log';
+import { type AgentLog, FenceError } from './log';
 
 /** "Write Exclusive, registrants only": who has a key may write, and everybody may read. */
 const TYPE = ['-T', '5'];
@@ -14,7 +14,7 @@ const TYPE = ['-T', '5'];
 const TOOL_MS = 8;
 
 function misuse(text: string): never {
-  throw new Failed(text, true);
+  throw new FenceError(text, true);
 }
 
 /** The agent's dealings with the disks, all by other programs. */
@@ -181,7 +181,7 @@ export const fenceScsi = fenceAgent(async (process, settings, _facts, log) => {
     async change(_plug, to) {
       let failures = 0;
       for (const disk of disks) if (!(await registrar[to === 'on' ? 'unfence' : 'fence'](disk, key))) failures++;
-      if (failures > 0) throw new Failed(`Failed to verify ${failures} device(s)`);
+      if (failures > 0) throw new FenceError(`Failed to verify ${failures} device(s)`);
     },
   };
 });

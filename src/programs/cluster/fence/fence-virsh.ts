@@ -1,6 +1,6 @@
 import { fenceAgent } from './agent';
 import type { Outlet, PowerState } from './device';
-import { Failed } from './log';
+import { FenceError } from './log';
 import { ShellSession } from './shell-session';
 
 /** States of a domain that count as on. */
@@ -23,7 +23,7 @@ export const fenceVirsh = fenceAgent(async (process, settings) => {
       if (ON.includes(line.trim())) return 'on';
       if (line.includes('error: failed to get domain') && settings.has('missing_as_off')) return 'off';
       if (line.includes('error:'))
-        throw new Failed('Failed: You have to enter existing name/UUID of virtual machine!', true);
+        throw new FenceError('Failed: You have to enter existing name/UUID of virtual machine!', true);
     }
     return 'off';
   };

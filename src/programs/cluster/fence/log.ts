@@ -3,7 +3,7 @@ import type { Process } from '../../../shell/process';
 import { formatDate } from '../../system/coreutils/dates';
 
 /** An agent has failed. `usage`: the call itself is wrong. */
-export class Failed extends Error {
+export class FenceError extends Error {
   constructor(
     message: string,
     readonly usage = false,

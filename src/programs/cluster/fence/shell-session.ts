@@ -4,7 +4,7 @@ import { type ClientOptions, ConfigError, readClientConfig } from '../../network
 import { loginOptions } from '../../network/ssh/remote';
 import type { Settings } from './call';
 import { fail, seconds } from './device';
-import { Failed } from './log';
+import { FenceError } from './log';
 
 /** sshd ends a login that doesn't get anywhere after two minutes. */
 const LOGIN_GRACE_MS = 120_000;
@@ -71,7 +71,7 @@ function answers(process: Process, password: string | undefined, byKey: boolean,
     if (isMine && !isTyped) {
       isTyped = true;
       if (password !== undefined) return password;
-      throw new Failed('Failed: You have to enter passphrase (-p) for identity file', true);
+      throw new FenceError('Failed: You have to enter passphrase (-p) for identity file', true);
     }
     await process.sleep(Math.max(0, deadline - process.world.now));
     throw new ClientError('');

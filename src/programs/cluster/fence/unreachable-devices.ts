@@ -1,7 +1,7 @@
 import { openConnection, resolve } from '../../network/netutils/client';
 import { fenceAgent } from './agent';
 import { fail, seconds } from './device';
-import { Failed } from './log';
+import { FenceError } from './log';
 
 /** snmpget asks six times, a second apart. */
 const SNMP_MS = 6000;
@@ -27,5 +27,5 @@ export const unansweredLogin = fenceAgent(async (process, settings) => {
 export const unansweredSnmp = fenceAgent(async (process, settings) => {
   await process.sleep(SNMP_MS);
   const device = `${settings.get('ip')}:${settings.get('ipport')}`;
-  throw new Failed(`Returned 1: Timeout: No Response from ${device}.\r\n`, true);
+  throw new FenceError(`Returned 1: Timeout: No Response from ${device}.\r\n`, true);
 });

@@ -4,10 +4,10 @@ import { IdMaker, idComplaint } from './cib/ids';
 import { newElement, removeElement, setPair } from './cib/nvset';
 import { sectionOf } from './cib/section';
 import type { Pcs } from './context';
-import { CommandFailure, LibraryFailure } from './errors';
+import { LibraryError, PcsError } from './errors';
 import { clusterProperty } from './property';
 import { error, type Report } from './reports';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { isTrue } from './text';
 
 type Kind = 'acl_role' | 'acl_target' | 'acl_group';
@@ -15,7 +15,7 @@ type Kind = 'acl_role' | 'acl_target' | 'acl_group';
 const LABEL: Readonly<Record<Kind, string>> = { acl_role: 'ACL role', acl_target: 'ACL user', acl_group: 'ACL group' };
 
 function fail(...reports: Report[]): never {
-  throw new LibraryFailure(reports);
+  throw new LibraryError(reports);
 }
 
 function acls(cib: Element): Element[] {
@@ -39,12 +39,12 @@ interface Permission {
 
 /** `read xpath Q write id I …`: three words each. */
 function parsePermissions(words: readonly string[]): Permission[] {
-  if (words.length % 3 !== 0) throw new BadCall();
+  if (words.length % 3 !== 0) throw new PcsUsageError();
   const permissions: Permission[] = [];
   for (let at = 0; at < words.length; at += 3) {
     const kind = (words[at] as string).toLowerCase();
     const scope = (words[at + 1] as string).toLowerCase();
-    if (!['read', 'write', 'deny'].includes(kind) || (scope !== 'xpath' && scope !== 'id')) throw new BadCall();
+    if (!['read', 'write', 'deny'].includes(kind) || (scope !== 'xpath' && scope !== 'id')) throw new PcsUsageError();
     permissions.push({ kind, scope, value: words[at + 2] as string });
   }
   return permissions;
@@ -63,7 +63,7 @@ function addPermissions(cib: Element, role: Element, permissions: readonly Permi
 
 async function roleCreate(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined) throw new BadCall();
+  if (id === undefined) throw new PcsUsageError();
   let description: string | undefined;
   if (rest[0]?.startsWith('description=')) description = (rest.shift() as string).slice('description='.length);
   const permissions = parsePermissions(rest);
@@ -79,7 +79,7 @@ async function roleCreate(pcs: Pcs, args: string[]): Promise<void> {
 
 async function permissionAdd(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined || rest.length === 0) throw new BadCall();
+  if (id === undefined || rest.length === 0) throw new PcsUsageError();
   const permissions = parsePermissions(rest);
   const cib = await pcs.cib();
   let role = find(cib, 'acl_role', id);
@@ -96,7 +96,7 @@ async function permissionAdd(pcs: Pcs, args: string[]): Promise<void> {
 
 async function permissionDelete(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined || rest.length > 0) throw new BadCall();
+  if (id === undefined || rest.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   for (const role of acls(cib)) {
     const permission = role.children.find((child) => child.name === 'acl_permission' && child.attributes.id === id);
@@ -121,7 +121,7 @@ function unassignEverywhere(cib: Element, role: string, autodelete: boolean): vo
 
 async function roleDelete(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined || rest.length > 0) throw new BadCall();
+  if (id === undefined || rest.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   const role = need(cib, 'acl_role', id);
   unassignEverywhere(cib, id, pcs.options.has('--autodelete'));
@@ -132,17 +132,17 @@ async function roleDelete(pcs: Pcs, args: string[]): Promise<void> {
 /** `role [to|from] [user|group] name`. */
 function parseAssignment(args: readonly string[], filler: string): { role: string; kind: Kind | null; name: string } {
   const [role, ...rest] = args;
-  if (role === undefined) throw new BadCall();
+  if (role === undefined) throw new PcsUsageError();
   if (rest[0] === filler && rest.length > 1) rest.shift();
   let kind: Kind | null = null;
   if (rest.length === 2) {
     if (rest[0] === 'user') kind = 'acl_target';
     else if (rest[0] === 'group') kind = 'acl_group';
-    else throw new BadCall();
+    else throw new PcsUsageError();
     rest.shift();
   }
   const [name, ...more] = rest;
-  if (name === undefined || more.length > 0) throw new BadCall();
+  if (name === undefined || more.length > 0) throw new PcsUsageError();
   return { role, kind, name };
 }
 
@@ -188,7 +188,7 @@ async function unassign(pcs: Pcs, args: string[]): Promise<void> {
 function createOwner(kind: 'acl_target' | 'acl_group') {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id, ...roles] = args;
-    if (id === undefined) throw new BadCall();
+    if (id === undefined) throw new PcsUsageError();
     const cib = await pcs.cib();
     const taken =
       kind === 'acl_target'
@@ -215,7 +215,7 @@ function createOwner(kind: 'acl_target' | 'acl_group') {
 function deleteOwner(kind: 'acl_target' | 'acl_group') {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id, ...rest] = args;
-    if (id === undefined || rest.length > 0) throw new BadCall();
+    if (id === undefined || rest.length > 0) throw new PcsUsageError();
     const cib = await pcs.cib();
     removeElement(sectionOf(cib, 'acls'), need(cib, kind, id));
     await pcs.push(cib);
@@ -224,7 +224,7 @@ function deleteOwner(kind: 'acl_target' | 'acl_group') {
 
 function switchAcl(on: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
-    if (args.length > 0) throw new BadCall();
+    if (args.length > 0) throw new PcsUsageError();
     const cib = await pcs.cib();
     const section = sectionOf(cib, 'crm_config');
     let set = section.children.find((child) => child.name === 'cluster_property_set');
@@ -263,13 +263,13 @@ function aclLines(cib: Element): string[] {
 }
 
 async function config(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   let cib: Element;
   try {
     cib = await pcs.cib();
   } catch (failure) {
-    if (!(failure instanceof CommandFailure)) throw failure;
-    throw new CommandFailure(
+    if (!(failure instanceof PcsError)) throw failure;
+    throw new PcsError(
       'unable to get crm_config\nCould not connect to the CIB: Transport endpoint is not connected\nInit failed, could not perform requested operations\n',
     );
   }

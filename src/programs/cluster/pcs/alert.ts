@@ -5,9 +5,9 @@ import { IdMaker, idComplaint } from './cib/ids';
 import { newElement, pairsOf, removeElement, updateSet } from './cib/nvset';
 import { sectionOf } from './cib/section';
 import type { Pcs } from './context';
-import { LibraryFailure } from './errors';
+import { LibraryError } from './errors';
 import { compareText, error, overridable, type Report } from './reports';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { groupByKeywords, parseOptions, quotePair, wordsOf } from './text';
 
 const alerts = (cib: Element): Element[] =>
@@ -16,7 +16,7 @@ const alerts = (cib: Element): Element[] =>
 const recipients = (alert: Element): Element[] => alert.children.filter((child) => child.name === 'recipient');
 
 function fail(...reports: Report[]): never {
-  throw new LibraryFailure(reports);
+  throw new LibraryError(reports);
 }
 
 interface Words {
@@ -29,7 +29,7 @@ function parse(words: readonly string[], allowed: readonly string[]): Words {
   const groups = groupByKeywords(words, ['options', 'meta']);
   const main = parseOptions(wordsOf(groups, ''));
   for (const [name, value] of main) {
-    if (!allowed.includes(name)) throw new BadCall(`Unexpected parameter '${name}=${value}'`);
+    if (!allowed.includes(name)) throw new PcsUsageError(`Unexpected parameter '${name}=${value}'`);
   }
   return { main, options: parseOptions(wordsOf(groups, 'options')), meta: parseOptions(wordsOf(groups, 'meta')) };
 }
@@ -58,7 +58,7 @@ function setDescription(owner: Element, description: string | undefined): void {
 }
 
 async function create(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const words = parse(args, ['id', 'description', 'path']);
   const path = words.main.get('path');
   if (!path) fail(error("required option 'path' is missing"));
@@ -73,7 +73,7 @@ async function create(pcs: Pcs, args: string[]): Promise<void> {
 
 async function update(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined) throw new BadCall();
+  if (id === undefined) throw new PcsUsageError();
   const words = parse(rest, ['description', 'path']);
   const cib = await pcs.cib();
   const alert = alerts(cib).find((each) => each.attributes.id === id);
@@ -87,7 +87,7 @@ async function update(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 async function remove(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   const section = sectionOf(cib, 'alerts');
   for (const id of args) {
@@ -109,7 +109,7 @@ function checkValue(pcs: Pcs, alert: Element, value: string, self: Element | nul
 
 async function recipientAdd(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined || rest.length === 0) throw new BadCall();
+  if (id === undefined || rest.length === 0) throw new PcsUsageError();
   const words = parse(rest, ['description', 'id', 'value']);
   const value = words.main.get('value');
   if (!value) fail(error("required option 'value' is missing"));
@@ -137,13 +137,13 @@ function findRecipient(cib: Element, id: string): { alert: Element; recipient: E
 
 async function recipientUpdate(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined) throw new BadCall();
+  if (id === undefined) throw new PcsUsageError();
   const words = parse(rest, ['description', 'value']);
   const value = words.main.get('value');
   if (value === '') fail(error("Recipient value '' is not valid."));
   const cib = await pcs.cib();
   const found = findRecipient(cib, id);
-  if (!found) throw new LibraryFailure([error(`recipient '${id}' does not exist`)]);
+  if (!found) throw new LibraryError([error(`recipient '${id}' does not exist`)]);
   if (value !== undefined) {
     checkValue(pcs, found.alert, value, found.recipient);
     found.recipient.attributes.value = value;
@@ -154,7 +154,7 @@ async function recipientUpdate(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 async function recipientRemove(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   for (const id of args) {
     const found = findRecipient(cib, id);
@@ -195,7 +195,7 @@ export function alertLines(cib: Element): string[] {
 }
 
 async function config(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   pcs.print('Alerts:');
   for (const line of alertLines(cib)) pcs.print(line);

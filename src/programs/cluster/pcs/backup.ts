@@ -13,8 +13,8 @@ import { CodecError } from '../../text/archive/codec';
 import { filesIn, tarball } from '../../text/archive/tarball';
 import type { Pcs } from './context';
 import { parseConf } from './corosync-conf';
-import { CommandFailure } from './errors';
-import { BadCall } from './router';
+import { PcsError } from './errors';
+import { PcsUsageError } from './router';
 import { askHosts, type RemoteHost } from './rpc/client';
 import { readKnownHosts } from './rpc/hosts';
 import { COROSYNC_AUTHKEY, COROSYNC_CONF, isActive, PACEMAKER_AUTHKEY, putFile } from './rpc/server';
@@ -49,11 +49,11 @@ function pack(machine: Machine): Members {
 /** `pcs config backup`: the cluster's files in one file, or on standard output. */
 export async function backup(pcs: Pcs, args: string[]): Promise<void> {
   const [given, ...more] = args;
-  if (more.length > 0) throw new BadCall();
+  if (more.length > 0) throw new PcsUsageError();
   const members = pack(pcs.process.machine);
   for (const [name, path] of MEMBERS) {
     if (REQUIRED.includes(name) && members[name] === undefined)
-      throw new CommandFailure(`unable to create tarball: [Errno 2] No such file or directory: '${path}'`);
+      throw new PcsError(`unable to create tarball: [Errno 2] No such file or directory: '${path}'`);
   }
   const text = tarball(bzip2, Object.entries({ ...members, 'uidgid.d/': '' }), pcs.now);
   if (given === undefined) {
@@ -62,7 +62,7 @@ export async function backup(pcs: Pcs, args: string[]): Promise<void> {
   }
   const path = given.endsWith(SUFFIX) ? given : `${given}${SUFFIX}`;
   if (lookup(pcs.process.machine, pcs.absolute(path)) && !pcs.options.force)
-    throw new CommandFailure(`'${path}' already exists, use --force to overwrite`);
+    throw new PcsError(`'${path}' already exists, use --force to overwrite`);
   pcs.writeFile(path, text, 0o600);
 }
 
@@ -71,23 +71,23 @@ async function readBackup(pcs: Pcs, path: string | undefined): Promise<Members> 
   const what = pcs.options.has('--local') ? 'unable to restore the cluster' : 'unable to read the tarball';
   try {
     const text = path === undefined ? await pcs.process.stdin.readAll() : pcs.readFile(path);
-    if (text === '') throw new CommandFailure(`${what}: empty file`);
+    if (text === '') throw new PcsError(`${what}: empty file`);
     // Saved worlds may hold backups from when these were JSON.
     if (text.startsWith('{"version.txt"')) return JSON.parse(text) as Members;
     const files = filesIn(text);
-    if (!files) throw new CommandFailure(`${what}: truncated header`);
+    if (!files) throw new PcsError(`${what}: truncated header`);
     const members = Object.fromEntries(files);
     const missing = ['version.txt', ...REQUIRED].filter((name) => members[name] === undefined);
     if (missing.length > 0)
-      throw new CommandFailure(`unable to restore the cluster, missing files in backup: ${missing.join(', ')}`);
+      throw new PcsError(`unable to restore the cluster, missing files in backup: ${missing.join(', ')}`);
     return members;
   } catch (error) {
     if (error instanceof FileError) {
       const [number, name] = error.code === 'EISDIR' ? [21, ''] : [error.code === 'EACCES' ? 13 : 2, `: '${path}'`];
-      throw new CommandFailure(`${what}: [Errno ${number}] ${error.text}${name}`);
+      throw new PcsError(`${what}: [Errno ${number}] ${error.text}${name}`);
     }
-    if (error instanceof CodecError) throw new CommandFailure(`${what}: invalid compressed data`);
-    if (error instanceof SyntaxError) throw new CommandFailure(`${what}: truncated header`);
+    if (error instanceof CodecError) throw new PcsError(`${what}: invalid compressed data`);
+    if (error instanceof SyntaxError) throw new PcsError(`${what}: truncated header`);
     throw error;
   }
 }
@@ -116,14 +116,14 @@ const KEY_OWNER = { user: 'hacluster', group: 'haclient' };
 /** `pcs config restore`: on all nodes of the backup, or with `--local` here. */
 export async function restore(pcs: Pcs, args: string[]): Promise<number> {
   const [path, ...more] = args;
-  if (more.length > 0) throw new BadCall();
+  if (more.length > 0) throw new PcsUsageError();
   const members = await readBackup(pcs, path);
   if (pcs.options.has('--local')) {
     restoreHere(pcs, members);
     return 0;
   }
   const corosync = parseConf(members['corosync.conf'] ?? '');
-  if (typeof corosync === 'string') throw new CommandFailure(corosync);
+  if (typeof corosync === 'string') throw new PcsError(corosync);
   const nodes = corosync.nodes.map((node) => node.name);
   const known = readKnownHosts(pcs);
   const looks = await askHosts(pcs, known, nodes, async (remote: RemoteHost) => isRunning(remote.machine));
@@ -145,6 +145,6 @@ const running = (where: string): string =>
 
 function restoreHere(pcs: Pcs, members: Members): void {
   const { process } = pcs;
-  if (isRunning(process.machine)) throw new CommandFailure(running('this node'));
+  if (isRunning(process.machine)) throw new PcsError(running('this node'));
   process.transact((world, machine) => unpack(machine, world, members));
 }

@@ -4,8 +4,8 @@ import { parseXml, XmlError } from '../../../xml/parse';
 import { childNamed } from '../../../xml/walk';
 import { configLines } from './config-lines';
 import type { Pcs } from './context';
-import { CommandFailure } from './errors';
-import { BadCall, command, type Router } from './router';
+import { PcsError } from './errors';
+import { command, PcsUsageError, type Router } from './router';
 
 /** Where pacemaker keeps what the configuration was before each change. */
 const DIRECTORY = '/var/lib/pacemaker/cib';
@@ -31,7 +31,7 @@ function dateText(ms: number): string {
 }
 
 function list(pcs: Pcs, args: string[]): void {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const all = numbers(pcs);
   if (all.length === 0) pcs.note('No checkpoints available');
   for (const number of all) {
@@ -46,14 +46,14 @@ async function linesOf(pcs: Pcs, number: string, complaint: string): Promise<str
   try {
     return configLines(pcs, parseXml(pcs.readFile(pathOf(number))));
   } catch (failure) {
-    if (failure instanceof FileError || failure instanceof XmlError) throw new CommandFailure(complaint);
+    if (failure instanceof FileError || failure instanceof XmlError) throw new PcsError(complaint);
     throw failure;
   }
 }
 
 async function view(pcs: Pcs, args: string[]): Promise<void> {
   const [number, ...rest] = args;
-  if (number === undefined || rest.length > 0) throw new BadCall();
+  if (number === undefined || rest.length > 0) throw new PcsUsageError();
   for (const line of await linesOf(pcs, number, 'unable to read the checkpoint')) pcs.print(line);
 }
 
@@ -71,8 +71,8 @@ function properties(lines: readonly string[]): [start: number, end: number] {
  */
 async function diff(pcs: Pcs, args: string[]): Promise<void> {
   const [first, second, ...rest] = args;
-  if (first === undefined || second === undefined || rest.length > 0) throw new BadCall();
-  if (first === second) throw new CommandFailure('cannot diff a checkpoint against itself');
+  if (first === undefined || second === undefined || rest.length > 0) throw new PcsUsageError();
+  if (first === second) throw new PcsError('cannot diff a checkpoint against itself');
   const lines = async (number: string) => linesOf(pcs, number, `unable to read checkpoint '${number}'`);
   const [before, other] = [await lines(first), await lines(second)];
   const after = [...before];
@@ -107,13 +107,13 @@ function difference(before: readonly string[], after: readonly string[]): string
 
 async function restore(pcs: Pcs, args: string[]): Promise<void> {
   const [number, ...rest] = args;
-  if (number === undefined || rest.length > 0) throw new BadCall();
+  if (number === undefined || rest.length > 0) throw new PcsUsageError();
   let wanted: Element;
   try {
     wanted = parseXml(pcs.readFile(pathOf(number)));
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    throw new CommandFailure(`unable to read the checkpoint: [Errno 2] ${failure.text}: '${pathOf(number)}'`);
+    throw new PcsError(`unable to read the checkpoint: [Errno 2] ${failure.text}: '${pathOf(number)}'`);
   }
   const cib = await pcs.cib();
   const configuration = childNamed(wanted, 'configuration');

@@ -1,19 +1,19 @@
 import { findGroup } from '../../../machine/accounts';
 import type { Pcs } from './context';
 import { askCredentials } from './credentials';
-import { CommandFailure } from './errors';
+import { PcsError } from './errors';
 import { authorize } from './host';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { PCSD_PORT } from './rpc/client';
 
 /** Lets the present user talk to the local pcsd. Only root and members of haclient may. */
 async function localAuth(pcs: Pcs, args: string[]): Promise<number> {
-  if (args.length > 1) throw new BadCall();
+  if (args.length > 1) throw new PcsUsageError();
   const { credentials, machine } = pcs.process;
   const haclient = findGroup(machine, 'haclient');
   const member =
     haclient !== undefined && (credentials.gid === haclient.gid || credentials.groups.includes(haclient.gid));
-  if (!pcs.isRoot && !member) throw new CommandFailure('Access denied');
+  if (!pcs.isRoot && !member) throw new PcsError('Access denied');
   const { user, password } = await askCredentials(pcs);
   const port = args[0] === undefined ? PCSD_PORT : Number(args[0]);
   return authorize(

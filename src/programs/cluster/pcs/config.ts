@@ -5,11 +5,11 @@ import { configLines } from './config-lines';
 import type { Pcs } from './context';
 import { type CorosyncConf, localConf } from './corosync-conf';
 import { runCrm } from './crm';
-import { CommandFailure } from './errors';
+import { PcsError } from './errors';
 import { clusterProperty } from './property';
 import { loadQuorumConf } from './quorum/conf';
 import { quorumLines } from './quorum/quorum';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { crmMonFailure } from './status/status';
 
 const indent = (lines: readonly string[], by = '  ') => lines.map((line) => `${by}${line}`);
@@ -20,7 +20,7 @@ function conf(pcs: Pcs): CorosyncConf | undefined {
   try {
     return localConf(pcs);
   } catch (failure) {
-    if (failure instanceof CommandFailure) return undefined;
+    if (failure instanceof PcsError) return undefined;
     throw failure;
   }
 }
@@ -54,7 +54,7 @@ function nodeLines(cib: Element, corosync: CorosyncConf | undefined): string[] {
 
 /** `pcs config`. */
 async function show(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const corosync = conf(pcs);
   const named = (name: string) => pcs.print(`Cluster Name: ${name}`);
   if (corosync || pcs.store.file === null) named(corosync?.clusterName ?? '');

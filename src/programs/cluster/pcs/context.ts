@@ -3,7 +3,7 @@ import type { Process } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import type { AgentSource } from './agents';
 import type { CibStore } from './cib/store';
-import { CommandFailure, LibraryFailure } from './errors';
+import { LibraryError, PcsError } from './errors';
 import type { Options } from './options';
 import { type Report, reportLine } from './reports';
 
@@ -68,7 +68,7 @@ export class Pcs {
 
   /** Ends the command when an error was reported. */
   stopOnErrors(): void {
-    if (this.#errors > 0) throw new LibraryFailure();
+    if (this.#errors > 0) throw new LibraryError();
   }
 
   /** Prints what is pending. Called before anything that takes time, and at the end. */
@@ -141,8 +141,8 @@ export class Pcs {
     try {
       await this.push(cib);
     } catch (failure) {
-      if (!(failure instanceof CommandFailure)) throw failure;
-      throw new CommandFailure(failure.message.replace(/\n$/, ''), failure.status);
+      if (!(failure instanceof PcsError)) throw failure;
+      throw new PcsError(failure.message.replace(/\n$/, ''), failure.status);
     }
   }
 }

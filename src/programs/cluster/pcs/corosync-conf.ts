@@ -12,7 +12,7 @@ import {
 } from '../../../corosync/config';
 import { FileError } from '../../../machine/files';
 import type { Pcs } from './context';
-import { CommandFailure, LibraryFailure } from './errors';
+import { LibraryError, PcsError } from './errors';
 import { compareText, error } from './reports';
 
 /** A node as corosync.conf lists it. */
@@ -279,12 +279,12 @@ export function loadCorosyncConf(pcs: Pcs): CorosyncConf {
     text = pcs.readFile(path);
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    throw new LibraryFailure([error(`Unable to read Corosync configuration '${path}': ${failure.text}: '${path}'`)]);
+    throw new LibraryError([error(`Unable to read Corosync configuration '${path}': ${failure.text}: '${path}'`)]);
   }
   const conf = parseConf(text);
   if (typeof conf !== 'string') return conf;
   pcs.report(error(`Unable to parse corosync config: ${conf}`));
-  throw new LibraryFailure();
+  throw new LibraryError();
 }
 
 /** The configuration, or why it can't be parsed. */
@@ -307,9 +307,9 @@ export function localConf(pcs: Pcs): CorosyncConf {
     text = pcs.readFile(path);
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    throw new CommandFailure(`Unable to read ${path}: ${failure.text}`);
+    throw new PcsError(`Unable to read ${path}: ${failure.text}`);
   }
   const conf = parseConf(text);
-  if (typeof conf === 'string') throw new CommandFailure(`Unable to parse corosync.conf: ${conf}`);
+  if (typeof conf === 'string') throw new PcsError(`Unable to parse corosync.conf: ${conf}`);
   return conf;
 }

@@ -3,9 +3,9 @@ import { readFileIfThere, removeFileIfThere } from '../../../machine/files';
 import { answered, knownAmong, step } from './cluster/setup-hosts';
 import type { Pcs } from './context';
 import { localConf, parseConf } from './corosync-conf';
-import { CommandFailure, LibraryFailure } from './errors';
+import { LibraryError, PcsError } from './errors';
 import { error, quoteList } from './reports';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { askHosts, contactReport } from './rpc/client';
 import { readKnownHosts } from './rpc/hosts';
 import { COROSYNC_CONF, DR_CONFIG, putFile } from './rpc/server';
@@ -27,14 +27,14 @@ const namesOf = ({ nodes }: Pick<Site, 'nodes'>) => nodes.map(({ name }) => name
 
 function fail(pcs: Pcs, message: string): never {
   pcs.report(error(message));
-  throw new LibraryFailure();
+  throw new LibraryError();
 }
 
 const isSite = (site: Partial<Site> | null) =>
   Object.hasOwn(ROLES, site?.role ?? '') && Array.isArray(site?.nodes) && site.nodes.every((node) => node?.name);
 
 function load(pcs: Pcs, args: string[]): Sites {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const text = pcs.readFileIfThere(DR_CONFIG) ?? fail(pcs, 'Disaster-recovery is not configured');
   try {
     const sites = JSON.parse(text) as Sites | null;
@@ -81,7 +81,7 @@ async function distribute(pcs: Pcs, to: Site, other: Site): Promise<void> {
 
 async function setRecoverySite(pcs: Pcs, args: string[]): Promise<void> {
   const [host, ...rest] = args;
-  if (host === undefined || rest.length > 0) throw new BadCall();
+  if (host === undefined || rest.length > 0) throw new PcsUsageError();
   if (pcs.readFileIfThere(DR_CONFIG) !== undefined) pcs.report(error('Disaster-recovery already configured'));
   const own = namesOf(localConf(pcs));
   if (own.includes(host)) pcs.report(error(`Node '${host}' is part of local cluster`));
@@ -113,7 +113,7 @@ async function status(pcs: Pcs, args: string[]): Promise<void> {
     pcs.print(`${at === 0 ? '--- Local' : '\n--- Remote'} cluster - ${ROLES[role]} site ---`);
     pcs.print('Error: Unable to get status of the cluster from any node');
   }
-  throw new CommandFailure('Unable to get status of all sites');
+  throw new PcsError('Unable to get status of all sites');
 }
 
 /** `--skip-offline` only excuses hosts that pcs doesn't know. */

@@ -1,43 +1,43 @@
 import type { Report } from './reports';
 
-/** A command gives up with one `Error: …` on stderr. */
-export class CommandFailure extends Error {
+/** Ends a command with one `Error: …` line on stderr. */
+export class PcsError extends Error {
   constructor(
     message: string,
     readonly status = 1,
   ) {
     super(message);
-    this.name = 'CommandFailure';
+    this.name = 'PcsError';
   }
 }
 
-/** There is no CIB to read. Commands of different age say so in words of their own. */
-export class NoCib extends CommandFailure {
+/** The CIB cannot be read. Older and newer pcs commands word this differently. */
+export class NoCibError extends PcsError {
   constructor(
-    /** Why, as the tools of pacemaker say it. */
+    /** The reason, as Pacemaker's tools word it. */
     readonly reason = 'Transport endpoint is not connected',
   ) {
     super('unable to get cib');
-    this.name = 'NoCib';
+    this.name = 'NoCibError';
   }
 
-  /** What cibadmin says of it. */
+  /** cibadmin's message for this error. */
   get said(): string {
     return `Could not connect to the CIB: ${this.reason}\nInit failed, could not perform requested operations\n`;
   }
 }
 
-/** A wrong call: an optional error, then a usage screen, status 1. */
-export class UsageFailure extends Error {
+/** Prints an optional error and then a usage screen, and exits with status 1. */
+export class UsageScreenError extends Error {
   constructor(
-    /** Words below `pcs` whose usage is shown; none: the screen of pcs itself. */
+    /** The subcommand whose usage is shown. If empty, the top-level usage is shown. */
     readonly words: readonly string[],
     readonly complaint: string | null = null,
     /** Text after the complaint, before the usage. */
     readonly hint: string | null = null,
   ) {
     super(complaint ?? 'wrong call');
-    this.name = 'UsageFailure';
+    this.name = 'UsageScreenError';
   }
 }
 
@@ -45,9 +45,9 @@ export class UsageFailure extends Error {
  * A library command found errors. Those in `reports` are still to be printed; with none, they already were, and the
  * closing line says that pcs can't continue.
  */
-export class LibraryFailure extends Error {
+export class LibraryError extends Error {
   constructor(readonly reports: readonly Report[] = []) {
     super('errors have occurred');
-    this.name = 'LibraryFailure';
+    this.name = 'LibraryError';
   }
 }

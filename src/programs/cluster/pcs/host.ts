@@ -3,9 +3,9 @@ import type { Process } from '../../../shell/process';
 import type { Pcs } from './context';
 import { parseConf } from './corosync-conf';
 import { askCredentials } from './credentials';
-import { CommandFailure } from './errors';
+import { PcsError } from './errors';
 import { quoteList } from './reports';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { giveToken } from './rpc/auth';
 import { askHosts, connectPcsd, PCSD_PORT } from './rpc/client';
 import { formatKnownHosts, type KnownHost, knownHostsPath, parseKnownHosts, readKnownHosts } from './rpc/hosts';
@@ -26,18 +26,19 @@ function parseHosts(args: readonly string[]): Destination[] {
   const hosts: { name: string; words: string[] }[] = [];
   for (const word of args) {
     if (!word.includes('=')) {
-      if (hosts.some((host) => host.name === word)) throw new BadCall(`Host name '${word}' defined multiple times`);
+      if (hosts.some((host) => host.name === word))
+        throw new PcsUsageError(`Host name '${word}' defined multiple times`);
       hosts.push({ name: word, words: [] });
       continue;
     }
     const host = hosts.at(-1);
-    if (!host) throw new BadCall(`Invalid character '=' in host name '${word}'`);
+    if (!host) throw new PcsUsageError(`Invalid character '=' in host name '${word}'`);
     host.words.push(word);
   }
   return hosts.map(({ name, words }) => {
     const options = parseOptions(words);
     const unknown = [...options.keys()].filter((key) => key !== 'addr');
-    if (unknown.length > 0) throw new BadCall(`Unknown options ${unknown.sort().join(', ')} for host '${name}'`);
+    if (unknown.length > 0) throw new PcsUsageError(`Unknown options ${unknown.sort().join(', ')} for host '${name}'`);
     return { name, ...splitAddress(options.get('addr') || name) };
   });
 }
@@ -49,7 +50,7 @@ function splitAddress(text: string): { addr: string; port: number } {
   if (match[2] === undefined) return { addr: match[1] as string, port: PCSD_PORT };
   const port = Number(match[2]);
   if (!/^\d+$/.test(match[2]) || port < 1 || port > 65535) {
-    throw new BadCall(`Invalid port number in address '${text}', use 1..65535`);
+    throw new PcsUsageError(`Invalid port number in address '${text}', use 1..65535`);
   }
   return { addr: match[1] as string, port };
 }
@@ -139,7 +140,7 @@ export function clusterMembers(pcs: Pcs): string[] {
 
 async function auth(pcs: Pcs, args: string[]): Promise<number> {
   const hosts = parseHosts(args);
-  if (hosts.length === 0) throw new BadCall('No host specified');
+  if (hosts.length === 0) throw new PcsUsageError('No host specified');
   const tokenFile = pcs.options.value('--token');
   if (tokenFile !== undefined) return keepGivenToken(pcs, hosts, tokenFile);
   const { user, password } = await askCredentials(pcs);
@@ -153,7 +154,7 @@ async function keepGivenToken(pcs: Pcs, hosts: readonly Destination[], path: str
     token = pcs.readFile(path).trim();
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    throw new CommandFailure(`Unable to read file '${path}': [Errno 2] ${failure.text}: '${path}'`);
+    throw new PcsError(`Unable to read file '${path}': [Errno 2] ${failure.text}: '${path}'`);
   }
   await keepTokens(
     pcs,
@@ -166,7 +167,7 @@ async function keepGivenToken(pcs: Pcs, hosts: readonly Destination[], path: str
 async function deauth(pcs: Pcs, args: string[]): Promise<void> {
   const known = readKnownHosts(pcs);
   const missing = args.filter((name) => !known.hosts.has(name));
-  if (missing.length > 0) throw new CommandFailure(`Following hosts were not found: ${quoteList(missing)}`);
+  if (missing.length > 0) throw new PcsError(`Following hosts were not found: ${quoteList(missing)}`);
   const names = args.length > 0 ? args : [...known.hosts.keys()];
   if (names.length > 0) await keepTokens(pcs, [], names);
 }

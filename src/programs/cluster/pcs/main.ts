@@ -3,7 +3,7 @@ import { capabilities } from './capabilities';
 import { LiveStore } from './cib/live';
 import { type CibStore, FileStore } from './cib/store';
 import { type Installation, Pcs } from './context';
-import { CommandFailure, LibraryFailure, UsageFailure } from './errors';
+import { LibraryError, PcsError, UsageScreenError } from './errors';
 import { type CommandLine, Options, parseCommandLine, parseTimeout } from './options';
 import { reportLine } from './reports';
 import { needsRoot, runThroughPcsd } from './root';
@@ -46,13 +46,13 @@ async function run(shell: Pcs): Promise<number> {
   await shell.sleep(START_MS);
   checkTimeout(options);
   const [section, ...rest] = words;
-  if (section === undefined) throw new UsageFailure([]);
+  if (section === undefined) throw new UsageScreenError([]);
   if (section === 'help') {
     shell.raw(usageText(undefined));
     return 0;
   }
   const router = Object.hasOwn(sections, section) ? sections[section] : undefined;
-  if (!router) throw new UsageFailure([]);
+  if (!router) throw new UsageScreenError([]);
   const call = callContext(shell, line);
   try {
     if (!shell.isRoot && needsRoot(words)) return await runThroughPcsd(call, words);
@@ -80,22 +80,22 @@ function checkTimeout(options: Options): void {
   const value = options.value('--request-timeout');
   if (value === undefined) return;
   if (!/^\d+$/.test(value) || parseTimeout(value) === 0) {
-    throw new CommandFailure(`'${value}' is not a valid --request-timeout value, use a positive integer`);
+    throw new PcsError(`'${value}' is not a valid --request-timeout value, use a positive integer`);
   }
 }
 
-/** What a failed command leaves on stderr; gives the exit status. Bugs of ours pass through. */
+/** Prints a failed command's error and returns its exit status. Internal errors propagate. */
 async function explain(pcs: Pcs, failure: unknown): Promise<number> {
-  if (failure instanceof CommandFailure) {
+  if (failure instanceof PcsError) {
     pcs.note(`Error: ${failure.message}`);
     return failure.status;
   }
-  if (failure instanceof UsageFailure) {
+  if (failure instanceof UsageScreenError) {
     if (failure.complaint !== null) pcs.note(`Error: ${failure.complaint}`);
     pcs.rawNote(usageText(failure.words[0], failure.words.slice(1)));
     return 1;
   }
-  if (failure instanceof LibraryFailure) {
+  if (failure instanceof LibraryError) {
     for (const report of failure.reports) pcs.note(reportLine(report));
     if (failure.reports.length === 0) pcs.note('Error: Errors have occurred, therefore pcs is unable to continue');
     return 1;

@@ -5,9 +5,9 @@ import { localNodeName, waitForIdle } from './cib/live';
 import { clusterNodes } from './cib/nodes';
 import { newElement, pairsOf, setPair, updateSet } from './cib/nvset';
 import type { Pcs } from './context';
-import { CommandFailure, LibraryFailure } from './errors';
+import { LibraryError, PcsError } from './errors';
 import { compareText, error } from './reports';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { parseOptions, quotePair } from './text';
 
 /** `<node>` elements of the nodes section. */
@@ -48,7 +48,7 @@ async function attribute(pcs: Pcs, args: string[]): Promise<void> {
   const only = pcs.options.value('--name');
   if (args.length > 1) {
     const [node, ...rest] = args as [string, ...string[]];
-    if (only !== undefined) throw new BadCall();
+    if (only !== undefined) throw new PcsUsageError();
     await setAttributes(pcs, node, parseOptions(rest));
     return;
   }
@@ -56,8 +56,8 @@ async function attribute(pcs: Pcs, args: string[]): Promise<void> {
   try {
     cib = await pcs.cib();
   } catch (failure) {
-    if (!(failure instanceof CommandFailure)) throw failure;
-    throw new CommandFailure('unable to get crm_config, is pacemaker running?');
+    if (!(failure instanceof PcsError)) throw failure;
+    throw new PcsError('unable to get crm_config, is pacemaker running?');
   }
   const byNode = collect(cib, 'instance_attributes');
   const [node] = args;
@@ -72,8 +72,8 @@ async function setAttributes(pcs: Pcs, name: string, values: ReadonlyMap<string,
     try {
       cib = await pcs.cib();
     } catch (failure) {
-      if (!(failure instanceof CommandFailure)) throw failure;
-      throw new CommandFailure(
+      if (!(failure instanceof PcsError)) throw failure;
+      throw new PcsError(
         `unable to set attribute ${attributeName}\ncrm_attribute: Could not connect to the CIB: Transport endpoint is not connected\n`,
       );
     }
@@ -88,10 +88,10 @@ function setAttribute(cib: Element, name: string, attributeName: string, value: 
     const exists = node?.children.some(
       (set) => set.name === 'instance_attributes' && pairsOf(set).some(([pair]) => pair === attributeName),
     );
-    if (!exists) throw new CommandFailure(`attribute: '${attributeName}' doesn't exist for node: '${name}'`, 2);
+    if (!exists) throw new PcsError(`attribute: '${attributeName}' doesn't exist for node: '${name}'`, 2);
   }
   if (!node) {
-    throw new CommandFailure(
+    throw new PcsError(
       `unable to set attribute ${attributeName}\ncrm_attribute: Could not map name=${name} to a UUID\n`,
     );
   }
@@ -115,13 +115,13 @@ async function utilization(pcs: Pcs, args: string[]): Promise<void> {
   const only = pcs.options.value('--name');
   const [name, ...rest] = args;
   if (rest.length > 0) {
-    if (only !== undefined) throw new BadCall();
+    if (only !== undefined) throw new PcsUsageError();
     await setUtilization(pcs, name as string, parseOptions(rest));
     return;
   }
   const cib = await pcs.cib();
   if (name !== undefined && !nodeElements(cib).some((node) => node.attributes.uname === name)) {
-    throw new CommandFailure(`Unable to find a node: ${name}`);
+    throw new PcsError(`Unable to find a node: ${name}`);
   }
   const byNode = collect(cib, 'utilization');
   for (const node of [...byNode.keys()]) if (name !== undefined && node !== name) byNode.delete(node);
@@ -131,10 +131,10 @@ async function utilization(pcs: Pcs, args: string[]): Promise<void> {
 async function setUtilization(pcs: Pcs, name: string, values: ReadonlyMap<string, string>): Promise<void> {
   const cib = await pcs.cib();
   const node = nodeElements(cib).find((element) => element.attributes.uname === name);
-  if (!node) throw new CommandFailure(`Unable to find a node: ${name}`);
+  if (!node) throw new PcsError(`Unable to find a node: ${name}`);
   for (const [key, value] of values) {
     if (value !== '' && !/^[+-]?\d+$/.test(value)) {
-      throw new CommandFailure(`Value of utilization attribute must be integer: '${key}=${value}'`);
+      throw new PcsError(`Value of utilization attribute must be integer: '${key}=${value}'`);
     }
   }
   const owner: Element = { ...node, attributes: { ...node.attributes, id: `nodes-${node.attributes.id ?? ''}` } };
@@ -147,13 +147,12 @@ async function setUtilization(pcs: Pcs, name: string, values: ReadonlyMap<string
 function switchAttribute(attributeName: 'standby' | 'maintenance', on: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     if (args.length > 0 && pcs.options.has('--all')) {
-      throw new CommandFailure('Cannot specify both --all and a list of nodes.');
+      throw new PcsError('Cannot specify both --all and a list of nodes.');
     }
     const wait = pcs.options.wait();
-    if (wait !== undefined && pcs.store.file !== null)
-      throw new CommandFailure("Cannot use '-f' together with '--wait'");
+    if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
     if (args.length === 0 && !pcs.options.has('--all') && pcs.store.file !== null) {
-      throw new CommandFailure('Node(s) must be specified if -f is used');
+      throw new PcsError('Node(s) must be specified if -f is used');
     }
     const cib = await pcs.cib();
     const names = pcs.options.has('--all')
@@ -164,9 +163,7 @@ function switchAttribute(attributeName: 'standby' | 'maintenance', on: boolean) 
     const known = new Map(nodeElements(cib).map((node) => [node.attributes.uname ?? '', node]));
     const missing = names.filter((name) => !clusterNodes(cib).some((node) => node.name === name));
     if (missing.length > 0) {
-      throw new LibraryFailure(
-        missing.map((name) => error(`Node '${name}' does not appear to exist in configuration`)),
-      );
+      throw new LibraryError(missing.map((name) => error(`Node '${name}' does not appear to exist in configuration`)));
     }
     for (const name of names) {
       const node = known.get(name) ?? addNode(cib, name);

@@ -1,7 +1,7 @@
 import { type QuantityDialect, readQuantity } from '../../../machine/quantity';
 import { pythonGetopt } from '../../kit/dialects';
-import { type Given, optionList, readOptions, WrongCall } from '../../kit/options';
-import { CommandFailure, UsageFailure } from './errors';
+import { optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
+import { PcsError, UsageScreenError } from './errors';
 
 /** Long options without a value, as pcs 0.11.5 recognises them. */
 const FLAGS: readonly string[] = [
@@ -104,14 +104,14 @@ export class Options {
     if (bad.length === 0) return;
     const list = bad.map((name) => `'${name}'`).join(', ');
     const noun = bad.length === 1 ? `option ${list} is` : `options ${list} are`;
-    throw new CommandFailure(`Specified ${noun} not supported in this command`);
+    throw new PcsError(`Specified ${noun} not supported in this command`);
   }
 
   /** Of these options at most one may be given. */
   exclusive(...names: string[]): void {
     const used = names.filter((name) => this.has(name)).sort();
     if (used.length > 1) {
-      throw new CommandFailure(`Only one of ${used.map((name) => `'${name}'`).join(', ')} can be used`);
+      throw new PcsError(`Only one of ${used.map((name) => `'${name}'`).join(', ')} can be used`);
     }
   }
 
@@ -121,7 +121,7 @@ export class Options {
     if (value === undefined) return undefined;
     if (value === true || value === '') return 0;
     const seconds = parseTimeout(value);
-    if (seconds === undefined) throw new CommandFailure(`'${value}' is not a valid number of seconds to wait`);
+    if (seconds === undefined) throw new PcsError(`'${value}' is not a valid number of seconds to wait`);
     return seconds;
   }
 }
@@ -142,12 +142,12 @@ export interface CommandLine {
   readonly notes: string[];
 }
 
-function read(words: readonly string[]): Given {
+function read(words: readonly string[]): ParsedArgs {
   try {
     return readOptions(words, KNOWN, dialect);
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
-    throw new UsageFailure([], error.message);
+    if (!(error instanceof UsageError)) throw error;
+    throw new UsageScreenError([], error.message);
   }
 }
 
@@ -162,7 +162,7 @@ export function parseCommandLine(argv: readonly string[]): CommandLine {
       notes.push("Deprecation Warning: Option '--master' is deprecated and has been replaced by option '--promoted' ");
     }
     const name = key === 'master' ? '--promoted' : key.length === 1 ? `-${key}` : `--${key}`;
-    if (options.has(name)) throw new CommandFailure(`${name} can only be used once`);
+    if (options.has(name)) throw new PcsError(`${name} can only be used once`);
     options.set(name, (key === 'wait' ? wait : value) ?? true);
   }
   const negative = operands.slice(0, operands.length - literal).filter((word) => dialect.operand.test(word));

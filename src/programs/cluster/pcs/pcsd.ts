@@ -3,9 +3,9 @@ import { plural } from '../../kit/text';
 import { answered, knownAmong, step } from './cluster/setup-hosts';
 import type { Pcs } from './context';
 import { localConf } from './corosync-conf';
-import { CommandFailure } from './errors';
+import { PcsError } from './errors';
 import { error, quoteList } from './reports';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { dropTokens } from './rpc/auth';
 import { askHosts } from './rpc/client';
 import { readKnownHosts } from './rpc/hosts';
@@ -38,36 +38,32 @@ export async function status(pcs: Pcs, args: string[]): Promise<number> {
 
 function deauth(pcs: Pcs, args: string[]): void {
   if (!exists(pcs.process.machine, TOKENS_FILE)) {
-    throw new CommandFailure(
-      `Unable to edit data in ${TOKENS_FILE}: [Errno 2] No such file or directory: '${TOKENS_FILE}'`,
-    );
+    throw new PcsError(`Unable to edit data in ${TOKENS_FILE}: [Errno 2] No such file or directory: '${TOKENS_FILE}'`);
   }
   const missing = pcs.process.transact((world, machine) => dropTokens(machine, world, args));
   if (missing.length > 0) {
-    throw new CommandFailure(
-      `Following ${plural(missing, 'token was', 'tokens were')} not found: ${quoteList(missing)}`,
-    );
+    throw new PcsError(`Following ${plural(missing, 'token was', 'tokens were')} not found: ${quoteList(missing)}`);
   }
 }
 
 /** `pcs pcsd certkey`. */
 export function certkey(pcs: Pcs, args: string[]): void {
   const [certificate, key, ...rest] = args;
-  if (certificate === undefined || key === undefined || rest.length > 0) throw new BadCall();
+  if (certificate === undefined || key === undefined || rest.length > 0) throw new PcsUsageError();
   const targets: [string, string][] = [
     [certificate, TLS_FILES.certificate],
     [key, TLS_FILES.key],
   ];
   for (const [source] of targets) readOr(pcs, source);
   if (!pcs.options.force && targets.some(([, target]) => exists(pcs.process.machine, target))) {
-    throw new CommandFailure('certificate and/or key already exists, use --force to overwrite');
+    throw new PcsError('certificate and/or key already exists, use --force to overwrite');
   }
   for (const [source, target] of targets) pcs.writeFile(target, readOr(pcs, source), 0o600);
 }
 
 /** Gives all nodes this one's certificate, so that a browser finds the same behind a floating address. */
 async function syncCertificates(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const nodes = localConf(pcs).nodes.map((node) => node.name);
   const files = Object.entries(TLS_FILES).map(([what, path]) => {
     const text = pcs.readFileIfThere(path);
@@ -90,18 +86,18 @@ function readOr(pcs: Pcs, path: string): string {
     return pcs.readFile(path);
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    throw new CommandFailure(`[Errno 2] ${failure.text}: '${path}'`);
+    throw new PcsError(`[Errno 2] ${failure.text}: '${path}'`);
   }
 }
 
 function acceptToken(pcs: Pcs, args: string[]): void {
   const [path, ...rest] = args;
-  if (path === undefined || rest.length > 0) throw new BadCall('1 argument required');
+  if (path === undefined || rest.length > 0) throw new PcsUsageError('1 argument required');
   try {
     pcs.readFile(path);
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    throw new CommandFailure(`Unable to read file '${path}': [Errno 2] ${failure.text}: '${path}'`);
+    throw new PcsError(`Unable to read file '${path}': [Errno 2] ${failure.text}: '${path}'`);
   }
 }
 

@@ -6,9 +6,9 @@ import { readConfig } from '../sbd/settings';
 import { IdMaker } from './cib/ids';
 import { newElement, pairsOf, setPair, valueIn } from './cib/nvset';
 import type { Pcs } from './context';
-import { CommandFailure, NoCib } from './errors';
+import { NoCibError, PcsError } from './errors';
 import { compareText, error, overridable, quoteList, type Report } from './reports';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { parseOptions } from './text';
 import {
   ALLOWED,
@@ -136,12 +136,12 @@ export function propertyLines(cib: Element): string[] {
 /** Attributes of nodes follow the properties in `pcs property`: they live in the nodes section. */
 async function config(pcs: Pcs, args: string[]): Promise<void> {
   const { options } = pcs;
-  if (args.length > 1) throw new BadCall();
+  if (args.length > 1) throw new PcsUsageError();
   if (options.has('--all') && options.has('--defaults')) {
-    throw new CommandFailure('you cannot specify both --all and --defaults');
+    throw new PcsError('you cannot specify both --all and --defaults');
   }
   if (args.length > 0 && (options.has('--all') || options.has('--defaults'))) {
-    throw new CommandFailure('you cannot specify a property when using --all or --defaults');
+    throw new PcsError('you cannot specify a property when using --all or --defaults');
   }
   const defaults = new Map(
     properties
@@ -171,12 +171,12 @@ async function crmConfig(pcs: Pcs): Promise<Element> {
   try {
     return await pcs.cib();
   } catch (failure) {
-    if (!(failure instanceof NoCib)) throw failure;
+    if (!(failure instanceof NoCibError)) throw failure;
     const reason =
       pcs.store.file === null
         ? 'Transport endpoint is not connected'
         : 'Update does not conform to the configured schema';
-    throw new CommandFailure(
+    throw new PcsError(
       `unable to get crm_config\nCould not connect to the CIB: ${reason}\nInit failed, could not perform requested operations\n`,
     );
   }
@@ -273,7 +273,7 @@ async function change(pcs: Pcs, changes: ReadonlyMap<string, string>): Promise<v
   const cib = await pcs.cib();
   const ids = new IdMaker(cib);
   const section = findSection(cib, 'crm_config');
-  if (!section) throw new CommandFailure('unable to get crm_config');
+  if (!section) throw new PcsError('unable to get crm_config');
   const sets = section.children.filter((child) => child.name === 'cluster_property_set');
   let set = sets[0];
   const present = new Set(set ? pairsOf(set).map(([name]) => name) : []);
@@ -288,12 +288,12 @@ async function change(pcs: Pcs, changes: ReadonlyMap<string, string>): Promise<v
 }
 
 async function set(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   await change(pcs, parseOptions(args));
 }
 
 async function unset(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   await change(pcs, new Map(args.map((name) => [name, ''])));
 }
 

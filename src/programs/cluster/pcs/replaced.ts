@@ -1,11 +1,11 @@
 import type { Pcs } from './context';
-import { CommandFailure } from './errors';
+import { PcsError } from './errors';
 import type { Command } from './router';
 
 /** A command that pcs 0.11 no longer has: says what stands in its place. */
-export function replacedBy(...commands: readonly string[]): CommandFailure {
+export function replacedBy(...commands: readonly string[]): PcsError {
   const names = commands.map((name) => `'pcs ${name}'`).join(', ');
-  return new CommandFailure(`This command has been replaced with ${names}. See 'man pcs' -> Changes in pcs-0.11.`);
+  return new PcsError(`This command has been replaced with ${names}. See 'man pcs' -> Changes in pcs-0.11.`);
 }
 
 /** `show` of resources or fence devices: its options, and a name behind it, decide what took its place. */

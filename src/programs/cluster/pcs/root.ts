@@ -1,5 +1,5 @@
 import type { Pcs } from './context';
-import { CommandFailure } from './errors';
+import { PcsError } from './errors';
 import { localToken } from './rpc/hosts';
 import { tokenUser } from './rpc/tokens';
 
@@ -42,7 +42,7 @@ export async function runThroughPcsd(pcs: Pcs, _words: readonly string[]): Promi
   const token = localToken(pcs);
   const user = token === null ? null : tokenUser(pcs.process.machine, token);
   if (user === null) {
-    throw new CommandFailure(
+    throw new PcsError(
       "Unable to authenticate against the local pcsd. Run the same command as root or authenticate yourself to the local pcsd using command 'pcs client local-auth'",
     );
   }

@@ -1,11 +1,11 @@
 import type { Pcs } from './context';
-import { UsageFailure } from './errors';
+import { UsageScreenError } from './errors';
 import { usageText } from './usage/print';
 
 /**
  * The call doesn't fit the command: its usage is shown, or (with a message) the message alone, unless `both`.
  */
-export class BadCall extends Error {
+export class PcsUsageError extends Error {
   constructor(
     readonly complaint: string | null = null,
     readonly hint: string | null = null,
@@ -14,12 +14,12 @@ export class BadCall extends Error {
     readonly words: readonly string[] = [],
   ) {
     super(complaint ?? 'wrong call');
-    this.name = 'BadCall';
+    this.name = 'PcsUsageError';
   }
 }
 
 /** A word that should be `name=value` is a name only. */
-export class MissingValue extends BadCall {
+export class MissingValue extends PcsUsageError {
   constructor(readonly option: string) {
     super(`missing value of '${option}' option`);
     this.name = 'MissingValue';
@@ -58,22 +58,22 @@ export async function below<T>(word: string, run: () => Promise<T>): Promise<T> 
   try {
     return await run();
   } catch (failure) {
-    if (!(failure instanceof BadCall)) throw failure;
-    throw new BadCall(failure.complaint, failure.hint, failure.both, [word, ...failure.words]);
+    if (!(failure instanceof PcsUsageError)) throw failure;
+    throw new PcsUsageError(failure.complaint, failure.hint, failure.both, [word, ...failure.words]);
   }
 }
 
 /** Finds the command that the words name and runs it. `prefix` are the words that led here, the section first. */
 export async function route(pcs: Pcs, router: Router, prefix: readonly string[], words: string[]): Promise<number> {
   const [word, ...rest] = words.length === 0 && router.otherwise !== undefined ? [router.otherwise] : words;
-  if (word === undefined) throw new UsageFailure(prefix);
+  if (word === undefined) throw new UsageScreenError(prefix);
   if (word === 'help') {
     pcs.raw(usageText(prefix[0], [...prefix.slice(1), ...rest]));
     return 0;
   }
   if (router.assignment && word.includes('=')) return runCommand(pcs, router.assignment, prefix, words);
   const next = Object.hasOwn(router.commands, word) ? router.commands[word] : undefined;
-  if (next === undefined) throw new UsageFailure([...prefix, '']);
+  if (next === undefined) throw new UsageScreenError([...prefix, '']);
   if (isRouter(next)) return route(pcs, next, [...prefix, word], rest);
   return runCommand(pcs, next, [...prefix, word], rest);
 }
@@ -88,13 +88,13 @@ async function runCommand(
     if (options !== 'any') pcs.options.allow(...options);
     return (await run(pcs, words)) ?? 0;
   } catch (failure) {
-    if (!(failure instanceof BadCall)) throw failure;
+    if (!(failure instanceof PcsUsageError)) throw failure;
     await explain(pcs, failure, [...prefix, ...failure.words]);
     return 1;
   }
 }
 
-async function explain(pcs: Pcs, failure: BadCall, words: readonly string[]): Promise<void> {
+async function explain(pcs: Pcs, failure: PcsUsageError, words: readonly string[]): Promise<void> {
   if (failure.complaint !== null) pcs.note(`Error: ${failure.complaint}`);
   if (failure.hint !== null) pcs.note(`Hint: ${failure.hint}`);
   if (failure.complaint === null || failure.both) pcs.rawNote(usageText(words[0], words.slice(1)));

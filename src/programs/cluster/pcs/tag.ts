@@ -6,10 +6,10 @@ import { newElement, removeElement } from './cib/nvset';
 import { sectionOf } from './cib/section';
 import { constraintsOn } from './constraint/references';
 import type { Pcs } from './context';
-import { CommandFailure, LibraryFailure } from './errors';
+import { LibraryError, PcsError } from './errors';
 import { error, quoteList } from './reports';
 import { findResource } from './resource/find';
-import { BadCall, command, type Router } from './router';
+import { command, PcsUsageError, type Router } from './router';
 import { groupByKeywords, wordsOf } from './text';
 
 const tags = (cib: Element): Element[] =>
@@ -42,7 +42,7 @@ function checkUnique(pcs: Pcs, ids: readonly string[], verb: 'add' | 'remove'): 
 
 async function create(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...ids] = args;
-  if (id === undefined || ids.length === 0) throw new BadCall();
+  if (id === undefined || ids.length === 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   const complaint = idComplaint(id);
   if (complaint) pcs.report(error(complaint));
@@ -61,7 +61,7 @@ async function create(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 async function remove(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   checkUnique(pcs, args, 'remove');
   for (const id of new Set(args)) {
@@ -90,26 +90,26 @@ async function remove(pcs: Pcs, args: string[]): Promise<void> {
 
 async function update(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined) throw new BadCall();
+  if (id === undefined) throw new PcsUsageError();
   const groups = groupByKeywords(rest, ['add', 'remove']);
-  if (wordsOf(groups, '').length > 0) throw new BadCall();
+  if (wordsOf(groups, '').length > 0) throw new PcsUsageError();
   for (const keyword of ['add', 'remove']) {
-    if ((groups.get(keyword)?.length ?? 0) > 1) throw new BadCall(`'${keyword}' cannot be used more than once`);
+    if ((groups.get(keyword)?.length ?? 0) > 1) throw new PcsUsageError(`'${keyword}' cannot be used more than once`);
   }
   const adding = wordsOf(groups, 'add');
   const removing = wordsOf(groups, 'remove');
   if (adding.length + removing.length === 0) {
-    throw new BadCall(null, "Specify at least one id for 'add' or 'remove' arguments.", true);
+    throw new PcsUsageError(null, "Specify at least one id for 'add' or 'remove' arguments.", true);
   }
   const before = pcs.options.value('--before');
   const after = pcs.options.value('--after');
   if (before !== undefined && after !== undefined) {
-    throw new CommandFailure('Cannot specify both --before and --after');
+    throw new PcsError('Cannot specify both --before and --after');
   }
   const neighbour = before ?? after;
   if (neighbour !== undefined && adding.length === 0) {
     pcs.report(error(`Cannot specify adjacent id '${neighbour}' without ids to add`));
-    throw new LibraryFailure();
+    throw new LibraryError();
   }
   const cib = await pcs.cib();
   const tag = find(cib, id);

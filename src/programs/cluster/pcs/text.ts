@@ -1,4 +1,4 @@
-import { BadCall, MissingValue } from './router';
+import { MissingValue, PcsUsageError } from './router';
 
 /** Splits `name=value` words. Throws as pcs does for words without `=` or without a name. Later values win. */
 export function parseOptions(words: readonly string[], repeatable: readonly string[] = []): Map<string, string> {
@@ -6,12 +6,12 @@ export function parseOptions(words: readonly string[], repeatable: readonly stri
   for (const word of words) {
     const equals = word.indexOf('=');
     if (equals < 0) throw new MissingValue(word);
-    if (equals === 0) throw new BadCall(`missing key in '${word}' option`);
+    if (equals === 0) throw new PcsUsageError(`missing key in '${word}' option`);
     const name = word.slice(0, equals);
     const value = word.slice(equals + 1);
     const previous = options.get(name);
     if (previous !== undefined && previous !== value && !repeatable.includes(name)) {
-      throw new BadCall(`duplicate option '${name}' with different values '${previous}' and '${value}'`);
+      throw new PcsUsageError(`duplicate option '${name}' with different values '${previous}' and '${value}'`);
     }
     options.set(name, value);
   }

@@ -1,11 +1,11 @@
 import { deviceSettings, UnusableDevice } from '../../../servers/qnetd/settings';
 import type { Process, Program } from '../../../shell/process';
 import { letters } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import { parseCommandLine, programName } from '../../kit/program';
 import { usage } from './daemon-usage';
 
 export const qdevice: Program = async (process) => {
-  const given = await readCall(process, { options: letters('dfhS:') });
+  const given = await parseCommandLine(process, { options: letters('dfhS:') });
   if (typeof given === 'number' || given.has('h'))
     return usage(process, '[-dfh] [-S option=value[,option2=value2,...]]');
   if (process.machine.corosync === null) {

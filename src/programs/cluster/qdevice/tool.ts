@@ -2,8 +2,8 @@
 import { serviceExited } from '../../../machine/units';
 import type { Process } from '../../../shell/process';
 import type { DeviceAlgorithm, QdeviceSettings } from '../../../world/qdevice';
-import { type Given, letters } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import { letters, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 import { formatDate } from '../../system/coreutils/dates';
 
 /** Exit status when the daemon can't be asked. */
@@ -17,12 +17,12 @@ export interface Tool {
   readonly socket: string;
   /** Whether the daemon runs on the process's machine. */
   runs(process: Process): boolean;
-  answer(process: Process, given: Given): Promise<number> | number;
+  answer(process: Process, given: ParsedArgs): Promise<number> | number;
 }
 
 export async function runTool(process: Process, tool: Tool): Promise<number> {
   const usage = `usage: ${programName(process)} ${tool.synopsis}\n`;
-  const given = await readCall(process, { options: letters(tool.options) });
+  const given = await parseCommandLine(process, { options: letters(tool.options) });
   const wanted = typeof given !== 'number' && ['H', 'l', 's'].some((key) => given.has(key));
   if (typeof given === 'number' || given.has('h') || !wanted) {
     await process.stdout.write(usage);
@@ -39,7 +39,7 @@ export async function runTool(process: Process, tool: Tool): Promise<number> {
   return 0;
 }
 
-function connectionProblem(process: Process, tool: Tool, given: Given): string | null {
+function connectionProblem(process: Process, tool: Tool, given: ParsedArgs): string | null {
   if (!tool.runs(process) || (given.value('p') ?? tool.socket) !== tool.socket) return 'No such file or directory';
   return process.credentials.uid === 0 ? null : 'Permission denied';
 }

@@ -4,8 +4,8 @@ import { bytesOf, textOf } from '../../../machine/bytes';
 import { exists, normalizePath, readFileIfThere } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
-import { shellWord } from '../../kit/text';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { quoteShellWord } from '../../kit/text';
 import { optionLines } from '../../kit/usage';
 import { absolute, unixNow } from '../../system/coreutils/common';
 import { parseDate } from '../../system/coreutils/dateparse';
@@ -32,7 +32,7 @@ const options = optionList(
   '-h, --help  this text',
   '-v, --version  the version',
 );
-type Options = Given<(typeof options)[number]['key']>;
+type Options = ParsedArgs<(typeof options)[number]['key']>;
 
 const usage = `Usage: crm_report [options] [DEST]\n\n${optionLines(options)}`;
 const LOGS = ['/var/log/cluster/corosync.log', '/var/log/corosync/corosync.log', '/var/log/pacemaker/pacemaker.log'];
@@ -87,7 +87,7 @@ async function collectOn(process: Process, given: Options, order: Order, node: s
     ...['-f', `@${Math.floor((order.from + MARGIN_MS) / 1000)}`, '-t', `@${Math.floor((order.to - MARGIN_MS) / 1000)}`],
     ...(given.has('named') ? ['-M'] : []),
     ...(['logfile', 'secret', 'alarming'] as const).flatMap((key) =>
-      given.values(key).flatMap((value) => [passed[key], shellWord(value)]),
+      given.values(key).flatMap((value) => [passed[key], quoteShellWord(value)]),
     ),
   ];
   const script = `cd $(mktemp -d) || exit; /usr/sbin/crm_report -Sd ${words.join(' ')} r 2>&1 | grep -v 'Collect\\|: *$' >&2; tar cf - r; rm -r "$PWD"`;

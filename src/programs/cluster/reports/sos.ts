@@ -6,7 +6,7 @@ import { textInput } from '../../../shell/bound';
 import type { Process } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 import { unixNow } from '../../system/coreutils/common';
@@ -29,7 +29,7 @@ const options = optionList(
   '-z, --compression-type=TYPE  auto, gzip or xz',
   '-h, --help  this text',
 );
-type Options = Given<(typeof options)[number]['key']>;
+type Options = ParsedArgs<(typeof options)[number]['key']>;
 type Chosen = readonly [name: string, plugin: Plugin][];
 
 const usage = 'usage: sos report [options]\n';
@@ -79,7 +79,7 @@ async function askCase({ stdin, stdout }: Process, given: Options): Promise<stri
 }
 
 function nameOf(process: Process, marks: readonly (string | undefined)[]): string {
-  const chance = process.transact((world) =>
+  const randomSuffix = process.transact((world) =>
     Array.from({ length: 7 }, () => randomInteger(world, 10, 35).toString(36)).join(''),
   );
   const parts = [
@@ -87,7 +87,7 @@ function nameOf(process: Process, marks: readonly (string | undefined)[]): strin
     process.machine.hostname.split('.')[0],
     ...marks,
     formatDate(process, unixNow(process), '%F'),
-    chance,
+    randomSuffix,
   ];
   return parts
     .filter(Boolean)

@@ -1,24 +1,24 @@
 import type { Process, Program } from '../../../shell/process';
 import type { SbdDisk } from '../../../world/sbd';
 import { getopt } from '../../kit/dialects';
-import { type Given, letters, readOptions, WrongCall } from '../../kit/options';
+import { letters, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { createDisk, DEFAULT_TIMEOUTS, isReadable, MESSAGES, readDisk, SLOTS, slotOf, writeSlot } from './disk';
 import { readConfig } from './settings';
 import { USAGE } from './usage';
 import { queryWatchdogs, testWatchdog } from './watchdog';
 
 /** Ends the program with the line that all failures have. */
-class Failed extends Error {}
+class SbdError extends Error {}
 
 const OPTIONS = letters('d:hn:RWw:TS:p:v1:2:3:4:5:C:I:s:t:F:PZr:');
 const NUMBERS = ['1', '2', '3', '4', '5', 'C', 'I', 's', 't', 'F', 'S'];
-type Call = Given<string>;
+type Call = ParsedArgs<string>;
 
 /** Looks at the devices one by one, and at the others too when one of them fails. */
 async function each(devices: readonly string[], act: (device: string) => Promise<boolean>): Promise<number> {
   let ok = true;
   for (const device of devices) if (!(await act(device))) ok = false;
-  if (!ok) throw new Failed();
+  if (!ok) throw new SbdError();
   return 0;
 }
 
@@ -109,7 +109,7 @@ async function allocateSlot(process: Process, devices: readonly string[], node: 
 async function message(process: Process, devices: readonly string[], words: readonly string[]): Promise<number> {
   const [target, text = ''] = words;
   const node = target === 'LOCAL' ? process.machine.hostname : target;
-  if (node === undefined || !MESSAGES.includes(text)) throw new Failed();
+  if (node === undefined || !MESSAGES.includes(text)) throw new SbdError();
   const reached = devices.filter((device) => {
     const disk = readDisk(process.world, process.machine, device);
     return (
@@ -118,7 +118,7 @@ async function message(process: Process, devices: readonly string[], words: read
   });
   const waits = reached.map((device) => readDisk(process.world, process.machine, device)?.timeouts.msgwait ?? 0);
   if (text !== 'exit') await process.sleep(1000 * Math.max(0, ...waits));
-  if (reached.length * 2 <= devices.length) throw new Failed();
+  if (reached.length * 2 <= devices.length) throw new SbdError();
   return 0;
 }
 
@@ -132,7 +132,7 @@ export const sbd: Program = async (process) => {
   try {
     call = readOptions(process.argv.slice(1), OPTIONS, getopt, 'first');
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     return usage(`${process.argv[0]}: ${error.message}\n`);
   }
   for (const { key, value } of call.given)
@@ -168,7 +168,7 @@ export const sbd: Program = async (process) => {
         return await usage();
     }
   } catch (error) {
-    if (!(error instanceof Failed)) throw error;
+    if (!(error instanceof SbdError)) throw error;
     await process.stderr.write('sbd failed; please check the logs.\n');
     return 1;
   }

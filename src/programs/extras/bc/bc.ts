@@ -1,9 +1,9 @@
 import { FileError } from '../../../machine/files';
 import { Heap, ITEM, MemoryExhausted, sizeOf } from '../../../shell/memory';
 import type { Process, Program } from '../../../shell/process';
-import { Buffered } from '../../kit/lines';
+import { BufferedWriter } from '../../kit/lines';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { openOperand } from '../../system/coreutils/common';
 import {
   add,
@@ -51,7 +51,7 @@ class Quit extends Error {}
 type Signal = 'break' | 'continue' | 'return' | null;
 
 export const bc: Program = async (process) => {
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options: optionList(
       '-h, --help',
       '-i, --interactive',
@@ -89,7 +89,7 @@ export const bc: Program = async (process) => {
 };
 
 class Calculator {
-  readonly out: Buffered;
+  readonly out: BufferedWriter;
   #variables = new Map<string, Decimal>();
   readonly #functions = new Map<string, Extract<Command, { kind: 'define' }>>();
   #returned: Decimal = ZERO;
@@ -103,7 +103,7 @@ class Calculator {
     readonly hasLibrary: boolean,
   ) {
     this.#heap = new Heap(process, () => [this.#variables, this.#hidden]);
-    this.out = new Buffered(process.stdout);
+    this.out = new BufferedWriter(process.stdout);
     this.#variables.set('scale', hasLibrary ? { units: 20n, scale: 0 } : ZERO);
     this.#variables.set('ibase', { units: 10n, scale: 0 });
     this.#variables.set('obase', { units: 10n, scale: 0 });

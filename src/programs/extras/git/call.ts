@@ -3,7 +3,7 @@ import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { getopt } from '../../kit/dialects';
 import { refuse } from '../../kit/errors';
-import { type Dialect, type Given, type Option, readOptions } from '../../kit/options';
+import { type Dialect, type Option, type ParsedArgs, readOptions } from '../../kit/options';
 
 /** One run of git. It is one transaction, so a command that is refused has changed nothing. */
 export interface Call {
@@ -44,7 +44,7 @@ export type Command = (call: Call, words: readonly string[]) => number;
 
 export function command<K extends string>(
   options: readonly Option<K>[],
-  run: (call: Call, given: Given<K>) => number | void,
+  run: (call: Call, given: ParsedArgs<K>) => number | void,
 ): Command {
   return (call, words) => run(call, readOptions(words, options, dialect)) ?? 0;
 }

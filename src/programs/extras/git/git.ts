@@ -1,7 +1,7 @@
 import { FileError, look, normalizePath } from '../../../machine/files';
 import type { Output, Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, optionList, WrongCall } from '../../kit/options';
+import { optionList, type ParsedArgs, UsageError } from '../../kit/options';
 import { findVerb, verbLines, verbTable } from '../../kit/verbs';
 import { changing } from '../../system/coreutils/common';
 import { branch, checkout, switchBranch, tag } from './branches';
@@ -67,13 +67,18 @@ function dispatch(call: Call, typed: readonly string[]): number {
   try {
     return verb.entry.run(call, verb.operands);
   } catch (error) {
-    if (error instanceof WrongCall) refuse(dialect.complaint('git', error.message, usage), dialect.status);
+    if (error instanceof UsageError) refuse(dialect.complaint('git', error.message, usage), dialect.status);
     throw error;
   }
 }
 
 /** Does something in one transaction, and then prints what it said. */
-async function perform<R>(process: Process, given: Given, edited: string | null, act: (call: Call) => R): Promise<R> {
+async function perform<R>(
+  process: Process,
+  given: ParsedArgs,
+  edited: string | null,
+  act: (call: Call) => R,
+): Promise<R> {
   const cwd = given.values('C').reduce((from, path) => normalizePath(path, from), process.cwd);
   if (look(process.machine, cwd)?.kind !== 'directory')
     fatal(`cannot change to '${given.value('C') ?? cwd}': No such file or directory`);
@@ -98,7 +103,7 @@ async function perform<R>(process: Process, given: Given, edited: string | null,
   }
 }
 
-async function edit(process: Process, given: Given, { path, draft }: NeedsEditor): Promise<string> {
+async function edit(process: Process, given: ParsedArgs, { path, draft }: NeedsEditor): Promise<string> {
   const { GIT_EDITOR, VISUAL, EDITOR } = process.env;
   const editor = await perform(process, given, null, (call) => {
     store(call, path, draft);

@@ -1,6 +1,6 @@
 /** The commands that show commits, and what lies between them. */
 import { strftime } from '../../../machine/strftime';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { type Command, command, fatal } from './call';
 import { type Difference, differences, patchText, statistics } from './differences';
 import { type Commit, changedPaths, short, subject, type Tree } from './objects';
@@ -29,7 +29,7 @@ function compared(repository: Repository, a: Tree, b: Tree, specs: readonly stri
 function changesText(
   { objects, call }: Repository,
   all: readonly Difference[],
-  { has, value }: Given,
+  { has, value }: ParsedArgs,
   patchByDefault: boolean,
 ): string {
   if (has('no-patch')) return '';
@@ -89,7 +89,7 @@ function showCommits(
   repository: Repository,
   commits: readonly Commit[],
   specs: readonly string[],
-  given: Given,
+  given: ParsedArgs,
   patchByDefault: boolean,
 ): void {
   const { objects, call } = repository;

@@ -1,7 +1,7 @@
 /** The commands that carry files between the work tree, the index and a commit. */
 import { baseName, exists, look, normalizePath, rename } from '../../../machine/files';
 import { refuse } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { command, fatal } from './call';
 import { differences } from './differences';
 import { same, short, subject } from './objects';
@@ -12,7 +12,10 @@ const noFiles = (spec: string) => fatal(`pathspec '${spec}' did not match any fi
 export const unknownPath = (spec: string) => refuse(`error: pathspec '${spec}' did not match any file(s) known to git`);
 
 /** Revisions come first, then paths; `--` between them where a path isn't there to be seen. */
-export function revisionsAndPaths(repository: Repository, { operands, literal }: Pick<Given, 'operands' | 'literal'>) {
+export function revisionsAndPaths(
+  repository: Repository,
+  { operands, literal }: Pick<ParsedArgs, 'operands' | 'literal'>,
+) {
   const { machine, cwd } = repository.call;
   const first = operands.findIndex(
     (word) => !repository.find(word) && (word.includes('*') || exists(machine, normalizePath(word, cwd))),

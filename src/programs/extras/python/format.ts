@@ -77,10 +77,10 @@ export async function formatted(texts: Runner, value: Value, spec: string): Prom
     typeof value === 'bigint' || typeof value === 'number' || (typeof value === 'boolean' && type !== '');
   const pad = fill ?? (zero ? '0' : ' ');
   const put = (text: string, where: string) => {
-    const room = Number(width) - [...text].length;
-    if (room <= 0) return text;
-    if (where === '^') return pad.repeat(Math.floor(room / 2)) + text + pad.repeat(Math.ceil(room / 2));
-    return where === '<' ? text + pad.repeat(room) : pad.repeat(room) + text;
+    const padding = Number(width) - [...text].length;
+    if (padding <= 0) return text;
+    if (where === '^') return pad.repeat(Math.floor(padding / 2)) + text + pad.repeat(Math.ceil(padding / 2));
+    return where === '<' ? text + pad.repeat(padding) : pad.repeat(padding) + text;
   };
   if (!isNumber) {
     const name = typeOf(value).name;

@@ -21,7 +21,7 @@ import {
   type Scope,
   Slice,
   Tuple,
-  Unhashable,
+  UnhashableError,
   type Value,
   Wrapped,
 } from './values';
@@ -428,7 +428,7 @@ export class Interpreter extends Objects {
     try {
       return await run();
     } catch (error) {
-      if (error instanceof Unhashable) return raise('TypeError', `unhashable type: '${typeOf(error.value).name}'`);
+      if (error instanceof UnhashableError) return raise('TypeError', `unhashable type: '${typeOf(error.value).name}'`);
       throw error;
     }
   }

@@ -119,10 +119,10 @@ function textTable(objects: Runner, as: (text: string) => Value): Table {
     ljust: map((text, width, fill) => text.padEnd(Number(width), fill === undefined ? ' ' : wanted(fill))),
     rjust: map((text, width, fill) => text.padStart(Number(width), fill === undefined ? ' ' : wanted(fill))),
     center: map((text, width, fill) => {
-      const room = Math.max(0, Number(width) - text.length);
-      const left = Math.floor(room / 2) + (room & Number(width) & 1);
+      const padding = Math.max(0, Number(width) - text.length);
+      const left = Math.floor(padding / 2) + (padding & Number(width) & 1);
       const sign = fill === undefined ? ' ' : wanted(fill);
-      return sign.repeat(left) + text + sign.repeat(room - left);
+      return sign.repeat(left) + text + sign.repeat(padding - left);
     }),
     expandtabs: map((text) => text.replaceAll('\t', '        ')),
     replace: map((text, old, put, most) => {

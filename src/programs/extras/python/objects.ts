@@ -26,7 +26,7 @@ import {
   Slice,
   Special,
   Tuple,
-  Unhashable,
+  UnhashableError,
   type Value,
   Wrapped,
 } from './values';
@@ -93,7 +93,7 @@ export abstract class Objects {
     try {
       return this.memory.made(await run());
     } catch (error) {
-      if (error instanceof Unhashable) raise('TypeError', `unhashable type: '${typeOf(error.value).name}'`);
+      if (error instanceof UnhashableError) raise('TypeError', `unhashable type: '${typeOf(error.value).name}'`);
       throw error;
     }
   }

@@ -5,7 +5,7 @@ import { listen } from '../../../network/sockets';
 import type { Process } from '../../../shell/process';
 import type { World } from '../../../world/world';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { absolute } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { VERSION } from './modules';
@@ -134,7 +134,7 @@ export async function serveFiles(process: Process, argv: readonly string[]): Pro
     status: 2,
     answers: { help: HELP },
   };
-  const given = await readCall(process, call, argv);
+  const given = await parseCommandLine(process, call, argv);
   if (typeof given === 'number') return given;
   const [text = '8000'] = given.operands;
   if (!/^\d+$/.test(text)) {

@@ -1,7 +1,7 @@
 import { writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { absolute, changing, openText } from '../../system/coreutils/common';
 import { exceptionClass } from './classes';
 import { jsonText, parseJson } from './json';
@@ -34,7 +34,7 @@ export async function jsonTool(process: Process, argv: readonly string[]): Promi
     status: 2,
     answers: { help: HELP },
   };
-  const given = await readCall(process, call, argv);
+  const given = await parseCommandLine(process, call, argv);
   if (typeof given === 'number') return given;
   const [from = '-', to] = given.operands;
   const text = await openText(process, from);

@@ -96,8 +96,8 @@ export class Dict {
 }
 
 /** Thrown for a key that can't be one; the interpreter makes its TypeError of it. */
-export class Unhashable extends Error {
-  override readonly name = 'Unhashable';
+export class UnhashableError extends Error {
+  override readonly name = 'UnhashableError';
   constructor(readonly value: Value) {
     super();
   }
@@ -105,7 +105,7 @@ export class Unhashable extends Error {
 
 export function hashed(key: Value): string {
   const hash = keyOf(key);
-  if (hash === undefined) throw new Unhashable(key);
+  if (hash === undefined) throw new UnhashableError(key);
   return hash;
 }
 

@@ -1,6 +1,6 @@
 import { boundProcess } from '../../../shell/bound';
 import type { Process, Tty } from '../../../shell/process';
-import { Refusal } from '../../kit/errors';
+import { CommandError } from '../../kit/errors';
 import { cut, displayWidth, fill } from '../../kit/width';
 import { unixNow } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
@@ -163,7 +163,7 @@ export class Client {
     try {
       this.#message = runCommands(this.server, this.process, words).join(' ');
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
+      if (!(error instanceof CommandError)) throw error;
       this.#message = error.message.replaceAll('\n', ' ');
     }
   }

@@ -2,7 +2,7 @@ import { normalizePath } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
 import { refuse } from '../../kit/errors';
-import { type Given, letters, readOptions, WrongCall } from '../../kit/options';
+import { letters, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { rowText } from '../../kit/screen';
 import { operandCount, verbTable } from '../../kit/verbs';
 import { unixNow } from '../../system/coreutils/common';
@@ -12,7 +12,7 @@ import type { Pane } from './pane';
 import { flagsOf, inOrder, type Server, type Session, type Target } from './server';
 import { LAYOUTS, Window } from './window';
 
-interface Call extends Given {
+interface Call extends ParsedArgs {
   readonly process: Process;
   readonly server: Server;
   target(): Target;
@@ -213,7 +213,7 @@ export function findCommand(typed: string) {
   return fitting[0] ?? refuse(`unknown command: ${typed}`);
 }
 
-/** Runs commands with `;` between them. Gives what they print; throws Refusal. */
+/** Runs commands with `;` between them. Gives what they print; throws CommandError. */
 export function runCommands(server: Server, process: Process, [typed, ...words]: readonly string[]): string[] {
   if (typed === undefined) return [];
   const { name, operands: synopsis, run } = findCommand(typed);
@@ -233,7 +233,7 @@ export function runCommands(server: Server, process: Process, [typed, ...words]:
     server.arrange();
     return [...lines, ...runCommands(server, process, words.slice(end + 1))];
   } catch (error) {
-    if (error instanceof WrongCall) refuse(`tmux: ${error.message}\n${usage}`);
+    if (error instanceof UsageError) refuse(`tmux: ${error.message}\n${usage}`);
     throw error;
   }
 }

@@ -28,7 +28,7 @@ function evenly([first, ...rest]: readonly Layout[], beside: boolean): Layout {
 export class Window {
   #layout: Layout | null;
   /** Cells that each split had to give away when it was last arranged; the innermost last. */
-  readonly #rooms = new Map<Split, number>();
+  readonly #splitSizes = new Map<Split, number>();
   zoomed = false;
   /** Keys go to all its panes. */
   synchronized = false;
@@ -81,10 +81,12 @@ export class Window {
 
   /** Moves the nearest line of a pane. */
   resize(pane: Pane, direction: Direction, cells: number): void {
-    const [split, room = 1] =
-      [...this.#rooms].findLast(([each]) => each.beside === 'LR'.includes(direction) && panesOf(each).includes(pane)) ??
-      [];
-    if (split) split.share = Math.max(0, Math.min(1, split.share + ('LU'.includes(direction) ? -cells : cells) / room));
+    const [split, available = 1] =
+      [...this.#splitSizes].findLast(
+        ([each]) => each.beside === 'LR'.includes(direction) && panesOf(each).includes(pane),
+      ) ?? [];
+    if (split)
+      split.share = Math.max(0, Math.min(1, split.share + ('LU'.includes(direction) ? -cells : cells) / available));
   }
 
   /** Beyond the edge it goes on at the other one. */
@@ -99,7 +101,7 @@ export class Window {
   }
 
   arrange(width: number, height: number): void {
-    this.#rooms.clear();
+    this.#splitSizes.clear();
     if (this.#layout) this.#arrange(this.zoomed ? this.active : this.#layout, { x: 0, y: 0, width, height });
   }
 
@@ -109,10 +111,10 @@ export class Window {
       return;
     }
     const [start, extent] = layout.beside ? (['x', 'width'] as const) : (['y', 'height'] as const);
-    const room = Math.max(2, area[extent] - 1);
-    const first = Math.max(1, Math.min(room - 1, Math.round(room * layout.share)));
-    this.#rooms.set(layout, room);
+    const available = Math.max(2, area[extent] - 1);
+    const first = Math.max(1, Math.min(available - 1, Math.round(available * layout.share)));
+    this.#splitSizes.set(layout, available);
     this.#arrange(layout.parts[0], { ...area, [extent]: first });
-    this.#arrange(layout.parts[1], { ...area, [start]: area[start] + first + 1, [extent]: room - first });
+    this.#arrange(layout.parts[1], { ...area, [start]: area[start] + first + 1, [extent]: available - first });
   }
 }

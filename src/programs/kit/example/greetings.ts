@@ -3,7 +3,7 @@ import type { Machine } from '../../../world/machine';
 
 export const FILE = '/etc/greetings';
 
-/** Names, and what is said to each. */
+/** Reads the greetings file: one name and its greeting per line. */
 export function greetingsOf(machine: Machine): [name: string, words: string][] {
   const lines = (readFileIfThere(machine, FILE) ?? '').split('\n').filter((line) => line !== '');
   return lines.map((line) => [line.replace(/ .*/, ''), line.replace(/^\S+ ?/, '')]);

@@ -1,6 +1,6 @@
 import type { Manifest } from '../family';
 
-/** A family as small as one can be: greetings, and a service that says them at boot. Only the tests have it. */
+/** A minimal family: one command, and a service that logs the greetings at boot. Only the tests load it. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: { greeting: { load: async () => (await import('./greeting')).greeting } },

@@ -1,6 +1,7 @@
 import type { Process } from '../../../shell/process';
-import type { Given } from '../../kit/options';
-import { codes, type FirewallError, UsageFailure } from './errors';
+import type { ParsedArgs } from '../../kit/options';
+import { UsageError } from '../../kit/options';
+import { codes, type FirewallError } from './errors';
 
 export const USAGE = "usage: 'firewall-cmd --help' for usage information or see firewall-cmd(1) man page\n";
 
@@ -14,18 +15,18 @@ export async function printError(process: Process, text: string): Promise<void> 
   await process.stderr.write(process.stderr.isTerminal ? `\u001b[91m${text}\u001b[00m\n` : `${text}\n`);
 }
 
-export async function success(process: Process, args: Given): Promise<number> {
+export async function success(process: Process, args: ParsedArgs): Promise<number> {
   if (!args.has('quiet')) await process.stdout.write('success\n');
   return 0;
 }
 
-export function needsPermanent(args: Given): void {
-  if (!args.has('permanent')) throw new UsageFailure(`${USAGE}Option can be used only with --permanent.`);
+export function needsPermanent(args: ParsedArgs): void {
+  if (!args.has('permanent')) throw new UsageError(`${USAGE}Option can be used only with --permanent.`);
 }
 
 export async function report(
   process: Process,
-  args: Given,
+  args: ParsedArgs,
   changes: number,
   warnings: readonly FirewallError[],
   errors: readonly FirewallError[],

@@ -3,12 +3,13 @@ import { findService } from '../../../network/firewall';
 import { emptyService } from '../../../network/firewall-services';
 import { emptyZone } from '../../../network/firewall-zones';
 import type { Process } from '../../../shell/process';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
+import { UsageError } from '../../kit/options';
 import { MODIFIERS, needsPermanent, report, success, USAGE } from './answers';
-import { FirewallError, UsageFailure } from './errors';
+import { FirewallError } from './errors';
 import { CONFIG_DIRECTORY, ownServices, permanentZones, structuredCopy, writeService, writeZone } from './permanent';
 
-export async function create(process: Process, args: Given, option: string, name: string): Promise<number> {
+export async function create(process: Process, args: ParsedArgs, option: string, name: string): Promise<number> {
   needsPermanent(args);
   if (!/^[A-Za-z0-9_-]+$/.test(name)) throw new FirewallError('INVALID_NAME', name);
   const { machine } = process;
@@ -28,7 +29,7 @@ export async function create(process: Process, args: Given, option: string, name
 }
 
 /** `--delete-zone=…`, `--path-service=…`: what is about the file of a zone, a service or a policy. */
-export async function fileOption(process: Process, args: Given, option: string, name: string): Promise<number> {
+export async function fileOption(process: Process, args: ParsedArgs, option: string, name: string): Promise<number> {
   needsPermanent(args);
   const [verb, kind = ''] = option.split('-');
   const own = `${CONFIG_DIRECTORY}/${kind === 'policy' ? 'policies' : `${kind}s`}/${name}.xml`;
@@ -49,7 +50,7 @@ export async function fileOption(process: Process, args: Given, option: string, 
 }
 
 /** `--permanent --service=NAME --add-port=…`: the definition of a service. */
-export async function serviceOptions(process: Process, args: Given): Promise<number> {
+export async function serviceOptions(process: Process, args: ParsedArgs): Promise<number> {
   needsPermanent(args);
   const name = args.value('service') ?? '';
   const own = ownServices(process.machine)[name];
@@ -78,7 +79,7 @@ export async function serviceOptions(process: Process, args: Given): Promise<num
         service.ports = service.ports.filter((port) => port !== given);
         changes++;
       }
-    } else throw new UsageFailure(`${USAGE}Option --${option.key} can't be used here.`);
+    } else throw new UsageError(`${USAGE}Option --${option.key} can't be used here.`);
   }
   if (changes > 0) process.transact((world, machine) => writeService(world, machine, name, service));
   return report(process, args, changes, warnings, errors);

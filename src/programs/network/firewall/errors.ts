@@ -51,6 +51,3 @@ export class FirewallError extends Error {
     return ['ALREADY_ENABLED', 'NOT_ENABLED', 'ZONE_ALREADY_SET', 'ALREADY_SET'].includes(this.code);
   }
 }
-
-/** The command line asks for something that doesn't go together: message to stderr, exit status 2. */
-export class UsageFailure extends Error {}

@@ -6,8 +6,9 @@ import type { Machine } from '../../../world/machine';
 import type { FirewallZone } from '../../../world/network';
 import type { World } from '../../../world/world';
 import { argparse } from '../../kit/dialects';
-import type { Given } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import type { ParsedArgs } from '../../kit/options';
+import { UsageError } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { MODIFIERS, needsPermanent, printError, report, success, USAGE } from './answers';
 import {
   addTo,
@@ -23,7 +24,7 @@ import {
 } from './change';
 import { reloadFirewall } from './daemon';
 import { create, fileOption, serviceOptions } from './definitions';
-import { codes, FirewallError, UsageFailure } from './errors';
+import { codes, FirewallError } from './errors';
 import { compare, describeService, describeZone, serviceNames } from './listing';
 import { OPTIONS } from './options';
 import {
@@ -79,13 +80,13 @@ Options to Ask for Services
 
 /** firewall-cmd: the command line of firewalld. */
 export const firewallCmd: Program = async (process) => {
-  const args = await readCall(process, { options: OPTIONS, dialect: argparse, order: 'none', usage: USAGE });
+  const args = await parseCommandLine(process, { options: OPTIONS, dialect: argparse, order: 'none', usage: USAGE });
   if (typeof args === 'number') return args;
   await process.sleep(STARTUP_MS);
   try {
     return await run(process, args);
   } catch (error) {
-    if (error instanceof UsageFailure) {
+    if (error instanceof UsageError) {
       await process.stderr.write(`${error.message}\n`);
       return 2;
     }
@@ -99,7 +100,7 @@ export const firewallCmd: Program = async (process) => {
   }
 };
 
-async function run(process: Process, args: Given): Promise<number> {
+async function run(process: Process, args: ParsedArgs): Promise<number> {
   const { machine } = process;
   const state = machine.network.firewall;
   if (args.has('help')) {
@@ -113,7 +114,7 @@ async function run(process: Process, args: Given): Promise<number> {
     return 0;
   }
   if (args.has('state')) {
-    if (args.has('permanent')) throw new UsageFailure(`${USAGE}Can't use stand-alone options with other options.`);
+    if (args.has('permanent')) throw new UsageError(`${USAGE}Can't use stand-alone options with other options.`);
     if (state?.failed) {
       await printError(process, 'failed');
       return codes.RUNNING_BUT_FAILED;
@@ -151,7 +152,7 @@ function refuseBroken(machine: Machine): void {
 }
 
 /** Options that aren't about one zone. Null: none of them was given. */
-async function general(process: Process, args: Given): Promise<number | null> {
+async function general(process: Process, args: ParsedArgs): Promise<number | null> {
   const permanent = args.has('permanent');
   const { machine } = process;
   const print = async (text: string) => {
@@ -325,7 +326,7 @@ function zoneText(machine: Machine, name: string, zones: Record<string, Firewall
   return describeZone(name, zone, active);
 }
 
-async function setDefaultZone(process: Process, args: Given, name: string): Promise<number> {
+async function setDefaultZone(process: Process, args: ParsedArgs, name: string): Promise<number> {
   const state = process.machine.network.firewall;
   if (!state?.zones[name]) throw new FirewallError('INVALID_ZONE', name);
   if (state.defaultZone === name) {
@@ -380,12 +381,12 @@ function sortedZone(zone: FirewallZone): unknown {
 }
 
 /** Options that adapt or query a zone. */
-async function zoneOptions(process: Process, args: Given): Promise<number> {
+async function zoneOptions(process: Process, args: ParsedArgs): Promise<number> {
   const permanent = args.has('permanent');
   if (args.has('service')) return serviceOptions(process, args);
   const timeout = timeoutOf(args, USAGE);
   if (args.has('policy')) {
-    if (args.has('zone')) throw new UsageFailure(`${USAGE}Can't use --zone with --policy.`);
+    if (args.has('zone')) throw new UsageError(`${USAGE}Can't use --zone with --policy.`);
     const done = policyOptions(process, args, MODIFIERS, USAGE);
     if ('problems' in done) {
       const warnings = done.problems.filter((problem) => problem.isWarning);
@@ -450,7 +451,7 @@ async function zoneOptions(process: Process, args: Given): Promise<number> {
 
 async function listOption(
   process: Process,
-  args: Given,
+  args: ParsedArgs,
   zoneName: string,
   zone: FirewallZone,
   permanent: boolean,
@@ -464,7 +465,7 @@ async function listOption(
     return 0;
   }
   if (option.key === 'get-target') {
-    if (!permanent) throw new UsageFailure(`${USAGE}Option can be used only with --permanent.`);
+    if (!permanent) throw new UsageError(`${USAGE}Option can be used only with --permanent.`);
     await process.stdout.write(`${zone.target === 'REJECT' ? '%%REJECT%%' : zone.target}\n`);
     return 0;
   }
@@ -477,7 +478,7 @@ async function listOption(
   return 0;
 }
 
-async function queryOption(process: Process, args: Given, target: Target): Promise<number | null> {
+async function queryOption(process: Process, args: ParsedArgs, target: Target): Promise<number | null> {
   const option = args.given.find(({ key }) => key.startsWith('query-'));
   if (!option) return null;
   const word = option.key.slice('query-'.length);
@@ -504,7 +505,7 @@ function change(target: Target, option: string, given: string): void {
   else if (verb === 'change' && word === 'source') target.zone.sources.push(given);
   else if (flag) setFlag(target, flag, verb === 'add');
   else if (option === 'set-target') setTarget(target, given);
-  else throw new UsageFailure(`${USAGE}Option --${option} can't be used here.`);
+  else throw new UsageError(`${USAGE}Option --${option} can't be used here.`);
 }
 
 function changeInterface(target: Target, device: string): void {
@@ -517,7 +518,7 @@ function changeInterface(target: Target, device: string): void {
 }
 
 function setTarget(target: Target, given: string): void {
-  if (!target.permanent) throw new UsageFailure(`${USAGE}Option can be used only with --permanent.`);
+  if (!target.permanent) throw new UsageError(`${USAGE}Option can be used only with --permanent.`);
   const targets: Record<string, FirewallZone['target']> = {
     default: 'default',
     ACCEPT: 'ACCEPT',

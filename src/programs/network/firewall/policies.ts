@@ -2,10 +2,11 @@ import { emptyPolicy } from '../../../network/firewall-zones';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import type { FirewallPolicy, FirewallZone } from '../../../world/network';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
+import { UsageError } from '../../kit/options';
 import { addTo, isIn, LIST_WORDS, listOfWord, removeFrom, type Target } from './change';
 import { policyTarget } from './definition';
-import { FirewallError, UsageFailure } from './errors';
+import { FirewallError } from './errors';
 import { compare, describeRules } from './listing';
 import { permanentPolicies, structuredCopy, writePolicy } from './permanent';
 
@@ -128,7 +129,7 @@ export function newPolicy(process: Process, name: string): void {
 /** What `--policy=NAME` asks for: a text to print with its status, or the changes that were made. */
 export function policyOptions(
   process: Process,
-  args: Given,
+  args: ParsedArgs,
   modifiers: ReadonlySet<string>,
   usage: string,
 ): { text: string; status: number } | { problems: FirewallError[]; changes: number } {
@@ -158,7 +159,7 @@ export function policyOptions(
     }
   }
   if (!permanent && options.some(({ key }) => key.startsWith('set-'))) {
-    throw new UsageFailure(`${usage}Option can be used only with --permanent.`);
+    throw new UsageError(`${usage}Option can be used only with --permanent.`);
   }
   const problems: FirewallError[] = [];
   let changes = 0;

@@ -6,8 +6,9 @@ import type { Machine } from '../../../world/machine';
 import type { FirewallSet } from '../../../world/network';
 import type { World } from '../../../world/world';
 import { element, textElement } from '../../../xml/new';
-import type { Given } from '../../kit/options';
-import { FirewallError, UsageFailure } from './errors';
+import type { ParsedArgs } from '../../kit/options';
+import { UsageError } from '../../kit/options';
+import { FirewallError } from './errors';
 import { CONFIG_DIRECTORY, permanentSets, structuredCopy } from './permanent';
 
 /** Types of sets that firewalld makes. */
@@ -61,7 +62,11 @@ function checkEntry({ type, options }: FirewallSet, entry: string): void {
 }
 
 /** What an option that is about sets does; null: none of them was given. Gives the text to print, or that it worked. */
-export function setOptions(process: Process, args: Given, usage: string): { text?: string; status?: number } | null {
+export function setOptions(
+  process: Process,
+  args: ParsedArgs,
+  usage: string,
+): { text?: string; status?: number } | null {
   const permanent = args.has('permanent');
   const { machine } = process;
   const sets = permanent ? permanentSets(machine) : (machine.network.firewall?.ipsets ?? {});
@@ -77,10 +82,10 @@ export function setOptions(process: Process, args: Given, usage: string): { text
   const made = args.value('new-ipset');
   const deleted = args.value('delete-ipset');
   if (!permanent && (made ?? deleted) !== undefined)
-    throw new UsageFailure(`${usage}Option can be used only with --permanent.`);
+    throw new UsageError(`${usage}Option can be used only with --permanent.`);
   if (made !== undefined) {
     const type = args.value('type');
-    if (type === undefined) throw new UsageFailure(`${usage}No type specified.`);
+    if (type === undefined) throw new UsageError(`${usage}No type specified.`);
     if (!SET_TYPES.includes(type)) throw new FirewallError('INVALID_TYPE', type);
     if (sets[made]) throw new FirewallError('NAME_CONFLICT', `new_ipset(): '${made}'`);
     const options = Object.fromEntries(
@@ -104,7 +109,7 @@ export function setOptions(process: Process, args: Given, usage: string): { text
 
 function entryOptions(
   process: Process,
-  args: Given,
+  args: ParsedArgs,
   name: string,
   set: FirewallSet,
   permanent: boolean,

@@ -3,9 +3,10 @@ import { schedule } from '../../../kernel/events';
 import { readQuantity } from '../../../machine/quantity';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
+import { UsageError } from '../../kit/options';
 import { LIST_WORDS, removeFrom, setFlag, ZONE_FLAGS } from './change';
-import { FirewallError, UsageFailure } from './errors';
+import { FirewallError } from './errors';
 
 declare module '../../../kernel/events' {
   interface EventMap {
@@ -17,16 +18,16 @@ declare module '../../../kernel/events' {
 const TIME = { units: { '': 1000, s: 1000, m: 60_000, h: 3_600_000 }, anyCase: true };
 const TIMED = /^add-(service|port|protocol|icmp-block|forward-port|source-port|forward|masquerade|rich-rule)$/;
 
-/** How long what is added stays, in ms; 0: until it is removed. Throws UsageFailure. */
-export function timeoutOf(args: Given, usage: string): number {
+/** How long what is added stays, in ms; 0: until it is removed. Throws UsageError. */
+export function timeoutOf(args: ParsedArgs, usage: string): number {
   const text = args.value('timeout') ?? '0';
   if (text === '0') return 0;
   const time = /^\d+[a-z]?$/i.test(text) ? readQuantity(text, TIME) : undefined;
   if (time === undefined) {
-    throw new UsageFailure(`${usage}'${text}' is wrong timeout value. Use for example '2m' or '1h'`);
+    throw new UsageError(`${usage}'${text}' is wrong timeout value. Use for example '2m' or '1h'`);
   }
-  if (!args.given.some(({ key }) => TIMED.test(key))) throw new UsageFailure(`${usage}Wrong --timeout usage`);
-  if (args.has('permanent')) throw new UsageFailure(`${usage}Can't specify timeout for permanent action.`);
+  if (!args.given.some(({ key }) => TIMED.test(key))) throw new UsageError(`${usage}Wrong --timeout usage`);
+  if (args.has('permanent')) throw new UsageError(`${usage}Can't specify timeout for permanent action.`);
   return time;
 }
 

@@ -5,8 +5,8 @@ import { holdersOf } from '../../../network/reach';
 import { routeTo } from '../../../network/routes';
 import type { Process, Program } from '../../../shell/process';
 import type { Nic } from '../../../world/network';
-import { type Given, letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { letters, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { lookupError, resolve } from './client';
 
 const OPTIONS = letters('fqbDUAVhc:w:i:I:s:');
@@ -33,7 +33,7 @@ Options:
 
 /** arping: asks a network who holds an address; all holders answer. */
 export const arping: Program = async (process) => {
-  const options = await readCall(process, { options: OPTIONS, usage: USAGE, status: 2 });
+  const options = await parseCommandLine(process, { options: OPTIONS, usage: USAGE, status: 2 });
   if (typeof options === 'number') return options;
   const target = options.operands[0];
   if (options.has('h') || target === undefined) {
@@ -62,7 +62,7 @@ export const arping: Program = async (process) => {
   return ask(process, options, address, nic);
 };
 
-async function ask(process: Process, options: Given, address: string, nic: Nic): Promise<number> {
+async function ask(process: Process, options: ParsedArgs, address: string, nic: Nic): Promise<number> {
   const duplicate = options.has('D');
   const source = duplicate ? '0.0.0.0' : (options.value('s') ?? nic.addresses[0]?.address ?? '0.0.0.0');
   const count = options.value('c') == null ? Number.POSITIVE_INFINITY : Number(options.value('c'));

@@ -7,8 +7,8 @@ import { absoluteUrl, hostHeader, isHttp, parseUrl, type Target, urlOf } from '.
 import type { Process, Program } from '../../../shell/process';
 import type { Millis } from '../../../world/time';
 import { getopt } from '../../kit/dialects';
-import { type Dialect, type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { type Dialect, optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { connectError, openConnection, resolve, TCP_GIVES_UP_MS } from './client';
 import { CookieJar } from './cookies';
 import { exchange, locationOf, type Silence } from './exchange';
@@ -92,7 +92,7 @@ function targetOf(text: string): Target {
 }
 
 export const curl: Program = async (process) => {
-  const options = await readCall(process, { options: OPTIONS, dialect, usage: TRY, answers: { help: USAGE } });
+  const options = await parseCommandLine(process, { options: OPTIONS, dialect, usage: TRY, answers: { help: USAGE } });
   if (typeof options === 'number') return options;
   if (options.has('V')) {
     const version = process.machine.packages.curl?.version.replace(/-.*/, '') ?? '7.76.1';
@@ -139,7 +139,7 @@ function seconds(text: string | null | undefined): Millis | null {
   return Number.isFinite(value) && value > 0 ? Math.round(value * 1000) : null;
 }
 
-async function transfer(process: Process, options: Given, url: string, jar: CookieJar): Promise<number> {
+async function transfer(process: Process, options: ParsedArgs, url: string, jar: CookieJar): Promise<number> {
   const silent = options.has('s');
   const toFile = options.value('o') ?? (options.has('O') ? url.slice(url.lastIndexOf('/') + 1) : null);
   const meter = !silent && (toFile !== null || !process.stdout.isTerminal);
@@ -174,7 +174,7 @@ function meterLine(bytes: number): string {
 
 async function follow(
   process: Process,
-  options: Given,
+  options: ParsedArgs,
   url: string,
   jar: CookieJar,
 ): Promise<{ response: HttpResponse; target: Target; heads: string }> {
@@ -194,7 +194,7 @@ async function follow(
   }
 }
 
-async function request(process: Process, options: Given, target: Target, message: Message): Promise<HttpResponse> {
+async function request(process: Process, options: ParsedArgs, target: Target, message: Message): Promise<HttpResponse> {
   const { host, port } = target;
   const found = await resolve(process, host);
   if (found.kind !== 'found') {
@@ -230,7 +230,7 @@ async function request(process: Process, options: Given, target: Target, message
 }
 
 /** Data goes with the first request only: a redirection is followed by GET. */
-function messageOf(process: Process, options: Given, isFirst: boolean, cookies: Message['headers']): Message {
+function messageOf(process: Process, options: ParsedArgs, isFirst: boolean, cookies: Message['headers']): Message {
   const version = process.machine.packages.curl?.version.replace(/-.*/, '') ?? '7.76.1';
   const headers: Record<string, string> = { 'User-Agent': options.value('A') ?? `curl/${version}`, ...cookies };
   for (const line of options.values('H')) {
@@ -255,7 +255,7 @@ function headLines(response: HttpResponse): string[] {
 
 async function deliver(
   process: Process,
-  options: Given,
+  options: ParsedArgs,
   heads: string,
   body: string,
   toFile: string | null,
@@ -285,7 +285,7 @@ async function store(process: Process, file: string, text: string): Promise<File
   }
 }
 
-async function writeOut(process: Process, options: Given, target: Target, response: HttpResponse): Promise<void> {
+async function writeOut(process: Process, options: ParsedArgs, target: Target, response: HttpResponse): Promise<void> {
   const format = options.value('w');
   if (format == null) return;
   const values: Record<string, string> = {

@@ -4,7 +4,7 @@ import { isAddress, isIpv6 } from '../../../network/addresses';
 import { lookup, parseHosts } from '../../../network/resolve';
 import type { Process, Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { type ServiceEntry, serviceEntries } from './services-file';
 
 const TRY = "Try `getent --help' or `getent --usage' for more information.\n";
@@ -45,7 +45,7 @@ netgroup networks passwd protocols rpc services shadow
 
 /** getent: look-ups in the name service databases. */
 export const getent: Program = async (process) => {
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options: optionList('-A, --no-addrconfig', '-i, --no-idn', '-s, --service=CONFIG', '-?, --help', '-V, --version'),
     order: 'first',
     usage: TRY,

@@ -3,8 +3,8 @@ import { isIpv4, isIpv6 } from '../../../network/addresses';
 import { interfacesOf } from '../../../network/interfaces';
 import { fullName, lookup } from '../../../network/resolve';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 
 const OPTIONS = optionList(
   'a: -a, --alias',
@@ -46,7 +46,7 @@ Options:
 
 /** hostname: shows or sets the kernel's host name. */
 export const hostname: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: OPTIONS,
     usage: USAGE,
     status: 255,
@@ -88,7 +88,7 @@ async function setName(process: Process, name: string): Promise<number> {
   return 0;
 }
 
-async function show(process: Process, options: Given): Promise<number> {
+async function show(process: Process, options: ParsedArgs): Promise<number> {
   const { world, machine } = process;
   const print = async (text: string) => {
     await process.stdout.write(`${text}\n`);

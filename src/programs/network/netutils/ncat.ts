@@ -1,7 +1,7 @@
 import { boundProcess } from '../../../shell/bound';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { connectError, lookupError, openConnection, resolve } from './client';
 
 const OPTIONS = optionList(
@@ -26,7 +26,7 @@ const VERSION = 'Ncat: Version 7.91 ( https://nmap.org/ncat )\n';
 
 /** ncat: tells whether a port can be reached. Connections carry no data: no simulated server speaks free text. */
 export const ncat: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: OPTIONS,
     usage: "Ncat: Try `--help' or man(1) ncat for more information, usage options and help. QUITTING.\n",
     status: 2,
@@ -51,7 +51,7 @@ export const ncat: Program = async (process) => {
   return tryPort(process, options, host, Number(port));
 };
 
-async function tryPort(process: Process, options: Given, host: string, port: number): Promise<number> {
+async function tryPort(process: Process, options: ParsedArgs, host: string, port: number): Promise<number> {
   const say = async (text: string) => {
     if (options.has('v')) await process.stderr.write(text);
   };

@@ -6,8 +6,8 @@ import { ping as probe, type Reach } from '../../../network/reach';
 import { reverseLookup } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
 import type { Process, Program } from '../../../shell/process';
-import type { Given, Option } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import type { Option, ParsedArgs } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 import { ARP_GIVES_UP_MS, lookupError, noteNeighbour, resolve } from './client';
 
 const OPTIONS: readonly Option[] = [
@@ -90,7 +90,7 @@ function seconds(text: string): number {
 
 export const ping: Program = async (process) => {
   const name = programName(process);
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: OPTIONS,
     usage: USAGE,
     status: 2,
@@ -110,7 +110,7 @@ export const ping: Program = async (process) => {
   }
 };
 
-async function readSettings(process: Process, options: Given): Promise<Settings> {
+async function readSettings(process: Process, options: ParsedArgs): Promise<Settings> {
   const count = options.value('c');
   const value = (key: string) => options.value(key) ?? undefined;
   const limit = '9223372036854775807';
@@ -140,7 +140,7 @@ async function readSettings(process: Process, options: Given): Promise<Settings>
 }
 
 /** The address to send from with `-I`, which names an interface or an address. */
-function sourceOf(process: Process, options: Given, address: string): string | null {
+function sourceOf(process: Process, options: ParsedArgs, address: string): string | null {
   const wanted = options.value('I');
   if (wanted == null) return null;
   const nic = findInterface(process.world, process.machine, wanted);

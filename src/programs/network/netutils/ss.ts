@@ -2,8 +2,8 @@ import { lookup } from '../../../machine/files';
 import { reverseLookup } from '../../../network/resolve';
 import type { Process, Program } from '../../../shell/process';
 import type { ListeningSocket } from '../../../world/network';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { type Column, table } from '../../kit/table';
 import { filled } from '../../kit/table-styles';
 import { portName } from './services-file';
@@ -86,7 +86,7 @@ interface Entry {
 }
 
 export const ss: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: OPTIONS,
     usage: USAGE,
     status: 255,
@@ -112,7 +112,7 @@ export const ss: Program = async (process) => {
   return 0;
 };
 
-function chosenKinds(options: Given): Entry['netid'][] {
+function chosenKinds(options: ParsedArgs): Entry['netid'][] {
   const query = (options.value('A') ?? '').split(',');
   const kinds: Entry['netid'][] = [];
   const inet = query.includes('inet') || query.includes('all');
@@ -168,7 +168,7 @@ function parseFilter(words: readonly string[]): ((entry: Entry) => boolean) | nu
     tests.length === 0 ? true : either ? tests.some((test) => test(entry)) : tests.every((test) => test(entry));
 }
 
-function collect(process: Process, options: Given, kinds: readonly Entry['netid'][]): Entry[] {
+function collect(process: Process, options: ParsedArgs, kinds: readonly Entry['netid'][]): Entry[] {
   const { network } = process.machine;
   const listening = options.has('l') || options.has('a');
   const established = !options.has('l');
@@ -192,20 +192,20 @@ function bracketed(address: string): string {
   return address.includes(':') ? `[${address}]` : address;
 }
 
-function shownAddress(process: Process, options: Given, address: string): string {
+function shownAddress(process: Process, options: ParsedArgs, address: string): string {
   if (options.has('r') && !options.has('n'))
     return reverseLookup(process.world, process.machineName, address) ?? bracketed(address);
   return bracketed(address);
 }
 
-function shownPort(process: Process, options: Given, port: number, protocol: string): string {
+function shownPort(process: Process, options: ParsedArgs, port: number, protocol: string): string {
   return options.has('n') ? String(port) : portName(process.machine, port, protocol);
 }
 
 /** Only root sees who holds the sockets of others. */
 function users(
   process: Process,
-  options: Given,
+  options: ParsedArgs,
   name: string,
   pid: number,
   fd: number,
@@ -218,7 +218,7 @@ function users(
   return `users:(${holders.map((holder) => `("${name}",pid=${holder},fd=${fd})`).join(',')})`;
 }
 
-function listener(process: Process, options: Given, socket: ListeningSocket): Entry {
+function listener(process: Process, options: ParsedArgs, socket: ListeningSocket): Entry {
   const any = socket.address === '*' ? '*' : socket.address.includes(':') ? '[::]' : '0.0.0.0';
   const udp = socket.protocol === 'udp';
   return {
@@ -236,7 +236,7 @@ function listener(process: Process, options: Given, socket: ListeningSocket): En
   };
 }
 
-function connections(process: Process, options: Given, v4: boolean, v6: boolean): Entry[] {
+function connections(process: Process, options: ParsedArgs, v4: boolean, v6: boolean): Entry[] {
   const { machine } = process;
   const open = (machine.network.connections ?? []).filter((entry) => machine.processes[entry.pid] !== undefined);
   return open
@@ -260,8 +260,8 @@ function connections(process: Process, options: Given, v4: boolean, v6: boolean)
 const COLUMNS: readonly (Column & { readonly value: (entry: Entry) => string })[] = [
   { heading: 'Netid', value: (entry) => entry.netid },
   { heading: 'State', value: (entry) => entry.state },
-  { heading: 'Recv-Q', least: 6, value: (entry) => String(entry.receive) },
-  { heading: 'Send-Q', least: 6, value: (entry) => String(entry.send) },
+  { heading: 'Recv-Q', minWidth: 6, value: (entry) => String(entry.receive) },
+  { heading: 'Send-Q', minWidth: 6, value: (entry) => String(entry.send) },
   { heading: 'Local Address:', align: 'right', value: (entry) => `${entry.local}:` },
   { heading: 'Port', joined: true, value: (entry) => entry.localPort },
   { heading: 'Peer Address:', align: 'right', value: (entry) => `${entry.peer}:` },
@@ -269,7 +269,7 @@ const COLUMNS: readonly (Column & { readonly value: (entry: Entry) => string })[
   { heading: 'Process', joined: true, value: (entry) => (entry.users ? ` ${entry.users}` : '') },
 ];
 
-function format(entries: readonly Entry[], withNetid: boolean, options: Given): string {
+function format(entries: readonly Entry[], withNetid: boolean, options: ParsedArgs): string {
   const columns = withNetid ? COLUMNS : COLUMNS.slice(1);
   const rows = entries.map((entry) => columns.map((column) => column.value(entry)));
   return table(filled, columns, rows, { headings: !options.has('H') });

@@ -3,8 +3,8 @@ import { ping } from '../../../network/reach';
 import { reverseLookup } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
 import type { Process, Program } from '../../../shell/process';
-import type { Given, Option } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import type { Option, ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { lookupError, resolve } from './client';
 
 const OPTIONS: readonly Option[] = [
@@ -32,7 +32,7 @@ For more details see tracepath(8).
 
 /** tracepath: the routers on the way to a host. */
 export const tracepath: Program = async (process) => {
-  const options = await readCall(process, { options: OPTIONS, usage: USAGE, status: 2 });
+  const options = await parseCommandLine(process, { options: OPTIONS, usage: USAGE, status: 2 });
   if (typeof options === 'number') return options;
   const target = options.operands[0];
   if (target === undefined) {
@@ -47,7 +47,7 @@ export const tracepath: Program = async (process) => {
   return trace(process, options, found.addresses[0] ?? target);
 };
 
-async function trace(process: Process, options: Given, address: string): Promise<number> {
+async function trace(process: Process, options: ParsedArgs, address: string): Promise<number> {
   const print = (text: string) => process.stdout.write(text);
   const shown = (hop: string) =>
     options.has('n') ? hop : (reverseLookup(process.world, process.machineName, hop) ?? hop);

@@ -3,7 +3,7 @@ import type { HttpResponse } from '../../../network/http';
 import { WGET } from '../../../network/http-client';
 import { absoluteUrl, isHttp, parseUrl, type Target, urlOf } from '../../../network/url';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { connectError, lookupError, openConnection, resolve } from './client';
 import { exchange } from './exchange';
@@ -16,10 +16,10 @@ const REDIRECTS_MAX = 20;
 /** One download: where it comes from, and how much is said about it. */
 class Download {
   readonly #process: Process;
-  readonly #options: Given;
+  readonly #options: ParsedArgs;
   #redirects = 0;
 
-  constructor(process: Process, options: Given) {
+  constructor(process: Process, options: ParsedArgs) {
     this.#process = process;
     this.#options = options;
   }

@@ -17,7 +17,7 @@ import { fnmatch } from '../../../shell/fnmatch';
 import type { Inode } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 import { refuse } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 
 export const OPTIONS = optionList(
   '-a, --archive',
@@ -52,7 +52,7 @@ export class Mirror {
   readonly #folders = new Map<string, string>();
 
   constructor(
-    private readonly given: Given<Key>,
+    private readonly given: ParsedArgs<Key>,
     private readonly sender: Machine,
     private readonly reader: Actor,
     private readonly receiver: Machine,
@@ -63,15 +63,15 @@ export class Mirror {
     return this.given.has(key) || this.given.has('archive');
   }
 
-  #do(said: string, deed: () => void): void {
-    if (!this.given.has('dry-run')) deed();
+  #do(said: string, action: () => void): void {
+    if (!this.given.has('dry-run')) action();
     if (this.given.has('verbose')) this.lines.push(said);
   }
 
   /** What can't be done is told at the end, and the rest goes on. */
-  #try(deed: () => void): void {
+  #try(action: () => void): void {
     try {
-      deed();
+      action();
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       this.errors.push(`rsync: "${error.path}" failed: ${error.text}`);

@@ -46,7 +46,7 @@ export interface Session {
 export class ClientError extends Error {}
 
 /** The server lets nobody in with what was offered. */
-export class LoginRefused extends ClientError {}
+export class LoginError extends ClientError {}
 
 export interface ConnectSettings {
   options: ClientOptions;
@@ -317,7 +317,7 @@ async function authenticate(
     !check.changed &&
     config.passwordAuthentication;
   if (byPassword && (await tryPasswords(process, settings, session, config))) return;
-  throw new LoginRefused(`${session.user}@${session.host}: Permission denied (${methodNames(config)}).`);
+  throw new LoginError(`${session.user}@${session.host}: Permission denied (${methodNames(config)}).`);
 }
 
 function logLogin(process: Process, session: Session, method: string): void {

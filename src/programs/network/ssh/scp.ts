@@ -16,8 +16,8 @@ import type { Process, Program } from '../../../shell/process';
 import type { Directory, Inode, RegularFile } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 import { bsd } from '../../kit/dialects';
-import { letters, readOptions, WrongCall } from '../../kit/options';
-import { scpSize, showSize } from '../../kit/size';
+import { letters, readOptions, UsageError } from '../../kit/options';
+import { formatSize, scpSize } from '../../kit/size';
 import { ClientError, type ConnectSettings, openSession, parseDestination, type Session } from './client';
 import { addCommandLineOption, type ClientOptions, ConfigError, readClientConfig } from './config';
 import { report, reportLines } from './log';
@@ -103,7 +103,7 @@ export const scp: Program = async (process) => {
       await reportLines(process, error.message);
       return error.status;
     }
-    if (error instanceof WrongCall) {
+    if (error instanceof UsageError) {
       await reportLines(process, `${error.message}\n${USAGE}`);
       return 1;
     }
@@ -376,7 +376,7 @@ function progress(name: string, size: number, columns: number): string {
   const nothing = line(0, '   0  ', '  0.0KB', '  --:-- ETA');
   const all = line(
     100,
-    showSize(size, scpSize).padStart(6),
+    formatSize(size, scpSize).padStart(6),
     `${speed.value.toFixed(1).padStart(5)}${speed.unit}`,
     '  00:00    ',
   );

@@ -1,7 +1,7 @@
 import { FileError, lookup, makeDirectory, readFile, readFileIfThere, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
-import { letters, readOptions, WrongCall } from '../../kit/options';
+import { letters, readOptions, UsageError } from '../../kit/options';
 import {
   bitsOf,
   DEFAULT_BITS,
@@ -81,7 +81,7 @@ export const sshKeygen: Program = async (process) => {
     if (operands.length > 0) throw new KeygenError(`Too many arguments.\n${USAGE}`, 1);
     return await dispatch(process, options);
   } catch (error) {
-    if (error instanceof WrongCall) {
+    if (error instanceof UsageError) {
       await reportLines(process, `${error.message}\n${USAGE}`);
       return 1;
     }

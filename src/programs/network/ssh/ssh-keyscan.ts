@@ -2,7 +2,7 @@ import { profileOf } from '../../../machine/distribution/profile';
 import type { Program } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
 import { letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { openConnection, resolve } from '../netutils/client';
 import { formatPublic, typeOfAlgorithm } from './keys';
 import { hostKeys } from './server';
@@ -18,7 +18,7 @@ const USAGE = `usage: ssh-keyscan [-46cDHv] [-f file] [-p port] [-T timeout] [-t
 
 /** ssh-keyscan: prints the host keys of machines. */
 export const sshKeyscan: Program = async (process) => {
-  const options = await readCall(process, { options: OPTIONS, dialect: bsd, usage: USAGE });
+  const options = await parseCommandLine(process, { options: OPTIONS, dialect: bsd, usage: USAGE });
   if (typeof options === 'number') return options;
   if (options.operands.length === 0) {
     await process.stderr.write(USAGE);

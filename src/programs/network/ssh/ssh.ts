@@ -4,12 +4,12 @@ import { boundProcess, textInput } from '../../../shell/bound';
 import type { Child, Process, Program, SpawnOptions, Tty } from '../../../shell/process';
 import { DeviceTty } from '../../../shell/tty';
 import { bsd } from '../../kit/dialects';
-import { letters, readOptions, WrongCall } from '../../kit/options';
+import { letters, readOptions, UsageError } from '../../kit/options';
 import {
   ClientError,
   type ConnectSettings,
   isAlive,
-  LoginRefused,
+  LoginError,
   openSession,
   parseDestination,
   type Session,
@@ -82,13 +82,13 @@ export const ssh: Program = async (process) => {
       await process.stderr.write(`${VERSION}\n`);
       return 0;
     }
-    if (line.destination === null) throw new WrongCall();
+    if (line.destination === null) throw new UsageError();
   } catch (error) {
     if (error instanceof ConfigError) {
       await reportLines(process, error.message);
       return 255;
     }
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     await reportLines(process, `${error.message}\n${USAGE}`);
     return 255;
   }
@@ -117,7 +117,7 @@ async function run(process: Process, line: CommandLine, typed: string): Promise<
     return await runRemote(process, line, session, terminal === 'yes' ? outerTty(process) : null, settings.quiet);
   } catch (error) {
     if (!(error instanceof ClientError) && !(error instanceof ConfigError)) throw error;
-    if (!settings.quiet || error instanceof ConfigError || error instanceof LoginRefused) {
+    if (!settings.quiet || error instanceof ConfigError || error instanceof LoginError) {
       await reportLines(process, error.message);
     }
     return 255;

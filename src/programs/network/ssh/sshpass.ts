@@ -5,7 +5,7 @@ import { type Caller, OpenFile, Waiters } from '../../../shell/openfile';
 import type { Child, Process, Program, Tty } from '../../../shell/process';
 import type { TerminalTty } from '../../../shell/terminaltty';
 import { letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 
 /** Exit statuses of sshpass. */
 const status = { invalid: 1, conflicting: 2, runtime: 3, wrongPassword: 5, unknownHost: 6 } as const;
@@ -135,7 +135,7 @@ const SOURCES: Readonly<Record<string, Request['source']>> = {
 };
 
 async function parse(process: Process): Promise<Request | number> {
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options: letters('f:d:p:P:ehVv'),
     order: 'first',
     answers: { h: USAGE, V: 'sshpass 1.09\n' },

@@ -13,8 +13,8 @@ import {
 import { ConfigProblem } from '../../../servers/httpd/syntax';
 import type { Process, Program } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
-import { type Given, letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { letters, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 
 export const USAGE = (name: string) => `Usage: ${name} [-D name] [-d directory] [-f file]
 ${' '.repeat(7 + name.length)} [-C "directive"] [-c "directive"]
@@ -43,7 +43,7 @@ const SHOWS: Readonly<Record<string, CommandLine['show']>> = {
 };
 
 /** What a call asks for; null: how it is to be called. */
-function parse(given: Given, flavour: HttpdBuild): CommandLine | null {
+function parse(given: ParsedArgs, flavour: HttpdBuild): CommandLine | null {
   const verb = given.value('k') ?? 'start';
   if (given.has('h') || given.operands.length > 0 || !VERBS.includes(verb)) return null;
   const defines = given.values('D');
@@ -64,7 +64,7 @@ function parse(given: Given, flavour: HttpdBuild): CommandLine | null {
 export const httpd: Program = async (process) => {
   const flavour = profileOf(process.machine).httpd;
   const usage = USAGE(process.argv[0] ?? flavour.name);
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options: letters('C:D:E:LMSTVXc:d:e:f:hk:ltv'),
     dialect: { ...bsd, complaint: () => usage },
   });

@@ -136,7 +136,7 @@ ${this.path}: ${counted(this.#messages.length, 'message')}${count('N', 'new')}${
 ${head.match(/^(From|To|Cc|Subject|Date|Message-Id):.*\n/gim)?.join('') ?? ''}\n${body}`);
   }
 
-  /** Reads the file anew: what has arrived meanwhile stays as it is. */
+  /** Reads the file again: what has arrived meanwhile stays as it is. */
   async #save(): Promise<void> {
     const { process, path } = this;
     const seen = new Map(this.#messages.map((message) => [message.text, message]));

@@ -4,7 +4,7 @@ import { mailDate } from '../../../servers/postfix/message';
 import { textInput } from '../../../shell/bound';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, letters } from '../../kit/options';
+import { letters, type ParsedArgs } from '../../kit/options';
 import { RELEASE, Reader } from './reader';
 
 const MTA = '/usr/sbin/sendmail';
@@ -12,7 +12,7 @@ const USAGE = `Synopsis: s-nail [-E] [-b bcc-addr] [-c cc-addr] [-r from-addr] [
           s-nail [-eHN] [-u user | -f [file]]
 `;
 
-async function write(process: Process, given: Given): Promise<number> {
+async function write(process: Process, given: ParsedArgs): Promise<number> {
   const { stdin, stdout, stderr } = process;
   let subject = given.value('s');
   if (subject === undefined && stdin.isTerminal) {

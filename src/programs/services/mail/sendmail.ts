@@ -3,11 +3,11 @@ import { enqueue } from '../../../servers/postfix/queue';
 import { compileAliases } from '../../../servers/postfix/transports';
 import type { Process } from '../../../shell/process';
 import { tool } from '../../kit/errors';
-import { type Given, letters } from '../../kit/options';
+import { letters, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { change, demandRoot, EX, fatal, flushQueue, printQueue } from './postfix-tool';
 
-async function submit(process: Process, given: Given): Promise<void> {
+async function submit(process: Process, given: ParsedArgs): Promise<void> {
   const { user, uid } = process.credentials;
   if (given.operands.length === 0 && !given.has('t'))
     fatal(process, 'Recipient addresses must be specified on the command line or via the -t option', EX.temporary);

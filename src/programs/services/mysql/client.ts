@@ -9,8 +9,8 @@ import type { Process, Program } from '../../../shell/process';
 
 import { askPassword, exchange, orRefuse, pause } from '../../kit/database';
 import { attempt, refuse } from '../../kit/errors';
-import { type Dialect, type Given, type Option, optionList } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import { type Dialect, type Option, optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 
 const COMMON = optionList(
@@ -103,7 +103,7 @@ export class Client {
   }
 }
 
-async function loginOf(process: Process, given: Given): Promise<Login> {
+async function loginOf(process: Process, given: ParsedArgs): Promise<Login> {
   const { env, credentials, machine } = process;
   const host = given.value('host') || env.MYSQL_HOST || 'localhost';
   const port = given.value('port') ?? '3306';
@@ -129,7 +129,7 @@ async function loginOf(process: Process, given: Given): Promise<Login> {
 /** A client program: it reads the option files and its arguments, and is given a way to the server that isn't open yet. */
 export function clientTool<K extends string>(
   call: { group: string; version: string; operands: string; options: readonly Option<K>[] },
-  run: (client: Client, given: Given<K>, usage: string) => Promise<number | void>,
+  run: (client: Client, given: ParsedArgs<K>, usage: string) => Promise<number | void>,
 ): Program {
   const options: readonly Option[] = [...call.options, ...COMMON];
   return (process) =>
@@ -143,11 +143,11 @@ export function clientTool<K extends string>(
       );
       const version = versionLine(process, call.version);
       const help = `${version}Usage: ${programName(process)} [OPTIONS] ${call.operands}\n\n${optionLines(options)}`;
-      const given = await readCall(process, { options, dialect, answers: { version, help } }, ['', ...args]);
+      const given = await parseCommandLine(process, { options, dialect, answers: { version, help } }, ['', ...args]);
       if (typeof given === 'number') return given;
       const patience = Number(given.value('connect-timeout')) * 1000 || undefined;
       try {
-        return await run(new Client(process, await loginOf(process, given), patience), given as Given<K>, help);
+        return await run(new Client(process, await loginOf(process, given), patience), given as ParsedArgs<K>, help);
       } catch (error) {
         if (!(error instanceof MysqlError)) throw error;
         return refuse(errorLine(error));

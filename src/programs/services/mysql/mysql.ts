@@ -5,7 +5,7 @@ import { identifier } from '../../../servers/sql/translation';
 import type { Process } from '../../../shell/process';
 import { cancellable, linesOf, orRefuse, readScript, StatementBuffer } from '../../kit/database';
 import { attempt, refuse } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { Prompter } from '../../kit/prompter';
 import { type Client, clientTool, errorLine, versionLine } from './client';
 import { boxed, summary, tabbed, vertical } from './results';
@@ -53,7 +53,7 @@ class Monitor {
 
   constructor(
     readonly client: Client,
-    readonly given: Given<(typeof options)[number]['key']>,
+    readonly given: ParsedArgs<(typeof options)[number]['key']>,
   ) {
     this.#process = client.process;
     this.#isInteractive = this.#isAtTerminal && !given.has('execute');
@@ -196,7 +196,7 @@ Type 'help;' or '\\h' for help. Type '\\c' to clear the current input statement.
     );
   }
 
-  /** At the prompt a connection that is gone, as after a failover, is made anew. */
+  /** At the prompt the client reconnects if the connection was lost, as after a failover. */
   async #query(sql: string): Promise<Result> {
     try {
       return await this.client.query(sql);

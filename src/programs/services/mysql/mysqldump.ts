@@ -3,9 +3,9 @@ import { MysqlError } from '../../../servers/mysql/error';
 import { flavourOf, isMariadb } from '../../../servers/mysql/flavour';
 import { clockOf } from '../../../servers/sql/functions';
 import { identifier } from '../../../servers/sql/translation';
-import { deliver } from '../../kit/database';
+import { writeDump } from '../../kit/database';
 import { refuse } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { type Client, clientTool } from './client';
 
@@ -20,7 +20,7 @@ const options = optionList(
   '--skip-comments  no comments',
   '--single-transaction, --quick, --routines, --triggers, --events  make no difference here',
 );
-type Choices = Given<(typeof options)[number]['key']>;
+type Choices = ParsedArgs<(typeof options)[number]['key']>;
 
 const isCommented = (given: Choices) => !given.has('compact') && !given.has('skip-comments');
 const comment = (given: Choices, text: string) => (isCommented(given) ? `\n--\n-- ${text}\n--\n\n` : '');
@@ -85,6 +85,6 @@ export const mysqldump = clientTool(
 ${text}
 -- Dump completed on ${clockOf(process.world, process.machine).text.replace(' 0', '  ')}\n`;
     const path = given.value('result-file');
-    await deliver(process, text, path, (reason) => `${tool}: Can't create/write to file '${path}' ("${reason}")`);
+    await writeDump(process, text, path, (reason) => `${tool}: Can't create/write to file '${path}' ("${reason}")`);
   },
 );

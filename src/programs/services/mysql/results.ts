@@ -8,10 +8,11 @@ const ESCAPES: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\
 
 export function boxed({ columns, rows }: Result, headings = true): string {
   const cells = rows.map((row) => row.map((cell) => cell ?? 'NULL'));
-  // Headings stand to the left also above numbers, a column is as wide as its bytes, and has room for NULL where that may come.
+  // Headings are left-aligned even above numbers. A column's width counts bytes, and fits NULL if the column is
+  // nullable.
   const laid = columns.map(({ name, isNumeric, isNullable }, at) => {
-    const least = cells.reduce((width, row) => Math.max(width, byteLength(row[at] ?? '')), isNullable ? 4 : 0);
-    return { heading: fill(name, least), least, align: isNumeric ? ('right' as const) : ('left' as const) };
+    const minWidth = cells.reduce((width, row) => Math.max(width, byteLength(row[at] ?? '')), isNullable ? 4 : 0);
+    return { heading: fill(name, minWidth), minWidth, align: isNumeric ? ('right' as const) : ('left' as const) };
   });
   return `${tableLines(mysql, laid, cells, { headings }).join('\n')}\n`;
 }

@@ -5,7 +5,7 @@ import { serverSettings } from '../../../servers/mysql/config';
 import { flavourOf } from '../../../servers/mysql/flavour';
 import { initialise, startMysql } from '../../../servers/mysql/server';
 import type { Process, Program } from '../../../shell/process';
-import { attend, orRefuse } from '../../kit/database';
+import { orRefuse, waitInForeground } from '../../kit/database';
 import { attempt, refuse } from '../../kit/errors';
 import { programName } from '../../kit/program';
 
@@ -51,7 +51,7 @@ export async function serve(process: Process, args: readonly string[]): Promise<
     return { pid, failure };
   });
   if (failure) refuse(failure);
-  await attend(process, pid);
+  await waitInForeground(process, pid);
 }
 
 export function serverTool(run: (process: Process, args: string[]) => Promise<void>): Program {

@@ -3,8 +3,8 @@ import { runPhp } from '../../../servers/php/run';
 import { PHP_VERSION, Script } from '../../../servers/php/script';
 import { listOf } from '../../../servers/php/value';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 
 const options = optionList(
   '-r, --run=VALUE',
@@ -30,7 +30,7 @@ const version = `PHP ${PHP_VERSION} (cli) (built: Jan  3 2023 16:17:26) ( NTS gc
 
 async function sourceOf(
   process: Process,
-  given: Given,
+  given: ParsedArgs,
   name: string | undefined,
 ): Promise<[file: string, text: string]> {
   const code = given.has('info') ? 'phpinfo();' : given.value('run');
@@ -44,7 +44,7 @@ async function sourceOf(
 }
 
 export const php: Program = async (process) => {
-  const given = await readCall(process, { options, usage, order: 'first', answers: { help: usage, version } });
+  const given = await parseCommandLine(process, { options, usage, order: 'first', answers: { help: usage, version } });
   if (typeof given === 'number') return given;
   const argv = [...(given.has('run') ? ['Standard input code'] : given.values('file')), ...given.operands];
   let source: [string, string];

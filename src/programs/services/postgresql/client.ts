@@ -10,7 +10,7 @@ import { quoted } from '../../../servers/sql/tokens';
 import type { Process, Program } from '../../../shell/process';
 import { askPassword, exchange, pause } from '../../kit/database';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, type Option, optionList } from '../../kit/options';
+import { type Option, optionList, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 
@@ -31,7 +31,7 @@ export const identifier = (name: string) =>
 export function postgresTool<K extends string>(
   operands: string,
   own: readonly Option<K>[],
-  run: (process: Process, given: Given<K>) => Promise<number | void>,
+  run: (process: Process, given: ParsedArgs<K>) => Promise<number | void>,
 ): Program {
   const options: readonly Option[] = [
     ...own,
@@ -48,7 +48,7 @@ export function postgresTool<K extends string>(
       const extra = given.operands[operands.match(/\S+/g)?.length ?? 0];
       if (extra !== undefined) refuse(`${name}: error: too many command-line arguments (first is "${extra}")\n${hint}`);
       try {
-        return await run(process, given as Given<K>);
+        return await run(process, given as ParsedArgs<K>);
       } catch (error) {
         if (!(error instanceof PostgresError)) throw error;
         return refuse(`${name}: error: ${error.message}`, name === 'psql' ? 2 : 1);
@@ -71,7 +71,7 @@ function connectionString(text = ''): Partial<Record<string, string>> {
     : { dbname: text };
 }
 
-export function loginOf({ env, credentials }: Process, given: Given, database?: string, role?: string): Login {
+export function loginOf({ env, credentials }: Process, given: ParsedArgs, database?: string, role?: string): Login {
   const named = connectionString(database);
   const user = named.user || given.value('username') || role || env.PGUSER || credentials.user;
   const port = named.port || given.value('port') || env.PGPORT || '5432';
@@ -120,7 +120,7 @@ export class Client {
     readonly connection: Connection,
   ) {}
 
-  static async open(process: Process, given: Given, login: Login): Promise<Client> {
+  static async open(process: Process, given: ParsedArgs, login: Login): Promise<Client> {
     const connect = async (password?: string | null) =>
       new Client(process, await reachServer(process, { ...login, password: password ?? undefined }));
     if (given.has('password')) return connect(await askPassword(process, 'Password: '));

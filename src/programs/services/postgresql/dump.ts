@@ -3,9 +3,9 @@ import { sequenceOf } from '../../../servers/postgresql/session';
 import type { Table } from '../../../servers/sql/table';
 import { quoted } from '../../../servers/sql/tokens';
 import type { Process } from '../../../shell/process';
-import { deliver } from '../../kit/database';
+import { writeDump } from '../../kit/database';
 import { refuse } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { type Client, CONNECTING, identifier } from './client';
 import { columnList, constraintText } from './describe';
@@ -29,7 +29,7 @@ export const comment = (text: string) => `--\n-- ${text}\n--\n\n`;
 const heading = ({ name, owner }: Table, type: string) =>
   `Name: ${name}; Type: ${type}; Schema: public; Owner: ${owner}`;
 
-function definition(table: Table, given: Given): string {
+function definition(table: Table, given: ParsedArgs): string {
   const columns = table.columns.map(
     ({ name, type, isCounted, isRequired, default: usual }) =>
       `    ${identifier(name)} ${(isCounted && SERIALS[type.name]) || type.name}${usual ? ` DEFAULT ${usual}` : ''}${isRequired ? ' NOT NULL' : ''}`,
@@ -44,7 +44,7 @@ function definition(table: Table, given: Given): string {
   return `${comment(heading(table, 'TABLE'))}${drop}CREATE TABLE ${nameOf(table)} (\n${columns.join(',\n')}\n);\n\n${owner}${grants.join('')}\n`;
 }
 
-async function data(client: Client, table: Table, given: Given): Promise<string> {
+async function data(client: Client, table: Table, given: ParsedArgs): Promise<string> {
   const result = await client.query(`SELECT * FROM ${nameOf(table)}`);
   const value = (cell: string | null, at: number) =>
     cell === null ? 'NULL' : result.columns[at]?.isNumeric ? cell : quoted(cell);
@@ -84,7 +84,7 @@ function creation(database: Database): string {
   return `CREATE DATABASE ${name} WITH TEMPLATE = template0 OWNER = ${identifier(database.datdba)};\n${access}\n\\connect ${name}\n\n`;
 }
 
-export async function dumpDatabase(client: Client, given: Given, creates: boolean): Promise<string> {
+export async function dumpDatabase(client: Client, given: ParsedArgs, creates: boolean): Promise<string> {
   const wanted = given.values('table').map((name) => name.replace(/^public\./, ''));
   const [database, all] = await client.inspect((session) => [session.database, session.tables] as const);
   const tables = all.filter(({ name }) => wanted.length === 0 || wanted.includes(name));
@@ -96,9 +96,9 @@ export async function dumpDatabase(client: Client, given: Given, creates: boolea
   return text + constraints(defined) + comment('PostgreSQL database dump complete');
 }
 
-export function write(process: Process, given: Given, text: string): Promise<void> {
+export function write(process: Process, given: ParsedArgs, text: string): Promise<void> {
   const path = given.value('file');
-  return deliver(
+  return writeDump(
     process,
     text,
     path,

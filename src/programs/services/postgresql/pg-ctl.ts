@@ -2,7 +2,7 @@ import { exists, normalizePath } from '../../../machine/files';
 import { killProcess } from '../../../machine/units';
 import { postmasterOf } from '../../../servers/postgresql/server';
 import { appendLog } from '../../../servers/sql/server';
-import { isGone, orRefuse, readScript } from '../../kit/database';
+import { orRefuse, readScript, waitForExit } from '../../kit/database';
 import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
 import { postgresTool } from './client';
@@ -63,7 +63,7 @@ export const pgCtl = postgresTool('start|stop|restart|reload|status|initdb', opt
     complain(`PID file "${datadir}/postmaster.pid" does not exist\nIs server running?`);
   if (pid && verb !== 'start') {
     process.transact((world) => killProcess(world, machine.name, pid, verb === 'reload' ? 'HUP' : 'INT'));
-    if (verb !== 'reload' && !(await isGone(process, pid, (Number(given.value('timeout')) || 60) * 1000)))
+    if (verb !== 'reload' && !(await waitForExit(process, pid, (Number(given.value('timeout')) || 60) * 1000)))
       complain('server does not shut down');
     await say(verb === 'reload' ? 'server signaled\n' : 'waiting for server to shut down.... done\nserver stopped\n');
   }

@@ -1,6 +1,6 @@
 import { normalizePath } from '../../../machine/files';
 import { postmasterOf } from '../../../servers/postgresql/server';
-import { attend } from '../../kit/database';
+import { waitInForeground } from '../../kit/database';
 import { refuse } from '../../kit/errors';
 import { optionList } from '../../kit/options';
 import { postgresTool } from './client';
@@ -25,6 +25,6 @@ export const postgres = postgresTool(
     const settings = given.given.flatMap(({ key, value }) => (key === 'D' ? [] : `-${key} ${value}`));
     const { isUp, output } = spawn(process, { datadir, options: settings.join(' '), log: null });
     await process.stderr.write(output);
-    return isUp ? attend(process, postmasterOf(process.machine, datadir)?.pid ?? 0) : 1;
+    return isUp ? waitInForeground(process, postmasterOf(process.machine, datadir)?.pid ?? 0) : 1;
   },
 );

@@ -5,7 +5,7 @@ import { quoted, unescaped } from '../../../servers/sql/tokens';
 import type { Process } from '../../../shell/process';
 import { cancellable, linesOf, orRefuse, readScript, StatementBuffer } from '../../kit/database';
 import { attempt, refuse } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { Prompter } from '../../kit/prompter';
 import { Client, CONNECTING, identifier, loginOf, newPassword, postgresTool } from './client';
 import { DESCRIPTIONS } from './describe';
@@ -57,7 +57,7 @@ class Psql {
 
   constructor(
     readonly process: Process,
-    readonly given: Given<(typeof options)[number]['key']>,
+    readonly given: ParsedArgs<(typeof options)[number]['key']>,
     private client: Client,
   ) {
     this.#format = {

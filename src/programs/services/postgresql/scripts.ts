@@ -1,7 +1,7 @@
 import { PostgresError } from '../../../servers/postgresql/error';
 import type { Process } from '../../../shell/process';
 import { refuse } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { Client, CONNECTING, identifier, loginOf, postgresTool } from './client';
 
@@ -10,7 +10,7 @@ import { Client, CONNECTING, identifier, loginOf, postgresTool } from './client'
 export const COMMON = [...optionList('-e, --echo  show the statement'), ...CONNECTING];
 const DROPPING = [...optionList("--if-exists  no error where it isn't there"), ...COMMON];
 
-export async function send(process: Process, given: Given, sql: string, what: string): Promise<void> {
+export async function send(process: Process, given: ParsedArgs, sql: string, what: string): Promise<void> {
   const client = await Client.open(
     process,
     given,

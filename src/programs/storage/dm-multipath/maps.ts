@@ -206,7 +206,7 @@ export function checkPaths(world: World, machine: Machine): void {
   }
 }
 
-/** What multipathd does when it starts, and when it is told to read its configuration anew. */
+/** What multipathd does when it starts, and when it is told to read its configuration again. */
 export function reconfigure(world: World, machine: Machine): void {
   for (const problem of new Config(machine).problems) say(world, machine, problem);
   assemble(world, machine);

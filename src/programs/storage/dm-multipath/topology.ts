@@ -1,6 +1,6 @@
 import { ioFailure, type Place, placeOf } from '../../../storage/io';
 import { activePath, isQueueing } from '../../../storage/multipath';
-import { gnuBinary, showSize } from '../../kit/size';
+import { formatSize, gnuBinary } from '../../kit/size';
 
 /** ALUA's priority of a path that is active and optimized. */
 const PRIORITY = 50;
@@ -33,7 +33,7 @@ export function topology(place: Place<'multipath'>, checks = true): string {
   });
   return [
     `${device.mapping}${device.mapping === wwid ? '' : ` (${wwid})`} ${device.name} ${vendor},${model}`,
-    `size=${showSize(device.size, gnuBinary)} features='${isQueueing(place) ? '1 queue_if_no_path' : '0'}' hwhandler='1 alua' wp=${device.readOnly ? 'ro' : 'rw'}`,
+    `size=${formatSize(device.size, gnuBinary)} features='${isQueueing(place) ? '1 queue_if_no_path' : '0'}' hwhandler='1 alua' wp=${device.readOnly ? 'ro' : 'rw'}`,
     ...lines,
     '',
   ].join('\n');

@@ -4,7 +4,7 @@ import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../.
 import { demote, down, type Outcome, promote } from '../../../storage/drbd/requests';
 import type { Side } from '../../../storage/drbd/side';
 import { statesOf } from '../../../storage/drbd/states';
-import { Refusal } from '../../kit/errors';
+import { CommandError } from '../../kit/errors';
 import { CONFIG_FILE, type Plan, plansFor, readConfig } from './config';
 import { loadDrbd } from './module';
 import { adjust, ask, type Result, sideFor } from './steps';
@@ -14,11 +14,11 @@ const RUN_MS = 100;
 const AGAIN = { again: 1000 };
 type Answer = AgentResult | typeof AGAIN;
 
-function caught<T>(work: () => T): T | Refusal {
+function caught<T>(work: () => T): T | CommandError {
   try {
     return work();
   } catch (error) {
-    if (error instanceof Refusal) return error;
+    if (error instanceof CommandError) return error;
     throw error;
   }
 }
@@ -44,7 +44,7 @@ class Action {
     else agentLog(this.call, level, text);
   }
 
-  #report(verb: string, { status, message }: Refusal): void {
+  #report(verb: string, { status, message }: CommandError): void {
     if (this.call.scratch.reported === message) return;
     this.call.scratch.reported = message;
     for (const line of [
@@ -59,7 +59,7 @@ class Action {
   #ask(verb: string, request: (side: Side) => Outcome): Result {
     const { side } = this;
     const result = side && ask(side, verb, request);
-    if (result instanceof Refusal) this.#report(verb, result);
+    if (result instanceof CommandError) this.#report(verb, result);
     return result;
   }
 
@@ -122,7 +122,7 @@ class Action {
     return this.#ask('down', down) ? AGAIN : this.#score();
   }
 
-  #withoutConfiguration(refusal: Refusal): Answer {
+  #withoutConfiguration(refusal: CommandError): Answer {
     const reason = `DRBD resource ${this.name} not found in configuration file ${this.file}.`;
     if (this.call.action !== 'stop') return { rc: OCF.notInstalled, reason };
     this.call.log?.(`ocf-exit-reason:${reason}\n`);
@@ -144,7 +144,7 @@ class Action {
     const reason = this.name === '' ? 'No resource name specified!' : isChecked && this.#misconfiguration();
     if (reason && action !== 'stop') return { rc: OCF.notConfigured, reason };
     const plan = caught(() => plansFor(machine, readConfig(machine, this.file), this.name)[0] as Plan);
-    if (plan instanceof Refusal) return this.#withoutConfiguration(plan);
+    if (plan instanceof CommandError) return this.#withoutConfiguration(plan);
     switch (action) {
       case 'start':
       case 'reload':
@@ -153,7 +153,7 @@ class Action {
         return this.#stop();
       case 'promote': {
         const result = this.#ask('primary', (side) => promote(side));
-        if (!this.side || (result instanceof Refusal && result.status === 17)) return { rc: OCF.error };
+        if (!this.side || (result instanceof CommandError && result.status === 17)) return { rc: OCF.error };
         return result ? AGAIN : this.#score();
       }
       case 'demote':

@@ -5,8 +5,8 @@ import { showGenerations } from '../../../storage/drbd/metadata';
 import { type Side, say } from '../../../storage/drbd/side';
 import { isDrbd9 } from '../../../storage/drbd/states';
 import { attempt, refuse } from '../../kit/errors';
-import { type Given, type Option, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { type Option, optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { CONFIG_FILE, type Plan, plansFor, readConfig } from './config';
 import { createMetadata, wipeMetadata } from './drbdmeta';
 import { needRoot, QUERIES, request, SETUP_OPTIONS, showAll } from './drbdsetup';
@@ -70,7 +70,7 @@ const OPTIONS: readonly Option[] = [
   ...optionList(...[...OVERRIDES].map(([name, kind]) => (kind === '?' ? `--${name}[=VALUE]` : `--${name}=VALUE`))),
 ];
 
-function overridden(plan: Plan, { given }: Given): Plan {
+function overridden(plan: Plan, { given }: ParsedArgs): Plan {
   const options = { ...plan.options };
   for (const { key, value } of given) {
     const kind = OVERRIDES.get(key);
@@ -81,10 +81,10 @@ function overridden(plan: Plan, { given }: Given): Plan {
   return { ...plan, options };
 }
 
-type Command = (process: Process, plan: Plan, given: Given, verb: string) => Promise<number | void>;
+type Command = (process: Process, plan: Plan, given: ParsedArgs, verb: string) => Promise<number | void>;
 
 const changing =
-  (change: (side: Side, plan: Plan, given: Given, verb: string) => Result): Command =>
+  (change: (side: Side, plan: Plan, given: ParsedArgs, verb: string) => Result): Command =>
   (process, plan, given, verb) =>
     request(process, (world, machine) =>
       verb === 'down' && !sideFor(world, machine, plan)
@@ -162,7 +162,7 @@ async function runHandler(process: Process, handler: string, name: string): Prom
   return status;
 }
 
-async function run(process: Process, given: Given): Promise<number | void> {
+async function run(process: Process, given: ParsedArgs): Promise<number | void> {
   const { stdout, machine } = process;
   const [verb, ...names] = given.operands;
   if (given.has('version')) return stdout.write(version(process));
@@ -195,7 +195,7 @@ async function run(process: Process, given: Given): Promise<number | void> {
 
 export const drbdadm: Program = async (process) => {
   // Older guides set the options for drbdsetup apart: `drbdadm -- --discard-my-data connect r0`.
-  const given = await readCall(
+  const given = await parseCommandLine(
     process,
     { options: OPTIONS, usage: "try 'drbdadm help'\n" },
     process.argv.filter((word) => word !== '--'),

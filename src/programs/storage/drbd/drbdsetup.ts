@@ -4,11 +4,11 @@ import { deviceName, isDrbd9 } from '../../../storage/drbd/states';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { patiently } from '../storage-utils/access';
 import { needModule } from './module';
 import { objectsOf, shortStates, status } from './status';
-import { ask, isRequest, REQUESTS, type Result, SetupFailure, sideFor } from './steps';
+import { ask, DrbdsetupError, isRequest, REQUESTS, type Result, sideFor } from './steps';
 
 export const SETUP_OPTIONS = optionList(
   '--force, --overwrite-data-of-peer',
@@ -30,7 +30,7 @@ export async function request(process: Process, change: (world: World, machine: 
   if (refusal) throw refusal;
 }
 
-type Query = (process: Process, side: Side, given: Given) => Promise<void>;
+type Query = (process: Process, side: Side, given: ParsedArgs) => Promise<void>;
 
 /** Nobody waits for a side that has stopped calling. */
 const waiting =
@@ -61,7 +61,7 @@ function sidesNamed({ world, machine }: Process, object: string): Side[] {
   );
 }
 
-export async function showAll(process: Process, given: Given): Promise<void> {
+export async function showAll(process: Process, given: ParsedArgs): Promise<void> {
   const shown = sidesNamed(process, 'all').map((side) => status(side, given.has('verbose'), given.has('statistics')));
   await process.stdout.write(
     shown.join('') || (isDrbd9(process.machine) ? '# No currently configured DRBD found.\n' : ''),
@@ -112,7 +112,7 @@ const run = tool<string>(
         });
       }
     } catch (error) {
-      if (error instanceof SetupFailure) refuse(error.said, error.status);
+      if (error instanceof DrbdsetupError) refuse(error.said, error.status);
       throw error;
     }
   },

@@ -7,7 +7,7 @@ import { deviceName, isDrbd9 } from '../../../storage/drbd/states';
 import { readContent } from '../../../storage/io';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import { Refusal, refuse } from '../../kit/errors';
+import { CommandError, refuse } from '../../kit/errors';
 import type { Plan } from './config';
 import { BAD_CONFIG } from './tokens';
 
@@ -48,7 +48,7 @@ function objectOf(machine: Machine, verb: string, { name, minor }: Subject): str
 }
 
 /** drbdsetup has failed. drbdadm adds which command that was. */
-export class SetupFailure extends Refusal {
+export class DrbdsetupError extends CommandError {
   readonly said: string;
 
   constructor(machine: Machine, verb: string, subject: Subject, text: string, status: number) {
@@ -61,9 +61,9 @@ export class SetupFailure extends Refusal {
   }
 }
 
-function denied(machine: Machine, verb: string, subject: Subject, denial: kernel.Denial): SetupFailure {
+function denied(machine: Machine, verb: string, subject: Subject, denial: kernel.Denial): DrbdsetupError {
   const [code, text] = kernel.DENIALS[denial];
-  return new SetupFailure(
+  return new DrbdsetupError(
     machine,
     verb,
     subject,
@@ -73,7 +73,7 @@ function denied(machine: Machine, verb: string, subject: Subject, denial: kernel
 }
 
 /** A refusal is given, not thrown: what the kernel did before it stays done. */
-export type Result = Refusal | 'blocked' | undefined;
+export type Result = CommandError | 'blocked' | undefined;
 
 export function ask(side: Side, verb: string, request: (side: Side) => kernel.Outcome): Result {
   const outcome = kernel.isSilent(side) ? 'blocked' : request(side);
@@ -95,7 +95,7 @@ export function knownSide(world: World, machine: Machine, plan: Plan, verb: stri
     : /status|role|state/.test(verb)
       ? 'No such resource'
       : 'Failure: (158) Unknown resource';
-  throw new SetupFailure(machine, verb, subjectOf(plan), text, 10);
+  throw new DrbdsetupError(machine, verb, subjectOf(plan), text, 10);
 }
 
 export const formatOf = (machine: Machine): string => (isDrbd9(machine) ? 'v09' : 'v08');

@@ -29,7 +29,7 @@ export function orphansOf(found: Found, first: number, nameOf: (number: number, 
  * A file system after its repair: whole, its log empty, its orphans in lost+found. It is of a new generation, so that a machine
  * which has kept it mounted meanwhile tears it again.
  */
-export function mended(found: Found, orphans: readonly Orphan[], time: number): Found {
+export function repaired(found: Found, orphans: readonly Orphan[], time: number): Found {
   const { damage: _, tree, ...rest } = found;
   const home = lostAndFound(found) ?? emptyDirectory(0o755, time);
   const entries = { ...home.entries, ...Object.fromEntries(orphans.map(({ name, inode }) => [name, inode])) };

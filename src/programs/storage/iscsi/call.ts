@@ -3,8 +3,8 @@ import { configured } from '../../../servers/iscsid/settings';
 import { Status } from '../../../servers/iscsid/state';
 import type { Process } from '../../../shell/process';
 import type { Settings } from '../../../world/lio';
-import { Refusal } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { CommandError } from '../../kit/errors';
+import { optionList, type ParsedArgs } from '../../kit/options';
 
 export const OPTIONS = optionList(
   '-m, --mode=MODE',
@@ -53,15 +53,15 @@ const ERRORS: Readonly<Record<number, string>> = {
 export const errorText = (status: number): string => ERRORS[status] ?? 'unknown error';
 
 /** Thrown, it ends iscsiadm with a status and these complaints. */
-export function complaint(status: number, ...lines: string[]): Refusal {
-  return new Refusal(lines.map((line) => `iscsiadm: ${line}`).join('\n'), status);
+export function complaint(status: number, ...lines: string[]): CommandError {
+  return new CommandError(lines.map((line) => `iscsiadm: ${line}`).join('\n'), status);
 }
 
 /** One run of iscsiadm. */
 export class Call {
   constructor(
     readonly process: Process,
-    readonly given: Given<(typeof OPTIONS)[number]['key']>,
+    readonly given: ParsedArgs<(typeof OPTIONS)[number]['key']>,
   ) {}
 
   print(...lines: string[]): Promise<void> {

@@ -84,7 +84,7 @@ async function ask(call: Call, portal: Portal, settings: Settings): Promise<Offe
   throw failed(Status.pduTimeout, `connection login retries (reopen_max) ${number('reopen_max')} exceeded`);
 }
 
-/** Without `-o`, records are made, written anew from iscsid.conf, and removed where the target is gone. */
+/** Without `-o`, records are created, rewritten from iscsid.conf, and removed if their target is gone. */
 async function discover(call: Call, portal: Portal, settings: Settings): Promise<void> {
   const { process, given } = call;
   const level = call.level(1);

@@ -2,7 +2,7 @@ import { FileError } from '../../../machine/files';
 import { Status } from '../../../servers/iscsid/state';
 import type { Program } from '../../../shell/process';
 import { attempt } from '../../kit/errors';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { Call, complaint, errorText, OPERATIONS, OPTIONS } from './call';
 import { versionOf } from './database';
 import { discoveryMode } from './discovery';
@@ -63,7 +63,7 @@ async function run(call: Call, name: string): Promise<void> {
 
 export const iscsiadm: Program = async (process) => {
   const named = process.argv.find((word) => MODES.has(word));
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options: OPTIONS,
     status: Status.invalid,
     usage: named ? `iscsiadm: ${notAllowed(named, '?')}\n` : TRY_HELP,

@@ -5,7 +5,7 @@ import { familyOf, type Group, isPartial } from '../../../storage/lvm/metadata';
 import { hasDuplicates } from '../../../storage/lvm/scan';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
 import { holdLock } from './locks';
-import { Failure, type Session } from './session';
+import { LvmError, type Session } from './session';
 
 export const ACTIVATE =
   '-a, --activate=y|n|ay|ey|sy|ly|en|ln|e|s  activate or not; a: as at boot; in a shared VG e: exclusively, s: shared';
@@ -28,7 +28,7 @@ export function requireClosed({ machine }: Session, vg: VolumeGroup, lv: Logical
     : device.holder
       ? 'in use'
       : 'is used by another device';
-  throw new Failure(`Logical volume ${vg.name}/${lv.name} ${how}.`);
+  throw new LvmError(`Logical volume ${vg.name}/${lv.name} ${how}.`);
 }
 
 function deactivate(lvm: Session, { vg }: Group, lv: LogicalVolume): void {
@@ -45,18 +45,18 @@ function activate(lvm: Session, group: Group, lv: LogicalVolume, mode: string): 
   if (lv.activationSkip && !given.has('ignoreactivationskip')) return;
   if ((mode === 'ay' && !isAutomatic(config, vg, lv)) || !isListed(config, 'volume_list', vg, lv)) return;
   if (hasDuplicates(lvm.scan(), group))
-    throw new Failure(`Cannot activate LVs in VG ${vg.name} while PVs appear on duplicate devices.`);
+    throw new LvmError(`Cannot activate LVs in VG ${vg.name} while PVs appear on duplicate devices.`);
   if (
     isPartial(group, lv) &&
     !given.has('partial') &&
     (given.value('activationmode') ?? config.text('activation/activation_mode')) !== 'partial'
   )
-    throw new Failure(`Refusing activation of partial LV ${name}.  Use '--activationmode partial' to override.`);
+    throw new LvmError(`Refusing activation of partial LV ${name}.  Use '--activationmode partial' to override.`);
   if (isNameTaken(lvm.machine, vg, lv))
-    throw new Failure(`device-mapper: create ioctl on ${mappingOf(vg.name, lv.name)} failed: Device or resource busy`);
+    throw new LvmError(`device-mapper: create ioctl on ${mappingOf(vg.name, lv.name)} failed: Device or resource busy`);
   const isShared = mode.startsWith('s');
   if (isShared && vg.cluster && familyOf(vg, lv).length > 1)
-    throw new Failure(
+    throw new LvmError(
       `Shared activation not compatible with LV type snapshot of ${name}`,
       `Failed to lock logical volume ${name}.`,
     );
@@ -73,7 +73,7 @@ export function setActive(lvm: Session, group: Group, lv: LogicalVolume, mode: s
 export function refresh(lvm: Session, group: Group, lv: LogicalVolume): void {
   if (!deviceOf(lvm.machine, group.vg, lv)) return;
   if (isPartial(group, lv))
-    throw new Failure(
+    throw new LvmError(
       `Refusing refresh of partial LV ${group.vg.name}/${lv.name}. Use '--activationmode partial' to override.`,
     );
   lvm.change((host) => activateVolume(host, group, lv));

@@ -1,7 +1,8 @@
 /** How many extents a command asks for, and where they are taken from. */
 import { extentsIn, freeAreas, freeExtents, type Group, volumeNamed } from '../../../storage/lvm/metadata';
 import type { Area, LogicalVolume, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
-import { Failure, Misuse, type Session } from './session';
+import { UsageError } from '../../kit/options';
+import { LvmError, type Session } from './session';
 import { readSize } from './sizes';
 
 export function memberAt(lvm: Session, { vg }: Group, path: string): PhysicalVolume | undefined {
@@ -14,7 +15,7 @@ export function spaceOn(lvm: Session, group: Group, paths: readonly string[]): A
   const { vg, devices } = group;
   const named = paths.map((path) => {
     const pv = memberAt(lvm, group, path);
-    if (!pv) throw new Failure(`Physical Volume "${path}" not found in Volume Group "${vg.name}".`);
+    if (!pv) throw new LvmError(`Physical Volume "${path}" not found in Volume Group "${vg.name}".`);
     return pv;
   });
   return (named.length > 0 ? [...new Set(named)] : vg.pvs)
@@ -54,7 +55,7 @@ export function amountOf({ given }: Session, vg: VolumeGroup, lv: LogicalVolume,
     O: origin && extentsIn(origin.segments),
   };
   const whole = wholes[of.charAt(0) as keyof typeof wholes];
-  if (whole === undefined) throw new Misuse('Specified LV does not have an origin LV.');
+  if (whole === undefined) throw new UsageError('Specified LV does not have an origin LV.');
   return { sign, extents: Math.floor((whole * Number(count)) / 100), isRounded: false, isShare: true };
 }
 
@@ -68,7 +69,7 @@ export function append(segments: Area[], area: Area): void {
 /** Moves extents from free areas to the end of segments: right behind the last one, else on its PV, else in one piece where possible. */
 export function allocate(segments: Area[], wanted: number, space: readonly Area[]): void {
   if (extentsIn(space) < wanted)
-    throw new Failure(`Insufficient free space: ${wanted} extents needed, but only ${extentsIn(space)} available`);
+    throw new LvmError(`Insufficient free space: ${wanted} extents needed, but only ${extentsIn(space)} available`);
   for (let left = wanted; left > 0; ) {
     const last = segments.at(-1);
     const free = space.filter(({ extents }) => extents > 0);

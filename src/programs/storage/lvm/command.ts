@@ -6,13 +6,13 @@ import { isStopped } from '../../../storage/lockspaces';
 import { Config, ConfigError } from '../../../storage/lvm/config';
 import { overlay, ParseError, parseText, type Section } from '../../../storage/lvm/text';
 import { getopt } from '../../kit/dialects';
-import { type Dialect, type Given, type Option, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { type Dialect, type Option, optionList, type ParsedArgs, UsageError } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 import { at } from '../storage-utils/access';
 import { reportFindings } from './findings';
 import { lockdProcess, lvmLockspaces } from './lockd';
-import { FAILED, Failure, Misuse, Session } from './session';
+import { FAILED, LvmError, Session } from './session';
 import { settingProblems } from './settings';
 import { readSize } from './sizes';
 
@@ -23,7 +23,7 @@ export interface Command {
   /** As `optionList` reads them. */
   readonly options?: readonly string[];
   /** Whether a call is one of its forms. Absent: every call is. */
-  readonly fits?: (given: Given) => boolean;
+  readonly fits?: (given: ParsedArgs) => boolean;
   /** It looks at no disk. */
   readonly offline?: true;
   run(lvm: Session): Promise<void> | void;
@@ -63,7 +63,7 @@ export const optionsOf = ({ options = [] }: Command): readonly Option[] => optio
 /** Fits calls with so many operands. */
 export const takes =
   (least: number, most = Number.POSITIVE_INFINITY) =>
-  ({ operands: { length } }: Given): boolean =>
+  ({ operands: { length } }: ParsedArgs): boolean =>
     length >= least && length <= most;
 
 const UNPARSED = 'Error during parsing of command line.';
@@ -90,7 +90,7 @@ async function readCommandLine(
   name: string,
   command: Command,
   words: readonly string[],
-): Promise<Given | number> {
+): Promise<ParsedArgs | number> {
   const options = optionsOf(command);
   const forms = indented(command.synopsis.map((form) => `${name} ${form}`.trim()));
   const answers = {
@@ -104,7 +104,7 @@ async function readCommandLine(
       (typed) => options.flatMap(({ long = [] }) => long).find((each) => each === typed.replaceAll('-', '')) ?? typed,
     ),
   );
-  const given = await readCall(process, { options, dialect, name, answers }, [name, ...joined]);
+  const given = await parseCommandLine(process, { options, dialect, name, answers }, [name, ...joined]);
   if (typeof given === 'number') return given;
   for (const { key, value } of given.given) {
     const problem =
@@ -124,17 +124,17 @@ async function readCommandLine(
   return INVALID;
 }
 
-function overrides(given: Given): Section {
+function overrides(given: ParsedArgs): Section {
   const tree: Section = new Map();
   const file = given.value('devicesfile');
-  if (file?.includes('/')) throw new Misuse('Invalid devices file name.');
+  if (file?.includes('/')) throw new UsageError('Invalid devices file name.');
   if (file !== undefined) tree.set('devices', parseText('use_devicesfile=1').set('devicesfile', file));
   if (given.has('nolocking')) tree.set('global', parseText('use_lvmlockd=0'));
   try {
     return overlay(tree, parseText(given.values('config').join('\n')));
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
-    throw new Misuse(`${error.message}\nFailed to set overridden configuration entries.`);
+    throw new UsageError(`${error.message}\nFailed to set overridden configuration entries.`);
   }
 }
 
@@ -142,7 +142,7 @@ function overrides(given: Given): Section {
 async function reachDisks(lvm: Session): Promise<void> {
   const { process, config } = lvm;
   if (process.credentials.uid !== 0)
-    throw new Failure(
+    throw new LvmError(
       'WARNING: Running as a non-root user. Functionality may be unavailable.',
       '/run/lock/lvm/P_global:aux: open failed: Permission denied',
     );
@@ -182,10 +182,10 @@ export async function runCommand(
     await command.run(lvm);
     return await end(lvm.status);
   } catch (error) {
-    if (error instanceof Failure) return end(FAILED, indented(error.lines));
+    if (error instanceof LvmError) return end(FAILED, indented(error.lines));
     if (error instanceof ConfigError) return end(NOT_STARTED, `${error.message}\n`);
     if (error instanceof FileError) return end(FAILED, `  ${error.path}: open failed: ${errorText[error.code]}\n`);
-    if (!(error instanceof Misuse)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     return end(INVALID, indented([...error.message.split('\n'), `Run \`${name} --help' for more information.`]));
   }
 }

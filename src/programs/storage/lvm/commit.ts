@@ -5,7 +5,7 @@ import { hasDuplicates } from '../../../storage/lvm/scan';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
 import type { BlockDevice } from '../../../world/storage';
 import { keepBackups } from './backup';
-import { Failure, type Session } from './session';
+import { LvmError, type Session } from './session';
 
 export const writeError = (device: BlockDevice): string =>
   `Error writing device ${devicePath(device)} at 4096 length 512.`;
@@ -16,19 +16,19 @@ export function requireUnchanged(lvm: Session, group: Group): VolumeGroup | unde
   const found = lvm.scan(true);
   const present = found.groups.find(({ vg }) => vg.uuid === uuid)?.vg;
   if (hasDuplicates(lvm.scan(), group))
-    throw new Failure(`Cannot update volume group ${name} with duplicate PV devices.`);
+    throw new LvmError(`Cannot update volume group ${name} with duplicate PV devices.`);
   if ((present?.seqno ?? 0) !== seqno)
-    throw new Failure(`Volume group "${name}" was changed by another command.`, `Failed to write VG ${name}.`);
+    throw new LvmError(`Volume group "${name}" was changed by another command.`, `Failed to write VG ${name}.`);
   return present;
 }
 
-/** Writes a group's changed metadata, and loads these LVs anew where they are active here. */
+/** Writes a group's changed metadata, and reloads those of these LVs that are active on this host. */
 export function commit(lvm: Session, group: Group, changed: readonly LogicalVolume[] = []): void {
   const { vg } = group;
   const before = requireUnchanged(lvm, group);
   const refusing = lvm.change((host) => writeGroup(host, group));
   if (refusing)
-    throw new Failure(
+    throw new LvmError(
       writeError(refusing),
       `Failed to write metadata to ${devicePath(refusing)}.`,
       `Failed to write VG ${vg.name}.`,

@@ -8,8 +8,8 @@ import { CHUNK } from '../../../storage/lvm/snapshot';
 import { removeDevices } from '../../../storage/udev';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
-import { Refusal, tool } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { CommandError, tool } from '../../kit/errors';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { type Column, tableLines } from '../../kit/table';
 import { lvm as style } from '../../kit/table-styles';
 import { SECTOR } from './sizes';
@@ -28,7 +28,7 @@ dmsetup
 `;
 const VERSION = 'Library version:   1.02.185 (2022-05-18)\nDriver version:    4.47.0\n';
 
-const failed = (...lines: string[]) => new Refusal([...lines, 'Command failed.'].join('\n'));
+const failed = (...lines: string[]) => new CommandError([...lines, 'Command failed.'].join('\n'));
 
 function numbers(machine: Machine, name: string, between = ':'): string {
   const device = deviceNamed(machine, name);
@@ -74,7 +74,7 @@ function tree(machine: Machine, name: string, indent = ' '): string[] {
   return [`${mapping ?? ''} (${numbers(machine, name)})`, ...branches];
 }
 
-function info(process: Process, given: Given, devices: readonly BlockDevice[]): string[] {
+function info(process: Process, given: ParsedArgs, devices: readonly BlockDevice[]): string[] {
   const rows = devices.map((device) => {
     const { mapping, major, minor, readOnly, links, name } = device;
     const open = devicesOn(process.machine, name).length || Number(isBusy(process.machine, device));
@@ -89,7 +89,7 @@ function info(process: Process, given: Given, devices: readonly BlockDevice[]): 
     );
     return given.has('noheadings')
       ? rows.map((row) => row.join(':'))
-      : tableLines({ ...style, start: '' }, [{ heading: 'Name', least: 16 }, ...right, 'UUID'], rows);
+      : tableLines({ ...style, start: '' }, [{ heading: 'Name', minWidth: 16 }, ...right, 'UUID'], rows);
   }
   return rows.flatMap(([name, major, minor, state, open, count, event, uuid], at) => [
     `Name:              ${name}`,
@@ -121,7 +121,7 @@ function remove(process: Process, devices: readonly BlockDevice[]): readonly Blo
   );
 }
 
-function run(process: Process, given: Given): string[] {
+function run(process: Process, given: ParsedArgs): string[] {
   const { machine } = process;
   const [verb = '', ...names] = given.operands;
   if (verb === 'version' || verb === 'help') return [(verb === 'help' ? USAGE : VERSION).trimEnd()];

@@ -4,7 +4,7 @@ import type { Process } from '../../../shell/process';
 import { devicePath, findDevice } from '../../../storage/devices';
 import { readContent, readSignature } from '../../../storage/io';
 import { mountsOf } from '../../../storage/mounts';
-import { Refusal, tool } from '../../kit/errors';
+import { CommandError, tool } from '../../kit/errors';
 import { optionList } from '../../kit/options';
 import { at } from '../storage-utils/access';
 import { readSize } from './sizes';
@@ -14,7 +14,7 @@ export const FSADM_MOUNTED = 3;
 
 const USAGE = 'Usage: fsadm [-y] check <device>\n       fsadm [-y] resize <device> [<new_size>[BKMGTPE]]\n';
 
-const failed = (why: string) => new Refusal(`fsadm: ${why}`);
+const failed = (why: string) => new CommandError(`fsadm: ${why}`);
 
 interface Subject {
   readonly process: Process;
@@ -69,7 +69,7 @@ async function run(process: Process, [action, named = '', size]: readonly string
   if (!/^(xfs|ext\d)$/.test(type))
     throw failed(`Filesystem "${type}" on device "${subject.path}" is not supported by this tool.`);
   if (action === 'check') {
-    // fsck's 1 says that it has mended something.
+    // fsck's 1 says that it has repaired something.
     const [argv, worst] = type === 'xfs' ? [['xfs_repair', '-n'], 0] : [['fsck', '-f', '-p'], 1];
     return Number((await process.run([...argv, subject.path])) > worst);
   }

@@ -6,7 +6,7 @@ import type { DlmLock } from '../../../world/dlm';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
 import { patiently } from '../storage-utils/access';
 import { GLOBAL_LOCKSPACE, lockdProcess, lockspaceName } from './lockd';
-import { Failure, type Session } from './session';
+import { LvmError, type Session } from './session';
 
 export const NO_LOCK_MANAGER = 'Start a lock manager, lvmlockd did not find one running.';
 export const NO_GLOBAL_LOCKSPACE = 'Global lock failed: check that global lockspace is started';
@@ -35,17 +35,17 @@ export async function lockGlobal(
 ): Promise<void> {
   if (!usesLockd(lvm)) return;
   if (!lockdProcess(lvm.machine)) {
-    if (mode === 'ex') throw new Failure('Global lock failed: check that lvmlockd is running.');
+    if (mode === 'ex') throw new LvmError('Global lock failed: check that lvmlockd is running.');
     lvm.warnOnce('Reading without shared global lock.');
   } else if (!(await join(lvm, GLOBAL_LOCKSPACE))) {
-    if (mode === 'ex') throw new Failure(...refusal);
+    if (mode === 'ex') throw new LvmError(...refusal);
     lvm.warnOnce(NO_LOCK_MANAGER, 'Skipping global lock: lockspace not found or started');
   }
 }
 
 export async function startLockspace(lvm: Session, vg: VolumeGroup): Promise<void> {
   if (isStarted(lvm, vg)) return;
-  const failed = (why: string) => new Failure(`VG ${vg.name} start failed: ${why}`);
+  const failed = (why: string) => new LvmError(`VG ${vg.name} start failed: ${why}`);
   const cluster = lvm.machine.dlm?.daemon?.cluster;
   if (!lockdProcess(lvm.machine)) throw failed('lvmlockd is not running');
   if (cluster === undefined) throw failed('lock manager dlm is not running');
@@ -57,14 +57,14 @@ export async function startLockspace(lvm: Session, vg: VolumeGroup): Promise<voi
 
 export function stopLockspace(lvm: Session, vg: VolumeGroup): void {
   if (activeVolumes(lvm.machine, vg).length > 0)
-    throw new Failure(`VG ${vg.name} stop failed: LVs must first be deactivated`);
+    throw new LvmError(`VG ${vg.name} stop failed: LVs must first be deactivated`);
   lvm.change(({ world, machine }) => leaveLockspace(world, machine, lockspaceName(vg.name)));
 }
 
 /** Before a shared VG's lockspace goes for good. */
 export function requireAlone({ machine }: Session, vg: VolumeGroup): void {
   if (vg.cluster && (lockspaceOf(machine, lockspaceName(vg.name))?.members.length ?? 0) > 1)
-    throw new Failure(`Lockspace for "${vg.name}" not stopped on other hosts`);
+    throw new LvmError(`Lockspace for "${vg.name}" not stopped on other hosts`);
 }
 
 /** Snapshots go by their origin's lock. */
@@ -79,9 +79,9 @@ export function requireLock(
   ...more: string[]
 ): void {
   if (!vg.cluster) return;
-  if (!isStarted(lvm, vg)) throw new Failure(`LV ${vg.name}/${lv.name} lock failed: lockspace is inactive`, ...more);
+  if (!isStarted(lvm, vg)) throw new LvmError(`LV ${vg.name}/${lv.name} lock failed: lockspace is inactive`, ...more);
   if (isContested(lvm.machine, lockspaceName(vg.name), resourceOf(vg, lv), mode))
-    throw new Failure(`LV locked by other host: ${vg.name}/${lv.name}`, ...more);
+    throw new LvmError(`LV locked by other host: ${vg.name}/${lv.name}`, ...more);
 }
 
 /** Null lets it go. */

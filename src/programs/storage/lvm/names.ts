@@ -2,7 +2,8 @@ import { randomInteger } from '../../../kernel/random';
 import { exists } from '../../../machine/files';
 import { volumeNamed } from '../../../storage/lvm/metadata';
 import type { VolumeGroup } from '../../../world/lvm';
-import { Failure, Misuse, type Session } from './session';
+import { UsageError } from '../../kit/options';
+import { LvmError, type Session } from './session';
 
 const SIGNS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const LONGEST = 127;
@@ -34,19 +35,19 @@ export function nameProblem(name: string): string | undefined {
 
 export function checkNewGroupName(lvm: Session, name: string): void {
   const problem = nameProblem(name);
-  if (problem) throw new Misuse(`${problem}\nNew volume group name "${name}" is invalid.`);
-  if (exists(lvm.machine, `/dev/${name}`)) throw new Misuse(`/dev/${name}: already exists in filesystem`);
+  if (problem) throw new UsageError(`${problem}\nNew volume group name "${name}" is invalid.`);
+  if (exists(lvm.machine, `/dev/${name}`)) throw new UsageError(`/dev/${name}: already exists in filesystem`);
 }
 
 export function checkNewVolumeName(vg: VolumeGroup, name: string): void {
   const [reserved] =
     /^(pvmove|snapshot)|_([ct]data|[crt]meta|corig|[mr]image|mlog|pmspare|vdata|vorigin)/.exec(name) ?? [];
   if (reserved)
-    throw new Misuse(
+    throw new UsageError(
       `Names ${reserved.startsWith('_') ? 'including' : 'starting'} "${reserved}" are reserved. Please choose a different LV name.`,
     );
-  if (nameProblem(name)) throw new Misuse(`Logical volume name "${name}" is invalid.`);
-  if (volumeNamed(vg, name)) throw new Failure(`Logical Volume "${name}" already exists in volume group "${vg.name}"`);
+  if (nameProblem(name)) throw new UsageError(`Logical volume name "${name}" is invalid.`);
+  if (volumeNamed(vg, name)) throw new LvmError(`Logical Volume "${name}" already exists in volume group "${vg.name}"`);
 }
 
 /** Tags after `--addtag` and `--deltag`. */

@@ -6,24 +6,19 @@ import type { Host } from '../../../storage/lvm/metadata';
 import { type Scan, type Scanned, scan } from '../../../storage/lvm/scan';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
 
 export const FAILED = 5;
 
 /** Ends the work on one volume, or the command. Its lines go to the error stream. */
-export class Failure extends Error {
-  override readonly name = 'Failure';
+export class LvmError extends Error {
+  override readonly name = 'LvmError';
   readonly lines: readonly string[];
 
   constructor(...lines: string[]) {
     super(lines.join('\n'));
     this.lines = lines;
   }
-}
-
-/** A command line that makes no sense: LVM adds where to find help. */
-export class Misuse extends Error {
-  override readonly name = 'Misuse';
 }
 
 /** One run of an LVM command. What it prints is kept until it asks or ends, so that nothing comes between its reading and writing. */
@@ -35,7 +30,7 @@ export class Session implements Host {
   constructor(
     readonly process: Process,
     readonly command: string,
-    readonly given: Given,
+    readonly given: ParsedArgs,
     readonly config: Config,
   ) {}
 
@@ -83,7 +78,7 @@ export class Session implements Host {
       try {
         await work(item);
       } catch (error) {
-        if (!(error instanceof Failure)) throw error;
+        if (!(error instanceof LvmError)) throw error;
         this.fail(...error.lines);
       }
     }
@@ -101,7 +96,7 @@ export class Session implements Host {
       await stderr.write(`${question} [y/n]: `);
       const answer = (await stdin.readLine())?.trim();
       if (answer === undefined) await stderr.write('[n]\n');
-      if (answer === undefined || /^no?$/i.test(answer)) throw new Failure(...refusal);
+      if (answer === undefined || /^no?$/i.test(answer)) throw new LvmError(...refusal);
       if (/^y(es?)?$/i.test(answer)) return;
       this.warn(`WARNING: Invalid input '${answer}'.`);
     }

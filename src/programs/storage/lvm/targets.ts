@@ -3,11 +3,12 @@ import { activeVolumes } from '../../../storage/lvm/mapper';
 import { type Group, missingPvs, volumeNamed } from '../../../storage/lvm/metadata';
 import { groupOf } from '../../../storage/lvm/scan';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
+import { UsageError } from '../../kit/options';
 import { isStarted, lockGlobal, usesLockd } from './locks';
 import { splitName } from './names';
 import { type Row, rowsOf } from './report/rows';
 import { selection } from './report/selection';
-import { Failure, Misuse, type Session } from './session';
+import { LvmError, type Session } from './session';
 
 /** What a command wants of a VG. */
 export interface Intent {
@@ -44,9 +45,9 @@ function whyHidden(lvm: Session, vg: VolumeGroup, intent: Intent): string | unde
 export function admit(lvm: Session, group: Group, intent: Intent): Group {
   const { vg } = group;
   const hidden = whyHidden(lvm, vg, intent);
-  if (hidden) throw new Failure(hidden);
+  if (hidden) throw new LvmError(hidden);
   if (vg.cluster && usesLockd(lvm) && !intent.unlocked && !isStarted(lvm, vg)) {
-    if (intent.writes) throw new Failure(`Cannot access VG ${vg.name} due to failed lock.`);
+    if (intent.writes) throw new LvmError(`Cannot access VG ${vg.name} due to failed lock.`);
     lvm.warnOnce(`Reading VG ${vg.name} without a lock.`);
   }
   const missing = missingPvs(group);
@@ -56,7 +57,7 @@ export function admit(lvm: Session, group: Group, intent: Intent): Group {
       `WARNING: VG ${vg.name} is missing PV ${uuid} (last written to ${hint}).`,
     );
   if (missing.length > 0 && intent.writes && !intent.partial)
-    throw new Failure(
+    throw new LvmError(
       `Cannot change VG ${vg.name} while PVs are missing.`,
       'See vgreduce --removemissing and vgextend --restoremissing.',
       `Cannot process volume group ${vg.name}`,
@@ -66,28 +67,28 @@ export function admit(lvm: Session, group: Group, intent: Intent): Group {
 
 export function namedGroup(lvm: Session, operand: string, intent: Intent): Group {
   const [name, volume] = splitName(operand);
-  if (volume !== undefined) throw new Misuse(`Invalid volume group name ${name}/${volume}.`);
+  if (volume !== undefined) throw new UsageError(`Invalid volume group name ${name}/${volume}.`);
   const all = lvm.scan().groups.filter(({ vg }) => vg.name === name);
   const own = all.filter(({ vg }) => !lvm.config.isForeign(vg.systemId));
   if (own.length > 1)
-    throw new Failure(
+    throw new LvmError(
       `Multiple VGs found with the same name: skipping ${name}`,
       'Use --select vg_uuid=<uuid> in place of the VG name.',
     );
   const group = own[0] ?? all[0];
-  if (!group) throw new Failure(`Volume group "${name}" not found`, `Cannot process volume group ${name}`);
+  if (!group) throw new LvmError(`Volume group "${name}" not found`, `Cannot process volume group ${name}`);
   return admit(lvm, group, intent);
 }
 
 function volumeIn({ vg }: Group, name: string): LogicalVolume {
   const lv = volumeNamed(vg, name);
-  if (!lv) throw new Failure(`Failed to find logical volume "${vg.name}/${name}"`);
+  if (!lv) throw new LvmError(`Failed to find logical volume "${vg.name}/${name}"`);
   return lv;
 }
 
 export function namedVolume(lvm: Session, operand: string, intent: Intent): { group: Group; lv: LogicalVolume } {
   const [vg, name] = splitName(operand);
-  if (name === undefined) throw new Misuse('Please specify a logical volume path.');
+  if (name === undefined) throw new UsageError('Please specify a logical volume path.');
   const group = namedGroup(lvm, vg, intent);
   return { group, lv: volumeIn(group, name) };
 }
@@ -145,9 +146,9 @@ export async function physicalRows(lvm: Session, operands = operandsOf(lvm)): Pr
   await lvm.each(operands, (operand) => {
     if (operand.startsWith('@')) return rows.push(...all.filter(({ pv }) => hasTag(operand, pv?.tags ?? [])));
     const named = lvm.deviceAt(operand, found);
-    if (named?.excluded) throw new Failure(`Cannot use ${operand}: ${named.excluded}`);
+    if (named?.excluded) throw new LvmError(`Cannot use ${operand}: ${named.excluded}`);
     const row = named && all.find(({ device }) => device?.name === named.device.name);
-    if (!row) throw new Failure(`Failed to find physical volume "${operand}".`);
+    if (!row) throw new LvmError(`Failed to find physical volume "${operand}".`);
     return rows.push(row);
   });
   const { fits, level } = selection(lvm, 'pv');

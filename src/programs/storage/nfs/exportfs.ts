@@ -16,7 +16,7 @@ import {
 import { ETAB, keepLines, NFSD, namesIn, STATE } from '../../../servers/nfs/state';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, letters } from '../../kit/options';
+import { letters, type ParsedArgs } from '../../kit/options';
 
 const USAGE = 'usage: exportfs [-adfhioruvs] [host:/path]\n';
 const LOCK = `${STATE}/.etab.lock`;
@@ -66,7 +66,7 @@ class Reading {
     return all;
   }
 
-  async operands(given: Given): Promise<Export[]> {
+  async operands(given: ParsedArgs): Promise<Export[]> {
     const options = commaList(given.value('o'));
     const problem = optionProblem(options, 'command line', 0);
     if (problem) return this.fail(problem);
@@ -107,7 +107,7 @@ class Reading {
   }
 }
 
-function listed({ machine }: Process, entry: Export, given: Given): string {
+function listed({ machine }: Process, entry: Export, given: ParsedArgs): string {
   const { path, client } = entry;
   // Only a kernel that can be asked says that `secure` may differ from flavour to flavour.
   const words = spelledOut(entry, true).filter((word) => word !== 'secure' || exists(machine, `${NFSD}/threads`));
@@ -117,7 +117,7 @@ function listed({ machine }: Process, entry: Export, given: Given): string {
   return `${head}\t${clientKind(client) === 'world' ? '<world>' : client}${given.has('v') ? options : ''}\n`;
 }
 
-async function withdrawn(reading: Reading, given: Given): Promise<Export[]> {
+async function withdrawn(reading: Reading, given: ParsedArgs): Promise<Export[]> {
   const table = await reading.file(ETAB);
   if (given.has('a')) return [];
   const names = (await reading.operands(given)).map(nameOf);
@@ -128,7 +128,7 @@ async function withdrawn(reading: Reading, given: Given): Promise<Export[]> {
   return table.filter((entry) => !names.includes(nameOf(entry)));
 }
 
-async function extended(reading: Reading, given: Given): Promise<Export[]> {
+async function extended(reading: Reading, given: ParsedArgs): Promise<Export[]> {
   const configured = given.has('i') ? [] : await reading.configured();
   if (configured.length === 0 && given.has('v') && !given.has('i')) await reading.warn('No file systems exported!');
   const withConfigured = (entry: Export) => ({

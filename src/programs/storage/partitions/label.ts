@@ -127,14 +127,14 @@ export class Label {
 
   /** Free space. A logical partition has its own boot record, `lead` sectors before it. */
   gaps(logical = false, lead = 1): Span[] {
-    const room = logical ? this.extended : this.usable;
-    if (!room) return [];
+    const area = logical ? this.extended : this.usable;
+    if (!area) return [];
     const margin = logical ? lead : 0;
     const taken = this.siblings(logical);
-    return [room.first, ...taken.map(({ last }) => last + 1)]
+    return [area.first, ...taken.map(({ last }) => last + 1)]
       .map((first, index) => ({
         first: first + margin,
-        last: (taken[index]?.first ?? room.last + 1 + margin) - 1 - margin,
+        last: (taken[index]?.first ?? area.last + 1 + margin) - 1 - margin,
       }))
       .filter((gap) => lengthOf(gap) > 0);
   }
@@ -144,8 +144,8 @@ export class Label {
     const logical = this.isLogical(entry);
     const next = this.siblings(logical).find(({ first }) => first > entry.first);
     const inner = isExtended(entry) ? this.siblings(true).at(-1) : undefined;
-    const room = (logical && this.extended) || this.usable;
-    return { first: inner?.last ?? entry.first, last: next ? next.first - (logical ? 2 : 1) : room.last };
+    const area = (logical && this.extended) || this.usable;
+    return { first: inner?.last ?? entry.first, last: next ? next.first - (logical ? 2 : 1) : area.last };
   }
 
   add(number: number, { first, last }: Span, type: string): Entry {

@@ -29,7 +29,10 @@ function lowest(process: Process, device: BlockDevice | undefined): BlockDevice 
   );
 }
 
-/** Opens a drive, and waits while its session is being mended. Undefined: it takes no SCSI commands. Refuses with `complaint`. */
+/**
+ * Opens a drive, waiting while its session recovers. Returns undefined if it takes no SCSI commands. Fails with
+ * `complaint`.
+ */
 export async function openDrive(
   process: Process,
   path: string,

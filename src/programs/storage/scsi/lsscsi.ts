@@ -3,7 +3,7 @@ import { diskState } from '../../../servers/iscsid/sysfs';
 import { blockDevices } from '../../../storage/devices';
 import { refuse, tool } from '../../kit/errors';
 import { optionsIn } from '../../kit/options';
-import { showSize } from '../../kit/size';
+import { formatSize } from '../../kit/size';
 import { identity, scsiId } from './drive';
 
 const usage = `Usage: lsscsi [OPTION]... [<h:c:t:l>]
@@ -53,7 +53,7 @@ export const lsscsi = tool(
         device: `[${major}:${minor}]`,
         scsi_id: `  ${isDisk ? scsiId(drive) : '-'}`,
         generic: `  /dev/sg${disk?.generic ?? index}`.padEnd(11),
-        size: `  ${(isDisk ? showSize(size, SIZE) : '-').padStart(6)}`,
+        size: `  ${(isDisk ? formatSize(size, SIZE) : '-').padStart(6)}`,
         long: `\n  state=${session && disk ? diskState(session, disk) : 'running'} queue_depth=32 scsi_level=${session ? 7 : 6} type=${isDisk ? 0 : 5} device_blocked=0 timeout=30`,
       };
       const wwn = given.has('wwn') ? (drive.wwn ? `0x${drive.wwn}` : '').padEnd(36) : '';

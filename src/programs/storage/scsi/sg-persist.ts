@@ -4,7 +4,7 @@ import { isOn } from '../../../servers/lio/settings';
 import type { Process } from '../../../shell/process';
 import type { Place } from '../../../storage/io';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, optionsIn } from '../../kit/options';
+import { optionsIn, type ParsedArgs } from '../../kit/options';
 import { identity, NOT_SCSI, openDrive } from './drive';
 import { REPORTS } from './reports';
 
@@ -56,13 +56,13 @@ const VERDICTS: Readonly<Record<Sense | 'unsupported', Verdict>> = {
 };
 const CONTRADICTION = 31;
 
-function hexadecimal(given: Given, option: string): string {
+function hexadecimal(given: ParsedArgs, option: string): string {
   const digits = /^(?:0x)?0*([0-9a-f]{1,16})/.exec((given.value(option) ?? '0').toLowerCase())?.[1];
   return digits ?? refuse(`bad argument to '--${option}'`);
 }
 
 /** The one service action that was asked for. */
-async function actionOf({ stderr }: Process, given: Given): Promise<string> {
+async function actionOf({ stderr }: Process, given: ParsedArgs): Promise<string> {
   const [change, ...moreChanges] = Object.keys(CHANGES).filter((option) => given.has(option));
   const [report, ...moreReports] = Object.keys(REPORTS).filter((option) => given.has(option));
   if (given.has('out')) {

@@ -24,7 +24,7 @@ export interface Outcome {
   readonly error?: FileError;
 }
 
-/** So much of a stream, or of chance, is kept in a file. */
+/** The most of a stream, or of random data, that is kept in a file. */
 const FILE_MAX = 32 * 2 ** 20;
 const CHUNK = 65536;
 
@@ -52,17 +52,17 @@ export async function take(
   const input = path === undefined ? process.stdin : await openInput(process, path);
   if (path && inode?.kind === 'file' && inode.size !== undefined)
     return part(fileSize(inode), [...bytesAt(0, inode.content), ...(readMedium(process.machine, path) ?? [])]);
-  // Of more chance than a disk keeps only the beginning is drawn; zeros stand for the rest.
-  const isChance = /^\/dev\/u?random$/.test(path ?? '') && limit > KEPT_MAX;
+  // If there is more random data than a disk keeps, only the start is generated and the rest is zeros.
+  const isRandom = /^\/dev\/u?random$/.test(path ?? '') && limit > KEPT_MAX;
   const parts: string[] = [];
   let size = 0;
-  while (size < (isChance ? CHUNK : Math.min(skip + limit, FILE_MAX + 1))) {
+  while (size < (isRandom ? CHUNK : Math.min(skip + limit, FILE_MAX + 1))) {
     const text = await input.read();
     if (text === null) break;
     parts.push(text);
     size += byteLength(text);
   }
-  const data = part(isChance ? Number.POSITIVE_INFINITY : size, bytesAt(0, joinAll(parts)));
+  const data = part(isRandom ? Number.POSITIVE_INFINITY : size, bytesAt(0, joinAll(parts)));
   return size > FILE_MAX && skip + limit > size ? { ...data, error: new FileError('ENOSPC', from ?? '') } : data;
 }
 
@@ -95,8 +95,8 @@ export async function put(process: Process, to: string | undefined, data: Data, 
   }
 }
 
-const fitted = (data: Data, room: number, path: string): Outcome =>
-  data.size <= room ? { size: data.size } : { size: Math.max(0, room), error: new FileError('ENOSPC', path) };
+const fitted = (data: Data, available: number, path: string): Outcome =>
+  data.size <= available ? { size: data.size } : { size: Math.max(0, available), error: new FileError('ENOSPC', path) };
 
 async function toDevice(process: Process, path: string, data: Data, { seek, isDirect }: Placing): Promise<Outcome> {
   const device = await openDevice(process, path, 'write');
@@ -117,14 +117,14 @@ async function toDevice(process: Process, path: string, data: Data, { seek, isDi
 async function toFile(process: Process, path: string, data: Data, { seek, keepsRest }: Placing): Promise<Outcome> {
   (await openOutput(process, path, { append: keepsRest || seek > 0 })).close();
   const isText = data.extents.some(({ content }) => content.kind === 'bytes' && content.text.length > CHUNK);
-  const room = isText ? charactersLeft(process.machine) : Number.POSITIVE_INFINITY;
+  const available = isText ? charactersLeft(process.machine) : Number.POSITIVE_INFINITY;
   return process.transact((_, machine) => {
     const file = writeFile(machine, path, '', { ...changing(process), append: true });
     if (!keepsRest) setLength(file, seek);
     const length = fileSize(file);
     const held = heldBytes(file);
     const reused = Math.max(0, held - seek);
-    const outcome = fitted(data, Math.min(room, spaceLeft(machine, path) ?? FILE_MAX) + reused, path);
+    const outcome = fitted(data, Math.min(available, spaceLeft(machine, path) ?? FILE_MAX) + reused, path);
     const range = { start: seek, end: seek + outcome.size };
     const extents = within(shifted(data.extents, seek), range);
     const isImage =

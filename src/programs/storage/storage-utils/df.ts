@@ -3,8 +3,8 @@ import type { Process, Program } from '../../../shell/process';
 import { findDevice } from '../../../storage/devices';
 import { type Mount, mountOf, mountsOf, mountTable } from '../../../storage/mounts';
 import { type Usage, usage } from '../../../storage/space';
-import { type Given, optionList } from '../../kit/options';
-import { gnuBinary, gnuDecimal, showSize } from '../../kit/size';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { formatSize, gnuBinary, gnuDecimal } from '../../kit/size';
 import { type Column, table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { withOptions } from '../../options';
@@ -15,9 +15,9 @@ interface Line {
 }
 
 /** Sizes in the unit that the options ask for, rounded up. */
-function sizeText(options: Given): { title: string; show: (bytes: number) => string } {
-  if (options.has('human')) return { title: 'Size', show: (bytes) => showSize(bytes, gnuBinary) };
-  if (options.has('si')) return { title: 'Size', show: (bytes) => showSize(bytes, gnuDecimal) };
+function sizeText(options: ParsedArgs): { title: string; show: (bytes: number) => string } {
+  if (options.has('human')) return { title: 'Size', show: (bytes) => formatSize(bytes, gnuBinary) };
+  if (options.has('si')) return { title: 'Size', show: (bytes) => formatSize(bytes, gnuDecimal) };
   const unit = options.has('mebi') ? 2 ** 20 : 1024;
   const title = options.has('portable') ? '1024-blocks' : unit === 1024 ? '1K-blocks' : '1M-blocks';
   return { title, show: (bytes) => String(Math.ceil(bytes / unit)) };
@@ -27,9 +27,9 @@ function percent(used: number, available: number): string {
   return used + available === 0 ? '-' : `${Math.ceil((used * 100) / (used + available))}%`;
 }
 
-function cells({ mount, usage: full }: Line, options: Given, show: (bytes: number) => string): string[] {
+function cells({ mount, usage: full }: Line, options: ParsedArgs, show: (bytes: number) => string): string[] {
   const inodes = options.has('inodes');
-  const count = (value: number) => (options.has('human') ? showSize(value, gnuBinary) : String(value));
+  const count = (value: number) => (options.has('human') ? formatSize(value, gnuBinary) : String(value));
   const numbers = !full
     ? ['0', '0', '0', '-']
     : inodes
@@ -44,7 +44,7 @@ function cells({ mount, usage: full }: Line, options: Given, show: (bytes: numbe
 }
 
 /** File systems of a call: those of its operands, else all that hold something. */
-async function chosen(process: Process, options: Given): Promise<{ lines: Line[]; status: number }> {
+async function chosen(process: Process, options: ParsedArgs): Promise<{ lines: Line[]; status: number }> {
   const mounts = mountTable(process.machine);
   const line = (mount: Mount): Line => ({ mount, usage: usage(process.machine, mounts, mount) });
   if (options.operands.length === 0) {
@@ -114,9 +114,9 @@ export const df: Program = (process) =>
             options.has('portable') ? 'Capacity' : 'Use%',
           ];
       const columns: Column[] = [
-        { heading: 'Filesystem', least: 14 },
+        { heading: 'Filesystem', minWidth: 14 },
         ...(options.has('type') ? [{ heading: 'Type' }] : []),
-        ...head.map((heading, at) => ({ heading, align: 'right' as const, least: at < 3 ? 5 : 4 })),
+        ...head.map((heading, at) => ({ heading, align: 'right' as const, minWidth: at < 3 ? 5 : 4 })),
         { heading: 'Mounted on' },
       ];
       const rows = lines.map((line) => cells(line, options, show));
@@ -126,7 +126,7 @@ export const df: Program = (process) =>
     },
   );
 
-function total(lines: readonly Line[], options: Given, show: (bytes: number) => string): string[] {
+function total(lines: readonly Line[], options: ParsedArgs, show: (bytes: number) => string): string[] {
   const sum = (pick: (full: Usage) => number) =>
     lines.reduce((all, { usage: full }) => all + (full ? pick(full) : 0), 0);
   const usageOfAll: Usage = {

@@ -1,7 +1,7 @@
 import type { Usage } from '../../../storage/space';
 import type { Field, ListingFormat } from '../../kit/listing';
 import { optionList } from '../../kit/options';
-import { showSize, utilLinuxSize } from '../../kit/size';
+import { formatSize, utilLinuxSize } from '../../kit/size';
 
 /** What util-linux's listings have in common. */
 export const LISTING_OPTIONS = optionList(
@@ -19,7 +19,7 @@ export function formatOf(options: { has(key: 'json' | 'pairs' | 'raw'): boolean 
 }
 
 export const sizeText = (count: number, inBytes: boolean): string =>
-  inBytes ? String(count) : showSize(count, utilLinuxSize);
+  inBytes ? String(count) : formatSize(count, utilLinuxSize);
 
 /** The columns that say how full a file system is. */
 export function usageFields<Item>(

@@ -5,7 +5,7 @@ import { attachLoop, fileDevice, freeLoop, releaseLoop } from '../../../storage/
 import { changeDevice, rereadPartitions } from '../../../storage/udev';
 import type { BlockDevice } from '../../../world/storage';
 import { type Field, listing } from '../../kit/listing';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain } from '../../system/coreutils/common';
 import { openDevice } from './access';
@@ -68,7 +68,7 @@ export const losetup: Program = (process) =>
     }
   });
 
-async function setUp(process: Process, options: Given): Promise<void> {
+async function setUp(process: Process, options: ParsedArgs): Promise<void> {
   const [name = '', file] = options.has('find')
     ? [`/dev/loop${freeLoop(process.machine)}`, ...options.operands]
     : options.operands;
@@ -85,7 +85,7 @@ async function setUp(process: Process, options: Given): Promise<void> {
   if (file === undefined || options.has('show')) await process.stdout.write(`${name}\n`);
 }
 
-async function onPresent(process: Process, options: Given): Promise<void> {
+async function onPresent(process: Process, options: ParsedArgs): Promise<void> {
   const file = options.value('associated');
   const all = blockDevices(process.machine).filter(
     (device) => device.type === 'loop' && (!file || fileOf(device) === canonical(process, file)),

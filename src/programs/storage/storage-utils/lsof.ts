@@ -6,7 +6,7 @@ import type { Process, Program } from '../../../shell/process';
 import { TreeFile } from '../../../shell/treefile';
 import { findDevice } from '../../../storage/devices';
 import { isUnder, mountOf, mountTable } from '../../../storage/mounts';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { type Column, table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { portName } from '../../network/netutils/services-file';
@@ -37,7 +37,7 @@ const COLUMNS: Column[] = ['COMMAND', 'PID', 'USER', '  FD  ', 'TYPE', 'DEVICE',
 );
 
 /** `-i [46][tcp|udp][:PORT]`. */
-async function listSockets(process: Process, { has, value, values, operands }: Given): Promise<number> {
+async function listSockets(process: Process, { has, value, values, operands }: ParsedArgs): Promise<number> {
   const { machine, credentials } = process;
   const asked = value('internet') ?? operands[0] ?? '';
   const [whole, version = '', kind = '', service] = /^([46])?(tcp|udp)?(?::([\w-]+))?$/.exec(asked.toLowerCase()) ?? [];

@@ -1,7 +1,7 @@
 import type { Mount } from '../../../storage/mounts';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
 
 export const ofType =
-  (options: Given) =>
+  (options: ParsedArgs) =>
   ({ type }: Mount) =>
     options.values('type').every((list) => list.split(',').includes(type));

@@ -6,7 +6,7 @@ import { isShare, type MountRequest, mountComplaint, mountTree, SHARE_HELPER } f
 import { isReadOnly } from '../../../storage/mount-options';
 import { followMount } from '../../../storage/mount-units';
 import { graftAt, type Mount, mountTable } from '../../../storage/mounts';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { patiently } from './access';
 import { badUsage, canonical } from './findmnt';
@@ -19,7 +19,7 @@ async function fstab(process: Process): Promise<Mount[]> {
   return entries;
 }
 
-async function attach(process: Process, request: MountRequest, options: Given): Promise<number> {
+async function attach(process: Process, request: MountRequest, options: ParsedArgs): Promise<number> {
   const { target } = request;
   if (process.credentials.uid !== 0) {
     await process.stderr.write(`mount: ${target}: must be superuser to use mount.\n`);
@@ -52,7 +52,7 @@ async function attach(process: Process, request: MountRequest, options: Given): 
   return 0;
 }
 
-async function attachAll(process: Process, options: Given): Promise<number> {
+async function attachAll(process: Process, options: ParsedArgs): Promise<number> {
   const statuses: number[] = [];
   for (const entry of (await fstab(process)).filter(ofType(options))) {
     const words = entry.options.split(',');

@@ -5,7 +5,7 @@ import { blockDevices, deviceNamed, findDevice } from '../../../storage/devices'
 import { probe } from '../../../storage/udev';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 
 /** udev's database entry of a device. */
@@ -72,7 +72,7 @@ async function fail(process: Process, message: string): Promise<number> {
   return 1;
 }
 
-async function info(process: Process, options: Given): Promise<number> {
+async function info(process: Process, options: ParsedArgs): Promise<number> {
   const word = options.value('name') ?? options.value('path') ?? options.operands[0];
   if (word === undefined) return fail(process, 'A device name or path is required');
   const device = named(process, word);
@@ -103,7 +103,7 @@ async function info(process: Process, options: Given): Promise<number> {
   return 0;
 }
 
-async function trigger(process: Process, options: Given): Promise<number> {
+async function trigger(process: Process, options: ParsedArgs): Promise<number> {
   const unknown = options.operands.find((word) => !named(process, word));
   if (unknown !== undefined) return fail(process, `Failed to open the device '${unknown}': No such device`);
   if ((options.value('subsystem') ?? 'block') !== 'block') return 0;

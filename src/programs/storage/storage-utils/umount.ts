@@ -3,7 +3,7 @@ import type { Process, Program } from '../../../shell/process';
 import { unmountTree } from '../../../storage/mount';
 import { followMount } from '../../../storage/mount-units';
 import { isUnder, type Mount, mountTable } from '../../../storage/mounts';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { patiently } from './access';
 import { badUsage, canonical } from './findmnt';
@@ -38,7 +38,7 @@ export const umount: Program = (process) =>
     },
   );
 
-async function detach(process: Process, operand: string, options: Given): Promise<number> {
+async function detach(process: Process, operand: string, options: ParsedArgs): Promise<number> {
   const path = canonical(process, operand);
   const target = mountTable(process.machine).findLast(
     (one) => one.target === path || one.source === path || one.source === operand,

@@ -1,8 +1,8 @@
 import { profileOf } from '../../../machine/distribution/profile';
 import type { Process, Program } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, type Option, optionList } from '../../kit/options';
-import { showSize, utilLinuxSize } from '../../kit/size';
+import { type Option, optionList, type ParsedArgs } from '../../kit/options';
+import { formatSize, utilLinuxSize } from '../../kit/size';
 import { optionLines } from '../../kit/usage';
 
 export const utilLinuxVersion = (process: Process): string =>
@@ -11,7 +11,7 @@ export const utilLinuxVersion = (process: Process): string =>
 /** `1.5 GiB`. */
 export function spelledSize(bytes: number, decimals = 1): string {
   const units = [' B', ' KiB', ' MiB', ' GiB', ' TiB', ' PiB'];
-  return showSize(bytes, { ...utilLinuxSize, units, number: (value) => String(Number(value.toFixed(decimals))) });
+  return formatSize(bytes, { ...utilLinuxSize, units, number: (value) => String(Number(value.toFixed(decimals))) });
 }
 
 const tryHelp = (name: string) => `Try '${name} --help' for more information.`;
@@ -24,7 +24,7 @@ export function wrongUsage(name: string, message: string): never {
 export function utilLinuxTool<K extends string>(
   synopsis: string,
   own: readonly Option<K>[],
-  run: (process: Process, given: Given<K | 'help' | 'version'>) => Promise<number | void>,
+  run: (process: Process, given: ParsedArgs<K | 'help' | 'version'>) => Promise<number | void>,
 ): Program {
   const name = synopsis.replace(/ .*/s, '');
   const version = own.some(({ short }) => short === 'V') ? '--version' : '-V, --version';

@@ -13,7 +13,7 @@ import { allGroups, LioError } from '../../../servers/lio/state';
 import { findDevice } from '../../../storage/devices';
 import { reserve } from '../../../storage/space';
 import type { Backstore, Plugin } from '../../../world/lio';
-import { showSize } from '../../kit/size';
+import { formatSize } from '../../kit/size';
 import { type Arguments, type Command, type Context, infoCommand, kernelGroup, type Node, truth } from './node';
 import { prefers } from './preferences';
 import { saveConfig } from './save';
@@ -58,7 +58,7 @@ function createFileio(
   const { machine, lio, out } = context;
   const path = context.absolute(file_or_dev);
   const writeBack = truth(write_back, true);
-  // Either way the file's room is set aside.
+  // The file's space is reserved in both cases.
   truth(sparse, true);
   const file = look(machine, path);
   const user =
@@ -160,7 +160,7 @@ function summary({ machine, lio }: Context, backstore: Backstore): string {
   const state = allGroups(lio).some(({ luns }) => plain(luns).some((lun) => lun.backstore === id))
     ? 'activated'
     : 'deactivated';
-  const size = `(${showSize(capacity(machine, backstore), SIZE)})`;
+  const size = `(${formatSize(capacity(machine, backstore), SIZE)})`;
   if (plugin === 'pscsi') return `${path} ${state}`;
   if (plugin === 'ramdisk') return `${nullio ? 'nullio ' : ''}${size} ${state}`;
   return `${path} ${size} ${readOnly ? 'ro ' : ''}write-${isOn(backstore, 'emulate_write_cache') ? 'back' : 'thru'} ${state}`;

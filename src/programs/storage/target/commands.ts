@@ -101,7 +101,7 @@ export function commandsAt(context: Context, trail: Trail): Readonly<Record<stri
       },
     },
     pwd: { help: 'Shows the whole current path.', run: () => out.display(pathOf(trail)) },
-    // Every command reads the tree anew.
+    // Every command reads the tree again.
     refresh: { help: 'Reads the objects from the kernel anew.', run() {} },
     status: {
       help: 'Shows the summary of this object.',

@@ -30,7 +30,7 @@ import { Raised, type Tuple } from '../../extras/python/values';
 type Entry = Readonly<Record<string, unknown>>;
 
 /** The file is no JSON; Python's words for that. */
-export class UnreadableConfig extends LioError {}
+export class UnreadableConfigError extends LioError {}
 
 /** A restoration under way. What can't be made is left out and noted; the rest is made all the same. */
 interface Work {
@@ -50,9 +50,9 @@ function parse(text: string): Entry {
     return entryOf(JSON.parse(text));
   } catch (error) {
     if (error instanceof Raised)
-      throw new UnreadableConfig(textOf((error.value.attributes.get('args') as Tuple).items[0]));
+      throw new UnreadableConfigError(textOf((error.value.attributes.get('args') as Tuple).items[0]));
     // Python takes NaN and Infinity, for which no field has a use.
-    throw error instanceof SyntaxError ? new UnreadableConfig('Expecting value') : error;
+    throw error instanceof SyntaxError ? new UnreadableConfigError('Expecting value') : error;
   }
 }
 

@@ -2,7 +2,7 @@ import { normalizePath, readFileIfThere } from '../../../machine/files';
 import { loadModule } from '../../../machine/modules';
 import { LioError, saveFile } from '../../../servers/lio/state';
 import type { Program } from '../../../shell/process';
-import { clearConfig, restoreConfig, UnreadableConfig } from './restore';
+import { clearConfig, restoreConfig, UnreadableConfigError } from './restore';
 import { writeConfig } from './save';
 
 const PROGRAM = '/usr/bin/targetctl';
@@ -39,7 +39,8 @@ export const targetctl: Program = async (process) => {
     return await end(0, problems);
   } catch (error) {
     if (!(error instanceof LioError)) throw error;
-    const kind = error instanceof UnreadableConfig ? 'json.decoder.JSONDecodeError' : 'rtslib_fb.utils.RTSLibError';
+    const kind =
+      error instanceof UnreadableConfigError ? 'json.decoder.JSONDecodeError' : 'rtslib_fb.utils.RTSLibError';
     return end(1, [
       'Traceback (most recent call last):',
       `  File "${PROGRAM}", line 82, in <module>`,

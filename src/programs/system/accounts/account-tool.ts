@@ -1,28 +1,19 @@
 import { findGroup, type Group } from '../../../machine/accounts';
 import type { Process, Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
-import { type Given, type Option, optionList } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
-
-/** A refusal with shadow's exit status. */
-export class Refused extends Error {
-  constructor(
-    message: string,
-    readonly status: number,
-  ) {
-    super(message);
-  }
-}
+import { CommandError } from '../../kit/errors';
+import { type Option, optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 
 /** Runs one of shadow's tools: options, root only, its messages on stderr. */
 export function tool(
   specs: readonly Option[],
   usage: string,
-  body: (process: Process, options: Given, name: string) => Promise<number>,
+  body: (process: Process, options: ParsedArgs, name: string) => Promise<number>,
 ): Program {
   return async (process) => {
     const program = programName(process) === 'adduser' ? 'useradd' : programName(process);
-    const options = await readCall(process, { options: specs, name: program, usage, status: 2 });
+    const options = await parseCommandLine(process, { options: specs, name: program, usage, status: 2 });
     if (typeof options === 'number') return options;
     const name = options.operands[0];
     if (name === undefined || options.operands.length > 1) {
@@ -37,7 +28,7 @@ export function tool(
     try {
       return await body(process, options, name);
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
+      if (!(error instanceof CommandError)) throw error;
       await process.stderr.write(`${program}: ${error.message}\n`);
       return error.status;
     }
@@ -46,12 +37,12 @@ export function tool(
 
 export function groupOf(machine: Machine, key: string): Group {
   const group = findGroup(machine, key) ?? (/^\d+$/.test(key) ? findGroup(machine, Number(key)) : undefined);
-  if (!group) throw new Refused(`group '${key}' does not exist`, 6);
+  if (!group) throw new CommandError(`group '${key}' does not exist`, 6);
   return group;
 }
 
 export function number(text: string, what: string): number {
-  if (!/^\d+$/.test(text)) throw new Refused(`invalid ${what} '${text}'`, 3);
+  if (!/^\d+$/.test(text)) throw new CommandError(`invalid ${what} '${text}'`, 3);
   return Number(text);
 }
 

@@ -1,7 +1,7 @@
 import { dayNumber, findShadow, listUsers, type ShadowEntry, writeShadow } from '../../../machine/accounts';
 import type { Process, Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { formatDate } from '../coreutils/dates';
 
 const agingSpecs = optionList(
@@ -24,7 +24,11 @@ function day(text: string): number | null {
 
 /** `chage`: password aging. */
 export const chage: Program = async (process) => {
-  const options = await readCall(process, { options: agingSpecs, usage: 'Usage: chage [options] LOGIN\n', status: 2 });
+  const options = await parseCommandLine(process, {
+    options: agingSpecs,
+    usage: 'Usage: chage [options] LOGIN\n',
+    status: 2,
+  });
   if (typeof options === 'number') return options;
   const name = options.operands[0];
   if (name === undefined) {

@@ -1,11 +1,11 @@
 import { findGroup, findUser, writeGroup } from '../../../machine/accounts';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 
 /** `gpasswd -a|-d USER GROUP`, `-M USER,... GROUP`. */
 export const gpasswd: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: optionList('-a, --add=VALUE', '-d, --delete=VALUE', '-M, --members=VALUE'),
     usage: 'Usage: gpasswd [option] GROUP\n',
     status: 2,

@@ -1,6 +1,7 @@
 import { findGroup, listUsers, removeGroup } from '../../../machine/accounts';
+import { CommandError } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { Refused, tool } from './account-tool';
+import { tool } from './account-tool';
 
 /** `groupdel`. */
 export const groupdel = tool(
@@ -8,9 +9,9 @@ export const groupdel = tool(
   'Usage: groupdel [options] GROUP\n',
   async (process, _, name) => {
     const group = findGroup(process.machine, name);
-    if (!group) throw new Refused(`group '${name}' does not exist`, 6);
+    if (!group) throw new CommandError(`group '${name}' does not exist`, 6);
     const owner = listUsers(process.machine).find((user) => user.gid === group.gid);
-    if (owner) throw new Refused(`cannot remove the primary group of user '${owner.name}'`, 8);
+    if (owner) throw new CommandError(`cannot remove the primary group of user '${owner.name}'`, 8);
     process.transact((world, draft) => removeGroup(draft, name, world.epoch + world.now));
     return 0;
   },

@@ -1,6 +1,7 @@
 import { findGroup, writeGroup } from '../../../machine/accounts';
+import { CommandError } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { number, Refused, tool } from './account-tool';
+import { number, tool } from './account-tool';
 
 /** `groupmod`. */
 export const groupmod = tool(
@@ -8,7 +9,7 @@ export const groupmod = tool(
   'Usage: groupmod [options] GROUP\n',
   async (process, options, name) => {
     const group = findGroup(process.machine, name);
-    if (!group) throw new Refused(`group '${name}' does not exist`, 6);
+    if (!group) throw new CommandError(`group '${name}' does not exist`, 6);
     const gidText = options.value('gid');
     const changed = {
       ...group,
@@ -16,7 +17,7 @@ export const groupmod = tool(
       gid: gidText ? number(gidText, 'group ID') : group.gid,
     };
     if (changed.name !== name && findGroup(process.machine, changed.name))
-      throw new Refused(`group '${changed.name}' already exists`, 9);
+      throw new CommandError(`group '${changed.name}' already exists`, 9);
     process.transact((world, draft) => writeGroup(draft, changed, world.epoch + world.now, name));
     return 0;
   },

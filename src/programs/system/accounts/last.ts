@@ -1,5 +1,5 @@
 import type { Program } from '../../../shell/process';
-import { two } from '../../kit/text';
+import { twoDigits } from '../../kit/text';
 import { formatDate } from '../coreutils/dates';
 import { unixTime } from '../systemd/format';
 
@@ -12,7 +12,7 @@ export const last: Program = async (process) => {
     const end =
       login.until === null
         ? '  still logged in'
-        : `- ${formatDate(process, unixTime(process, login.until), '%H:%M')}  (${two(Math.floor(minutes / 60))}:${two(minutes % 60)})`;
+        : `- ${formatDate(process, unixTime(process, login.until), '%H:%M')}  (${twoDigits(Math.floor(minutes / 60))}:${twoDigits(minutes % 60)})`;
     text += `${login.user.padEnd(8)} ${login.line.padEnd(12)} ${login.from.padEnd(16)} ${day(login.since)} ${end}\n`;
   }
   text += `reboot   system boot  ${machine.kernel.slice(0, 16).padEnd(16)} ${day(machine.bootedAt)}   still running\n`;

@@ -2,8 +2,8 @@ import { checkPassword, findShadow, findUser, type ShadowEntry, writeShadow } fr
 import { profileOf } from '../../../machine/distribution/profile';
 import type { Process, Program } from '../../../shell/process';
 import { popt } from '../../kit/dialects';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { formatDate } from '../coreutils/dates';
 import { askSecret, store, weakness } from './passwords';
 
@@ -34,7 +34,7 @@ interface Wording {
 /** `passwd`: the standalone program of the package passwd, or the one of shadow, whichever the distribution ships. */
 export const passwd: Program = async (process) => {
   const standalone = profileOf(process.machine).accounts.passwdPackage === 'passwd';
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: standalone ? specs : specs.filter(({ key }) => key !== 'stdin'),
     ...(standalone
       ? { dialect: { ...popt, complaint: (program, said) => `${program}: bad argument ${said}\n` } }
@@ -112,7 +112,7 @@ async function administer(process: Process, entry: ShadowEntry, change: Change, 
   return 0;
 }
 
-async function adjustAging(process: Process, entry: ShadowEntry, options: Given): Promise<number> {
+async function adjustAging(process: Process, entry: ShadowEntry, options: ParsedArgs): Promise<number> {
   const next = { ...entry };
   const value = (key: string, old: number | null) => (options.has(key) ? Number(options.value(key)) : old);
   next.maxDays = value('max', next.maxDays);

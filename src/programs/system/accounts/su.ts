@@ -2,7 +2,7 @@ import { checkPassword, findUser } from '../../../machine/accounts';
 import { accountCredentials, findAccount, loginEnvironment } from '../../../shell/login';
 import type { Process, Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { findCommand } from '../shell/run';
 import { askPassword, logAuth } from './switch-user';
 
@@ -25,7 +25,7 @@ interface SuCall {
 }
 
 export const su: Program = async (process) => {
-  const options = await readCall(
+  const options = await parseCommandLine(
     process,
     { options: SU_OPTIONS, usage: "Try 'su --help' for more information.\n" },
     process.argv.map((word) => (word === '-' ? '-l' : word)),

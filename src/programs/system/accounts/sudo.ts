@@ -2,9 +2,9 @@ import { checkPassword, findGroup, findUser } from '../../../machine/accounts';
 import { readFileIfThere } from '../../../machine/files';
 import { accountCredentials, findAccount, loginPath } from '../../../shell/login';
 import type { Credentials, Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
-import { shellWord } from '../../kit/text';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
+import { quoteShellWord } from '../../kit/text';
 import { findCommand } from '../shell/run';
 import { askPassword, logAuth } from './switch-user';
 
@@ -86,12 +86,12 @@ usage: sudo -e [-ABknS] [-r role] [-t type] [-C num] [-D directory] [-g group] [
 `;
 
 export const sudo: Program = async (process) => {
-  const options = await readCall(process, { options: SUDO_OPTIONS, usage: SUDO_USAGE, order: 'first' });
+  const options = await parseCommandLine(process, { options: SUDO_OPTIONS, usage: SUDO_USAGE, order: 'first' });
   if (typeof options === 'number') return options;
   return runSudo(process, options);
 };
 
-async function runSudo(process: Process, options: Given): Promise<number> {
+async function runSudo(process: Process, options: ParsedArgs): Promise<number> {
   const target = options.value('user') ?? 'root';
   const account = target.startsWith('#') ? undefined : findAccount(process.machine, target);
   const wantsShell = options.has('login') || options.has('shell');
@@ -115,7 +115,7 @@ async function runSudo(process: Process, options: Given): Promise<number> {
     ? [
         account.shell,
         ...(options.has('login') ? ['-l'] : []),
-        ...(operands.length > 0 ? ['-c', operands.map((word) => shellWord(word)).join(' ')] : []),
+        ...(operands.length > 0 ? ['-c', operands.map((word) => quoteShellWord(word)).join(' ')] : []),
       ]
     : operands;
   const found = findCommand(process, argv[0] ?? '', `${SECURE_PATH}:/usr/local/sbin:/usr/local/bin`);
@@ -177,7 +177,7 @@ const REMEMBERED_MS = 5 * 60_000;
 /** Asks for the caller's password where a rule wants one. Gives the status where it fails. */
 async function authenticate(
   process: Process,
-  options: Given,
+  options: ParsedArgs,
   rule: SudoRule | undefined,
   known: boolean,
 ): Promise<number | null> {

@@ -13,32 +13,34 @@ import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import type { Process } from '../../../shell/process';
-import { groupOf, number, Refused, tool, userOptions } from './account-tool';
+import { CommandError } from '../../kit/errors';
+import { groupOf, number, tool, userOptions } from './account-tool';
 
 const USER_USAGE = 'Usage: useradd [options] LOGIN\n       useradd -D\n       useradd -D [options]\n';
 
 function checkName(process: Process, name: string, badAllowed: boolean): void {
   const fine = profileOf(process.machine).accounts.useradd.validName.test(name);
-  if (!fine && !badAllowed) throw new Refused(`invalid user name '${name}': use --badname to ignore`, 3);
+  if (!fine && !badAllowed) throw new CommandError(`invalid user name '${name}': use --badname to ignore`, 3);
 }
 
 /** `useradd`, and CentOS's `adduser`. */
 export const useradd = tool(userOptions, USER_USAGE, async (process, options, name) => {
   const { machine } = process;
   checkName(process, name, options.has('badname'));
-  if (findUser(machine, name)) throw new Refused(`user '${name}' already exists`, 9);
+  if (findUser(machine, name)) throw new CommandError(`user '${name}' already exists`, 9);
   const users = listUsers(machine).map((user) => user.uid);
   const system = options.has('system');
   const uidText = options.value('uid');
   const uid = uidText ? number(uidText, 'user ID') : freeId(users, system);
-  if (uidText && users.includes(uid) && !options.has('nonunique')) throw new Refused(`UID ${uid} is not unique`, 4);
+  if (uidText && users.includes(uid) && !options.has('nonunique'))
+    throw new CommandError(`UID ${uid} is not unique`, 4);
   const gidText = options.value('gid');
   const extra = (options.value('groups') ?? '')
     .split(',')
     .filter((part) => part !== '')
     .map((part) => groupOf(machine, part));
   if (!gidText && !options.has('nogroup') && findGroup(machine, name)) {
-    throw new Refused(`group ${name} exists - if you want to add this user to that group, use -g.`, 9);
+    throw new CommandError(`group ${name} exists - if you want to add this user to that group, use -g.`, 9);
   }
   const groups = listGroups(machine).map((group) => group.gid);
   const ownGid = groups.includes(uid) ? freeId(groups, system) : uid;

@@ -1,7 +1,8 @@
 import { findGroup, findUser, removeGroup, removeUser } from '../../../machine/accounts';
 import { lookup, removeDirectory, removeFileIfThere } from '../../../machine/files';
+import { CommandError } from '../../kit/errors';
 import { optionList } from '../../kit/options';
-import { Refused, tool } from './account-tool';
+import { tool } from './account-tool';
 
 /** `userdel`. */
 export const userdel = tool(
@@ -10,9 +11,10 @@ export const userdel = tool(
   async (process, options, name) => {
     const { machine } = process;
     const user = findUser(machine, name);
-    if (!user) throw new Refused(`user '${name}' does not exist`, 6);
+    if (!user) throw new CommandError(`user '${name}' does not exist`, 6);
     const busy = Object.values(machine.processes).find((record) => record.uid === user.uid);
-    if (busy && !options.has('force')) throw new Refused(`user ${name} is currently used by process ${busy.pid}`, 8);
+    if (busy && !options.has('force'))
+      throw new CommandError(`user ${name} is currently used by process ${busy.pid}`, 8);
     const group = findGroup(machine, name);
     process.transact((world, draft) => {
       const time = world.epoch + world.now;

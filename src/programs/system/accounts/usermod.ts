@@ -10,8 +10,9 @@ import {
 } from '../../../machine/accounts';
 import { lookup, rename, writeFile } from '../../../machine/files';
 import type { Machine } from '../../../world/machine';
+import { CommandError } from '../../kit/errors';
 import type { Option } from '../../kit/options';
-import { groupOf, number, Refused, tool, userOptions } from './account-tool';
+import { groupOf, number, tool, userOptions } from './account-tool';
 
 const modOptions: readonly Option[] = [
   ...userOptions.filter(({ key }) =>
@@ -29,7 +30,7 @@ const modOptions: readonly Option[] = [
 export const usermod = tool(modOptions, 'Usage: usermod [options] LOGIN\n', async (process, options, name) => {
   const { machine } = process;
   const user = findUser(machine, name);
-  if (!user) throw new Refused(`user '${name}' does not exist`, 6);
+  if (!user) throw new CommandError(`user '${name}' does not exist`, 6);
   const shadow = findShadow(machine, name);
   const list = (options.value('groups') ?? '')
     .split(',')
@@ -37,11 +38,11 @@ export const usermod = tool(modOptions, 'Usage: usermod [options] LOGIN\n', asyn
     .map((part) => groupOf(machine, part));
   const gidText = options.value('gid');
   const newName = options.value('login') ?? name;
-  if (newName !== name && findUser(machine, newName)) throw new Refused(`user '${newName}' already exists`, 9);
+  if (newName !== name && findUser(machine, newName)) throw new CommandError(`user '${newName}' already exists`, 9);
   const uidText = options.value('uid');
   const uid = uidText ? number(uidText, 'user ID') : user.uid;
   if (uidText && uid !== user.uid && findUser(machine, uid) && !options.has('nonunique'))
-    throw new Refused(`UID '${uid}' already exists`, 4);
+    throw new CommandError(`UID '${uid}' already exists`, 4);
   const shell = options.value('shell') ?? user.shell;
   const changed: User = {
     name: newName,

@@ -1,6 +1,6 @@
 import { changeMode, FileError, lookup } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, missingOperand, quoted, shellQuoted } from './common';
 import { applyMode, modeString } from './modes';
@@ -53,7 +53,7 @@ async function chmodOne(
   path: string,
   expression: string | undefined,
   reference: string | null,
-  options: Given,
+  options: ParsedArgs,
 ): Promise<boolean> {
   const inode = lookup(process.machine, absolute(process, path), { as: process.credentials });
   if (!inode) {

@@ -1,5 +1,5 @@
 import type { Program } from '../../../shell/process';
-import { Buffered } from '../../kit/lines';
+import { BufferedWriter } from '../../kit/lines';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain } from './common';
@@ -28,7 +28,7 @@ export const comm: Program = (process) =>
       const between = options.value('between') ?? '\t';
       const hidden = (['1', '2', '3'] as const).map((key) => options.has(key));
       const totals = [0, 0, 0];
-      const out = new Buffered(process.stdout);
+      const out = new BufferedWriter(process.stdout);
       const print = async (column: 0 | 1 | 2, line: string) => {
         totals[column] = (totals[column] as number) + 1;
         if (hidden[column]) return;

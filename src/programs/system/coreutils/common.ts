@@ -3,7 +3,7 @@ import { FileError, lookup, normalizePath } from '../../../machine/files';
 import { holdingItems, ITEMS_MAX } from '../../../shell/memory';
 import { openInput } from '../../../shell/openpath';
 import type { Input, Process } from '../../../shell/process';
-import { Buffered, LineReader } from '../../kit/lines';
+import { BufferedWriter, LineReader } from '../../kit/lines';
 import { programName } from '../../kit/program';
 
 /** Unix time in ms of a process's now. */
@@ -107,7 +107,7 @@ export async function filterLines(
   use: (line: string) => string | null,
   separator = '\n',
 ): Promise<number> {
-  const out = new Buffered(process.stdout);
+  const out = new BufferedWriter(process.stdout);
   const status = await eachOperand(process, operands, async (input) => {
     const lines = new LineReader(input, out.flush, separator);
     for (let line = await lines.next(); line !== null; line = await lines.next()) {

@@ -16,7 +16,7 @@ import { openInput, openOutput } from '../../../shell/openpath';
 import type { Process, Program } from '../../../shell/process';
 import { reserve } from '../../../storage/space';
 import type { Inode } from '../../../world/file';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, shellQuoted, unixNow } from './common';
 import { copySpecs, destinations, keepOld, mayOverwrite } from './destinations';
@@ -31,7 +31,7 @@ export const cp: Program = (process) =>
     return status;
   });
 
-async function copyOne(process: Process, from: string, to: string, options: Given): Promise<boolean> {
+async function copyOne(process: Process, from: string, to: string, options: ParsedArgs): Promise<boolean> {
   const source = absolute(process, from);
   const destination = absolute(process, to);
   const as = process.credentials;
@@ -101,7 +101,7 @@ function copyFile(
   machine: Process['machine'],
   inode: Inode,
   destination: string,
-  options: Given,
+  options: ParsedArgs,
 ): void {
   const keep = options.has('archive') || options.has('preserve');
   const as = process.credentials;
@@ -134,7 +134,7 @@ async function copyDirectory(
   to: string,
   inode: Inode,
   existing: Inode | undefined,
-  options: Given,
+  options: ParsedArgs,
 ): Promise<boolean> {
   if (existing && existing.kind !== 'directory') {
     await complain(process, `cannot overwrite non-directory ${shellQuoted(to)} with directory ${shellQuoted(from)}`);

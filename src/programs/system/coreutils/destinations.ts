@@ -1,7 +1,7 @@
 import { lookup, makeDirectory, normalizePath, rename } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { absolute, changing, complain, missingOperand, shellQuoted } from './common';
 
@@ -33,7 +33,7 @@ export const copySpecs = optionList(
 /** Sources and destination of cp, mv, ln; undefined after a complaint. */
 export async function destinations(
   process: Process,
-  options: Given,
+  options: ParsedArgs,
 ): Promise<{ from: string; to: string }[] | undefined> {
   const operands = [...options.operands];
   const target = options.value('target') ?? operands.pop();
@@ -78,7 +78,7 @@ export async function destinations(
 }
 
 /** With -b the file that is about to be replaced stays under another name. */
-export function keepOld(process: Process, to: string, existing: Inode | undefined, options: Given): void {
+export function keepOld(process: Process, to: string, existing: Inode | undefined, options: ParsedArgs): void {
   if (!existing || existing.kind === 'directory' || !(options.has('backup') || options.has('backupAs'))) return;
   const path = absolute(process, to);
   const how = options.value('backupAs') ?? 'existing';
@@ -94,7 +94,7 @@ export async function mayOverwrite(
   process: Process,
   existing: Inode | undefined,
   to: string,
-  options: Given,
+  options: ParsedArgs,
   source: Inode,
 ): Promise<boolean> {
   if (!existing || existing.kind === 'directory') return true;

@@ -3,7 +3,7 @@ import { fnmatch } from '../../../shell/fnmatch';
 import type { Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
 import { optionList } from '../../kit/options';
-import { gnuBinary, gnuDecimal, showSize } from '../../kit/size';
+import { formatSize, gnuBinary, gnuDecimal } from '../../kit/size';
 import { withOptions } from '../../options';
 import { absolute, complain, shellQuoted } from './common';
 import { blocks } from './file-listing';
@@ -38,9 +38,9 @@ export const du: Program = (process) =>
       const unit = options.has('bytes') ? 1 : options.has('mega') ? 2 ** 20 : 1024;
       const show = (bytes: number) =>
         options.has('si')
-          ? showSize(bytes, gnuDecimal)
+          ? formatSize(bytes, gnuDecimal)
           : options.has('human')
-            ? showSize(bytes, gnuBinary)
+            ? formatSize(bytes, gnuBinary)
             : String(Math.ceil(bytes / unit));
       const visit = async (path: string, inode: Inode, depth: number): Promise<number> => {
         let sum = measure(inode);

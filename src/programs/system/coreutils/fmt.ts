@@ -105,8 +105,8 @@ export const fmt: Program = (process) =>
         const flush = () => {
           if (paragraph.length === 0) return;
           const words = wordsOf(paragraph, options.has('uniform'));
-          const room = width - prefix.length;
-          out.push(...filled(words, indent, room, goal - prefix.length).map((line) => prefix + line));
+          const available = width - prefix.length;
+          out.push(...filled(words, indent, available, goal - prefix.length).map((line) => prefix + line));
           paragraph = [];
         };
         for (const whole of linesOf(text)) {

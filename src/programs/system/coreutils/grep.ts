@@ -2,9 +2,9 @@ import { byteLength } from '../../../machine/bytes';
 import { FileError, lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
-import { Buffered, LineReader } from '../../kit/lines';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { BufferedWriter, LineReader } from '../../kit/lines';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { literal, matchesIn, posixRegex, RegexError } from '../../posix-regex';
 import { absolute, complain, linesOf, openOperand } from './common';
 
@@ -57,7 +57,7 @@ const specs = optionList(
   '-V, --version',
   '--help',
 );
-type GrepOptions = Given<(typeof specs)[number]['key']>;
+type GrepOptions = ParsedArgs<(typeof specs)[number]['key']>;
 
 const usage = "Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n";
 const help = `Usage: grep [OPTION]... PATTERNS [FILE]...
@@ -72,7 +72,7 @@ type Syntax = 'basic' | 'extended' | 'fixed';
 export const grepProgram =
   (defaultSyntax: Syntax): Program =>
   async (process) => {
-    const options = await readCall(
+    const options = await parseCommandLine(
       process,
       { options: specs, usage, status: 2, answers: { version: 'grep (GNU grep) 3.6\n', help } },
       digitContext(process.argv),
@@ -170,7 +170,7 @@ class Search {
   readonly #after: number;
   readonly #max: number;
   readonly #colour: boolean;
-  readonly #out: Buffered;
+  readonly #out: BufferedWriter;
   readonly #separator: string;
   #selected = false;
   #trouble = false;
@@ -189,7 +189,7 @@ class Search {
     this.#max = max < 0 ? Number.POSITIVE_INFINITY : max;
     const when = options.value('color') ?? 'auto';
     this.#colour = options.has('color') && (when === 'always' || (when === 'auto' && process.stdout.isTerminal));
-    this.#out = new Buffered(process.stdout);
+    this.#out = new BufferedWriter(process.stdout);
     this.#separator = options.has('zeroData') ? '\0' : '\n';
   }
 

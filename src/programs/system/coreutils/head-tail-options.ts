@@ -1,7 +1,7 @@
 import type { FileError } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Process } from '../../../shell/process';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
 import { headCount } from '../../kit/size';
 import { complain, quoted } from './common';
 
@@ -22,7 +22,7 @@ export interface Amount {
   readonly separator: string;
 }
 
-export async function amountOf(process: Process, options: Given): Promise<Amount | null> {
+export async function amountOf(process: Process, options: ParsedArgs): Promise<Amount | null> {
   const unit =
     options.given.findLast(({ key }) => key === 'lines' || key === 'bytes')?.key === 'bytes' ? 'bytes' : 'lines';
   const given = options.value(unit) ?? '10';
@@ -36,7 +36,11 @@ export async function amountOf(process: Process, options: Given): Promise<Amount
 }
 
 /** Prints `==> name <==` before each file where that is wanted. */
-export function headings(process: Process, options: Given, files: readonly string[]): (name: string) => Promise<void> {
+export function headings(
+  process: Process,
+  options: ParsedArgs,
+  files: readonly string[],
+): (name: string) => Promise<void> {
   const last = options.given.findLast(({ key }) => key === 'quiet' || key === 'verbose')?.key;
   const wanted = last === undefined ? files.length > 1 : last === 'verbose';
   let first = true;

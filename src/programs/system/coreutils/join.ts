@@ -1,6 +1,6 @@
 import type { Process, Program } from '../../../shell/process';
-import { Buffered } from '../../kit/lines';
-import { type Given, optionList } from '../../kit/options';
+import { BufferedWriter } from '../../kit/lines';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain } from './common';
 import { readBoth, twoOperands } from './sorted-inputs';
@@ -34,18 +34,18 @@ export const join: Program = (process) =>
 class Joining {
   readonly #keys: readonly [number, number];
   readonly #tab: string | null;
-  readonly #out: Buffered;
+  readonly #out: BufferedWriter;
 
   constructor(
     readonly process: Process,
-    readonly options: Given<(typeof joinOptions)[number]['key']>,
+    readonly options: ParsedArgs<(typeof joinOptions)[number]['key']>,
     readonly names: readonly [string, string],
   ) {
     const field = (key: 'first' | 'second') => Number(options.value(key) ?? options.value('both') ?? 1) - 1;
     this.#keys = [field('first'), field('second')];
     const tab = options.value('tab');
     this.#tab = tab === undefined ? null : tab === '\\0' ? '\0' : tab;
-    this.#out = new Buffered(process.stdout);
+    this.#out = new BufferedWriter(process.stdout);
   }
 
   #fields(line: string): string[] {

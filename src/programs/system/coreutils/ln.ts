@@ -1,6 +1,6 @@
 import { FileError, linkFile, lookup, makeSymlink, removeFile, stat } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, shellQuoted } from './common';
 import { destinations } from './destinations';
@@ -38,7 +38,7 @@ export function relativePath(from: string, to: string): string {
   return [...here.slice(shared).map(() => '..'), ...there.slice(shared)].join('/') || '.';
 }
 
-export async function linkOne(process: Process, from: string, to: string, options: Given): Promise<boolean> {
+export async function linkOne(process: Process, from: string, to: string, options: ParsedArgs): Promise<boolean> {
   const symbolic = options.has('symbolic');
   const kind = symbolic ? 'symbolic link' : 'hard link';
   const path = absolute(process, to);

@@ -2,8 +2,8 @@ import { FileError, fileSize, listDirectory, lookup, stat } from '../../../machi
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { type Given, optionList } from '../../kit/options';
-import { gnuBinary, showSize } from '../../kit/size';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { formatSize, gnuBinary } from '../../kit/size';
 import { type Column, tableLines } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { withOptions } from '../../options';
@@ -107,7 +107,7 @@ function listedInode(process: Process, path: string, follow: boolean): Inode {
 async function listOne(
   process: Process,
   directory: Entry,
-  options: Given,
+  options: ParsedArgs,
   heading: boolean,
   blank: boolean,
 ): Promise<number> {
@@ -152,7 +152,7 @@ async function listOne(
   return status;
 }
 
-function order(entries: Entry[], options: Given, env: Readonly<Record<string, string>>): Entry[] {
+function order(entries: Entry[], options: ParsedArgs, env: Readonly<Record<string, string>>): Entry[] {
   if (options.has('unsorted') || options.has('disorder')) return entries;
   const byCode = sortsByCode(env);
   const byName = (a: Entry, b: Entry) =>
@@ -170,7 +170,7 @@ function order(entries: Entry[], options: Given, env: Readonly<Record<string, st
   return sorted;
 }
 
-async function print(process: Process, entries: Entry[], options: Given): Promise<void> {
+async function print(process: Process, entries: Entry[], options: ParsedArgs): Promise<void> {
   if (entries.length === 0) return;
   if (
     options.has('long') ||
@@ -187,10 +187,10 @@ async function print(process: Process, entries: Entry[], options: Given): Promis
     return;
   }
   const sizes = entries.map((entry) => String(blocks(entry.inode, process.machine)));
-  const room = Math.max(...sizes.map((size) => size.length));
+  const columnWidth = Math.max(...sizes.map((size) => size.length));
   const names = entries.map(
     (entry, i) =>
-      (options.has('blocks') ? `${(sizes[i] as string).padStart(room)} ` : '') +
+      (options.has('blocks') ? `${(sizes[i] as string).padStart(columnWidth)} ` : '') +
       (options.has('inode') ? `${inodeNumber(entry.path, entry.inode)} ` : '') +
       decorated(process, entry, options),
   );
@@ -214,12 +214,12 @@ const colours: Record<string, string> = {
 };
 
 /** A name with its special characters marked, where that is asked for. */
-function labelOf(name: string, options: Given): string {
+function labelOf(name: string, options: ParsedArgs): string {
   if (options.has('quoted')) return `"${name.replace(/[\\"]/g, '\\$&')}"`;
   return options.has('escaped') ? name.replace(/[\\ ]/g, '\\$&') : name;
 }
 
-function decorated(process: Process, entry: Entry, options: Given): string {
+function decorated(process: Process, entry: Entry, options: ParsedArgs): string {
   const { inode } = entry;
   const executable = inode.kind === 'file' && (inode.mode & 0o111) !== 0;
   let suffix = '';
@@ -283,7 +283,7 @@ function inColumns(names: string[], terminal: number, across = false): string {
   return '';
 }
 
-function longLines(process: Process, entries: Entry[], options: Given): string[] {
+function longLines(process: Process, entries: Entry[], options: ParsedArgs): string[] {
   const { machine } = process;
   const numeric = options.has('numeric');
   const hidesGroup = options.has('noGroup') || options.has('noGroupOwner');
@@ -324,7 +324,7 @@ function longLines(process: Process, entries: Entry[], options: Given): string[]
       inode.kind === 'block' || inode.kind === 'character'
         ? `${inode.major}, ${String(inode.minor).padStart(minorWidth)}`
         : options.has('human')
-          ? showSize(size, gnuBinary)
+          ? formatSize(size, gnuBinary)
           : String(size),
       time,
       decorated(process, entry, options) + (inode.kind === 'symlink' ? ` -> ${inode.target}` : ''),

@@ -1,6 +1,6 @@
 import { changeOwner, FileError, lookup } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { withOptions } from '../../options';
 import { groupId, groupName, userId, userName } from './accounts';
@@ -80,7 +80,7 @@ async function chownOne(
   path: string,
   owner: { uid: number; gid: number },
   groupOnly: boolean,
-  options: Given,
+  options: ParsedArgs,
 ): Promise<boolean> {
   const follow = !options.has('noDereference');
   const inode = lookup(process.machine, absolute(process, path), { as: process.credentials, follow });

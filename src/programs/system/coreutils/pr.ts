@@ -117,9 +117,9 @@ export const pr: Program = (process) => {
             continue;
           }
           const title = `Page ${page}`;
-          const room = width - displayWidth(date) - displayWidth(title) - displayWidth(name);
-          const left = ' '.repeat(Math.max(1, Math.floor(room / 2)));
-          const right = ' '.repeat(Math.max(1, room - Math.floor(room / 2)));
+          const padding = width - displayWidth(date) - displayWidth(title) - displayWidth(name);
+          const left = ' '.repeat(Math.max(1, Math.floor(padding / 2)));
+          const right = ' '.repeat(Math.max(1, padding - Math.floor(padding / 2)));
           const head = `\n\n${margin}${date}${left}${name}${right}${title}\n\n\n`;
           const lines = body * (options.has('double') ? 2 : 1);
           const rest = options.has('feed') ? '\f' : '\n'.repeat(Math.max(0, lines - out.length) + 5);

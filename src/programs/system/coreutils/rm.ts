@@ -1,7 +1,7 @@
 import { FileError, removeDirectory, removeFile, stat } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, missingOperand, shellQuoted } from './common';
 
@@ -40,7 +40,7 @@ function removedNames(name: string, inode: Inode): string[] {
 }
 
 /** Removes one operand of rm; gives whether all went well. */
-async function removeOne(process: Process, operand: string, options: Given, asks: boolean): Promise<boolean> {
+async function removeOne(process: Process, operand: string, options: ParsedArgs, asks: boolean): Promise<boolean> {
   const path = absolute(process, operand);
   if (/(^|\/)\.\.?\/?$/.test(operand) && options.has('recursive')) {
     await complain(process, `refusing to remove '.' or '..' directory: skipping ${shellQuoted(operand)}`);

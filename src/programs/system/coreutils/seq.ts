@@ -1,6 +1,6 @@
 import { formatPrintf } from '../../../shell/bash/printf';
 import type { Program } from '../../../shell/process';
-import { Buffered } from '../../kit/lines';
+import { BufferedWriter } from '../../kit/lines';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain, quoted, wrongCall } from './common';
@@ -43,7 +43,7 @@ export const seq: Program = (process) => {
         const text = value.toFixed(digits);
         return text.startsWith('-') ? `-${text.slice(1).padStart(width - 1, '0')}` : text.padStart(width, '0');
       };
-      const out = new Buffered(process.stdout);
+      const out = new BufferedWriter(process.stdout);
       const separator = options.value('separator') ?? '\n';
       let printed = 0;
       for (; ; printed++) {

@@ -5,7 +5,7 @@ import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain, eachInput, linesOf, quoted, wrongCall } from './common';
 
-/** shuf: lines in the order of chance, which is the world's own. */
+/** shuf: shuffles lines with the world's seeded random generator. */
 export const shuf: Program = (process) =>
   withOptions(
     process,

@@ -2,7 +2,7 @@ import { randomWord } from '../../../kernel/random';
 import { indexOfName, SHORT_MONTHS } from '../../../machine/date-names';
 import { FileError, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, eachInput, quoted, wrongCall } from './common';
 import { collationKey, sortsByCode } from './file-listing';
@@ -84,7 +84,7 @@ export const sort: Program = (process) =>
     { status: 2 },
   );
 
-async function sorted(process: Process, options: Given): Promise<number> {
+async function sorted(process: Process, options: ParsedArgs): Promise<number> {
   const how = options.value('how');
   if (how !== undefined && !kinds[how]) {
     const known = Object.keys(kinds).map((kind) => `\n  - ${quoted(kind)}`);

@@ -3,7 +3,7 @@ import { lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute } from './common';
 import { modeString } from './modes';
@@ -24,7 +24,7 @@ const treeOptions = optionList(
   'directoriesFirst: --dirsfirst',
   'noColour: -n',
 );
-type TreeOptions = Given<(typeof treeOptions)[number]['key']>;
+type TreeOptions = ParsedArgs<(typeof treeOptions)[number]['key']>;
 
 /** tree: a folder and what is below it. */
 export const tree: Program = (process) =>

@@ -1,6 +1,6 @@
 import { openOutput } from '../../../shell/openpath';
 import type { Output, Program } from '../../../shell/process';
-import { Buffered, LineReader } from '../../kit/lines';
+import { BufferedWriter, LineReader } from '../../kit/lines';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, complain, eachOperand, quoted, wrongCall } from './common';
@@ -44,7 +44,7 @@ export const uniq: Program = (process) =>
     const method = options.has('group') ? (options.value('group') ?? 'separate') : (options.value('allWith') ?? 'none');
     const key = comparedPart(options);
     const target: Output = output === undefined ? process.stdout : await openOutput(process, absolute(process, output));
-    const out = new Buffered(target);
+    const out = new BufferedWriter(target);
     let group: string[] = [];
     let groups = 0;
     const show = async () => {

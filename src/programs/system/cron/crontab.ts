@@ -12,7 +12,7 @@ import {
 import { logTo } from '../../../machine/log';
 import type { Process, Program } from '../../../shell/process';
 import { getopt } from '../../kit/dialects';
-import { letters, readOptions, WrongCall } from '../../kit/options';
+import { letters, readOptions, UsageError } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { absolute, changing, unixNow } from '../coreutils/common';
 import { spoolOf } from './daemon';
@@ -40,9 +40,9 @@ Default operation is replace, per 1003.2
 `;
 
 /** Ends the program with a message. */
-class Refusal extends Error {}
+class CrontabError extends Error {}
 
-const wrongUse = (said: string) => new Refusal(`crontab: usage error: ${said}\n${USAGE}`);
+const wrongUse = (said: string) => new CrontabError(`crontab: usage error: ${said}\n${USAGE}`);
 
 /** Whose table is worked on, by whom. */
 interface Job {
@@ -92,7 +92,7 @@ async function replace(job: Job, text: string, name: string): Promise<boolean> {
 async function list(job: Job): Promise<void> {
   log(job, 'LIST');
   const text = readFileIfThere(job.process.machine, job.path);
-  if (text === undefined) throw new Refusal(`no crontab for ${job.user}\n`);
+  if (text === undefined) throw new CrontabError(`no crontab for ${job.user}\n`);
   await job.process.stdout.write(text);
 }
 
@@ -104,7 +104,7 @@ async function remove(job: Job, asks: boolean): Promise<void> {
   }
   log(job, 'DELETE');
   const wasThere = process.transact((_world, machine) => removeFileIfThere(machine, path, unixNow(process)));
-  if (!wasThere) throw new Refusal(`no crontab for ${user}\n`);
+  if (!wasThere) throw new CrontabError(`no crontab for ${user}\n`);
 }
 
 async function edit(job: Job): Promise<void> {
@@ -125,7 +125,7 @@ async function edit(job: Job): Promise<void> {
     const status = await process.run(['/bin/sh', '-c', `${editor} ${draft}`]);
     if (status !== 0) {
       drop();
-      throw new Refusal(`crontab: "${editor}" exited with status ${status}\n`);
+      throw new CrontabError(`crontab: "${editor}" exited with status ${status}\n`);
     }
     const hasChanged = look(process.machine, draft)?.mtime !== 0;
     await process.stderr.write(`crontab: ${hasChanged ? 'installing new crontab' : 'no changes made to crontab'}\n`);
@@ -143,14 +143,14 @@ async function edit(job: Job): Promise<void> {
 async function hostOfTables({ process }: Job, sets: boolean, name = process.machine.hostname): Promise<void> {
   const path = `${spoolOf(process.machine)}/.cron.hostname`;
   if (sets) {
-    if (process.credentials.uid !== 0) throw new Refusal('must be privileged to set host with -n\n');
+    if (process.credentials.uid !== 0) throw new CrontabError('must be privileged to set host with -n\n');
     process.transact((_world, machine) =>
       writeFile(machine, path, `${name}\n`, { time: unixNow(process), mode: 0o600 }),
     );
     return;
   }
   const host = readFileIfThere(process.machine, path);
-  if (host === undefined) throw new Refusal(`File ${path} not found\n`);
+  if (host === undefined) throw new CrontabError(`File ${path} not found\n`);
   await process.stdout.write(host);
 }
 
@@ -171,8 +171,8 @@ async function newTable(process: Process, name: string): Promise<string> {
     return readFile(process.machine, absolute(process, name), process.credentials);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    if (error.code === 'EISDIR') throw new Refusal(`invalid crontab file: '${name}' is a directory\n`);
-    throw new Refusal(`${name}: ${error.text}\n`);
+    if (error.code === 'EISDIR') throw new CrontabError(`invalid crontab file: '${name}' is a directory\n`);
+    throw new CrontabError(`${name}: ${error.text}\n`);
   }
 }
 
@@ -180,9 +180,9 @@ async function act(process: Process): Promise<void> {
   const given = readOptions(process.argv.slice(1), letters('u:lerisncx:VT'), getopt);
   const { credentials, machine } = process;
   const operations = given.given.filter(({ key }) => 'lerncT'.includes(key));
-  if (given.has('u') && credentials.uid !== 0) throw new Refusal('must be privileged to use -u\n');
+  if (given.has('u') && credentials.uid !== 0) throw new CrontabError('must be privileged to use -u\n');
   const user = given.value('u') ?? credentials.user;
-  if (!findUser(machine, user)) throw new Refusal(`crontab:  user \`${user}' unknown\n`);
+  if (!findUser(machine, user)) throw new CrontabError(`crontab:  user \`${user}' unknown\n`);
   if (operations.length > 1) throw wrongUse('only one operation permitted');
   if (given.has('V')) {
     await process.stdout.write('cronie 1.5.7\n');
@@ -196,7 +196,7 @@ async function act(process: Process): Promise<void> {
   if (takesFile && name === undefined) throw wrongUse('file name or - (for stdin) must be specified');
   const text = takesFile ? await newTable(process, name ?? '-') : '';
   if (!isAllowed(process)) {
-    throw new Refusal(
+    throw new CrontabError(
       `You (${credentials.user}) are not allowed to use this program (crontab)\nSee crontab(1) for more information\n`,
     );
   }
@@ -207,9 +207,9 @@ async function act(process: Process): Promise<void> {
   else if (operation === 'c' || operation === 'n') await hostOfTables(job, operation === 'n', name);
   else if (operation === 'T') {
     const mistake = mistakeIn(text, name ?? '-');
-    if (mistake !== null) throw new Refusal(`${mistake}Invalid crontab file. Syntax issues were found.\n`);
+    if (mistake !== null) throw new CrontabError(`${mistake}Invalid crontab file. Syntax issues were found.\n`);
     await process.stderr.write('No syntax issues were found in the crontab file.\n');
-  } else if (!(await replace(job, text, name ?? '-'))) throw new Refusal('');
+  } else if (!(await replace(job, text, name ?? '-'))) throw new CrontabError('');
 }
 
 /** crontab: the table of commands that cron runs for a user. */
@@ -218,13 +218,13 @@ export const crontab: Program = async (process) => {
     await act(process);
     return 0;
   } catch (error) {
-    if (error instanceof WrongCall) {
+    if (error instanceof UsageError) {
       await process.stderr.write(
         `${programName(process)}: ${error.message}\n${wrongUse('unrecognized option').message}`,
       );
       return 1;
     }
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof CrontabError)) throw error;
     await process.stderr.write(error.message);
     return 1;
   }

@@ -9,7 +9,7 @@ const IMAGE_BYTES = 35_651_584;
 const options = optionList('-f, --force  overwrite an image that is there', '-h, --help  this text');
 const usage = `Usage: /usr/bin/dracut [OPTION]... [<initramfs> [<kernel-version>]]\n\n${optionLines(options)}`;
 
-/** Writes an initramfs for the running kernel. It takes its room; no boot here reads it. */
+/** Writes an initramfs for the running kernel. It uses disk space, but no simulated boot reads it. */
 export const dracut = tool({ options, usage, answers: { help: usage } }, async (process, given) => {
   const { kernel } = process.machine;
   const [image, version = kernel] = given.operands;

@@ -1,7 +1,7 @@
 import type { Program } from '../../../shell/process';
 import { TextInput } from '../../kit/lines';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { apropos } from './apropos';
 import { allPages } from './manual';
 import { showPage } from './page';
@@ -17,7 +17,7 @@ const manOptions = optionList(
 );
 
 export const man: Program = async (process) => {
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options: manOptions,
     usage: "Try 'man --help' or 'man --usage' for more information.\n",
   });

@@ -2,14 +2,14 @@ import { catalogue, packagesFor } from '../../../machine/packages/catalogue';
 import type { Package } from '../../../machine/packages/package';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process } from '../../../shell/process';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
 import type { Repository } from './repositories';
 import { nvra } from './text';
 
 /** One call of dnf. */
 export interface Call {
   process: Process;
-  options: Given;
+  options: ParsedArgs;
   operands: readonly string[];
   /** Enabled repositories. */
   enabled: readonly Repository[];

@@ -1,8 +1,8 @@
 import type { Package } from '../../../machine/packages/package';
 import type { Program } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
-import { type Given, optionList } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
 import { type Call, isNamed, matchOffered, repositoryIds } from './call';
 import { configManager } from './configmanager';
@@ -116,7 +116,7 @@ export const dnf: Program = async (process) => {
   const name = programName(process) === 'yum' ? 'yum' : 'dnf';
   const verbTyped = process.argv.slice(1).find((word) => !word.startsWith('-'));
   const what = verbTyped === undefined ? name : `${name} ${verbTyped}`;
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: specs,
     dialect: argparse,
     name: what,
@@ -194,7 +194,7 @@ async function finish(call: Call, plan: Transaction, problem: Problem | null): P
   });
 }
 
-function weak(options: Given): boolean {
+function weak(options: ParsedArgs): boolean {
   return !options.values('setopt').some((value) => /^install_weak_deps=(0|false|no)$/i.test(value));
 }
 

@@ -1,6 +1,6 @@
 import { lookup, readFileIfThere, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
-import { two } from '../../kit/text';
+import { twoDigits } from '../../kit/text';
 import { formatDate } from '../coreutils/dates';
 import { downloadProblem, metadataSize, type Repository } from './repositories';
 import { progressLine } from './text';
@@ -78,7 +78,7 @@ export async function loadMetadata(
 
 function clock(ms: number): string {
   const seconds = Math.floor(ms / 1000);
-  return `${Math.floor(seconds / 3600)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;
+  return `${Math.floor(seconds / 3600)}:${twoDigits(Math.floor(seconds / 60) % 60)}:${twoDigits(seconds % 60)}`;
 }
 
 /** Removes cached metadata. Gives how many files went. */

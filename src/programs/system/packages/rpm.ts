@@ -6,8 +6,8 @@ import type { Process, Program } from '../../../shell/process';
 import type { InstalledPackage } from '../../../world/machine';
 import { popt } from '../../kit/dialects';
 import { type Labelled, labels } from '../../kit/labels';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { absolute } from '../coreutils/common';
 import { formatDate } from '../coreutils/dates';
 import { isNamed } from './call';
@@ -42,7 +42,7 @@ const specs = optionList(
 
 /** `rpm` */
 export const rpm: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: specs,
     dialect: popt,
     answers: { version: 'RPM version 4.16.1.3\n' },
@@ -80,7 +80,7 @@ function installed(process: Process, name: string): InstalledPackage | undefined
   );
 }
 
-async function query(process: Process, options: Given): Promise<number> {
+async function query(process: Process, options: ParsedArgs): Promise<number> {
   const { packages } = process.machine;
   let status = 0;
   let hits: InstalledPackage[] = [];
@@ -140,7 +140,7 @@ async function fileOwner(process: Process, operand: string): Promise<InstalledPa
   return process.machine.packages[owner];
 }
 
-function packageText(process: Process, entry: InstalledPackage, options: Given): string {
+function packageText(process: Process, entry: InstalledPackage, options: ParsedArgs): string {
   const format = options.value('queryformat');
   if (format) return formatQuery(process, entry, format);
   const { machine } = process;
@@ -229,7 +229,7 @@ function information(process: Process, entry: InstalledPackage): string {
 }
 
 /** `rpm -V`: configuration files that aren't as installed. */
-async function verify(process: Process, options: Given): Promise<number> {
+async function verify(process: Process, options: ParsedArgs): Promise<number> {
   let status = 0;
   const names = options.has('all') ? Object.keys(process.machine.packages).sort() : options.operands;
   for (const name of names) {
@@ -260,7 +260,7 @@ async function verify(process: Process, options: Given): Promise<number> {
   return status;
 }
 
-async function erase(process: Process, options: Given): Promise<number> {
+async function erase(process: Process, options: ParsedArgs): Promise<number> {
   let status = 0;
   const gone: string[] = [];
   for (const operand of options.operands) {

@@ -1,5 +1,5 @@
 import type { Package } from '../../../machine/packages/package';
-import { dnfSize, showSize } from '../../kit/size';
+import { dnfSize, formatSize } from '../../kit/size';
 
 /** `1:2.3-4` as `[epoch, version-release]`. */
 export function splitEpoch(version: string): { epoch: string | null; rest: string } {
@@ -21,7 +21,7 @@ export function nvra(entry: { name: string; version: string; architecture: strin
 
 /** A size in dnf's way: `28 k`, `9.0 M`, `1.1 G`. */
 export function size(kib: number): string {
-  return showSize(kib * 1024, dnfSize);
+  return formatSize(kib * 1024, dnfSize);
 }
 
 /** Compares version-release strings as rpm does: digits by value, letters by text, `~` first. */
@@ -123,8 +123,8 @@ export function progressLine(left: string, kib: number, seconds: number, width: 
 export function stepLine(action: string, name: string, index: number, total: number, width: number): string {
   const count = `${index}/${total} `;
   const left = `  ${action.padEnd(17)}: ${name}`;
-  const room = Math.max(0, width - count.length - 1);
-  return `${left.slice(0, room).padEnd(room)} ${count}\n`;
+  const available = Math.max(0, width - count.length - 1);
+  return `${left.slice(0, available).padEnd(available)} ${count}\n`;
 }
 
 /** Sum of a number over packages. */

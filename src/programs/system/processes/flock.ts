@@ -7,7 +7,7 @@ import { isHeldBack, lockedFile, shareAt } from '../../../storage/shares';
 import type { FileLock } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { absolute } from '../coreutils/common';
 
 const USAGE = `
@@ -38,7 +38,7 @@ For more details see flock(1).
 
 /** flock: one at a time, by a lock on a file, which is held as long as the process that has it open. */
 export const flock: Program = async (process) => {
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options: optionList(
       '-s, --shared',
       '-x, -e, --exclusive',

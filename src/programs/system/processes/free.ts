@@ -1,7 +1,7 @@
 import { readFileIfThere } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { freeSize, showSize } from '../../kit/size';
+import { formatSize, freeSize } from '../../kit/size';
 import { withOptions } from '../../options';
 
 /** `free [-h|-m|-g|-k|-b]` */
@@ -20,7 +20,7 @@ export const free: Program = (process) =>
       const cache = field('Buffers') + field('Cached');
       const used = total - unused - cache;
       const show = (kib: number) => {
-        if (options.has('human')) return showSize(kib * 1024, freeSize);
+        if (options.has('human')) return formatSize(kib * 1024, freeSize);
         if (options.has('bytes')) return String(kib * 1024);
         if (options.has('mebi')) return String(Math.floor(kib / 1024));
         if (options.has('gibi')) return String(Math.floor(kib / 1024 / 1024));

@@ -6,7 +6,7 @@ import type { Process, Program } from '../../../shell/process';
 import { findSignal } from '../../../shell/signals';
 import { mountTable } from '../../../storage/mounts';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { openFiles } from '../../storage/storage-utils/lsof';
 import { absolute } from '../coreutils/common';
 
@@ -62,7 +62,7 @@ export const fuser: Program = async (process) => {
   const signal = process.argv
     .slice(1)
     .find((word) => /^-[A-Z][A-Z0-9]+$|^-\d+$/.test(word) && findSignal(word.slice(1)));
-  const given = await readCall(
+  const given = await parseCommandLine(
     process,
     {
       options: optionList(

@@ -2,12 +2,12 @@ import { processName } from '../../../machine/systemd/processes';
 import type { Program } from '../../../shell/process';
 import { findSignal } from '../../../shell/signals';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { send, takeSignal } from './signals';
 
 export const killall: Program = async (process) => {
   const { signal, rest } = takeSignal(process.argv.slice(1));
-  const options = await readCall(
+  const options = await parseCommandLine(
     process,
     {
       options: optionList(

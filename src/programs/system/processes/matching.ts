@@ -3,8 +3,8 @@ import { processName } from '../../../machine/systemd/processes';
 import type { Process } from '../../../shell/process';
 import { findSignal } from '../../../shell/signals';
 import type { ProcessRecord } from '../../../world/unit';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { takeSignal } from './signals';
 
 const MATCH_OPTIONS = optionList(
@@ -26,7 +26,7 @@ const MATCH_OPTIONS = optionList(
 );
 
 /** Processes that pgrep's criteria choose, by number; never the caller itself. */
-export function matching(process: Process, options: Given): ProcessRecord[] {
+export function matching(process: Process, options: ParsedArgs): ProcessRecord[] {
   const [pattern] = options.operands;
   const source = pattern === undefined ? '' : options.has('exact') ? `^(?:${pattern})$` : pattern;
   const regExp = new RegExp(source.replace(/\[:alnum:\]/g, 'A-Za-z0-9'), options.has('ignore-case') ? 'i' : '');
@@ -56,11 +56,11 @@ export function matching(process: Process, options: Given): ProcessRecord[] {
 export async function withCriteria(
   process: Process,
   name: 'pgrep' | 'pkill',
-  body: (options: Given, signal: string) => Promise<number>,
+  body: (options: ParsedArgs, signal: string) => Promise<number>,
 ): Promise<number> {
   const { signal, rest } =
     name === 'pkill' ? takeSignal(process.argv.slice(1)) : { signal: null, rest: process.argv.slice(1) };
-  const options = await readCall(
+  const options = await parseCommandLine(
     process,
     { options: MATCH_OPTIONS, name, usage: `\nUsage:\n ${name} [options] <pattern>\n`, status: 2 },
     [name, ...rest],

@@ -3,9 +3,10 @@ import { strftime } from '../../../machine/strftime';
 import { processName } from '../../../machine/systemd/processes';
 import type { Process, Program } from '../../../shell/process';
 import type { ProcessRecord } from '../../../world/unit';
+import { UsageError } from '../../kit/options';
 import { type Column as TableColumn, tableLines } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
-import { two } from '../../kit/text';
+import { twoDigits } from '../../kit/text';
 
 /** A column of ps and what it shows. */
 interface Column extends TableColumn {
@@ -21,8 +22,6 @@ interface PsCall {
   forest: boolean;
   sort: string | null;
 }
-
-class PsUsage extends Error {}
 
 const userName = (uid: number, process: Process): string => findUser(process.machine, uid)?.name ?? String(uid);
 
@@ -44,9 +43,9 @@ function elapsed(record: ProcessRecord, process: Process): string {
   const seconds = Math.max(0, Math.floor((process.world.now - record.startedAt) / 1000));
   const days = Math.floor(seconds / 86400);
   const hours = Math.floor((seconds % 86400) / 3600);
-  const rest = `${two(Math.floor((seconds % 3600) / 60))}:${two(seconds % 60)}`;
-  if (days > 0) return `${days}-${two(hours)}:${rest}`;
-  return hours > 0 ? `${two(hours)}:${rest}` : rest;
+  const rest = `${twoDigits(Math.floor((seconds % 3600) / 60))}:${twoDigits(seconds % 60)}`;
+  if (days > 0) return `${days}-${twoDigits(hours)}:${rest}`;
+  return hours > 0 ? `${twoDigits(hours)}:${rest}` : rest;
 }
 
 function stateText(record: ProcessRecord): string {
@@ -119,7 +118,7 @@ const ALIASES: Readonly<Record<string, string>> = {
 function named(name: string): Column {
   const key = name.toLowerCase();
   const found = COLUMNS[ALIASES[key] ?? key];
-  if (!found) throw new PsUsage(`unknown user-defined format specifier "${name}"`);
+  if (!found) throw new UsageError(`unknown user-defined format specifier "${name}"`);
   if (key === 'cmd') return { ...found, heading: 'CMD' };
   if (key === 'tty' || key === 'tname') return { ...found, heading: key === 'tty' ? 'TT' : 'TTY' };
   return found;
@@ -186,7 +185,7 @@ function parse(process: Process): PsCall {
     const value = (rest: string) => {
       if (rest !== '') return rest;
       const next = args[++i];
-      if (next === undefined) throw new PsUsage('list of process IDs must follow -p');
+      if (next === undefined) throw new UsageError('list of process IDs must follow -p');
       return next;
     };
     if (arg.startsWith('--')) {
@@ -226,7 +225,7 @@ function parse(process: Process): PsCall {
         } else if ('pCuUt'.includes(letter)) {
           selections.push(selection(process, letter, value(rest)));
           break;
-        } else throw new PsUsage('unsupported SysV option');
+        } else throw new UsageError('unsupported SysV option');
       }
     } else {
       call.bsd = true;
@@ -238,7 +237,7 @@ function parse(process: Process): PsCall {
         else if (letter === 'w' || letter === 'e' || letter === 'l') continue;
         else if (letter === 'o') {
           picked.push(...userColumns(value('')));
-        } else throw new PsUsage('unsupported option (BSD syntax)');
+        } else throw new UsageError('unsupported option (BSD syntax)');
       }
       if (!arg.includes('u') && picked.length === 0 && call.columns.length === 4) call.columns = BSD();
     }
@@ -273,14 +272,14 @@ function longOption(
     selections.push((record) => parents.includes(record.ppid));
   } else if (name === 'user') selections.push(selection(process, 'u', value()));
   else if (name === 'tty') selections.push(selection(process, 't', value()));
-  else throw new PsUsage('unknown gnu long option');
+  else throw new UsageError('unknown gnu long option');
 }
 
 function selection(process: Process, letter: string, text: string): (record: ProcessRecord) => boolean {
   const items = text.split(/[,\s]+/).filter((item) => item !== '');
   switch (letter) {
     case 'p': {
-      if (!items.every((item) => /^\d+$/.test(item))) throw new PsUsage('process ID list syntax error');
+      if (!items.every((item) => /^\d+$/.test(item))) throw new UsageError('process ID list syntax error');
       const pids = items.map(Number);
       return (record) => pids.includes(record.pid);
     }
@@ -292,7 +291,7 @@ function selection(process: Process, letter: string, text: string): (record: Pro
     default: {
       const uids = items.map((item) => {
         const found = findUser(process.machine, /^\d+$/.test(item) ? Number(item) : item);
-        if (!found) throw new PsUsage('user name does not exist');
+        if (!found) throw new UsageError('user name does not exist');
         return found.uid;
       });
       return (record) => uids.includes(record.uid);
@@ -316,7 +315,7 @@ export const ps: Program = async (process) => {
   try {
     call = parse(process);
   } catch (error) {
-    if (!(error instanceof PsUsage)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     await process.stderr.write(`error: ${error.message}\n${HELP}`);
     return 1;
   }

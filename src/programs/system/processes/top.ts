@@ -7,10 +7,10 @@ import type { Process, Program } from '../../../shell/process';
 import { isTerminalTty, type TerminalTty } from '../../../shell/terminaltty';
 import type { ProcessRecord } from '../../../world/unit';
 import { getopt } from '../../kit/dialects';
-import { upText } from '../../kit/duration';
-import { type Dialect, type Given, letters } from '../../kit/options';
-import { readCall } from '../../kit/program';
-import { counted, two } from '../../kit/text';
+import { formatUptime } from '../../kit/duration';
+import { type Dialect, letters, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
+import { counted, twoDigits } from '../../kit/text';
 import { keysOf } from '../shell/less';
 
 /** What a call of top asks for. */
@@ -32,7 +32,7 @@ const dialect: Dialect = {
 };
 
 /** What was asked for; a text: what is wrong with it. */
-function callOf(given: Given): TopCall | string {
+function callOf(given: ParsedArgs): TopCall | string {
   const [operand] = given.operands;
   const iterations = given.value('n');
   const delay = given.value('d') ?? '3';
@@ -51,7 +51,7 @@ function callOf(given: Given): TopCall | string {
 function summary(process: Process, records: readonly ProcessRecord[]): string[] {
   const { machine, world } = process;
   const date = new Date(world.epoch + world.now);
-  const clock = [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(two).join(':');
+  const clock = [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(twoDigits).join(':');
   const users = machine.logins.filter((login) => login.until === null).length;
   const running = records.filter(({ state }) => state === 'R').length;
   const stopped = records.filter(({ state }) => state === 'T').length;
@@ -65,7 +65,7 @@ function summary(process: Process, records: readonly ProcessRecord[]): string[] 
   const swap = mib('SwapTotal');
   const count = (value: number) => String(value).padStart(3);
   return [
-    `top - ${clock} up ${upText(world.now - machine.bootedAt)},  ${counted(users, 'user')},  load average: ${loads.join(', ')}`,
+    `top - ${clock} up ${formatUptime(world.now - machine.bootedAt)},  ${counted(users, 'user')},  load average: ${loads.join(', ')}`,
     `Tasks: ${count(records.length)} total, ${count(running)} running, ${count(records.length - running - stopped - zombies)} sleeping, ${count(stopped)} stopped, ${count(zombies)} zombie`,
     '%Cpu(s):  0.0 us,  0.0 sy,  0.0 ni,100.0 id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st ',
     `MiB Mem : ${shown(total)} total, ${shown(free)} free, ${shown(total - free - cache)} used, ${shown(cache)} buff/cache     `,
@@ -151,7 +151,12 @@ function screen(process: Process, { columns, rows }: TerminalTty, commandLine: b
 
 /** top of procps-ng 3.3.17. */
 export const top: Program = async (process) => {
-  const given = await readCall(process, { options: letters('bcd:n:HiSs1'), dialect, name: 'top', usage: USAGE });
+  const given = await parseCommandLine(process, {
+    options: letters('bcd:n:HiSs1'),
+    dialect,
+    name: 'top',
+    usage: USAGE,
+  });
   if (typeof given === 'number') return given;
   const call = callOf(given);
   if (typeof call === 'string') {

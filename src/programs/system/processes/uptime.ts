@@ -1,5 +1,5 @@
 import type { Process, Program } from '../../../shell/process';
-import { upText } from '../../kit/duration';
+import { formatUptime } from '../../kit/duration';
 import { optionList } from '../../kit/options';
 import { counted } from '../../kit/text';
 import { withOptions } from '../../options';
@@ -18,7 +18,7 @@ function loads(process: Process): [string, string, string] {
 export function uptimeLine(process: Process): string {
   const now = formatDate(process, unixTime(process, process.world.now), '%H:%M:%S');
   const users = openLogins(process).length;
-  const up = upText(process.world.now - process.machine.bootedAt);
+  const up = formatUptime(process.world.now - process.machine.bootedAt);
   return ` ${now} up ${up},  ${counted(users, 'user')},  load average: ${loads(process).join(', ')}\n`;
 }
 

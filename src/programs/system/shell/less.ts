@@ -4,7 +4,7 @@ import type { Input, Process, Program } from '../../../shell/process';
 import { characterWidth, visible } from '../../../shell/readline/width';
 import { getopt } from '../../kit/dialects';
 import { type Dialect, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { posixRegex, RegexError } from '../../posix-regex';
 
 /** A text that is looked at, with the name of its file; null for standard input. */
@@ -469,7 +469,7 @@ export const less: Program = async (process) => {
     'any: -a, -c, -C, -d, -e, -E, -f, -g, -G, -J, -K, -L, -m, -M, -n, -q, -Q, -r, -R, -s, -u, -U, -w, -W, --RAW-CONTROL-CHARS, --quit-at-eof, --LONG-PROMPT',
     'valued: -b, -h, -j, -k, -o, -O, -p, -P, -t, -T, -x, -y, -z, -# VALUE',
   );
-  const options = await readCall(process, { options: specs, dialect, answers: { version: VERSION } }, argv);
+  const options = await parseCommandLine(process, { options: specs, dialect, answers: { version: VERSION } }, argv);
   if (typeof options === 'number') return options;
   if (options.operands.length === 0 && process.stdin.isTerminal) {
     await process.stderr.write('Missing filename ("less --help" for help)\n');

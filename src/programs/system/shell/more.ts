@@ -18,9 +18,9 @@ async function page(process: Process, keys: Input, text: Text, typed: string[]):
   const lines = text.content.replace(/\n$/, '').split('\n');
   const rows = lines.flatMap((line) => wrapLine(line, columns));
   let at = 0;
-  let room = screen;
+  let available = screen;
   for (;;) {
-    const shown = rows.slice(at, at + room);
+    const shown = rows.slice(at, at + available);
     for (const row of shown) await stdout.write(`${row}\n`);
     at += shown.length;
     if (at >= rows.length) return true;
@@ -32,8 +32,8 @@ async function page(process: Process, keys: Input, text: Text, typed: string[]):
     if (key === 'q' || key === 'Q' || key === '\x03') return false;
     if (key === 'b' || key === '\x02') {
       at = Math.max(0, at - 2 * screen);
-      room = screen;
-    } else room = key === '\r' || key === '\n' ? 1 : key === 'd' || key === '\x04' ? 11 : screen;
+      available = screen;
+    } else available = key === '\r' || key === '\n' ? 1 : key === 'd' || key === '\x04' ? 11 : screen;
   }
 }
 

@@ -74,7 +74,7 @@ describe('more', () => {
 });
 
 describe('top', () => {
-  it('draws anew every three seconds until q', async () => {
+  it('draws again every three seconds until q', async () => {
     const { session, type } = await terminal();
     expect(await type('top\r')).toMatch(
       /top - 09:00:0\d up 0 min[\s\S]*PID USER[\s\S]*R {3}0\.0 {3}0\.1 {3}0:00\.00 top/,

@@ -86,9 +86,9 @@ function screen(process: Process, command: string, seconds: number, text: string
       : date;
     const right = `${process.machine.hostname}: ${clock}`;
     const left = `Every ${seconds.toFixed(1)}s: ${command}`;
-    const room = columns - right.length - 2;
+    const available = columns - right.length - 2;
     shown.push(
-      `${left.length > room ? `${left.slice(0, Math.max(0, room - 3))}...` : left.padEnd(room)}  ${right}`,
+      `${left.length > available ? `${left.slice(0, Math.max(0, available - 3))}...` : left.padEnd(available)}  ${right}`,
       '',
     );
   }

@@ -1,11 +1,11 @@
 import { profileOf } from '../../../machine/distribution/profile';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { findCommand } from './run';
 
 export const which: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: optionList(
       '-a, --all',
       'skip: --skip-alias, --skip-dot, --skip-tilde, --skip-functions, --show-dot, --tty-only',

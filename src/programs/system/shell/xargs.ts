@@ -1,7 +1,7 @@
 import { FileError } from '../../../machine/files';
 import type { Child, Process, Program } from '../../../shell/process';
 import { TextInput } from '../../kit/lines';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { openOperand } from '../coreutils/common';
 import { findCommand } from './run';
@@ -22,7 +22,7 @@ const xargsOptions = optionList(
   'trace: -t, --verbose',
   '-x, --exit',
 );
-type XargsOptions = Given<(typeof xargsOptions)[number]['key']>;
+type XargsOptions = ParsedArgs<(typeof xargsOptions)[number]['key']>;
 
 const hint = "Try 'xargs --help' for more information.\n";
 

@@ -1,7 +1,7 @@
 import { mangleUnitName } from '../../../machine/unitfile';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process } from '../../../shell/process';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
 import { operandCount, type Verb, type Verbs } from '../../kit/verbs';
 
 /** One call of systemctl: what the verbs need. */
@@ -9,7 +9,7 @@ export interface Call {
   process: Process;
   verb: string;
   operands: readonly string[];
-  options: Given;
+  options: ParsedArgs;
 }
 
 export type RunVerb = (call: Call) => Promise<number>;

@@ -6,7 +6,7 @@ import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { getopt } from '../../kit/dialects';
 import { type Labelled, labels } from '../../kit/labels';
-import { type Given, optionList, readOptions } from '../../kit/options';
+import { optionList, type ParsedArgs, readOptions } from '../../kit/options';
 import { verbTable } from '../../kit/verbs';
 import { type RunTool, tool } from './tool';
 
@@ -99,7 +99,7 @@ function factOr(process: Process, name: Fact): string {
   return fact(process.machine, name) ?? (name === 'icon-name' ? `computer-${chassis(process)}` : '');
 }
 
-async function showHost(process: Process, given: Given): Promise<number> {
+async function showHost(process: Process, given: ParsedArgs): Promise<number> {
   if (given.value('json')) await process.stdout.write(hostJson(process));
   else if (given.has('static') || given.has('transient') || given.has('pretty')) {
     const pretty = given.has('pretty') && !given.has('static') && !given.has('transient');
@@ -110,12 +110,12 @@ async function showHost(process: Process, given: Given): Promise<number> {
   return 0;
 }
 
-async function nameHost(process: Process, given: Given, [name]: readonly string[]): Promise<number> {
+async function nameHost(process: Process, given: ParsedArgs, [name]: readonly string[]): Promise<number> {
   if (name !== undefined) return changeName(process, name, given);
   return showHost(process, given.has('pretty') || given.has('transient') ? given : STATIC);
 }
 
-const STATIC: Given = readOptions(
+const STATIC: ParsedArgs = readOptions(
   ['--static'],
   optionList('--static', '--transient', '--pretty', '--json=VALUE'),
   getopt,
@@ -137,7 +137,7 @@ function staticName(process: Process): string {
   return readFileIfThere(process.machine, '/etc/hostname')?.trim() || process.machine.hostname;
 }
 
-async function changeName(process: Process, value: string, parsed: Given): Promise<number> {
+async function changeName(process: Process, value: string, parsed: ParsedArgs): Promise<number> {
   if (process.credentials.uid !== 0) {
     await process.stderr.write('Could not set static hostname: Interactive authentication required.\n');
     return 1;

@@ -7,8 +7,8 @@ import { mangleUnitName } from '../../../machine/unitfile';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { LogEntry } from '../../../world/unit';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { timeZone } from '../coreutils/dates';
@@ -114,7 +114,7 @@ export function parseMoment(process: Process, text: string): number | undefined 
 type Filter = (entry: LogEntry) => boolean;
 
 /** The entries that the options ask for, or journalctl's complaint. */
-function filters(process: Process, options: Given): Filter[] | string {
+function filters(process: Process, options: ParsedArgs): Filter[] | string {
   const list: Filter[] = [];
   const { machine } = process;
   const units = options
@@ -221,7 +221,7 @@ function mayRead(process: Process): boolean {
 
 /** `journalctl` */
 export const journalctl: Program = async (process) => {
-  const options = await readCall(
+  const options = await parseCommandLine(
     process,
     { options: specs, answers: { version: 'systemd 252\n' } },
     joinOptional(process.argv),
@@ -252,7 +252,7 @@ export const journalctl: Program = async (process) => {
   return show(process, options, list);
 };
 
-function styleOf(process: Process, options: Given): LineStyle {
+function styleOf(process: Process, options: ParsedArgs): LineStyle {
   const output = options.value('output') ?? 'short';
   const plain = [
     'short-precise',
@@ -272,7 +272,7 @@ function styleOf(process: Process, options: Given): LineStyle {
   };
 }
 
-async function show(process: Process, options: Given, list: readonly Filter[]): Promise<number> {
+async function show(process: Process, options: ParsedArgs, list: readonly Filter[]): Promise<number> {
   const style = styleOf(process, options);
   const follow = options.has('follow');
   const wanted = options.value('lines');
@@ -306,7 +306,7 @@ async function show(process: Process, options: Given, list: readonly Filter[]): 
   return follow ? followJournal(process, options, keep, style) : 0;
 }
 
-function render(process: Process, entry: LogEntry, options: Given, style: LineStyle): string {
+function render(process: Process, entry: LogEntry, options: ParsedArgs, style: LineStyle): string {
   const output = options.value('output') ?? '';
   if (output === 'json' || output === 'json-pretty') return jsonEntry(process, entry, output === 'json-pretty');
   if (output === 'verbose') return verboseEntry(process, entry);
@@ -315,7 +315,7 @@ function render(process: Process, entry: LogEntry, options: Given, style: LineSt
 }
 
 /** Waits for new entries and prints them, until interrupted. */
-async function followJournal(process: Process, options: Given, keep: Filter, style: LineStyle): Promise<number> {
+async function followJournal(process: Process, options: ParsedArgs, keep: Filter, style: LineStyle): Promise<number> {
   let last = process.machine.log.at(-1);
   for (;;) {
     const fresh = await process.until((world) => {

@@ -14,7 +14,7 @@ const uidOf = (process: Process, user: string) => String(findUser(process.machin
 function sessions(process: Process): string {
   const logins = openLogins(process);
   if (logins.length === 0) return 'No sessions.\n';
-  const right = { align: 'right', least: 4 } as const;
+  const right = { align: 'right', minWidth: 4 } as const;
   const columns = [{ ...right, heading: 'SESSION' }, { ...right, heading: 'UID' }, 'USER', 'SEAT', 'TTY'];
   const rows = logins.map(({ user, line }, at) => [String(at + 1), uidOf(process, user), user, '', line]);
   return `${table(filled, columns, rows)}\n${logins.length} sessions listed.\n`;
@@ -24,7 +24,7 @@ function users(process: Process): string {
   const names = [...new Set(openLogins(process).map(({ user }) => user))];
   if (names.length === 0) return 'No users.\n';
   const rows = names.map((name) => [uidOf(process, name), name]);
-  return `${table(filled, [{ heading: 'UID', align: 'right', least: 3 }, 'USER'], rows)}\n${names.length} users listed.\n`;
+  return `${table(filled, [{ heading: 'UID', align: 'right', minWidth: 3 }, 'USER'], rows)}\n${names.length} users listed.\n`;
 }
 
 /** A verb for each of the sessions that its operands number. */

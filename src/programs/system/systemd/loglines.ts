@@ -68,10 +68,10 @@ export function logLine(process: Process, machine: Machine, entry: LogEntry, sty
   const indent = ' '.repeat(head.length);
   const colour = style.colours ? messageColour(entry.priority) : null;
   const paint = (text: string) => (colour === null ? text : `${colour}${text}${ansi.off}`);
-  const room = style.width === null ? null : Math.max(1, style.width - head.length);
+  const available = style.width === null ? null : Math.max(1, style.width - head.length);
   const cut = (text: string) =>
-    room !== null && text.length > room
-      ? `${text.slice(0, Math.ceil((room - 1) * 0.9))}…${text.slice(text.length - (room - 1 - Math.ceil((room - 1) * 0.9)))}`
+    available !== null && text.length > available
+      ? `${text.slice(0, Math.ceil((available - 1) * 0.9))}…${text.slice(text.length - (available - 1 - Math.ceil((available - 1) * 0.9)))}`
       : text;
   return [head + paint(cut(first)), ...rest.map((line) => indent + paint(cut(line)))].join('\n');
 }

@@ -34,7 +34,7 @@ const isAgent = ({ call, fenceRun }: UnitExecution): boolean => call !== undefin
 /**
  * Has the shell run the commands of units that no behaviour stands for (a student's script, `python3 -m http.server`),
  * and the programs that the cluster's daemons run as resource and fence agents. What is to run stands in the process records; after
- * a load or a fork, what was running starts anew.
+ * a load or a fork, what was running starts again.
  */
 export class UnitRunner {
   readonly #table: ProcessTable;

@@ -11,8 +11,8 @@ import { findUnitFile, GENERATOR_PATH, TRANSIENT_PATH } from '../../../machine/u
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import type { ProcessRecord, UnitState } from '../../../world/unit';
-import { showSpan } from '../../kit/duration';
-import { memorySize, showSize, systemdSize } from '../../kit/size';
+import { formatSpan } from '../../kit/duration';
+import { formatSize, memorySize, systemdSize } from '../../kit/size';
 import { age, ansi, colour, hyperlink, left, timestamp, unixTime } from './format';
 import { logLine } from './loglines';
 
@@ -160,7 +160,7 @@ function activeText(process: Process, state: UnitState | undefined): string {
 
 function durationRow(state: UnitState): string {
   if (state.activeSince === null || state.activeUntil === null || state.active === 'active') return '';
-  return row('Duration', showSpan(state.activeUntil - state.activeSince));
+  return row('Duration', formatSpan(state.activeUntil - state.activeSince));
 }
 
 function triggers(process: Process, unit: string): string {
@@ -235,7 +235,7 @@ function processRows(process: Process, unit: string, state: UnitState): string {
     text += row('Tasks', `${processes.length}${colour(process, ansi.grey, ` (limit: ${limit})`)}`);
     text += row('Memory', memoryText(machine, unit, memoryUse(processes)));
   }
-  if (state.commands.length > 0) text += row('CPU', showSpan(cpuTime(process, state, processes)));
+  if (state.commands.length > 0) text += row('CPU', formatSpan(cpuTime(process, state, processes)));
   if (busy) text += row('CGroup', controlGroup(unit)) + tree(process, processes);
   return text;
 }
@@ -245,7 +245,7 @@ const taskLimit = (machine: Machine): number => profileOf(machine).systemd.defau
 /** What a unit uses, and what `MemoryMax=` leaves. */
 function memoryText(machine: Machine, unit: string, used: number): string {
   const most = readQuantity(unitDefinition(machine, unit).last('Service', 'MemoryMax') ?? '', memorySize);
-  const shown = (bytes: number) => showSize(bytes, systemdSize);
+  const shown = (bytes: number) => formatSize(bytes, systemdSize);
   if (most === undefined || !Number.isFinite(most)) return shown(used);
   return `${shown(Math.min(used, most))} (max: ${shown(most)} available: ${shown(Math.max(0, most - used))})`;
 }

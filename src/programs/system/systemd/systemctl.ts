@@ -1,8 +1,8 @@
 import { profileOf } from '../../../machine/distribution/profile';
 import { isManaged } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
 import { type Call, type RunVerb, readVerb } from './call';
 import { changeFiles } from './enable';
@@ -86,7 +86,7 @@ const enter =
     changeUnits({ ...call, verb: 'isolate', operands: [target] });
 
 /** `--host`: the same call on another machine, through ssh. */
-async function remotely(process: Process, host: string, { given, operands }: Given): Promise<number> {
+async function remotely(process: Process, host: string, { given, operands }: ParsedArgs): Promise<number> {
   const options = given
     .filter(({ key }) => key !== 'host')
     .map(({ key, value }) => `--${key}${value === null ? '' : `=${value}`}`);
@@ -153,7 +153,7 @@ ${Object.entries(GROUPS)
 export const systemctl: Program = async (process) => {
   const name = programName(process);
   if (name !== 'systemctl') return shutdownProgram(process);
-  const options = await readCall(process, { options: specs, answers: { help: USAGE } });
+  const options = await parseCommandLine(process, { options: specs, answers: { help: USAGE } });
   if (typeof options === 'number') return options;
   if (options.has('version')) {
     const { version } = profileOf(process.machine).systemd;

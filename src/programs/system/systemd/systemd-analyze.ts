@@ -8,10 +8,10 @@ import { ignoredLines, refusedFor } from '../../../machine/systemd/verify';
 import { mangleUnitName, UnitDefinition, unitType } from '../../../machine/unitfile';
 import { dropInPaths, findUnitFile, unitPaths } from '../../../machine/unitload';
 import type { Program } from '../../../shell/process';
-import { showSpan } from '../../kit/duration';
+import { formatSpan } from '../../kit/duration';
 import { labels } from '../../kit/labels';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { verbLines, verbTable } from '../../kit/verbs';
 import { formatDate } from '../coreutils/dates';
 import { calendarText } from './calendartext';
@@ -32,8 +32,8 @@ const time: RunVerb = async ({ process }) => {
   }
   const user = target.activeSince - machine.bootedAt - kernel;
   await process.stdout.write(
-    `Startup finished in ${showSpan(kernel)} (kernel) + ${showSpan(user)} (userspace) = ${showSpan(kernel + user)} \n` +
-      `multi-user.target reached after ${showSpan(user)} in userspace.\n`,
+    `Startup finished in ${formatSpan(kernel)} (kernel) + ${formatSpan(user)} (userspace) = ${formatSpan(kernel + user)} \n` +
+      `multi-user.target reached after ${formatSpan(user)} in userspace.\n`,
   );
   return 0;
 };
@@ -44,8 +44,8 @@ const blame: RunVerb = async ({ process }) => {
     .map(([unit, state]) => ({ unit, took: (state.activeSince ?? 0) - (state.starts.at(-1) ?? 0) }))
     .filter(({ took }) => took > 0)
     .sort((a, b) => b.took - a.took);
-  const width = Math.max(0, ...spans.map(({ took }) => showSpan(took).length));
-  await process.stdout.write(spans.map(({ unit, took }) => `${showSpan(took).padStart(width)} ${unit}\n`).join(''));
+  const width = Math.max(0, ...spans.map(({ took }) => formatSpan(took).length));
+  await process.stdout.write(spans.map(({ unit, took }) => `${formatSpan(took).padStart(width)} ${unit}\n`).join(''));
   return 0;
 };
 
@@ -100,7 +100,7 @@ const timespan: RunVerb = async ({ process, operands }) => {
     const rows: [string, string][] = [
       ['Original', text],
       ['μs', String(Math.round(span * 1000))],
-      ['Human', showSpan(span)],
+      ['Human', formatSpan(span)],
     ];
     await process.stdout.write(`${at > 0 ? '\n' : ''}${labels(rows, { ...STYLE, width: 8 })}`);
   }
@@ -176,7 +176,7 @@ ${verbLines(analyzeVerbs, 29)}`;
 
 /** `systemd-analyze` */
 export const systemdAnalyze: Program = async (process) => {
-  const given = await readCall(process, { options, answers: { help: USAGE } });
+  const given = await parseCommandLine(process, { options, answers: { help: USAGE } });
   if (typeof given === 'number') return given;
   const called = await readVerb(process, analyzeVerbs, given.operands);
   return typeof called === 'number' ? called : called.run({ ...called, process, options: given });

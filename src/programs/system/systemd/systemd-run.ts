@@ -7,9 +7,9 @@ import { mangleUnitName } from '../../../machine/unitfile';
 import { TRANSIENT_PATH } from '../../../machine/unitload';
 import { isManaged, requestJob } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
-import { showSpan } from '../../kit/duration';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { formatSpan } from '../../kit/duration';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { finish, refusal } from './jobs';
 
 const options = optionList(
@@ -73,7 +73,7 @@ function sectionsOf(assignments: readonly string[]): { Unit: string[]; Service: 
 }
 
 /** What the options ask for, as settings of a service. */
-function settingsOf(process: Process, given: Given): string[] {
+function settingsOf(process: Process, given: ParsedArgs): string[] {
   const value = (key: string, name: string) => {
     const text = given.value(key);
     return text === undefined ? [] : [`${name}=${text}`];
@@ -113,11 +113,11 @@ function findExecutable(process: Process, name: string): string | null {
   return path ?? null;
 }
 
-const timed = (given: Given) => Object.keys(TIMES).some((key) => given.has(key));
+const timed = (given: ParsedArgs) => Object.keys(TIMES).some((key) => given.has(key));
 
 /** `systemd-run` */
 export const systemdRun: Program = async (process) => {
-  const given = await readCall(process, { options, order: 'first', answers: { help: USAGE } });
+  const given = await parseCommandLine(process, { options, order: 'first', answers: { help: USAGE } });
   if (typeof given === 'number') return given;
   const say = (text: string) => (given.has('quiet') ? Promise.resolve() : process.stderr.write(`${text}\n`));
   const fail = async (text: string) => {
@@ -190,7 +190,7 @@ ${options
   .map(({ key, help }) => `  --${key.padEnd(22)} ${help}\n`)
   .join('')}`;
 
-async function start(process: Process, unit: string, given: Given): Promise<number> {
+async function start(process: Process, unit: string, given: ParsedArgs): Promise<number> {
   const answer = process.transact((world) => requestJob(world, process.machineName, unit, 'start'));
   if (answer.kind === 'error') {
     await process.stderr.write(`Failed to start transient service unit: ${refusal(answer.error, 'start').text}\n`);
@@ -213,8 +213,8 @@ async function waitForEnd(process: Process, unit: string, say: (text: string) =>
   const { result, code, status }: End = seen ?? { result: 'success', code: 'exited', status: 0 };
   await say(`Finished with result: ${result}`);
   await say(`Main processes terminated with: code=${code}/status=${status}`);
-  await say(`Service runtime: ${showSpan(process.world.now - begun)}`);
-  await say(`CPU time consumed: ${showSpan(Math.min(20, process.world.now - begun))}`);
+  await say(`Service runtime: ${formatSpan(process.world.now - begun)}`);
+  await say(`CPU time consumed: ${formatSpan(Math.min(20, process.world.now - begun))}`);
   return typeof status === 'number' ? status : 1;
 }
 
@@ -236,14 +236,14 @@ async function runWithin(process: Process, unit: string, argv: readonly string[]
   return status;
 }
 
-async function runScope(process: Process, given: Given, words: readonly string[], stem: string): Promise<number> {
+async function runScope(process: Process, given: ParsedArgs, words: readonly string[], stem: string): Promise<number> {
   const unit = stem.endsWith('.scope') ? stem : `${stem}.scope`;
   write(process, unit, `[Unit]\nDescription=${given.value('description') ?? words.join(' ')}\n\n[Scope]\n`);
   if (!given.has('quiet')) await process.stderr.write(`Running scope as unit: ${unit}\n`);
   return runWithin(process, unit, words);
 }
 
-async function runHere(process: Process, given: Given, argv: readonly string[], unit: string): Promise<number> {
+async function runHere(process: Process, given: ParsedArgs, argv: readonly string[], unit: string): Promise<number> {
   if (!given.has('quiet')) {
     await process.stderr.write(`Running as unit: ${unit}\n`);
     if (!given.has('pipe')) await process.stderr.write('Press ^] three times within 1s to disconnect TTY.\n');

@@ -6,7 +6,7 @@ import { findUnitFile } from '../../../machine/unitload';
 import { disableUnit, enableUnit, isActive, requestJob } from '../../../machine/units';
 import type { Process } from '../../../shell/process';
 import { type Labelled, labels } from '../../kit/labels';
-import type { Given } from '../../kit/options';
+import type { ParsedArgs } from '../../kit/options';
 import { verbTable } from '../../kit/verbs';
 import { formatDate, timeZone } from '../coreutils/dates';
 import { timestamp, unixTime } from './format';
@@ -141,7 +141,7 @@ function timeStatus(process: Process): string {
   return labels(rows, { width: 25, align: 'right', between: ': ' }) + warning;
 }
 
-async function showTime(process: Process, parsed: Given): Promise<number> {
+async function showTime(process: Process, parsed: ParsedArgs): Promise<number> {
   const now = timestamp(process, unixTime(process, process.world.now));
   const yes = (value: boolean) => (value ? 'yes' : 'no');
   const rows: Labelled[] = [

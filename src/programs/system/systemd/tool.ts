@@ -1,6 +1,6 @@
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 import { type Verb, type Verbs, verbLines } from '../../kit/verbs';
 import { readVerb } from './call';
 
@@ -17,13 +17,18 @@ const common = optionList(
   '-p, --property=VALUE',
 );
 
-export type RunTool = (process: Process, given: Given, operands: readonly string[], verb: string) => Promise<number>;
+export type RunTool = (
+  process: Process,
+  given: ParsedArgs,
+  operands: readonly string[],
+  verb: string,
+) => Promise<number>;
 
 /** A tool of systemd that asks or tells one of its services. */
 export function tool(title: string, verbs: Verbs<Verb<RunTool>>): Program {
   return async (process) => {
     const usage = `${programName(process)} [OPTIONS...] COMMAND ...\n\n${title}\n\nCommands:\n${verbLines(verbs, 27)}`;
-    const given = await readCall(process, { options: common, answers: { help: usage } });
+    const given = await parseCommandLine(process, { options: common, answers: { help: usage } });
     if (typeof given === 'number') return given;
     await process.sleep(20);
     const called = await readVerb(process, verbs, given.operands);

@@ -1,6 +1,6 @@
 import type { Program } from '../../../shell/process';
 import { getopt as dialect } from '../../kit/dialects';
-import { letters, type Option, readOptions, WrongCall } from '../../kit/options';
+import { letters, type Option, readOptions, UsageError } from '../../kit/options';
 
 /** Options of getopt itself. */
 const own: readonly Option[] = [
@@ -45,7 +45,7 @@ export const getopt: Program = async (process) => {
   try {
     settings = readOptions(isOld ? [] : words, own, dialect, 'first');
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     return fail(`getopt: ${error.message}\nTry 'getopt --help' for more information.`, 2);
   }
   if (settings.has('test')) return 4;
@@ -67,7 +67,7 @@ export const getopt: Program = async (process) => {
     }
     rest = given.operands;
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     if (!settings.has('quiet')) await process.stderr.write(`${name}: ${error.message}\n`);
     status = 1;
   }

@@ -1,8 +1,8 @@
 import { bytesOf, textOf } from '../../../machine/bytes';
 import { FileError, lookup, removeFile, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { type Given, optionList } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 import { absolute, changing, openOperand } from '../../system/coreutils/common';
 import { type Codec, CodecError, unpackWith } from './codec';
 
@@ -23,7 +23,7 @@ const options = optionList(
   '-V, --version',
   'level: -1, -2, -3, -4, -5, -6, -7, -8, -9, --fast, --best',
 );
-type Options = Given<(typeof options)[number]['key']>;
+type Options = ParsedArgs<(typeof options)[number]['key']>;
 
 /** The others read the same letters, and have none for these. */
 const GZIP_ONLY: readonly string[] = ['list', 'noName', 'name', 'recursive'];
@@ -43,7 +43,7 @@ export const compressor =
     const called = programName(process);
     const preset = called.endsWith('cat') ? ['unpack', 'stdout'] : called.includes('un') ? ['unpack'] : [];
     const help = `Usage: ${name} [OPTION]... [FILE]...\nCompress or uncompress FILEs (by default, compress FILES in-place).\n`;
-    const given = await readCall(process, {
+    const given = await parseCommandLine(process, {
       options: options.filter(({ key }) => name === 'gzip' || !GZIP_ONLY.includes(key)),
       name,
       usage: `Try \`${name} --help' for more information.\n`,

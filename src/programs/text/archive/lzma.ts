@@ -4,22 +4,23 @@
  */
 import { corrupt } from './codec';
 
-/** Codes a bit whose chance of being 0 is `chance` in 2048; without a chance, an even one. */
-type Coder = (chance: number | null, bit: number) => number;
+/** Codes a bit that is 0 with `probability` in 2048. A null probability means one half. */
+type Coder = (probability: number | null, bit: number) => number;
 
 const TOP = 2 ** 24;
 const LONGEST = 273;
-const boundOf = (range: number, chance: number | null) => (chance === null ? range >>> 1 : (range >>> 11) * chance);
+const boundOf = (range: number, probability: number | null) =>
+  probability === null ? range >>> 1 : (range >>> 11) * probability;
 
 function decoder(bytes: Uint8Array): Coder {
   let [range, place] = [0xffffffff, 5];
   let code = bytes.subarray(1, 5).reduce((all, byte) => all * 256 + byte, 0);
-  return (chance) => {
+  return (probability) => {
     if (range < TOP) [range, code] = [range * 256, code * 256 + (bytes[place++] ?? corrupt())];
-    const bound = boundOf(range, chance);
+    const bound = boundOf(range, probability);
     const bit = Number(code >= bound);
     code -= bit * bound;
-    range = bit && chance !== null ? range - bound : bound;
+    range = bit && probability !== null ? range - bound : bound;
     return bit;
   };
 }
@@ -28,20 +29,20 @@ function decoder(bytes: Uint8Array): Coder {
 function encoder(bytes: number[]): Coder {
   let range = 0xffffffff;
   bytes.push(0, 0, 0, 0, 0);
-  return (chance, bit) => {
-    const bound = boundOf(range, chance);
+  return (probability, bit) => {
+    const bound = boundOf(range, probability);
     for (let carry = bit * bound, place = bytes.length - 1; carry > 0; place--) {
       carry += bytes[place] as number;
       bytes[place] = carry & 255;
       carry = Math.floor(carry / 256);
     }
-    range = bit && chance !== null ? range - bound : bound;
+    range = bit && probability !== null ? range - bound : bound;
     for (; range < TOP; range *= 256) bytes.push(0);
     return bit;
   };
 }
 
-/** Where each kind of decision has its chances. */
+/** The offset of each kind of decision in the probability table. */
 const AT = {
   match: 0,
   repeat: 64,
@@ -59,7 +60,7 @@ const AT = {
 export const PROPERTIES = 0x5d;
 
 export class Lzma {
-  readonly #chances = new Uint16Array(AT.literal + 8 * 768).fill(1024);
+  readonly #probabilities = new Uint16Array(AT.literal + 8 * 768).fill(1024);
   /** The latest four, each less one. */
   #distances = [0, 0, 0, 0];
   /** What the last steps were; from 7 on the last was a match. */
@@ -67,9 +68,9 @@ export class Lzma {
   #coder: Coder = corrupt;
 
   #bit(index: number, wanted = 0): number {
-    const chance = this.#chances[index] as number;
-    const bit = this.#coder(chance, wanted);
-    this.#chances[index] = bit ? chance - (chance >> 5) : chance + ((2048 - chance) >> 5);
+    const probability = this.#probabilities[index] as number;
+    const bit = this.#coder(probability, wanted);
+    this.#probabilities[index] = bit ? probability - (probability >> 5) : probability + ((2048 - probability) >> 5);
     return bit;
   }
 

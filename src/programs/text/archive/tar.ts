@@ -15,8 +15,8 @@ import {
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { absolute, changing, linesOf, openOperand, quoted } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { modeString } from '../../system/coreutils/modes';
@@ -61,7 +61,7 @@ const options = optionList(
   '--usage',
   '--version',
 );
-type TarOptions = Given<(typeof options)[number]['key']>;
+type TarOptions = ParsedArgs<(typeof options)[number]['key']>;
 
 const hint = "Try 'tar --help' or 'tar --usage' for more information.\n";
 const help = `Usage: tar [OPTION...] [FILE]...
@@ -79,7 +79,7 @@ export const tar: Program = async (process) => {
     await process.stderr.write(`tar: Old option '${argv}' requires an argument.\n${hint}`);
     return 2;
   }
-  const given = await readCall(
+  const given = await parseCommandLine(
     process,
     { options, name: 'tar', usage: hint, status: 64, answers: { help, usage: help, version: 'tar (GNU tar) 1.34\n' } },
     argv,

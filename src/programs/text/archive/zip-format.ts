@@ -5,7 +5,7 @@ import { holding } from '../../../shell/memory';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
 import { inflated } from '../../kit/inflate';
-import { type Given, letters } from '../../kit/options';
+import { letters, type ParsedArgs } from '../../kit/options';
 import { absolute } from '../../system/coreutils/common';
 
 export interface Member {
@@ -52,7 +52,12 @@ export function membersOf(process: Process, name: string): Map<string, Member> {
   return members;
 }
 
-type Run = (process: Process, given: Given, archive: string, say: (line: string) => Promise<void>) => Promise<void>;
+type Run = (
+  process: Process,
+  given: ParsedArgs,
+  archive: string,
+  say: (line: string) => Promise<void>,
+) => Promise<void>;
 
 export function zipTool(name: string, options: string, usage: string, run: Run) {
   return tool({ options: letters(options), usage: `${usage}\n`, status: 10 }, async (process, given) => {

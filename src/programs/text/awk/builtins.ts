@@ -2,7 +2,7 @@ import { strftime } from '../../../machine/strftime';
 import { ITEM } from '../../../shell/memory';
 import { matchesIn } from '../../posix-regex';
 import type { Expression, Target } from './ast';
-import { AwkFatal } from './files';
+import { AwkFatalError } from './files';
 import { formatValues } from './format';
 import { AwkRandom } from './random';
 import { splitText } from './record';
@@ -27,7 +27,7 @@ const bits: Readonly<Record<string, (a: bigint, b: bigint) => bigint>> = {
 };
 
 function arrayOf(awk: AwkState, expression: Expression | undefined): AwkArray {
-  if (expression?.kind !== 'variable') throw new AwkFatal('attempt to use scalar as an array');
+  if (expression?.kind !== 'variable') throw new AwkFatalError('attempt to use scalar as an array');
   return awk.array(expression);
 }
 
@@ -150,7 +150,7 @@ export function* callBuiltin(awk: AwkState, name: string, args: readonly Express
       return typeof given;
     }
     default:
-      throw new AwkFatal(`function \`${name}' not defined`);
+      throw new AwkFatalError(`function \`${name}' not defined`);
   }
 }
 

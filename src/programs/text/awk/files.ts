@@ -1,12 +1,12 @@
 import { FileError } from '../../../machine/files';
 import { openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
-import { Buffered, TextInput } from '../../kit/lines';
+import { BufferedWriter, TextInput } from '../../kit/lines';
 import { absolute, openOperand } from '../../system/coreutils/common';
 import { RecordReader } from './record';
 
 /** A mistake that ends the program with status 2. */
-export class AwkFatal extends Error {}
+export class AwkFatalError extends Error {}
 
 interface Command {
   readonly parts: string[];
@@ -14,14 +14,14 @@ interface Command {
 
 /** Files and commands that a program reads from and writes to, by the names that it uses for them. */
 export class AwkFiles {
-  readonly out: Buffered;
-  readonly #outputs = new Map<string, Buffered>();
+  readonly out: BufferedWriter;
+  readonly #outputs = new Map<string, BufferedWriter>();
   readonly #commands = new Map<string, Command>();
   readonly #readers = new Map<string, RecordReader | null>();
   #stdin: RecordReader | null = null;
 
   constructor(readonly process: Process) {
-    this.out = new Buffered(process.stdout);
+    this.out = new BufferedWriter(process.stdout);
   }
 
   readonly flush = async (): Promise<void> => {
@@ -50,14 +50,14 @@ export class AwkFiles {
     if (!output) {
       try {
         const append = operator === '>>';
-        output = new Buffered(
+        output = new BufferedWriter(
           name === '/dev/stderr'
             ? this.process.stderr
             : await openOutput(this.process, absolute(this.process, name), { append }),
         );
       } catch (error) {
         if (!(error instanceof FileError)) throw error;
-        throw new AwkFatal(`cannot redirect to \`${name}': ${error.text}`);
+        throw new AwkFatalError(`cannot redirect to \`${name}': ${error.text}`);
       }
       this.#outputs.set(name, output);
     }

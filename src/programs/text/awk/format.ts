@@ -1,6 +1,6 @@
 import { formatInteger, formatReal } from '../../../shell/bash/printf';
 import { holding } from '../../../shell/memory';
-import { AwkFatal } from './files';
+import { AwkFatalError } from './files';
 import { Input, toNumber, toText, type Value } from './value';
 
 /** What `printf` and `sprintf` make of their arguments. */
@@ -19,7 +19,7 @@ export function formatValues(format: string, args: readonly Value[], numberForma
     const take = (): Value => {
       if (next >= args.length) {
         const marker = ' '.repeat(at - 1);
-        throw new AwkFatal(
+        throw new AwkFatalError(
           `not enough arguments to satisfy format string\n\t\`${format}'\n\t${marker}^ ran out for this one`,
         );
       }
@@ -27,15 +27,15 @@ export function formatValues(format: string, args: readonly Value[], numberForma
     };
     const size = (text: string | undefined): number | null =>
       text === undefined ? null : text === '*' ? Math.trunc(toNumber(take())) : Number(text || 0);
-    let room = size(width);
+    let columnWidth = size(width);
     const digits = size(precision);
-    const left = flags.includes('-') || (room !== null && room < 0);
-    room = room === null ? null : Math.abs(room);
-    holding(out.length + Math.max(room ?? 0, digits ?? 0));
+    const left = flags.includes('-') || (columnWidth !== null && columnWidth < 0);
+    columnWidth = columnWidth === null ? null : Math.abs(columnWidth);
+    holding(out.length + Math.max(columnWidth ?? 0, digits ?? 0));
     const value = position === undefined ? take() : args[Number(position) - 1];
     const directive = {
       flags: left && !flags.includes('-') ? `${flags}-` : flags,
-      width: room,
+      width: columnWidth,
       precision: digits,
       conversion,
     };

@@ -1,11 +1,11 @@
 import { FileError } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { getopt } from '../../kit/dialects';
-import { type Dialect, type Given, optionList } from '../../kit/options';
-import { programName, readCall } from '../../kit/program';
+import { type Dialect, optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 import { complain, openOperand } from '../../system/coreutils/common';
 import type { AwkProgram } from './ast';
-import { AwkFatal, AwkFiles } from './files';
+import { AwkFatalError, AwkFiles } from './files';
 import { Interpreter } from './interpreter';
 import { AwkSyntaxError, unescapeString } from './lexer';
 import { parseProgram } from './parse';
@@ -34,7 +34,7 @@ const dialect: Dialect = {
 
 export const awk: Program = async (process) => {
   const name = programName(process);
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options,
     usage: usage(name),
     status: 1,
@@ -53,7 +53,7 @@ export const awk: Program = async (process) => {
     }
     program = parseProgram(text.text, text.origin);
   } catch (error) {
-    if (error instanceof AwkFatal) {
+    if (error instanceof AwkFatalError) {
       await complain(process, error.message);
       return 2;
     }
@@ -69,7 +69,7 @@ export const awk: Program = async (process) => {
     await files.closeAll();
     return status;
   } catch (error) {
-    if (!(error instanceof AwkFatal)) throw error;
+    if (!(error instanceof AwkFatalError)) throw error;
     await files.closeAll();
     const place = error instanceof MissingFile ? 'fatal: ' : interpreter.place;
     await complain(process, place + error.message);
@@ -79,7 +79,7 @@ export const awk: Program = async (process) => {
 
 async function programText(
   process: Process,
-  given: Given,
+  given: ParsedArgs,
   operands: string[],
 ): Promise<{ text: string; origin: string } | null> {
   const parts: string[] = [];
@@ -92,7 +92,7 @@ async function programText(
       parts.push(await (await openOperand(process, origin)).readAll());
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      throw new AwkFatal(`fatal: cannot open source file \`${origin}' for reading: ${error.text}`);
+      throw new AwkFatalError(`fatal: cannot open source file \`${origin}' for reading: ${error.text}`);
     }
   }
   if (parts.length > 0) return { text: parts.join('\n'), origin };
@@ -100,7 +100,7 @@ async function programText(
   return text === undefined ? null : { text, origin };
 }
 
-function prepare(interpreter: Interpreter, process: Process, given: Given, operands: readonly string[]): void {
+function prepare(interpreter: Interpreter, process: Process, given: ParsedArgs, operands: readonly string[]): void {
   const words = [programName(process), ...operands];
   interpreter.global('ARGV').array = new Map(words.map((word, i) => [String(i), new Input(word)]));
   interpreter.global('ARGC').value = words.length;
@@ -114,7 +114,7 @@ function prepare(interpreter: Interpreter, process: Process, given: Given, opera
   const separator = given.value('separator');
   if (separator !== undefined) interpreter.setGlobal('FS', unescapeString(separator));
   for (const word of given.values('variable')) {
-    if (!assign(interpreter, word)) throw new AwkFatal(`\`${word}' argument to \`-v' not in \`var=value' form`);
+    if (!assign(interpreter, word)) throw new AwkFatalError(`\`${word}' argument to \`-v' not in \`var=value' form`);
   }
 }
 
@@ -127,7 +127,7 @@ function assign(interpreter: Interpreter, word: string): boolean {
 }
 
 /** A file that was named and can't be read ends the program. */
-class MissingFile extends AwkFatal {}
+class MissingFile extends AwkFatalError {}
 
 async function openMain(interpreter: Interpreter, name: string): Promise<RecordReader | null> {
   const { files } = interpreter;

@@ -3,7 +3,7 @@ import { posixRegex, RegexError } from '../../posix-regex';
 import { unixNow } from '../../system/coreutils/common';
 import type { AwkFunction, AwkProgram, Expression, Rule, Statement, Target, Variable } from './ast';
 import { callBuiltin } from './builtins';
-import { AwkFatal, type AwkFiles } from './files';
+import { AwkFatalError, type AwkFiles } from './files';
 import { calculate, operate } from './operators';
 import type { AwkRandom } from './random';
 import { AwkRecord, type RecordReader, type Separators } from './record';
@@ -120,7 +120,7 @@ export class Interpreter implements AwkState {
     let cell = this.#cell(variable);
     while (cell.origin && !cell.array) cell = cell.origin;
     if (!cell.array) {
-      if (cell.value !== undefined) throw new AwkFatal(`attempt to use scalar \`${variable.name}' as an array`);
+      if (cell.value !== undefined) throw new AwkFatalError(`attempt to use scalar \`${variable.name}' as an array`);
       cell.array = new Map();
     }
     return cell.array;
@@ -139,17 +139,17 @@ export class Interpreter implements AwkState {
 
   #read(variable: Variable): Value {
     const cell = this.#cell(variable);
-    if (cell.array) throw new AwkFatal(`attempt to use array \`${variable.name}' in a scalar context`);
+    if (cell.array) throw new AwkFatalError(`attempt to use array \`${variable.name}' in a scalar context`);
     if (variable.slot < 0 && variable.name === 'NF') return this.record.count;
     return cell.value;
   }
 
   setGlobal(name: string, value: Value): void {
     const cell = this.global(name);
-    if (cell.array) throw new AwkFatal(`attempt to use array \`${name}' in a scalar context`);
+    if (cell.array) throw new AwkFatalError(`attempt to use array \`${name}' in a scalar context`);
     if (name === 'NF') {
       const count = toNumber(value);
-      if (count < 0) throw new AwkFatal('NF set to negative value');
+      if (count < 0) throw new AwkFatalError('NF set to negative value');
       this.record.count = count;
     } else cell.value = this.#replacing(cell.value, value);
     if (/^(?:[FR]S|F[IP]|IG)/.test(name)) this.#separators = null;
@@ -173,7 +173,7 @@ export class Interpreter implements AwkState {
           if (target.slot < 0) this.setGlobal(target.name, value);
           else {
             const cell = this.#cell(target);
-            if (cell.array) throw new AwkFatal(`attempt to use array \`${target.name}' in a scalar context`);
+            if (cell.array) throw new AwkFatalError(`attempt to use array \`${target.name}' in a scalar context`);
             cell.value = this.#replacing(cell.value, value);
           }
         },
@@ -206,7 +206,7 @@ export class Interpreter implements AwkState {
     return value;
   }
 
-  /** Gives a value back if there is room for it in the place of another. */
+  /** Returns `value` if replacing `old` with it stays within the memory limit. */
   #replacing(old: Value, value: Value): Value {
     this.heap.allocate(Math.max(0, holding(sizeOfValue(value)) - sizeOfValue(old)));
     return value;
@@ -219,7 +219,7 @@ export class Interpreter implements AwkState {
 
   *#fieldIndex(expression: Expression): Steps<number> {
     const index = Math.trunc(toNumber(yield* this.evaluate(expression)));
-    if (index < 0) throw new AwkFatal(`attempt to access field ${index}`);
+    if (index < 0) throw new AwkFatalError(`attempt to access field ${index}`);
     return index;
   }
 
@@ -314,7 +314,7 @@ export class Interpreter implements AwkState {
       return posixRegex(source, { extended: true, escapes: 'awk', ignoreCase: this.ignoreCase }, flags);
     } catch (error) {
       if (!(error instanceof RegexError)) throw error;
-      throw new AwkFatal(`invalid regexp: ${error.message}: /${source}/`);
+      throw new AwkFatalError(`invalid regexp: ${error.message}: /${source}/`);
     }
   }
 
@@ -326,9 +326,9 @@ export class Interpreter implements AwkState {
 
   *#call(name: string, args: readonly Expression[]): Steps<Value> {
     const called = this.program.functions.get(name) as AwkFunction | undefined;
-    if (!called) throw new AwkFatal(`function \`${name}' not defined`);
+    if (!called) throw new AwkFatalError(`function \`${name}' not defined`);
     if (args.length > called.parameters.length)
-      throw new AwkFatal(`function \`${name}' called with more arguments than declared`);
+      throw new AwkFatalError(`function \`${name}' called with more arguments than declared`);
     const locals: Cell[] = [];
     for (const arg of args) {
       const cell = arg.kind === 'variable' && !(arg.slot < 0 && arg.name === 'NF') ? this.#cell(arg) : null;
@@ -341,7 +341,7 @@ export class Interpreter implements AwkState {
     }
     while (locals.length < called.parameters.length) locals.push({ value: undefined });
     if (this.#callers.push(this.#locals) > DEPTH_LIMIT)
-      throw new AwkFatal(`function \`${name}': too many calls within calls`);
+      throw new AwkFatalError(`function \`${name}': too many calls within calls`);
     this.#locals = locals;
     this.#returned = undefined;
     const signal = yield* apart(this.#body(called.body));

@@ -1,5 +1,5 @@
 import { holding } from '../../../shell/memory';
-import { AwkFatal } from './files';
+import { AwkFatalError } from './files';
 import { compare, toNumber, toText, type Value } from './value';
 
 /** Concatenation, comparison or arithmetic. `format` is CONVFMT. */
@@ -33,10 +33,10 @@ export function calculate(operator: string, a: number, b: number): number {
     case '*':
       return a * b;
     case '/':
-      if (b === 0) throw new AwkFatal('division by zero attempted');
+      if (b === 0) throw new AwkFatalError('division by zero attempted');
       return a / b;
     case '%':
-      if (b === 0) throw new AwkFatal("division by zero attempted in `%'");
+      if (b === 0) throw new AwkFatalError("division by zero attempted in `%'");
       return a % b;
     default:
       return a ** b;

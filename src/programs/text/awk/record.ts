@@ -156,7 +156,7 @@ export class RecordReader {
       const part = await this.stream.read();
       if (part === null) this.#ended = true;
       else this.#text += part;
-      // A record is searched anew with each block, so it may be far less long than what others hold.
+      // A record is rescanned after each block, so its size limit is much lower than the general one.
       holding(8 * this.#text.length);
     }
   }

@@ -1,6 +1,6 @@
 import { readQuantity } from '../../../machine/quantity';
 import type { Program } from '../../../shell/process';
-import { Buffered } from '../../kit/lines';
+import { BufferedWriter } from '../../kit/lines';
 import { optionList } from '../../kit/options';
 import { headCount } from '../../kit/size';
 import { withOptions } from '../../options';
@@ -55,7 +55,7 @@ export const hexdump: Program = (process) =>
       wanted
         .map((key) => `${address(at)}${key === 'canonical' ? canonical(row) : fields(row, formats[key])}\n`)
         .join('');
-    const rows = new Rows(new Buffered(process.stdout), {
+    const rows = new Rows(new BufferedWriter(process.stdout), {
       skip,
       length,
       width: 16,

@@ -1,6 +1,6 @@
 import { readQuantity } from '../../../machine/quantity';
 import type { Program } from '../../../shell/process';
-import { Buffered } from '../../kit/lines';
+import { BufferedWriter } from '../../kit/lines';
 import { optionList } from '../../kit/options';
 import { headCount } from '../../kit/size';
 import { withOptions } from '../../options';
@@ -163,7 +163,7 @@ export const od: Program = (process) =>
     const block = Math.max(...formats.map(({ size }) => size));
     const width = options.has('width') ? Number(options.value('width') ?? 32) : Math.floor(16 / block) * block;
     const isBig = options.value('endian') === 'big';
-    const room = Math.max(...formats.map((format) => (width / format.size) * (format.width + 1)));
+    const columnWidth = Math.max(...formats.map((format) => (width / format.size) * (format.width + 1)));
     if (!Number.isInteger(width) || width < 1) {
       await complain(process, `invalid -w argument '${options.value('width')}'`);
       return 1;
@@ -172,7 +172,7 @@ export const od: Program = (process) =>
       formats
         .map((format, i) => {
           const fields = width / format.size;
-          const padding = room - fields * (format.width + 1);
+          const padding = columnWidth - fields * (format.width + 1);
           let text = i === 0 ? address(at) : ' '.repeat(address(0).length);
           // Blanks are spread over the fields, so that formats of other widths stand below each other.
           for (let field = 0; field * format.size < row.length; field++) {
@@ -185,7 +185,7 @@ export const od: Program = (process) =>
           return `${text}\n`;
         })
         .join('');
-    const rows = new Rows(new Buffered(process.stdout), {
+    const rows = new Rows(new BufferedWriter(process.stdout), {
       skip,
       length: count,
       width,

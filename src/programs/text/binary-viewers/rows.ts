@@ -1,6 +1,6 @@
 import { bytesOf } from '../../../machine/bytes';
 import type { Input } from '../../../shell/process';
-import type { Buffered } from '../../kit/lines';
+import type { BufferedWriter } from '../../kit/lines';
 
 interface Dump {
   readonly skip: number;
@@ -20,7 +20,7 @@ export class Rows {
   #starred = false;
 
   constructor(
-    private readonly out: Buffered,
+    private readonly out: BufferedWriter,
     private readonly dump: Dump,
   ) {}
 

@@ -2,7 +2,7 @@ import { byteLength, textOf } from '../../../machine/bytes';
 import { FileError } from '../../../machine/files';
 import { openOutput } from '../../../shell/openpath';
 import type { Input, Program } from '../../../shell/process';
-import { Buffered, TextInput } from '../../kit/lines';
+import { BufferedWriter, TextInput } from '../../kit/lines';
 import { absolute, complain, openOperand } from '../../system/coreutils/common';
 import { dotted, Rows } from './rows';
 
@@ -56,7 +56,7 @@ export const xxd: Program = async (process) => {
     await complain(process, `${file}: ${error.text}`);
     return 2;
   }
-  const out = new Buffered(
+  const out = new BufferedWriter(
     target === undefined ? process.stdout : await openOutput(process, absolute(process, target)),
   );
   if (flags.has('r')) await out.write(textOf(reversed(await input.readAll(), flags.has('p'))));
@@ -66,7 +66,7 @@ export const xxd: Program = async (process) => {
 };
 
 async function dump(
-  out: Buffered,
+  out: BufferedWriter,
   input: Input,
   flags: ReadonlySet<string>,
   values: Readonly<Record<string, number>>,

@@ -2,9 +2,9 @@ import { bytesOf } from '../../../machine/bytes';
 import { FileError, fileSize, look } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Input, Process, Program } from '../../../shell/process';
-import { Buffered } from '../../kit/lines';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { BufferedWriter } from '../../kit/lines';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { headCount } from '../../kit/size';
 import { showBytes } from '../../system/coreutils/cat';
 import { absolute, complain, openOperand } from '../../system/coreutils/common';
@@ -23,7 +23,7 @@ const hint = "cmp: Try 'cmp --help' for more information.\n";
 const help = 'Usage: cmp [OPTION]... FILE1 [FILE2 [SKIP1 [SKIP2]]]\nCompare two files byte by byte.\n';
 
 export const cmp: Program = async (process) => {
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options,
     usage: hint,
     status: 2,
@@ -55,7 +55,7 @@ export const cmp: Program = async (process) => {
       return 2;
     }
   }
-  const out = new Buffered(process.stdout);
+  const out = new BufferedWriter(process.stdout);
   const status = await compare(process, files as [Source, Source], given, out);
   await out.flush();
   return status;
@@ -87,8 +87,8 @@ class Source {
 async function compare(
   process: Process,
   files: readonly [Source, Source],
-  { has, value }: Given,
-  out: Buffered,
+  { has, value }: ParsedArgs,
+  out: BufferedWriter,
 ): Promise<number> {
   const [first, second] = files;
   const limit = readQuantity(value('limit') ?? 'x', headCount) ?? 2 ** 63;
@@ -96,8 +96,8 @@ async function compare(
     .map(({ name }) => look(process.machine, absolute(process, name)))
     .map((inode) => (inode?.kind === 'file' ? fileSize(inode) : limit));
   const width = String(Math.min(limit, ...sizes)).length;
-  const shown = (byte = 0, room = 0) =>
-    byte.toString(8).padStart(3) + (has('bytes') ? ` ${showBytes(String.fromCharCode(byte)).padEnd(room)}` : '');
+  const shown = (byte = 0, columnWidth = 0) =>
+    byte.toString(8).padStart(3) + (has('bytes') ? ` ${showBytes(String.fromCharCode(byte)).padEnd(columnWidth)}` : '');
   let [at, line, endsLine, status] = [0, 1, false, 0];
   while (at < limit) {
     const [a, b] = [await first.ahead(), await second.ahead()];

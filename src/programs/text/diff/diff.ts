@@ -2,8 +2,8 @@ import { FileError, lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { posixRegex } from '../../posix-regex';
 import { absolute, complain, linesOf, openOperand, unixNow } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
@@ -44,7 +44,7 @@ const options = optionList(
   '-v, --version',
   '--help',
 );
-type DiffOptions = Given<(typeof options)[number]['key']>;
+type DiffOptions = ParsedArgs<(typeof options)[number]['key']>;
 
 const hint = "diff: Try 'diff --help' for more information.\n";
 const help = 'Usage: diff [OPTION]... FILES\nCompare FILES line by line.\n';
@@ -54,7 +54,7 @@ export const diff: Program = async (process) => {
   const argv = process.argv.map((word, i) =>
     i > 0 && /^-[cu]?\d+$/.test(word) ? `-U${word.replace(/\D/g, '')}` : word,
   );
-  const given = await readCall(
+  const given = await parseCommandLine(
     process,
     { options, usage: hint, status: 2, answers: { help, version: 'diff (GNU diffutils) 3.7\n' } },
     argv,

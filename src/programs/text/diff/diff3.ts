@@ -1,6 +1,6 @@
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 import { linesOf, openText } from '../../system/coreutils/common';
 import { type Change, changesBetween } from './changes';
 
@@ -93,7 +93,7 @@ function merged(texts: readonly (readonly string[])[], hunks: readonly Hunk[], l
 
 /** diff3: what two have made of the same file. */
 export const diff3: Program = async (process) => {
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options: optionList('-m, --merge', '-L, --label=LABEL', '-a, --text', '-v, --version', '--help'),
     usage: HINT,
     status: 2,

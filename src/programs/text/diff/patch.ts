@@ -11,7 +11,7 @@ import {
 } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { type Given, optionList } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { counted } from '../../kit/text';
 import { absolute, changing, openText } from '../../system/coreutils/common';
 
@@ -93,7 +93,7 @@ function applyHunk(lines: readonly string[], { old, recent }: Hunk, near: number
 async function patchFile(
   process: Process,
   { names, hunks }: FilePatch,
-  { has, value, operands }: Given,
+  { has, value, operands }: ParsedArgs,
 ): Promise<boolean> {
   const isThere = (name: string) => exists(process.machine, absolute(process, name));
   const candidates = names

@@ -1,13 +1,13 @@
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { parseCommandLine } from '../../kit/program';
 
 const HINT = "sdiff: Try 'sdiff --help' for more information.\n";
 const HELP = 'Usage: sdiff [OPTION]... FILE1 FILE2\nSide-by-side merge of differences between FILE1 and FILE2.\n';
 
 /** sdiff: diff side by side. Merging by hand (`-o`) it leaves to an editor. */
 export const sdiff: Program = async (process) => {
-  const given = await readCall(process, {
+  const given = await parseCommandLine(process, {
     options: optionList(
       '-i, --ignore-case',
       '-E, --ignore-tab-expansion',

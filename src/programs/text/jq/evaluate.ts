@@ -17,7 +17,7 @@ class Break extends Error {
 }
 
 /** It works on and on without a result. */
-export class JqEndless extends Error {}
+export class JqEndlessError extends Error {}
 
 interface Closure {
   readonly body: Ast;
@@ -53,7 +53,7 @@ export class Machine {
   ) {}
 
   *run(ast: Ast, input: Item, scope: Scope | null): Results {
-    if (++this.#steps > STEPS) throw new JqEndless();
+    if (++this.#steps > STEPS) throw new JqEndlessError();
     const plain = (value: Json): Item => ({ value: bearable(value), path: input.path === null ? null : 'lost' });
     switch (ast.kind) {
       case 'identity':

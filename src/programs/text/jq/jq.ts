@@ -1,9 +1,9 @@
 import { FileError } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { Buffered } from '../../kit/lines';
+import { BufferedWriter } from '../../kit/lines';
 import { openOperand, unixNow } from '../../system/coreutils/common';
 import { undefinedNames } from './check';
-import { type Item, JqEndless, Machine } from './evaluate';
+import { type Item, JqEndlessError, Machine } from './evaluate';
 import { isArray, type Json, JsonError, JsonReader, type JsonStyle, jsonText } from './json';
 import { JqHalt, nativesWith } from './natives';
 import { type Ast, JqSyntaxError, parseJq } from './parse';
@@ -22,7 +22,7 @@ interface Call {
 }
 
 /** A wrong call; the whole message. */
-class CallError extends Error {
+class JqUsageError extends Error {
   constructor(
     message: string,
     readonly status = 2,
@@ -73,7 +73,7 @@ async function readCall(process: Process): Promise<Call> {
   };
   const take = (option: string, count: number): string[] => {
     if (words.length < count)
-      throw new CallError(
+      throw new JqUsageError(
         `jq: --${option} takes ${count === 1 ? 'one parameter' : 'two parameters'} (e.g. --${option} ${count === 1 ? 'n' : option === 'arg' ? 'varname value' : 'varname text'})\n${HINT}`,
       );
     return words.splice(0, count);
@@ -96,7 +96,7 @@ async function readCall(process: Process): Promise<Call> {
       for (const letter of word.slice(1)) {
         if (letter === 'f') call.filterFile = '';
         else if ('srjacCMSneRhV'.includes(letter)) call.flags.add(letter);
-        else throw new CallError(`jq: Unknown option ${word}\n${HINT}`);
+        else throw new JqUsageError(`jq: Unknown option ${word}\n${HINT}`);
       }
       continue;
     }
@@ -108,7 +108,7 @@ async function readCall(process: Process): Promise<Call> {
       const [text = ''] = take(name, 1);
       call.indent = Number(text);
       if (call.indent < 0 || call.indent > 7)
-        throw new CallError(
+        throw new JqUsageError(
           `jq: Cannot indent ${call.indent < 0 ? 'less than zero' : 'more than 7 characters'}\n${HINT}`,
         );
     } else if (name === 'arg' || name === 'argjson') {
@@ -118,12 +118,12 @@ async function readCall(process: Process): Promise<Call> {
       const [key = '', file = ''] = take(name, 2);
       const text = await fileText(process, file, `Bad JSON in --${name} ${key} ${file}: `);
       call.named.set(key, name === 'rawfile' ? text : valuesOf(text));
-    } else throw new CallError(`jq: Unknown option ${word}\n${HINT}`);
+    } else throw new JqUsageError(`jq: Unknown option ${word}\n${HINT}`);
   }
   if (call.filterFile !== null) {
     // The filter's place holds the file's name.
     const file = call.filter ?? call.files.shift();
-    if (file === undefined) throw new CallError(usage);
+    if (file === undefined) throw new JqUsageError(usage);
     call.filterFile = file;
     call.filter = await fileText(process, file, 'jq: ');
   }
@@ -135,7 +135,7 @@ function jsonOf(text: string, complaint: string): Json {
     return new JsonReader(text).next() ?? null;
   } catch (error) {
     if (!(error instanceof JsonError)) throw error;
-    throw new CallError(`jq: ${complaint}\n${HINT}`);
+    throw new JqUsageError(`jq: ${complaint}\n${HINT}`);
   }
 }
 
@@ -151,7 +151,7 @@ async function fileText(process: Process, name: string, prefix: string): Promise
     return await (await openOperand(process, name)).readAll();
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    throw new CallError(`${prefix}Could not open ${name}: ${error.text}\n`);
+    throw new JqUsageError(`${prefix}Could not open ${name}: ${error.text}\n`);
   }
 }
 
@@ -160,7 +160,7 @@ export const jq: Program = async (process) => {
   try {
     call = await readCall(process);
   } catch (error) {
-    if (!(error instanceof CallError)) throw error;
+    if (!(error instanceof JqUsageError)) throw error;
     await process.stderr.write(error.message);
     return error.status;
   }
@@ -224,7 +224,7 @@ const isTooDeep = (error: unknown) =>
 
 /** Reads inputs, runs the filter on each, prints. */
 class Run {
-  readonly #out: Buffered;
+  readonly #out: BufferedWriter;
   readonly #style: JsonStyle;
   readonly #machine: Machine;
   #texts: string[] = [];
@@ -240,7 +240,7 @@ class Run {
     natives: ReturnType<typeof nativesWith>,
   ) {
     const { flags } = call;
-    this.#out = new Buffered(process.stdout);
+    this.#out = new BufferedWriter(process.stdout);
     this.#style = {
       indent: flags.has('c') || call.indent === 0 ? null : flags.has('t') ? '\t' : ' '.repeat(call.indent),
       sorted: flags.has('S'),
@@ -309,7 +309,7 @@ class Run {
           await stderr.write(typeof error.value === 'string' ? error.value : `${jsonText(error.value)}\n`);
         return error.status;
       }
-      if (error instanceof JqEndless || isTooDeep(error)) {
+      if (error instanceof JqEndlessError || isTooDeep(error)) {
         await stderr.write('Killed\n');
         return 137;
       }

@@ -2,9 +2,9 @@ import { FileError, lookup, placeInode, realPath, removeFile, rename, stat } fro
 import { openOutput } from '../../../shell/openpath';
 import type { Process, Program } from '../../../shell/process';
 import type { RegularFile } from '../../../world/file';
-import { Buffered, LineReader } from '../../kit/lines';
-import { type Given, optionList } from '../../kit/options';
-import { readCall } from '../../kit/program';
+import { BufferedWriter, LineReader } from '../../kit/lines';
+import { optionList, type ParsedArgs } from '../../kit/options';
+import { parseCommandLine } from '../../kit/program';
 import { absolute, changing, complain, openOperand } from '../../system/coreutils/common';
 import { parseScript, ScriptError, type Source as ScriptSource } from './parse';
 import { Run, type Settings, Sink, type Source, type Surroundings } from './run';
@@ -28,7 +28,12 @@ const options = optionList(
 );
 
 export const sed: Program = async (process) => {
-  const given = await readCall(process, { options, usage: brief, status: 1, answers: { help: usage, version } });
+  const given = await parseCommandLine(process, {
+    options,
+    usage: brief,
+    status: 1,
+    answers: { help: usage, version },
+  });
   if (typeof given === 'number') return given;
   try {
     return await edit(process, given);
@@ -39,7 +44,7 @@ export const sed: Program = async (process) => {
   }
 };
 
-async function edit(process: Process, given: Given): Promise<number> {
+async function edit(process: Process, given: ParsedArgs): Promise<number> {
   const operands = [...given.operands];
   const sources: ScriptSource[] = [];
   for (const { key, value } of given.given) {
@@ -88,17 +93,17 @@ async function scriptFile(process: Process, name: string): Promise<string> {
 
 /** Runs a script on files that are read one after the other, and prints. */
 class Stream {
-  readonly #out: Buffered;
-  readonly #files = new Map<string, { readonly sink: Sink; readonly buffer: Buffered }>();
+  readonly #out: BufferedWriter;
+  readonly #files = new Map<string, { readonly sink: Sink; readonly buffer: BufferedWriter }>();
   #status = 0;
 
   constructor(
     readonly process: Process,
     readonly commands: readonly Command[],
     readonly settings: Settings,
-    out?: Buffered,
+    out?: BufferedWriter,
   ) {
-    this.#out = out ?? new Buffered(process.stdout);
+    this.#out = out ?? new BufferedWriter(process.stdout);
   }
 
   readonly #flush = async (): Promise<void> => {
@@ -154,7 +159,7 @@ class Stream {
       if (name === null || name === '/dev/stdout' || this.#files.has(name)) continue;
       try {
         const output = name === '/dev/stderr' ? process.stderr : await openOutput(process, absolute(process, name));
-        const buffer = new Buffered(output);
+        const buffer = new BufferedWriter(output);
         this.#files.set(name, { buffer, sink: new Sink(buffer, this.settings.separator) });
       } catch (error) {
         if (!(error instanceof FileError)) throw error;
@@ -199,7 +204,7 @@ async function inPlace(
   commands: readonly Command[],
   settings: Settings,
   name: string,
-  given: Given,
+  given: ParsedArgs,
 ): Promise<{ status: number; stops: boolean }> {
   const as = process.credentials;
   const path = absolute(process, name);
@@ -217,7 +222,7 @@ async function inPlace(
     return { status: 4, stops: false };
   }
   const parts: string[] = [];
-  const target = new Buffered({
+  const target = new BufferedWriter({
     isTerminal: false,
     write: async (text) => {
       parts.push(text);

@@ -6,7 +6,7 @@ import { formatDate } from '../../system/coreutils/dates';
 import { domains, isOn } from '../hypervisor/domains';
 import type { Connection } from '../hypervisor/libvirt/connection';
 import { destroyDomain, onDomain, type Site, saveDomain, startDomain } from '../hypervisor/libvirt/domain';
-import { Failure } from '../hypervisor/libvirt/errors';
+import { LibvirtError } from '../hypervisor/libvirt/errors';
 import { createSnapshot, revertTo } from '../hypervisor/libvirt/snapshot';
 import type { Bound } from './syntax';
 
@@ -41,7 +41,7 @@ function matching<T extends { name: string }>(
 ): T[] {
   return patterns.flatMap((pattern) => {
     const found = all.filter(({ name }) => fnmatch(pattern.toLowerCase(), name.toLowerCase()));
-    if (found.length === 0 && !/[*?]/.test(pattern)) throw new Failure(missing(pattern));
+    if (found.length === 0 && !/[*?]/.test(pattern)) throw new LibvirtError(missing(pattern));
     return found;
   });
 }
@@ -49,7 +49,7 @@ function matching<T extends { name: string }>(
 function required({ bound }: Call, name: string, otherwise?: string): readonly string[] {
   const values = bound.get(name) ?? (otherwise && [otherwise]);
   if (!values)
-    throw new Failure(`Cannot process command because of one or more missing mandatory parameters: ${name}.`);
+    throw new LibvirtError(`Cannot process command because of one or more missing mandatory parameters: ${name}.`);
   return values;
 }
 
@@ -82,7 +82,8 @@ const each =
   };
 
 function whileOn(guest: Machine, { hypervisor }: Call, act: (site: Site) => void): void {
-  if (!isOn(guest)) throw new Failure('The operation cannot be performed while the object is in its current state.');
+  if (!isOn(guest))
+    throw new LibvirtError('The operation cannot be performed while the object is in its current state.');
   onDomain(hypervisor, guest.name, act);
 }
 
@@ -156,7 +157,7 @@ const stop = each(machines, async (guest, call) => {
     )
   )
     return;
-  if (!isSet(bound, 'Force')) throw new Failure(`'${guest.name}' failed to shut down.`);
+  if (!isSet(bound, 'Force')) throw new LibvirtError(`'${guest.name}' failed to shut down.`);
   await destroyDomain(hypervisor, guest);
 });
 

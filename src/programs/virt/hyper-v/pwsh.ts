@@ -3,7 +3,7 @@ import { Prompter } from '../../kit/prompter';
 import { table } from '../../kit/table';
 import { domains } from '../hypervisor/domains';
 import { directly } from '../hypervisor/libvirt/connect';
-import { attempt, Failure } from '../hypervisor/libvirt/errors';
+import { attempt, LibvirtError } from '../hypervisor/libvirt/errors';
 import { cmdlets, findCmdlet, type Item, isSet } from './cmdlets';
 import { bind, type Invocation, parametersOf, parseLine } from './syntax';
 
@@ -30,11 +30,11 @@ async function invoke(prompter: Prompter, { name, tokens }: Invocation, input: I
     return [];
   }
   if (!cmdlet)
-    throw new Failure(
+    throw new LibvirtError(
       `The term '${name}' is not recognized as a name of a cmdlet, function, script file, or executable program.\nCheck the spelling of the name, or if a path was included, verify that the path is correct and try again.`,
     );
   if (process.credentials.uid !== 0 || process.machine.kind !== 'hypervisor')
-    throw new Failure('You do not have the required permission to complete this task.');
+    throw new LibvirtError('You do not have the required permission to complete this task.');
   const bound = bind(cmdlet.syntax, tokens);
   let answer = isSet(bound, 'Force') || isSet(bound, 'Confirm', '$false') ? 'a' : '';
   const confirm = async (question: string) => {
@@ -53,7 +53,7 @@ async function succeeds({ stderr }: Process, work: () => Promise<void>): Promise
     await work();
     return true;
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof LibvirtError)) throw error;
     const text = error.lines.join(': ');
     await stderr.write(stderr.isTerminal ? `\x1b[91m${text}\x1b[0m\n` : `${text}\n`);
     return false;

@@ -1,4 +1,4 @@
-import { Failure } from '../hypervisor/libvirt/errors';
+import { LibvirtError } from '../hypervisor/libvirt/errors';
 
 /** A parameter's name with its dash, or values that commas join. */
 type Token = string | string[];
@@ -11,7 +11,7 @@ export interface Invocation {
 /** What was given, by the parameters' own names. A switch has `$true` unless `-Name:$false` was written. */
 export type Bound = ReadonlyMap<string, readonly string[]>;
 
-/** The statements of a line, each a pipeline. PowerShell takes a word processor's dashes and quotes as its own. Throws Failure. */
+/** The statements of a line, each a pipeline. PowerShell takes a word processor's dashes and quotes as its own. Throws LibvirtError. */
 export function parseLine(line: string): Invocation[][] {
   const plain = line
     .replace(/(?<=^|\s)[–—―]/g, '-')
@@ -21,9 +21,9 @@ export function parseLine(line: string): Invocation[][] {
   let previous = ';';
   for (const [word] of plain.matchAll(/#.*|'(?:[^']|'')*'|"[^"]*"|-\w+:|[^\s;|,'"]+|\S|\n/g)) {
     if (word.startsWith('#')) continue;
-    if (word === "'" || word === '"') throw new Failure(`The string is missing the terminator: ${word}.`);
+    if (word === "'" || word === '"') throw new LibvirtError(`The string is missing the terminator: ${word}.`);
     if (/^[$({]/.test(word) && !/^\$(true|false)$/i.test(word))
-      throw new Failure('Variables, expressions and script blocks are not simulated.');
+      throw new LibvirtError('Variables, expressions and script blocks are not simulated.');
     const text = /^['"]/.test(word) ? word.slice(1, -1).replaceAll("''", "'") : word;
     const tokens = statements.at(-1)?.at(-1)?.tokens ?? [];
     const last = tokens.at(-1);
@@ -33,7 +33,7 @@ export function parseLine(line: string): Invocation[][] {
     else if (word !== ',' && word !== '|') tokens.push(/^-[a-z]/i.test(word) ? word : [text]);
     previous = word;
   }
-  if (previous === '|') throw new Failure('An empty pipe element is not allowed.');
+  if (previous === '|') throw new LibvirtError('An empty pipe element is not allowed.');
   return statements.filter((pipeline) => pipeline.length > 0);
 }
 
@@ -46,7 +46,7 @@ export function parametersOf(syntax: string) {
   }));
 }
 
-/** Names are taken in any case, and by any beginning that only one has. Throws Failure. */
+/** Names are taken in any case, and by any beginning that only one has. Throws LibvirtError. */
 export function bind(syntax: string, given: readonly Token[]): Bound {
   const parameters = parametersOf(syntax);
   const [bound, loose, tokens] = [new Map<string, string[]>(), [] as string[][], [...given]];
@@ -60,15 +60,17 @@ export function bind(syntax: string, given: readonly Token[]): Bound {
       parameters.filter(({ name }) => name.toLowerCase().startsWith(text.toLowerCase()));
     // Where a machine's name is -Name, -VMName means the same.
     const [found, other] = starting(typed).length > 0 ? starting(typed) : starting(typed.replace(/^vm(?=n)/i, ''));
-    if (!found) throw new Failure(`A parameter cannot be found that matches parameter name '${typed}'.`);
-    if (other) throw new Failure(`Parameter cannot be processed because the parameter name '${typed}' is ambiguous.`);
+    if (!found) throw new LibvirtError(`A parameter cannot be found that matches parameter name '${typed}'.`);
+    if (other)
+      throw new LibvirtError(`Parameter cannot be processed because the parameter name '${typed}' is ambiguous.`);
     const value = found.isSwitch && !token.endsWith(':') ? ['$true'] : tokens.shift();
-    if (!Array.isArray(value)) throw new Failure(`Missing an argument for parameter '${found.name}'.`);
+    if (!Array.isArray(value)) throw new LibvirtError(`Missing an argument for parameter '${found.name}'.`);
     bound.set(found.name, value);
   }
   for (const values of loose) {
     const free = parameters.find(({ name, isPositional }) => isPositional && !bound.has(name));
-    if (!free) throw new Failure(`A positional parameter cannot be found that accepts argument '${values.join(',')}'.`);
+    if (!free)
+      throw new LibvirtError(`A positional parameter cannot be found that accepts argument '${values.join(',')}'.`);
     bound.set(free.name, values);
   }
   return bound;

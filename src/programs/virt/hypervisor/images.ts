@@ -8,7 +8,7 @@ import type { Image, System } from '../../../world/image';
 import type { Machine } from '../../../world/machine';
 import type { Extent } from '../../../world/medium';
 import type { World } from '../../../world/world';
-import { Failure } from './libvirt/errors';
+import { LibvirtError } from './libvirt/errors';
 
 export const IMAGES = '/var/lib/libvirt/images';
 
@@ -73,11 +73,11 @@ export function installedSystem(
   return systemOf(machine);
 }
 
-/** Throws Failure. */
+/** Throws LibvirtError. */
 export function contentsOf(world: World, host: Machine, path: string): Contents {
   const [file, image] = [plain(look(host, path)), imageAt(host, path)];
   if (file?.kind !== 'file' || !image)
-    throw new Failure(`Cannot access storage file '${path}': No such file or directory`);
+    throw new LibvirtError(`Cannot access storage file '${path}': No such file or directory`);
   const packed = packedIn(file.content);
   const system = packed?.template
     ? installedSystem(world, host, packed.template, packed)
@@ -98,7 +98,7 @@ export function unpackImage(world: World, host: Machine, path: string, usedAs = 
     });
 }
 
-/** Writes an image file anew. Throws FileError. */
+/** Rewrites an image file. Throws FileError. */
 export function writeImage(
   world: World,
   host: Machine,

@@ -7,14 +7,14 @@ import { reserve } from '../../../storage/space';
 import type { Image } from '../../../world/image';
 import { offerPackages } from '../../families';
 import { getopt } from '../../kit/dialects';
-import { type Dialect, type Given, optionList } from '../../kit/options';
-import { imageSize, qemuSize, showSize } from '../../kit/size';
+import { type Dialect, optionList, type ParsedArgs } from '../../kit/options';
+import { formatSize, imageSize, qemuSize } from '../../kit/size';
 import { type Column, table } from '../../kit/table';
 import { findVerb, verbLines, verbTable } from '../../kit/verbs';
 import { absolute } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
 import { changeImage, contentsOf, footprint, imageAt, writeImage } from './images';
-import { Failure, onFiles } from './libvirt/errors';
+import { LibvirtError, onFiles } from './libvirt/errors';
 import { virtTool } from './tool';
 
 const TRY = "\nTry 'qemu-img --help' for more information";
@@ -42,7 +42,7 @@ const dialect: Dialect = {
 /** A command with its options; `run` gives what it prints. */
 function command(
   options: string[],
-  run: (process: Process, given: Given, files: string[]) => string | Promise<string>,
+  run: (process: Process, given: ParsedArgs, files: string[]) => string | Promise<string>,
 ): Program {
   return virtTool(
     { options: optionList('-f, --format=FMT', '-q, --quiet', ...options), dialect },
@@ -55,26 +55,26 @@ function command(
 }
 
 function formatOf(name = 'raw', before = ''): Image['format'] {
-  if (name !== 'raw' && name !== 'qcow2') throw new Failure(`${before}Unknown file format '${name}'`);
+  if (name !== 'raw' && name !== 'qcow2') throw new LibvirtError(`${before}Unknown file format '${name}'`);
   return name;
 }
 
 function checkLock(process: Process, name: string, before: string, lock = '"write"'): void {
   if (process.machine.kind === 'hypervisor' && isLocked(process.world, absolute(process, name)))
-    throw new Failure(`${before}: Failed to get ${lock} lock\nIs another process using the image [${name}]?`);
+    throw new LibvirtError(`${before}: Failed to get ${lock} lock\nIs another process using the image [${name}]?`);
 }
 
-function open(process: Process, given: Given, files: readonly string[], writes = false) {
+function open(process: Process, given: ParsedArgs, files: readonly string[], writes = false) {
   const [name] = files;
-  if (name === undefined || files.length > 1) throw new Failure(`Expecting one image file name${TRY}`);
+  if (name === undefined || files.length > 1) throw new LibvirtError(`Expecting one image file name${TRY}`);
   const [path, failed] = [absolute(process, name), `Could not open '${name}'`];
   if ((look(process.machine, path)?.kind ?? 'file') !== 'file')
-    throw new Failure(`${failed}: 'file' driver requires '${name}' to be a regular file`);
+    throw new LibvirtError(`${failed}: 'file' driver requires '${name}' to be a regular file`);
   onFiles(`${failed}: ${failed}`, () => readFile(process.machine, path, process.credentials));
   if (writes || !given.has('force-share')) checkLock(process, name, failed, writes ? undefined : 'shared "write"');
   const image = imageAt(process.machine, path) as Image;
   if (formatOf(given.value('format') ?? image.format, `${failed}: `) !== image.format)
-    throw new Failure(`${failed}: Image is not in ${given.value('format')} format`);
+    throw new LibvirtError(`${failed}: Image is not in ${given.value('format')} format`);
   return { name, path, image };
 }
 
@@ -102,7 +102,7 @@ function change(process: Process, name: string, changes: Partial<Image>): void {
 
 function sectorsOf(text: string, complaint: string): number {
   const bytes = readQuantity(text, imageSize);
-  if (bytes === undefined || bytes > 2 ** 53) throw new Failure(complaint);
+  if (bytes === undefined || bytes > 2 ** 53) throw new LibvirtError(complaint);
   return Math.ceil(bytes / 512) * 512;
 }
 
@@ -110,17 +110,21 @@ function backingOf(process: Process, name: string, file: string, format: string 
   const path = normalizePath(file, parentPath(absolute(process, name)));
   const image = imageAt(process.machine, path);
   if (path === absolute(process, name))
-    throw new Failure(`${name}: Error: Trying to create an image with the same filename as the backing file`);
+    throw new LibvirtError(`${name}: Error: Trying to create an image with the same filename as the backing file`);
   if (!image)
-    throw new Failure(`${name}: Could not open '${file}': No such file or directory\nCould not open backing image.`);
+    throw new LibvirtError(
+      `${name}: Could not open '${file}': No such file or directory\nCould not open backing image.`,
+    );
   if (!format)
-    throw new Failure(`${name}: Backing file specified without backing format\nDetected format of ${image.format}.`);
+    throw new LibvirtError(
+      `${name}: Backing file specified without backing format\nDetected format of ${image.format}.`,
+    );
   return { ...contentsOf(process.world, process.machine, path), backing: { path, format } };
 }
 
 const create = command(['-o OPTIONS', '-b FILE', '-F FMT'], async (process, given, [name, size, extra]) => {
-  if (name === undefined) throw new Failure(`Expecting image file name${TRY}`);
-  if (extra !== undefined) throw new Failure(`Unexpected argument: ${extra}${TRY}`);
+  if (name === undefined) throw new LibvirtError(`Expecting image file name${TRY}`);
+  if (extra !== undefined) throw new LibvirtError(`Unexpected argument: ${extra}${TRY}`);
   const format = formatOf(given.value('format'), `${name}: `);
   const settings: Record<string, string> = Object.fromEntries(
     given.values('o').flatMap((text) => text.split(',').map((each) => each.split('='))),
@@ -133,11 +137,12 @@ const create = command(['-o OPTIONS', '-b FILE', '-F FMT'], async (process, give
     ...others
   } = settings;
   const [unknown] = Object.keys(others);
-  if (unknown !== undefined) throw new Failure(`${name}: Invalid parameter '${unknown}'`);
-  if (backing_file && format === 'raw') throw new Failure(`${name}: Backing file not supported for file format 'raw'`);
+  if (unknown !== undefined) throw new LibvirtError(`${name}: Invalid parameter '${unknown}'`);
+  if (backing_file && format === 'raw')
+    throw new LibvirtError(`${name}: Backing file not supported for file format 'raw'`);
   const below = backing_file ? backingOf(process, name, backing_file, backing_fmt) : undefined;
   const capacity = sizeText === undefined ? below?.capacity : sectorsOf(sizeText, INVALID_SIZE);
-  if (capacity === undefined) throw new Failure(`${name}: Image creation needs a size parameter`);
+  if (capacity === undefined) throw new LibvirtError(`${name}: Image creation needs a size parameter`);
   const shown =
     format === 'raw'
       ? { size: capacity, preallocation }
@@ -185,7 +190,7 @@ function snapshotList(process: Process, image: Image): string {
   const rows = [...own, ...taken].map(({ id, tag, time, memory, clock }) => [
     String(id),
     tag,
-    showSize(memory, qemuSize),
+    formatSize(memory, qemuSize),
     formatDate(process, time, '%F %T'),
     new Date(clock).toISOString().slice(11, 23),
     '0',
@@ -193,7 +198,7 @@ function snapshotList(process: Process, image: Image): string {
   return rows.length === 0 ? '' : `Snapshot list:\n${table({ between: ' ' }, SNAPSHOT_COLUMNS, rows)}`;
 }
 
-function describe(process: Process, given: Given, { name, path, image }: ReturnType<typeof open>): string {
+function describe(process: Process, given: ParsedArgs, { name, path, image }: ReturnType<typeof open>): string {
   const { format, capacity, backing } = image;
   const { allocation } = footprint(process.machine, path);
   const isQcow2 = format === 'qcow2';
@@ -210,7 +215,7 @@ function describe(process: Process, given: Given, { name, path, image }: ReturnT
     };
     return `${JSON.stringify(facts, null, 4)}\n`;
   }
-  const head = `image: ${name}\nfile format: ${format}\nvirtual size: ${showSize(capacity, qemuSize)} (${capacity} bytes)\ndisk size: ${showSize(allocation, qemuSize)}\n`;
+  const head = `image: ${name}\nfile format: ${format}\nvirtual size: ${formatSize(capacity, qemuSize)} (${capacity} bytes)\ndisk size: ${formatSize(allocation, qemuSize)}\n`;
   const below = backing ? `backing file: ${backing.path}\nbacking file format: ${backing.format}\n` : '';
   const specific = Object.entries(QCOW2)
     .map(([key, value]) => `    ${key.replace('-', ' ')}: ${value}\n`)
@@ -224,13 +229,13 @@ const SHARE = '-U, --force-share';
 
 const info = command([SHARE, '--output=OFMT', '--backing-chain'], (process, given, files) => {
   if (!/^(human|json)$/.test(given.value('output') ?? 'human'))
-    throw new Failure('--output must be used with human or json as argument.');
+    throw new LibvirtError('--output must be used with human or json as argument.');
   const chain = [open(process, given, files)];
   for (const {
     image: { backing },
   } of given.has('backing-chain') ? chain : []) {
     if (chain.some(({ path }) => path === backing?.path))
-      throw new Failure(`Backing file '${backing?.path}' creates an infinite loop.`);
+      throw new LibvirtError(`Backing file '${backing?.path}' creates an infinite loop.`);
     if (backing) chain.push(open(process, given, [backing.path]));
   }
   return chain.map((each) => describe(process, given, each)).join('\n');
@@ -238,10 +243,10 @@ const info = command([SHARE, '--output=OFMT', '--backing-chain'], (process, give
 
 const convert = command([SHARE, '-O FMT', '-p', '-c'], async (process, given, files) => {
   const target = files.pop();
-  if (target === undefined || files.length === 0) throw new Failure('Must specify image file name');
+  if (target === undefined || files.length === 0) throw new LibvirtError('Must specify image file name');
   const contents = contentsOf(process.world, process.machine, open(process, given, files).path);
   const format = formatOf(given.value('O'));
-  if (given.has('c') && format === 'raw') throw new Failure('Compression not supported for this file format');
+  if (given.has('c') && format === 'raw') throw new LibvirtError('Compression not supported for this file format');
   for (const percent of contents.system ? [0, 20, 40, 60, 80, 100] : [0, 100]) {
     if (given.has('p')) await process.stdout.write(`    (${percent.toFixed(2)}/100%)\r`);
     await process.sleep(contents.system ? 800 : 20);
@@ -250,7 +255,7 @@ const convert = command([SHARE, '-O FMT', '-p', '-c'], async (process, given, fi
   return given.has('p') ? '\n' : '';
 });
 
-async function warnOfGuess(process: Process, given: Given, name: string, { format }: Image): Promise<void> {
+async function warnOfGuess(process: Process, given: ParsedArgs, name: string, { format }: Image): Promise<void> {
   if (format !== 'raw' || given.has('format')) return;
   await process.stderr.write(`WARNING: Image format was not specified for '${name}' and probing guessed raw.
          Automatically detecting the format is dangerous for raw images, write operations on block 0 will be restricted.
@@ -258,7 +263,7 @@ async function warnOfGuess(process: Process, given: Given, name: string, { forma
 }
 
 const resize = command(['--shrink'], async (process, given, files) => {
-  if (files.length < 2) throw new Failure(`Not enough arguments${TRY}`);
+  if (files.length < 2) throw new LibvirtError(`Not enough arguments${TRY}`);
   const [, sign, amount = ''] = /^([+-]?)(.*)/.exec(files.pop() ?? '') ?? [];
   const bytes = sectorsOf(
     amount,
@@ -267,9 +272,9 @@ const resize = command(['--shrink'], async (process, given, files) => {
   const { name, image } = open(process, given, files, true);
   const capacity = sign ? image.capacity + (sign === '+' ? bytes : -bytes) : bytes;
   await warnOfGuess(process, given, name, image);
-  if (capacity <= 0) throw new Failure('New image size must be positive');
+  if (capacity <= 0) throw new LibvirtError('New image size must be positive');
   if (capacity < image.capacity && !given.has('shrink'))
-    throw new Failure(
+    throw new LibvirtError(
       "Use the --shrink option to perform a shrink operation.\nqemu-img: warning: Shrinking an image will delete all data beyond the shrunken image's end. Before performing such an operation, make sure there is no important data there.",
     );
   change(process, name, { capacity });
@@ -278,7 +283,7 @@ const resize = command(['--shrink'], async (process, given, files) => {
 
 const snapshot = command([SHARE, '-l', '-a NAME', '-c NAME', '-d NAME'], async (process, given, files) => {
   const [action = 'l', second] = [...'lacd'].filter((letter) => given.has(letter));
-  if (second) throw new Failure(`Cannot mix '-l', '-a', '-c', '-d'${TRY}`);
+  if (second) throw new LibvirtError(`Cannot mix '-l', '-a', '-c', '-d'${TRY}`);
   const { name, path, image } = open(process, given, files, action !== 'l');
   if (action === 'l') return snapshotList(process, image);
   await warnOfGuess(process, given, name, image);
@@ -287,7 +292,8 @@ const snapshot = command([SHARE, '-l', '-a NAME', '-c NAME', '-d NAME'], async (
   const tag = given.value(action) ?? '';
   const found = snapshots.find((each) => each.tag === tag || String(each.id) === tag);
   if (action === 'c') {
-    if (image.format === 'raw') throw new Failure(`Could not create snapshot '${tag}': -95 (Operation not supported)`);
+    if (image.format === 'raw')
+      throw new LibvirtError(`Could not create snapshot '${tag}': -95 (Operation not supported)`);
     const { capacity: _same, ...contents } = contentsOf(world, machine, path);
     change(process, name, {
       snapshots: [
@@ -296,7 +302,7 @@ const snapshot = command([SHARE, '-l', '-a NAME', '-c NAME', '-d NAME'], async (
       ],
     });
   } else if (!found) {
-    throw new Failure(
+    throw new LibvirtError(
       action === 'a'
         ? `Could not apply snapshot '${tag}': Failed to load snapshot: No such file or directory`
         : `Could not delete snapshot '${tag}': snapshot not found`,
@@ -314,7 +320,7 @@ const snapshot = command([SHARE, '-l', '-a NAME', '-c NAME', '-d NAME'], async (
 
 const check = command([SHARE], (process, given, files) => {
   const { path, image } = open(process, given, files);
-  if (image.format === 'raw') throw new Failure('This image format does not support checks');
+  if (image.format === 'raw') throw new LibvirtError('This image format does not support checks');
   return `No errors were found on the image.\nImage end offset: ${Math.ceil(footprint(process.machine, path).physical / CLUSTER) * CLUSTER}\n`;
 });
 
@@ -341,7 +347,7 @@ const withoutCommand = virtTool(
   },
   (reason) => `qemu-img: ${reason}${TRY}`,
   async (_process, { operands: [word] }) => {
-    throw new Failure(word === undefined ? 'Not enough arguments' : `Command not found: ${word}`);
+    throw new LibvirtError(word === undefined ? 'Not enough arguments' : `Command not found: ${word}`);
   },
 );
 

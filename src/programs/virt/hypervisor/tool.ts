@@ -1,20 +1,20 @@
 import type { Process, Program } from '../../../shell/process';
-import type { Given } from '../../kit/options';
-import { type Call, program } from '../../kit/program';
-import { Failure } from './libvirt/errors';
+import type { ParsedArgs } from '../../kit/options';
+import { type CommandSpec, program } from '../../kit/program';
+import { LibvirtError } from './libvirt/errors';
 
 /** A program that tells a failure of libvirt or of an image in its own `wording`. */
 export function virtTool<K extends string>(
-  call: Call<K>,
+  call: CommandSpec<K>,
   wording: (reason: string) => string,
-  run: (process: Process, given: Given<K>) => Promise<void>,
+  run: (process: Process, given: ParsedArgs<K>) => Promise<void>,
 ): Program {
   return program(call, async (process, given) => {
     try {
       await run(process, given);
       return 0;
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof LibvirtError)) throw error;
       await process.stderr.write(`${wording(error.message)}\n`);
       return 1;
     }

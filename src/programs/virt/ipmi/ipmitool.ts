@@ -5,7 +5,7 @@ import type { Machine } from '../../../world/machine';
 import { offerPackages } from '../../families';
 import { getopt } from '../../kit/dialects';
 import { labels } from '../../kit/labels';
-import { type Given, letters, readOptions, WrongCall } from '../../kit/options';
+import { letters, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { findVerb, type Verbs } from '../../kit/verbs';
 import { openConnection, resolve } from '../../network/netutils/client';
 import { askSecret } from '../../system/accounts/passwords';
@@ -29,9 +29,9 @@ const CONTROLS: Readonly<Record<string, string>> = {
   soft: 'Soft',
 };
 
-class Failed extends Error {}
+class IpmitoolError extends Error {}
 
-type Call = Given<string>;
+type Call = ParsedArgs<string>;
 
 const NO_SESSION = {
   lan: 'Error: Unable to establish LAN session\nError: Unable to establish IPMI v1.5 / RMCP session',
@@ -51,7 +51,8 @@ async function login(process: Process, call: Call): Promise<{ host: Machine; boa
   const found = await resolve(process, call.value('H') ?? '');
   const kind = call.value('I') === 'lanplus' ? 'lanplus' : 'lan';
   const address = found.kind === 'found' ? found.addresses[0] : undefined;
-  if (address === undefined) throw new Failed(`Address lookup for ${call.value('H')} failed\n${NO_SESSION[kind]}`);
+  if (address === undefined)
+    throw new IpmitoolError(`Address lookup for ${call.value('H')} failed\n${NO_SESSION[kind]}`);
   const port = Number(call.value('p') ?? 623);
   const began = process.world.now;
   const answer = await openConnection(process, address, port, 'udp', patience(call));
@@ -66,15 +67,15 @@ async function login(process: Process, call: Call): Promise<{ host: Machine; boa
   // These boards speak the newer protocol only.
   if (!host || !board || kind === 'lan') {
     await process.sleep(Math.max(0, patience(call) - (process.world.now - began)));
-    throw new Failed(NO_SESSION[kind]);
+    throw new IpmitoolError(NO_SESSION[kind]);
   }
   await process.sleep(60);
   if (call.value('U') !== board.username)
-    throw new Failed(`RAKP 2 message indicates an error : unauthorized name\n${NO_SESSION.lanplus}`);
+    throw new IpmitoolError(`RAKP 2 message indicates an error : unauthorized name\n${NO_SESSION.lanplus}`);
   const password = call.has('E')
     ? process.env.IPMI_PASSWORD
     : (call.value('P') ?? (await askSecret(process, 'Password: ')));
-  if (password !== board.password) throw new Failed(`RAKP 2 HMAC is invalid\n${NO_SESSION.lanplus}`);
+  if (password !== board.password) throw new IpmitoolError(`RAKP 2 HMAC is invalid\n${NO_SESSION.lanplus}`);
   return { host, board };
 }
 
@@ -82,14 +83,15 @@ function power(site: Site, action = ''): string {
   const { world, guest } = site;
   if (action === 'status') return `Chassis Power is ${isOn(guest) ? 'on' : 'off'}\n`;
   if (!Object.hasOwn(CONTROLS, action)) {
-    if (action) throw new Failed(`Invalid chassis power command: ${action}`);
+    if (action) throw new IpmitoolError(`Invalid chassis power command: ${action}`);
     return 'chassis power Commands: status, on, off, cycle, reset, diag, soft\n';
   }
   const starts = isOn(guest) ? action === 'cycle' : action === 'on';
   if (action === 'off' || action === 'cycle') powerOff(world, guest.name);
   if (action === 'soft') requestShutdown(world, guest.name, 'poweroff');
   if (action === 'reset') reset(world, guest.name);
-  if (starts && tryStart(site)) throw new Failed(`Set Chassis Power Control to ${CONTROLS[action]} failed: Node busy`);
+  if (starts && tryStart(site))
+    throw new IpmitoolError(`Set Chassis Power Control to ${CONTROLS[action]} failed: Node busy`);
   return `Chassis Power Control: ${CONTROLS[action]}\n`;
 }
 
@@ -114,7 +116,7 @@ function bootDevice(site: Site, device = ''): string {
     ['disk', 'hd'],
     ['cdrom', 'cdrom'],
   ]).get(device);
-  if (!dev) throw new Failed(`Invalid argument: ${device}`);
+  if (!dev) throw new IpmitoolError(`Invalid argument: ${device}`);
   const definition = definitionOf(site.host, site.guest, 'config');
   drop(part(definition, 'os'), 'boot');
   part(part(definition, 'os'), 'boot', { dev });
@@ -139,7 +141,7 @@ export const ipmitool: Program = async (process) => {
   try {
     call = readOptions(process.argv.slice(1), OPTIONS, getopt, 'first');
   } catch (error) {
-    if (!(error instanceof WrongCall)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     return fail(`${process.argv[0]}: ${error.message}\n${USAGE}`);
   }
   if (call.has('V')) {
@@ -157,13 +159,13 @@ export const ipmitool: Program = async (process) => {
     await offerPackages();
     const answer = process.transact((world) => {
       const [host, guest] = [hypervisorOf(world), world.machines[board.domain]];
-      if (!host || !guest) throw new Failed('Unable to get Chassis Power Status');
+      if (!host || !guest) throw new IpmitoolError('Unable to get Chassis Power Status');
       return command.entry({ world, host, guest }, command.operands[0]);
     });
     await process.stdout.write(answer);
     return 0;
   } catch (error) {
-    if (!(error instanceof Failed)) throw error;
+    if (!(error instanceof IpmitoolError)) throw error;
     return fail(error.message);
   }
 };

@@ -1,4 +1,4 @@
-/** The options are ipmitool's, the explanations ours. */
+/** The options are ipmitool's; the help texts were written for Quorate. */
 export const USAGE = `ipmitool version 1.8.18
 
 usage: ipmitool [options...] <command>

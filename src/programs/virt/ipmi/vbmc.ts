@@ -1,16 +1,16 @@
 import { lookup, removeDirectory } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { getopt } from '../../kit/dialects';
-import { optionList, readOptions, WrongCall } from '../../kit/options';
+import { optionList, readOptions, UsageError } from '../../kit/options';
 import { table } from '../../kit/table';
 import { mysql } from '../../kit/table-styles';
 import { domains } from '../hypervisor/domains';
 import { connect } from '../hypervisor/libvirt/connect';
-import { Failure } from '../hypervisor/libvirt/errors';
+import { LibvirtError } from '../hypervisor/libvirt/errors';
 import { type Board, boardFolder, boards, readBoard, writeBoard } from './boards';
 import { CONTROL_PORT, daemonOf, listenForBoards } from './services';
 
-class Failed extends Error {}
+class VbmcError extends Error {}
 
 const ADD = optionList(
   '--username=USERNAME',
@@ -26,7 +26,7 @@ const USAGE =
 
 function known(process: Process, domain: string): Board {
   const board = readBoard(process.machine, domain);
-  if (!board) throw new Failed(`No domain with matching name ${domain} was found`);
+  if (!board) throw new VbmcError(`No domain with matching name ${domain} was found`);
   return board;
 }
 
@@ -34,21 +34,21 @@ async function domainsAt(process: Process, uri: string): Promise<string[]> {
   try {
     return domains((await connect(process, uri)).world).map(({ name }) => name);
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
-    throw new Failed(`Fail to establish a connection with libvirt URI "${uri}". Error: ${error.message}`);
+    if (!(error instanceof LibvirtError)) throw error;
+    throw new VbmcError(`Fail to establish a connection with libvirt URI "${uri}". Error: ${error.message}`);
   }
 }
 
 async function add(process: Process, words: readonly string[]): Promise<void> {
   const call = readOptions(words, ADD, getopt);
   const [domain] = call.operands;
-  if (domain === undefined) throw new Failed('the following arguments are required: domain_name');
+  if (domain === undefined) throw new VbmcError('the following arguments are required: domain_name');
   const [port = '623', uri = 'qemu:///system'] = [call.value('port'), call.value('libvirt-uri')];
   if (!/^\d+$/.test(port) || Number(port) > 65535)
-    throw new Failed(`vbmc add: error: argument --port: invalid int value: '${port}'`);
+    throw new VbmcError(`vbmc add: error: argument --port: invalid int value: '${port}'`);
   if (!(await domainsAt(process, uri)).includes(domain))
-    throw new Failed(`No domain with matching name ${domain} was found`);
-  if (readBoard(process.machine, domain)) throw new Failed(`Domain ${domain} already exists`);
+    throw new VbmcError(`No domain with matching name ${domain} was found`);
+  if (readBoard(process.machine, domain)) throw new VbmcError(`Domain ${domain} already exists`);
   process.transact((world, machine) =>
     writeBoard(world, machine, {
       domain,
@@ -65,7 +65,7 @@ async function add(process: Process, words: readonly string[]): Promise<void> {
 function change(process: Process, names: readonly string[], verb: 'start' | 'stop' | 'delete'): void {
   for (const domain of names) {
     const board = known(process, domain);
-    if (verb === 'start' && board.active) throw new Failed(`BMC instance ${domain} already running`);
+    if (verb === 'start' && board.active) throw new VbmcError(`BMC instance ${domain} already running`);
     process.transact((world, machine) => {
       if (verb !== 'delete') writeBoard(world, machine, { ...board, active: verb === 'start' });
       else if (lookup(machine, boardFolder(domain)))
@@ -123,7 +123,7 @@ export const vbmc: Program = async (process) => {
   }
   try {
     if (!daemonOf(process.machine))
-      throw new Failed(
+      throw new VbmcError(
         `Failed to connect to the vbmcd server on port ${CONTROL_PORT}, error: Server at ${CONTROL_PORT} connection timed out`,
       );
     await process.sleep(400);
@@ -134,7 +134,7 @@ export const vbmc: Program = async (process) => {
       case 'start':
       case 'stop':
       case 'delete':
-        if (words.length === 0) throw new Failed('the following arguments are required: domain_names');
+        if (words.length === 0) throw new VbmcError('the following arguments are required: domain_names');
         change(process, words, verb);
         return 0;
       case 'list':
@@ -148,7 +148,7 @@ export const vbmc: Program = async (process) => {
         return 2;
     }
   } catch (error) {
-    if (!(error instanceof Failed) && !(error instanceof WrongCall)) throw error;
+    if (!(error instanceof VbmcError) && !(error instanceof UsageError)) throw error;
     await process.stderr.write(`${error.message}\n`);
     return 1;
   }

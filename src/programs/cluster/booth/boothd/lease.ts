@@ -11,7 +11,7 @@ import { renewalOf } from './config';
 import { kindOf, leaderOf, leads, type Member, otherSites, type Question, say, setTimer } from './member';
 import { storeTicket } from './store';
 
-/** Sites wait up to so long by chance, so that they seldom stand for election at the same moment. */
+/** The longest random delay before a site stands for election, so that two rarely do so at once. */
 const SPREAD_MS = 1000;
 
 export function standLater(member: Member, wait: number): void {

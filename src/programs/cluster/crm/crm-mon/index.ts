@@ -11,15 +11,15 @@ import type { Process, Program } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
 import { formatXml, LIBXML2 } from '../../../../xml/format';
 import { glib } from '../../../kit/dialects';
-import { type Given, optionList } from '../../../kit/options';
-import { readCall } from '../../../kit/program';
+import { optionList, type ParsedArgs } from '../../../kit/options';
+import { parseCommandLine } from '../../../kit/program';
 import { launcherState } from '../crmadmin';
 import { printMessages } from '../messages';
 import { xml } from '../output';
 import { EX, Tool, usageScreen, versionText } from '../tool';
 import type { StatusView } from './facts';
 import { errorPage, htmlPage } from './html';
-import { defaultSections, exclude, include, type Section, UnknownSection } from './sections';
+import { defaultSections, exclude, include, type Section, UnknownSectionError } from './sections';
 import { simpleStatus, statusText } from './text';
 import { statusXml } from './xml';
 
@@ -68,7 +68,7 @@ const OPTIONS = optionList(
 );
 
 /** What the sections come to after all options. Throws UnknownSection. */
-function chooseSections(args: Given, format: string): Set<Section> {
+function chooseSections(args: ParsedArgs, format: string): Set<Section> {
   const defaults = defaultSections(format, true);
   const sections = new Set(defaults);
   for (const { key: name, value } of args.given) {
@@ -220,7 +220,7 @@ async function showOnce(tool: Tool, sections: ReadonlySet<Section>): Promise<num
   return EX.ok;
 }
 
-function cgiHeader(args: Given): string {
+function cgiHeader(args: ParsedArgs): string {
   return args.has('web-cgi') || args.has('html-cgi') ? 'Content-Type: text/html\n\n' : '';
 }
 
@@ -239,7 +239,7 @@ const LEAVE = '\u001b[?1049l';
 /** What the screen says while pacemaker doesn't run; the display goes on when it is back. */
 const WAITING = 'Waiting until cluster is available on this node ...\n';
 
-/** The live screen: drawn anew when the cluster changes and every few seconds, until a signal ends it. */
+/** The live screen. It is redrawn when the cluster changes and every few seconds, until a signal ends it. */
 async function live(tool: Tool, sections: ReadonlySet<Section>, seconds: number): Promise<number> {
   const { process } = tool;
   let isOver = false;
@@ -277,7 +277,7 @@ async function live(tool: Tool, sections: ReadonlySet<Section>, seconds: number)
 /** `crm_mon`: the cluster's status. */
 export const crmMon: Program = async (process) => {
   const screen = usageScreen('crm_mon', "Shows the cluster's state.", OPTIONS);
-  const args = await readCall(process, {
+  const args = await parseCommandLine(process, {
     options: OPTIONS,
     dialect: glib,
     answers: { help: screen, 'help-all': screen, version: versionText() },
@@ -288,7 +288,7 @@ export const crmMon: Program = async (process) => {
   try {
     sections = chooseSections(args, tool.format);
   } catch (error) {
-    if (!(error instanceof UnknownSection)) throw error;
+    if (!(error instanceof UnknownSectionError)) throw error;
     return usage(process, `${screen}\ncrm_mon: ${error.message}\n`);
   }
   if (args.has('web-cgi') && !tool.isLive) {
@@ -309,7 +309,7 @@ export const crmMon: Program = async (process) => {
 };
 
 /** Old options for formats; a format that doesn't exist counts as text. */
-function withFormat(args: Given): Given {
+function withFormat(args: ParsedArgs): ParsedArgs {
   const asked = args.has('as-xml')
     ? 'xml'
     : args.has('as-html') || args.has('web-cgi')

@@ -23,7 +23,7 @@ const SUMMARY: readonly Section[] = ['stack', 'dc', 'times', 'counts', 'options'
 const FENCING: readonly Section[] = ['fencing-failed', 'fencing-pending', 'fencing-succeeded'];
 
 /** A section or group of sections that doesn't exist; the message says what the option takes. */
-export class UnknownSection extends Error {
+export class UnknownSectionError extends Error {
   constructor(option: 'include' | 'exclude') {
     super(`--${option} options: ${option === 'include' ? INCLUDED : EXCLUDED}`);
   }
@@ -69,7 +69,7 @@ export function include(sections: Set<Section>, list: string, defaults: Readonly
     }
     const isDefault = name === 'default' || name === 'defaults';
     const members = isDefault ? defaults : membersOf(name.startsWith('bans:') ? 'bans' : name);
-    if (!members) throw new UnknownSection('include');
+    if (!members) throw new UnknownSectionError('include');
     for (const section of members) sections.add(section);
   }
 }
@@ -82,7 +82,7 @@ export function exclude(sections: Set<Section>, list: string): void {
       continue;
     }
     const members = membersOf(name);
-    if (!members) throw new UnknownSection('exclude');
+    if (!members) throw new UnknownSectionError('exclude');
     for (const section of members) sections.delete(section);
   }
 }

@@ -9,12 +9,12 @@ import { makeKey } from '../cluster/random';
 import { step } from '../cluster/setup-hosts';
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { error, overridable, quoteList } from '../reports';
 import { deleteResource } from '../resource/delete';
 import { idOf, resourcesOf } from '../resource/find';
 import { allOperations, operationElement } from '../resource/operation';
-import { BadCall, command, type Router, type Run } from '../router';
+import { command, PcsUsageError, type Router, type Run } from '../router';
 import { askHosts, contactReport } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { isActive, putFile } from '../rpc/server';
@@ -49,7 +49,7 @@ function checkPaths(pcs: Pcs): void {
   const [conf, key] = ['--booth-conf', '--booth-key'].map((name) => pcs.options.has(name));
   if (conf === key) return;
   const [first, second] = conf ? ['--booth-conf', '--booth-key'] : ['--booth-key', '--booth-conf'];
-  throw new CommandFailure(`When ${first} is specified, ${second} must be specified as well`);
+  throw new PcsError(`When ${first} is specified, ${second} must be specified as well`);
 }
 
 function setup(pcs: Pcs, args: string[]): void {
@@ -57,7 +57,7 @@ function setup(pcs: Pcs, args: string[]): void {
   const groups = groupByKeywords(args, ['sites', 'arbitrators']);
   const sites = wordsOf(groups, 'sites');
   const arbitrators = wordsOf(groups, 'arbitrators');
-  if (wordsOf(groups, '').length > 0 || sites.length === 0) throw new BadCall();
+  if (wordsOf(groups, '').length > 0 || sites.length === 0) throw new PcsUsageError();
   const peers = [...sites, ...arbitrators];
   if (sites.length < 2) {
     pcs.report(error(`lack of sites for booth configuration (need 2 at least): sites ${quoteList(sites)}`));
@@ -97,7 +97,7 @@ function write(pcs: Pcs, path: string, text: string, mode: number): void {
 function addTicket(pcs: Pcs, args: string[]): void {
   checkPaths(pcs);
   const [ticket, ...rest] = args;
-  if (ticket === undefined) throw new BadCall();
+  if (ticket === undefined) throw new PcsUsageError();
   const options = parseOptions(rest);
   const conf = loadBooth(pcs);
   if (!/^[a-z\d-]{1,63}$/i.test(ticket)) {
@@ -119,7 +119,7 @@ function addTicket(pcs: Pcs, args: string[]): void {
 function removeTicket(pcs: Pcs, args: string[]): void {
   checkPaths(pcs);
   const [ticket, ...rest] = args;
-  if (ticket === undefined || rest.length > 0) throw new BadCall();
+  if (ticket === undefined || rest.length > 0) throw new PcsUsageError();
   const conf = loadBooth(pcs);
   if (!conf.tickets.includes(ticket)) pcs.report(error(`booth ticket name '${ticket}' does not exist`));
   pcs.stopOnErrors();
@@ -129,7 +129,7 @@ function removeTicket(pcs: Pcs, args: string[]): void {
 
 async function config(pcs: Pcs, args: string[]): Promise<void> {
   const [node, ...rest] = args;
-  if (rest.length > 0) throw new BadCall();
+  if (rest.length > 0) throw new PcsUsageError();
   if (node === undefined) {
     pcs.print(loadBooth(pcs).text.trimEnd());
     return;
@@ -162,14 +162,14 @@ const instanceError = (pcs: Pcs, text: string) => pcs.report(error(`booth instan
 
 async function pull(pcs: Pcs, args: string[]): Promise<void> {
   const [node, ...rest] = args;
-  if (node === undefined || rest.length > 0) throw new BadCall();
+  if (node === undefined || rest.length > 0) throw new PcsUsageError();
   pcs.note(`Fetching booth ${configName(pcs)} from node '${node}'...`);
   for (const { path, text, mode } of await fetchFiles(pcs, node)) write(pcs, path, text, mode);
   pcs.note(`Booth ${configName(pcs)} saved`);
 }
 
 async function sync(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   loadBooth(pcs);
   const files = filesOn(pcs, pcs.process.machine);
   const nodes = localConf(pcs).nodes.map((node) => node.name);
@@ -207,7 +207,7 @@ function addressIn(pcs: Pcs, cib: Element): Element | undefined {
 }
 
 async function destroy(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   if (!pcs.options.force) loadBooth(pcs);
   const service = serviceIn(pcs, await pcs.cib());
   const { machine } = pcs.process;
@@ -222,7 +222,7 @@ async function destroy(pcs: Pcs, args: string[]): Promise<void> {
 /** `pcs booth create ip`: an address and booth itself, in one group. */
 async function create(pcs: Pcs, args: string[]): Promise<void> {
   const [keyword, address, ...rest] = args;
-  if (keyword !== 'ip' || address === undefined || rest.length > 0) throw new BadCall();
+  if (keyword !== 'ip' || address === undefined || rest.length > 0) throw new PcsUsageError();
   // The address is the one that clients find booth at; nobody asks whether the configuration names it as a site.
   loadBooth(pcs);
   const cib = await pcs.cib();
@@ -249,7 +249,7 @@ async function create(pcs: Pcs, args: string[]): Promise<void> {
 
 /** `pcs booth delete`: the address first, so that the group goes with booth. */
 async function remove(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const service = serviceIn(pcs, await pcs.cib());
   if (!service) {
     instanceError(pcs, 'not found in cib');
@@ -262,25 +262,25 @@ async function remove(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 async function restart(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const service = serviceIn(pcs, await pcs.cib());
   if (!service) instanceError(pcs, 'not found in cib');
   pcs.stopOnErrors();
   const result = await pcs.process.capture(['crm_resource', '--restart', '--resource', service ? idOf(service) : '']);
-  if (result.status !== 0) throw new CommandFailure(`${result.stdout}${result.stderr}`.trimEnd());
+  if (result.status !== 0) throw new PcsError(`${result.stdout}${result.stderr}`.trimEnd());
 }
 
 /** What booth's own program prints. */
 async function ask(pcs: Pcs, argv: string[], complaint: string): Promise<string> {
   const { status, stdout, stderr } = await pcs.process.capture([BOOTH, ...argv, '-c', instanceOf(pcs)]);
   if (status === 0 || status === NOT_RUNNING) return stdout;
-  if (exists(pcs.process.machine, BOOTH)) throw new CommandFailure(`unable to ${complaint}: ${stderr.trimEnd()}`);
-  throw new CommandFailure(`unable to run command ${BOOTH} ${argv.join(' ')}: No such file or directory: '${BOOTH}'`);
+  if (exists(pcs.process.machine, BOOTH)) throw new PcsError(`unable to ${complaint}: ${stderr.trimEnd()}`);
+  throw new PcsError(`unable to run command ${BOOTH} ${argv.join(' ')}: No such file or directory: '${BOOTH}'`);
 }
 
 /** `pcs booth status`, also called `pcs status booth`. */
 export async function boothStatus(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const daemon = await ask(pcs, ['status'], 'get status of booth daemon');
   const tickets = await ask(pcs, ['list'], 'get status of booth tickets');
   const peers = await ask(pcs, ['peers'], 'get status of booth peers');
@@ -292,14 +292,14 @@ export async function boothStatus(pcs: Pcs, args: string[]): Promise<void> {
 async function localSite(pcs: Pcs): Promise<string> {
   const resource = addressIn(pcs, await pcs.cib());
   const address = resource && parameterOf(resource, 'ip');
-  if (address === undefined) throw new CommandFailure('cannot determine local site ip, please specify site parameter');
+  if (address === undefined) throw new PcsError('cannot determine local site ip, please specify site parameter');
   return address;
 }
 
 function ticketCommand(verb: 'grant' | 'revoke'): Run {
   return async (pcs, args) => {
     const [ticket, named, ...rest] = args;
-    if (ticket === undefined || rest.length > 0) throw new BadCall();
+    if (ticket === undefined || rest.length > 0) throw new PcsUsageError();
     const site = named ?? (await localSite(pcs));
     await ask(pcs, [verb, '-s', site, ticket], `${verb} booth ticket '${ticket}' for site '${site}', reason`);
   };
@@ -308,7 +308,7 @@ function ticketCommand(verb: 'grant' | 'revoke'): Run {
 /** The arbitrator's service on this host. */
 function service(verb: 'start' | 'stop' | 'enable' | 'disable'): Run {
   return async (pcs, args) => {
-    if (args.length > 0) throw new BadCall();
+    if (args.length > 0) throw new PcsUsageError();
     const unit = `booth@${instanceOf(pcs)}`;
     const result = await pcs.process.capture(['systemctl', verb, unit]);
     const said = result.stderr.trimEnd();

@@ -1,6 +1,6 @@
 import { FileError } from '../../../../machine/files';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { error } from '../reports';
 
 /** A line of a booth configuration: a name, a value, and below a ticket its options. */
@@ -70,7 +70,7 @@ export function boothPaths(pcs: Pcs): { conf: string; key: string } {
 /** Which of a machine's booth configurations is meant. */
 export function instanceOf(pcs: Pcs): string {
   const name = pcs.options.value('--name') ?? 'booth';
-  if (name.includes('/')) throw new CommandFailure(`booth name '${name}' is not valid, it cannot contain / characters`);
+  if (name.includes('/')) throw new PcsError(`booth name '${name}' is not valid, it cannot contain / characters`);
   return name;
 }
 
@@ -87,5 +87,5 @@ export function loadBooth(pcs: Pcs): BoothConf {
   pcs.stopOnErrors();
   if (conf) return conf;
   pcs.report(error(`unexpected line appeared in config: ${path}`));
-  throw new LibraryFailure();
+  throw new LibraryError();
 }

@@ -2,7 +2,7 @@ import { type CibTarget, changeCib } from '../../../../pacemaker/cib/access';
 import { CibError } from '../../../../pacemaker/cib/errors';
 import type { CibOperation } from '../../../../pacemaker/cib/operations';
 import type { Process } from '../../../../shell/process';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 
 /** The running cluster's CIB. */
 export const LIVE: CibTarget = { kind: 'live' };
@@ -20,7 +20,7 @@ export function applyOperation(process: Process, target: CibTarget, operation: C
     });
   } catch (failure) {
     if (!(failure instanceof CibError)) throw failure;
-    throw new CommandFailure(`Unable to update cib\n${refusal(target, failure)}`);
+    throw new PcsError(`Unable to update cib\n${refusal(target, failure)}`);
   }
 }
 

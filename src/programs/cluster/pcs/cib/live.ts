@@ -7,7 +7,7 @@ import type { Element } from '../../../../world/xml';
 import { childNamed, copyElement } from '../../../../xml/walk';
 import { counted } from '../../../kit/text';
 import type { Pcs } from '../context';
-import { CommandFailure, NoCib } from '../errors';
+import { NoCibError, PcsError } from '../errors';
 import { applyOperation, clientOf, LIVE } from './apply';
 import { sameElement } from './compare';
 import type { CibStore } from './store';
@@ -27,7 +27,7 @@ export class LiveStore implements CibStore {
       this.#loaded = copyElement(cib);
       return cib;
     } catch (failure) {
-      if (failure instanceof CibError) throw new NoCib(failure.message);
+      if (failure instanceof CibError) throw new NoCibError(failure.message);
       throw failure;
     }
   }
@@ -67,5 +67,5 @@ export async function waitSilently(pcs: Pcs, seconds: number): Promise<void> {
   if (result.status === 0) return;
   const why = result.stderr.trim();
   const TIMEOUT = 124;
-  throw new CommandFailure(result.status === TIMEOUT ? `waiting timeout\n\n${why}` : why);
+  throw new PcsError(result.status === TIMEOUT ? `waiting timeout\n\n${why}` : why);
 }

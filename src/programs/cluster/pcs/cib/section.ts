@@ -1,12 +1,12 @@
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
-import { NoCib } from '../errors';
+import { NoCibError } from '../errors';
 import { newElement } from './nvset';
 
 /** A section of the configuration, made at its end where it is missing. */
 export function sectionOf(cib: Element, name: string): Element {
   const configuration = childNamed(cib, 'configuration');
-  if (!configuration) throw new NoCib();
+  if (!configuration) throw new NoCibError();
   const found = childNamed(configuration, name);
   if (found) return found;
   const made = newElement(name);

@@ -5,7 +5,7 @@ import type { Process } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
 import { childNamed, copyElement } from '../../../../xml/walk';
-import { CommandFailure, NoCib } from '../errors';
+import { NoCibError, PcsError } from '../errors';
 import { applyOperation } from './apply';
 import { sameElement } from './compare';
 
@@ -15,7 +15,7 @@ export interface CibStore {
   readonly file: string | null;
   /** Makes the file where it doesn't exist; nothing to do for a cluster. */
   prepare(): void;
-  /** A private copy of the whole CIB. Throws NoCib. */
+  /** A private copy of the whole CIB. Throws NoCibError. */
   load(): Promise<Element>;
   /** Replaces the CIB by a changed copy of what `load` gave; raises its epoch where the configuration differs. */
   save(cib: Element): Promise<void>;
@@ -59,7 +59,7 @@ export class FileStore implements CibStore {
     } catch (failure) {
       if (!(failure instanceof FileError)) throw failure;
       const number = failure.code === 'EACCES' ? 13 : failure.code === 'EISDIR' ? 21 : 2;
-      throw new CommandFailure(
+      throw new PcsError(
         `Unable to write to file: '${this.file}': '[Errno ${number}] ${failure.text}: '${this.file}''`,
       );
     }
@@ -72,8 +72,8 @@ export class FileStore implements CibStore {
       this.#loaded = copyElement(cib);
       return cib;
     } catch (failure) {
-      if (failure instanceof CibError) throw new NoCib(failure.message);
-      if (failure instanceof FileError) throw new NoCib();
+      if (failure instanceof CibError) throw new NoCibError(failure.message);
+      if (failure instanceof FileError) throw new NoCibError();
       throw failure;
     }
   }

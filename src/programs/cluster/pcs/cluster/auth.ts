@@ -2,10 +2,10 @@ import { readFileIfThere } from '../../../../machine/files';
 import type { Pcs } from '../context';
 import { loadCorosyncConf } from '../corosync-conf';
 import { askCredentials } from '../credentials';
-import { LibraryFailure } from '../errors';
+import { LibraryError } from '../errors';
 import { authorize, keepTokens } from '../host';
 import { error } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { askHosts, PCSD_PORT } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { COROSYNC_AUTHKEY, putFile } from '../rpc/server';
@@ -16,7 +16,7 @@ import { reloadSomewhere } from './sync';
 
 /** `pcs cluster auth`: authorizes at those nodes of this machine's cluster that take no token of it. */
 export async function auth(pcs: Pcs, args: string[]): Promise<number> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const known = readKnownHosts(pcs);
   const conf = loadCorosyncConf(pcs);
   const hosts = conf.nodes.map((node) => {
@@ -44,7 +44,7 @@ export async function auth(pcs: Pcs, args: string[]): Promise<number> {
 /** `pcs cluster authkey corosync`: a new key for all nodes. */
 export async function authkey(pcs: Pcs, args: string[]): Promise<void> {
   const [path, ...rest] = args;
-  if (rest.length > 0) throw new BadCall();
+  if (rest.length > 0) throw new PcsUsageError();
   const conf = loadCorosyncConf(pcs);
   const known = readKnownHosts(pcs);
   const hosts = conf.nodes.map((node) => node.name);
@@ -75,5 +75,5 @@ export async function authkey(pcs: Pcs, args: string[]): Promise<void> {
 function readKey(pcs: Pcs, path: string): string {
   const key = readFileIfThere(pcs.process.machine, pcs.absolute(path));
   if (key !== undefined) return key;
-  throw new LibraryFailure([error(`Unable to read Corosync authkey '${path}': No such file or directory: '${path}'`)]);
+  throw new LibraryError([error(`Unable to read Corosync authkey '${path}': No such file or directory: '${path}'`)]);
 }

@@ -13,8 +13,8 @@ import { applyOperation, LIVE } from '../cib/apply';
 import { waitSilently } from '../cib/live';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure, NoCib } from '../errors';
-import { BadCall } from '../router';
+import { NoCibError, PcsError } from '../errors';
+import { PcsUsageError } from '../router';
 
 /** Sections that `scope=` may name. */
 const SCOPES = [
@@ -43,33 +43,33 @@ function parseWords(pcs: Pcs, args: readonly string[], diff: boolean): Words {
   for (const word of args) {
     const equals = word.indexOf('=');
     if (equals < 0) {
-      if (words.file !== undefined) throw new BadCall();
+      if (words.file !== undefined) throw new PcsUsageError();
       words.file = word;
       continue;
     }
     const [key, value] = [word.slice(0, equals), word.slice(equals + 1)];
     if (key === 'scope' && value !== '') setScope(words, value);
     else if (key === 'diff-against' && diff && value !== '') {
-      if (words.scope !== undefined) throw new BadCall();
+      if (words.scope !== undefined) throw new PcsUsageError();
       words.against = value;
-    } else throw new BadCall();
+    } else throw new PcsUsageError();
   }
   if (pcs.options.has('--config')) {
-    if (words.scope !== undefined) throw new CommandFailure('Cannot use both scope and --config');
+    if (words.scope !== undefined) throw new PcsError('Cannot use both scope and --config');
     words.scope = 'configuration';
   }
   if (words.scope !== undefined && words.against !== undefined) {
-    throw new CommandFailure('Cannot use both scope and diff-against');
+    throw new PcsError('Cannot use both scope and diff-against');
   }
   return words;
 }
 
 export function checkScope(scope: string): void {
-  if (!SCOPES.includes(scope)) throw new CommandFailure(`invalid CIB scope '${scope}'`);
+  if (!SCOPES.includes(scope)) throw new PcsError(`invalid CIB scope '${scope}'`);
 }
 
 function setScope(words: Words, value: string): void {
-  if (words.against !== undefined) throw new BadCall();
+  if (words.against !== undefined) throw new PcsUsageError();
   checkScope(value);
   words.scope = value;
 }
@@ -78,7 +78,7 @@ function setScope(words: Words, value: string): void {
 export async function cibText(pcs: Pcs, scope: string | undefined): Promise<string> {
   const cib = await pcs.cib();
   const section = scope === undefined ? cib : findSection(cib, scope);
-  if (!section) throw new CommandFailure(`unable to get cib, scope '${scope}' not present in cib`);
+  if (!section) throw new PcsError(`unable to get cib, scope '${scope}' not present in cib`);
   return formatXml(section);
 }
 
@@ -92,7 +92,7 @@ export async function printCib(pcs: Pcs, args: string[]): Promise<void> {
       pcs.writeFile(file, text);
     } catch (failure) {
       if (!(failure instanceof FileError)) throw failure;
-      throw new CommandFailure(`Unable to write to file '${file}', ${failure.text}`);
+      throw new PcsError(`Unable to write to file '${file}', ${failure.text}`);
     }
   }
 }
@@ -103,7 +103,7 @@ function readXml(pcs: Pcs, path: string, what: string): Element {
     text = pcs.readFile(path);
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    throw new CommandFailure(`unable to parse ${what}: [Errno 2] ${failure.text}: '${path}'`);
+    throw new PcsError(`unable to parse ${what}: [Errno 2] ${failure.text}: '${path}'`);
   }
   return xmlOf(text, what);
 }
@@ -113,7 +113,7 @@ function xmlOf(text: string, what: string): Element {
     return parseWithExpat(withoutUtf16(text));
   } catch (failure) {
     if (!(failure instanceof ExpatError)) throw failure;
-    throw new CommandFailure(`unable to parse ${what}: ${failure.message}`);
+    throw new PcsError(`unable to parse ${what}: ${failure.message}`);
   }
 }
 
@@ -134,17 +134,17 @@ async function presentCib(pcs: Pcs): Promise<Element> {
   try {
     return await pcs.cib();
   } catch (failure) {
-    if (!(failure instanceof NoCib)) throw failure;
-    throw new CommandFailure(`unable to push cib\n${failure.said}`);
+    if (!(failure instanceof NoCibError)) throw failure;
+    throw new PcsError(`unable to push cib\n${failure.said}`);
   }
 }
 
 /** `pcs cluster cib-push`. */
 export async function pushCib(pcs: Pcs, args: string[]): Promise<void> {
   const { file, scope, against } = parseWords(pcs, args, true);
-  if (file === undefined) throw new BadCall();
+  if (file === undefined) throw new PcsUsageError();
   const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new CommandFailure("Cannot use '-f' together with '--wait'");
+  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
   const wanted = readXml(pcs, file, 'new cib');
   if (against !== undefined) await pushDiff(pcs, wanted, readOriginal(pcs, against));
   else await pushElement(pcs, wanted, scope);
@@ -163,7 +163,7 @@ async function pushScope(pcs: Pcs, present: Element, wanted: Element, scope: str
   // A file that `cib scope=…` wrote has the section as its root.
   const section = wanted.name === scope ? wanted : findSection(wanted, scope);
   if (!section || (section === wanted && wanted.name !== scope)) {
-    throw new CommandFailure(`unable to push cib, scope '${scope}' not present in new cib`);
+    throw new PcsError(`unable to push cib, scope '${scope}' not present in new cib`);
   }
   replaceSection(present, scope, section);
   await replaceBy(() => pcs.push(present));
@@ -175,24 +175,24 @@ async function replaceBy(push: () => Promise<void> | void): Promise<void> {
   try {
     await push();
   } catch (failure) {
-    if (!(failure instanceof CommandFailure)) throw failure;
+    if (!(failure instanceof PcsError)) throw failure;
     const said = failure.message
       .replace(/^Unable to update cib\n/, 'unable to push cib\n')
       .replace(/\n$/, '')
       .replace('Call cib_apply_diff failed:', 'Call cib_replace failed:');
-    throw new CommandFailure(said, failure.status);
+    throw new PcsError(said, failure.status);
   }
 }
 
 async function pushWhole(pcs: Pcs, present: Element, wanted: Element): Promise<void> {
   if (compareVersions(cibVersion(wanted), cibVersion(present)) < 0) {
-    throw new CommandFailure(
+    throw new PcsError(
       "Unable to push to the CIB because pushed configuration is older than existing one. If you are sure you want to push this configuration, try to use --config to replace only configuration part instead of whole CIB. Otherwise get current configuration by running command 'pcs cluster cib' and update that.",
     );
   }
   const configuration = childNamed(wanted, 'configuration');
   if (!configuration)
-    throw new CommandFailure(
+    throw new PcsError(
       'unable to push cib\nCall cib_replace failed (-203): Update does not conform to the configured schema',
     );
   if (pcs.store.file === null) await replaceBy(() => replaceLive(pcs, present, wanted));
@@ -226,7 +226,7 @@ function readOriginal(pcs: Pcs, path: string): Element {
     return parseXml(pcs.readFile(path));
   } catch (failure) {
     if (!(failure instanceof FileError || failure instanceof XmlError)) throw failure;
-    throw new CommandFailure('unable to diff the CIBs:\nCould not parse the first XML fragment\n');
+    throw new PcsError('unable to diff the CIBs:\nCould not parse the first XML fragment\n');
   }
 }
 
@@ -246,13 +246,13 @@ async function pushDiff(pcs: Pcs, wanted: Element, original: Element): Promise<v
 
 /** `pcs cluster cib-upgrade`. */
 export async function upgradeCib(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   let cib: Element;
   try {
     cib = await pcs.cib();
   } catch (failure) {
-    if (!(failure instanceof NoCib)) throw failure;
-    throw new CommandFailure(`unable to upgrade cluster: ${failure.said}`);
+    if (!(failure instanceof NoCibError)) throw failure;
+    throw new PcsError(`unable to upgrade cluster: ${failure.said}`);
   }
   const isNewest = cib.attributes['validate-with'] === NEWEST_SCHEMA;
   if (!isNewest) {
@@ -265,7 +265,7 @@ export async function upgradeCib(pcs: Pcs, args: string[]): Promise<void> {
 
 /** `pcs cluster verify`. */
 export async function verify(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const full = pcs.options.has('--full');
   const argv = ['crm_verify', ...(full ? ['-V', '-V'] : [])];
   const path = pcs.store.file;
@@ -279,7 +279,7 @@ export async function verify(pcs: Pcs, args: string[]): Promise<void> {
     .join('\n')
     .trimEnd();
   const advice = full || !said.includes('Errors found') ? '' : '\n\nUse --full for more details.';
-  throw new CommandFailure(
+  throw new PcsError(
     `invalid cib:\n${said}\n${advice}\nError: Errors have occurred, therefore pcs is unable to continue`.replace(
       '\n\n\n\n',
       '\n\n\n',

@@ -1,5 +1,5 @@
 import type { Pcs } from '../context';
-import { UsageFailure } from '../errors';
+import { UsageScreenError } from '../errors';
 import { certkey, status as pcsdStatus } from '../pcsd';
 import { command, type Router } from '../router';
 import { clusterStatus } from '../status/status';
@@ -28,7 +28,7 @@ async function oldPcsdStatus(pcs: Pcs, args: string[]): Promise<number> {
 function oldCertkey(pcs: Pcs, args: string[]): void {
   pcs.deprecated("This command is deprecated and will be removed. Please use 'pcs pcsd certkey' instead.");
   pcs.options.allow('--force');
-  if (args.length !== 2) throw new UsageFailure(['pcsd', 'certkey']);
+  if (args.length !== 2) throw new UsageScreenError(['pcsd', 'certkey']);
   certkey(pcs, args);
 }
 

@@ -1,18 +1,18 @@
 import { isAddress, isIpv4 } from '../../../../network/addresses';
 import type { Pcs } from '../context';
 import { type ConfNode, type CorosyncConf, loadCorosyncConf } from '../corosync-conf';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText, quoteList } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 
 type Options = ReadonlyMap<string, string>;
 
 /** `pcs cluster config show`. */
 export function showConfig(pcs: Pcs, args: string[]): void {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const format = pcs.options.value('--output-format') ?? 'text';
   if (!['text', 'cmd', 'json'].includes(format)) {
-    throw new CommandFailure(
+    throw new PcsError(
       `Unknown value '${format}' for '--output-format' option. Supported values are: ${quoteList(['text', 'cmd', 'json'])}`,
     );
   }

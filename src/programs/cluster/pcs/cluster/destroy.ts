@@ -1,8 +1,8 @@
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
 import { confirm } from '../credentials';
-import { CommandFailure } from '../errors';
-import { BadCall } from '../router';
+import { PcsError } from '../errors';
+import { PcsUsageError } from '../router';
 import { askHosts, oldComplaint } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { destroyOn, removeClusterFiles, stopOn } from '../rpc/server';
@@ -13,7 +13,7 @@ const DESTROY_MS = 900;
 
 /** `pcs cluster destroy`. On a terminal it asks first. */
 export async function destroy(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const { process } = pcs;
   if (process.stdin.isTerminal && !pcs.options.force) {
     pcs.warn("It is recommended to run 'pcs cluster stop' before destroying the cluster.");
@@ -42,7 +42,7 @@ async function destroyAll(pcs: Pcs): Promise<void> {
   try {
     await pcs.cib();
   } catch (failure) {
-    if (!(failure instanceof CommandFailure)) throw failure;
+    if (!(failure instanceof PcsError)) throw failure;
     pcs.warn('Unable to load CIB to get guest and remote nodes from it, those nodes will not be deconfigured.');
   }
   const nodes = localConf(pcs).nodes.map((node) => node.name);
@@ -65,5 +65,5 @@ async function destroyAll(pcs: Pcs): Promise<void> {
       pcs.note(line);
     }
   }
-  if (failures.length > 0) throw new CommandFailure(['unable to destroy cluster', ...failures].join('\n'));
+  if (failures.length > 0) throw new PcsError(['unable to destroy cluster', ...failures].join('\n'));
 }

@@ -2,8 +2,8 @@ import { FileError, readFile, removeFileIfThere, writeFile } from '../../../../m
 import { DEFAULT_PATH, findExecutable } from '../../../../shell/lookup';
 import { waitForIdle } from '../cib/live';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
-import { BadCall } from '../router';
+import { PcsError } from '../errors';
+import { PcsUsageError } from '../router';
 import { checkScope, cibText, pushText } from './cib';
 
 /** `scope=…` or `--config`, never both; null: the whole CIB. */
@@ -11,7 +11,7 @@ function scopeOf(pcs: Pcs, args: readonly string[]): string | undefined {
   const [word, ...rest] = args;
   const config = pcs.options.has('--config');
   if (word === undefined) return config ? 'configuration' : undefined;
-  if (rest.length > 0 || config || !word.startsWith('scope=')) throw new BadCall();
+  if (rest.length > 0 || config || !word.startsWith('scope=')) throw new PcsUsageError();
   const scope = word.slice('scope='.length);
   checkScope(scope);
   return scope;
@@ -23,7 +23,7 @@ async function runEditor(pcs: Pcs, editor: string, path: string): Promise<void> 
   const context = { path: process.env.PATH ?? DEFAULT_PATH, cwd: process.cwd, as: process.credentials };
   const { kind } = findExecutable(process.machine, editor, context);
   if (kind !== 'program' && kind !== 'script') {
-    throw new CommandFailure(`unable to open file with $EDITOR: ${editor}`);
+    throw new PcsError(`unable to open file with $EDITOR: ${editor}`);
   }
   await pcs.flush();
   await process.run([editor, path]);
@@ -52,7 +52,7 @@ async function edited(pcs: Pcs, editor: string, text: string): Promise<string> {
 /** `pcs cluster edit`: the CIB in $EDITOR; what was saved is pushed, unless it is what was there. */
 export async function edit(pcs: Pcs, args: string[]): Promise<void> {
   const editor = pcs.process.env.EDITOR;
-  if (editor === undefined) throw new CommandFailure('$EDITOR environment variable is not set');
+  if (editor === undefined) throw new PcsError('$EDITOR environment variable is not set');
   const scope = scopeOf(pcs, args);
   const before = await cibText(pcs, scope);
   const after = await edited(pcs, editor, before);

@@ -4,9 +4,9 @@ import { plural } from '../../../kit/text';
 import { remoteNodes } from '../cib/nodes';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf } from '../corosync-conf';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText, error, overridable, quoteList } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { groupByKeywords, parseOptions, wordsOf } from '../text';
 import { unresolvable } from './setup-request';
 import { saveConf } from './sync';
@@ -28,7 +28,7 @@ async function remoteAddresses(pcs: Pcs): Promise<string[]> {
   try {
     return remoteNodes(await pcs.cib()).map((node) => node.address ?? node.name);
   } catch (failure) {
-    if (!(failure instanceof CommandFailure)) throw failure;
+    if (!(failure instanceof PcsError)) throw failure;
     const text =
       'Unable to load CIB to get guest and remote nodes from it, those nodes cannot be considered in configuration validation';
     pcs.report(overridable(text, pcs.options.force));
@@ -74,7 +74,7 @@ function setAddresses(conf: CorosyncConf, link: string, addresses: ReadonlyMap<s
 
 /** `pcs cluster link add`. */
 export async function addLink(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const { addresses, options } = parseLink(args);
   const used = await remoteAddresses(pcs);
   const conf = loadCorosyncConf(pcs);
@@ -106,7 +106,7 @@ export async function addLink(pcs: Pcs, args: string[]): Promise<void> {
 
 /** `pcs cluster link remove`. */
 export async function removeLinks(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const conf = loadCorosyncConf(pcs);
   const { links } = conf;
   pcs.report(...duplicates('Link numbers must be unique, duplicate link numbers', args));
@@ -131,7 +131,7 @@ export async function removeLinks(pcs: Pcs, args: string[]): Promise<void> {
 /** `pcs cluster link update`: needs the cluster stopped. */
 export async function updateLink(pcs: Pcs, args: string[]): Promise<void> {
   const [link, ...rest] = args;
-  if (link === undefined || rest.length === 0) throw new BadCall();
+  if (link === undefined || rest.length === 0) throw new PcsUsageError();
   const { addresses, options } = parseLink(rest);
   const used = addresses.size > 0 && pcs.store.file === null ? await knownRemotes(pcs) : [];
   const conf = loadCorosyncConf(pcs);
@@ -157,7 +157,7 @@ async function knownRemotes(pcs: Pcs): Promise<string[]> {
   try {
     return remoteNodes(await pcs.cib()).map((node) => node.address ?? node.name);
   } catch (failure) {
-    if (failure instanceof CommandFailure) return [];
+    if (failure instanceof PcsError) return [];
     throw failure;
   }
 }

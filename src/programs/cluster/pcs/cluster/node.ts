@@ -2,9 +2,9 @@ import { readFileIfThere } from '../../../../machine/files';
 import { clusterNodes } from '../cib/nodes';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf } from '../corosync-conf';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { error, overridable, quoteList, warning } from '../reports';
-import { BadCall, MissingValue } from '../router';
+import { MissingValue, PcsUsageError } from '../router';
 import { askHosts, contactReport } from '../rpc/client';
 import { type KnownHosts, readKnownHosts } from '../rpc/hosts';
 import { COROSYNC_AUTHKEY, changeKnownHosts, PACEMAKER_AUTHKEY } from '../rpc/server';
@@ -19,7 +19,7 @@ const DISABLE_SBD_MS = 100;
 /** Words of `node add`: the name, then options. */
 function parseNewNode(args: readonly string[]): NewNode {
   const [name, ...rest] = args;
-  if (name === undefined || name.includes('=')) throw new BadCall();
+  if (name === undefined || name.includes('=')) throw new PcsUsageError();
   const addresses: string[] = [];
   const unknown: string[] = [];
   for (const word of rest) {
@@ -29,7 +29,7 @@ function parseNewNode(args: readonly string[]): NewNode {
     if (key === 'addr') addresses.push(word.slice(equals + 1));
     else if (key !== 'watchdog' && key !== 'device') unknown.push(key);
   }
-  if (unknown.length > 0) throw new BadCall(`Unknown options ${quoteList(unknown)} for node '${name}'`);
+  if (unknown.length > 0) throw new PcsUsageError(`Unknown options ${quoteList(unknown)} for node '${name}'`);
   return { name, addresses };
 }
 
@@ -41,7 +41,7 @@ function byLink(conf: CorosyncConf, addresses: readonly string[]): Map<string, s
 
 /** `pcs cluster node add`. */
 export async function add(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const request = parseNewNode(args);
   const conf = loadCorosyncConf(pcs);
   const known = readKnownHosts(pcs);
@@ -66,7 +66,7 @@ async function checkNew(pcs: Pcs, conf: CorosyncConf, node: NewNode): Promise<vo
       .filter((each) => each.kind !== 'member')
       .map((each) => each.name);
   } catch (failure) {
-    if (!(failure instanceof CommandFailure)) throw failure;
+    if (!(failure instanceof PcsError)) throw failure;
     pcs.report(
       overridable(
         'Unable to load CIB to get guest and remote nodes from it, those nodes cannot be considered in configuration validation',
@@ -119,7 +119,7 @@ async function shareHosts(pcs: Pcs, known: KnownHosts, names: readonly string[])
 
 /** `pcs cluster node delete` and `remove`. */
 export async function remove(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const known = readKnownHosts(pcs);
   const conf = loadCorosyncConf(pcs);
   const members = conf.nodes.map((node) => node.name);
@@ -197,13 +197,13 @@ async function forget(pcs: Pcs, known: KnownHosts, left: readonly string[], name
 /** `pcs cluster node clear`. */
 export async function clear(pcs: Pcs, args: string[]): Promise<void> {
   const [name, ...rest] = args;
-  if (name === undefined || rest.length > 0) throw new BadCall();
+  if (name === undefined || rest.length > 0) throw new PcsUsageError();
   const conf = loadCorosyncConf(pcs);
   let nodes = conf.nodes.map((node) => node.name);
   try {
     nodes = [...nodes, ...clusterNodes(await pcs.cib()).map((node) => node.name)];
   } catch (failure) {
-    if (!(failure instanceof CommandFailure)) throw failure;
+    if (!(failure instanceof PcsError)) throw failure;
   }
   if (nodes.includes(name)) {
     pcs.report(

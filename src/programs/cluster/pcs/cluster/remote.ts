@@ -5,7 +5,7 @@ import { IdMaker, idComplaint } from '../cib/ids';
 import { waitForIdle } from '../cib/live';
 import { updateSet, valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { compareText, error, overridable, quoteInOrder, quoteList } from '../reports';
 import { checkInstance, loadAgent } from '../resource/agent';
 import { makePrimitive } from '../resource/create';
@@ -13,7 +13,7 @@ import { deleteResource } from '../resource/delete';
 import { allResources, findResource, idOf, notFound, resourcesOf } from '../resource/find';
 import { nodeConflicts } from '../resource/guest';
 import { allOperations, checkIntervals, checkOperations, normalize, parseOperations } from '../resource/operation';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { askHosts, contactReport } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { PACEMAKER_AUTHKEY, putFile } from '../rpc/server';
@@ -32,7 +32,7 @@ const isRemote = ({ attributes }: Element) =>
 
 function checkWait(pcs: Pcs): number | undefined {
   const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new CommandFailure("Cannot use '-f' together with '--wait'");
+  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
   return wait;
 }
 
@@ -120,7 +120,7 @@ async function onHost(pcs: Pcs, node: string, work: Work): Promise<void> {
 /** `pcs cluster node add-remote`. */
 export async function addRemote(pcs: Pcs, args: string[]): Promise<void> {
   const [name, ...rest] = args;
-  if (name === undefined) throw new BadCall();
+  if (name === undefined) throw new PcsUsageError();
   const groups = groupByKeywords(rest, ['op', 'meta']);
   const own = wordsOf(groups, '');
   const typedAddress = own[0] !== undefined && !own[0].includes('=') ? own.shift() : undefined;
@@ -184,7 +184,7 @@ const guestOf = (resource: Element) => valueIn(childNamed(resource, 'meta_attrib
 /** `pcs cluster node add-guest`. */
 export async function addGuest(pcs: Pcs, args: string[]): Promise<void> {
   const [name, id, ...rest] = args;
-  if (name === undefined || id === undefined) throw new BadCall();
+  if (name === undefined || id === undefined) throw new PcsUsageError();
   const options = parseOptions(rest);
   const wait = checkWait(pcs);
   const cib = await pcs.cib();
@@ -211,7 +211,7 @@ export async function addGuest(pcs: Pcs, args: string[]): Promise<void> {
 /** What an identifier of a node may be: its name, its resource or its address. Several resources need force. */
 function identified(pcs: Pcs, found: readonly Element[], kind: 'remote' | 'guest', identifier: string): Element[] {
   if (found.length === 0) {
-    throw new LibraryFailure([error(`${kind} node '${identifier}' does not appear to exist in configuration`)]);
+    throw new LibraryError([error(`${kind} node '${identifier}' does not appear to exist in configuration`)]);
   }
   if (found.length > 1) {
     const text = `more than one resource for '${identifier}' found: ${quoteList(found.map(idOf))}`;
@@ -224,7 +224,7 @@ function identified(pcs: Pcs, found: readonly Element[], kind: 'remote' | 'guest
 /** `pcs cluster node remove-remote`. */
 export async function removeRemote(pcs: Pcs, args: string[]): Promise<void> {
   const [identifier, ...rest] = args;
-  if (identifier === undefined || rest.length > 0) throw new BadCall();
+  if (identifier === undefined || rest.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   const remotes = allResources(cib).filter((resource) => {
     const server = valueIn(childNamed(resource, 'instance_attributes'), 'server');
@@ -238,7 +238,7 @@ export async function removeRemote(pcs: Pcs, args: string[]): Promise<void> {
 /** `pcs cluster node remove-guest`. */
 export async function removeGuest(pcs: Pcs, args: string[]): Promise<void> {
   const [identifier, ...rest] = args;
-  if (identifier === undefined || rest.length > 0) throw new BadCall();
+  if (identifier === undefined || rest.length > 0) throw new PcsUsageError();
   const wait = checkWait(pcs);
   const cib = await pcs.cib();
   const guests = allResources(cib).filter((resource) => {

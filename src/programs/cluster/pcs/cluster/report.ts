@@ -1,8 +1,8 @@
 import { lookup } from '../../../../machine/files';
 import { formatDate } from '../../../system/coreutils/dates';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
-import { BadCall } from '../router';
+import { PcsError } from '../errors';
+import { PcsUsageError } from '../router';
 import { COROSYNC_CONF } from '../rpc/server';
 
 /** Pacemaker's collector of logs and configurations; where it isn't installed, that is what is said. */
@@ -14,12 +14,12 @@ const DAY = 86_400_000;
 /** `pcs cluster report`: runs the collector for the last day, or for the time that is given; an end needs a beginning. */
 export async function report(pcs: Pcs, args: string[]): Promise<void> {
   const [destination, ...rest] = args;
-  if (destination === undefined || rest.length > 0) throw new BadCall();
+  if (destination === undefined || rest.length > 0) throw new PcsUsageError();
   const { machine } = pcs.process;
   const archive = `${destination}.tar.bz2`;
   if (lookup(machine, pcs.absolute(archive)) && !pcs.options.force)
-    throw new CommandFailure(`${archive} already exists, use --force to overwrite`);
-  if (!lookup(machine, COROSYNC_CONF)) throw new CommandFailure('cluster is not configured on this node');
+    throw new PcsError(`${archive} already exists, use --force to overwrite`);
+  if (!lookup(machine, COROSYNC_CONF)) throw new PcsError('cluster is not configured on this node');
   const yesterday = formatDate(pcs.process, pcs.now - DAY, '%F %R');
   const from = pcs.options.value('--from');
   const to = from === undefined ? undefined : pcs.options.value('--to');
@@ -29,8 +29,8 @@ export async function report(pcs: Pcs, args: string[]): Promise<void> {
   const { status, stdout, stderr } = await pcs.process.capture(argv);
   if (status === NOT_FOUND) {
     pcs.note('No such file or directory');
-    throw new CommandFailure(`unable to locate command: ${COLLECTOR}`);
+    throw new PcsError(`unable to locate command: ${COLLECTOR}`);
   }
-  if (status !== 0) throw new CommandFailure((stdout + stderr).replace('--dest', '<dest>').trim());
+  if (status !== 0) throw new PcsError((stdout + stderr).replace('--dest', '<dest>').trim());
   pcs.note(`${stdout}${stderr}\n`.replaceAll('\r\n', '\n'));
 }

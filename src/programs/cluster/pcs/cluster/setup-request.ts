@@ -6,7 +6,7 @@ import { plural } from '../../../kit/text';
 import type { Pcs } from '../context';
 import { CorosyncConf, nodeSection, type Transport } from '../corosync-conf';
 import { error, info, overridable, quoteInOrder, quoteList, type Report } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import type { KnownHosts } from '../rpc/hosts';
 import { groupByKeywords, parseOptions, wordsOf } from '../text';
 import { makeUuid } from './random';
@@ -36,7 +36,7 @@ export function parseRequest(args: string[]): SetupRequest {
   onlyOnce(inner, ['compression', 'crypto']);
   const [transportName, ...transportOptions] = wordsOf(inner, '');
   if (groups.has('transport') && (transportName === undefined || transportName.includes('='))) {
-    throw new BadCall(
+    throw new PcsUsageError(
       transportName === undefined ? "Transport type must be specified directly after 'transport'" : null,
     );
   }
@@ -55,7 +55,7 @@ export function parseRequest(args: string[]): SetupRequest {
 
 export function onlyOnce(groups: ReadonlyMap<string, string[][]>, keywords: readonly string[]): void {
   for (const keyword of keywords) {
-    if ((groups.get(keyword)?.length ?? 0) > 1) throw new BadCall(`'${keyword}' cannot be used more than once`);
+    if ((groups.get(keyword)?.length ?? 0) > 1) throw new PcsUsageError(`'${keyword}' cannot be used more than once`);
   }
 }
 
@@ -65,18 +65,19 @@ function parseNodes(words: readonly string[]): NewNode[] {
   for (const word of words) {
     const equals = word.indexOf('=');
     if (equals < 0) {
-      if (nodes.some((node) => node.name === word)) throw new BadCall(`Node name '${word}' defined multiple times`);
+      if (nodes.some((node) => node.name === word))
+        throw new PcsUsageError(`Node name '${word}' defined multiple times`);
       nodes.push({ name: word, addresses: [], unknown: [] });
       continue;
     }
     const node = nodes.at(-1);
-    if (!node) throw new BadCall();
+    if (!node) throw new PcsUsageError();
     if (word.slice(0, equals) === 'addr') node.addresses.push(word.slice(equals + 1));
     else node.unknown.push(word.slice(0, equals));
   }
   for (const node of nodes) {
     if (node.unknown.length > 0)
-      throw new BadCall(`Unknown options ${quoteList(node.unknown)} for node '${node.name}'`);
+      throw new PcsUsageError(`Unknown options ${quoteList(node.unknown)} for node '${node.name}'`);
   }
   return nodes;
 }

@@ -1,8 +1,8 @@
 import { exists } from '../../../../machine/files';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { error, quoteList } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { readKnownHosts } from '../rpc/hosts';
 import { setUpOnHosts } from './setup-hosts';
 import { checkRequest, newConf, parseRequest, type SetupRequest, withDefaultAddresses } from './setup-request';
@@ -13,10 +13,10 @@ export async function setup(pcs: Pcs, args: string[]): Promise<void> {
   if (local !== undefined) {
     const live = ['--enable', '--no-keys-sync', '--start', '--wait'];
     if (live.some((name) => pcs.options.has(name))) {
-      throw new CommandFailure(`Cannot specify any of ${quoteList(live)} when '--corosync_conf' is specified`);
+      throw new PcsError(`Cannot specify any of ${quoteList(live)} when '--corosync_conf' is specified`);
     }
   }
-  if (args.length < 2) throw new BadCall();
+  if (args.length < 2) throw new PcsUsageError();
   const request = parseRequest(args);
   if (local !== undefined) {
     setUpFile(pcs, request, local);
@@ -33,7 +33,7 @@ function setUpFile(pcs: Pcs, request: SetupRequest, path: string): void {
   checkRequest(pcs, full);
   pcs.stopOnErrors();
   if (exists(pcs.process.machine, pcs.absolute(path)) && !pcs.options.has('--overwrite')) {
-    throw new LibraryFailure([
+    throw new LibraryError([
       error(`Corosync configuration file '${path}' already exists, use --overwrite to overwrite existing file(s)`),
     ]);
   }

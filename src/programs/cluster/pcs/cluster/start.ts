@@ -5,9 +5,9 @@ import type { World } from '../../../../world/world';
 import { childNamed } from '../../../../xml/walk';
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { parseTimeout } from '../options';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { askHosts, oldComplaint, ROOT } from '../rpc/client';
 import { type KnownHosts, readKnownHosts } from '../rpc/hosts';
 import { hasDevice, isActive, SUBPROCESS_MS, startOn, stopOn } from '../rpc/server';
@@ -20,7 +20,7 @@ const LONGEST_WAIT_S = 15 * 60;
 /** The nodes that words and `--all` name; null: this machine alone. */
 function targets(pcs: Pcs, args: string[]): string[] | null {
   if (pcs.options.has('--all')) {
-    if (args.length > 0) throw new CommandFailure('Cannot specify both --all and a list of nodes.');
+    if (args.length > 0) throw new PcsError('Cannot specify both --all and a list of nodes.');
     return localConf(pcs).nodes.map((node) => node.name);
   }
   return args.length > 0 ? args : null;
@@ -33,9 +33,9 @@ interface Outcome {
 }
 
 /** Ends a command some of whose hosts failed: the lines come again behind the summary. */
-function failedNodes(summary: string, outcomes: readonly Outcome[]): CommandFailure {
+function failedNodes(summary: string, outcomes: readonly Outcome[]): PcsError {
   const lines = outcomes.flatMap((outcome) => (outcome.failure === null ? [] : [outcome.failure]));
-  return new CommandFailure([summary, ...lines].join('\n'));
+  return new PcsError([summary, ...lines].join('\n'));
 }
 
 /** `pcs cluster start`. */
@@ -58,20 +58,20 @@ function waitSeconds(pcs: Pcs): number | undefined {
   if (value === undefined) return undefined;
   if (value === true) return 0;
   const seconds = parseTimeout(value);
-  if (seconds === undefined) throw new CommandFailure(`${value} is not a valid number of seconds to wait`);
+  if (seconds === undefined) throw new PcsError(`${value} is not a valid number of seconds to wait`);
   return seconds;
 }
 
 async function startHere(pcs: Pcs): Promise<void> {
   if (!exists(pcs.process.machine, pcs.installation.corosyncConf)) {
-    throw new CommandFailure('cluster is not currently configured on this node');
+    throw new PcsError('cluster is not currently configured on this node');
   }
   pcs.note('Starting Cluster...');
   await pcs.flush();
   const units = ['corosync', ...(hasDevice(pcs.process.machine) ? ['corosync-qdevice'] : []), 'pacemaker'];
   for (const unit of units) {
     const result = await pcs.process.capture(['systemctl', 'start', unit]);
-    if (result.status !== 0) throw new CommandFailure(`Unable to start ${unit}: ${result.stderr.trimEnd()}`);
+    if (result.status !== 0) throw new PcsError(`Unable to start ${unit}: ${result.stderr.trimEnd()}`);
   }
 }
 
@@ -125,7 +125,7 @@ export async function waitForStart(
     for (const { host, value } of answers) if (value) tell(host);
     waiting = answers.filter((answer) => !answer.value).map((answer) => answer.host);
     if (waiting.length === 0) return;
-    if (process.world.now + LOOK_MS > end) throw new CommandFailure('unable to verify all nodes have started');
+    if (process.world.now + LOOK_MS > end) throw new PcsError('unable to verify all nodes have started');
     await pcs.sleep(LOOK_MS);
   }
 }
@@ -134,7 +134,7 @@ async function waitHere(pcs: Pcs, seconds: number): Promise<void> {
   const { process } = pcs;
   const end = process.world.now + (seconds === 0 ? LONGEST_WAIT_S : seconds) * 1000;
   while (!hasStarted(process.world, process.machineName)) {
-    if (process.world.now + LOOK_MS > end) throw new CommandFailure('Waiting timeout');
+    if (process.world.now + LOOK_MS > end) throw new PcsError('Waiting timeout');
     await pcs.sleep(LOOK_MS);
   }
   pcs.note('Started');
@@ -145,7 +145,7 @@ export async function stop(pcs: Pcs, args: string[]): Promise<void> {
   const nodes = targets(pcs, args);
   if (nodes === null) {
     if (!pcs.options.force && losesQuorum(pcs.process.world, pcs.process.machineName, null)) {
-      throw new CommandFailure('Stopping the node will cause a loss of the quorum, use --force to override');
+      throw new PcsError('Stopping the node will cause a loss of the quorum, use --force to override');
     }
     await stopHere(pcs);
     return;
@@ -160,7 +160,7 @@ async function stopHere(pcs: Pcs): Promise<void> {
     await pcs.flush();
     const result = await pcs.process.capture(['systemctl', 'stop', unit]);
     const missing = pcs.process.machine.packages[unit] === undefined;
-    if (result.status !== 0 && !missing) throw new CommandFailure(`Unable to stop ${unit}: ${result.stderr.trimEnd()}`);
+    if (result.status !== 0 && !missing) throw new PcsError(`Unable to stop ${unit}: ${result.stderr.trimEnd()}`);
   }
 }
 
@@ -169,7 +169,7 @@ async function checkQuorumLoss(pcs: Pcs, nodes: readonly string[]): Promise<void
   const members = localConf(pcs).nodes.map((node) => node.name);
   const strangers = nodes.filter((name) => !members.includes(name)).sort();
   if (strangers.length > 0)
-    throw new CommandFailure(`nodes '${strangers.join("', '")}' do not appear to exist in configuration`);
+    throw new PcsError(`nodes '${strangers.join("', '")}' do not appear to exist in configuration`);
   if (pcs.options.force || members.every((name) => nodes.includes(name))) return;
   const answers = await askHosts(
     pcs,
@@ -183,10 +183,10 @@ async function checkQuorumLoss(pcs: Pcs, nodes: readonly string[]): Promise<void
   );
   if (!witness && complaints.length > 0) {
     const unknown = 'Unable to determine whether stopping the nodes will cause a loss of the quorum';
-    throw new CommandFailure([`${unknown}, use --force to override`, ...complaints].join('\n'));
+    throw new PcsError([`${unknown}, use --force to override`, ...complaints].join('\n'));
   }
   if (witness && losesQuorum(pcs.process.world, witness, nodes)) {
-    throw new CommandFailure('Stopping the node(s) will cause a loss of the quorum, use --force to override');
+    throw new PcsError('Stopping the node(s) will cause a loss of the quorum, use --force to override');
   }
 }
 
@@ -218,7 +218,7 @@ export async function stopNodes(pcs: Pcs, nodes: readonly string[], what: string
   const second = await stopUnits(pcs, known, rest, ['corosync-qdevice', 'corosync'], 'corosync');
   if (second.some((outcome) => outcome.failure !== null))
     throw failedNodes(`unable to stop ${what}`, withHosts(second));
-  if (failed.length > 0) throw new CommandFailure(`unable to stop ${what}`);
+  if (failed.length > 0) throw new PcsError(`unable to stop ${what}`);
 }
 
 async function stopUnits(
@@ -248,7 +248,7 @@ export function enablement(verb: 'enable' | 'disable') {
     const units = ['corosync', 'pacemaker'];
     if (nodes === null) {
       const result = await pcs.process.capture(['systemctl', verb, ...units]);
-      if (result.status !== 0) throw new CommandFailure(`Unable to ${verb} corosync: ${result.stderr.trimEnd()}`);
+      if (result.status !== 0) throw new PcsError(`Unable to ${verb} corosync: ${result.stderr.trimEnd()}`);
       return;
     }
     const known = readKnownHosts(pcs);
@@ -269,7 +269,7 @@ export function enablement(verb: 'enable' | 'disable') {
 
 /** `pcs cluster kill`: kill -9 to all daemons of the cluster here. */
 export async function kill(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   await killDaemons(pcs);
 }
 

@@ -1,9 +1,9 @@
 import { FileError, readFileIfThere } from '../../../../machine/files';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf, localConf } from '../corosync-conf';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { error, overridable } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { askHosts, contactReport, oldComplaint } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { isActive, putCorosyncConf } from '../rpc/server';
@@ -18,7 +18,7 @@ const WRITE_MS = 150;
 
 /** `pcs cluster sync`: this machine's corosync.conf to all nodes in it. */
 export async function sync(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const conf = localConf(pcs);
   const text = pcs.readFile(pcs.installation.corosyncConf);
   const known = readKnownHosts(pcs);
@@ -38,7 +38,7 @@ export async function sync(pcs: Pcs, args: string[]): Promise<void> {
     }
     const complaint = oldComplaint(host, contact);
     pcs.note(complaint);
-    throw new CommandFailure(`Unable to set corosync config: ${complaint}`);
+    throw new PcsError(`Unable to set corosync config: ${complaint}`);
   }
   pcs.warn(
     "Corosync configuration has been synchronized, please reload corosync daemon using 'pcs cluster reload corosync' command.",
@@ -47,17 +47,17 @@ export async function sync(pcs: Pcs, args: string[]): Promise<void> {
 
 /** `pcs cluster reload corosync`. */
 export async function reload(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length !== 1 || args[0] !== 'corosync') throw new BadCall();
+  if (args.length !== 1 || args[0] !== 'corosync') throw new PcsUsageError();
   const result = await pcs.process.capture(['corosync-cfgtool', '-R']);
   if (result.status !== 0 || !result.stdout.includes('Done')) {
-    throw new CommandFailure((result.stderr + result.stdout).trimEnd());
+    throw new PcsError((result.stderr + result.stdout).trimEnd());
   }
   pcs.note('Corosync reloaded');
 }
 
 /** `pcs cluster corosync [node]`: the file as it is. */
 export async function printConf(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 1) throw new BadCall();
+  if (args.length > 1) throw new PcsUsageError();
   const [node] = args;
   if (node !== undefined) {
     await printRemoteConf(pcs, node);
@@ -67,7 +67,7 @@ export async function printConf(pcs: Pcs, args: string[]): Promise<void> {
     pcs.print(pcs.readFile(pcs.installation.corosyncConf).trimEnd());
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    throw new CommandFailure(`Unable to read ${pcs.installation.corosyncConf}: ${failure.text}`);
+    throw new PcsError(`Unable to read ${pcs.installation.corosyncConf}: ${failure.text}`);
   }
 }
 
@@ -77,9 +77,9 @@ async function printRemoteConf(pcs: Pcs, node: string): Promise<void> {
     readFileIfThere(remote.machine, path),
   );
   if (!answer) return;
-  if (answer.contact.kind !== 'connected') throw new CommandFailure(oldComplaint(node, answer.contact));
+  if (answer.contact.kind !== 'connected') throw new PcsError(oldComplaint(node, answer.contact));
   if (answer.value === undefined) {
-    throw new CommandFailure(`Unable to read ${path}: No such file or directory`);
+    throw new PcsError(`Unable to read ${path}: No such file or directory`);
   }
   pcs.print(answer.value.trimEnd());
 }
@@ -165,7 +165,7 @@ async function checkStopped(pcs: Pcs, hosts: readonly string[]): Promise<void> {
 
 /** `pcs cluster config uuid generate`. */
 export async function generateUuid(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const conf = loadCorosyncConf(pcs);
   if (conf.clusterUuid) {
     pcs.report(overridable('Cluster UUID has already been set', pcs.options.force));
@@ -181,7 +181,7 @@ export async function generateUuid(pcs: Pcs, args: string[]): Promise<void> {
 export async function updateConfig(pcs: Pcs, args: string[]): Promise<void> {
   const keywords = ['transport', 'compression', 'crypto', 'totem'];
   const groups = groupByKeywords(args, keywords);
-  if (wordsOf(groups, '').length > 0) throw new BadCall();
+  if (wordsOf(groups, '').length > 0) throw new PcsUsageError();
   onlyOnce(groups, keywords);
   const options = {
     transport: parseOptions(wordsOf(groups, 'transport')),

@@ -1,8 +1,8 @@
 import { exists, FileError, listDirectory, readFile, removeFileIfThere } from '../../../../machine/files';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { replacedBy } from '../replaced';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { parseOptions } from '../text';
 
 interface UidGid {
@@ -37,23 +37,23 @@ function list(pcs: Pcs): void {
 }
 
 function parse(args: readonly string[]): { uid: string; gid: string } {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const options = parseOptions(args);
   for (const key of options.keys()) {
     if (key !== 'uid' && key !== 'gid') {
-      throw new CommandFailure('uidgid options must be of the form uid=<uid> gid=<gid>');
+      throw new PcsError('uidgid options must be of the form uid=<uid> gid=<gid>');
     }
   }
   const uid = options.get('uid') ?? '';
   const gid = options.get('gid') ?? '';
-  if (uid === '' && gid === '') throw new CommandFailure('you must set either uid or gid');
+  if (uid === '' && gid === '') throw new PcsError('you must set either uid or gid');
   return { uid, gid };
 }
 
 function add(pcs: Pcs, args: string[]): void {
   const { uid, gid } = parse(args);
   if (entries(pcs).some((entry) => entry.uid === uid && entry.gid === gid)) {
-    throw new CommandFailure(`uidgid file with uid=${uid} and gid=${gid} already exists`);
+    throw new PcsError(`uidgid file with uid=${uid} and gid=${gid} already exists`);
   }
   const directory = pcs.installation.uidgidDirectory;
   let path = `${directory}/pcs-uidgid-${uid}-${gid}`;
@@ -65,7 +65,7 @@ function add(pcs: Pcs, args: string[]): void {
 function remove(pcs: Pcs, args: string[]): void {
   const { uid, gid } = parse(args);
   const matching = entries(pcs).filter((entry) => entry.uid === uid && entry.gid === gid);
-  if (matching.length === 0) throw new CommandFailure(`no uidgid files with uid=${uid} and gid=${gid} found`);
+  if (matching.length === 0) throw new PcsError(`no uidgid files with uid=${uid} and gid=${gid} found`);
   pcs.process.transact((world, machine) => {
     for (const { path } of matching) removeFileIfThere(machine, path, world.epoch + world.now);
   });
@@ -79,5 +79,5 @@ export function uidgid(pcs: Pcs, args: string[]): void {
   else if (verb === 'delete' || verb === 'remove') remove(pcs, rest);
   else if (verb === 'rm') {
     throw replacedBy('cluster uidgid delete', 'cluster uidgid remove');
-  } else throw new BadCall();
+  } else throw new PcsUsageError();
 }

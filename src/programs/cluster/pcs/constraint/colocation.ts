@@ -2,10 +2,10 @@ import type { Element } from '../../../../world/xml';
 import { IdMaker } from '../cib/ids';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText, quoteList } from '../reports';
 import { capitalize, ROLES, roleForCib, roleToShow } from '../resource/find';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { isScore } from '../text';
 import { checkResource, constraintsOf, warnOldRole } from './common';
 import { checkId } from './order';
@@ -41,7 +41,7 @@ interface Side {
 /** `[role] resource` at the front of the words; what is left stays in them. */
 function takeSide(pcs: Pcs, words: string[], source: boolean): Side {
   const first = words.shift();
-  if (first === undefined) throw new BadCall();
+  if (first === undefined) throw new PcsUsageError();
   const next = words[0];
   const more = next !== undefined && !next.includes('=') && !isScore(next);
   if (source ? words.length === 0 : !more) return { role: '', resource: first };
@@ -49,7 +49,7 @@ function takeSide(pcs: Pcs, words: string[], source: boolean): Side {
   warnOldRole(pcs, first);
   const role = capitalize(first);
   if (!ROLES.includes(role)) {
-    throw new BadCall(`invalid role value '${first}', allowed values are: ${quoteList(ROLES)}`);
+    throw new PcsUsageError(`invalid role value '${first}', allowed values are: ${quoteList(ROLES)}`);
   }
   return { role, resource: words.shift() as string };
 }
@@ -57,13 +57,13 @@ function takeSide(pcs: Pcs, words: string[], source: boolean): Side {
 /** `pcs constraint colocation add`. */
 export async function addColocation(pcs: Pcs, args: string[]): Promise<void> {
   const at = args.indexOf('with');
-  if (at < 1) throw new BadCall();
+  if (at < 1) throw new PcsUsageError();
   const left = args.slice(0, at);
   const right = args.slice(at + 1);
-  if (left.length > 2) throw new BadCall();
+  if (left.length > 2) throw new PcsUsageError();
   const first = takeSide(pcs, left, true);
   if (right.includes('with')) {
-    throw new BadCall(
+    throw new PcsUsageError(
       "Multiple 'with's cannot be specified.",
       "Use the 'pcs constraint colocation set' command if you want to create a constraint for more than two resources.",
       true,
@@ -82,9 +82,9 @@ function parseWords(words: readonly string[]): Map<string, string> {
   const options = new Map<string, string>();
   for (const word of words) {
     const equals = word.indexOf('=');
-    if (equals < 0) throw new BadCall();
+    if (equals < 0) throw new PcsUsageError();
     const [name, value] = [word.slice(0, equals), word.slice(equals + 1)];
-    if (value === '') throw new BadCall(`value of '${name}' option is empty`);
+    if (value === '') throw new PcsUsageError(`value of '${name}' option is empty`);
     options.set(name, value);
   }
   return options;
@@ -128,7 +128,7 @@ function checkDuplicate(pcs: Pcs, cib: Element, attributes: Readonly<Record<stri
       ),
   );
   if (same.length === 0) return;
-  throw new CommandFailure(
+  throw new PcsError(
     `duplicate constraint already exists, use --force to override\n${same.map((each) => `  ${colocationLine(each, true, true)}`).join('\n')}`,
   );
 }
@@ -136,7 +136,7 @@ function checkDuplicate(pcs: Pcs, cib: Element, attributes: Readonly<Record<stri
 /** `pcs constraint colocation delete`: all colocations of two resources. */
 export async function removeColocation(pcs: Pcs, args: string[]): Promise<void> {
   const [first, second] = args;
-  if (first === undefined || second === undefined) throw new BadCall();
+  if (first === undefined || second === undefined) throw new PcsUsageError();
   const cib = await pcs.cib();
   const section = constraintsOf(cib);
   const fits = (each: Element) => {
@@ -145,7 +145,7 @@ export async function removeColocation(pcs: Pcs, args: string[]): Promise<void> 
     const other = each.attributes['with-rsc'];
     return (rsc === first && other === second) || (rsc === second && other === first);
   };
-  if (!section.children.some(fits)) throw new CommandFailure('No matching resources found in ordering list');
+  if (!section.children.some(fits)) throw new PcsError('No matching resources found in ordering list');
   section.children = section.children.filter((each) => !fits(each));
   await pcs.push(cib);
 }

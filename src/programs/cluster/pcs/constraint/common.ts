@@ -2,7 +2,7 @@ import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { findResource, idOf, isClone, parentResource } from '../resource/find';
 
 /** The constraints section, made where it is missing. */
@@ -30,9 +30,9 @@ function wrongId(id: string, stand: Element): string {
 /** Checks a resource that an old-style constraint command names. */
 export function checkResource(pcs: Pcs, cib: Element, id: string): Element {
   const resource = findResource(cib, id);
-  if (!resource) throw new CommandFailure(`Resource '${id}' does not exist`);
+  if (!resource) throw new PcsError(`Resource '${id}' does not exist`);
   const stand = representative(cib, resource);
-  if (stand && !pcs.options.force) throw new CommandFailure(`${wrongId(id, stand)}. Use --force to override.`);
+  if (stand && !pcs.options.force) throw new PcsError(`${wrongId(id, stand)}. Use --force to override.`);
   return resource;
 }
 

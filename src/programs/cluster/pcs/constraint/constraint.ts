@@ -2,10 +2,10 @@ import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import { removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, NoCib } from '../errors';
+import { NoCibError, PcsError } from '../errors';
 import { compareText } from '../reports';
 import { findResource, idOf, isClone, parentResource } from '../resource/find';
-import { BadCall, below, command, type Router } from '../router';
+import { below, command, PcsUsageError, type Router } from '../router';
 import { addColocation, colocationLines, removeColocation } from './colocation';
 import { constraintsOf } from './common';
 import { linesByResource, location, rule } from './location';
@@ -30,13 +30,13 @@ export function allLines(pcs: Pcs, cib: Element, ids: boolean, all: boolean): st
 }
 
 async function config(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   let cib: Element;
   try {
     cib = await pcs.cib();
   } catch (failure) {
-    if (!(failure instanceof NoCib)) throw failure;
-    throw new CommandFailure('unable to process cib');
+    if (!(failure instanceof NoCibError)) throw failure;
+    throw new PcsError('unable to process cib');
   }
   for (const line of allLines(pcs, cib, pcs.options.has('--full'), pcs.options.has('--all'))) pcs.print(line);
 }
@@ -49,7 +49,7 @@ async function oldList(pcs: Pcs, args: string[]): Promise<void> {
 /** One kind of constraints below its title. */
 function listKind(title: string, lines: (cib: Element, ids: boolean) => string[]) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
-    if (args.length > 0) throw new BadCall();
+    if (args.length > 0) throw new PcsUsageError();
     pcs.options.allow('--full', '-f');
     const cib = await pcs.cib();
     pcs.print(`${title}:`);
@@ -94,13 +94,13 @@ async function orderCommand(pcs: Pcs, args: string[]): Promise<void> {
 
 /** `pcs constraint delete`: constraints or rules by id. */
 async function remove(pcs: Pcs, args: string[]): Promise<number> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   let cib: Element;
   try {
     cib = await pcs.cib();
   } catch (failure) {
-    if (!(failure instanceof NoCib)) throw failure;
-    throw new CommandFailure('unable to process cib');
+    if (!(failure instanceof NoCibError)) throw failure;
+    throw new PcsError('unable to process cib');
   }
   const section = constraintsOf(cib);
   let missing = 0;
@@ -123,7 +123,7 @@ async function remove(pcs: Pcs, args: string[]): Promise<number> {
 }
 
 async function ref(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   for (const id of args) {
     pcs.print(`Resource: ${id}`);

@@ -3,10 +3,10 @@ import { cleanId, IdMaker, idComplaint } from '../cib/ids';
 import { clusterNodes } from '../cib/nodes';
 import { newElement, removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure, NoCib } from '../errors';
+import { LibraryError, NoCibError, PcsError } from '../errors';
 import { compareText, error, type Report } from '../reports';
 import { idOf, roleForCib, roleToShow } from '../resource/find';
-import { BadCall, below } from '../router';
+import { below, PcsUsageError } from '../router';
 import { isScore } from '../text';
 import { checkResource, constraintsOf } from './common';
 import { ruleState } from './effect';
@@ -21,7 +21,7 @@ interface Target {
 function parseTarget(text: string): Target {
   const type = /^([^%]*)%/.exec(text)?.[1];
   if (type !== undefined && !['', 'regexp', 'resource'].includes(type)) {
-    throw new CommandFailure(`'${type}' is not an allowed type for '${text}', use regexp, resource`);
+    throw new PcsError(`'${type}' is not an allowed type for '${text}', use regexp, resource`);
   }
   for (const [prefix, kind] of [
     ['resource%', 'resource'],
@@ -55,11 +55,11 @@ function missingNodes(pcs: Pcs, cib: Element, nodes: readonly string[]): Report[
 }
 
 function refuse(reports: readonly Report[]): void {
-  if (reports.length > 0) throw new LibraryFailure(reports);
+  if (reports.length > 0) throw new LibraryError(reports);
 }
 
 function checkScore(score: string): void {
-  if (!isScore(score)) throw new CommandFailure(`invalid score '${score}', use integer or INFINITY or -INFINITY`);
+  if (!isScore(score)) throw new PcsError(`invalid score '${score}', use integer or INFINITY or -INFINITY`);
 }
 
 /** `pcs constraint location`: prefers, avoids, rule, or a verb. */
@@ -86,14 +86,14 @@ export async function location(pcs: Pcs, args: string[]): Promise<void> {
     return;
   }
   pcs.options.allow('--force', '-f');
-  if (rest.length === 0) throw new BadCall(null, null, false, args);
+  if (rest.length === 0) throw new PcsUsageError(null, null, false, args);
   if (second === 'prefers' || second === 'avoids') await prefer(pcs, first, second, rest);
   else if (second === 'rule') await addRuleConstraint(pcs, first, rest);
-  else throw new BadCall(null, null, false, args);
+  else throw new PcsUsageError(null, null, false, args);
 }
 
 async function prefer(pcs: Pcs, resource: string, verb: 'prefers' | 'avoids', words: string[]): Promise<void> {
-  if (words.length === 0) throw new BadCall();
+  if (words.length === 0) throw new PcsUsageError();
   const target = parseTarget(resource);
   const cib = await pcs.cib();
   const wanted = words.map((word) => {
@@ -121,7 +121,7 @@ function splitFirst(word: string, separator: string): [string, string | undefine
   return at < 0 ? [word, undefined] : [word.slice(0, at), word.slice(at + 1)];
 }
 
-/** Puts a constraint; one of the same id, or of the same resource and node, makes room. */
+/** Adds a constraint, replacing one with the same id or with the same resource and node. */
 function put(
   cib: Element,
   target: Target,
@@ -144,20 +144,21 @@ function put(
 
 async function add(pcs: Pcs, args: string[]): Promise<void> {
   const [id, resource, node, score, ...rest] = args;
-  if (id === undefined || resource === undefined || node === undefined || score === undefined) throw new BadCall();
+  if (id === undefined || resource === undefined || node === undefined || score === undefined)
+    throw new PcsUsageError();
   const options: Record<string, string> = {};
   for (const word of rest) {
     const [name, value] = splitFirst(word, '=');
     if (name !== 'resource-discovery' && (value === undefined || !pcs.options.force)) {
-      throw new CommandFailure(`bad option '${name}'${value === undefined ? '' : ', use --force to override'}`);
+      throw new PcsError(`bad option '${name}'${value === undefined ? '' : ', use --force to override'}`);
     }
-    if (value === undefined) throw new BadCall();
+    if (value === undefined) throw new PcsUsageError();
     options[name] = value;
   }
   const cib = await pcs.cib();
   refuse(missingNodes(pcs, cib, [node]));
   const complaint = idComplaint(id, 'constraint id');
-  if (complaint) throw new CommandFailure(complaint);
+  if (complaint) throw new PcsError(complaint);
   checkScore(score);
   const target = parseTarget(resource);
   checkTarget(pcs, cib, target);
@@ -167,11 +168,11 @@ async function add(pcs: Pcs, args: string[]): Promise<void> {
 
 async function remove(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined || rest.length > 0) throw new BadCall();
+  if (id === undefined || rest.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   const section = constraintsOf(cib);
   const found = section.children.filter((each) => each.name === 'rsc_location' && each.attributes.id === id);
-  if (found.length === 0) throw new CommandFailure(`resource location id: ${id} not found.`);
+  if (found.length === 0) throw new PcsError(`resource location id: ${id} not found.`);
   for (const constraint of found) removeElement(section, constraint);
   await pcs.pushOld(cib);
 }
@@ -180,7 +181,7 @@ async function addRuleConstraint(pcs: Pcs, resource: string, words: string[]): P
   const target = parseTarget(resource);
   const cib = await pcs.cib();
   checkTarget(pcs, cib, target);
-  if (words.length === 0) throw new BadCall();
+  if (words.length === 0) throw new PcsUsageError();
   const rule = parseRule(words);
   const { options } = rule;
   const ids = new IdMaker(cib);
@@ -194,8 +195,8 @@ async function addRuleConstraint(pcs: Pcs, resource: string, words: string[]): P
   const wantedId = options['constraint-id'];
   if (wantedId) {
     const complaint = idComplaint(wantedId, 'constraint id');
-    if (complaint) throw new CommandFailure(complaint);
-    if (ids.has(wantedId)) throw new CommandFailure(`id '${wantedId}' is already in use, please specify another one`);
+    if (complaint) throw new PcsError(complaint);
+    if (ids.has(wantedId)) throw new PcsError(`id '${wantedId}' is already in use, please specify another one`);
     ids.take(wantedId);
   }
   const id = wantedId ?? ids.make(`location-${cleanId(target.name)}`);
@@ -236,7 +237,7 @@ function checkDuplicate(pcs: Pcs, cib: Element, constraint: Element): void {
   );
   if (same.length === 0) return;
   const lines = same.flatMap((each) => ruleConstraintLines(pcs, each, true, 'all')).map((line) => `  ${line}`);
-  throw new CommandFailure(`duplicate constraint already exists, use --force to override\n${lines.join('\n')}`);
+  throw new PcsError(`duplicate constraint already exists, use --force to override\n${lines.join('\n')}`);
 }
 
 function rulesPrint(constraint: Element): string {
@@ -376,8 +377,8 @@ async function config(pcs: Pcs, args: string[]): Promise<void> {
   try {
     cib = await pcs.cib();
   } catch (failure) {
-    if (!(failure instanceof NoCib)) throw failure;
-    throw new CommandFailure('unable to process cib');
+    if (!(failure instanceof NoCibError)) throw failure;
+    throw new PcsError('unable to process cib');
   }
   const [ids, all] = [pcs.options.has('--full'), pcs.options.has('--all')];
   pcs.print('Location Constraints:');
@@ -397,16 +398,16 @@ export async function rule(pcs: Pcs, args: string[]): Promise<void> {
   } else if (verb === 'remove' || verb === 'delete') {
     pcs.options.allow('-f');
     await below(verb, () => removeRule(pcs, id, words));
-  } else throw new BadCall();
+  } else throw new PcsUsageError();
 }
 
 async function addRule(pcs: Pcs, id: string | undefined, words: string[]): Promise<void> {
-  if (id === undefined) throw new BadCall();
+  if (id === undefined) throw new PcsUsageError();
   const cib = await pcs.cib();
   const constraint = constraintsOf(cib).children.find(
     (each) => each.attributes.id === id && each.name === 'rsc_location',
   );
-  if (!constraint) throw new CommandFailure(`Unable to find constraint: ${id}`);
+  if (!constraint) throw new PcsError(`Unable to find constraint: ${id}`);
   const parsed = parseRule(words);
   const ids = new IdMaker(cib);
   const role = parsed.options.role === undefined ? undefined : roleForCib(cib, parsed.options.role);
@@ -427,7 +428,7 @@ function checkDuplicateAfter(pcs: Pcs, cib: Element, constraint: Element): void 
 }
 
 async function removeRule(pcs: Pcs, id: string | undefined, words: string[]): Promise<void> {
-  if (id === undefined || words.length > 0) throw new BadCall();
+  if (id === undefined || words.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   const section = constraintsOf(cib);
   for (const constraint of section.children) {
@@ -442,5 +443,5 @@ async function removeRule(pcs: Pcs, id: string | undefined, words: string[]): Pr
     await pcs.pushOld(cib);
     return;
   }
-  throw new CommandFailure(`unable to find rule with id: ${id}`);
+  throw new PcsError(`unable to find rule with id: ${id}`);
 }

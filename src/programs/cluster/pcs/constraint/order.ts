@@ -2,10 +2,10 @@ import type { Element } from '../../../../world/xml';
 import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText } from '../reports';
 import { parentResource } from '../resource/find';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { parseOptions } from '../text';
 import { checkResource, constraintsOf } from './common';
 import { setConstraintLines } from './sets';
@@ -48,18 +48,18 @@ interface Side {
 /** Words of one side: a resource, with an action before it perhaps. */
 function parseSide(words: readonly string[], fallback: string): Side {
   const [first, second, ...rest] = words;
-  if (first === undefined || rest.length > 0) throw new BadCall();
+  if (first === undefined || rest.length > 0) throw new PcsUsageError();
   if (second === undefined) return { action: fallback, resource: first };
-  if (!ACTIONS.includes(first)) throw new BadCall();
+  if (!ACTIONS.includes(first)) throw new PcsUsageError();
   return { action: first, resource: second };
 }
 
 /** `pcs constraint order [action] A then [action] B`. */
 export async function order(pcs: Pcs, args: string[]): Promise<void> {
   const at = args.indexOf('then');
-  if (at < 0) throw new BadCall();
+  if (at < 0) throw new PcsUsageError();
   if (args.lastIndexOf('then') !== at) {
-    throw new BadCall(
+    throw new PcsUsageError(
       "Multiple 'then's cannot be specified.",
       "Use the 'pcs constraint order set' command if you want to create a constraint for more than two resources.",
       true,
@@ -80,10 +80,10 @@ async function addOrder(pcs: Pcs, first: Side, second: Side, words: readonly str
   const other = checkResource(pcs, cib, second.resource);
   const group = parentResource(cib, one);
   if (group && group.name === 'group' && group === parentResource(cib, other)) {
-    throw new CommandFailure('Cannot create an order constraint for resources in the same group');
+    throw new PcsError('Cannot create an order constraint for resources in the same group');
   }
   for (const word of words)
-    if (word.endsWith('=')) throw new CommandFailure(`value of '${word.slice(0, -1)}' option is empty`);
+    if (word.endsWith('=')) throw new PcsError(`value of '${word.slice(0, -1)}' option is empty`);
   const options = parseOptions(words);
   const { kind, normalized } = checkOptions(options);
   // A score stands in for a kind.
@@ -136,7 +136,7 @@ function checkOptions(options: ReadonlyMap<string, string>): {
     } else if (name === 'symmetrical') {
       const lower = value.toLowerCase();
       if (!['true', 'false'].includes(lower)) {
-        throw new CommandFailure(`invalid symmetrical value '${value}', allowed values are: true, false`);
+        throw new PcsError(`invalid symmetrical value '${value}', allowed values are: true, false`);
       }
       normalized.set(name, lower);
     } else normalized.set(name, value);
@@ -146,8 +146,8 @@ function checkOptions(options: ReadonlyMap<string, string>): {
 
 export function checkId(id: string, ids: IdMaker): void {
   const complaint = idComplaint(id, 'constraint id');
-  if (complaint) throw new CommandFailure(complaint);
-  if (ids.has(id)) throw new CommandFailure(`id '${id}' is already in use, please specify another one`);
+  if (complaint) throw new PcsError(complaint);
+  if (ids.has(id)) throw new PcsError(`id '${id}' is already in use, please specify another one`);
 }
 
 function checkDuplicate(pcs: Pcs, cib: Element, attributes: Readonly<Record<string, string>>): void {
@@ -160,14 +160,14 @@ function checkDuplicate(pcs: Pcs, cib: Element, attributes: Readonly<Record<stri
       ),
   );
   if (same.length === 0) return;
-  throw new CommandFailure(
+  throw new PcsError(
     `duplicate constraint already exists, use --force to override\n${same.map((each) => `  ${orderLine(each, true)}`).join('\n')}`,
   );
 }
 
 /** `pcs constraint order delete`: takes resources out of all orderings, and out of the sets of other constraints too. */
 export async function removeOrder(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   const section = constraintsOf(cib);
   let found = false;
@@ -190,6 +190,6 @@ export async function removeOrder(pcs: Pcs, args: string[]): Promise<void> {
       }
     }
   }
-  if (!found) throw new CommandFailure('No matching resources found in ordering list');
+  if (!found) throw new PcsError('No matching resources found in ordering list');
   await pcs.push(cib);
 }

@@ -1,7 +1,7 @@
 import type { Element } from '../../../../world/xml';
 import { type IdMaker, idComplaint } from '../cib/ids';
 import { newElement } from '../cib/nvset';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText } from '../reports';
 import { capitalize, roleToShow } from '../resource/find';
 import { isScore, quotePair } from '../text';
@@ -24,7 +24,7 @@ export interface ParsedRule {
   readonly expression: Expression;
 }
 
-/** Reads options and expression. Throws CommandFailure as pcs words it. */
+/** Reads options and expression. Throws PcsError as pcs words it. */
 export function parseRule(words: readonly string[]): ParsedRule {
   const options: RuleOptions = {};
   const rest = [...words];
@@ -35,12 +35,12 @@ export function parseRule(words: readonly string[]): ParsedRule {
     options[name] = value;
   }
   checkRuleOptions(options);
-  if (rest.length === 0) throw new CommandFailure('no rule expression was specified');
+  if (rest.length === 0) throw new PcsError('no rule expression was specified');
   try {
     return { options, expression: parseExpression(rest) };
   } catch (failure) {
     if (!(failure instanceof RuleError)) throw failure;
-    throw new CommandFailure(`'${rest.join(' ')}' is not a valid rule expression: ${failure.message}`);
+    throw new PcsError(`'${rest.join(' ')}' is not a valid rule expression: ${failure.message}`);
   }
 }
 
@@ -48,13 +48,13 @@ const RULE_ROLES = ['Master', 'Promoted', 'Slave', 'Unpromoted'];
 
 function checkRuleOptions(options: RuleOptions): void {
   if (options.score !== undefined && options['score-attribute'] !== undefined) {
-    throw new CommandFailure('can not specify both score and score-attribute');
+    throw new PcsError('can not specify both score and score-attribute');
   }
-  if (options.score && !isScore(options.score)) throw new CommandFailure(`invalid score'${options.score}'`);
+  if (options.score && !isScore(options.score)) throw new PcsError(`invalid score'${options.score}'`);
   if (!options.role) return;
   const role = capitalize(options.role);
   if (!RULE_ROLES.includes(role)) {
-    throw new CommandFailure(`invalid role '${options.role}', use 'Master', 'Promoted', 'Slave' or 'Unpromoted'`);
+    throw new PcsError(`invalid role '${options.role}', use 'Master', 'Promoted', 'Slave' or 'Unpromoted'`);
   }
   options.role = role;
 }
@@ -69,9 +69,8 @@ export function ruleElement(rule: ParsedRule, owner: string, ids: IdMaker, role:
   const { options, expression } = rule;
   if (options.id) {
     const complaint = idComplaint(options.id, 'rule id');
-    if (complaint) throw new CommandFailure(complaint);
-    if (ids.has(options.id))
-      throw new CommandFailure(`id '${options.id}' is already in use, please specify another one`);
+    if (complaint) throw new PcsError(complaint);
+    if (ids.has(options.id)) throw new PcsError(`id '${options.id}' is already in use, please specify another one`);
     ids.take(options.id);
   }
   const id = options.id || ids.make(`${owner}-rule`);

@@ -2,10 +2,10 @@ import type { Element } from '../../../../world/xml';
 import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { compareText, error, overridable } from '../reports';
 import { capitalize, ROLES, roleForCib, roleToShow } from '../resource/find';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { isScore, parseOptions, quotePair } from '../text';
 import { badOptions, badValue, missingOptions } from '../validate';
 import { constraintsOf, resourceComplaint } from './common';
@@ -30,7 +30,7 @@ const CONSTRAINT_OPTIONS: Readonly<Record<Kind, readonly string[]>> = {
 /** Cuts `A B opt=x set C D setoptions …` into sets and the constraint's options. */
 function parse(args: readonly string[]): { sets: ResourceSet[]; options: Map<string, string> } {
   const at = args.indexOf('setoptions');
-  if (at >= 0 && args.indexOf('setoptions', at + 1) >= 0) throw new BadCall();
+  if (at >= 0 && args.indexOf('setoptions', at + 1) >= 0) throw new PcsUsageError();
   const words = at < 0 ? args : args.slice(0, at);
   const groups: string[][] = [[]];
   for (const word of words) {
@@ -39,7 +39,7 @@ function parse(args: readonly string[]): { sets: ResourceSet[]; options: Map<str
   }
   const sets = groups.map((group) => {
     const ids = group.filter((word) => !word.includes('='));
-    if (ids.length === 0) throw new BadCall();
+    if (ids.length === 0) throw new PcsUsageError();
     return { ids, options: parseOptions(group.filter((word) => word.includes('='))) };
   });
   return { sets, options: parseOptions(at < 0 ? [] : args.slice(at + 1)) };
@@ -67,7 +67,7 @@ function checkSet(pcs: Pcs, set: ResourceSet): void {
 /** Fails at once: the options of the constraint as a whole. */
 function checkConstraint(kind: Kind, options: ReadonlyMap<string, string>, cib: Element): void {
   const fail = (report: { message: string }): never => {
-    throw new CommandFailure(report.message);
+    throw new PcsError(report.message);
   };
   const allowed = CONSTRAINT_OPTIONS[kind];
   if (kind === 'ticket') {
@@ -101,15 +101,15 @@ function checkConstraint(kind: Kind, options: ReadonlyMap<string, string>, cib: 
 /** `pcs constraint order|colocation|ticket set`. */
 export function setCommand(kind: Kind) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
-    if (args.length === 0) throw new BadCall();
+    if (args.length === 0) throw new PcsUsageError();
     const { sets, options } = parse(args);
     const cib = await pcs.cib();
     for (const id of sets.flatMap((set) => set.ids)) {
       const complaint = resourceComplaint(cib, id);
       if (!complaint) continue;
-      if (!complaint.forceable) throw new CommandFailure(complaint.message);
+      if (!complaint.forceable) throw new PcsError(complaint.message);
       const report = overridable(complaint.message, pcs.options.force);
-      if (report.severity === 'error') throw new LibraryFailure([report]);
+      if (report.severity === 'error') throw new LibraryError([report]);
       pcs.report(report);
     }
     for (const set of sets) checkSet(pcs, set);

@@ -2,10 +2,10 @@ import type { Element } from '../../../../world/xml';
 import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { compareText, error, overridable } from '../reports';
 import { capitalize, ROLES, roleForCib, roleToShow } from '../resource/find';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { parseOptions } from '../text';
 import { badOptions, badValue } from '../validate';
 import { constraintsOf, resourceComplaint } from './common';
@@ -38,22 +38,22 @@ export async function addTicket(pcs: Pcs, args: string[]): Promise<void> {
   const plain = args.filter((word) => !word.includes('='));
   const [ticket, ...names] = plain;
   const firstOption = args.findIndex((word) => word.includes('='));
-  if (args.length === 0) throw new BadCall('Ticket not specified');
-  if (ticket === undefined) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError('Ticket not specified');
+  if (ticket === undefined) throw new PcsUsageError();
   if (names.length === 0 || names.length > 2)
-    throw new CommandFailure(`invalid resource specification: '${names.join(' ')}'`);
-  if (firstOption >= 0 && args.slice(firstOption).some((word) => !word.includes('='))) throw new BadCall();
+    throw new PcsError(`invalid resource specification: '${names.join(' ')}'`);
+  if (firstOption >= 0 && args.slice(firstOption).some((word) => !word.includes('='))) throw new PcsUsageError();
   const [resource, typed] =
     names.length === 2 ? [names[1] as string, names[0] as string] : [names[0] as string, undefined];
   const options = parseOptions(args.filter((word) => word.includes('=')));
   if (options.has('rsc-role'))
-    throw new CommandFailure('Resource role must not be specified among options, specify it before resource id');
+    throw new PcsError('Resource role must not be specified among options, specify it before resource id');
   const cib = await pcs.cib();
   const complaint = resourceComplaint(cib, resource);
   if (complaint) {
-    if (!complaint.forceable) throw new CommandFailure(complaint.message);
+    if (!complaint.forceable) throw new PcsError(complaint.message);
     const report = overridable(complaint.message, pcs.options.force);
-    if (report.severity === 'error') throw new LibraryFailure([report]);
+    if (report.severity === 'error') throw new LibraryError([report]);
     pcs.report(report);
   }
   check(pcs, cib, ticket, typed, options);
@@ -80,8 +80,8 @@ function check(
   const id = options.get('id');
   if (id === undefined) return;
   const complaint = idComplaint(id, 'constraint id');
-  if (complaint) throw new CommandFailure(complaint);
-  if (new IdMaker(cib).has(id)) throw new CommandFailure(`'${id}' already exists`);
+  if (complaint) throw new PcsError(complaint);
+  if (new IdMaker(cib).has(id)) throw new PcsError(`'${id}' already exists`);
 }
 
 function put(
@@ -130,7 +130,7 @@ function checkDuplicate(pcs: Pcs, cib: Element, attributes: Readonly<Record<stri
 /** `pcs constraint ticket delete`. */
 export async function removeTicket(pcs: Pcs, args: string[]): Promise<void> {
   const [ticket, resource, ...rest] = args;
-  if (ticket === undefined || resource === undefined || rest.length > 0) throw new BadCall();
+  if (ticket === undefined || resource === undefined || rest.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   const section = constraintsOf(cib);
   let found = false;
@@ -151,6 +151,6 @@ export async function removeTicket(pcs: Pcs, args: string[]): Promise<void> {
     }
     if (constraint.attributes.rsc === undefined && !isSet(constraint)) removeElement(section, constraint);
   }
-  if (!found) throw new CommandFailure('no matching ticket constraint found');
+  if (!found) throw new PcsError('no matching ticket constraint found');
   await pcs.push(cib);
 }

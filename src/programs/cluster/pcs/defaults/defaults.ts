@@ -8,9 +8,9 @@ import { upgradeSchema } from '../cib/upgrade';
 import { ruleState } from '../constraint/effect';
 import { ruleLines } from '../constraint/rule';
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../errors';
+import { LibraryError } from '../errors';
 import { compareText, error, warning } from '../reports';
-import { BadCall, type Command, command, type Router } from '../router';
+import { type Command, command, PcsUsageError, type Router } from '../router';
 import { groupByKeywords, isScore, parseOptions, quotePair, wordsOf } from '../text';
 import { badOptions } from '../validate';
 import { type Kind, needsNewSchema, parseDefaultsRule, ruleElement } from './rule';
@@ -54,7 +54,7 @@ export function defaultsLines(cib: Element, kind: Kind, view: View): string[] {
 
 function show(kind: Kind) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
-    if (args.length > 0) throw new BadCall(null, null, false, ['']);
+    if (args.length > 0) throw new PcsUsageError(null, null, false, ['']);
     const { options } = pcs;
     const now = options.has('--no-expire-check') ? null : pcs.now;
     const view = { all: options.has('--all'), full: options.has('--full'), now };
@@ -78,7 +78,7 @@ async function updateSets(pcs: Pcs, kind: Kind, values: ReadonlyMap<string, stri
         `Several options sets exist, please use the 'pcs ${COMMAND[kind]} set update' command and specify an option set ID`,
       ),
     );
-    throw new LibraryFailure();
+    throw new LibraryError();
   }
   pcs.report(warning(OVERRIDDEN));
   const ids = new IdMaker(cib);
@@ -166,9 +166,9 @@ function deleteSets(kind: Kind) {
 function updateSet(kind: Kind) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id, ...rest] = args;
-    if (id === undefined) throw new BadCall();
+    if (id === undefined) throw new PcsUsageError();
     const groups = groupByKeywords(rest, ['meta']);
-    if (wordsOf(groups, '').length > 0) throw new BadCall();
+    if (wordsOf(groups, '').length > 0) throw new PcsUsageError();
     const values = parseOptions(wordsOf(groups, 'meta'));
     const cib = await pcs.cib();
     const set = findSet(pcs, cib, kind, id);

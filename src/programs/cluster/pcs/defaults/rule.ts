@@ -19,7 +19,7 @@ type Expression =
 type Option = readonly [name: string, value: string];
 type Token = { readonly text: string; readonly at: number };
 
-class SyntaxFailure extends Error {
+class RuleSyntaxError extends Error {
   constructor(readonly at: number) {
     super('syntax');
   }
@@ -55,7 +55,7 @@ class Parser {
   }
 
   #fail(): never {
-    throw new SyntaxFailure(this.#token?.at ?? this.text.length);
+    throw new RuleSyntaxError(this.#token?.at ?? this.text.length);
   }
 
   #take(): string {
@@ -92,7 +92,7 @@ class Parser {
     try {
       return this.#primary();
     } catch (failure) {
-      if (!(failure instanceof SyntaxFailure)) throw failure;
+      if (!(failure instanceof RuleSyntaxError)) throw failure;
       return null;
     }
   }
@@ -127,7 +127,7 @@ class Parser {
   #resource(): Expression {
     const [, standard, provider, type, more] = /^([^:]*):([^:]*):([^:]*)(.*)$/.exec(this.#token?.text ?? '') ?? [];
     if (standard === undefined || provider === undefined || type === undefined) this.#fail();
-    if (more) throw new SyntaxFailure((this.#token?.at ?? 0) + (this.#token?.text ?? '').length - more.length);
+    if (more) throw new RuleSyntaxError((this.#token?.at ?? 0) + (this.#token?.text ?? '').length - more.length);
     this.#next++;
     return { kind: 'resource', standard, provider, type };
   }
@@ -279,7 +279,7 @@ export function parseDefaultsRule(text: string, kind: Kind): { expression?: Expr
     const expression = new Parser(text).parse();
     return { expression, reports: [...check(expression, kind), ...checkKeywords(expression, kind)] };
   } catch (failure) {
-    if (!(failure instanceof SyntaxFailure)) throw failure;
+    if (!(failure instanceof RuleSyntaxError)) throw failure;
     const { at } = failure;
     const message = `'${text}' is not a valid rule expression, parse error near or after line 1 column ${at + 1}\n  ${text}\n  ${'-'.repeat(at)}^`;
     return { reports: [error(message)] };

@@ -10,7 +10,7 @@ import {
   writeFile,
 } from '../../../../machine/files';
 import { CLIENT_STORE, hasStore, SERVER_STORE } from '../../../../servers/qnetd/store';
-import { LibraryFailure } from '../errors';
+import { LibraryError } from '../errors';
 import { error } from '../reports';
 import type { RemoteHost } from '../rpc/client';
 
@@ -24,7 +24,7 @@ export const decode = (text: string) => textOf(Uint8Array.from(atob(text.trim())
 
 /** Ends the command with an error. */
 export function give(message: string): never {
-  throw new LibraryFailure([error(message)]);
+  throw new LibraryError([error(message)]);
 }
 
 /** Runs a tool as pcs does, which fails in words of its own when it isn't installed. */
@@ -48,7 +48,7 @@ export function removeStore(host: RemoteHost, directory: string): void {
   );
 }
 
-/** Makes a node's database anew around qnetd's authority. */
+/** Recreates a node's certificate database with qnetd's CA certificate. */
 export async function setUpClient(host: RemoteHost, authority: string): Promise<void> {
   removeStore(host, CLIENT_STORE);
   const path = `${CLIENT_STORE}/qnetd-cacert.crt`;

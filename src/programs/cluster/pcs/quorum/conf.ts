@@ -2,7 +2,7 @@ import { FileError } from '../../../../machine/files';
 import { saveConf } from '../cluster/sync';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf, parseConf } from '../corosync-conf';
-import { CommandFailure, LibraryFailure } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { error } from '../reports';
 
 /** The configuration that a quorum command is about. A file of `--corosync_conf` is read by the command line itself. */
@@ -14,12 +14,12 @@ export function loadQuorumConf(pcs: Pcs): CorosyncConf {
     text = pcs.readFile(path);
   } catch (failure) {
     if (!(failure instanceof FileError)) throw failure;
-    throw new CommandFailure(`Unable to read ${path}: ${failure.text}`);
+    throw new PcsError(`Unable to read ${path}: ${failure.text}`);
   }
   const conf = parseConf(text);
   if (typeof conf !== 'string') return conf;
   pcs.report(error(`Unable to parse corosync config: ${conf}`));
-  throw new LibraryFailure();
+  throw new LibraryError();
 }
 
 /** Saves a changed configuration; `stopped`: only while corosync runs nowhere. */

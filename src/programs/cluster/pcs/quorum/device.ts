@@ -1,9 +1,9 @@
 import { type ConfigSection, newSection, sectionsOf, setValue } from '../../../../corosync/config';
 import type { Pcs } from '../context';
 import type { CorosyncConf } from '../corosync-conf';
-import { LibraryFailure } from '../errors';
+import { LibraryError } from '../errors';
 import { compareText, error, overridable, quoteList, type Report } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { groupByKeywords, parseOptions, wordsOf } from '../text';
 import { badOptions, badValue, isPositiveInteger, missingOptions } from '../validate';
 import { loadQuorumConf, saveQuorumConf } from './conf';
@@ -25,16 +25,16 @@ interface Request {
 function parse(args: readonly string[], named: boolean): Request {
   const groups = groupByKeywords(args, ['model', 'heuristics']);
   for (const keyword of ['heuristics', 'model']) {
-    if ((groups.get(keyword)?.length ?? 0) > 1) throw new BadCall(`'${keyword}' cannot be used more than once`);
+    if ((groups.get(keyword)?.length ?? 0) > 1) throw new PcsUsageError(`'${keyword}' cannot be used more than once`);
   }
   const modelWords = wordsOf(groups, 'model');
   const generic = parseOptions(wordsOf(groups, ''));
   let model: string | undefined;
   if (named) {
     model = modelWords.shift();
-    if (model === undefined || model.includes('=')) throw new BadCall();
+    if (model === undefined || model.includes('=')) throw new PcsUsageError();
   }
-  if (generic.has('model')) throw new BadCall('Model cannot be specified in generic options');
+  if (generic.has('model')) throw new PcsUsageError('Model cannot be specified in generic options');
   return {
     generic,
     model,
@@ -148,7 +148,7 @@ export async function add(pcs: Pcs, args: string[]): Promise<void> {
   const request = parse(args, true);
   const model = request.model as string;
   const conf = loadQuorumConf(pcs);
-  if (conf.device) throw new LibraryFailure([error('quorum device is already defined')]);
+  if (conf.device) throw new LibraryError([error('quorum device is already defined')]);
   checkModel(pcs, model, request.modelOptions, conf, false);
   pcs.report(...checkGeneric(request.generic, pcs.options.force, false));
   pcs.report(...checkHeuristics(request.heuristics, pcs.options.force, false));
@@ -203,12 +203,12 @@ function setVotes(device: ConfigSection, model: string): void {
 
 function requireDevice(conf: CorosyncConf): ConfigSection {
   const { device } = conf;
-  if (!device) throw new LibraryFailure([error('no quorum device is defined in this cluster')]);
+  if (!device) throw new LibraryError([error('no quorum device is defined in this cluster')]);
   return device;
 }
 
 export async function remove(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const conf = loadQuorumConf(pcs);
   const model = new Map(requireDevice(conf).values).get('model');
   const nodes = liveNodes(pcs, conf);
@@ -225,7 +225,7 @@ export async function remove(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 export async function removeHeuristics(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const conf = loadQuorumConf(pcs);
   const device = requireDevice(conf);
   device.sections = device.sections.filter((section) => section.name !== 'heuristics');
@@ -234,7 +234,7 @@ export async function removeHeuristics(pcs: Pcs, args: string[]): Promise<void> 
 
 export async function update(pcs: Pcs, args: string[]): Promise<void> {
   const request = parse(args, false);
-  if (args.length === 0) throw new BadCall();
+  if (args.length === 0) throw new PcsUsageError();
   const conf = loadQuorumConf(pcs);
   const device = requireDevice(conf);
   const model = new Map(device.values).get('model') ?? '';

@@ -3,7 +3,7 @@ import { randomInteger } from '../../../../kernel/random';
 import { FileError, readFile } from '../../../../machine/files';
 import { CLIENT_STORE, SERVER_STORE } from '../../../../servers/qnetd/store';
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../errors';
+import { LibraryError } from '../errors';
 import { error, overridable } from '../reports';
 import { askHosts, contactReport, RemoteHost } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
@@ -25,7 +25,7 @@ async function complaintOf<T>(work: () => Promise<T>): Promise<{ value: T } | { 
   try {
     return { value: await work() };
   } catch (failure) {
-    if (!(failure instanceof LibraryFailure)) throw failure;
+    if (!(failure instanceof LibraryError)) throw failure;
     return { complaint: failure.reports.map(({ message }) => `Error: ${message}`).join('\n') };
   }
 }
@@ -56,7 +56,7 @@ async function onProvider<T>(pcs: Pcs, name: string, work: (host: RemoteHost) =>
   if (answer?.value === undefined) pcs.report(contactReport(name, answer?.contact ?? { kind: 'unauthorized' }));
   else if ('complaint' in answer.value) pcs.report(error(`${name}: ${answer.value.complaint}`));
   else return answer.value.value;
-  throw new LibraryFailure();
+  throw new LibraryError();
 }
 
 /** Makes the nodes and qnetd know each other. */
@@ -79,7 +79,7 @@ export async function shareCertificates(
   const { text } = authority;
   if (text === undefined) {
     pcs.report(error(`${provider}: ${authority.problem}`));
-    throw new LibraryFailure();
+    throw new LibraryError();
   }
   await onNodes(pcs, nodes, async (host) => {
     await setUpClient(host, text);

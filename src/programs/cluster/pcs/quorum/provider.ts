@@ -2,7 +2,7 @@
 import { CLIENT_STORE, hasStore, SERVER_STORE } from '../../../../servers/qnetd/store';
 import type { Pcs } from '../context';
 import { overridable, quoteList } from '../reports';
-import { BadCall, command, type Router, type Run } from '../router';
+import { command, PcsUsageError, type Router, type Run } from '../router';
 import { RemoteHost } from '../rpc/client';
 import {
   decode,
@@ -30,7 +30,7 @@ function checkModel(model: string | undefined): void {
 /** A command whose only word is the model. */
 function forModel(run: (pcs: Pcs) => Promise<void>): Run {
   return async (pcs, args) => {
-    if (args.length !== 1) throw new BadCall();
+    if (args.length !== 1) throw new PcsUsageError();
     checkModel(args[0]);
     await run(pcs);
   };
@@ -47,7 +47,7 @@ async function ask(pcs: Pcs, ...words: string[]): Promise<string | null> {
 /** `pcs qdevice status` and `pcs status qdevice`. */
 export async function providerStatus(pcs: Pcs, args: string[]): Promise<void> {
   const [model, cluster] = args;
-  if (model === undefined || args.length > 2) throw new BadCall();
+  if (model === undefined || args.length > 2) throw new PcsUsageError();
   checkModel(model);
   const verbose = pcs.options.has('--full') ? ['-v'] : [];
   const state = await ask(pcs, '-s', ...verbose);
@@ -86,7 +86,7 @@ async function disable(pcs: Pcs): Promise<void> {
 
 async function setup(pcs: Pcs, args: string[]): Promise<void> {
   const [keyword, model, ...rest] = args;
-  if (keyword !== 'model' || model === undefined || rest.length > 0) throw new BadCall();
+  if (keyword !== 'model' || model === undefined || rest.length > 0) throw new PcsUsageError();
   checkModel(model);
   if (hasStore(pcs.process.machine, SERVER_STORE)) give("Quorum device 'net' has been already initialized");
   const result = await runTool(here(pcs), [QNETD_CERTUTIL, '-i']);
@@ -124,7 +124,7 @@ async function kill(pcs: Pcs): Promise<void> {
 /** What pcsd calls on other hosts takes its input in base64. */
 function forPcsd(run: (pcs: Pcs, input: string) => Promise<void>): Run {
   return async (pcs, args) => {
-    if (args.length > 0) throw new BadCall();
+    if (args.length > 0) throw new PcsUsageError();
     await run(pcs, decode(await pcs.process.stdin.readAll()));
   };
 }
@@ -168,7 +168,7 @@ export const qdevice: Router = {
           forPcsd((pcs, certificate) => importCertificate(here(pcs), certificate)),
         ),
         destroy: command('', (pcs, args) => {
-          if (args.length > 0) throw new BadCall();
+          if (args.length > 0) throw new PcsUsageError();
           removeStore(here(pcs), CLIENT_STORE);
         }),
       },

@@ -1,9 +1,9 @@
 import { checkQuorum } from '../cluster/validate';
 import type { Pcs } from '../context';
 import type { CorosyncConf } from '../corosync-conf';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText, error, quoteList } from '../reports';
-import { BadCall, command, type Router } from '../router';
+import { command, PcsUsageError, type Router } from '../router';
 import { isActive } from '../rpc/server';
 import { parseOptions } from '../text';
 import { loadQuorumConf, saveQuorumConf } from './conf';
@@ -31,21 +31,21 @@ export function quorumLines(conf: CorosyncConf): string[] {
 }
 
 function config(pcs: Pcs, args: string[]): void {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   for (const line of quorumLines(loadQuorumConf(pcs))) pcs.print(line);
 }
 
 /** `pcs quorum status` and `pcs status quorum`. */
 export async function status(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const result = await pcs.process.capture(['corosync-quorumtool', '-p']);
-  if (result.status !== 0) throw new CommandFailure(`Unable to get quorum status: ${result.stderr}`);
+  if (result.status !== 0) throw new PcsError(`Unable to get quorum status: ${result.stderr}`);
   pcs.raw(`${result.stdout}\n`);
 }
 
 async function update(pcs: Pcs, args: string[]): Promise<void> {
   const options = parseOptions(args);
-  if (options.size === 0) throw new BadCall();
+  if (options.size === 0) throw new PcsUsageError();
   const conf = loadQuorumConf(pcs);
   pcs.report(...checkQuorum(options, conf.quorumOptions, true));
   if (conf.device) {
@@ -61,33 +61,32 @@ async function update(pcs: Pcs, args: string[]): Promise<void> {
 
 async function expectedVotes(pcs: Pcs, args: string[]): Promise<void> {
   const [votes, ...rest] = args;
-  if (votes === undefined || rest.length > 0) throw new BadCall();
+  if (votes === undefined || rest.length > 0) throw new PcsUsageError();
   if (!/^\d+$/.test(votes) || Number(votes) < 1) {
-    throw new CommandFailure(`'${votes}' is not a valid expected votes value, use positive integer`);
+    throw new PcsError(`'${votes}' is not a valid expected votes value, use positive integer`);
   }
   const result = await pcs.process.capture(['corosync-quorumtool', '-e', votes]);
-  if (result.status !== 0) throw new CommandFailure(`Unable to set expected votes: ${result.stderr}`);
+  if (result.status !== 0) throw new PcsError(`Unable to set expected votes: ${result.stderr}`);
 }
 
 /** `pcs quorum unblock`: goes on without the nodes that wait_for_all waits for. */
 async function unblock(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const { process } = pcs;
   const { corosync } = process.machine;
-  if (!corosync || !isActive(process.machine, 'corosync.service'))
-    throw new CommandFailure('unable to check quorum status');
-  if (!corosync.quorum.waiting) throw new CommandFailure('cluster is not waiting for nodes to establish quorum');
+  if (!corosync || !isActive(process.machine, 'corosync.service')) throw new PcsError('unable to check quorum status');
+  if (!corosync.quorum.waiting) throw new PcsError('cluster is not waiting for nodes to establish quorum');
   const nodes = corosync.settings.nodes.map((node) => node.name ?? '');
   const missing = corosync.settings.nodes
     .filter((node) => !corosync.quorum.members.includes(node.nodeId))
     .map((node) => node.name ?? '');
-  if (missing.length === 0 && nodes.length > 0) throw new CommandFailure('no unjoined nodes found');
+  if (missing.length === 0 && nodes.length > 0) throw new PcsError('no unjoined nodes found');
   const risk = `If node(s) ${quoteList(missing)} are not powered off or they do have access to shared resources, data corruption and/or cluster failure may occur`;
-  if (!pcs.options.force) throw new CommandFailure(`${risk}, use --force to override`);
+  if (!pcs.options.force) throw new PcsError(`${risk}, use --force to override`);
   pcs.warn(risk);
   for (const node of missing) await confirmFenced(pcs, node);
   const result = await process.capture(['corosync-cmapctl', '-s', 'quorum.cancel_wait_for_all', 'u8', '1']);
-  if (result.status !== 0) throw new CommandFailure('unable to cancel waiting for nodes');
+  if (result.status !== 0) throw new PcsError('unable to cancel waiting for nodes');
   pcs.note('Quorum unblocked');
   pcs.note('Waiting for nodes canceled');
 }
@@ -101,10 +100,10 @@ async function confirmFenced(pcs: Pcs, node: string): Promise<void> {
 }
 
 async function deviceStatus(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const argv = ['corosync-qdevice-tool', '-s', ...(pcs.options.has('--full') ? ['-v'] : [])];
   const result = await pcs.process.capture(argv);
-  if (result.status !== 0) throw new CommandFailure(`Unable to get quorum status: ${result.stderr.trimEnd()}`);
+  if (result.status !== 0) throw new PcsError(`Unable to get quorum status: ${result.stderr.trimEnd()}`);
   pcs.raw(`${result.stdout}\n`);
 }
 

@@ -2,7 +2,7 @@ import { plural } from '../../../kit/text';
 import type { Agent, AgentParameter } from '../agents';
 import { agentName } from '../agents';
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../errors';
+import { LibraryError } from '../errors';
 import { compareText, error, info, overridable, quoteInOrder, quoteList, type Report, warning } from '../reports';
 
 export interface AgentId {
@@ -35,7 +35,7 @@ export function resolveAgent(pcs: Pcs, name: string): AgentId {
   const answer = agentNamed(pcs, name);
   if ('id' in answer) return answer.id;
   pcs.report(answer);
-  throw new LibraryFailure();
+  throw new LibraryError();
 }
 
 /** The agent, or what is wrong with its name; an agent that had to be guessed is told. */
@@ -106,7 +106,7 @@ export function loadAgent(pcs: Pcs, id: AgentId, force: boolean): Agent | undefi
   const agent = installedAgent(pcs, id);
   if (agent) return agent;
   pcs.report(overridable(missingAgent(pcs, id), force));
-  if (!force) throw new LibraryFailure();
+  if (!force) throw new LibraryError();
   return undefined;
 }
 

@@ -1,20 +1,20 @@
 import { type Agent, type AgentParameter, agentName } from '../agents';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { compareText, error, warning } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { type AgentId, agentNamed, installedAgent, missingAgent, resolveAgent } from './agent';
 import { agentOperations, uniqueIntervals } from './operation';
 
 const byCase = (first: string, second: string) => compareText(first.toLowerCase(), second.toLowerCase());
 
 export function standards(pcs: Pcs, args: string[]): void {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   for (const name of pcs.installation.agents.standards()) if (name !== 'stonith') pcs.print(name);
 }
 
 export function providers(pcs: Pcs, args: string[]): void {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   for (const name of pcs.installation.agents.providers()) pcs.print(name);
 }
 
@@ -32,7 +32,7 @@ function agentIds(pcs: Pcs): AgentId[] {
 
 /** `pcs resource agents [standard[:provider]]`. */
 export function agents(pcs: Pcs, args: string[]): void {
-  if (args.length > 1) throw new BadCall();
+  if (args.length > 1) throw new PcsUsageError();
   const [filter] = args;
   const types = agentIds(pcs)
     .filter((id) => {
@@ -41,7 +41,7 @@ export function agents(pcs: Pcs, args: string[]): void {
       return id.standard === standard && (provider === undefined || id.provider === provider);
     })
     .map((id) => id.type);
-  if (types.length === 0) throw new CommandFailure(`No agents found${filter === undefined ? '' : ` for ${filter}`}`);
+  if (types.length === 0) throw new PcsError(`No agents found${filter === undefined ? '' : ` for ${filter}`}`);
   for (const type of [...types].sort(byCase)) pcs.print(type);
 }
 
@@ -66,13 +66,13 @@ function listLine(name: string, description: string | null): string[] {
 
 /** `pcs resource list`. */
 export function list(pcs: Pcs, args: string[]): void {
-  if (args.length > 1) throw new BadCall();
+  if (args.length > 1) throw new PcsUsageError();
   const [filter] = args;
   const matching = agentIds(pcs)
     .map((id) => ({ id, name: agentName(id) }))
     .filter(({ name }) => filter === undefined || name.toLowerCase().includes(filter.toLowerCase()));
   if (matching.length === 0) {
-    throw new CommandFailure(
+    throw new PcsError(
       filter === undefined
         ? 'No resource agents available. Do you have resource agents installed?'
         : 'No resource agents matching the filter.',
@@ -94,7 +94,7 @@ const NOT_AGENTS: readonly string[] = [
 
 /** `pcs stonith list`. */
 export function listFence(pcs: Pcs, args: string[]): void {
-  if (args.length > 1) throw new BadCall();
+  if (args.length > 1) throw new PcsUsageError();
   const [filter] = args;
   const types = pcs.installation.agents
     .types('stonith', null)
@@ -102,7 +102,7 @@ export function listFence(pcs: Pcs, args: string[]): void {
     .filter((type) => filter === undefined || type.toLowerCase().includes(filter.toLowerCase()))
     .filter((type) => pcs.installation.agents.agent('stonith', null, type) !== undefined);
   if (types.length === 0) {
-    throw new CommandFailure(
+    throw new PcsError(
       filter === undefined
         ? 'No stonith agents available. Do you have fence agents installed?'
         : 'No stonith agents matching the filter.',
@@ -171,14 +171,14 @@ function describedAgent(pcs: Pcs, name: string): AgentId {
   if (name.includes(':')) return resolveAgent(pcs, name);
   const answer = agentNamed(pcs, name);
   if ('id' in answer) return answer.id;
-  throw new CommandFailure(answer.message);
+  throw new PcsError(answer.message);
 }
 
 /** `pcs resource describe` and `pcs stonith describe`. */
 export function describeAgent(stonith: boolean) {
   return (pcs: Pcs, args: string[]): void => {
     const [name, ...rest] = args;
-    if (name === undefined || rest.length > 0) throw new BadCall();
+    if (name === undefined || rest.length > 0) throw new PcsUsageError();
     if (!stonith && name.startsWith('stonith:')) {
       pcs.deprecated(
         "Ability of this command to accept stonith / fence agents is deprecated and will be removed in a future release. Please use 'pcs stonith describe' instead.",
@@ -188,7 +188,7 @@ export function describeAgent(stonith: boolean) {
     const agent = installedAgent(pcs, id);
     if (!agent) {
       pcs.report(error(missingAgent(pcs, id)));
-      throw new LibraryFailure();
+      throw new LibraryError();
     }
     const title = stonith || id.standard === 'stonith' ? id.type : agentName(id);
     pcs.print(agent.shortdesc === null ? title : `${title} - ${agent.shortdesc}`);

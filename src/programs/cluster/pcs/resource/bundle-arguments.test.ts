@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { parseBundle, parseBundleChange } from './bundle-arguments';
 
 test('the first word behind container is its type, if options may follow it', () => {
@@ -18,5 +18,5 @@ test('maps are added and removed in one change', () => {
 
 test('a keyword needs options, and words need a keyword', () => {
   expect(() => parseBundle(['network'], true)).toThrow('No network options specified');
-  expect(() => parseBundle(['image=web'], true)).toThrow(BadCall);
+  expect(() => parseBundle(['image=web'], true)).toThrow(PcsUsageError);
 });

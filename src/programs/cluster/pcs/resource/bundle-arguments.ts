@@ -1,4 +1,4 @@
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { groupByKeywords, parseOptions, wordsOf } from '../text';
 
 type Options = Map<string, string>;
@@ -34,11 +34,11 @@ const KEYWORDS = ['container', 'network', 'port-map', 'storage-map', 'meta'];
 /** Cuts the words at the keywords; a keyword without anything behind it is an error. */
 function cut(words: readonly string[]): Map<string, string[][]> {
   const groups = groupByKeywords(words, KEYWORDS);
-  if (wordsOf(groups, '').length > 0) throw new BadCall();
+  if (wordsOf(groups, '').length > 0) throw new PcsUsageError();
   const empty =
     ['meta', 'container', 'network'].find((key) => groups.has(key) && wordsOf(groups, key).length === 0) ??
     ['port-map', 'storage-map'].find((key) => groups.get(key)?.some((group) => group.length === 0));
-  if (empty !== undefined) throw new BadCall(`No ${empty} options specified`);
+  if (empty !== undefined) throw new PcsUsageError(`No ${empty} options specified`);
   return groups;
 }
 
@@ -76,7 +76,7 @@ function mapChange(keyword: string, groups: readonly string[][]): MapChange {
   for (const [verb, ...rest] of groups) {
     const known = verb === 'add' || verb === 'delete' || verb === 'remove';
     if (!known || rest.length === 0) {
-      throw new BadCall(
+      throw new PcsUsageError(
         `When using '${keyword}' you must specify either 'add' and options or either of 'delete' or 'remove' and id(s)`,
       );
     }

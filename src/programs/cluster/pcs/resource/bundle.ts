@@ -3,9 +3,9 @@ import { childNamed } from '../../../../xml/walk';
 import { cleanId, IdMaker, idComplaint } from '../cib/ids';
 import { newElement, newSet, updateSet } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { error } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { badValue } from '../validate';
 import { type BundleWords, parseBundle, parseBundleChange } from './bundle-arguments';
 import { CONTAINERS } from './bundle-attributes';
@@ -26,7 +26,7 @@ type Options = ReadonlyMap<string, string>;
 
 function checkWait(pcs: Pcs): number | undefined {
   const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new CommandFailure("Cannot use '-f' together with '--wait'");
+  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
   return wait;
 }
 
@@ -48,7 +48,7 @@ function containerOf(bundle: Element): Element | undefined {
 function findBundle(cib: Element, id: string): Element {
   const bundle = findResource(cib, id);
   if (bundle?.name === 'bundle') return bundle;
-  throw new CommandFailure(notFound(cib, id, ['bundle']).message);
+  throw new PcsError(notFound(cib, id, ['bundle']).message);
 }
 
 /** A child that is made at the end where it is missing. */
@@ -117,7 +117,7 @@ function checkNewId(id: string, ids: IdMaker) {
 /** `pcs resource bundle create`. */
 export async function createBundle(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined) throw new BadCall();
+  if (id === undefined) throw new PcsUsageError();
   const words = parseBundle(rest, true);
   const wait = checkWait(pcs);
   const { force } = pcs.options;
@@ -154,10 +154,10 @@ function emptyBundle(bundle: Element): void {
   }
 }
 
-/** `pcs resource bundle reset`: configures a bundle anew; its kind of container and its resource stay. */
+/** `pcs resource bundle reset`: replaces a bundle's configuration but keeps its container type and its resource. */
 export async function resetBundle(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined) throw new BadCall();
+  if (id === undefined) throw new PcsUsageError();
   const words = parseBundle(rest, false);
   const wait = checkWait(pcs);
   const { force } = pcs.options;
@@ -191,7 +191,7 @@ function checkReachable(bundle: Element, change: Options, force: boolean) {
 /** `pcs resource bundle update`. */
 export async function updateBundle(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined) throw new BadCall();
+  if (id === undefined) throw new PcsUsageError();
   const change = parseBundleChange(rest);
   const wait = checkWait(pcs);
   const { force } = pcs.options;

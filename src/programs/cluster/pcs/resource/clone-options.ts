@@ -1,7 +1,7 @@
 import type { Element } from '../../../../world/xml';
 import { agentName, followsOcf11 } from '../agents';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { error, overridable, type Report, reportLine } from '../reports';
 import { isTrue } from '../text';
 import { type AgentId, missingAgent } from './agent';
@@ -37,7 +37,7 @@ export function requireCloneable(pcs: Pcs, element: Element, options: Options, f
   });
   const bad = reports.filter(({ severity }) => severity === 'error');
   if (bad.length > 0)
-    throw new CommandFailure(
+    throw new PcsError(
       bad
         .map(reportLine)
         .join('\n')

@@ -3,8 +3,8 @@ import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, removeElement, updateSet } from '../cib/nvset';
 import { dropFromTags, dropReferences, renameReferences } from '../constraint/references';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
-import { BadCall } from '../router';
+import { PcsError } from '../errors';
+import { PcsUsageError } from '../router';
 import { parseOptions } from '../text';
 import { requireCloneable } from './clone-options';
 import { findResource, idOf, innerResources, isClone, isStonith, parentResource, resourcesOf } from './find';
@@ -13,7 +13,7 @@ import { waitAndTell } from './running';
 
 function checkWait(pcs: Pcs): number | undefined {
   const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new CommandFailure("Cannot use '-f' together with '--wait'");
+  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
   return wait;
 }
 
@@ -21,14 +21,14 @@ function checkWait(pcs: Pcs): number | undefined {
 export function cloneCommand(promotable: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id, ...rest] = args;
-    if (id === undefined) throw new BadCall();
+    if (id === undefined) throw new PcsUsageError();
     const wait = checkWait(pcs);
     const first = rest[0];
     const named = first !== undefined && first !== 'meta' && !first.includes('=') ? rest.shift() : undefined;
     const options = parseOptions(rest.filter((word) => word !== 'meta'));
     if (promotable) {
       if (options.has('promotable')) {
-        throw new CommandFailure('you cannot specify both promotable option and promotable keyword');
+        throw new PcsError('you cannot specify both promotable option and promotable keyword');
       }
       options.set('promotable', 'true');
     }
@@ -44,15 +44,15 @@ export function cloneCommand(promotable: boolean) {
 function checkCloneable(cib: Element, id: string): Element {
   const element = findResource(cib, id);
   if (!element || (element.name !== 'primitive' && element.name !== 'group')) {
-    throw new CommandFailure(`unable to find group or resource: ${id}`);
+    throw new PcsError(`unable to find group or resource: ${id}`);
   }
   const parent = parentResource(cib, element);
   const grand = parent && parentResource(cib, parent);
   if (element.name === 'primitive') {
-    if (parent?.name === 'bundle') throw new CommandFailure('cannot clone bundle resource');
-    if (parent && isClone(parent)) throw new CommandFailure(`${id} is already a clone resource`);
-    if (grand && isClone(grand)) throw new CommandFailure(`${id} is already a clone resource`);
-  } else if (parent && isClone(parent)) throw new CommandFailure('cannot clone a group that has already been cloned');
+    if (parent?.name === 'bundle') throw new PcsError('cannot clone bundle resource');
+    if (parent && isClone(parent)) throw new PcsError(`${id} is already a clone resource`);
+    if (grand && isClone(grand)) throw new PcsError(`${id} is already a clone resource`);
+  } else if (parent && isClone(parent)) throw new PcsError('cannot clone a group that has already been cloned');
   return element;
 }
 
@@ -66,13 +66,13 @@ function makeClone(
   const element = checkCloneable(cib, id);
   const ids = new IdMaker(cib);
   if (wanted !== undefined) {
-    if (idComplaint(wanted)) throw new CommandFailure(`invalid id '${wanted}'`);
-    if (ids.has(wanted)) throw new CommandFailure(`id '${wanted}' already exists`);
+    if (idComplaint(wanted)) throw new PcsError(`invalid id '${wanted}'`);
+    if (ids.has(wanted)) throw new PcsError(`id '${wanted}' already exists`);
   }
   if (isStonith(element)) {
     noteDevices(pcs, cib, [id]);
     const text = `No need to clone stonith resource '${id}', any node can use a stonith resource (unless specifically banned) regardless of whether the stonith resource is running on that node or not`;
-    if (!pcs.options.force) throw new CommandFailure(`${text}, use --force to override`);
+    if (!pcs.options.force) throw new PcsError(`${text}, use --force to override`);
     pcs.warn(text);
   }
   requireCloneable(pcs, element, options, pcs.options.force);
@@ -101,11 +101,11 @@ export function dropEmptyGroups(section: Element): void {
 /** `pcs resource unclone`. */
 export async function unclone(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
-  if (id === undefined || rest.length > 0) throw new BadCall();
+  if (id === undefined || rest.length > 0) throw new PcsUsageError();
   const wait = checkWait(pcs);
   const cib = await pcs.cib();
   const element = findResource(cib, id);
-  if (!element || element.name === 'bundle') throw new CommandFailure(`could not find resource: ${id}`);
+  if (!element || element.name === 'bundle') throw new PcsError(`could not find resource: ${id}`);
   const parent = parentResource(cib, element);
   const grand = parent && parentResource(cib, parent);
   const clone = isClone(element)
@@ -115,9 +115,9 @@ export async function unclone(pcs: Pcs, args: string[]): Promise<void> {
       : grand && isClone(grand)
         ? grand
         : undefined;
-  if (!clone) throw new CommandFailure(`'${id}' is not a clone resource`);
+  if (!clone) throw new PcsError(`'${id}' is not a clone resource`);
   const [inner] = innerResources(clone);
-  if (!inner) throw new CommandFailure(`could not find resource: ${id}`);
+  if (!inner) throw new PcsError(`could not find resource: ${id}`);
   takeOut(cib, clone, inner, element);
   await pcs.push(cib);
   if (wait !== undefined) await waitAndTell(pcs, wait, idOf(inner));

@@ -5,9 +5,9 @@ import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, newSet, pairsOf, updateSet } from '../cib/nvset';
 import { upgradeSchema } from '../cib/upgrade';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { error, overridable, quoteList } from '../reports';
-import { BadCall, MissingValue } from '../router';
+import { MissingValue, PcsUsageError } from '../router';
 import { groupByKeywords, parseOptions, wordsOf } from '../text';
 import { type AgentId, checkInstance, loadAgent, resolveAgent } from './agent';
 import { isReachable, unreachable } from './bundle-check';
@@ -49,23 +49,23 @@ function checkPlaceOptions(pcs: Pcs): void {
   const { options } = pcs;
   const [before, after, group] = ['--before', '--after', '--group'].map((name) => options.has(name));
   if (before && after) {
-    throw new CommandFailure(
+    throw new PcsError(
       `you cannot specify both --before and --after${group ? '' : ' and you have to specify --group'}`,
     );
   }
   if ((before || after) && !group) {
-    throw new CommandFailure(`you cannot use --${before ? 'before' : 'after'} without --group`);
+    throw new PcsError(`you cannot use --${before ? 'before' : 'after'} without --group`);
   }
 }
 
 /** Reads the words of a `create` command; `keywords` are those that begin a part. */
 export function parseRequest(pcs: Pcs, args: readonly string[], keywords: readonly string[] = KEYWORDS): CreateRequest {
   const [id, agent, ...rest] = args;
-  if (id === undefined || agent === undefined) throw new BadCall();
+  if (id === undefined || agent === undefined) throw new PcsUsageError();
   const groups = groupByKeywords(rest, keywords);
   const places = ['clone', 'promotable', 'bundle'].filter((keyword) => groups.has(keyword)).length;
   if (places + (pcs.options.has('--group') ? 1 : 0) > 1) {
-    throw new CommandFailure('you can specify only one of clone, promotable, bundle or --group');
+    throw new PcsError('you can specify only one of clone, promotable, bundle or --group');
   }
   checkPlaceOptions(pcs);
   const operations = groups.has('op')
@@ -93,14 +93,14 @@ function parsePlace(pcs: Pcs, groups: ReadonlyMap<string, string[][]>): Place {
     const named = words[0] !== undefined && !words[0].includes('=') ? words.shift() : undefined;
     const meta = parseOptions(words);
     if (keyword === 'promotable' && meta.has('promotable')) {
-      throw new CommandFailure('you cannot specify both promotable option and promotable keyword');
+      throw new PcsError('you cannot specify both promotable option and promotable keyword');
     }
     if (keyword === 'promotable') meta.set('promotable', 'true');
     return { kind: 'clone', id: named, meta, promotable: keyword === 'promotable' };
   }
   if (!groups.has('bundle')) return { kind: 'top' };
   const [bundle, ...more] = wordsOf(groups, 'bundle');
-  if (bundle === undefined || more.length > 0) throw new BadCall('you have to specify exactly one bundle');
+  if (bundle === undefined || more.length > 0) throw new PcsUsageError('you have to specify exactly one bundle');
   return { kind: 'bundle', id: bundle };
 }
 
@@ -110,7 +110,7 @@ function requestOf(pcs: Pcs, args: readonly string[]): CreateRequest {
     return parseRequest(pcs, args);
   } catch (failure) {
     if (!(failure instanceof MissingValue) || failure.option !== 'master') throw failure;
-    throw new BadCall(
+    throw new PcsUsageError(
       failure.complaint,
       "Master/Slave resources have been renamed to promotable clones, please use the 'promotable' keyword instead of 'master'. See 'man pcs' -> Changes in pcs-0.10.",
     );
@@ -119,7 +119,7 @@ function requestOf(pcs: Pcs, args: readonly string[]): CreateRequest {
 
 /** `pcs resource create`. */
 export async function create(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length < 2) throw new BadCall();
+  if (args.length < 2) throw new PcsUsageError();
   const request = requestOf(pcs, args);
   await createResource(pcs, request, false);
 }
@@ -137,7 +137,7 @@ export async function createResource(pcs: Pcs, request: CreateRequest, stonith: 
     );
   }
   const agent = loadAgent(pcs, id, force);
-  if (wait !== undefined && pcs.store.file !== null) throw new CommandFailure("Cannot use '-f' together with '--wait'");
+  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
   const cib = await pcs.cib();
   if (stonith && agent && unfences(agent)) request.meta.set('provides', 'unfencing');
   checkPlace(pcs, cib, request.place, id);
@@ -158,11 +158,11 @@ function unfences(agent: Agent): boolean {
 function checkPlace(pcs: Pcs, cib: Element, place: Place, id: AgentId): void {
   if (place.kind === 'bundle') {
     const bundle = findResource(cib, place.id);
-    if (bundle?.name !== 'bundle') throw new LibraryFailure([notFound(cib, place.id, ['bundle'])]);
+    if (bundle?.name !== 'bundle') throw new LibraryError([notFound(cib, place.id, ['bundle'])]);
     const [inner] = innerResources(bundle);
     if (!inner) return;
     const text = `bundle '${place.id}' already contains resource '${idOf(inner)}', a bundle may contain at most one resource`;
-    throw new LibraryFailure([error(text)]);
+    throw new LibraryError([error(text)]);
   }
   if (place.kind !== 'clone') return;
   pcs.report(...checkCloneOptions(pcs, id, place.meta, pcs.options.force));
@@ -211,8 +211,8 @@ async function build(
 
 function checkNewId(id: string, ids: IdMaker, { standard }: AgentId): void {
   const complaint = idComplaint(id, standard === 'stonith' ? 'stonith name' : 'resource name');
-  if (complaint) throw new LibraryFailure([error(complaint)]);
-  if (ids.has(id)) throw new LibraryFailure([error(`'${id}' already exists`)]);
+  if (complaint) throw new LibraryError([error(complaint)]);
+  if (ids.has(id)) throw new LibraryError([error(`'${id}' already exists`)]);
   ids.take(id);
 }
 
@@ -287,7 +287,7 @@ function checkGroupName(pcs: Pcs, cib: Element, name: string, member: string): v
   const complaint = idComplaint(name, 'group name');
   if (complaint) pcs.report(error(complaint));
   pcs.stopOnErrors();
-  if (name === member) throw new LibraryFailure([error(`'${name}' already exists`)]);
+  if (name === member) throw new LibraryError([error(`'${name}' already exists`)]);
 }
 
 /** The group must be one, and the neighbour in it. */

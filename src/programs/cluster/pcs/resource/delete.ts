@@ -6,9 +6,9 @@ import { IdMaker } from '../cib/ids';
 import { removeElement, updateSet, valueIn } from '../cib/nvset';
 import { dropConstraints, dropPermissions, dropReferences, inSets, tagsWith } from '../constraint/references';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { quoteList } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { findResource, idOf, innerResources, isClone, parentResource, primitivesOf, resourcesOf } from './find';
 import { noteMisplaced } from './misplaced';
 import { whereRunning } from './running';
@@ -17,7 +17,7 @@ import { whereRunning } from './running';
 export function deleteCommand(stonith: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id, ...rest] = args;
-    if (id === undefined || rest.length > 0) throw new BadCall();
+    if (id === undefined || rest.length > 0) throw new PcsUsageError();
     const cib = await pcs.cib();
     noteMisplaced(pcs, cib, [id], stonith, 'delete');
     await deleteResource(pcs, id);
@@ -28,7 +28,7 @@ export function deleteCommand(stonith: boolean) {
 export async function deleteResource(pcs: Pcs, id: string): Promise<void> {
   const cib = await pcs.cib();
   const resource = findResource(cib, id);
-  if (!resource) throw new CommandFailure(`Resource '${id}' does not exist.`);
+  if (!resource) throw new PcsError(`Resource '${id}' does not exist.`);
   checkTags(cib, resource);
   if (resource.name === 'group') await deleteGroup(pcs, id);
   else if (isClone(resource)) await deleteClone(pcs, id);
@@ -48,7 +48,7 @@ function checkTags(cib: Element, resource: Element): void {
   const tags = [...new Set(ids.flatMap((id) => tagsWith(cib, id)))];
   if (tags.length === 0) return;
   const noun = plural(tags, 'the tag', 'tags');
-  throw new CommandFailure(
+  throw new PcsError(
     `Unable to remove resource '${idOf(resource)}' because it is referenced in ${noun}: ${quoteList(tags)}`,
   );
 }
@@ -135,7 +135,7 @@ async function deletePrimitive(pcs: Pcs, id: string, stopped = false): Promise<v
  */
 async function refuse(pcs: Pcs, cib: Element, id: string): Promise<never> {
   await pcs.push(cib);
-  throw new CommandFailure(`unable to remove resource: ${id}, it may still be referenced in constraints.`);
+  throw new PcsError(`unable to remove resource: ${id}, it may still be referenced in constraints.`);
 }
 
 /** The remote or guest node that a resource makes. */
@@ -188,7 +188,7 @@ async function stopFirst(pcs: Pcs, ids: readonly string[]): Promise<boolean> {
     pcs.note('Stopped');
     return true;
   }
-  throw new CommandFailure(`Unable to stop: ${name} before deleting (re-run with --force to force deletion)`);
+  throw new PcsError(`Unable to stop: ${name} before deleting (re-run with --force to force deletion)`);
 }
 
 async function runningResources(pcs: Pcs, cib: Element, ids: readonly string[]): Promise<string[]> {

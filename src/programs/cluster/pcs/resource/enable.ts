@@ -4,9 +4,9 @@ import { childNamed } from '../../../../xml/walk';
 import { IdMaker } from '../cib/ids';
 import { updateSet, valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { error, warning } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { isTrue, parseBoolean } from '../text';
 import { findResource, idOf, innerResources, isClone, parentResource, primitivesOf } from './find';
 import { noteDevices, noteMisplaced } from './misplaced';
@@ -41,7 +41,7 @@ function named(pcs: Pcs, cib: Element, ids: readonly string[]): Element[] {
 function demandIds(args: readonly string[], enable: boolean, stonith: boolean): void {
   if (args.length > 0) return;
   const what = stonith ? 'stonith resource(s)' : 'resource(s)';
-  throw new BadCall(`You must specify ${what} to ${enable ? 'enable' : 'disable'}`);
+  throw new PcsUsageError(`You must specify ${what} to ${enable ? 'enable' : 'disable'}`);
 }
 
 /** Sets or removes the target role of the named resources in a CIB, and gives them. */
@@ -65,9 +65,7 @@ export function switchRole(enable: boolean, stonith: boolean) {
     demandIds(args, enable, stonith);
     const wait = pcs.options.wait();
     if (wait !== undefined && pcs.store.file !== null) {
-      throw new CommandFailure(
-        enable ? "Cannot use '-f' together with '--wait'" : "Only one of '--wait', '-f' can be used",
-      );
+      throw new PcsError(enable ? "Cannot use '-f' together with '--wait'" : "Only one of '--wait', '-f' can be used");
     }
     const cib = await pcs.cib();
     const resources = editRole(pcs, cib, args, enable, stonith);
@@ -107,7 +105,7 @@ function isManaged(cib: Element, resource: Element): boolean {
 
 /** `pcs resource unmanage`: is-managed=false on the primitives. */
 export async function unmanage(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall('You must specify resource(s) to unmanage');
+  if (args.length === 0) throw new PcsUsageError('You must specify resource(s) to unmanage');
   const cib = await pcs.cib();
   noteDevices(pcs, cib, args);
   const resources = named(pcs, cib, args);
@@ -126,7 +124,7 @@ function toUnmanage(resource: Element): Element[] {
 
 /** `pcs resource manage`: away with is-managed, on the resource and around it. */
 export async function manage(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length === 0) throw new BadCall('You must specify resource(s) to manage');
+  if (args.length === 0) throw new PcsUsageError('You must specify resource(s) to manage');
   const cib = await pcs.cib();
   noteDevices(pcs, cib, args);
   const resources = named(pcs, cib, args);

@@ -3,7 +3,7 @@ import { compareDotted } from '../../../../pacemaker/cib/version';
 import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import { parentOf } from '../cib/nvset';
-import { NoCib } from '../errors';
+import { NoCibError } from '../errors';
 import { compareText, error, type Report } from '../reports';
 
 export const RESOURCE_TAGS: readonly string[] = ['primitive', 'group', 'clone', 'master', 'bundle'];
@@ -11,7 +11,7 @@ export const RESOURCE_TAGS: readonly string[] = ['primitive', 'group', 'clone', 
 /** The resources section. */
 export function resourcesOf(cib: Element): Element {
   const section = findSection(cib, 'resources');
-  if (!section) throw new NoCib();
+  if (!section) throw new NoCibError();
   return section;
 }
 

@@ -5,9 +5,9 @@ import { waitSilently } from '../cib/live';
 import { newElement, removeElement } from '../cib/nvset';
 import { constraintsOn, dropFromTags, dropReferences, tagsWith } from '../constraint/references';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { error, quoteList } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { dropEmptyGroups } from './clone';
 import {
   allResources,
@@ -24,13 +24,13 @@ import { waitAndReport } from './running';
 
 function checkWait(pcs: Pcs): number | undefined {
   const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new CommandFailure("Cannot use '-f' together with '--wait'");
+  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
   return wait;
 }
 
 /** `pcs resource group list`. */
 export async function list(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   for (const group of allResources(cib)) {
     if (group.name === 'group') pcs.print(`${idOf(group)}: ${innerResources(group).map(idOf).join(' ')}`);
@@ -42,9 +42,8 @@ export async function add(pcs: Pcs, args: string[]): Promise<void> {
   const [name, ...ids] = args;
   const before = pcs.options.value('--before');
   const after = pcs.options.value('--after');
-  if (before !== undefined && after !== undefined)
-    throw new CommandFailure('you cannot specify both --before and --after');
-  if (name === undefined || ids.length === 0) throw new BadCall();
+  if (before !== undefined && after !== undefined) throw new PcsError('you cannot specify both --before and --after');
+  if (name === undefined || ids.length === 0) throw new PcsUsageError();
   const wait = checkWait(pcs);
   const cib = await pcs.cib();
   const present = checkGroupName(pcs, cib, name);
@@ -178,17 +177,17 @@ function dropGroup(cib: Element, group: Element): void {
 /** `pcs resource group delete`, `remove` and `pcs resource ungroup`. */
 export async function ungroup(pcs: Pcs, args: string[]): Promise<void> {
   const [name, ...ids] = args;
-  if (name === undefined) throw new BadCall();
+  if (name === undefined) throw new PcsUsageError();
   const wait = checkWait(pcs);
   const cib = await pcs.cib();
   const group = findResource(cib, name);
-  if (group?.name !== 'group') throw new CommandFailure(`Group '${name}' does not exist`);
+  if (group?.name !== 'group') throw new PcsError(`Group '${name}' does not exist`);
   const members = innerResources(group);
   const leaving = ids.length === 0 ? members : ids.map((id) => memberOf(group, id));
   const parent = parentResource(cib, group);
   if (leaving.length === members.length) {
     if (parent && isClone(parent)) {
-      if (members.length > 1) throw new CommandFailure('Cannot remove all resources from a cloned group');
+      if (members.length > 1) throw new PcsError('Cannot remove all resources from a cloned group');
       dissolveCloned(pcs, cib, parent, group);
       await pcs.push(cib);
       return;
@@ -202,7 +201,7 @@ export async function ungroup(pcs: Pcs, args: string[]): Promise<void> {
 
 function memberOf(group: Element, id: string): Element {
   const member = innerResources(group).find((resource) => idOf(resource) === id);
-  if (!member) throw new CommandFailure(`Resource '${id}' does not exist in group '${idOf(group)}'`);
+  if (!member) throw new PcsError(`Resource '${id}' does not exist in group '${idOf(group)}'`);
   return member;
 }
 

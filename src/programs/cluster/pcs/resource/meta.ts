@@ -3,9 +3,9 @@ import { childNamed } from '../../../../xml/walk';
 import { IdMaker } from '../cib/ids';
 import { pairsOf, updateSet } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure, LibraryFailure } from '../errors';
+import { LibraryError, PcsError } from '../errors';
 import { compareText, overridable } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { groupByKeywords, looseOptions, parseOptions, quotePair, wordsOf } from '../text';
 import { checkInstance, installedAgent, missingAgent } from './agent';
 import { requireCloneable } from './clone-options';
@@ -19,7 +19,7 @@ import { validateUpdate } from './self-validation';
 
 function checkWait(pcs: Pcs): number | undefined {
   const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new CommandFailure("Cannot use '-f' together with '--wait'");
+  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
   return wait;
 }
 
@@ -27,13 +27,13 @@ function checkWait(pcs: Pcs): number | undefined {
 export function metaCommand(stonith: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id, ...rest] = args;
-    if (id === undefined || rest.length === 0) throw new BadCall();
+    if (id === undefined || rest.length === 0) throw new PcsUsageError();
     const wait = checkWait(pcs);
     const options = parseOptions(rest);
     const cib = await pcs.cib();
     const resource = findResource(cib, id);
     if (!resource || resource.name === 'bundle') {
-      throw new CommandFailure(`unable to find a resource/clone/group: ${id}`);
+      throw new PcsError(`unable to find a resource/clone/group: ${id}`);
     }
     noteMisplaced(pcs, cib, [id], stonith, 'meta');
     if (isClone(resource)) {
@@ -53,21 +53,21 @@ export function metaCommand(stonith: boolean) {
 export function updateCommand(stonith: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id, ...rest] = args;
-    if (id === undefined || rest.length === 0) throw new BadCall();
+    if (id === undefined || rest.length === 0) throw new PcsUsageError();
     const wait = checkWait(pcs);
     const groups = groupByKeywords(rest, ['op', 'meta']);
     const options = looseOptions(wordsOf(groups, ''));
     const meta = looseOptions(wordsOf(groups, 'meta'));
     const cib = await pcs.cib();
     const resource = findResource(cib, id);
-    if (!resource) throw new CommandFailure(`Unable to find resource: ${id}`);
+    if (!resource) throw new PcsError(`Unable to find resource: ${id}`);
     noteMisplaced(pcs, cib, [id], stonith, 'update');
     if (isClone(resource)) {
-      if (groups.has('op')) throw new CommandFailure('op settings must be changed on base resource, not the clone');
+      if (groups.has('op')) throw new PcsError('op settings must be changed on base resource, not the clone');
       await updateClone(pcs, cib, resource, options, meta);
       return;
     }
-    if (resource.name !== 'primitive') throw new CommandFailure(`Unable to find resource: ${id}`);
+    if (resource.name !== 'primitive') throw new PcsError(`Unable to find resource: ${id}`);
     await checkOptions(pcs, cib, resource, options);
     pcs.report(...checkGuestMeta(pcs, cib, resource, meta));
     pcs.stopOnErrors();
@@ -123,7 +123,7 @@ async function checkOptions(
   const agent = installedAgent(pcs, id);
   if (!agent) {
     const report = overridable(missingAgent(pcs, id), force);
-    if (!force) throw new LibraryFailure([report]);
+    if (!force) throw new LibraryError([report]);
     pcs.report(report);
     return;
   }
@@ -135,7 +135,7 @@ async function checkOptions(
   }
   const isWrong = () => reports.some(({ severity }) => severity === 'error');
   if (!isWrong()) reports.push(...(await validateUpdate(pcs, id, present, options)));
-  if (isWrong()) throw new LibraryFailure(reports);
+  if (isWrong()) throw new LibraryError(reports);
   pcs.report(...reports);
 }
 
@@ -145,7 +145,7 @@ export async function utilization(pcs: Pcs, args: string[]): Promise<void> {
   const cib = await pcs.cib();
   if (id !== undefined) {
     const resource = findResource(cib, id);
-    if (resource?.name !== 'primitive') throw new CommandFailure(`Unable to find a resource: ${id}`);
+    if (resource?.name !== 'primitive') throw new PcsError(`Unable to find a resource: ${id}`);
     noteDevices(pcs, cib, [id]);
     if (rest.length > 0) {
       await setUtilization(pcs, cib, resource, parseOptions(rest));
@@ -170,7 +170,7 @@ async function setUtilization(
 ): Promise<void> {
   for (const [name, value] of values) {
     if (value !== '' && !/^[+-]?\d+$/.test(value)) {
-      throw new CommandFailure(`Value of utilization attribute must be integer: '${name}=${value}'`);
+      throw new PcsError(`Value of utilization attribute must be integer: '${name}=${value}'`);
     }
   }
   updateSet(resource, 'utilization', values, new IdMaker(cib), { keepEmpty: true, asGiven: true });

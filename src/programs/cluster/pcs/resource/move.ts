@@ -12,9 +12,9 @@ import { clusterNodes } from '../cib/nodes';
 import { valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText, error, quoteList, type Report, warning } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { isTrue } from '../text';
 import { findResource, idOf, isClone, parentResource, primitivesOf } from './find';
 import { noteDevices } from './misplaced';
@@ -28,14 +28,14 @@ interface Words {
 
 function parseWords(args: readonly string[], lifetimeAllowed: boolean, what: string): Words {
   const [resource, ...rest] = args;
-  if (resource === undefined) throw new BadCall(`must specify a resource to ${what}`);
+  if (resource === undefined) throw new PcsUsageError(`must specify a resource to ${what}`);
   const words: Words = { resource, node: undefined, lifetime: undefined };
   for (const word of rest) {
     if (lifetimeAllowed && word.startsWith('lifetime=')) {
-      if (words.lifetime !== undefined) throw new BadCall();
+      if (words.lifetime !== undefined) throw new PcsUsageError();
       words.lifetime = word.slice('lifetime='.length) || undefined;
     } else if (words.node === undefined) words.node = word;
-    else throw new BadCall();
+    else throw new PcsUsageError();
   }
   return words;
 }
@@ -107,7 +107,7 @@ async function crmResource(pcs: Pcs, argv: string[], what: string, resource: str
     .map((text) => text.trim())
     .filter((text) => text !== '')
     .join('\n');
-  throw new CommandFailure(`cannot ${what} resource '${resource}'\n${said}`);
+  throw new PcsError(`cannot ${what} resource '${resource}'\n${said}`);
 }
 
 /** `pcs resource move-with-constraint` and `ban`. */
@@ -115,12 +115,11 @@ export function constrain(verb: 'move' | 'ban') {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const { resource: id, node, lifetime } = parseWords(args, true, verb);
     const wait = pcs.options.wait();
-    if (wait !== undefined && pcs.store.file !== null)
-      throw new CommandFailure("Cannot use '-f' together with '--wait'");
+    if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
     const cib = await pcs.cib();
     const resource = checkResource(pcs, cib, id, verb);
     if (node === undefined && !runningSomewhere(cib, resource)) {
-      throw new CommandFailure('You must specify a node when moving/banning a stopped resource');
+      throw new PcsError('You must specify a node when moving/banning a stopped resource');
     }
     if (node !== undefined && !clusterNodes(cib).some((each) => each.name === node)) {
       pcs.report(error(`Node '${node}' does not appear to exist in configuration`));
@@ -177,7 +176,7 @@ function nodeOf(constraint: Element): string {
 export async function clear(pcs: Pcs, args: string[]): Promise<void> {
   const { resource: id, node } = parseWords(args, false, 'clear');
   const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new CommandFailure("Cannot use '-f' together with '--wait'");
+  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
   const before = await pcs.cib();
   checkResource(pcs, before, id, 'clear');
   const argv = ['--resource', id, '--clear'];
@@ -213,7 +212,7 @@ async function crmResourceOn(pcs: Pcs, cib: Element, argv: string[], resource: s
   const { status, stdout, stderr, cib: changed } = await runOnCopy(pcs, cib, ['crm_resource', ...argv]);
   if (status === 0) return changed;
   const said = [stdout, stderr].map((text) => text.trim()).filter((text) => text !== '');
-  throw new CommandFailure(`cannot move resource '${resource}'\n${said.join('\n')}`);
+  throw new PcsError(`cannot move resource '${resource}'\n${said.join('\n')}`);
 }
 
 /** What the scheduler would do of a CIB to a resource, and the CIB when all is done. */
@@ -302,15 +301,15 @@ async function checkMoved(pcs: Pcs, move: Move, cib: Element, others: readonly s
   const { id, resource, node, before, made } = move;
   const { stdout } = await runOnCopy(pcs, cib, MON_STATUS);
   if (!hasMoved(before, whereaboutsIn(stdout, id), node))
-    throw new CommandFailure(
+    throw new PcsError(
       `Unable to move resource '${id}' using a location constraint. Current location of the resource may be affected by some other constraint.`,
     );
   const back = outcome(pcs, withoutConstraints(cib, made), resource);
   if (back.moves)
-    throw new CommandFailure(
+    throw new PcsError(
       `Unable to ensure that moved resource '${id}' will stay on the same node after a constraint used for moving it is removed.`,
     );
   const touched = [...new Set([...others, ...back.others])];
   if (!pcs.options.has('--strict') || touched.length === 0) return;
-  throw new CommandFailure(`Moving resource '${id}' affects ${plural(touched, 'resource')}: ${quoteList(touched)}`);
+  throw new PcsError(`Moving resource '${id}' affects ${plural(touched, 'resource')}: ${quoteList(touched)}`);
 }

@@ -4,10 +4,10 @@ import { IdMaker, idComplaint, idExists } from '../cib/ids';
 import { newElement, pairsOf } from '../cib/nvset';
 import { upgradeSchema } from '../cib/upgrade';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { parseTimeout } from '../options';
 import { compareText } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { looseOptions, parseOptions, quotePair } from '../text';
 import { findResource, idOf, ROLES, roleForCib, roleToShow } from './find';
 import { noteMisplaced } from './misplaced';
@@ -58,20 +58,20 @@ function checked(pcs: Pcs, cib: Element, typed: Operation): Operation {
   const role = operation.get('role');
   if (!force) {
     if (unknown !== undefined) {
-      throw new CommandFailure(`${unknown} is not a valid op option (use --force to override)`);
+      throw new PcsError(`${unknown} is not a valid op option (use --force to override)`);
     }
     if (role !== undefined && !ROLES.includes(role)) {
       const names = ROLES.map((name) => `'${name}'`);
       const last = names.pop();
-      throw new CommandFailure(`role must be: ${names.join(', ')} or ${last} (use --force to override)`);
+      throw new PcsError(`role must be: ${names.join(', ')} or ${last} (use --force to override)`);
     }
     if (role !== undefined) operation.set('role', roleForCib(cib, role));
   }
   const id = operation.get('id');
   if (id !== undefined) {
     const complaint = idComplaint(id, 'operation id');
-    if (complaint !== null) throw new CommandFailure(complaint);
-    if (idExists(cib, id)) throw new CommandFailure(`id '${id}' is already in use, please specify another one`);
+    if (complaint !== null) throw new PcsError(complaint);
+    if (idExists(cib, id)) throw new PcsError(`id '${id}' is already in use, please specify another one`);
   }
   const name = operation.get('name') ?? '';
   if (!operation.get('interval')) operation.set('interval', name === 'monitor' ? '60s' : '0s');
@@ -113,7 +113,7 @@ function addOperation(pcs: Pcs, cib: Element, resource: Element, typed: Operatio
   const same = list.children.filter((op) => op.attributes.name === name);
   const rivals = same.filter((op) => seconds(op.attributes.interval ?? '0s') === seconds(interval));
   if (rivals.length > 0) {
-    throw new CommandFailure(
+    throw new PcsError(
       `operation ${name} with interval ${withUnit(interval)} already specified for ${idOf(resource)}:\n${rivals.map(operationText).join('\n')}`,
     );
   }
@@ -123,7 +123,7 @@ function addOperation(pcs: Pcs, cib: Element, resource: Element, typed: Operatio
       checkLevel(op) === operation.get('OCF_CHECK_LEVEL'),
   );
   if (alike.length > 0 && !pcs.options.force) {
-    throw new CommandFailure(
+    throw new PcsError(
       `operation ${name} already specified for ${idOf(resource)}, use --force to override:\n${alike.map(operationText).join('\n')}`,
     );
   }
@@ -134,12 +134,12 @@ function addOperation(pcs: Pcs, cib: Element, resource: Element, typed: Operatio
 export function opAdd(stonith: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id, name, ...rest] = args;
-    if (id === undefined || name === undefined) throw new BadCall();
+    if (id === undefined || name === undefined) throw new PcsUsageError();
     const cib = await pcs.cib();
     noteMisplaced(pcs, cib, [id], stonith, 'op add');
     const resource = findResource(cib, id);
-    if (resource?.name !== 'primitive') throw new CommandFailure(`Unable to find resource: ${id}`);
-    if (name.includes('=')) throw new CommandFailure(`${name} does not appear to be a valid operation action`);
+    if (resource?.name !== 'primitive') throw new PcsError(`Unable to find resource: ${id}`);
+    if (name.includes('=')) throw new PcsError(`${name} does not appear to be a valid operation action`);
     addOperation(pcs, cib, resource, toOperation(name, rest));
     await pcs.pushOld(cib);
   };
@@ -149,7 +149,7 @@ export function opAdd(stonith: boolean) {
 export function opDelete(stonith: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const [id] = args;
-    if (id === undefined) throw new BadCall();
+    if (id === undefined) throw new PcsUsageError();
     const cib = await pcs.cib();
     noteMisplaced(pcs, cib, [id], stonith, 'op delete');
     await deleteOperation(pcs, cib, args);
@@ -163,13 +163,12 @@ async function deleteOperation(pcs: Pcs, cib: Element, args: readonly string[]):
     return;
   }
   const resource = findResource(cib, id);
-  if (resource?.name !== 'primitive') throw new CommandFailure(`Unable to find resource: ${id}`);
-  if (name.includes('=')) throw new CommandFailure(`${name} does not appear to be a valid operation action`);
+  if (resource?.name !== 'primitive') throw new PcsError(`Unable to find resource: ${id}`);
+  if (name.includes('=')) throw new PcsError(`${name} does not appear to be a valid operation action`);
   const wanted = parseOptions(rest);
   const list = operationsOf(resource);
   const matching = list.children.filter((op) => op.attributes.name === name && fits(op, wanted));
-  if (matching.length === 0)
-    throw new CommandFailure('Unable to find operation matching: '.concat(matchText(name, wanted)));
+  if (matching.length === 0) throw new PcsError('Unable to find operation matching: '.concat(matchText(name, wanted)));
   list.children = list.children.filter((op) => !matching.includes(op));
   await pcs.pushOld(cib);
 }
@@ -195,7 +194,7 @@ async function deleteById(pcs: Pcs, cib: Element, id: string): Promise<void> {
       return;
     }
   }
-  throw new CommandFailure(`unable to find operation id: ${id}`);
+  throw new PcsError(`unable to find operation id: ${id}`);
 }
 
 function findLists(element: Element): Element[] {
@@ -216,7 +215,7 @@ export function updateOperations(pcs: Pcs, cib: Element, resource: Element, word
 /** Operations with their options; those without any say nothing. */
 function parseForUpdate(words: readonly string[]): { name: string; options: string[] }[] {
   const [first] = words;
-  if (first?.includes('=')) throw new CommandFailure(`${first} does not appear to be a valid operation action`);
+  if (first?.includes('=')) throw new PcsError(`${first} does not appear to be a valid operation action`);
   const parsed: { name: string; options: string[] }[] = [];
   for (const word of words) {
     if (word.includes('=')) parsed.at(-1)?.options.push(word);
@@ -258,7 +257,7 @@ function checkRivals(list: Element, target: Element, typed: Operation, resource:
       parseTimeout(op.attributes.interval ?? '0') === parseTimeout(interval),
   );
   if (rivals.length === 0) return;
-  throw new CommandFailure(
+  throw new PcsError(
     `operation ${typed.get('name')} with interval ${withUnit(interval)} already specified for ${idOf(resource)}:\n${rivals.map(operationText).join('\n')}`,
   );
 }

@@ -3,10 +3,10 @@ import type { Agent, AgentAction } from '../agents';
 import { freeId, type IdMaker, idComplaint } from '../cib/ids';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../errors';
+import { LibraryError } from '../errors';
 import { parseTimeout } from '../options';
 import { compareText, error, type Report, warning } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { badOptions, badValue } from '../validate';
 import { capitalize, ROLES, roleForCib, roleToShow } from './find';
 
@@ -36,12 +36,12 @@ export function parseOperations(words: readonly string[]): { name: string; words
   for (const word of words) {
     if (word.includes('=')) {
       const last = operations.at(-1);
-      if (!last) throw new BadCall("When using 'op' you must specify an operation name after 'op'");
+      if (!last) throw new PcsUsageError("When using 'op' you must specify an operation name after 'op'");
       last.words.push(word);
     } else operations.push({ name: word, words: [] });
   }
   if (operations.length === 0 || operations.some((operation) => operation.words.length === 0)) {
-    throw new BadCall("When using 'op' you must specify an operation name and at least one option");
+    throw new PcsUsageError("When using 'op' you must specify an operation name and at least one option");
   }
   return operations;
 }
@@ -248,7 +248,7 @@ export function checkOperationIds(cib: Element, operations: readonly Operation[]
   for (const operation of operations) {
     const id = operation.get('id');
     if (id === undefined || idComplaint(id) !== null) continue;
-    if (used.has(id) || freeId(cib, id) !== id) throw new LibraryFailure([error(`'${id}' already exists`)]);
+    if (used.has(id) || freeId(cib, id) !== id) throw new LibraryError([error(`'${id}' already exists`)]);
     used.add(id);
   }
 }

@@ -1,9 +1,9 @@
 import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { findResource, idOf, innerResources, parentResource } from './find';
 
 /** What ties a resource to others. */
@@ -164,8 +164,8 @@ function lines({ title, details, children }: Item): string[] {
 /** `pcs resource relations`: what a resource is tied to, as a tree. */
 export async function relations(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...more] = args;
-  if (id === undefined || more.length > 0) throw new BadCall();
+  if (id === undefined || more.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
-  if (!findResource(cib, id)) throw new CommandFailure(`resource '${id}' does not exist`);
+  if (!findResource(cib, id)) throw new PcsError(`resource '${id}' does not exist`);
   for (const line of lines(new Tree(cib, pcs.options.has('--full')).grow(id))) pcs.print(line);
 }

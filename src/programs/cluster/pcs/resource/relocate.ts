@@ -9,8 +9,8 @@ import { waitForIdle } from '../cib/live';
 import { newElement, removeElement, updateSet } from '../cib/nvset';
 import { constraintsOf } from '../constraint/common';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
-import { BadCall, command, type Router } from '../router';
+import { PcsError } from '../errors';
+import { command, PcsUsageError, type Router } from '../router';
 import { findResource, idOf, primitivesOf, resourcesOf } from './find';
 
 /** Constraints that relocation makes are called so. */
@@ -56,7 +56,7 @@ function chosen(cib: Element, ids: readonly string[]): Element[] {
   return ids.map((id) => {
     const resource = findResource(cib, id);
     if (!resource || resource.name === 'bundle') {
-      throw new CommandFailure(`unable to find a resource/clone/group: ${id}`);
+      throw new PcsError(`unable to find a resource/clone/group: ${id}`);
     }
     return resource;
   });
@@ -94,7 +94,7 @@ function relocate(dry: boolean) {
 }
 
 async function show(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   if (!childNamed(cib, 'configuration')) return;
   await pcs.flush();
@@ -105,7 +105,7 @@ async function show(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 async function clear(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   removeConstraints(pcs, cib);
   await pcs.push(cib);

@@ -5,7 +5,7 @@ import { plural } from '../../../kit/text';
 import { waitForIdle, waitSilently } from '../cib/live';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { LibraryFailure } from '../errors';
+import { LibraryError } from '../errors';
 import { compareText, error, info, quoteList } from '../reports';
 
 /** Nodes on which a resource runs, by what it is there: `running`, `promoted`, `unpromoted`. */
@@ -66,7 +66,7 @@ export async function waitAndReport(
     const parts = byRole(roles, quoteList);
     pcs.report(report(`resource '${id}' is ${parts.length === 0 ? 'not running on any node' : parts.join('; ')}`));
   }
-  if (pcs.hasErrors) throw new LibraryFailure();
+  if (pcs.hasErrors) throw new LibraryError();
 }
 
 function isMet(wanted: Expectation, roles: Whereabouts): boolean {

@@ -4,7 +4,7 @@ import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
 import { plural } from '../../../kit/text';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText, error, quoteList } from '../reports';
 import { editRole, switchRole } from './enable';
 import { findResource, idOf, innerResources, parentResource } from './find';
@@ -96,19 +96,18 @@ export async function disable(pcs: Pcs, args: string[]): Promise<void> {
   const { options } = pcs;
   const careful = options.has('--safe') || options.has('--no-strict');
   if (options.has('--brief') && !options.has('--simulate') && !careful)
-    throw new CommandFailure("'--brief' cannot be used without '--simulate' or '--safe'");
+    throw new PcsError("'--brief' cannot be used without '--simulate' or '--safe'");
   if (options.has('--simulate')) return simulateDisable(pcs, args);
   if (!careful) return switchRole(false, false)(pcs, args);
   if (options.has('-f'))
-    throw new CommandFailure(`'${options.has('--safe') ? '--safe' : '--no-strict'}' cannot be used with '-f'`);
+    throw new PcsError(`'${options.has('--safe') ? '--safe' : '--no-strict'}' cannot be used with '-f'`);
   return disableSafely(pcs, args);
 }
 
 /** `pcs resource safe-disable`. */
 export async function safeDisable(pcs: Pcs, args: string[]): Promise<void> {
   const { options } = pcs;
-  if (options.force && options.has('--simulate'))
-    throw new CommandFailure("'--force' cannot be used with '--simulate'");
+  if (options.force && options.has('--simulate')) throw new PcsError("'--force' cannot be used with '--simulate'");
   if (options.has('--simulate')) return simulateDisable(pcs, args);
   if (!options.force) return disableSafely(pcs, args);
   pcs.warn("option '--force' is specified therefore checks for disabling resource safely will be skipped");

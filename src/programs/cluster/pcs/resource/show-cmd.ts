@@ -1,6 +1,6 @@
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
-import { shellWord } from '../../../kit/text';
+import { quoteShellWord } from '../../../kit/text';
 import { pairsOf } from '../cib/nvset';
 import { compareText } from '../reports';
 import {
@@ -16,7 +16,7 @@ import { shownValue } from './operation';
 
 /** A word as Python quotes it for the shell. */
 export function shellQuote(word: string): string {
-  return shellWord(word, `'"'"'`);
+  return quoteShellWord(word, `'"'"'`);
 }
 
 const pair = (name: string, value: string) => shellQuote(`${name}=${value}`);

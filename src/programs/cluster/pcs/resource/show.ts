@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 import { pairsOf } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText, quoteList } from '../reports';
 import { quotePair } from '../text';
 import {
@@ -149,7 +149,7 @@ export function showConfig(stonith: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const format = pcs.options.value('--output-format') ?? 'text';
     if (!FORMATS.includes(format)) {
-      throw new CommandFailure(
+      throw new PcsError(
         `Unknown value '${format}' for '--output-format' option. Supported values are: ${quoteList(FORMATS)}`,
       );
     }
@@ -158,7 +158,7 @@ export function showConfig(stonith: boolean) {
     const found = args.length === 0 ? configured(cib, stonith) : named(cib, args, stonith);
     const missing = [...new Set(args)].filter((id) => !found.some((element) => idOf(element) === id));
     for (const id of missing.sort(compareText)) pcs.warn(`Unable to find ${what} '${id}'`);
-    if (args.length > 0 && found.length === 0) throw new CommandFailure(`No ${what} found`);
+    if (args.length > 0 && found.length === 0) throw new PcsError(`No ${what} found`);
     print(pcs, found, format, args.length > 0);
   };
 }

@@ -2,9 +2,9 @@ import type { Element } from '../../../../world/xml';
 import { childNamed, walk } from '../../../../xml/walk';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { crmMonFailure } from '../status/status';
 import { parseOptions } from '../text';
 import { findResource, idOf, innerResources } from './find';
@@ -22,7 +22,7 @@ function parseFilter(args: readonly string[], known: readonly string[]): Filter 
   const resource = first !== undefined && !first.includes('=') ? first : undefined;
   const options = parseOptions(resource === undefined ? args : args.slice(1));
   const unknown = [...options.keys()].find((name) => !known.includes(name));
-  if (unknown !== undefined) throw new BadCall(`Unknown option '${unknown}'`);
+  if (unknown !== undefined) throw new PcsUsageError(`Unknown option '${unknown}'`);
   return {
     resource,
     node: options.get('node'),
@@ -49,7 +49,7 @@ export async function cleanup(pcs: Pcs, args: string[]): Promise<void> {
   const lines = output(result).join('\n');
   if (result.status !== 0) {
     const what = resource === undefined ? 'resources' : `resource: ${resource}`;
-    throw new CommandFailure(`Unable to forget failed operations of ${what}\n${lines}`);
+    throw new PcsError(`Unable to forget failed operations of ${what}\n${lines}`);
   }
   if (lines !== '') pcs.note(lines);
 }
@@ -69,7 +69,7 @@ export async function refresh(pcs: Pcs, args: string[]): Promise<void> {
   const lines = output(result).join('\n');
   if (result.status !== 0) {
     const what = resource === undefined ? 'resources' : `resource: ${resource}`;
-    throw new CommandFailure(`Unable to delete history of ${what}\n${lines}`);
+    throw new PcsError(`Unable to delete history of ${what}\n${lines}`);
   }
   if (lines !== '') pcs.note(lines);
 }
@@ -121,7 +121,7 @@ export async function failcount(pcs: Pcs, args: string[]): Promise<void> {
   const filter = parseFilter(args, ['node', 'operation', 'interval']);
   const { resource, node, operation, interval } = filter;
   if (interval !== undefined && operation === undefined) {
-    throw new CommandFailure("If option 'interval' is specified, option 'operation' must be specified as well");
+    throw new PcsError("If option 'interval' is specified, option 'operation' must be specified as well");
   }
   const intervalMs = interval === undefined ? undefined : String(Number.parseInt(interval, 10) * 1000);
   const fits = (failures: Failures) =>
@@ -158,21 +158,21 @@ function printNode(pcs: Pcs, name: string, failures: readonly Failures[]): void 
 /** `pcs resource restart`. */
 export async function restart(pcs: Pcs, args: string[]): Promise<void> {
   const [id, node, ...more] = args;
-  if (id === undefined) throw new CommandFailure('You must specify a resource to restart');
+  if (id === undefined) throw new PcsError('You must specify a resource to restart');
   const cib = await pcs.cib();
-  if (more.length > 0) throw new BadCall();
+  if (more.length > 0) throw new PcsUsageError();
   const argv = ['crm_resource', '--restart', '--resource', id];
   const resource = findResource(cib, id);
   if (node !== undefined) {
     if (resource && resource.name !== 'clone' && resource.name !== 'master' && resource.name !== 'bundle') {
-      throw new CommandFailure('can only restart on a specific node for a clone or bundle');
+      throw new PcsError('can only restart on a specific node for a clone or bundle');
     }
     argv.push('--node', node);
   }
   const wait = pcs.options.wait();
   if (wait !== undefined && wait > 0) argv.push(`--timeout=${wait}`);
   const result = await runCrm(pcs, argv);
-  if (result.status !== 0) throw new CommandFailure(`${result.stderr}${result.stdout}`);
+  if (result.status !== 0) throw new PcsError(`${result.stderr}${result.stdout}`);
   pcs.note(`${id} successfully restarted`);
 }
 
@@ -188,19 +188,19 @@ const DEBUG: Readonly<Record<string, string>> = {
 export function debug(verb: string) {
   return async (pcs: Pcs, args: string[]): Promise<number> => {
     const [id, ...more] = args;
-    if (id === undefined) throw new CommandFailure(`You must specify a resource to ${verb}`);
-    if (more.length > 0) throw new BadCall();
+    if (id === undefined) throw new PcsError(`You must specify a resource to ${verb}`);
+    if (more.length > 0) throw new PcsUsageError();
     const cib = await pcs.cib();
     const resource = findResource(cib, id);
-    if (!resource) throw new CommandFailure(`unable to find a resource/clone/group/bundle: ${id}`);
+    if (!resource) throw new PcsError(`unable to find a resource/clone/group/bundle: ${id}`);
     if (resource.name === 'group') {
       const members = innerResources(resource).map(idOf).join(',');
-      throw new CommandFailure(`unable to ${verb} a group, try one of the group's resource(s) (${members})`);
+      throw new PcsError(`unable to ${verb} a group, try one of the group's resource(s) (${members})`);
     }
     if (resource.name !== 'primitive') {
       const [inner] = innerResources(resource);
       const kind = resource.name === 'bundle' ? 'bundle' : 'clone';
-      throw new CommandFailure(
+      throw new PcsError(
         `unable to ${verb} a ${kind}, try the ${kind}'s resource: ${inner === undefined ? '' : idOf(inner)}`,
       );
     }

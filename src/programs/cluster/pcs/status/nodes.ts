@@ -6,15 +6,15 @@ import { clusterNodes } from '../cib/nodes';
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../errors';
-import { BadCall } from '../router';
+import { PcsError } from '../errors';
+import { PcsUsageError } from '../router';
 
 const KINDS = ['Online', 'Standby', 'Standby with resource(s) running', 'Maintenance', 'Offline'] as const;
 
 /** `pcs status nodes [corosync | both | config]`. */
 export async function nodes(pcs: Pcs, args: string[]): Promise<void> {
   const [what] = args;
-  if (args.length > 1) throw new BadCall();
+  if (args.length > 1) throw new PcsUsageError();
   if (what === 'config') {
     pcs.options.allow('--corosync_conf', '-f');
     await printConfigured(pcs);
@@ -36,7 +36,7 @@ function printNames(pcs: Pcs, title: string, names: readonly string[]): void {
 function printCorosync(pcs: Pcs): void {
   const { world, machineName } = pcs.process;
   const membership = localMembership(world, machineName);
-  if (!membership) throw new CommandFailure('unable to get list of corosync nodes');
+  if (!membership) throw new PcsError('unable to get list of corosync nodes');
   const online = membership.members.map((member) => member.name);
   pcs.print('Corosync Nodes:');
   printNames(
@@ -64,7 +64,7 @@ async function printConfigured(pcs: Pcs): Promise<void> {
 
 async function printPacemaker(pcs: Pcs): Promise<void> {
   const mon = await runCrm(pcs, ['crm_mon', '--one-shot', '--output-as=xml', '--inactive']);
-  if (mon.status !== 0) throw new CommandFailure('error running crm_mon, is pacemaker running?');
+  if (mon.status !== 0) throw new PcsError('error running crm_mon, is pacemaker running?');
   const all = childNamed(parseXml(mon.stdout), 'nodes')?.children ?? [];
   const members = all.filter((node) => node.attributes.type === 'member');
   const remotes = all.filter((node) => node.attributes.type === 'remote');

@@ -3,8 +3,8 @@ import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../errors';
-import { BadCall, MissingValue } from '../router';
+import { PcsError } from '../errors';
+import { MissingValue, PcsUsageError } from '../router';
 import { parseOptions } from '../text';
 
 /** Lines of the resources' section of a crm_mon output, section title left out. */
@@ -35,8 +35,7 @@ export function resourcesStatus(stonith: boolean) {
     }
     if (node !== undefined) argv.push('--node', node);
     const mon = await runCrm(pcs, argv);
-    if (mon.status !== 0)
-      throw new CommandFailure(`unable to get cluster status from crm_mon\n${mon.stderr.trimEnd()}`);
+    if (mon.status !== 0) throw new PcsError(`unable to get cluster status from crm_mon\n${mon.stderr.trimEnd()}`);
     // Where it could read no CIB it says nothing, and calls that a success.
     if (mon.stdout === '') return;
     const all = resourceLines(mon.stdout);
@@ -66,7 +65,7 @@ function parseTarget(args: readonly string[], ids: readonly string[]): { id?: st
   const node = options.get('node');
   if (node === '') throw new MissingValue('node');
   const unknown = [...options.keys()].filter((name) => name !== 'node');
-  if (unknown.length > 0) throw new BadCall(`Unexpected option '${unknown[0]}'`);
+  if (unknown.length > 0) throw new PcsUsageError(`Unexpected option '${unknown[0]}'`);
   return { ...(id === undefined ? {} : { id }), ...(node === undefined ? {} : { node }) };
 }
 
@@ -79,5 +78,5 @@ function checkExists(cib: Element, id: string): void {
       if (known && element.attributes.id === id) return;
     }
   }
-  throw new CommandFailure(`resource or tag id '${id}' not found`);
+  throw new PcsError(`resource or tag id '${id}' not found`);
 }

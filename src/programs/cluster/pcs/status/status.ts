@@ -8,31 +8,31 @@ import { valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf, localConf } from '../corosync-conf';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { status as pcsdStatus, printPcsdStatus } from '../pcsd';
 import { clusterProperty } from '../property';
 import { loadQuorumConf } from '../quorum/conf';
 import { providerStatus } from '../quorum/provider';
 import { status as quorumStatus } from '../quorum/quorum';
 import { quoteList } from '../reports';
-import { BadCall, command, type Router } from '../router';
+import { command, PcsUsageError, type Router } from '../router';
 import { isTrue, parseBoolean } from '../text';
 import { nodes } from './nodes';
 import { resourcesStatus } from './resources';
 
 /** Lines of a failed crm_mon, as `pcs status` shows them. */
-export function crmMonFailure(stderr: string, extra: readonly string[] = []): CommandFailure {
+export function crmMonFailure(stderr: string, extra: readonly string[] = []): PcsError {
   const lines = [...extra, ...stderr.split('\n').filter((line) => line !== '')].map((line) => `  ${line}`);
-  return new CommandFailure(['error running crm_mon, is pacemaker running?', ...lines].join('\n'));
+  return new PcsError(['error running crm_mon, is pacemaker running?', ...lines].join('\n'));
 }
 
 async function full(pcs: Pcs, args: string[]): Promise<void> {
   const { options } = pcs;
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const live = pcs.store.file === null;
   if (live !== !options.has('--corosync_conf')) {
     const [first, second] = live ? ['--corosync_conf', '-f'] : ['-f', '--corosync_conf'];
-    throw new CommandFailure(`When '${first}' is specified, '${second}' must be specified as well`);
+    throw new PcsError(`When '${first}' is specified, '${second}' must be specified as well`);
   }
   const verbose = options.has('--full');
   const argv = ['crm_mon', '--one-shot'];
@@ -137,9 +137,9 @@ function daemonLines(machine: Machine): string[] {
 
 /** `pcs status cluster`: crm_mon up to the resources, one blank further in. */
 export async function clusterStatus(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const mon = await runCrm(pcs, ['crm_mon', '-1', '-r']);
-  if (mon.status !== 0) throw new CommandFailure('cluster is not currently running on this node');
+  if (mon.status !== 0) throw new PcsError('cluster is not currently running on this node');
   pcs.print('Cluster Status:');
   for (const line of mon.stdout.split('\n')) {
     if (line === 'Full List of Resources:' || line === 'Active Resources:') break;
@@ -150,7 +150,7 @@ export async function clusterStatus(pcs: Pcs, args: string[]): Promise<void> {
   try {
     conf = localConf(pcs);
   } catch (failure) {
-    if (!(failure instanceof CommandFailure)) throw failure;
+    if (!(failure instanceof PcsError)) throw failure;
     return;
   }
   pcs.print('');
@@ -162,14 +162,14 @@ export async function clusterStatus(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 async function corosync(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const result = await pcs.process.capture(['corosync-quorumtool', '-l']);
-  if (result.status !== 0) throw new CommandFailure('corosync not running');
+  if (result.status !== 0) throw new PcsError('corosync not running');
   pcs.raw(result.stdout);
 }
 
 async function xml(pcs: Pcs, args: string[]): Promise<number> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const result = await runCrm(pcs, ['crm_mon', '--one-shot', '--inactive', '--output-as', 'xml']);
   // pcs calls the tool by its path, and the answer says so.
   const answer = result.stdout.trim().replace('request="crm_mon ', 'request="/usr/sbin/crm_mon ');

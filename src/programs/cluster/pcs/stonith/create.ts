@@ -1,12 +1,12 @@
 import type { Pcs } from '../context';
-import { LibraryFailure } from '../errors';
+import { LibraryError } from '../errors';
 import { error } from '../reports';
 import { createResource, parseRequest } from '../resource/create';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 
 /** `pcs stonith create`. */
 export async function createStonith(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length < 2) throw new BadCall();
+  if (args.length < 2) throw new PcsUsageError();
   const request = parseRequest(pcs, args, ['op', 'meta']);
   if (request.place.kind === 'group') {
     pcs.deprecated('Option to group stonith resource is deprecated and will be removed in a future release.');
@@ -17,7 +17,7 @@ export async function createStonith(pcs: Pcs, args: string[]): Promise<void> {
         `Invalid stonith agent name '${request.agent}'. Agent name cannot contain the ':' character, do not use the 'stonith:' prefix. List of agents can be obtained by using command 'pcs stonith list'.`,
       ),
     );
-    throw new LibraryFailure();
+    throw new LibraryError();
   }
   await createResource(pcs, request, true);
 }

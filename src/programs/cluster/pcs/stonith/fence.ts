@@ -1,16 +1,16 @@
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { overridable } from '../reports';
-import { BadCall, command, type Router } from '../router';
+import { command, PcsUsageError, type Router } from '../router';
 
 /** `pcs stonith fence`. */
 export async function fence(pcs: Pcs, args: string[]): Promise<void> {
   const [node, ...rest] = args;
-  if (node === undefined || rest.length > 0) throw new CommandFailure('must specify one (and only one) node to fence');
+  if (node === undefined || rest.length > 0) throw new PcsError('must specify one (and only one) node to fence');
   const action = pcs.options.has('--off') ? '-F' : '-B';
   const result = await runCrm(pcs, ['stonith_admin', action, node]);
-  if (result.status !== 0) throw new CommandFailure(`unable to fence '${node}'\n${result.stdout}${result.stderr}`);
+  if (result.status !== 0) throw new PcsError(`unable to fence '${node}'\n${result.stdout}${result.stderr}`);
   pcs.note(`Node: ${node} fenced`);
 }
 
@@ -18,14 +18,14 @@ export async function fence(pcs: Pcs, args: string[]): Promise<void> {
 export async function confirm(pcs: Pcs, args: string[]): Promise<void> {
   const [node, ...rest] = args;
   if (node === undefined || rest.length > 0)
-    throw new CommandFailure('must specify one (and only one) node to confirm fenced');
+    throw new PcsError('must specify one (and only one) node to confirm fenced');
   const danger = `If node '${node}' is not powered off or it does have access to shared resources, data corruption and/or cluster failure may occur`;
   const { force } = pcs.options;
-  if (!force) throw new CommandFailure(`${danger}, use --force to override`);
+  if (!force) throw new PcsError(`${danger}, use --force to override`);
   pcs.report(overridable(danger, true));
   const result = await runCrm(pcs, ['stonith_admin', '-C', node]);
   if (result.status !== 0) {
-    throw new CommandFailure(`unable to confirm fencing of node '${node}'\n${result.stdout}${result.stderr}`.trimEnd());
+    throw new PcsError(`unable to confirm fencing of node '${node}'\n${result.stdout}${result.stderr}`.trimEnd());
   }
   pcs.print(`Node: ${node} confirmed fenced`);
 }
@@ -35,7 +35,7 @@ async function admin(pcs: Pcs, argv: readonly string[], what: string, data = fal
   const result = await runCrm(pcs, ['stonith_admin', ...argv]);
   const output = [result.stdout, result.stderr].map((text) => text.trimEnd()).filter((text) => text !== '');
   if (result.status !== 0) {
-    throw new CommandFailure(`Unable to ${what}: ${output.join('\n')}`);
+    throw new PcsError(`Unable to ${what}: ${output.join('\n')}`);
   }
   for (const text of output) {
     if (data) pcs.print(text);
@@ -44,17 +44,17 @@ async function admin(pcs: Pcs, argv: readonly string[], what: string, data = fal
 }
 
 async function historyShow(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 1) throw new BadCall();
+  if (args.length > 1) throw new PcsUsageError();
   await admin(pcs, ['--history', args[0] ?? '*', '--verbose'], 'show fence history', true);
 }
 
 async function historyCleanup(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 1) throw new BadCall();
+  if (args.length > 1) throw new PcsUsageError();
   await admin(pcs, ['--history', args[0] ?? '*', '--cleanup'], 'cleanup fence history');
 }
 
 async function historyUpdate(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   await admin(pcs, ['--history', '*', '--broadcast'], 'update fence history');
 }
 

@@ -5,10 +5,10 @@ import { clusterNodes } from '../cib/nodes';
 import { newElement } from '../cib/nvset';
 import { dropSection, sectionOf } from '../cib/section';
 import type { Pcs } from '../context';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText, error, overridable, quoteList, type Report } from '../reports';
 import { findResource } from '../resource/find';
-import { BadCall, command, type Router } from '../router';
+import { command, PcsUsageError, type Router } from '../router';
 import { parseOptions } from '../text';
 import { isPositiveInteger } from '../validate';
 
@@ -30,8 +30,7 @@ function parseTarget(word: string): Target {
   const text = word.slice(at + 1);
   if (kind === '' || kind === 'node') return { kind: 'node', text };
   if (kind === 'regexp') return { kind, text };
-  if (kind !== 'attrib')
-    throw new CommandFailure(`'${kind}' is not an allowed type for '${word}', use attrib, node, regexp`);
+  if (kind !== 'attrib') throw new PcsError(`'${kind}' is not an allowed type for '${word}', use attrib, node, regexp`);
   const [[name, value] = ['', '']] = [...parseOptions([text])];
   return { kind, name, value };
 }
@@ -106,7 +105,7 @@ export function levelLines(cib: Element): string[] {
 }
 
 async function config(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall(null, null, false, ['']);
+  if (args.length > 0) throw new PcsUsageError(null, null, false, ['']);
   for (const line of levelLines(await pcs.cib())) pcs.print(line);
 }
 
@@ -132,7 +131,7 @@ function badIds(ids: readonly string[], what: string): Report[] {
 
 async function add(pcs: Pcs, args: string[]): Promise<void> {
   const [index, word, ...rest] = args;
-  if (index === undefined || word === undefined || rest.length === 0) throw new BadCall();
+  if (index === undefined || word === undefined || rest.length === 0) throw new PcsUsageError();
   const target = parseTarget(word);
   const devices = splitDevices(pcs, rest);
   const cib = await pcs.cib();
@@ -181,9 +180,8 @@ function parseKeywords(words: readonly string[]): { target: string[]; stonith: s
     } else parsed[key].push(word);
   }
   const empty = (['target', 'stonith'] as const).filter((name) => seen.has(name) && parsed[name].length === 0);
-  if (empty.length > 0)
-    throw new CommandFailure(`Missing value after ${empty.map((name) => `'${name}'`).join(' and ')}`);
-  if (parsed.target.length > 1) throw new CommandFailure('At most one target can be specified');
+  if (empty.length > 0) throw new PcsError(`Missing value after ${empty.map((name) => `'${name}'`).join(' and ')}`);
+  if (parsed.target.length > 1) throw new PcsError('At most one target can be specified');
   return parsed;
 }
 
@@ -195,7 +193,7 @@ async function finish(pcs: Pcs, cib: Element, reports: readonly (Report | null)[
 
 async function deleteLevel(pcs: Pcs, args: string[]): Promise<void> {
   const [index, ...rest] = args;
-  if (index === undefined) throw new BadCall();
+  if (index === undefined) throw new PcsUsageError();
   if (rest.length > 0 && !rest.some((word) => word === 'target' || word === 'stonith')) {
     await deleteOldForm(pcs, index, rest);
     return;
@@ -233,9 +231,9 @@ async function deleteOldForm(pcs: Pcs, index: string, words: readonly string[]):
 
 async function clear(pcs: Pcs, args: string[]): Promise<void> {
   const words = parseKeywords(args);
-  if (words === undefined && args.length > 1) throw new BadCall();
+  if (words === undefined && args.length > 1) throw new PcsUsageError();
   if (words && words.target.length > 0 && words.stonith.length > 0) {
-    throw new CommandFailure("Only one of 'target' and 'stonith' can be used");
+    throw new PcsError("Only one of 'target' and 'stonith' can be used");
   }
   const cib = await pcs.cib();
   const [word] = args;
@@ -262,7 +260,7 @@ async function clearOldForm(pcs: Pcs, cib: Element, word: string): Promise<void>
 }
 
 async function verify(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
   const levels = levelsOf(cib);
   const unknown = unknownDevices(cib, levels.flatMap(devicesOf));

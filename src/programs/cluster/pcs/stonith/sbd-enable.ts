@@ -5,7 +5,7 @@ import { saveConf } from '../cluster/sync';
 import type { Pcs } from '../context';
 import { type CorosyncConf, localConf } from '../corosync-conf';
 import { error, quoteInOrder, type Report, warning } from '../reports';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { type Answer, askHosts, contactReport, type RemoteWork } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { isTrue, parseOptions } from '../text';
@@ -99,9 +99,9 @@ const RESTART = 'Cluster restart is required in order to apply these changes.';
 export async function enableSbd(pcs: Pcs, args: string[]): Promise<void> {
   const given = parseOptions(args, ['device', 'watchdog']);
   const [watchdog, disk] = [perNode(args, 'watchdog'), perNode(args, 'device')];
-  if (watchdog.all.length > 1) throw new BadCall('Multiple watchdog definitions.');
+  if (watchdog.all.length > 1) throw new PcsUsageError('Multiple watchdog definitions.');
   for (const [node, list] of watchdog.own)
-    if (list.length > 1) throw new BadCall(`Multiple watchdog definitions for node '${node}'`);
+    if (list.length > 1) throw new PcsUsageError(`Multiple watchdog definitions for node '${node}'`);
   const options = new Map(
     [...given].flatMap(([name, value]) =>
       name === 'device' || name === 'watchdog' ? [] : [[name.toUpperCase(), value] as const],
@@ -173,7 +173,7 @@ export async function enableSbd(pcs: Pcs, args: string[]): Promise<void> {
 
 /** `pcs stonith sbd disable` */
 export async function disableSbd(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const nodes = await online(pcs, localConf(pcs));
   await setWatchdogTimeout(pcs, '0');
   await switchService(pcs, nodes, 'disable');

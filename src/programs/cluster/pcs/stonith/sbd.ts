@@ -3,9 +3,9 @@ import { watchdogs } from '../../sbd/watchdog';
 import { pythonJson } from '../cluster/config';
 import type { Pcs } from '../context';
 import { localConf } from '../corosync-conf';
-import { CommandFailure } from '../errors';
+import { PcsError } from '../errors';
 import { compareText, error, quoteList, warning } from '../reports';
-import { BadCall, command, type Router } from '../router';
+import { command, PcsUsageError, type Router } from '../router';
 import { askHosts, contactReport } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { parseOptions } from '../text';
@@ -26,7 +26,7 @@ const NOT_SHARED = ['SBD_WATCHDOG_DEV', 'SBD_OPTS', 'SBD_PACEMAKER', 'SBD_DEVICE
 
 /** Dangerous work: only with --force. */
 function insist(pcs: Pcs, danger: string): void {
-  if (!pcs.options.force) throw new CommandFailure(`${danger}, use --force to override`);
+  if (!pcs.options.force) throw new PcsError(`${danger}, use --force to override`);
   pcs.warn(danger);
 }
 
@@ -38,7 +38,7 @@ interface NodeStatus {
 
 /** `pcs stonith sbd status` */
 async function status(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const known = readKnownHosts(pcs);
   const nodes = localConf(pcs).nodes.map(({ name }) => name);
   const answers = await askHosts(pcs, known, nodes, async (remote): Promise<NodeStatus> => {
@@ -76,13 +76,13 @@ async function disks(pcs: Pcs): Promise<void> {
 
 /** `pcs stonith sbd config`: what all nodes have in common stands first. */
 async function config(pcs: Pcs, args: string[]): Promise<void> {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const nodes = localConf(pcs).nodes.map(({ name }) => name);
   const answers = await askHosts(pcs, readKnownHosts(pcs), nodes, async ({ machine }) => [...readConfig(machine)]);
   for (const { host, contact } of answers)
     if (contact.kind !== 'connected') pcs.report(contactReport(host, contact, true));
   const [first] = answers.flatMap(({ value }) => (value ? [value] : []));
-  if (!first) throw new CommandFailure('No config obtained.');
+  if (!first) throw new PcsError('No config obtained.');
   for (const [name, value] of first) if (!NOT_SHARED.includes(name)) pcs.print(`${name}=${value}`);
   const perNode = (title: string, name: string) => {
     pcs.print(`\n${title}:`);
@@ -94,7 +94,7 @@ async function config(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 function localConfig(pcs: Pcs, args: string[]): void {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   pcs.print(pythonJson(Object.fromEntries(readConfig(pcs.process.machine))));
 }
 
@@ -103,7 +103,7 @@ async function setUp(pcs: Pcs, args: string[]): Promise<void> {
   const devices = args.filter((word) => word.startsWith('device=')).map((word) => word.slice('device='.length));
   const options = parseOptions(args, ['device']);
   options.delete('device');
-  if (devices.length === 0) throw new BadCall('No device defined');
+  if (devices.length === 0) throw new PcsUsageError('No device defined');
   const list = quoteList(devices);
   insist(pcs, `All current content on device(s) ${list} will be overwritten`);
   const names = Object.keys(TIMEOUTS);
@@ -130,7 +130,7 @@ async function setUp(pcs: Pcs, args: string[]): Promise<void> {
 /** `pcs stonith sbd device message` */
 async function message(pcs: Pcs, args: string[]): Promise<void> {
   const [device, node, type, ...rest] = args;
-  if (device === undefined || node === undefined || type === undefined || rest.length > 0) throw new BadCall();
+  if (device === undefined || node === undefined || type === undefined || rest.length > 0) throw new PcsUsageError();
   if (!MESSAGES.includes(type)) pcs.report(badValue('message', type, MESSAGES));
   pcs.stopOnErrors();
   const result = await pcs.process.capture(['sbd', '-d', device, 'message', node, type]);
@@ -142,7 +142,7 @@ async function message(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 function listWatchdogs(pcs: Pcs, args: string[]): void {
-  if (args.length > 0) throw new BadCall();
+  if (args.length > 0) throw new PcsUsageError();
   const found = watchdogs(pcs.process.machine);
   if (found.length === 0) pcs.note('No available watchdog');
   else pcs.print(['Available watchdog(s):', ...found.map(({ path }) => `  ${path}`)].join('\n'));
@@ -150,13 +150,13 @@ function listWatchdogs(pcs: Pcs, args: string[]): void {
 
 async function testWatchdog(pcs: Pcs, args: string[]): Promise<void> {
   const [path, ...rest] = args;
-  if (rest.length > 0) throw new BadCall();
+  if (rest.length > 0) throw new PcsUsageError();
   insist(pcs, 'This operation is expected to force-reboot this system without following any shutdown procedures');
   pcs.note('System will reset shortly');
   await pcs.flush();
   const result = await pcs.process.capture(['sbd', ...(path === undefined ? [] : ['-w', path]), 'test-watchdog']);
-  if (result.status === 0) throw new CommandFailure('System should have been reset already');
-  throw new CommandFailure(`Unable to initialize test of the watchdog: ${result.stdout.trim().split('\n').at(-1)}`);
+  if (result.status === 0) throw new PcsError('System should have been reset already');
+  throw new PcsError(`Unable to initialize test of the watchdog: ${result.stdout.trim().split('\n').at(-1)}`);
 }
 
 /** `pcs stonith sbd` */

@@ -13,7 +13,7 @@ import { localConf } from '../corosync-conf';
 import { compareText, error, info, quoteList, type Report } from '../reports';
 import { findResource, isStonith, notFound } from '../resource/find';
 import { whereRunning } from '../resource/running';
-import { BadCall } from '../router';
+import { PcsUsageError } from '../router';
 import { askHosts, contactReport, type RemoteHost } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
 import { groupByKeywords, wordsOf } from '../text';
@@ -32,18 +32,18 @@ interface Change {
 
 function readChange(args: readonly string[]): Change {
   const [id, ...words] = args;
-  if (id === undefined || words.length === 0) throw new BadCall();
+  if (id === undefined || words.length === 0) throw new PcsUsageError();
   const groups = groupByKeywords(words, KEYWORDS);
   for (const keyword of KEYWORDS)
-    if ((groups.get(keyword)?.length ?? 0) > 1) throw new BadCall(`'${keyword}' cannot be used more than once`);
+    if ((groups.get(keyword)?.length ?? 0) > 1) throw new PcsUsageError(`'${keyword}' cannot be used more than once`);
   const given = KEYWORDS.filter((keyword) => groups.has(keyword));
   const isWrong =
     given.length === 0 ||
     (given.includes('set') && given.length > 1) ||
     given.some((keyword) => wordsOf(groups, keyword).length === 0);
-  if (wordsOf(groups, '').length > 0) throw new BadCall();
+  if (wordsOf(groups, '').length > 0) throw new PcsUsageError();
   if (isWrong)
-    throw new BadCall(
+    throw new PcsUsageError(
       null,
       'You must specify either list of set devices or at least one device for add or delete/remove devices',
       true,

@@ -80,7 +80,7 @@ function loadLoopback(world: World, machine: Machine, manager: ManagerState): vo
   machine.network.activeConnections.lo = uuid;
 }
 
-/** Reads all profile files anew: what `nmcli connection reload` does. Connections that are active stay so. */
+/** Reads all profile files again: what `nmcli connection reload` does. Connections that are active stay so. */
 export function reloadProfiles(machine: Machine, manager: ManagerState): void {
   const directory = lookup(machine, PROFILE_DIRECTORY);
   const names = directory?.kind === 'directory' ? listDirectory(machine, PROFILE_DIRECTORY) : [];

@@ -11,7 +11,7 @@ import {
   chooseFields,
   formatTable,
   formatValue,
-  InvalidField,
+  InvalidFieldError,
   NmcliError,
   type Row,
   type Style,
@@ -58,7 +58,7 @@ export async function listDevices({ process, style }: Context): Promise<number> 
   try {
     fields = chooseFields(style, FIELDS, COMMON);
   } catch (error) {
-    if (!(error instanceof InvalidField)) throw error;
+    if (!(error instanceof InvalidFieldError)) throw error;
     throw new NmcliError(`Error: 'device status': ${error.message}`, status.invalidInput);
   }
   const rows = devicesOf(process).map((entry): Row => {

@@ -5,7 +5,7 @@ import { connectIfWanted } from '../manager/autoconnect';
 import { type Context, managerOf, requireRoot } from './context';
 import { connectionName, devicesOf } from './device';
 import { linkRoutesV6, routesOfDevice } from './iproutes';
-import { chooseFields, formatTable, InvalidField, NmcliError, status } from './output';
+import { chooseFields, formatTable, InvalidFieldError, NmcliError, status } from './output';
 
 const FIELDS = [
   'RUNNING',
@@ -49,7 +49,7 @@ export async function showGeneral({ process, style }: Context): Promise<number> 
   try {
     fields = chooseFields(style, FIELDS, COMMON);
   } catch (error) {
-    if (!(error instanceof InvalidField)) throw error;
+    if (!(error instanceof InvalidFieldError)) throw error;
     throw new NmcliError(`Error: only these fields are allowed: ${FIELDS.join(',')}`, status.invalidInput);
   }
   const { state, connectivity } = overallState(process);

@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../../../shell/process';
 import { getopt } from '../../../kit/dialects';
 import { type Dialect, optionList } from '../../../kit/options';
-import { readCall } from '../../../kit/program';
+import { parseCommandLine } from '../../../kit/program';
 import { findVerb, wordsAfter } from '../../../kit/verbs';
 import { type Context, notUnderstood } from './context';
 import { overview } from './general';
@@ -29,7 +29,7 @@ const OPTIONS = optionList(
 const dialect: Dialect = {
   ...getopt,
   names: 'first',
-  oneDash: true,
+  singleDash: true,
   ignoresValues: true,
   status: status.invalidInput,
   say: ({ kind, word }) =>
@@ -89,7 +89,7 @@ function apply(style: Style, option: string, value: string): void {
 /** nmcli: the command line of NetworkManager. */
 export const nmcli: Program = async (process) => {
   const answers = { help: USAGE, version: version(process) };
-  const given = await readCall(process, { options: OPTIONS, dialect, order: 'first', answers });
+  const given = await parseCommandLine(process, { options: OPTIONS, dialect, order: 'first', answers });
   if (typeof given === 'number') return given;
   const style: Style = {
     mode: 'tabular',

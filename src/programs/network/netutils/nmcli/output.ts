@@ -62,7 +62,7 @@ export function chooseFields(style: Style, all: readonly string[], common: reado
     else if (name.toLowerCase() === 'common') chosen.push(...common);
     else {
       const found = all.find((field) => field.toLowerCase() === name.toLowerCase());
-      if (!found) throw new InvalidField(name, all);
+      if (!found) throw new InvalidFieldError(name, all);
       chosen.push(found);
     }
   }
@@ -70,7 +70,7 @@ export function chooseFields(style: Style, all: readonly string[], common: reado
 }
 
 /** A field that doesn't exist; the command says in which words. */
-export class InvalidField extends Error {
+export class InvalidFieldError extends Error {
   constructor(field: string, all: readonly string[]) {
     super(`invalid field '${field}'; allowed fields: ${all.join(',')}`);
   }

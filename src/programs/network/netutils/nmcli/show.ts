@@ -9,7 +9,7 @@ import {
   chooseFields,
   formatTable,
   formatValue,
-  InvalidField,
+  InvalidFieldError,
   NmcliError,
   type Row,
   type Style,
@@ -75,7 +75,7 @@ async function list({ process, style }: Context, onlyActive: boolean): Promise<n
   try {
     fields = chooseFields(style, FIELDS, COMMON);
   } catch (error) {
-    if (!(error instanceof InvalidField)) throw error;
+    if (!(error instanceof InvalidFieldError)) throw error;
     throw new NmcliError(`Error: 'connection show': ${error.message}`, status.invalidInput);
   }
   const { machine } = process;

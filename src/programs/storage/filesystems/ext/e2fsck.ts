@@ -5,7 +5,7 @@ import { programName } from '../../../kit/program';
 import { optionLines } from '../../../kit/usage';
 import { RawDevice } from '../../storage-utils/raw-device';
 import { type Found, filesystemOn, timeOf } from '../device';
-import { mended, orphansOf } from '../repair';
+import { orphansOf, repaired } from '../repair';
 import { BAD_MAGIC, banner, cannotOpen, describeOccupant } from './messages';
 import { FIRST_INODE, inodesOf, superblockOf, usedOf } from './superblock';
 
@@ -96,17 +96,17 @@ class Check {
       for (const [problem = '', question = ''] of problems)
         if (!(await this.#agrees(problem, question))) isWhole = false;
     }
-    return isWhole ? mended(this.found, orphans, timeOf(this.process)) : undefined;
+    return isWhole ? repaired(this.found, orphans, timeOf(this.process)) : undefined;
   }
 
   async run(isForced: boolean): Promise<number> {
     const { found, name } = this;
     const superblock = superblockOf(found);
     const now = timeOf(this.process);
-    const room = Math.floor(this.disk.device.size / superblock.blockSize);
-    if (superblock.blocks > room) {
+    const available = Math.floor(this.disk.device.size / superblock.blockSize);
+    if (superblock.blocks > available) {
       await this.#agrees(
-        `The filesystem size (according to the superblock) is ${superblock.blocks} blocks\nThe physical size of the device is ${room} blocks\nEither the superblock or the partition table is likely to be corrupt!`,
+        `The filesystem size (according to the superblock) is ${superblock.blocks} blocks\nThe physical size of the device is ${available} blocks\nEither the superblock or the partition table is likely to be corrupt!`,
         'Abort',
       );
       return FAILED;

@@ -1,5 +1,5 @@
 import { refuse, tool } from '../../../kit/errors';
-import { type Given, letters } from '../../../kit/options';
+import { letters, type ParsedArgs } from '../../../kit/options';
 import { programName } from '../../../kit/program';
 import { wrap } from '../../../kit/wrap';
 import { RawDevice } from '../../storage-utils/raw-device';
@@ -39,7 +39,7 @@ function withFeatures(superblock: Superblock, lists: readonly string[], journal:
 }
 
 /** It asks before it overwrites something only where someone is there to answer. */
-async function checkUnused(disk: RawDevice, given: Given): Promise<void> {
+async function checkUnused(disk: RawDevice, given: ParsedArgs): Promise<void> {
   const { stdin, stdout } = disk.process;
   const old = describeOccupant(disk);
   if (old && stdin.isTerminal && stdout.isTerminal && !given.has('F')) {

@@ -36,19 +36,19 @@ export const resize2fs = tool({ options: letters('fMPp'), usage: `${USAGE}\n` },
   if (given.has('P')) return stdout.write(`Estimated minimum size of the filesystem: ${least}\n`);
   const isChecked = found.generation === old.checkedGeneration && found.writers.length === 0 && !found.damage;
   if (!mount && !isChecked && !given.has('f')) refuse(`Please run 'e2fsck -f ${path}' first.\n`);
-  const room = (Math.floor(disk.device.size / BLOCK) * BLOCK) / old.blockSize;
+  const available = (Math.floor(disk.device.size / BLOCK) * BLOCK) / old.blockSize;
   const wanted =
     asked === undefined
-      ? room
+      ? available
       : Math.floor(
           (readSize(asked, old.blockSize) || refuse(`resize2fs: Invalid new size: ${asked}\n`)) / old.blockSize,
         );
   const blocks = given.has('M') ? least : usableBlocks(old, wanted);
   const told = (count: number) => `${count} (${old.blockSize / 1024}k) blocks`;
   if (blocks < least) refuse(`resize2fs: New size smaller than minimum (${least})\n`);
-  if (wanted > room)
+  if (wanted > available)
     refuse(
-      `The containing partition (or device) is only ${told(room)}.\nYou requested a new size of ${wanted} blocks.\n`,
+      `The containing partition (or device) is only ${told(available)}.\nYou requested a new size of ${wanted} blocks.\n`,
     );
   if (blocks === old.blocks) return stderr.write(`The filesystem is already ${told(blocks)} long.  Nothing to do!\n\n`);
   const superblock = { ...old, blocks, reserved: Math.floor((old.reserved * blocks) / old.blocks) };

@@ -21,7 +21,7 @@ export type Superblock = {
   blocks: number;
   inodesPerGroup: number;
   journal: number;
-  /** Behind each copy of the superblock: the descriptors of the groups, and room for those of a thousand times as many. */
+  /** Blocks after each superblock copy: the group descriptors, and a reserve for a thousand times as many groups. */
   descriptors: number;
   /** For root alone. */
   reserved: number;

@@ -3,7 +3,7 @@ import { refuse, tool } from '../../../kit/errors';
 import { letters } from '../../../kit/options';
 import { RawDevice } from '../../storage-utils/raw-device';
 import { filesystemOn, timeOf } from '../device';
-import { mended, orphansOf } from '../repair';
+import { orphansOf, repaired } from '../repair';
 import { VERSION } from './version';
 
 const CHECK_USAGE = 'Usage: fsck.fat [-a|-p|-y|-n] DEVICE';
@@ -27,7 +27,7 @@ export const fsckFat = tool(
         writes ? '\n*** Filesystem was changed ***\nWriting changes.\n' : '\nLeaving filesystem unchanged.\n',
       );
       const orphans = orphansOf(found, 0, (number) => `FSCK${String(number).padStart(4, '0')}.REC`);
-      const failure = writes && (await disk.write(mended(found, orphans, timeOf(process))));
+      const failure = writes && (await disk.write(repaired(found, orphans, timeOf(process))));
       if (failure) refuse(`closing filesystem:${failure}`);
     }
     const { bytes, inodes } = weightOf(found.tree);

@@ -1,14 +1,14 @@
 import type { Process } from '../../../../shell/process';
 import { refuse } from '../../../kit/errors';
-import { type Given, type Option, optionList } from '../../../kit/options';
-import type { Call } from '../../../kit/program';
+import { type Option, optionList, type ParsedArgs } from '../../../kit/options';
+import type { CommandSpec } from '../../../kit/program';
 import { optionLines } from '../../../kit/usage';
 
 /** Most of these programs fail with -1. */
 export const FAILED = 255;
 
 /** How a program of gfs2-utils is called. */
-export function callOf(synopsis: string, ...lines: string[]): Call {
+export function callOf(synopsis: string, ...lines: string[]): CommandSpec {
   const options: readonly Option[] = optionList(...lines, '-h', '-V');
   const answers = {
     h: `Usage:\n    ${synopsis}\n\nOptions:\n${optionLines(options)}`,
@@ -19,7 +19,7 @@ export function callOf(synopsis: string, ...lines: string[]): Call {
 
 /** The number of an option, within limits. */
 export function numberOf(
-  given: Given,
+  given: ParsedArgs,
   letter: string,
   least: number,
   most: number,
@@ -33,7 +33,7 @@ export function numberOf(
 
 /** Prints unless -q was given. */
 export const sayer =
-  ({ stdout }: Process, given: Given) =>
+  ({ stdout }: Process, given: ParsedArgs) =>
   (text: string) =>
     stdout.write(given.has('q') ? '' : text);
 

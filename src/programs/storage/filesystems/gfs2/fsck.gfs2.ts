@@ -1,7 +1,7 @@
 import { refuse, tool } from '../../../kit/errors';
 import { RawDevice } from '../../storage-utils/raw-device';
 import { alter, filesystemOn, timeOf } from '../device';
-import { mended, orphansOf } from '../repair';
+import { orphansOf, repaired } from '../repair';
 import { agrees, callOf, sayer } from './call';
 import { superblockOf } from './superblock';
 
@@ -80,7 +80,7 @@ export const fsckGfs2 = tool({ ...CALL, status: MISUSED }, async (process, given
     if (hasFaults) await say('Writing changes to disk\n');
     const lockproto = superblock.lockproto.replace('fsck_', 'lock_');
     const failure = await disk.write({
-      ...mended(found, orphans, timeOf(process)),
+      ...repaired(found, orphans, timeOf(process)),
       superblock: { ...superblock, lockproto },
     });
     if (failure) refuse(`${path}: ${failure}`, FAILED);

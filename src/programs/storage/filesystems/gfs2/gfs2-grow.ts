@@ -1,6 +1,6 @@
 import type { Process } from '../../../../shell/process';
 import { attempt, refuse, tool } from '../../../kit/errors';
-import type { Given } from '../../../kit/options';
+import type { ParsedArgs } from '../../../kit/options';
 import { MIB } from '../device';
 import { callOf, FAILED, sayer } from './call';
 import { openMounted } from './mounted';
@@ -8,7 +8,7 @@ import { planGroups, superblockOf } from './superblock';
 
 const LEAST_GROUP = 32 * MIB;
 
-async function grow(process: Process, given: Given, path: string): Promise<void> {
+async function grow(process: Process, given: ParsedArgs, path: string): Promise<void> {
   const { mount, disk, found, save } = await openMounted(process, path, 0);
   const { blockSize } = superblockOf(found);
   const [start, blocks] = [found.size / blockSize + 1, Math.floor(disk.device.size / blockSize)];

@@ -2,7 +2,7 @@ import { look, normalizePath, realPath } from '../../../../machine/files';
 import { BLOCK } from '../../../../storage/filesystem';
 import { refuse, tool } from '../../../kit/errors';
 import { labels } from '../../../kit/labels';
-import type { Given } from '../../../kit/options';
+import type { ParsedArgs } from '../../../kit/options';
 import { isUuid, newUuid, RawDevice } from '../../storage-utils/raw-device';
 import { filesystemOn, format, labelled, MIB, occupant } from '../device';
 import { agrees, callOf, FAILED, numberOf, sayer } from './call';
@@ -41,7 +41,7 @@ const JOURNAL_SIZES = [
 /** Journals are written block by block, so this mkfs takes long enough to be interrupted. */
 const MS_PER_MIB = 10;
 
-function readWishes(given: Given) {
+function readWishes(given: ParsedArgs) {
   const lockproto = given.value('p') ?? 'lock_dlm';
   const locktable = given.value('t') ?? '';
   checkProtocol(lockproto, FAILED);
@@ -112,11 +112,11 @@ export const mkfsGfs2 = tool(CALL, async (process, given) => {
   if (disk.isBusy) refuse(`${path}: Device or resource busy`);
   if (occupant(disk)) await process.stdout.write(`It appears to contain ${occupant(disk)}\n`);
   const sized = (bytes: number) => `${(bytes / 2 ** 30).toFixed(2)} GB (${Math.floor(bytes / blockSize)} blocks)`;
-  const room = Math.floor(disk.device.size / blockSize);
+  const available = Math.floor(disk.device.size / blockSize);
   if (count !== undefined && !/^\d+$/.test(count)) refuse('More than one device specified (try -h for help)', FAILED);
-  if (Number(count) > room)
+  if (Number(count) > available)
     refuse(`Specified size is bigger than the device.\nDevice size: ${sized(disk.device.size)}`, FAILED);
-  const { layout, mib, groups } = plan(wishes, Number(count ?? room));
+  const { layout, mib, groups } = plan(wishes, Number(count ?? available));
   await process.stdout.write(warning(disk));
   if (!given.has('O') && !(await agrees(process, 'Are you sure you want to proceed? [y/n] '))) return FAILED;
 

@@ -43,9 +43,9 @@ export const bitmapBlocks = (blocks: number, blockSize: number): number =>
 
 /** Resource groups of one size for the blocks from `start` to the device's end. Each has a multiple of four data blocks. */
 export function planGroups(start: number, blocks: number, blockSize: number, mib = GROUP_MIB) {
-  const room = blocks - start - 1;
-  const count = Math.ceil((room * blockSize) / (mib * MIB));
-  const length = Math.floor(room / count);
+  const available = blocks - start - 1;
+  const count = Math.ceil((available * blockSize) / (mib * MIB));
+  const length = Math.floor(available / count);
   const bitmap = bitmapBlocks(length, blockSize);
   const spare = (length - bitmap) % 4;
   return { count, bitmap, data: count * (length - bitmap - spare), end: blocks - 1 - spare };

@@ -4,7 +4,7 @@ import type { Process } from '../../../../shell/process';
 import { BLOCK } from '../../../../storage/filesystem';
 import { getopt } from '../../../kit/dialects';
 import { refuse, tool } from '../../../kit/errors';
-import { type Dialect, type Given, letters } from '../../../kit/options';
+import { type Dialect, letters, type ParsedArgs } from '../../../kit/options';
 import { imageSize } from '../../../kit/size';
 import { isUuid, newUuid, RawDevice } from '../../storage-utils/raw-device';
 import { format, labelled, MIB, occupant } from '../device';
@@ -66,7 +66,7 @@ const SETTINGS: Readonly<Record<string, readonly [least: number, most: number, f
 
 type Settings = ReadonlyMap<string, string>;
 
-function readSettings({ given }: Given): Settings {
+function readSettings({ given }: ParsedArgs): Settings {
   const settings = new Map<string, string>();
   for (const { key, value } of given) {
     for (const setting of key === 'L' ? [] : (value?.split(',') ?? [])) {
@@ -91,14 +91,14 @@ function numberOf(settings: Settings, name: string, block = BLOCK): number | und
   return number;
 }
 
-function plan(process: Process, settings: Settings, room: number): Geometry {
+function plan(process: Process, settings: Settings, available: number): Geometry {
   const bsize = numberOf(settings, '-b size') ?? BLOCK;
-  const [size = room, agsize, agcount, log] = ['-d size', '-d agsize', '-d agcount', '-l size'].map((name) =>
+  const [size = available, agsize, agcount, log] = ['-d size', '-d agsize', '-d agcount', '-l size'].map((name) =>
     numberOf(settings, name, bsize),
   );
-  if (size > room)
+  if (size > available)
     wrong(
-      `size ${settings.get('-d size')} specified for data subvolume is too large, maximum is ${Math.floor(room / bsize)} blocks`,
+      `size ${settings.get('-d size')} specified for data subvolume is too large, maximum is ${Math.floor(available / bsize)} blocks`,
     );
   const geometry = usualGeometry(process, size, bsize);
   for (const [name, [, , field]] of Object.entries(SETTINGS))

@@ -4,7 +4,7 @@ import { optionList } from '../../../kit/options';
 import { optionLines } from '../../../kit/usage';
 import { RawDevice } from '../../storage-utils/raw-device';
 import { filesystemOn, isReadOnly, timeOf } from '../device';
-import { mended, orphansOf } from '../repair';
+import { orphansOf, repaired } from '../repair';
 import { FATAL, geometryOf, groupsOf, versionOf } from './geometry';
 import { mustReplay } from './xfs-admin';
 
@@ -70,7 +70,7 @@ export const xfsRepair = tool({ options: OPTIONS, usage: USAGE }, async (process
   );
   if (writes) {
     await say('Phase 5 - rebuild AG headers and trees...', '- reset superblock...');
-    const failure = await disk.write(mended(found, orphans, timeOf(process)));
+    const failure = await disk.write(repaired(found, orphans, timeOf(process)));
     if (failure) refuse(`xfs_repair: pwrite failed: ${failure}`);
   } else await process.stdout.write('No modify flag set, skipping phase 5\n');
   await say(

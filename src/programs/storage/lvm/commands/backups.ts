@@ -2,7 +2,7 @@ import { normalizePath, readFile } from '../../../../machine/files';
 import { ParseError, parseText, type Section } from '../../../../storage/lvm/text';
 import type { VolumeGroup } from '../../../../world/lvm';
 import { backupPath, groupIn } from '../backup';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 
 export const FILE = '-f, --file=String  instead of /etc/lvm/backup/VG; %s stands for the VG';
 
@@ -15,6 +15,6 @@ export function readBackup({ machine }: Session, path: string): { tree: Section;
     return { tree, vg: groupIn(tree) };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
-    throw new Failure(error.message, "Couldn't read volume group metadata from file.");
+    throw new LvmError(error.message, "Couldn't read volume group metadata from file.");
   }
 }

@@ -2,7 +2,7 @@ import { readFileIfThere, writeFile } from '../../../../machine/files';
 import { type DeviceEntry, devicesFilePath, isSameDevice, readDevicesFile } from '../../../../storage/lvm/devices-file';
 import type { Scanned } from '../../../../storage/lvm/scan';
 import { dateText } from '../dates';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 
 export const lineOf = (entry: DeviceEntry) =>
   Object.entries(entry)
@@ -12,7 +12,7 @@ export const entriesOf = ({ machine, config }: Session) => readDevicesFile(machi
 
 export function requirePath({ config }: Session): string {
   const path = devicesFilePath(config);
-  if (path === undefined) throw new Failure('Devices file not enabled.');
+  if (path === undefined) throw new LvmError('Devices file not enabled.');
   return path;
 }
 

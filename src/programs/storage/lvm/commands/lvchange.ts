@@ -5,7 +5,7 @@ import { AUTOACTIVATION, type Command, SELECT, TAGS } from '../command';
 import { commit } from '../commit';
 import { requireLock } from '../locks';
 import { retagged, splitName } from '../names';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { eachVolume } from '../targets';
 import { namesSome, PERMISSION, SKIP } from './volumes';
 
@@ -15,7 +15,7 @@ function changeProperties(lvm: Session, group: Group, lv: LogicalVolume): void {
   const name = `${group.vg.name}/${lv.name}`;
   const permission = lvm.given.value('permission');
   if (permission === (lv.writable ? 'rw' : 'r'))
-    throw new Failure(`Logical volume ${name} is already ${lv.writable ? 'writable' : 'read only'}.`);
+    throw new LvmError(`Logical volume ${name} is already ${lv.writable ? 'writable' : 'read only'}.`);
   requireLock(lvm, group.vg, lv, 'ex');
   if (permission) lv.writable = permission === 'rw';
   lv.activationSkip = lvm.flag('setactivationskip') ?? lv.activationSkip;

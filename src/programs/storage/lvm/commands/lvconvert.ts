@@ -6,17 +6,17 @@ import { type Command, takes } from '../command';
 import { commit } from '../commit';
 import { requireLock } from '../locks';
 import { volumeOf } from '../report/fields';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { eachVolume, WRITE } from '../targets';
 
 function merge(lvm: Session, group: Group, lv: LogicalVolume): void {
   const { vg, origin, store, open } = volumeOf(lvm, group, lv);
   const [name, target] = [lv.name, lv.origin].map((each) => `${vg.name}/${each}`);
-  if (!origin) throw new Failure(`${name} is not a mergeable logical volume.`);
-  if (store?.invalid) throw new Failure(`Unable to merge invalidated snapshot LV ${name}.`);
+  if (!origin) throw new LvmError(`${name} is not a mergeable logical volume.`);
+  if (store?.invalid) throw new LvmError(`Unable to merge invalidated snapshot LV ${name}.`);
   const earlier = snapshotsOf(vg, origin).find(({ merging }) => merging);
   if (earlier)
-    throw new Failure(
+    throw new LvmError(
       `Cannot merge snapshot ${name} into the origin ${target} with merging snapshot ${vg.name}/${earlier.name}.`,
     );
   requireLock(lvm, vg, lv, 'ex');

@@ -5,13 +5,14 @@ import { deviceOf, extentsPlace } from '../../../../storage/lvm/mapper';
 import { extentsIn, freeExtents, type Group, volumeNamed } from '../../../../storage/lvm/metadata';
 import { WHOLE } from '../../../../storage/medium';
 import type { LogicalVolume, VolumeGroup } from '../../../../world/lvm';
+import { UsageError } from '../../../kit/options';
 import { ACTIVATE, IGNORE_SKIP, setActive } from '../activation';
 import { allocate, amountOf, spaceOn } from '../allocation';
 import { ADD_TAG, AUTOACTIVATION, type Command, takes } from '../command';
 import { commit, requireUnchanged } from '../commit';
 import { holdLock, requireLock } from '../locks';
 import { checkNewVolumeName, newUuid, retagged, splitName } from '../names';
-import { Failure, Misuse, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { namedGroup, WRITE } from '../targets';
 import { confirmWiping } from '../wiping';
@@ -23,7 +24,7 @@ function nameFor({ given }: Session, vg: VolumeGroup): string {
   const numbers = vg.lvs.map(({ name }) => Number(/^lvol(\d+)$/.exec(name)?.[1] ?? -1));
   const [first, second] = splitName(given.value('name') ?? `lvol${Math.max(-1, ...numbers) + 1}`);
   if (second !== undefined && first !== vg.name)
-    throw new Misuse(`Please use a single volume group name ("${vg.name}" or "${first}").`);
+    throw new UsageError(`Please use a single volume group name ("${vg.name}" or "${first}").`);
   checkNewVolumeName(vg, second ?? first);
   return second ?? first;
 }
@@ -34,11 +35,11 @@ function giveExtents(lvm: Session, group: Group, lv: LogicalVolume): void {
   const { extents: asked, isRounded, isShare } = amountOf(lvm, vg, lv, space);
   const extents = isShare ? Math.min(asked, extentsIn(space)) : asked;
   if (extents === 0 && isShare)
-    throw new Failure('Calculated size of logical volume is 0 extents. Needs to be larger.');
-  if (extents === 0) throw new Misuse(`--${lvm.given.has('size') ? 'size' : 'extents'} may not be zero.`);
+    throw new LvmError('Calculated size of logical volume is 0 extents. Needs to be larger.');
+  if (extents === 0) throw new UsageError(`--${lvm.given.has('size') ? 'size' : 'extents'} may not be zero.`);
   if (isRounded) lvm.say(`Rounding up size to full physical extent ${sizeText(extents * vg.extentSize)}`);
   if (extents > freeExtents(vg))
-    throw new Failure(
+    throw new LvmError(
       `Volume group "${vg.name}" has insufficient free space (${freeExtents(vg)} extents): ${extents} required.`,
     );
   allocate(lv.segments, extents, space);
@@ -48,8 +49,8 @@ function giveExtents(lvm: Session, group: Group, lv: LogicalVolume): void {
 function makeSnapshot(lvm: Session, group: Group, lv: LogicalVolume): void {
   const { vg } = group;
   const origin = volumeNamed(vg, lv.origin);
-  if (!origin) throw new Failure(`Snapshot origin LV ${lv.origin} not found in Volume group ${vg.name}.`);
-  if (origin.origin) throw new Failure('Snapshots of snapshots are not supported.');
+  if (!origin) throw new LvmError(`Snapshot origin LV ${lv.origin} not found in Volume group ${vg.name}.`);
+  if (origin.origin) throw new LvmError('Snapshots of snapshots are not supported.');
   requireLock(lvm, vg, origin, 'ex');
   giveExtents(lvm, group, lv);
   requireUnchanged(lvm, group);
@@ -63,7 +64,7 @@ function makeSnapshot(lvm: Session, group: Group, lv: LogicalVolume): void {
       used: 0,
     });
   });
-  if (failure) throw new Failure('Aborting. Failed to wipe snapshot exception store.');
+  if (failure) throw new LvmError('Aborting. Failed to wipe snapshot exception store.');
   if (active) holdLock(lvm, vg, origin, 'ex');
   commit(lvm, group, [origin]);
 }
@@ -73,7 +74,7 @@ async function wipeStart(lvm: Session, group: Group, lv: LogicalVolume): Promise
   const name = `${group.vg.name}/${lv.name}`;
   if (lvm.flag('zero') === false || !lv.writable) return lvm.warn(`WARNING: Logical volume ${name} not zeroed.`);
   if (!isListed(lvm.config, 'volume_list', group.vg, lv))
-    throw new Failure(`Volume ${name} is not active locally (volume_list activation filter?).`, NOT_WIPED);
+    throw new LvmError(`Volume ${name} is not active locally (volume_list activation filter?).`, NOT_WIPED);
   if (lvm.flag('wipesignatures') ?? true)
     await confirmWiping(
       lvm,
@@ -83,7 +84,7 @@ async function wipeStart(lvm: Session, group: Group, lv: LogicalVolume): Promise
       NOT_WIPED,
     );
   requireUnchanged(lvm, group);
-  if (lvm.change((host) => writeContent(extentsPlace(host, group, lv), null))) throw new Failure(NOT_WIPED);
+  if (lvm.change((host) => writeContent(extentsPlace(host, group, lv), null))) throw new LvmError(NOT_WIPED);
 }
 
 async function makeLinear(lvm: Session, group: Group, lv: LogicalVolume): Promise<void> {
@@ -92,7 +93,7 @@ async function makeLinear(lvm: Session, group: Group, lv: LogicalVolume): Promis
     // Before the metadata is written, so that ^C at the question leaves nothing behind.
     await wipeStart(lvm, group, lv);
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof LvmError)) throw error;
     // LVM has made the LV by then, and removes it again: the sequence number and the archive show it.
     commit(lvm, group);
     group.vg.lvs.pop();
@@ -128,7 +129,7 @@ export const lvcreate: Command = {
     const [groupName, origin] = splitName(given.operands[0] ?? splitName(given.value('name') ?? '')[0]);
     const isSnapshot = given.has('snapshot') || given.value('type') === 'snapshot';
     if (isSnapshot !== (origin !== undefined))
-      throw new Misuse(
+      throw new UsageError(
         isSnapshot ? 'The origin name should include the volume group.' : 'Volume group name expected (no slash).',
       );
     const group = namedGroup(lvm, groupName, WRITE);

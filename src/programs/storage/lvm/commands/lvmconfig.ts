@@ -1,7 +1,7 @@
 import { defaultSettings } from '../../../../storage/lvm/config';
 import { nodeAt, overlay, type Section, textLines } from '../../../../storage/lvm/text';
 import type { Command } from '../command';
-import { Failure } from '../session';
+import { LvmError } from '../session';
 import { settingProblems } from '../settings';
 
 function differences(given: Section, usual: Section): Section {
@@ -26,7 +26,7 @@ export const lvmconfig: Command = {
   async run(lvm) {
     const { given, config, process } = lvm;
     if (given.has('validate')) {
-      if (settingProblems(config.given).length > 0) throw new Failure('LVM configuration invalid.');
+      if (settingProblems(config.given).length > 0) throw new LvmError('LVM configuration invalid.');
       return lvm.print('LVM configuration valid.');
     }
     const type = given.value('typeconfig') ?? 'current';
@@ -45,7 +45,7 @@ export const lvmconfig: Command = {
     if (given.operands.length === 0) return show(tree);
     await lvm.each(given.operands, (path) => {
       const node = nodeAt(tree, path);
-      if (node === undefined) throw new Failure(`Configuration node ${path} not found`);
+      if (node === undefined) throw new LvmError(`Configuration node ${path} not found`);
       return show(new Map([[path.replace(/.*\//, ''), node]]));
     });
   },

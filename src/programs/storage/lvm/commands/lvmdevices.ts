@@ -1,14 +1,14 @@
 import { type DeviceEntry, isSameDevice, pvidOf } from '../../../../storage/lvm/devices-file';
 import { UNLISTED } from '../../../../storage/lvm/scan';
 import { type Command, takes } from '../command';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { addEntries, entriesOf, lineOf, requirePath, writeEntries } from './devices-file';
 
 function addDevice(lvm: Session): void {
   const [path, pvid] = [lvm.given.value('adddev'), pvidOf(lvm.given.value('addpvid'))];
   const found = path === undefined ? lvm.scan(true).pvs.find(({ entry }) => entry.PVID === pvid) : lvm.deviceAt(path);
   if (!found)
-    throw new Failure(path === undefined ? `PVID ${pvid} not found on any devices.` : `No device found for ${path}.`);
+    throw new LvmError(path === undefined ? `PVID ${pvid} not found on any devices.` : `No device found for ${path}.`);
   if (found.excluded && found.excluded !== UNLISTED)
     lvm.warn(`WARNING: adding device ${found.path} that is excluded: ${found.excluded}.`);
   addEntries(lvm, [found]);
@@ -17,7 +17,7 @@ function addDevice(lvm: Session): void {
 function lvmdevices(lvm: Session): void {
   const { given } = lvm;
   const listed = entriesOf(lvm);
-  if (!listed) throw new Failure('Devices file does not exist.');
+  if (!listed) throw new LvmError('Devices file does not exist.');
   const { devices } = lvm.scan();
   const deviceFor = (each: DeviceEntry) => devices.find(({ entry }) => isSameDevice(each, entry));
   const path = given.value('deldev');
@@ -27,7 +27,7 @@ function lvmdevices(lvm: Session): void {
         ? each.PVID === pvidOf(given.value('delpvid'))
         : (deviceFor(each)?.path ?? each.DEVNAME) === (lvm.deviceAt(path)?.path ?? path);
     if (!listed.some(isMeant))
-      throw new Failure(path === undefined ? 'PVID not found in devices file.' : `No devices file entry for ${path}.`);
+      throw new LvmError(path === undefined ? 'PVID not found in devices file.' : `No devices file entry for ${path}.`);
     writeEntries(
       lvm,
       listed.filter((each) => !isMeant(each)),

@@ -13,7 +13,7 @@ import { FSADM_MOUNTED } from '../fsadm';
 import { lockspaceName } from '../lockd';
 import { requireLock } from '../locks';
 import { volumeOf } from '../report/fields';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { namedVolume, WRITE } from '../targets';
 
@@ -24,11 +24,11 @@ function newExtents(lvm: Session, vg: VolumeGroup, lv: LogicalVolume, space: rea
   const asked = { '': amount, '+': old + amount, '-': old - amount }[sign];
   const extents = isShare ? Math.min(asked, old + extentsIn(space)) : asked;
   if (extents <= 0)
-    throw new Failure(sign === '-' ? `Unable to reduce ${lv.name} below 1 extent.` : 'New size of 0 not permitted.');
+    throw new LvmError(sign === '-' ? `Unable to reduce ${lv.name} below 1 extent.` : 'New size of 0 not permitted.');
   if (extents === old && !lvm.given.has('resizefs'))
-    throw new Failure(`New size (${extents} extents) matches existing size (${old} extents).`);
+    throw new LvmError(`New size (${extents} extents) matches existing size (${old} extents).`);
   if ((lvm.command === 'lvextend' && extents < old) || (lvm.command === 'lvreduce' && extents > old))
-    throw new Failure(
+    throw new LvmError(
       `New size given (${extents} extents) not ${extents < old ? 'larger' : 'less'} than existing size (${old} extents)`,
     );
   return extents;
@@ -39,7 +39,7 @@ async function fsadm(lvm: Session, action: 'check' | 'resize', ...operands: stri
   await lvm.flush();
   const status = await lvm.process.run([path, ...(lvm.given.has('yes') ? ['--yes'] : []), action, ...operands]);
   if (status !== 0 && status !== FSADM_MOUNTED)
-    throw new Failure(`${path} failed: ${status}`, `Filesystem ${action} failed.`);
+    throw new LvmError(`${path} failed: ${status}`, `Filesystem ${action} failed.`);
 }
 
 /** The hosts that share an LV load its new table, each by its own view of the disks. */
@@ -81,11 +81,11 @@ async function resize(lvm: Session): Promise<void> {
   const shrinks = extents < old;
   requireLock(lvm, vg, lv, shrinks ? 'ex' : 'sh');
   if (shrinks && snapshotsOf(vg, lv).length > 0)
-    throw new Failure('Snapshot origin volumes cannot be reduced in size yet.');
+    throw new LvmError('Snapshot origin volumes cannot be reduced in size yet.');
   if (shrinks && store && store.percent * old > 100 * extents)
-    throw new Failure(`Cannot reduce snapshot ${name} below the space that it uses.`);
+    throw new LvmError(`Cannot reduce snapshot ${name} below the space that it uses.`);
   if (given.has('resizefs') && !device)
-    throw new Failure(`Logical volume ${name} must be activated before resizing filesystem.`);
+    throw new LvmError(`Logical volume ${name} must be activated before resizing filesystem.`);
   if (shrinks) lv.segments = truncated(lv.segments, extents);
   else allocate(lv.segments, extents - old, space);
 

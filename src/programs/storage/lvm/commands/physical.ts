@@ -7,7 +7,7 @@ import { memberAt } from '../allocation';
 import { takes } from '../command';
 import { writeError } from '../commit';
 import { newUuid } from '../names';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { MIB, readSize, sizeText } from '../sizes';
 import { admit, WRITE } from '../targets';
 import { confirmWiping } from '../wiping';
@@ -19,8 +19,8 @@ export const SET_SIZE = '--setphysicalvolumesize=Size[m|UNIT]  use only so much 
 export function candidate(lvm: Session, path: string): Scanned & { group: Group | undefined } {
   const found = lvm.scan(true);
   const device = lvm.deviceAt(path, found);
-  if (!device) throw new Failure(`No device found for ${path}.`);
-  if (device.excluded && device.excluded !== UNLISTED) throw new Failure(`Cannot use ${path}: ${device.excluded}`);
+  if (!device) throw new LvmError(`No device found for ${path}.`);
+  if (device.excluded && device.excluded !== UNLISTED) throw new LvmError(`Cannot use ${path}: ${device.excluded}`);
   return { ...device, group: groupOf(found, device) };
 }
 
@@ -28,7 +28,7 @@ export function requireUnused({ machine }: Session, { device, path, label }: Sca
   if (!isBusy(machine, device)) return;
   const busy = `Can't open ${path} exclusively.  Mounted filesystem?`;
   const unread = (length: number) => `Error opening device ${path} for reading at 0 length ${length}.`;
-  throw new Failure(
+  throw new LvmError(
     busy,
     busy,
     ...(label ? [] : [unread(512), busy, unread(4096), `Cannot use ${path}: device has a signature`]),
@@ -38,9 +38,9 @@ export function requireUnused({ machine }: Session, { device, path, label }: Sca
 export function sizeFor({ given }: Session, { device, path }: Scanned, dataStart: number): number {
   const size = readSize(given.value('setphysicalvolumesize') ?? '') ?? device.size;
   if (size > device.size)
-    throw new Failure(`${path}: Requested size ${sizeText(size)} exceeds real size ${sizeText(device.size)}.`);
+    throw new LvmError(`${path}: Requested size ${sizeText(size)} exceeds real size ${sizeText(device.size)}.`);
   if (size <= dataStart)
-    throw new Failure(`${path}: Size must exceed physical extent start of ${dataStart / 512} sectors.`);
+    throw new LvmError(`${path}: Size must exceed physical extent start of ${dataStart / 512} sectors.`);
   return size;
 }
 
@@ -51,7 +51,7 @@ export async function initialize(lvm: Session, path: string, found: Scanned, uui
   requireUnused(lvm, found);
   if (!label) await confirmWiping(lvm, path, contentAt(at(lvm.process, device)));
   if (!lvm.change((host) => writeLabel(host, device, head)))
-    throw new Failure(writeError(device), `Failed to write physical volume "${path}".`);
+    throw new LvmError(writeError(device), `Failed to write physical volume "${path}".`);
   lvm.say(`Physical volume "${path}" successfully created.`);
   return head;
 }
@@ -62,7 +62,7 @@ export async function addMembers(lvm: Session, { vg, devices }: Group, paths: re
     const found = candidate(lvm, path);
     const taken = found.group?.vg.name;
     if (taken !== undefined)
-      throw new Failure(
+      throw new LvmError(
         `Physical volume '${path}' is already in volume group '${taken}'`,
         `Unable to add physical volume '${path}' to volume group '${taken}'`,
         `${path}: physical volume not initialized.`,
@@ -77,7 +77,7 @@ export async function addMembers(lvm: Session, { vg, devices }: Group, paths: re
       : await initialize(lvm, path, found);
     const extents = Math.floor((size - dataStart) / vg.extentSize);
     if (extents < 1)
-      throw new Failure(`${path}: Size must exceed minimum of ${(dataStart + vg.extentSize) / 512} sectors.`);
+      throw new LvmError(`${path}: Size must exceed minimum of ${(dataStart + vg.extentSize) / 512} sectors.`);
     if (!label || found.excluded) noteDevice(lvm, path);
     vg.pvs.push({ uuid, hint: path, size, dataStart, extents, allocatable: true, tags: [] });
     devices.set(uuid, device);
@@ -88,7 +88,7 @@ export async function addMembers(lvm: Session, { vg, devices }: Group, paths: re
 export function existing(lvm: Session, path: string) {
   const { label, excluded } = lvm.deviceAt(path) ?? {};
   if (!label || excluded)
-    throw new Failure(excluded ? `Cannot use ${path}: ${excluded}` : `Failed to find physical volume "${path}".`);
+    throw new LvmError(excluded ? `Cannot use ${path}: ${excluded}` : `Failed to find physical volume "${path}".`);
   const found = candidate(lvm, path);
   return { ...found, label, pv: found.group && memberAt(lvm, admit(lvm, found.group, WRITE), path) };
 }

@@ -3,12 +3,12 @@ import type { PhysicalVolume } from '../../../../world/lvm';
 import { type Command, TAGS, takes } from '../command';
 import { commit } from '../commit';
 import { retagged } from '../names';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { counted, existing } from './physical';
 
 export function member(lvm: Session, path: string): { group: Group; pv: PhysicalVolume } {
   const { group, pv } = existing(lvm, path);
-  if (!group || !pv) throw new Failure(`Physical volume ${path} not in a volume group.`);
+  if (!group || !pv) throw new LvmError(`Physical volume ${path} not in a volume group.`);
   return { group, pv };
 }
 

@@ -1,5 +1,5 @@
 import { type Command, takes } from '../command';
-import { Failure } from '../session';
+import { LvmError } from '../session';
 
 export const pvckCommand: Command = {
   summary: 'Look for the label of a physical volume',
@@ -8,8 +8,8 @@ export const pvckCommand: Command = {
   run: (lvm) =>
     lvm.each(lvm.given.operands, (path) => {
       const found = lvm.deviceAt(path);
-      if (!found || found.excluded) throw new Failure(`Cannot use ${path}: ${found?.excluded ?? 'device not found'}.`);
-      if (!found.label) throw new Failure(`Could not find LVM label on ${path}`);
+      if (!found || found.excluded) throw new LvmError(`Cannot use ${path}: ${found?.excluded ?? 'device not found'}.`);
+      if (!found.label) throw new LvmError(`Could not find LVM label on ${path}`);
       lvm.print(
         `Found label on ${path}, sector 1, type=LVM2 001`,
         `Found text metadata area: offset=4096, size=${found.label.dataStart - 4096}`,

@@ -1,8 +1,9 @@
 import { normalizePath } from '../../../../machine/files';
+import { UsageError } from '../../../kit/options';
 import { type Command, FORCE } from '../command';
 import { lockGlobal } from '../locks';
 import { UUID } from '../names';
-import { Failure, Misuse, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { readBackup } from './backups';
 import { noteDevice } from './devices-file';
 import { candidate, initialize, ON_PVS, SET_SIZE } from './physical';
@@ -11,16 +12,16 @@ import { candidate, initialize, ON_PVS, SET_SIZE } from './physical';
 function restoredUuid(lvm: Session): string | undefined {
   const { given } = lvm;
   const [uuid, file] = [given.value('uuid'), given.value('restorefile')];
-  if (uuid === undefined && file !== undefined) throw new Misuse('--uuid is required with --restorefile');
+  if (uuid === undefined && file !== undefined) throw new UsageError('--uuid is required with --restorefile');
   if (uuid === undefined) return undefined;
-  if (file === undefined && !given.has('norestorefile')) throw new Misuse('--restorefile is required with --uuid');
-  if (given.operands.length > 1) throw new Misuse('Can only set uuid on one volume at once');
-  if (!UUID.test(uuid)) throw new Misuse("Couldn't read uuid: incorrect number of characters.");
+  if (file === undefined && !given.has('norestorefile')) throw new UsageError('--restorefile is required with --uuid');
+  if (given.operands.length > 1) throw new UsageError('Can only set uuid on one volume at once');
+  if (!UUID.test(uuid)) throw new UsageError("Couldn't read uuid: incorrect number of characters.");
   if (
     file !== undefined &&
     !readBackup(lvm, normalizePath(file, lvm.process.cwd)).vg.pvs.some((pv) => pv.uuid === uuid)
   )
-    throw new Failure(`Can't find uuid ${uuid} in backup file ${file}`);
+    throw new LvmError(`Can't find uuid ${uuid} in backup file ${file}`);
   return uuid;
 }
 
@@ -31,11 +32,11 @@ async function pvcreate(lvm: Session): Promise<void> {
   await lvm.each(lvm.given.operands, async (path) => {
     const found = candidate(lvm, path);
     const holder = lvm.scan().pvs.find((pv) => pv.label.signature.uuid === uuid && pv.path !== found.path);
-    if (holder) throw new Failure(`UUID ${uuid} already in use on "${holder.path}".`);
+    if (holder) throw new LvmError(`UUID ${uuid} already in use on "${holder.path}".`);
     if (found.group) {
       const what = `physical volume "${path}" of volume group "${found.group.vg.name}"`;
       const kept = `${path}: physical volume not initialized.`;
-      if (lvm.given.count('force') < 2) throw new Failure(`Can't initialize ${what} without -ff`, kept);
+      if (lvm.given.count('force') < 2) throw new LvmError(`Can't initialize ${what} without -ff`, kept);
       await lvm.confirm(`Really INITIALIZE ${what}`, kept);
       lvm.warn(`WARNING: Forcing physical volume creation on ${path} of volume group "${found.group.vg.name}".`);
     }

@@ -8,7 +8,7 @@ import { type Command, takes } from '../command';
 import { commit, requireUnchanged } from '../commit';
 import { requireLock } from '../locks';
 import { splitName } from '../names';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { member } from './pvchange';
 
 const MOVED_BYTES_PER_MS = 200_000;
@@ -19,11 +19,11 @@ async function pvmove(lvm: Session): Promise<void> {
   const { group, pv } = member(lvm, path);
   const { vg } = group;
   const only = splitName(lvm.given.value('name') ?? '').findLast(Boolean);
-  if (vg.cluster && !only) throw new Failure('pvmove in a shared VG requires a named LV.');
+  if (vg.cluster && !only) throw new LvmError('pvmove in a shared VG requires a named LV.');
   const moved = vg.lvs.filter((lv) => (only ?? lv.name) === lv.name && lv.segments.some((area) => area.pv === pv.uuid));
-  if (moved.length === 0) throw new Failure(`No data to move for ${vg.name}.`);
+  if (moved.length === 0) throw new LvmError(`No data to move for ${vg.name}.`);
   const space = spaceOn(lvm, group, targets).filter((area) => area.pv !== pv.uuid);
-  if (space.length === 0) throw new Failure('No extents available for allocation.');
+  if (space.length === 0) throw new LvmError('No extents available for allocation.');
   const free = extentsIn(space);
   const plans = moved.map((lv) => {
     requireLock(lvm, vg, lv, 'ex');
@@ -46,7 +46,7 @@ async function pvmove(lvm: Session): Promise<void> {
       ioFailure(source, 'read') ??
       lvm.change((host) => writeRange(extentsPlace(host, group, lv), WHOLE, readRange(source, WHOLE)))
     )
-      throw new Failure('ABORTING: Mirror percentage check failed.');
+      throw new LvmError('ABORTING: Mirror percentage check failed.');
   }
   commit(lvm, group, moved);
   lvm.say(`${path}: Moved: 100.00%`);

@@ -1,7 +1,7 @@
 import { extentsIn, usedAreas, writeLabel } from '../../../../storage/lvm/metadata';
 import type { Command } from '../command';
 import { commit, writeError } from '../commit';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { counted, existing, ON_PVS, SET_SIZE, sizeFor } from './physical';
 
 function pvresize(lvm: Session, path: string): void {
@@ -12,13 +12,13 @@ function pvresize(lvm: Session, path: string): void {
     const extents = Math.floor((size - pv.dataStart) / group.vg.extentSize);
     const used = usedAreas(group.vg, pv);
     if (used.some((area) => area.start + area.extents > extents))
-      throw new Failure(
+      throw new LvmError(
         `${path}: cannot resize to ${extents} extents as ${extentsIn(used) > extents ? extentsIn(used) : 'later ones'} are allocated.`,
       );
     Object.assign(pv, { size, extents });
     commit(lvm, group);
   } else if (!lvm.change((host) => writeLabel(host, device, { ...label, uuid: label.signature.uuid, size })))
-    throw new Failure(writeError(device));
+    throw new LvmError(writeError(device));
 }
 
 export const pvresizeCommand: Command = {

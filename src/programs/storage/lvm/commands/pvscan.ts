@@ -1,10 +1,11 @@
 import { activeCount, completeness, whyIgnored } from '../../../../storage/lvm/autoactivation';
 import { type Group, missingPvs } from '../../../../storage/lvm/metadata';
 import { groupOf } from '../../../../storage/lvm/scan';
+import { UsageError } from '../../../kit/options';
 import { setActive } from '../activation';
 import type { Command } from '../command';
 import { pathOf, physicalOf } from '../report/fields';
-import { Misuse, type Session } from '../session';
+import type { Session } from '../session';
 import { sizeText } from '../sizes';
 import { physicalRows } from '../targets';
 
@@ -12,7 +13,7 @@ import { physicalRows } from '../targets';
 async function announce(lvm: Session): Promise<void> {
   const { given, config } = lvm;
   const activates = given.has('activate');
-  if (activates && given.value('activate') !== 'ay') throw new Misuse('Only --activate ay allowed with pvscan.');
+  if (activates && given.value('activate') !== 'ay') throw new UsageError('Only --activate ay allowed with pvscan.');
   const found = lvm.scan();
   const say = (text: string) => lvm.say(`pvscan[${lvm.process.pid}] ${text}.`);
   const named = given.operands.map((path) => {
@@ -39,11 +40,11 @@ async function listPhysical(lvm: Session): Promise<void> {
   const pvs = (await physicalRows(lvm)).map(physicalOf);
   if (pvs.length === 0) return lvm.print('No matching physical volumes found');
   const width = Math.max(...pvs.map(({ device }) => pathOf(device).length)) + 2;
-  const room = Math.max(13, ...pvs.map(({ vg }) => vg?.name.length ?? 0)) + 2;
+  const columnWidth = Math.max(13, ...pvs.map(({ vg }) => vg?.name.length ?? 0)) + 2;
   for (const { vg, device, size, free } of pvs) {
     const where = vg?.exported
       ? ` is in exported VG ${vg.name}`
-      : `${vg ? 'VG' : '  '} ${(vg?.name ?? '').padEnd(room)} lvm2`;
+      : `${vg ? 'VG' : '  '} ${(vg?.name ?? '').padEnd(columnWidth)} lvm2`;
     lvm.print(
       `PV ${pathOf(device).padEnd(width)} ${where} [${sizeText(size)}${vg ? ` / ${sizeText(free)} free` : ''}]`,
     );

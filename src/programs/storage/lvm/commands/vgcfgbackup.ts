@@ -1,6 +1,6 @@
 import { writeBackup } from '../backup';
 import type { Command } from '../command';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { eachGroup, READ } from '../targets';
 import { FILE, fileFor } from './backups';
 
@@ -9,7 +9,7 @@ function vgcfgbackup(lvm: Session): Promise<void> {
   return eachGroup(lvm, READ, ({ vg }) => {
     const path = fileFor(lvm, vg.name);
     if (written.has(path))
-      throw new Failure('VGs must be backed up into different files. Use %s in filename for VG name.');
+      throw new LvmError('VGs must be backed up into different files. Use %s in filename for VG name.');
     written.add(path);
     writeBackup(lvm, path, vg, 'after');
     lvm.say(`Volume group "${vg.name}" successfully backed up.`);

@@ -7,7 +7,7 @@ import { commit } from '../commit';
 import { dateText } from '../dates';
 import { lockGlobal } from '../locks';
 import { splitName } from '../names';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { FILE, fileFor, readBackup } from './backups';
 
 const FAILED = 'Restore failed.';
@@ -36,7 +36,7 @@ async function vgcfgrestore(lvm: Session): Promise<void> {
   await lockGlobal(lvm, 'ex');
   const path = fileFor(lvm, name);
   const { vg } = readBackup(lvm, path);
-  if (vg.name !== name) throw new Failure(`'${path}' does not contain volume group '${name}'.`, FAILED);
+  if (vg.name !== name) throw new LvmError(`'${path}' does not contain volume group '${name}'.`, FAILED);
   const { pvs, groups } = lvm.scan();
   const present = groups.find((group) => group.vg.uuid === vg.uuid)?.vg;
   const active = activeVolumes(lvm.machine, present ?? vg);
@@ -52,7 +52,7 @@ async function vgcfgrestore(lvm: Session): Promise<void> {
   const group = { vg, devices: new Map(usable.map(({ label, device }) => [label.signature.uuid, device])) };
   const missing = missingPvs(group).map(({ uuid }) => `WARNING: Couldn't find device with uuid ${uuid}.`);
   if (missing.length > 0)
-    throw new Failure(
+    throw new LvmError(
       ...missing,
       `Cannot restore Volume Group ${name} with ${missing.length} PVs marked as missing.`,
       FAILED,

@@ -8,7 +8,7 @@ import { AUTOACTIVATION, type Command, SELECT, TAGS } from '../command';
 import { commit } from '../commit';
 import { requireAlone, STARTING, startLockspace, stopLockspace, usesLockd } from '../locks';
 import { retagged } from '../names';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { eachGroup } from '../targets';
 import { LOCK_TYPE, noLockManager } from './groups';
 
@@ -18,8 +18,8 @@ const PROPERTIES = [...OWNERSHIP, 'setautoactivation', 'addtag', 'deltag'];
 async function changeSystemId(lvm: Session, vg: VolumeGroup, id: string): Promise<void> {
   const { name } = vg;
   const local = lvm.config.systemId;
-  if (vg.cluster || id.startsWith('localhost')) throw new Failure('Unable to set system ID.');
-  if (id === vg.systemId) throw new Failure(`Volume Group system ID is already "${id}".`);
+  if (vg.cluster || id.startsWith('localhost')) throw new LvmError('Unable to set system ID.');
+  if (id === vg.systemId) throw new LvmError(`Volume Group system ID is already "${id}".`);
   if (id === '') {
     lvm.warn(
       'WARNING: Empty system ID supplied.',
@@ -31,7 +31,7 @@ async function changeSystemId(lvm: Session, vg: VolumeGroup, id: string): Promis
     );
   } else if (id !== local) {
     if (activeVolumes(lvm.machine, vg).length > 0)
-      throw new Failure(`Logical Volumes in VG ${name} must be deactivated before system ID can be changed.`);
+      throw new LvmError(`Logical Volumes in VG ${name} must be deactivated before system ID can be changed.`);
     lvm.warn(
       local
         ? `WARNING: Requested system ID ${id} does not match local system ID ${local}.`
@@ -50,16 +50,16 @@ const isForced = ({ given }: Session) => given.has('locktype') && given.value('l
 
 async function changeLockType(lvm: Session, vg: VolumeGroup, type: string): Promise<void> {
   if (isForced(lvm)) {
-    if (type !== 'none') throw new Failure('Lock type can only be forced to "none" for recovery.');
+    if (type !== 'none') throw new LvmError('Lock type can only be forced to "none" for recovery.');
     await lvm.confirm('Forcibly change VG lock type to none?', 'VG lock type not changed.');
     vg.cluster = '';
     return;
   }
-  if (!usesLockd(lvm)) throw new Failure('Using lock type requires lvmlockd.');
+  if (!usesLockd(lvm)) throw new LvmError('Using lock type requires lvmlockd.');
   if (type === (vg.cluster ? 'dlm' : 'none'))
     return lvm.warn(`New lock type ${type} matches the current lock type ${type}.`);
   if (activeVolumes(lvm.machine, vg).length > 0)
-    throw new Failure(`Changing VG ${vg.name} lock type not allowed with active LVs`);
+    throw new LvmError(`Changing VG ${vg.name} lock type not allowed with active LVs`);
   if (type === 'none') {
     requireAlone(lvm, vg);
     stopLockspace(lvm, vg);
@@ -79,7 +79,7 @@ async function changeProperties(lvm: Session, group: Group): Promise<void> {
     lvm.flag('setautoactivation'),
   ];
   if (automatic === vg.autoactivation)
-    throw new Failure(`Volume group autoactivation is already ${automatic ? 'yes' : 'no'}.`);
+    throw new LvmError(`Volume group autoactivation is already ${automatic ? 'yes' : 'no'}.`);
   if (id !== undefined) await changeSystemId(lvm, vg, systemIdOf(id));
   if (type !== undefined) await changeLockType(lvm, vg, type);
   vg.autoactivation = automatic ?? vg.autoactivation;
@@ -93,7 +93,7 @@ async function changeActivation(lvm: Session, group: Group, mode: string): Promi
   const open = isOff(mode) ? vg.lvs.filter((lv) => isOpen(lvm.machine, vg, lv)) : [];
   if (open.length > 0) {
     await lvm.each(open.slice(0, 1), (lv) => requireClosed(lvm, vg, lv));
-    throw new Failure(`Can't deactivate volume group "${vg.name}" with ${open.length} open logical volume(s)`);
+    throw new LvmError(`Can't deactivate volume group "${vg.name}" with ${open.length} open logical volume(s)`);
   }
   await lvm.each(vg.lvs, (lv) => lv.origin || setActive(lvm, group, lv, mode));
   lvm.say(activeCount(lvm, vg));
@@ -101,7 +101,7 @@ async function changeActivation(lvm: Session, group: Group, mode: string): Promi
 
 async function changeLocking(lvm: Session): Promise<void> {
   const { given, config } = lvm;
-  if (!usesLockd(lvm)) throw new Failure('Using lock start and lock stop requires lvmlockd.');
+  if (!usesLockd(lvm)) throw new LvmError('Using lock start and lock stop requires lvmlockd.');
   const lists = ['lock_start_list', ...(given.value('lockopt') === 'auto' ? ['auto_lock_start_list'] : [])];
   let started = false;
   await eachGroup(lvm, { unlocked: true, exported: true }, async ({ vg }) => {

@@ -1,6 +1,6 @@
 import { missingPvs } from '../../../../storage/lvm/metadata';
 import type { Command } from '../command';
-import { Failure } from '../session';
+import { LvmError } from '../session';
 import { eachGroup } from '../targets';
 
 export const vgckCommand: Command = {
@@ -9,6 +9,6 @@ export const vgckCommand: Command = {
   run: (lvm) =>
     eachGroup(lvm, {}, (group) => {
       const { length } = missingPvs(group);
-      if (length > 0) throw new Failure(`The volume group is missing ${length} physical volumes.`);
+      if (length > 0) throw new LvmError(`The volume group is missing ${length} physical volumes.`);
     }),
 };

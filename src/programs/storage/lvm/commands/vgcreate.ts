@@ -1,11 +1,12 @@
 import { systemIdOf } from '../../../../storage/lvm/config';
 import type { VolumeGroup } from '../../../../world/lvm';
+import { UsageError } from '../../../kit/options';
 import { ADD_TAG, AUTOACTIVATION, type Command, FORCE, takes } from '../command';
 import { commit } from '../commit';
 import { lockdProcess } from '../lockd';
 import { lockGlobal, NO_GLOBAL_LOCKSPACE, NO_LOCK_MANAGER, STARTING, startLockspace, usesLockd } from '../locks';
 import { checkNewGroupName, newUuid, retagged } from '../names';
-import { Failure, Misuse, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { readSize } from '../sizes';
 import { LOCK_TYPE, noLockManager } from './groups';
 import { addMembers } from './physical';
@@ -15,9 +16,9 @@ function wantsLocks(lvm: Session, name: string): boolean {
   const type = lvm.given.value('locktype');
   if (type === 'none' || (type === undefined && !lvm.given.has('shared'))) return false;
   if (!usesLockd(lvm))
-    throw new Misuse(`Using a shared lock type requires lvmlockd${type ? '.' : ' (lvm.conf use_lvmlockd.)'}`);
+    throw new UsageError(`Using a shared lock type requires lvmlockd${type ? '.' : ' (lvm.conf use_lvmlockd.)'}`);
   if (!type && !(lockdProcess(lvm.machine) && lvm.machine.dlm?.daemon))
-    throw new Misuse('Failed to detect a running lock manager to select lock type.');
+    throw new UsageError('Failed to detect a running lock manager to select lock type.');
   if (type === 'sanlock') throw noLockManager(name, type);
   return true;
 }
@@ -41,15 +42,15 @@ async function vgcreate(lvm: Session): Promise<void> {
   const [first = '', ...paths] = lvm.given.operands;
   const name = first.replace(/^\/dev\//, '');
   const extentSize = readSize(lvm.given.value('physicalextentsize') ?? '4m') ?? 0;
-  if (extentSize === 0) throw new Misuse('Physical extent size may not be zero.');
+  if (extentSize === 0) throw new UsageError('Physical extent size may not be zero.');
   if (extentSize < 1024 || (!Number.isInteger(Math.log2(extentSize)) && extentSize % (128 * 1024) !== 0))
-    throw new Failure('Physical extent size must be a multiple of 128.00 KiB when not a power of 2.');
+    throw new LvmError('Physical extent size must be a multiple of 128.00 KiB when not a power of 2.');
   const isShared = wantsLocks(lvm, name);
   const systemId = isShared ? '' : ownerOfNew(lvm);
   checkNewGroupName(lvm, name);
   await lockGlobal(lvm, 'ex', [`${NO_GLOBAL_LOCKSPACE}.`, ...(isShared ? [] : [NO_LOCK_MANAGER])]);
   if (lvm.scan().groups.some(({ vg }) => vg.name === name))
-    throw new Failure(`A volume group called ${name} already exists.`);
+    throw new LvmError(`A volume group called ${name} already exists.`);
   const autoactivation = lvm.flag('setautoactivation') ?? true;
   const vg: VolumeGroup = {
     name,

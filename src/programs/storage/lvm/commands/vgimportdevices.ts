@@ -1,6 +1,6 @@
 import { groupOf } from '../../../../storage/lvm/scan';
 import type { Command } from '../command';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { addEntries, requirePath } from './devices-file';
 
 async function vgimportdevices(lvm: Session): Promise<void> {
@@ -14,7 +14,7 @@ async function vgimportdevices(lvm: Session): Promise<void> {
   const pvs = found.pvs.filter((pv) =>
     own.some((group) => group === groupOf(found, pv) && (given.has('all') || given.operands.includes(group.vg.name))),
   );
-  if (pvs.length === 0) throw new Failure('No devices to add.');
+  if (pvs.length === 0) throw new LvmError('No devices to add.');
   addEntries(lvm, pvs);
   lvm.say(`Added ${pvs.length} devices to devices file.`);
 }

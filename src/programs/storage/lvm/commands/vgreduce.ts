@@ -4,7 +4,7 @@ import { type Command, FORCE, takes } from '../command';
 import { commit } from '../commit';
 import { lockGlobal } from '../locks';
 import { pathOf } from '../report/fields';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { namedGroup, WRITE } from '../targets';
 import { release } from './groups';
 import { removeVolume } from './volumes';
@@ -14,7 +14,7 @@ async function removeMissing(lvm: Session, group: Group): Promise<void> {
   if (missingPvs(group).length === 0) return lvm.warn(`Volume group "${vg.name}" is already consistent.`);
   const partial = vg.lvs.filter((lv) => isPartial(group, lv));
   if (partial.length > 0 && !lvm.given.has('force'))
-    throw new Failure(
+    throw new LvmError(
       ...partial.map(({ name }) => `WARNING: Partial LV ${name} needs to be repaired or removed. `),
       `There are still partial LVs in VG ${vg.name}.`,
       'To remove them unconditionally use: vgreduce --removemissing --force.',
@@ -35,10 +35,10 @@ async function vgreduce(lvm: Session): Promise<void> {
     const group = read();
     const { vg } = group;
     const pv = memberAt(lvm, group, path);
-    if (!pv) throw new Failure(`Failed to find physical volume "${path}".`);
-    if (usedAreas(vg, pv).length > 0) throw new Failure(`Physical volume "${path}" still in use`);
+    if (!pv) throw new LvmError(`Failed to find physical volume "${path}".`);
+    if (usedAreas(vg, pv).length > 0) throw new LvmError(`Physical volume "${path}" still in use`);
     if (vg.pvs.length === 1)
-      throw new Failure(`Can't remove final physical volume "${path}" from volume group "${vg.name}"`);
+      throw new LvmError(`Can't remove final physical volume "${path}" from volume group "${vg.name}"`);
     vg.pvs = vg.pvs.filter((each) => each !== pv);
     commit(lvm, group);
     release(lvm, group, pv);

@@ -2,12 +2,12 @@ import { type Command, takes } from '../command';
 import { commit } from '../commit';
 import { lockGlobal, requireAlone, startLockspace, stopLockspace } from '../locks';
 import { checkNewGroupName, splitName } from '../names';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { admit, namedGroup, WRITE } from '../targets';
 
 async function vgrename(lvm: Session): Promise<void> {
   const [old = '', name = ''] = lvm.given.operands.map((operand) => splitName(operand).filter(Boolean).join('/'));
-  if (old === name) throw new Failure('Old and new volume group names must differ');
+  if (old === name) throw new LvmError('Old and new volume group names must differ');
   checkNewGroupName(lvm, name);
   await lockGlobal(lvm, 'ex');
   const { groups } = lvm.scan();
@@ -15,7 +15,7 @@ async function vgrename(lvm: Session): Promise<void> {
   if (byUuid) lvm.say(`Processing VG ${byUuid.vg.name} because of matching UUID ${old}`);
   const group = byUuid ? admit(lvm, byUuid, WRITE) : namedGroup(lvm, old, WRITE);
   const { vg } = group;
-  if (groups.some((other) => other.vg.name === name)) throw new Failure(`New VG name "${name}" already exists`);
+  if (groups.some((other) => other.vg.name === name)) throw new LvmError(`New VG name "${name}" already exists`);
   requireAlone(lvm, vg);
   if (vg.cluster) stopLockspace(lvm, vg);
   vg.name = name;

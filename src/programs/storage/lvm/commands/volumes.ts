@@ -1,7 +1,7 @@
 import { deviceOf, unload } from '../../../../storage/lvm/mapper';
 import { type Group, snapshotsOf } from '../../../../storage/lvm/metadata';
 import type { LogicalVolume } from '../../../../world/lvm';
-import type { Given } from '../../../kit/options';
+import type { ParsedArgs } from '../../../kit/options';
 import { requireClosed } from '../activation';
 import { takes } from '../command';
 import { commit } from '../commit';
@@ -43,4 +43,4 @@ export async function removeVolume(lvm: Session, group: Group, lv: LogicalVolume
   }
 }
 
-export const namesSome = (given: Given) => takes(1)(given) || given.has('select');
+export const namesSome = (given: ParsedArgs) => takes(1)(given) || given.has('select');

@@ -2,7 +2,7 @@ import { byText } from '../../../../storage/lvm/scan';
 import { type Column, tableLines } from '../../../kit/table';
 import { lvm as style } from '../../../kit/table-styles';
 import { SELECT } from '../command';
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { eachGroup, eachVolume, physicalRows, READ } from '../targets';
 import { type Cell, FIELDS, type Field, findField } from './fields';
@@ -63,7 +63,7 @@ function fieldsNamed(names: string, subject: Subject): Field[] {
   return (names.match(/[^,]+/g) ?? []).flatMap((name) => {
     const all = FIELDS.filter(({ level }) => `${level}_all` === name || (name === 'all' && level === subject));
     const found = all.length > 0 ? all : findField(name, subject);
-    if (!found) throw new Failure(...fieldList(), ' ', `Unrecognised field: ${name}`);
+    if (!found) throw new LvmError(...fieldList(), ' ', `Unrecognised field: ${name}`);
     return found;
   });
 }

@@ -3,9 +3,10 @@ import { extentsIn, freeExtents, type Group, sizeOf, snapshotsOf } from '../../.
 import { CHUNK } from '../../../../storage/lvm/snapshot';
 import type { LogicalVolume } from '../../../../world/lvm';
 import { labels } from '../../../kit/labels';
+import { UsageError } from '../../../kit/options';
 import type { Command } from '../command';
 import { dateText } from '../dates';
-import { Misuse, type Session } from '../session';
+import type { Session } from '../session';
 import { SECTOR, sizeText } from '../sizes';
 import { REPORT, report, type Subject, subjectRows, unitsOf } from './columns';
 import { logicalStart, pathOf, physicalOf, volumeOf } from './fields';
@@ -161,7 +162,7 @@ export const display = (subject: Subject, summary: string, operands: string, opt
   options: [option, `-C, --columns  as ${subject}s`, ...REPORT],
   async run(lvm) {
     if (lvm.given.has('columns')) return report(lvm, subject);
-    if (FOR_COLUMNS.some(lvm.given.has)) throw new Misuse('Incompatible options selected.');
+    if (FOR_COLUMNS.some(lvm.given.has)) throw new UsageError('Incompatible options selected.');
     for (const row of await subjectRows(lvm, subject)) {
       if (subject === 'pv' || !row.group) showPhysical(lvm, row);
       else if (row.lv) showVolume(lvm, row.group, row.lv);

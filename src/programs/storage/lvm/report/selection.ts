@@ -1,5 +1,5 @@
 /** `--select`: comparisons of fields, joined by `&&` or `,`, by `||` or `#`, with `!` and brackets. */
-import { Failure, type Session } from '../session';
+import { LvmError, type Session } from '../session';
 import { readSize } from '../sizes';
 import { type Cell, type Field, findField } from './fields';
 import { commonLevel, type Level, type Row } from './rows';
@@ -56,7 +56,7 @@ export function selection(lvm: Session, own: Level): { fits: Test<Row>; level: L
     return found;
   };
   const wrong = (at: string, ...why: string[]) =>
-    new Failure(...why, `Selection syntax error at '${at}'.`, "Use 'help' for selection to get more help.");
+    new LvmError(...why, `Selection syntax error at '${at}'.`, "Use 'help' for selection to get more help.");
   const term = (): Test<Row> => {
     const at = rest;
     if (take(/^!/)) {

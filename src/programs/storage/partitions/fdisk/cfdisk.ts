@@ -1,6 +1,6 @@
 import { refuse } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
-import { showSize, utilLinuxSize } from '../../../kit/size';
+import { formatSize, utilLinuxSize } from '../../../kit/size';
 import { tableLines } from '../../../kit/table';
 import { utilLinuxTool } from '../../storage-utils/util-linux';
 import {
@@ -19,10 +19,10 @@ import {
   alignedEnd,
   changeType,
   createLabel,
+  freeRegions,
   openDisk,
   readLabel,
   readSectors,
-  rooms,
   shownId,
   usualEnd,
 } from './editing';
@@ -55,7 +55,9 @@ class Editor {
     let chosen: Button | undefined;
     let message = label.disk.isBusy ? 'Device is currently in use, repartitioning is probably a bad idea.' : '';
     for (;;) {
-      const rows = [...label.entries, ...rooms(label), ...rooms(label, true)].sort((a, b) => a.first - b.first);
+      const rows = [...label.entries, ...freeRegions(label), ...freeRegions(label, true)].sort(
+        (a, b) => a.first - b.first,
+      );
       at = Math.min(at, rows.length - 1);
       this.#show(rows, at);
       const actions = this.#actions(rows[at] ?? label.usable);
@@ -118,33 +120,33 @@ class Editor {
   }
 
   /** The last sector for a size that is asked for, or a message. */
-  async #end(prompt: string, room: Span): Promise<number | string> {
-    const all = showSize(bytesOf(room), utilLinuxSize);
+  async #end(prompt: string, region: Span): Promise<number | string> {
+    const all = formatSize(bytesOf(region), utilLinuxSize);
     const text = await this.screen.text(
       prompt,
       all,
       'May be followed by M for MiB, G for GiB, T for TiB, or S for sectors.',
     );
     if (text === undefined) return '';
-    if (text === all) return usualEnd(this.label, room);
+    if (text === all) return usualEnd(this.label, region);
     const sectors = /^\d+$/.test(text) ? Math.floor(Number(text) / SECTOR) : readSectors(text.replace(/s$/i, ''));
     if (!sectors) return 'Failed to parse size.';
-    const last = room.first + sectors - 1;
-    if (last > room.last) return `Maximum size is ${bytesOf(room)} bytes.`;
-    return /s$/i.test(text) ? last : alignedEnd(this.label, room, last);
+    const last = region.first + sectors - 1;
+    if (last > region.last) return `Maximum size is ${bytesOf(region)} bytes.`;
+    return /s$/i.test(text) ? last : alignedEnd(this.label, region, last);
   }
 
-  async #add(room: Span): Promise<string> {
+  async #add(region: Span): Promise<string> {
     const { label } = this;
-    const number = label.extended && holds(label.extended, room.first) ? label.nextLogical() : label.freeNumbers()[0];
+    const number = label.extended && holds(label.extended, region.first) ? label.nextLogical() : label.freeNumbers()[0];
     if (number === undefined) return 'The maximum number of partitions has been created.';
-    const last = await this.#end('Partition size: ', room);
+    const last = await this.#end('Partition size: ', region);
     if (typeof last === 'string') return last;
     const kind =
       label.scheme === 'dos' && !label.extended
         ? await this.screen.choose('Partition type', ['primary', 'extended'], String)
         : 'primary';
-    if (kind) label.add(number, { ...room, last }, kind === 'extended' ? '05' : linuxType(label.scheme));
+    if (kind) label.add(number, { ...region, last }, kind === 'extended' ? '05' : linuxType(label.scheme));
     return '';
   }
 

@@ -59,7 +59,7 @@ export const createdEntry = (entry: Entry): string =>
   `Created a new partition ${entry.number} of type '${typeName(entry.type)}' and of size ${spelledSize(bytesOf(entry))}.`;
 
 /** The free spaces that an aligned partition fits in. */
-export function rooms(label: Label, logical = false): Span[] {
+export function freeRegions(label: Label, logical = false): Span[] {
   const grain = alignmentOf(label.disk);
   return label
     .gaps(logical, grain)
@@ -83,10 +83,10 @@ export function readSectors(text: string): number | undefined {
 }
 
 /** An end that follows from a size in bytes is moved so that the next partition is aligned. */
-export function alignedEnd({ disk }: Label, room: Span, last: number): number {
+export function alignedEnd({ disk }: Label, region: Span, last: number): number {
   const grain = alignmentOf(disk);
-  if (last - room.first < grain) return last;
-  return Math.min(Math.round(last / grain) * grain, alignDown(room.last + 1, grain)) - 1;
+  if (last - region.first < grain) return last;
+  return Math.min(Math.round(last / grain) * grain, alignDown(region.last + 1, grain)) - 1;
 }
 
 export const placeOfType = ({ disk }: Label, { places }: PartitionType): number | undefined =>

@@ -10,11 +10,11 @@ import {
   createdEntry,
   createdLabel,
   createLabel,
+  freeRegions,
   openDisk,
   readLabel,
   readSectors,
   readType,
-  rooms,
   save,
   usualEnd,
 } from './editing';
@@ -157,10 +157,10 @@ class Editor {
   async #kind(): Promise<string> {
     const { label, ask } = this;
     const free = label.freeNumbers().length;
-    const hasRoom = rooms(label).length > 0;
+    const hasSpace = freeRegions(label).length > 0;
     if (label.scheme === 'gpt') return free > 0 ? 'p' : this.#fail('All partitions are already in use.');
-    if (free === 0 || !hasRoom) {
-      if (label.extended || !hasRoom)
+    if (free === 0 || !hasSpace) {
+      if (label.extended || !hasSpace)
         await ask.tell(
           free === 0 ? 'All primary partitions are in use.' : 'All space for primary partitions is in use.',
         );
@@ -183,9 +183,9 @@ class Editor {
   }
 
   /** The free space from the first sector that is asked for. */
-  async #room(logical: boolean): Promise<Span> {
+  async #askRegion(logical: boolean): Promise<Span> {
     const { label, ask } = this;
-    const aligned = rooms(label, logical);
+    const aligned = freeRegions(label, logical);
     const usual =
       (label.scheme === 'gpt' ? largest(aligned) : aligned[0]) ?? (await this.#fail('No free sectors available.'));
     const gaps = label.gaps(logical, alignmentOf(label.disk));
@@ -208,20 +208,20 @@ class Editor {
     if (kind === 'l') await ask.tell(`Adding logical partition ${number}`);
     if (label.entry(number))
       await this.#fail(`Partition ${number} is already defined.  Delete it before re-adding it.`);
-    const room = await this.#room(kind === 'l');
+    const region = await this.#askRegion(kind === 'l');
     const last = await ask.number(
       'Last sector, +/-sectors or +/-size{K,M,G,T,P}',
-      room,
-      usualEnd(label, room),
+      region,
+      usualEnd(label, region),
       (text) => {
         const sectors = readSectors(text.replace(/^[-+]/, ''));
         if (sectors === undefined || !/^[-+]/.test(text)) return sectors;
         const isSize = /\D$/.test(text);
-        const end = text.startsWith('+') ? room.first + sectors - (isSize ? 1 : 0) : room.last - sectors;
-        return isSize && holds(room, end) ? alignedEnd(label, room, end) : end;
+        const end = text.startsWith('+') ? region.first + sectors - (isSize ? 1 : 0) : region.last - sectors;
+        return isSize && holds(region, end) ? alignedEnd(label, region, end) : end;
       },
     );
-    const entry = label.add(number, { ...room, last }, kind === 'e' ? '05' : linuxType(label.scheme));
+    const entry = label.add(number, { ...region, last }, kind === 'e' ? '05' : linuxType(label.scheme));
     await ask.tell(createdEntry(entry));
     const old = label.disk.signature(entry.first * SECTOR);
     if (!old) return;

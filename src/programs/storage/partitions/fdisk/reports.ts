@@ -2,7 +2,7 @@ import type { Process } from '../../../../shell/process';
 import { partitionName } from '../../../../storage/udev';
 import { attempt } from '../../../kit/errors';
 import { labels } from '../../../kit/labels';
-import { showSize, utilLinuxSize } from '../../../kit/size';
+import { formatSize, utilLinuxSize } from '../../../kit/size';
 import { type Column, tableLines } from '../../../kit/table';
 import { utilLinux } from '../../../kit/table-styles';
 import type { RawDevice } from '../../storage-utils/raw-device';
@@ -20,7 +20,7 @@ import {
   wholeDisks,
 } from '../label';
 import { TYPES, typeName } from '../types';
-import { openDisk, placeOfType, readLabel, rooms, shownId, shownType } from './editing';
+import { freeRegions, openDisk, placeOfType, readLabel, shownId, shownType } from './editing';
 
 const UNITS = 'Units: sectors of 1 * 512 = 512 bytes\nSector size (logical/physical): 512 bytes / 512 bytes\n';
 
@@ -45,7 +45,7 @@ const right = (heading: string): Column => ({ heading, align: 'right' });
 const SPAN_COLUMNS = ['Start', 'End', 'Sectors', 'Size'].map(right);
 const spanCells = (span: Span) => [
   ...[span.first, span.last, lengthOf(span)].map(String),
-  showSize(bytesOf(span), utilLinuxSize),
+  formatSize(bytesOf(span), utilLinuxSize),
 ];
 
 export function columnsOf({ scheme }: Label): Column[] {
@@ -68,7 +68,7 @@ function tableOf({ disk }: Label, columns: readonly Column[], rows: readonly str
   if (rows.length === 0) return '';
   const sized = columns.map((column, at) => {
     const isFilled = rows.some((row) => (row[at]?.length ?? 0) >= column.heading.length);
-    return { ...column, least: isFilled ? (WIDTHS[column.heading] ?? 0) : 0 };
+    return { ...column, minWidth: isFilled ? (WIDTHS[column.heading] ?? 0) : 0 };
   });
   const [head = '', ...lines] = tableLines({ ...utilLinux, between: '\t' }, sized, rows);
   const headings = head.split('\t').map((heading) => marked(disk.process, heading));
@@ -98,7 +98,7 @@ export function describeEntry(label: Label, entry: Entry): string {
 }
 
 export function describeFree(label: Label): string {
-  const free = [...rooms(label), ...rooms(label, true)].sort((a, b) => a.first - b.first);
+  const free = [...freeRegions(label), ...freeRegions(label, true)].sort((a, b) => a.first - b.first);
   const title = marked(label.disk.process, `Unpartitioned space ${label.disk.path}: ${extent(totalOf(free))}\n`);
   return `${title}${UNITS}${tableOf(label, SPAN_COLUMNS, free.map(spanCells))}`;
 }

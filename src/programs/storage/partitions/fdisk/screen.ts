@@ -19,15 +19,15 @@ export class Screen {
     return cut(' '.repeat(Math.max(0, (this.tty.columns - displayWidth(text)) >> 1)) + text, this.tty.columns);
   }
 
-  /** As many of some lines as there is room for, the chosen one among them and marked. */
+  /** The lines that fit on the screen, including the selected one, which is highlighted. */
   list(lines: readonly string[], chosen: number): string[] {
     const { rows, columns } = this.tty;
-    const room = Math.max(1, rows - 10);
-    const from = chosen - (chosen % room);
+    const available = Math.max(1, rows - 10);
+    const from = chosen - (chosen % available);
     const shown = lines.map((line, index) =>
       index === chosen ? inverse(fill(cut(`>>  ${line}`, columns), columns)) : cut(`    ${line}`, columns),
     );
-    return shown.slice(from, from + room);
+    return shown.slice(from, from + available);
   }
 
   /** Draws, and gives the next key. Ctrl-C ends the program. */

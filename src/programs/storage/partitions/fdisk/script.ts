@@ -7,9 +7,9 @@ import {
   alignedEnd,
   alignmentOf,
   changeType,
+  freeRegions,
   readSectors,
   readType,
-  rooms,
   shownId,
   shownType,
   usualEnd,
@@ -112,11 +112,11 @@ export function readWish(line: string): Wish | undefined {
     : undefined;
 }
 
-function endFor(label: Label, room: Span, size = '+'): number {
+function endFor(label: Label, region: Span, size = '+'): number {
   const sectors = readSectors(size.replace(/^\+/, ''));
-  if (!sectors) return usualEnd(label, room);
-  const last = room.first + sectors - 1;
-  return /\D$/.test(size) ? alignedEnd(label, room, last) : last;
+  if (!sectors) return usualEnd(label, region);
+  const last = region.first + sectors - 1;
+  return /\D$/.test(size) ? alignedEnd(label, region, last) : last;
 }
 
 /** False: it can't have the type. */
@@ -151,10 +151,10 @@ export function applyWish(label: Label, wish: Wish, ordinal: number, changes: bo
     !!extended &&
     (start !== undefined
       ? holds(extended, start)
-      : free === undefined || rooms(label).length === 0 || label.isLogical({ number: Number(wish.number) }));
+      : free === undefined || freeRegions(label).length === 0 || label.isLogical({ number: Number(wish.number) }));
   const number = logical ? label.nextLogical() : Number(wish.number ?? free);
   if (!logical && !label.freeNumbers().includes(number)) fail('Invalid argument');
-  const aligned = rooms(label, logical);
+  const aligned = freeRegions(label, logical);
   const first = start ?? (isGpt ? largest(aligned) : aligned[0])?.first;
   if (first === undefined)
     return isGpt ? fail('No space left on device', 'No enough free sectors available.') : fail('Invalid argument');

@@ -1,7 +1,7 @@
 import type { Process } from '../../../../shell/process';
 import { partitionName } from '../../../../storage/udev';
 import { attempt, refuse } from '../../../kit/errors';
-import { type Given, optionList } from '../../../kit/options';
+import { optionList, type ParsedArgs } from '../../../kit/options';
 import type { RawDevice } from '../../storage-utils/raw-device';
 import { utilLinuxTool } from '../../storage-utils/util-linux';
 import { type Entry, GPT_SECTORS, type Label } from '../label';
@@ -39,7 +39,7 @@ const OPTIONS = optionList(
   '-q, --quiet',
   '-X, --label=TYPE  gpt or dos',
 );
-type Call = Given<(typeof OPTIONS)[number]['key'] | 'help' | 'version'>;
+type Call = ParsedArgs<(typeof OPTIONS)[number]['key'] | 'help' | 'version'>;
 
 const sayer = (process: Process, given: Call) => async (text: string) => {
   if (!given.has('quiet')) await process.stdout.write(text);

@@ -6,6 +6,7 @@ import { alignDown, type Entry, holds, Label, type Span } from '../label';
 import { linuxType } from '../types';
 import {
   codeOf,
+  defaultRegion,
   describeCodes,
   describeEntry,
   describeGpt,
@@ -16,9 +17,8 @@ import {
   openDisk,
   readCode,
   readSector,
-  roomAt,
+  regionAt,
   saveGpt,
-  usualRoom,
   verify,
   versionOf,
 } from './gpt';
@@ -119,13 +119,13 @@ class Editor {
         `${which} sector (${within.first}-${within.last}, default = ${usual}) or {+-}size{KMGTP}: `,
       );
       const sector = readSector(text, within, from, usual);
-      if (holds(within, sector) && roomAt(this.label, sector)) return sector;
+      if (holds(within, sector) && regionAt(this.label, sector)) return sector;
     }
   }
 
   async #add(): Promise<string> {
     const { label } = this;
-    const usual = usualRoom(label);
+    const usual = defaultRegion(label);
     if (!usual) return 'No free sectors available\n';
     if (label.freeNumbers().length === 0) return 'No table partition entries left\n';
     const number = await this.#number(label.freeNumbers(), true);
@@ -137,17 +137,17 @@ class Editor {
       usual.first,
       usual.first,
     );
-    const room = roomAt(label, asked) ?? usual;
-    if (room.first !== asked)
-      await this.#say(`${movedNote(asked, room.first)}Use 'l' on the experts' menu to adjust alignment\n`);
-    const aligned = alignDown(room.last + 1, GRAIN) - 1;
+    const region = regionAt(label, asked) ?? usual;
+    if (region.first !== asked)
+      await this.#say(`${movedNote(asked, region.first)}Use 'l' on the experts' menu to adjust alignment\n`);
+    const aligned = alignDown(region.last + 1, GRAIN) - 1;
     const last = await this.#sector(
       'Last',
-      room,
-      room.first - 1,
-      profileOf(this.process.machine).gdisk.alignsPartitionEnd && holds(room, aligned) ? aligned : room.last,
+      region,
+      region.first - 1,
+      profileOf(this.process.machine).gdisk.alignsPartitionEnd && holds(region, aligned) ? aligned : region.last,
     );
-    return this.#retype(label.add(number, { ...room, last }, linuxType('gpt')));
+    return this.#retype(label.add(number, { ...region, last }, linuxType('gpt')));
   }
 
   async #retype(entry: Entry): Promise<string> {

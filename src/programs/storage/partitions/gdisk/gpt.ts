@@ -106,7 +106,7 @@ export function readSector(text: string, within: Span, from: number, usual: numb
 }
 
 /** The free space from a sector on, which is moved to an aligned one nearby. */
-export function roomAt(label: Label, sector: number): Span | undefined {
+export function regionAt(label: Label, sector: number): Span | undefined {
   const gap = label.gaps().find((each) => holds(each, sector));
   return (
     gap && {
@@ -116,7 +116,7 @@ export function roomAt(label: Label, sector: number): Span | undefined {
   );
 }
 
-export const usualRoom = (label: Label): Span | undefined => roomAt(label, largest(label.gaps())?.first ?? 0);
+export const defaultRegion = (label: Label): Span | undefined => regionAt(label, largest(label.gaps())?.first ?? 0);
 
 export const movedNote = (from: number, to: number): string =>
   `Information: Moved requested sector from ${from} to ${to} in\norder to align on ${GRAIN}-sector boundaries.\n`;

@@ -6,6 +6,7 @@ import { newUuid } from '../../storage-utils/raw-device';
 import { holds, Label } from '../label';
 import { linuxType } from '../types';
 import {
+  defaultRegion,
   describeCodes,
   describeEntry,
   describeGpt,
@@ -14,10 +15,9 @@ import {
   openDisk,
   readCode,
   readSector,
+  regionAt,
   rereadTable,
-  roomAt,
   saveGpt,
-  usualRoom,
   verify,
   versionOf,
 } from './gpt';
@@ -48,14 +48,14 @@ function fail(message: string): never {
 }
 
 async function add(label: Label, number: number, start = '', end = ''): Promise<void> {
-  const usual = usualRoom(label) ?? { first: 0, last: 0 };
+  const usual = defaultRegion(label) ?? { first: 0, last: 0 };
   const first = readSector(start, usual, usual.first, usual.first);
-  const room = roomAt(label, first);
-  const last = readSector(end, room ?? usual, (room?.first ?? first) - 1, (room ?? usual).last);
-  if (!room || !holds(room, last) || !label.freeNumbers().includes(number))
+  const region = regionAt(label, first);
+  const last = readSector(end, region ?? usual, (region?.first ?? first) - 1, (region ?? usual).last);
+  if (!region || !holds(region, last) || !label.freeNumbers().includes(number))
     fail(`Could not create partition ${number} from ${first || 0} to ${last || 0}`);
-  if (room.first !== first) await label.disk.process.stdout.write(movedNote(first, room.first));
-  label.add(number, { ...room, last }, linuxType('gpt'));
+  if (region.first !== first) await label.disk.process.stdout.write(movedNote(first, region.first));
+  label.add(number, { ...region, last }, linuxType('gpt'));
 }
 
 /** Options are carried out in their order, and written together. Partition 0 is the first free one, and then the one just made. */

@@ -4,7 +4,7 @@ import { openInput } from '../../../../shell/openpath';
 import type { Input, Process, Program } from '../../../../shell/process';
 import { isTerminalTty, type TerminalTty } from '../../../../shell/terminaltty';
 import { optionList } from '../../../kit/options';
-import { readCall } from '../../../kit/program';
+import { parseCommandLine } from '../../../kit/program';
 import { Document, type Place } from '../vi/document';
 import { decode, encode, isWritable, PLAIN, readText, writeText } from '../vi/file';
 import { rawKey, typedText, vimKeys } from '../vi/keys';
@@ -424,7 +424,7 @@ const VERSION = ' GNU nano, version 5.6.1\n';
 
 /** nano 5.6.1. */
 export const nano: Program = async (process) => {
-  const options = await readCall(process, {
+  const options = await parseCommandLine(process, {
     options: optionList(
       '-v, --view',
       '-l, --linenumbers',

@@ -67,8 +67,8 @@ export interface Picture {
 function titleRow({ columns, name, isModified, isView }: Picture): string {
   const left = '  GNU nano 5.6.1';
   const right = `${isView ? 'View' : isModified ? 'Modified' : '        '} `;
-  const room = columns - left.length - right.length;
-  const shown = name === '' ? 'New Buffer' : name.length > room - 2 ? `...${name.slice(-(room - 5))}` : name;
+  const available = columns - left.length - right.length;
+  const shown = name === '' ? 'New Buffer' : name.length > available - 2 ? `...${name.slice(-(available - 5))}` : name;
   const start = Math.max(left.length + 1, Math.floor((columns - shown.length) / 2));
   return `${REVERSE}${`${left.padEnd(start)}${shown}`.padEnd(columns - right.length)}${right}${PLAIN}`;
 }

@@ -2,9 +2,9 @@ import { randomHex } from '../../../../kernel/random';
 import { baseName, exists, readFile } from '../../../../machine/files';
 import type { Process } from '../../../../shell/process';
 import type { System } from '../../../../world/image';
-import type { Given } from '../../../kit/options';
+import type { ParsedArgs } from '../../../kit/options';
 import { absolute } from '../../../system/coreutils/common';
-import { Failure, onFiles } from '../libvirt/errors';
+import { LibvirtError, onFiles } from '../libvirt/errors';
 import { Appliance } from './appliance';
 
 /** One change of a system: what is announced, and the command that makes it. */
@@ -19,7 +19,7 @@ export function hostFile(process: Process, path: string): string {
 
 function pair(text: string): [string, string] {
   const at = text.indexOf(':');
-  if (at < 0) throw new Failure(`invalid format for parameter ‘${text}’, see the man page`);
+  if (at < 0) throw new LibvirtError(`invalid format for parameter ‘${text}’, see the man page`);
   return [text.slice(0, at), text.slice(at + 1)];
 }
 
@@ -81,7 +81,7 @@ export function passwordStep(process: Process, user: string, selector: string): 
   if (selector.startsWith('password:')) return setPassword(user, pair(selector)[1]);
   if (selector.startsWith('file:')) return setPassword(user, hostFile(process, pair(selector)[1]).split('\n')[0] ?? '');
   if (selector === 'disabled' || selector === 'locked') return ['Setting passwords', `usermod -p '!!' ${quoted(user)}`];
-  if (selector !== 'random') throw new Failure(`invalid password selector ‘${selector}’; see the man page`);
+  if (selector !== 'random') throw new LibvirtError(`invalid password selector ‘${selector}’; see the man page`);
   const password = process.transact((world) => randomHex(world, 16));
   return [
     `Setting passwords\n${baseName(process.argv[0] ?? '')}: Setting random password of ${user} to ${password}`,
@@ -92,13 +92,13 @@ export function passwordStep(process: Process, user: string, selector: string): 
 
 function keyStep(text: string, process: Process): Step {
   const [, user = '', kind, value = ''] = /^([^:]*)(?::(file|string):(.*))?$/s.exec(text) ?? [];
-  if (!user) throw new Failure(`invalid ssh-inject selector ‘${text}’; see the man page`);
+  if (!user) throw new LibvirtError(`invalid ssh-inject selector ‘${text}’; see the man page`);
   if (kind) return injectKey(user, kind === 'file' ? hostFile(process, value) : value);
   const folder = `${process.credentials.home}/.ssh`;
   const own = ['ed25519', 'rsa', 'ecdsa']
     .map((type) => `${folder}/id_${type}.pub`)
     .find((path) => exists(process.machine, path));
-  if (!own) throw new Failure(`ssh-inject: no public key file found in ${folder}`);
+  if (!own) throw new LibvirtError(`ssh-inject: no public key file found in ${folder}`);
   return injectKey(user, hostFile(process, own));
 }
 
@@ -161,8 +161,8 @@ const OPERATIONS: Readonly<Record<string, (value: string, process: Process) => S
 
 export const CUSTOMIZE_OPTIONS = [...Object.keys(OPERATIONS), '--selinux-relabel', '-m, --memsize MB', '--smp N'];
 
-/** What the options ask for, in their order; passwords last, when all accounts are there. Throws Failure. */
-export function stepsOf(process: Process, { given }: Given): Step[] {
+/** What the options ask for, in their order; passwords last, when all accounts are there. Throws LibvirtError. */
+export function stepsOf(process: Process, { given }: ParsedArgs): Step[] {
   return given
     .toSorted((a, b) => Number(a.key.endsWith('password')) - Number(b.key.endsWith('password')))
     .flatMap(({ key, value }) =>
@@ -172,7 +172,7 @@ export function stepsOf(process: Process, { given }: Given): Step[] {
     );
 }
 
-/** A system after steps. Throws Failure, after showing what the failed command has said. */
+/** A system after steps. Throws LibvirtError, after showing what the failed command has said. */
 export async function customize(
   process: Process,
   system: System,
@@ -189,7 +189,7 @@ export async function customize(
     );
     if (status === 0) continue;
     await process.stderr.write(stdout + stderr);
-    throw new Failure(`${command}: command exited with an error`);
+    throw new LibvirtError(`${command}: command exited with an error`);
   }
   return appliance.close();
 }

@@ -1,12 +1,12 @@
 import { isLocked } from '../../../../machine/domain';
 import type { Process } from '../../../../shell/process';
 import type { System } from '../../../../world/image';
-import type { Given } from '../../../kit/options';
+import type { ParsedArgs } from '../../../kit/options';
 import { absolute } from '../../../system/coreutils/common';
 import { changeImage, contentsOf } from '../images';
 import { connect } from '../libvirt/connect';
 import { findDomain } from '../libvirt/domain';
-import { Failure, onFiles } from '../libvirt/errors';
+import { LibvirtError, onFiles } from '../libvirt/errors';
 import { Appliance } from './appliance';
 import { CUSTOMIZE_OPTIONS, customize, hostFile, quoted, type Step, stepsOf } from './customize';
 import type { Progress } from './tool';
@@ -18,32 +18,34 @@ export const WHICH = [
   '--format FORMAT',
 ];
 
-async function openSystem(process: Process, given: Given): Promise<{ path: string; system: System }> {
+async function openSystem(process: Process, given: ParsedArgs): Promise<{ path: string; system: System }> {
   const [file, domain] = [given.value('add'), given.value('domain')];
   if (!file === !domain)
-    throw new Failure('you must give either -a or -d options. Read the man page for further information.');
+    throw new LibvirtError('you must give either -a or -d options. Read the man page for further information.');
   const name =
     file ?? findDomain((await connect(process, given.value('connect'))).world, domain ?? '').disk?.path ?? '';
   hostFile(process, name);
   const path = absolute(process, name);
   const { system } = contentsOf(process.world, process.machine, path);
-  if (!system) throw new Failure('no operating systems were found in the guest image');
+  if (!system) throw new LibvirtError('no operating systems were found in the guest image');
   return { path, system };
 }
 
 export async function change(
   process: Process,
-  given: Given,
+  given: ParsedArgs,
   progress: Progress,
   first: readonly Step[],
   identity: Partial<System> = {},
 ): Promise<void> {
-  if (given.operands.length > 0) throw new Failure('extra parameter on the command line');
+  if (given.operands.length > 0) throw new LibvirtError('extra parameter on the command line');
   const steps = [...first, ...stepsOf(process, given)];
   const { path, system } = await openSystem(process, given);
   const checkLock = () => {
     if (isLocked(process.world, path))
-      throw new Failure(`libguestfs error: Failed to get "write" lock\nIs another process using the image [${path}]?`);
+      throw new LibvirtError(
+        `libguestfs error: Failed to get "write" lock\nIs another process using the image [${path}]?`,
+      );
   };
   checkLock();
   await progress('Examining the guest ...', 4200);
@@ -57,13 +59,13 @@ export async function change(
     );
 }
 
-export async function show(process: Process, given: Given, command: string): Promise<void> {
-  if (given.operands.length === 0) throw new Failure('missing filenames on command line.');
+export async function show(process: Process, given: ParsedArgs, command: string): Promise<void> {
+  if (given.operands.length === 0) throw new LibvirtError('missing filenames on command line.');
   const appliance = new Appliance(process, (await openSystem(process, given)).system);
   await process.sleep(3000);
   const { status, stdout, stderr } = await appliance.run(`${command} -- ${given.operands.map(quoted).join(' ')}`);
   await process.stdout.write(stdout);
-  if (status !== 0) throw new Failure(stderr.trim());
+  if (status !== 0) throw new LibvirtError(stderr.trim());
 }
 
 export const CHANGING = [...WHICH, '-n, --dry-run  Leave the image as it is', ...CUSTOMIZE_OPTIONS];

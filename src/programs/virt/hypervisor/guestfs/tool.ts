@@ -1,6 +1,6 @@
 import type { Process, Program } from '../../../../shell/process';
 import { offerPackages } from '../../../families';
-import { type Given, optionList } from '../../../kit/options';
+import { optionList, type ParsedArgs } from '../../../kit/options';
 import { optionHelp, virtTool } from '../tool';
 
 /** Says what begins now, with the seconds since the start, and waits for as long as it takes. */
@@ -18,7 +18,7 @@ const COMMON = [
 export function guestfsTool(
   synopsis: string,
   own: readonly string[],
-  run: (process: Process, given: Given, progress: Progress) => Promise<void>,
+  run: (process: Process, given: ParsedArgs, progress: Progress) => Promise<void>,
 ): Program {
   const [name] = synopsis.split(' ');
   const lines = [...own, ...COMMON];

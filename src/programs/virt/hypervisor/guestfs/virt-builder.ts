@@ -3,12 +3,12 @@ import { exists, listDirectory, parentPath, writeFile } from '../../../../machin
 import { readQuantity } from '../../../../machine/quantity';
 import type { Process } from '../../../../shell/process';
 import { type Labelled, labels } from '../../../kit/labels';
-import type { Given } from '../../../kit/options';
-import { imageSize, libguestfsSize, showSize } from '../../../kit/size';
+import type { ParsedArgs } from '../../../kit/options';
+import { formatSize, imageSize, libguestfsSize } from '../../../kit/size';
 import { reachesSite } from '../../../network/netutils/internet';
 import { absolute } from '../../../system/coreutils/common';
 import { installedSystem, SYSTEM_BYTES, writeImage } from '../images';
-import { Failure, onFiles } from '../libvirt/errors';
+import { LibvirtError, onFiles } from '../libvirt/errors';
 import { CUSTOMIZE_OPTIONS, customize, passwordStep, stepsOf } from './customize';
 import { guestfsTool, type Progress } from './tool';
 
@@ -41,7 +41,7 @@ const OPTIONS = [
 ];
 
 const GIB = 2 ** 30;
-const shown = (bytes: number) => showSize(bytes, libguestfsSize);
+const shown = (bytes: number) => formatSize(bytes, libguestfsSize);
 
 function listEntry([name, size, text]: (typeof TEMPLATES)[number], isLong: boolean): string {
   if (!isLong) return `${name.padEnd(24)} x86_64     ${text}\n`;
@@ -58,20 +58,20 @@ function listEntry([name, size, text]: (typeof TEMPLATES)[number], isLong: boole
 
 /** `virt-builder`: makes a disk image with an installed system. */
 export const virtBuilder = guestfsTool('virt-builder OS-VERSION', OPTIONS, async (process, given, progress) => {
-  if (given.operands.length > 1) throw new Failure('too many parameters, expecting ‘os-version’');
+  if (given.operands.length > 1) throw new LibvirtError('too many parameters, expecting ‘os-version’');
   if (given.operands.length === 0 && !given.has('list'))
-    throw new Failure('missing ‘os-version’. Use ‘--list’ to list available template names.');
+    throw new LibvirtError('missing ‘os-version’. Use ‘--list’ to list available template names.');
   await process.sleep(1200);
   if (!reachesSite(process, MIRROR)) {
     await process.stderr.write(`curl: (6) Could not resolve host: ${MIRROR}\n`);
-    throw new Failure(`curl (download) command failed downloading ‘http://${MIRROR}/index.asc’`);
+    throw new LibvirtError(`curl (download) command failed downloading ‘http://${MIRROR}/index.asc’`);
   }
   if (given.has('list'))
     await process.stdout.write(TEMPLATES.map((each) => listEntry(each, given.has('long'))).join(''));
   else await build(process, given, progress);
 });
 
-function plan(given: Given) {
+function plan(given: ParsedArgs) {
   const [name = '', arch = 'x86_64', size, format = 'raw'] = [
     given.operands[0],
     given.value('arch'),
@@ -80,17 +80,17 @@ function plan(given: Given) {
   ];
   const least = (TEMPLATES.find(([known]) => known === name && arch === 'x86_64')?.[1] ?? 0) * GIB;
   if (!least)
-    throw new Failure(
+    throw new LibvirtError(
       `cannot find os-version ‘${name}’ with architecture ‘${arch}’.\nUse --list to list available guest types.`,
     );
   const capacity = size === undefined ? least : /[bKMG]$/.test(size) && readQuantity(size, imageSize);
-  if (!capacity || capacity > 2 ** 53) throw new Failure(`${size}: cannot parse size field`);
+  if (!capacity || capacity > 2 ** 53) throw new LibvirtError(`${size}: cannot parse size field`);
   if (capacity < least)
-    throw new Failure(
+    throw new LibvirtError(
       `images cannot be shrunk, the output size is too small for this image. Requested size = ${shown(capacity)}, minimum size = ${shown(least)}`,
     );
   if (format !== 'raw' && format !== 'qcow2')
-    throw new Failure(
+    throw new LibvirtError(
       'output format should be ‘raw’ or ‘qcow2’. Use qemu-img convert to convert the output to another format.',
     );
   return {
@@ -120,7 +120,7 @@ async function download(process: Process, name: string): Promise<void> {
   );
 }
 
-async function build(process: Process, given: Given, progress: Progress): Promise<void> {
+async function build(process: Process, given: ParsedArgs, progress: Progress): Promise<void> {
   const { name, capacity, format, output } = plan(given);
   const path = absolute(process, output);
   const steps = [
@@ -128,7 +128,7 @@ async function build(process: Process, given: Given, progress: Progress): Promis
     ...(given.has('root-password') ? [] : [passwordStep(process, 'root', 'random')]),
   ];
   const toOutput = (action: () => unknown) => {
-    if (isLocked(process.world, path)) throw new Failure(`qemu-img: '${output}': Failed to get "write" lock`);
+    if (isLocked(process.world, path)) throw new LibvirtError(`qemu-img: '${output}': Failed to get "write" lock`);
     onFiles(`qemu-img: '${output}'`, action);
   };
   const simulated = name.startsWith('debian') ? 'debian-12' : 'centosstream-9';

@@ -1,12 +1,12 @@
 import { randomHex } from '../../../../kernel/random';
 import type { Process, Program } from '../../../../shell/process';
-import type { Given } from '../../../kit/options';
-import { Failure } from '../libvirt/errors';
+import type { ParsedArgs } from '../../../kit/options';
+import { LibvirtError } from '../libvirt/errors';
 import { CHANGING, change } from './guest-system';
 import { guestfsTool, type Progress } from './tool';
 
 /** Takes from a system what makes it one machine among its copies. */
-function sysprep(process: Process, given: Given, progress: Progress): Promise<void> {
+function sysprep(process: Process, given: ParsedArgs, progress: Progress): Promise<void> {
   const machineId = process.transact((world) => randomHex(world, 32));
   const operations = new Map([
     ['bash-history', 'rm -f /root/.bash_history /home/*/.bash_history'],
@@ -22,7 +22,7 @@ function sysprep(process: Process, given: Given, progress: Progress): Promise<vo
     .split(',')
     .flatMap((name) => (name === 'defaults' || name === 'all' ? [...operations.keys()] : name));
   const unknown = asked.find((name) => !operations.has(name.replace(/^-/, '')));
-  if (unknown !== undefined) throw new Failure(`--operations: ‘${unknown}’ is not a known operation`);
+  if (unknown !== undefined) throw new LibvirtError(`--operations: ‘${unknown}’ is not a known operation`);
   const chosen = new Map([...operations].filter(([name]) => asked.includes(name) && !asked.includes(`-${name}`)));
   return change(
     process,

@@ -9,7 +9,7 @@ import type { World } from '../../../../world/world';
 import { offerPackages } from '../../../families';
 import { adoptGuests, strays } from './adopt';
 import type { Connection } from './connection';
-import { Failure } from './errors';
+import { LibvirtError } from './errors';
 import { mockWorld } from './mock';
 
 declare module '../../../../world/world' {
@@ -26,7 +26,7 @@ interface Store {
   transact<R>(change: (world: World) => R): R;
 }
 
-/** Opens `qemu:///system`, the same through ssh, or the test driver. Throws Failure. */
+/** Opens `qemu:///system`, the same through ssh, or the test driver. Throws LibvirtError. */
 export async function connect(process: Process, wanted?: string, readOnly = false): Promise<Connection> {
   const configured = /^uri_default *= *"(.*)"/m.exec(
     readFileIfThere(process.machine, '/etc/libvirt/libvirt.conf') ?? '',
@@ -35,9 +35,9 @@ export async function connect(process: Process, wanted?: string, readOnly = fals
   const [, driver, transport, remote, path] = /^(qemu|test)(?:\+(ssh|unix))?:\/\/([^/]*)(\/[^?]*)/.exec(uri) ?? [];
   const isMock = driver === 'test';
   if (!driver || !remote !== (transport !== 'ssh') || (isMock && path !== '/default'))
-    throw new Failure(`no connection driver available for ${uri}`);
+    throw new LibvirtError(`no connection driver available for ${uri}`);
   if (!isMock && path !== '/system')
-    throw new Failure(`internal error: unexpected qemu URI path '${path}', try qemu:///system`);
+    throw new LibvirtError(`internal error: unexpected qemu URI path '${path}', try qemu:///system`);
   if (remote) await reachOverSsh(process, remote);
   else if (transport || !isMock) checkLocal(process, readOnly);
   if (transport || !isMock) await wakeDaemon(process);
@@ -70,7 +70,7 @@ function over(process: Process, store: Store, uri: string, readOnly: boolean): C
       return hypervisorOf(store.world) as Machine;
     },
     transact(change) {
-      if (readOnly) throw new Failure('operation forbidden: read only access prevents changes');
+      if (readOnly) throw new LibvirtError('operation forbidden: read only access prevents changes');
       return store.transact((world) => change(world, hypervisorOf(world) as Machine));
     },
   };
@@ -94,10 +94,10 @@ function daemonsMock(process: Process): Store {
 }
 
 function checkLocal({ machine, credentials }: Process, readOnly: boolean): void {
-  if (machine.kind !== 'hypervisor') throw new Failure(NO_SOCKET);
+  if (machine.kind !== 'hypervisor') throw new LibvirtError(NO_SOCKET);
   if (credentials.uid === 0 || readOnly || credentials.groups.includes(findGroup(machine, 'libvirt')?.gid ?? -1))
     return;
-  throw new Failure(
+  throw new LibvirtError(
     "authentication unavailable: no polkit agent available to authenticate action 'org.libvirt.unix.manage'",
   );
 }
@@ -105,9 +105,9 @@ function checkLocal({ machine, credentials }: Process, readOnly: boolean): void 
 async function reachOverSsh(process: Process, remote: string): Promise<void> {
   const [target = '', port = '22'] = remote.split(':');
   const { status, stdout, stderr } = await process.capture(['ssh', '-n', '-p', port, target, 'virsh -q uri']);
-  if (status === 255) throw new Failure(`Cannot recv data: ${stderr.trim()}: Connection reset by peer`);
+  if (status === 255) throw new LibvirtError(`Cannot recv data: ${stderr.trim()}: Connection reset by peer`);
   if (!stdout.includes('qemu'))
-    throw new Failure(`End of file while reading data: ${stderr.trim()}: Input/output error`);
+    throw new LibvirtError(`End of file while reading data: ${stderr.trim()}: Input/output error`);
 }
 
 /** systemd starts libvirtd for the first who comes to its socket. */
@@ -115,7 +115,7 @@ async function wakeDaemon(process: Process): Promise<void> {
   const runs = (world: World) => isActive(hypervisorOf(world) as Machine, 'libvirtd.service') || undefined;
   const host = hypervisorOf(process.world) as Machine;
   if (runs(process.world)) return;
-  if (!isActive(host, 'libvirtd.socket')) throw new Failure(NO_SOCKET);
+  if (!isActive(host, 'libvirtd.socket')) throw new LibvirtError(NO_SOCKET);
   process.transact((world) => void startUnit(world, host.name, 'libvirtd.service'));
-  if (!(await process.until(runs, 5000))) throw new Failure(NO_SOCKET);
+  if (!(await process.until(runs, 5000))) throw new LibvirtError(NO_SOCKET);
 }

@@ -2,7 +2,7 @@ import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 
-/** A program's line to a hypervisor. `world` and `host` are the present ones: read them anew after each await. */
+/** A program's line to a hypervisor. `world` and `host` are the present ones: read them again after each await. */
 export interface Connection {
   readonly process: Process;
   readonly uri: string;

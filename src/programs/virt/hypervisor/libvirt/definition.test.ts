@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseDefinition } from './definition';
-import { Failure } from './errors';
+import { LibvirtError } from './errors';
 
 /** Definitions of networks that libvirt 9.0.0 refuses, and why. */
 const COMPLAINTS: readonly { definition: string; reason: string }[] = readFileSync(
@@ -14,5 +14,5 @@ const COMPLAINTS: readonly { definition: string; reason: string }[] = readFileSy
 
 test('definitions are refused in libvirt’s words, with a mark where it stopped reading', () => {
   for (const { definition, reason } of COMPLAINTS)
-    expect(() => parseDefinition(definition, 'network'), definition).toThrow(new Failure(reason));
+    expect(() => parseDefinition(definition, 'network'), definition).toThrow(new LibvirtError(reason));
 });

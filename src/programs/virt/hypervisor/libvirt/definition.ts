@@ -7,7 +7,7 @@ import { formatXml, LIBVIRT } from '../../../../xml/format';
 import { element } from '../../../../xml/new';
 import { parseXml, withoutComments, XmlError } from '../../../../xml/parse';
 import { childNamed } from '../../../../xml/walk';
-import { Failure, onFiles } from './errors';
+import { LibvirtError, onFiles } from './errors';
 
 /* What the XML of domains, networks and pools has in common. */
 
@@ -32,44 +32,44 @@ function bytes(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
-/** Reads XML; `document` is what libvirt calls it in complaints. Throws Failure. */
+/** Reads XML; `document` is what libvirt calls it in complaints. Throws LibvirtError. */
 export function parseDocument(text: string, document: string): Element {
   try {
     return withoutComments(parseXml(text));
   } catch (error) {
     if (!(error instanceof XmlError)) throw error;
-    throw new Failure(`(${document}):${error.line}: ${error.message}\n${marked(error)}`);
+    throw new LibvirtError(`(${document}):${error.line}: ${error.message}\n${marked(error)}`);
   }
 }
 
-/** Reads a definition and checks its root element. Throws Failure. */
+/** Reads a definition and checks its root element. Throws LibvirtError. */
 export function parseDefinition(text: string, kind: Kind | 'volume'): Element {
   const root = parseDocument(text, `${kind === 'pool' || kind === 'volume' ? 'storage_' : ''}${kind}_definition`);
-  if (root.name !== kind) throw new Failure(`XML error: expecting root element of '${kind}', not '${root.name}'`);
+  if (root.name !== kind) throw new LibvirtError(`XML error: expecting root element of '${kind}', not '${root.name}'`);
   checkName(textOf(root, 'name'));
   return root;
 }
 
 export function checkName(name: string): void {
-  if (name === '') throw new Failure('missing name information');
-  if (name.includes('/')) throw new Failure(`XML error: name ${name} cannot contain '/'`);
-  if (name.includes('\n')) throw new Failure('XML error: invalid char in name: \n');
+  if (name === '') throw new LibvirtError('missing name information');
+  if (name.includes('/')) throw new LibvirtError(`XML error: name ${name} cannot contain '/'`);
+  if (name.includes('\n')) throw new LibvirtError('XML error: invalid char in name: \n');
   // Names are keys of the world's records.
-  if (name in Object.prototype) throw new Failure(`invalid argument: name '${name}' is reserved`);
+  if (name in Object.prototype) throw new LibvirtError(`invalid argument: name '${name}' is reserved`);
 }
 
-/** Gives a definition its UUID. Only with the name and the UUID of one of the `others` does it replace that one. Throws Failure. */
+/** Gives a definition its UUID. Only with the name and the UUID of one of the `others` does it replace that one. Throws LibvirtError. */
 export function identify(world: World, definition: Element, others: readonly Element[]): void {
   const name = textOf(definition, 'name');
   checkName(name);
   const digits = (textOf(definition, 'uuid') || randomUuid(world)).toLowerCase().replace(/[-\s]/g, '');
-  if (!/^[0-9a-f]{32}$/.test(digits)) throw new Failure('internal error: malformed uuid element');
+  if (!/^[0-9a-f]{32}$/.test(digits)) throw new LibvirtError('internal error: malformed uuid element');
   const uuid = digits.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   for (const other of others) {
     const [itsName, itsUuid] = [textOf(other, 'name'), textOf(other, 'uuid')];
     if ((itsName === name) === (itsUuid === uuid)) continue;
     const clash = itsName === name ? 'already exists' : 'is already defined';
-    throw new Failure(`operation failed: ${definition.name} '${itsName}' ${clash} with uuid ${itsUuid}`);
+    throw new LibvirtError(`operation failed: ${definition.name} '${itsName}' ${clash} with uuid ${itsUuid}`);
   }
   part(definition, 'uuid').text = uuid;
 }

@@ -5,7 +5,7 @@ import type { Element } from '../../../../world/xml';
 import { element } from '../../../../xml/new';
 import { childNamed } from '../../../../xml/walk';
 import { arrange, attributesOf, childrenNamed, given, isMac, part } from './definition';
-import { Failure, notSimulated } from './errors';
+import { LibvirtError, notSimulated } from './errors';
 
 /* The disks and interfaces in a domain's definition. */
 
@@ -49,26 +49,28 @@ export function interfaceElement({
   ]);
 }
 
-/** Checks a disk and fills in what was left out. Throws Failure. */
+/** Checks a disk and fills in what was left out. Throws LibvirtError. */
 export function completeDisk(disk: Element, earlier: readonly Element[]): void {
   disk.attributes = { type: 'file', device: 'disk', ...disk.attributes };
   const [dev, source] = [targetOf(disk), sourceOf(disk)];
   const isDrive = disk.attributes.device === 'cdrom';
   if (disk.attributes.type !== 'file') throw notSimulated(`a disk of type '${disk.attributes.type}'`);
-  if (dev === '') throw new Failure(`missing target information${source ? ` for device ${source}` : ''}`);
-  if (!source && !isDrive) throw new Failure(`missing source information for device ${dev}`);
+  if (dev === '') throw new LibvirtError(`missing target information${source ? ` for device ${source}` : ''}`);
+  if (!source && !isDrive) throw new LibvirtError(`missing source information for device ${dev}`);
   if (!/^[vsh]d[a-z]{1,3}$/.test(dev))
-    throw new Failure(`XML error: Unknown disk name '${dev}' and no address specified`);
+    throw new LibvirtError(`XML error: Unknown disk name '${dev}' and no address specified`);
   const twin = earlier.find((other) => targetOf(other) === dev);
   if (twin)
-    throw new Failure(`XML error: target '${dev}' duplicated for disk sources '${sourceOf(twin)}' and '${source}'`);
+    throw new LibvirtError(
+      `XML error: target '${dev}' duplicated for disk sources '${sourceOf(twin)}' and '${source}'`,
+    );
   const { type, cache = 'none' } = part(disk, 'driver', { name: 'qemu', type: 'raw' }).attributes;
   if (type !== 'raw' && type !== 'qcow2')
-    throw new Failure(`unsupported configuration: unknown driver format value '${type}'`);
+    throw new LibvirtError(`unsupported configuration: unknown driver format value '${type}'`);
   if (!/^(default|none|writethrough|writeback|directsync|unsafe)$/.test(cache))
     throw badValue('cache', 'driver', cache);
   if (type !== 'raw' && childNamed(disk, 'shareable'))
-    throw new Failure(
+    throw new LibvirtError(
       `unsupported configuration: shared access for disk '${dev}' requires use of supported storage format`,
     );
   const { bus = '' } = part(disk, 'target', { dev, bus: BUSES[dev.charAt(0)] ?? '' }).attributes;
@@ -78,21 +80,21 @@ export function completeDisk(disk: Element, earlier: readonly Element[]): void {
   arrange(disk, DEVICE_PARTS);
 }
 
-export function badValue(attribute: string, name: string, value: string): Failure {
-  return new Failure(`XML error: Invalid value for attribute '${attribute}' in element '${name}': '${value}'.`);
+export function badValue(attribute: string, name: string, value: string): LibvirtError {
+  return new LibvirtError(`XML error: Invalid value for attribute '${attribute}' in element '${name}': '${value}'.`);
 }
 
-/** Checks an interface, which has its MAC by now, and fills in what was left out. Throws Failure. */
+/** Checks an interface, which has its MAC by now, and fills in what was left out. Throws LibvirtError. */
 export function completeInterface(nic: Element): void {
   const { type = '' } = nic.attributes;
   const mac = macOf(nic);
   if (/^(direct|ethernet|hostdev|vhostuser)$/.test(type)) throw notSimulated(`an interface of type '${type}'`);
   if (!/^(network|bridge|user)$/.test(type)) throw badValue('type', 'interface', type);
   if (type !== 'user' && !sourceOf(nic))
-    throw new Failure(`XML error: interface type='${type}' requires a 'source' element`);
-  if (!isMac(mac)) throw new Failure(`XML error: unable to parse mac address '${mac}'`);
+    throw new LibvirtError(`XML error: interface type='${type}' requires a 'source' element`);
+  if (!isMac(mac)) throw new LibvirtError(`XML error: unable to parse mac address '${mac}'`);
   if (Number.parseInt(mac, 16) % 2 === 1)
-    throw new Failure(`XML error: expected unicast mac address, found multicast '${mac}'`);
+    throw new LibvirtError(`XML error: expected unicast mac address, found multicast '${mac}'`);
   part(nic, 'mac').attributes.address = mac.toLowerCase();
   part(nic, 'model', { type: 'rtl8139' });
   arrange(nic, DEVICE_PARTS);

@@ -25,26 +25,26 @@ import {
   sourceOf,
   targetOf,
 } from './devices';
-import { Failure } from './errors';
+import { LibvirtError } from './errors';
 import { assignPorts, pciAddress, rootPort } from './pci';
 
 const PARTS =
   'name uuid title description metadata memory currentMemory vcpu resource os features cpu clock on_poweroff on_reboot on_crash pm devices';
 const DEVICES =
   'emulator disk controller interface serial console channel input graphics audio video watchdog memballoon rng';
-/** virt-install leaves room for what is plugged in later. */
+/** virt-install adds spare slots for devices that are plugged in later. */
 const ROOT_PORTS = 14;
 
-/** KiB; 0 where the element is missing. Throws Failure. */
+/** KiB; 0 where the element is missing. Throws LibvirtError. */
 export function memoryOf(domain: Element, name: 'memory' | 'currentMemory'): number {
   const memory = childNamed(domain, name);
   if (!memory) return 0;
   const [text, unit] = [memory.text?.trim() ?? '', memory.attributes.unit ?? ''];
   if (!/^\d{1,15}$/.test(text))
-    throw new Failure(`XML error: Invalid value '${text}' for element or attribute './${name}[1]'`);
+    throw new LibvirtError(`XML error: Invalid value '${text}' for element or attribute './${name}[1]'`);
   const bytes = readQuantity(text + unit, libvirtSize);
-  if (bytes === undefined) throw new Failure(`invalid argument: unknown suffix '${unit}'`);
-  if (bytes > 2 ** 59) throw new Failure('numerical overflow: size value too large');
+  if (bytes === undefined) throw new LibvirtError(`invalid argument: unknown suffix '${unit}'`);
+  if (bytes > 2 ** 59) throw new LibvirtError('numerical overflow: size value too large');
   return Math.ceil(bytes / 1024);
 }
 
@@ -56,25 +56,27 @@ export function cpusOf(domain: Element): { maximum: number; current: number } {
 function completeSize(domain: Element): void {
   const memory = memoryOf(domain, 'memory');
   if (memory === 0)
-    throw new Failure('XML error: Memory size must be specified via <memory> or in the <numa> configuration');
+    throw new LibvirtError('XML error: Memory size must be specified via <memory> or in the <numa> configuration');
   const currentMemory = Math.min(memory, memoryOf(domain, 'currentMemory') || memory);
   for (const [name, size] of Object.entries({ memory, currentMemory }))
     Object.assign(part(domain, name), textElement(name, String(size), { unit: 'KiB' }));
   part(domain, 'vcpu', { placement: 'static' }).text ??= '1';
   const { maximum, current } = cpusOf(domain);
-  if (!Number.isInteger(maximum) || maximum < 1) throw new Failure('XML error: maximum vcpus count must be an integer');
-  if (!Number.isInteger(current) || current < 1) throw new Failure('XML error: current vcpus count must be an integer');
+  if (!Number.isInteger(maximum) || maximum < 1)
+    throw new LibvirtError('XML error: maximum vcpus count must be an integer');
+  if (!Number.isInteger(current) || current < 1)
+    throw new LibvirtError('XML error: current vcpus count must be an integer');
   if (current > maximum)
-    throw new Failure(`unsupported configuration: maximum vCPU count must not be less than current vCPU count`);
+    throw new LibvirtError(`unsupported configuration: maximum vCPU count must not be less than current vCPU count`);
 }
 
-/** Checks a definition and fills in what libvirt does. Throws Failure. */
+/** Checks a definition and fills in what libvirt does. Throws LibvirtError. */
 export function completeDomain(host: Machine, domain: Element): Element {
   const { type } = domain.attributes;
-  if (type === undefined) throw new Failure('internal error: missing domain type attribute');
-  if (!/^(kvm|qemu|test)$/.test(type)) throw new Failure(`unsupported configuration: invalid domain type ${type}`);
+  if (type === undefined) throw new LibvirtError('internal error: missing domain type attribute');
+  if (!/^(kvm|qemu|test)$/.test(type)) throw new LibvirtError(`unsupported configuration: invalid domain type ${type}`);
   const os = part(domain, 'os');
-  if (!part(os, 'type', { arch: 'x86_64' }).text) throw new Failure('XML error: an os <type> must be specified');
+  if (!part(os, 'type', { arch: 'x86_64' }).text) throw new LibvirtError('XML error: an os <type> must be specified');
   part(os, 'boot', { dev: 'hd' });
   completeSize(domain);
   part(domain, 'clock', { offset: 'utc' });

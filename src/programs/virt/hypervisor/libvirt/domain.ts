@@ -26,7 +26,7 @@ import type { Connection } from './connection';
 import { identify, keepFile, part, randomMac, textOf } from './definition';
 import { devicesOf } from './devices';
 import { completeDomain, definitionOf, hardwareOf } from './domain-xml';
-import { Failure, invalid, notSimulated } from './errors';
+import { invalid, LibvirtError, notSimulated } from './errors';
 
 /** As many as a cluster has nodes at most. */
 const MOST_GUESTS = 32;
@@ -38,13 +38,13 @@ export interface Site {
   readonly guest: Machine;
 }
 
-/** A domain by name, number or UUID. Throws Failure. */
+/** A domain by name, number or UUID. Throws LibvirtError. */
 export function findDomain(world: World, key: string): Machine {
   const all = domains(world);
   const found =
     all.find(({ name }) => name === key) ??
     all.find((each) => each.domainId === Number(key) || domainUuid(each) === key);
-  if (!found) throw new Failure(`failed to get domain '${key}'`);
+  if (!found) throw new LibvirtError(`failed to get domain '${key}'`);
   return found;
 }
 
@@ -68,7 +68,7 @@ export function domainOf({ world, host, guest }: Site): Domain {
   return guest.domain;
 }
 
-/** Sets what a domain is started from. Throws Failure. */
+/** Sets what a domain is started from. Throws LibvirtError. */
 export function setConfig(site: Site, definition: Element): void {
   const { world, host, guest } = site;
   const config = completeDomain(host, definition);
@@ -79,16 +79,16 @@ export function setConfig(site: Site, definition: Element): void {
   if (!isOn(guest)) fitHardware(host, guest);
 }
 
-/** Changes a running domain: what the definition has more or less is plugged in or pulled out. Throws Failure. */
+/** Changes a running domain: what the definition has more or less is plugged in or pulled out. Throws LibvirtError. */
 export function setLive(site: Site, definition: Element): void {
   const { world, host, guest } = site;
   const before = hardwareOf(world, definitionOf(host, guest));
   const after = hardwareOf(world, completeDomain(host, definition));
   const added = after.disks.filter(({ target }) => !before.disks.some((disk) => disk.target === target));
   const absent = added.find(({ source }) => !imageAt(host, source));
-  if (absent) throw new Failure(`Cannot access storage file '${absent.source}': No such file or directory`);
+  if (absent) throw new LibvirtError(`Cannot access storage file '${absent.source}': No such file or directory`);
   if (devicesOf(definition, 'controller').length > devicesOf(definitionOf(host, guest), 'controller').length)
-    throw new Failure('internal error: No more available PCI slots');
+    throw new LibvirtError('internal error: No more available PCI slots');
   const domain = domainOf(site);
   // A device goes when the guest's kernel has let go of it.
   if (guest.blank && after.disks.length + after.nics.length < before.disks.length + before.nics.length) return;
@@ -100,9 +100,9 @@ export function setLive(site: Site, definition: Element): void {
   for (const disk of added) {
     const refused = 'internal error: unable to execute QEMU command';
     if (isLocked(world, disk.source, disk.shared))
-      throw new Failure(`${refused} 'device_add': Failed to get "write" lock`);
+      throw new LibvirtError(`${refused} 'device_add': Failed to get "write" lock`);
     if (disk.format === 'qcow2' && imageAt(host, disk.source)?.format !== 'qcow2')
-      throw new Failure(`${refused} 'blockdev-add': Image is not in qcow2 format`);
+      throw new LibvirtError(`${refused} 'blockdev-add': Image is not in qcow2 format`);
     unpackImage(world, host, disk.source, disk.format);
     plugDisk(world, guest, disk.target, diskOf(host, disk));
   }
@@ -121,7 +121,7 @@ function replugNics({ world, host, guest }: Site, wanted: Hardware['nics']): voi
   }
   for (const nic of wanted.filter(({ mac }) => !network.nics.some((own) => own.mac === mac))) {
     const problem = networkProblem(world, nic.network);
-    if (problem) throw new Failure(problem);
+    if (problem) throw new LibvirtError(problem);
     let number = 0;
     while (network.nics.some(({ name }) => name === `eth${number}`)) number++;
     // NetworkManager takes up every link that appears.
@@ -129,7 +129,7 @@ function replugNics({ world, host, guest }: Site, wanted: Hardware['nics']): voi
   }
 }
 
-/** Makes a domain, or gives the one of this name and UUID another definition. Throws Failure. */
+/** Makes a domain, or gives the one of this name and UUID another definition. Throws LibvirtError. */
 export function defineDomain(world: World, host: Machine, definition: Element): Site {
   const name = textOf(definition, 'name');
   const others = domains(world);
@@ -138,7 +138,7 @@ export function defineDomain(world: World, host: Machine, definition: Element): 
     definition,
     others.map((other) => definitionOf(host, other)),
   );
-  if (name === host.name) throw new Failure(`operation failed: '${name}' is the name of the hypervisor itself`);
+  if (name === host.name) throw new LibvirtError(`operation failed: '${name}' is the name of the hypervisor itself`);
   if (!world.machines[name] && others.length >= MOST_GUESTS)
     throw notSimulated(`a host with more than ${MOST_GUESTS} domains`);
   for (const nic of devicesOf(definition, 'interface')) part(nic, 'mac').attributes.address ??= randomMac(world);
@@ -179,18 +179,18 @@ export function tryStart({ world, host, guest }: Site, isMock = false): string |
   return undefined;
 }
 
-/** Throws Failure. */
+/** Throws LibvirtError. */
 export async function startDomain(connection: Connection, name: string): Promise<void> {
   await connection.process.sleep(700);
   const problem = onDomain(connection, name, (site) => tryStart(site, connection.isMock));
-  if (problem) throw new Failure(problem);
+  if (problem) throw new LibvirtError(problem);
 }
 
-/** Pulls the plug. Throws Failure. */
+/** Pulls the plug. Throws LibvirtError. */
 export async function destroyDomain(connection: Connection, guest: Machine): Promise<void> {
   mustRun(guest);
   const problem = await stuckDomain(connection.process, guest);
-  if (problem !== null) throw new Failure(problem);
+  if (problem !== null) throw new LibvirtError(problem);
   await connection.process.sleep(300);
   onDomain(connection, guest.name, ({ world }) => {
     powerOff(world, guest.name);
@@ -198,7 +198,7 @@ export async function destroyDomain(connection: Connection, guest: Machine): Pro
   });
 }
 
-/** Stops a domain so that its next start goes on where it was. Throws Failure. */
+/** Stops a domain so that its next start goes on where it was. Throws LibvirtError. */
 export function saveDomain({ world, guest }: Site): void {
   mustRun(guest);
   if (!isPersistent(guest)) throw invalid('cannot do managed save for transient domain');

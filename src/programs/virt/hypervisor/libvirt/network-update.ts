@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { formatXml, LIBVIRT } from '../../../../xml/format';
 import { element } from '../../../../xml/new';
 import { childrenNamed, part, textOf } from './definition';
-import { Failure, invalid } from './errors';
+import { invalid, LibvirtError } from './errors';
 import { ipv4Of } from './network';
 
 export const SECTIONS =
@@ -17,13 +17,13 @@ function fieldsOf({ attributes, children }: Element): string[] {
   );
 }
 
-/** Adds, modifies or deletes one of dnsmasq's entries in a definition. Throws Failure. */
+/** Adds, modifies or deletes one of dnsmasq's entries in a definition. Throws LibvirtError. */
 export function updateNetwork(root: Element, command: string, section: string, entry: Element): void {
   const name = textOf(root, 'name');
   const kind = /^(?:ip-dhcp-(?:host|range)|dns-host)$/.test(section) ? section.split('-').at(-1) : undefined;
-  if (!kind) throw new Failure(`Operation not supported: can't update '${section}' section of network '${name}'`);
+  if (!kind) throw new LibvirtError(`Operation not supported: can't update '${section}' section of network '${name}'`);
   if (entry.name !== kind)
-    throw new Failure(
+    throw new LibvirtError(
       `XML error: unexpected element <${entry.name}>, expecting <${kind}>, while updating network '${name}'`,
     );
   const isDns = section === 'dns-host';
@@ -45,7 +45,7 @@ export function updateNetwork(root: Element, command: string, section: string, e
     parent.children.splice(parent.children.indexOf(found), 1);
   } else if (command === 'modify') {
     if (section !== 'ip-dhcp-host')
-      throw new Failure(
+      throw new LibvirtError(
         `Operation not supported: ${isDns ? 'DNS HOST records' : 'dhcp ranges'} cannot be modified, only added or deleted`,
       );
     if (!found)

@@ -18,7 +18,7 @@ import { element, textElement } from '../../../../xml/new';
 import { childNamed, copyElement } from '../../../../xml/walk';
 import { uuidFrom } from '../domains';
 import { arrange, attributesOf, childrenNamed, identify, isMac, keepFile, part, randomMac, textOf } from './definition';
-import { Failure, invalid, notSimulated } from './errors';
+import { invalid, LibvirtError, notSimulated } from './errors';
 
 /** A copy of what a network runs as, or is started from. One that came with its world is defined as what it is. */
 export function networkDefinition(network: Network, which: 'live' | 'config' = 'live'): Element {
@@ -63,12 +63,12 @@ function addressOf(
   { attributes: { address, netmask, prefix } }: Element,
   where: string,
 ): { address: string; prefix: number } {
-  if (address === undefined) throw new Failure(`XML error: Missing required address attribute in ${where}`);
-  if (!isIpv4(address)) throw new Failure(`XML error: Invalid address '${address}' in ${where}`);
+  if (address === undefined) throw new LibvirtError(`XML error: Missing required address attribute in ${where}`);
+  if (!isIpv4(address)) throw new LibvirtError(`XML error: Invalid address '${address}' in ${where}`);
   const length = prefix === undefined ? prefixOfNetmask(netmask ?? '255.255.255.0') : Number(prefix);
-  if (length === null) throw new Failure(`XML error: Invalid netmask '${netmask}' in ${where}`);
+  if (length === null) throw new LibvirtError(`XML error: Invalid netmask '${netmask}' in ${where}`);
   if (!parseCidr(`${address}/${length}`))
-    throw new Failure(`unsupported configuration: Invalid IPv4 prefix '${prefix}' in ${where}`);
+    throw new LibvirtError(`unsupported configuration: Invalid IPv4 prefix '${prefix}' in ${where}`);
   return { address, prefix: length };
 }
 
@@ -79,35 +79,38 @@ function rangeOf(
 ): NetworkSettings['dhcp'] {
   const [first = '', last = ''] = ['start', 'end'].map((end) => {
     const text = attributes[end];
-    if (text === undefined) throw new Failure(`XML error: Missing '${end}' attribute in dhcp range for ${where}`);
-    if (!isIpv4(text)) throw new Failure(`Cannot parse socket address '${text}': Name or service not known`);
+    if (text === undefined) throw new LibvirtError(`XML error: Missing '${end}' attribute in dhcp range for ${where}`);
+    if (!isIpv4(text)) throw new LibvirtError(`Cannot parse socket address '${text}': Name or service not known`);
     return text;
   });
   const range = `internal error: range ${first} - ${last}`;
   if (![first, last].every((end) => inPrefix(end, own.address, own.prefix)))
-    throw new Failure(`${range} is not entirely within network ${own.address}/${own.prefix}`);
-  if ((parseIpv4(last) ?? 0) < (parseIpv4(first) ?? 0)) throw new Failure(`${range} is reversed `);
+    throw new LibvirtError(`${range} is not entirely within network ${own.address}/${own.prefix}`);
+  if ((parseIpv4(last) ?? 0) < (parseIpv4(first) ?? 0)) throw new LibvirtError(`${range} is reversed `);
   return { first, last };
 }
 
 function reservationOf({ attributes: { mac, name, ip } }: Element, where: string) {
-  if (mac !== undefined && !isMac(mac)) throw new Failure(`XML error: Cannot parse MAC address '${mac}' in ${where}`);
+  if (mac !== undefined && !isMac(mac))
+    throw new LibvirtError(`XML error: Cannot parse MAC address '${mac}' in ${where}`);
   if (!mac && !name)
-    throw new Failure(`XML error: Static host definition in IPv4 ${where} must have mac or name attribute`);
+    throw new LibvirtError(`XML error: Static host definition in IPv4 ${where} must have mac or name attribute`);
   if (!ip || !isIpv4(ip))
-    throw new Failure(`XML error: ${ip ? 'Invalid' : 'Missing'} IP address in static host definition for ${where}`);
+    throw new LibvirtError(
+      `XML error: ${ip ? 'Invalid' : 'Missing'} IP address in static host definition for ${where}`,
+    );
   return { ip, ...(mac && { mac: mac.toLowerCase() }), ...(name && { name }) };
 }
 
 function namesOf(host: Element, where: string) {
   const { ip = '' } = host.attributes;
   const names = childrenNamed(host, 'hostname').map(({ text = '' }) => ({ name: text, address: ip }));
-  if (!isAddress(ip)) throw new Failure(`${ip ? 'Invalid' : 'Missing'} IP address in ${where} DNS HOST record`);
-  if (names.length === 0) throw new Failure(`Missing hostname in ${where} DNS HOST record`);
+  if (!isAddress(ip)) throw new LibvirtError(`${ip ? 'Invalid' : 'Missing'} IP address in ${where} DNS HOST record`);
+  if (names.length === 0) throw new LibvirtError(`Missing hostname in ${where} DNS HOST record`);
   return names;
 }
 
-/** Checks a definition, and gives what it comes to. Throws Failure. */
+/** Checks a definition, and gives what it comes to. Throws LibvirtError. */
 function settingsOf(root: Element): NetworkSettings {
   const where = `network '${textOf(root, 'name')}'`;
   const ip = ipv4Of(tidy(root));
@@ -117,10 +120,10 @@ function settingsOf(root: Element): NetworkSettings {
   const mac = attributesOf(root, 'mac').address ?? '';
   if (/^(bridge|private|vepa|passthrough|hostdev)$/.test(mode)) throw notSimulated(`forwarding of type '${mode}'`);
   if (!/^(none|nat|route|open)$/.test(mode))
-    throw new Failure(`unsupported configuration: unknown forwarding type '${mode}'`);
+    throw new LibvirtError(`unsupported configuration: unknown forwarding type '${mode}'`);
   if (mode !== 'none' && !own)
-    throw new Failure(`XML error: ${mode} forwarding requested, but no IP address provided for ${where}`);
-  if (!isMac(mac)) throw new Failure(`XML error: Invalid bridge mac address '${mac}' in ${where}`);
+    throw new LibvirtError(`XML error: ${mode} forwarding requested, but no IP address provided for ${where}`);
+  if (!isMac(mac)) throw new LibvirtError(`XML error: Invalid bridge mac address '${mac}' in ${where}`);
   return {
     bridge: attributesOf(root, 'bridge').name ?? '',
     mac,
@@ -146,7 +149,7 @@ export function setLiveNetwork(network: Network, root: Element): void {
   Object.assign(network, settingsOf(root));
 }
 
-/** Makes a network, or sets what the one of this name and UUID is started from. Throws Failure. */
+/** Makes a network, or sets what the one of this name and UUID is started from. Throws LibvirtError. */
 export function defineNetwork(world: World, host: Machine, root: Element): Network {
   const name = textOf(root, 'name');
   const others = Object.values(world.networks).filter((other) => other.name !== name);
@@ -161,7 +164,7 @@ export function defineNetwork(world: World, host: Machine, root: Element): Netwo
   );
   const settings = settingsOf(root);
   if (others.some(({ bridge }) => bridge === settings.bridge))
-    throw new Failure(`internal error: bridge name '${settings.bridge}' already in use.`);
+    throw new LibvirtError(`internal error: bridge name '${settings.bridge}' already in use.`);
   world.networks[name] ??= { name, ...settings, active: false, autostart: false };
   const network = world.networks[name];
   Object.assign(definitionsOf(network), { config: root, settings });
@@ -176,7 +179,7 @@ export function startNetwork(world: World, host: Machine, network: Network): voi
   const user = interfacesOf(world, host).find(({ addresses }) =>
     addresses.some(({ address, prefix }) => prefix === own?.prefix && inPrefix(own.address, address, prefix)),
   );
-  if (user) throw new Failure(`internal error: Network is already in use by interface ${user.name}`);
+  if (user) throw new LibvirtError(`internal error: Network is already in use by interface ${user.name}`);
   network.active = true;
 }
 

@@ -2,7 +2,7 @@ import type { Element } from '../../../../world/xml';
 import { element } from '../../../../xml/new';
 import { childNamed } from '../../../../xml/walk';
 import { attributesOf } from './definition';
-import { Failure } from './errors';
+import { LibvirtError } from './errors';
 
 /* The PCI Express bus of a q35 machine: each device has a root port of its own, and ports can't be added while it runs. */
 
@@ -39,7 +39,7 @@ function needsPort(device: Element): boolean {
 
 const isPort = ({ attributes }: Element) => attributes.model === 'pcie-root-port';
 
-/** Gives each device that has none a port. A definition without ports gets one to spare. Throws Failure. */
+/** Gives each device that has none a port. A definition without ports gets one to spare. Throws LibvirtError. */
 export function assignPorts(devices: Element): void {
   const before = devices.children.filter(isPort).length;
   const taken = new Set<number>();
@@ -47,7 +47,7 @@ export function assignPorts(devices: Element): void {
     const { type, bus } = attributesOf(device, 'address');
     if (type !== 'pci' || Number(bus) === 0) continue;
     if (taken.has(Number(bus)))
-      throw new Failure(`XML error: Attempted double use of PCI Address 0000:${bus?.slice(2)}:00.0`);
+      throw new LibvirtError(`XML error: Attempted double use of PCI Address 0000:${bus?.slice(2)}:00.0`);
     taken.add(Number(bus));
   }
   for (const device of ON_THE_BUS.flatMap((kind) =>

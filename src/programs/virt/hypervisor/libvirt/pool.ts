@@ -10,7 +10,7 @@ import { uuidFrom } from '../domains';
 import { IMAGES } from '../images';
 import { identify, keepFile, part, textOf } from './definition';
 import { badValue } from './devices';
-import { Failure, invalid, notSimulated, onFiles } from './errors';
+import { invalid, LibvirtError, notSimulated, onFiles } from './errors';
 
 export function newPool(name: string, path: string | undefined, type = 'dir'): Element {
   return element('pool', { type }, [
@@ -27,13 +27,13 @@ const pathIn = (root: Element) => textOf(childNamed(root, 'target'), 'path');
 
 export const poolPath = (pool: Pool): string => normalizePath(pathIn(poolDefinition(pool)));
 
-/** Makes a pool, or sets what the one of this name and UUID is started from. Throws Failure. */
+/** Makes a pool, or sets what the one of this name and UUID is started from. Throws LibvirtError. */
 export function definePool(world: World, host: Machine, root: Element): Pool {
   const [name, path, type = ''] = [textOf(root, 'name'), pathIn(root), root.attributes.type];
   if (/^(fs|netfs|logical|disk|iscsi|iscsi-direct|scsi|mpath|rbd|gluster|zfs)$/.test(type))
     throw notSimulated(`a pool of type '${type}'`);
   if (type !== 'dir') throw badValue('type', 'pool', type);
-  if (path === '') throw new Failure('XML error: missing storage pool target path');
+  if (path === '') throw new LibvirtError('XML error: missing storage pool target path');
   host.pools ??= [];
   identify(
     world,
@@ -41,7 +41,7 @@ export function definePool(world: World, host: Machine, root: Element): Pool {
     host.pools.map((other) => poolDefinition(other)),
   );
   const twin = host.pools.find((other) => other.name !== name && poolPath(other) === normalizePath(path));
-  if (twin) throw new Failure(`operation failed: Storage source conflict with pool: '${twin.name}'`);
+  if (twin) throw new LibvirtError(`operation failed: Storage source conflict with pool: '${twin.name}'`);
   const pool = host.pools.find((other) => other.name === name) ?? {
     name,
     config: root,
@@ -61,7 +61,7 @@ export function startPool(host: Machine, pool: Pool): void {
   pool.active = true;
 }
 
-/** Paths of the images in a pool. Throws Failure. */
+/** Paths of the images in a pool. Throws LibvirtError. */
 export function volumesOf(host: Machine, pool: Pool): string[] {
   if (!pool.active) throw invalid(`storage pool '${pool.name}' is not active`);
   const folder = poolPath(pool);

@@ -12,7 +12,7 @@ import { part } from './definition';
 import { devicesOf, disksOf, targetOf } from './devices';
 import { domainOf, findDomain, isPersistent, onDomain, type Site, setConfig, startDomain } from './domain';
 import { definitionOf } from './domain-xml';
-import { Failure, invalid, onFiles } from './errors';
+import { invalid, LibvirtError, onFiles } from './errors';
 
 /** Reading a guest's memory back in. Its cluster misses it meanwhile, and so doesn't take it for the member that it was. */
 const LOAD_MS = 12_000;
@@ -26,7 +26,7 @@ export interface SnapshotRequest {
 
 export function findSnapshot(guest: Machine, name: string): MachineSnapshot {
   const found = guest.snapshots.find((entry) => entry.name === name);
-  if (!found) throw new Failure(`Domain snapshot not found: no domain snapshot with matching name '${name}'`);
+  if (!found) throw new LibvirtError(`Domain snapshot not found: no domain snapshot with matching name '${name}'`);
   return found;
 }
 
@@ -36,26 +36,27 @@ export function descendantsOf(guest: Machine, name: string): MachineSnapshot[] {
     .flatMap((child) => [child, ...descendantsOf(guest, child.name)]);
 }
 
-/** Throws Failure. */
+/** Throws LibvirtError. */
 export async function createSnapshot(
   connection: Connection,
   domain: string,
   { name, description, diskOnly }: SnapshotRequest,
 ): Promise<void> {
-  if (name.includes('/')) throw new Failure(`invalid snapshot name '${name}': name can't contain '/'`);
+  if (name.includes('/')) throw new LibvirtError(`invalid snapshot name '${name}': name can't contain '/'`);
   await connection.process.sleep(isOn(findDomain(connection.world, domain)) ? 1800 : 300);
   onDomain(connection, domain, (site) => {
     const { world, host, guest } = site;
     if (guest.snapshots.some((entry) => entry.name === name))
-      throw new Failure(`operation failed: domain moment ${name} already exists`);
+      throw new LibvirtError(`operation failed: domain moment ${name} already exists`);
     const own = disksOf(definitionOf(host, guest)).filter(({ shared }) => !shared);
     const raw = !diskOnly && own.find(({ format }) => format === 'raw');
     if (raw)
-      throw new Failure(
+      throw new LibvirtError(
         `unsupported configuration: internal snapshot for disk ${raw.target} unsupported for storage type raw`,
       );
     if (!isOn(guest) && guest.disk && !connection.isMock) {
-      if (isLocked(world, guest.disk.path)) throw new Failure('internal error: qemu-img: Failed to get "write" lock');
+      if (isLocked(world, guest.disk.path))
+        throw new LibvirtError('internal error: qemu-img: Failed to get "write" lock');
       unpackImage(world, host, guest.disk.path);
       loadSystem(world, host, guest);
     }
@@ -65,7 +66,7 @@ export async function createSnapshot(
     for (const { source, target, format } of own) {
       const overlay = `${source.replace(/\.[^./]*$/, '')}.${name}`;
       if (exists(host, overlay))
-        throw new Failure(
+        throw new LibvirtError(
           `unsupported configuration: external snapshot file for disk ${target} already exists and is not a block device: ${overlay}`,
         );
       const contents = contentsOf(world, host, source);
@@ -100,22 +101,23 @@ export function pivot(site: Site, target: string, from: string, to: string): voi
   holdSystem(host, guest);
 }
 
-/** Goes back to a snapshot; then the guest is as it was, unless another state is asked for. Throws Failure. */
+/** Goes back to a snapshot; then the guest is as it was, unless another state is asked for. Throws LibvirtError. */
 export async function revertTo(
   connection: Connection,
   domain: string,
   snapshot: MachineSnapshot,
   wanted?: 'running' | 'paused',
 ): Promise<void> {
-  if (snapshot.external) throw new Failure('unsupported configuration: revert to external snapshot not supported yet');
+  if (snapshot.external)
+    throw new LibvirtError('unsupported configuration: revert to external snapshot not supported yet');
   await connection.process.sleep(300);
   const wasOff = snapshot.state.power === 'off';
   onDomain(connection, domain, ({ world, host, guest }) => {
     if (wasOff && !isPersistent(guest)) throw invalid("transient domain can't revert to an inactive snapshot");
-    // QEMU is started anew for it, and must find room and networks as at any start.
+    // This restarts QEMU, which needs memory and networks as at any start.
     powerOff(world, guest.name);
     const problem = !wasOff && !connection.isMock && startProblem(world, host, snapshot.state);
-    if (problem) throw new Failure(problem);
+    if (problem) throw new LibvirtError(problem);
     revertSnapshot(world, guest, snapshot);
   });
   if (wasOff && wanted) await startDomain(connection, domain);

@@ -3,13 +3,13 @@ import { readQuantity } from '../../../../machine/quantity';
 import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
 import { type Labelled, labels } from '../../../kit/labels';
-import { libvirtSize, showSize } from '../../../kit/size';
+import { formatSize, libvirtSize } from '../../../kit/size';
 import { table } from '../../../kit/table';
 import { virsh } from '../../../kit/table-styles';
 import { absolute } from '../../../system/coreutils/common';
 import type { Connection } from '../libvirt/connection';
 import { findDomain } from '../libvirt/domain';
-import { Failure, onFiles } from '../libvirt/errors';
+import { LibvirtError, onFiles } from '../libvirt/errors';
 import type { Arguments } from './arguments';
 
 /** One command as it was called. */
@@ -51,7 +51,7 @@ export function prettySize(bytes: number, digits = 2): string {
   const units = [' B', ' KiB', ' MiB', ' GiB', ' TiB', ' PiB'];
   return bytes < 1024
     ? `${bytes.toFixed(digits)} B`
-    : showSize(bytes, { base: 1024, units, number: (value) => value.toFixed(digits) });
+    : formatSize(bytes, { base: 1024, units, number: (value) => value.toFixed(digits) });
 }
 
 /** Whether something passes filters: of each group, one of the flags that were given must be true of it. */
@@ -64,7 +64,7 @@ export function passes(args: Arguments, ...groups: readonly Record<string, unkno
 
 export function exclusive(args: Arguments, first: string, ...others: readonly string[]): void {
   const other = args.has(first) && others.find(args.has);
-  if (other) throw new Failure(`Options --${first} and --${other} are mutually exclusive`);
+  if (other) throw new LibvirtError(`Options --${first} and --${other} are mutually exclusive`);
 }
 
 /** The definitions that `--live`, `--config`, `--persistent` and `--current` mean. */
@@ -78,7 +78,9 @@ export function scopeOf(args: Arguments, isActive: boolean): ('live' | 'config')
 export function scaled(args: Arguments, name: string): number {
   const bytes = readQuantity(args.get(name), libvirtSize);
   if (bytes === undefined || bytes > 2 ** 53)
-    throw new Failure(`Scaled numeric value '${args.get(name)}' for <${name}> option is malformed or out of range`);
+    throw new LibvirtError(
+      `Scaled numeric value '${args.get(name)}' for <${name}> option is malformed or out of range`,
+    );
   return bytes;
 }
 

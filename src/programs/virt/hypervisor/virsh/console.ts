@@ -12,12 +12,12 @@ import type { Connection } from '../libvirt/connection';
 import { devicesOf } from '../libvirt/devices';
 import { findDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { Failure } from '../libvirt/errors';
+import { LibvirtError } from '../libvirt/errors';
 
 /** Ends the other of a console's two branches. */
 class Left extends Error {}
 
-/** Gives the terminal to a guest's serial line, until the escape key is pressed or the domain stops. Throws Failure. */
+/** Gives the terminal to a guest's serial line, until the escape key is pressed or the domain stops. Throws LibvirtError. */
 export async function openConsole(
   { process, world, host, isMock }: Connection,
   name: string,
@@ -26,16 +26,16 @@ export async function openConsole(
   const guest = findDomain(world, name);
   const device = process.stdin.isTerminal && deviceOf(process.tty);
   const table = process instanceof BoundProcess && process.running.table;
-  if (!isOn(guest)) throw new Failure('The domain is not running');
+  if (!isOn(guest)) throw new LibvirtError('The domain is not running');
   if (!device || !(table instanceof ProcessTable))
-    throw new Failure('Cannot run interactive console without a controlling TTY');
+    throw new LibvirtError('Cannot run interactive console without a controlling TTY');
   await process.stdout.write(`Connected to domain '${name}'\nEscape character is ${key} (Ctrl + ${key.slice(1)})\n`);
-  if (isMock) throw new Failure('this function is not supported by the connection driver: virDomainOpenConsole');
+  if (isMock) throw new LibvirtError('this function is not supported by the connection driver: virDomainOpenConsole');
   if (devicesOf(definitionOf(host, guest), 'console').length === 0)
-    throw new Failure('internal error: cannot find character device <null>');
+    throw new LibvirtError('internal error: cannot find character device <null>');
   const onTheLine = (): RunningProcess[] =>
     [...table.processes].filter(({ machineName, tty }) => machineName === name && tty?.path === `/dev/${LINE}`);
-  if (onTheLine().length > 0) throw new Failure('operation failed: Active console session exists for this domain');
+  if (onTheLine().length > 0) throw new LibvirtError('operation failed: Active console session exists for this domain');
 
   const { foreground, escape: outer } = device;
   const pressed = new Waiters();
@@ -55,7 +55,7 @@ export async function openConsole(
     for (const each of onTheLine()) each.signal('KILL');
     device.escape = outer;
   }
-  // They put the terminal in order as they die: ours must be the last word.
+  // They put the terminal in order as they die: our reset must come last.
   await process.sleep(1);
   device.foreground = foreground;
   process.tty?.setRaw(false);

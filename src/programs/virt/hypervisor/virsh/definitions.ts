@@ -16,7 +16,7 @@ import {
   undefineDomain,
 } from '../libvirt/domain';
 import { cpusOf, definitionOf, memoryOf, presentDefinition } from '../libvirt/domain-xml';
-import { attempt, Failure, invalid } from '../libvirt/errors';
+import { attempt, invalid, LibvirtError } from '../libvirt/errors';
 import { poolWith } from '../libvirt/pool';
 import {
   type Call,
@@ -32,7 +32,7 @@ import {
 } from './command';
 import { dump, edit } from './xml';
 
-/** Changes the definitions that a call means, all or none. Throws Failure. */
+/** Changes the definitions that a call means, all or none. Throws LibvirtError. */
 export function redefine(
   { libvirt, args }: Call,
   guest: Machine,
@@ -82,10 +82,10 @@ const undefine = ofDomain(async (guest, { process, libvirt, args }) => {
   );
   const unknown = named.find((key) => !disks.some(({ target, source }) => key === target || key === source));
   if (guest.saved && !args.has('managed-save'))
-    throw new Failure('Refusing to undefine while domain managed save image exists');
+    throw new LibvirtError('Refusing to undefine while domain managed save image exists');
   if (disks.length > 0 && isOn(guest))
-    throw new Failure('Storage volume deletion is supported only on stopped domains');
-  if (unknown !== undefined) throw new Failure(`Volume '${unknown}' was not found in domain's definition.\n`);
+    throw new LibvirtError('Storage volume deletion is supported only on stopped domains');
+  if (unknown !== undefined) throw new LibvirtError(`Volume '${unknown}' was not found in domain's definition.\n`);
   const managed = disks.filter(({ source }) => poolWith(libvirt.host, source));
   for (const { target, source } of disks.filter((disk) => !managed.includes(disk)))
     await process.stderr.write(
@@ -140,12 +140,12 @@ const setMemory = (name: 'memory' | 'currentMemory') =>
     const size = Math.ceil(scaled(call.args, 'size') / 1024);
     redefine(call, guest, (definition, which) => {
       if (name === 'memory' && which === 'live')
-        throw new Failure(
+        throw new LibvirtError(
           'Unable to change MaxMemorySize',
           invalid('cannot resize the maximum memory on an active domain').message,
         );
       if (name !== 'memory' && size > memoryOf(definition, 'memory'))
-        throw new Failure('invalid argument: cannot set memory higher than max memory');
+        throw new LibvirtError('invalid argument: cannot set memory higher than max memory');
       part(definition, name).text = String(size);
     });
     return '';
@@ -155,10 +155,10 @@ const setCpus = ofDomain((guest, call) => {
   const text = call.args.get('count');
   const count = Number(text);
   if (!/^\d{1,9}$/.test(text))
-    throw new Failure(`Numeric value '${text}' for <count> option is malformed or out of range`);
-  if (count === 0) throw new Failure("Can't set 0 processors for a VM");
+    throw new LibvirtError(`Numeric value '${text}' for <count> option is malformed or out of range`);
+  if (count === 0) throw new LibvirtError("Can't set 0 processors for a VM");
   if (call.args.has('maximum') && !call.args.has('config'))
-    throw new Failure('Option --config is required by option --maximum');
+    throw new LibvirtError('Option --config is required by option --maximum');
   exclusive(call.args, 'maximum', 'live');
   redefine(call, guest, (definition, which) => {
     const before = cpusOf(definition);
@@ -166,7 +166,7 @@ const setCpus = ofDomain((guest, call) => {
       ? [count, Math.min(count, before.current)]
       : [before.maximum, count];
     if (current > maximum)
-      throw new Failure(
+      throw new LibvirtError(
         `invalid argument: requested vcpus is greater than max allowable vcpus for the ${which === 'live' ? which : 'persistent'} domain: ${count} > ${maximum}`,
       );
     Object.assign(part(definition, 'vcpu'), {

@@ -9,7 +9,7 @@ import { changeImage, contentsOf, imageAt, writeImage } from '../images';
 import { drop, parseDocument, part, randomMac } from '../libvirt/definition';
 import { devicesOf, diskElement, disksOf, interfaceElement, macOf, sourceOf, targetOf } from '../libvirt/devices';
 import { mustRun, onDomain } from '../libvirt/domain';
-import { attempt, Failure, notSimulated } from '../libvirt/errors';
+import { attempt, LibvirtError, notSimulated } from '../libvirt/errors';
 import { pivot } from '../libvirt/snapshot';
 import { type Answer, type Call, type Commands, done, fileText, ofDomain, scaled } from './command';
 import { askedDefinition, redefine } from './definitions';
@@ -38,9 +38,9 @@ async function replug(
       const { children } = part(definition, 'devices');
       if (device.name === 'interface') part(device, 'mac').attributes.address ??= randomMac(world);
       const at = children.findIndex((own) => identity(own) === identity(device));
-      if (verb === 'detach' && at < 0) throw new Failure(`device not found: no ${identity(device)}`);
+      if (verb === 'detach' && at < 0) throw new LibvirtError(`device not found: no ${identity(device)}`);
       if (verb === 'attach' && at >= 0 && device.name !== 'disk')
-        throw new Failure(`operation failed: domain already has ${identity(device)}`);
+        throw new LibvirtError(`operation failed: domain already has ${identity(device)}`);
       if (verb === 'attach') children.push(copyElement(device));
       else children.splice(at, 1);
     });
@@ -58,7 +58,7 @@ const attachDisk = ofDomain((guest, call) => {
   const { value, has } = call.args;
   const mode = has('shareable') ? 'shareable' : value('mode');
   if (mode !== undefined && mode !== 'shareable' && mode !== 'readonly')
-    throw new Failure(`No support for ${mode} in command 'attach-disk'`);
+    throw new LibvirtError(`No support for ${mode} in command 'attach-disk'`);
   return replug(call, guest, 'attach', 'Disk', () =>
     diskElement({
       source: value('source'),
@@ -78,14 +78,14 @@ const detachDisk = ofDomain((guest, call) => {
   const disk = devicesOf(askedDefinition(call, guest), 'disk').find(
     (each) => targetOf(each) === key || sourceOf(each) === key,
   );
-  if (!disk) throw new Failure(`No disk found whose source path or target is ${key}`);
+  if (!disk) throw new LibvirtError(`No disk found whose source path or target is ${key}`);
   return replug(call, guest, 'detach', 'Disk', () => disk);
 });
 
 const attachInterface = ofDomain((guest, call) => {
   const { get, value } = call.args;
   if (!/^(network|bridge|direct|hostdev)$/.test(get('type')))
-    throw new Failure(`No support for ${get('type')} in command 'attach-interface'`);
+    throw new LibvirtError(`No support for ${get('type')} in command 'attach-interface'`);
   return replug(call, guest, 'attach', 'Interface', () =>
     interfaceElement({ type: get('type'), source: get('source'), mac: value('mac'), model: value('model') }),
   );
@@ -98,10 +98,13 @@ const detachInterface = ofDomain((guest, call) => {
   );
   const nic = nics.find((each) => macOf(each) === (mac ?? macOf(each)));
   const failed = 'Failed to detach interface';
-  if (nics.length === 0) throw new Failure(`No interface found whose type is ${type}`, failed);
+  if (nics.length === 0) throw new LibvirtError(`No interface found whose type is ${type}`, failed);
   if (!mac && nics.length > 1)
-    throw new Failure(`Domain has ${nics.length} interfaces. Please specify which one to detach using --mac`, failed);
-  if (!nic) throw new Failure(`No interface with MAC address ${mac} was found`, failed);
+    throw new LibvirtError(
+      `Domain has ${nics.length} interfaces. Please specify which one to detach using --mac`,
+      failed,
+    );
+  if (!nic) throw new LibvirtError(`No interface with MAC address ${mac} was found`, failed);
   return replug(call, guest, 'detach', 'Interface', () => nic);
 });
 
@@ -116,8 +119,8 @@ export function askedInterface(call: Call, guest: Machine): Element | undefined 
 const setLink = ofDomain((guest, call) => {
   const { libvirt, args } = call;
   const [state, device] = [args.get('state'), askedInterface(call, guest)];
-  if (state !== 'up' && state !== 'down') throw new Failure(`invalid link state '${state}'`);
-  if (!device) throw new Failure(`interface '${args.get('interface')}' not found`);
+  if (state !== 'up' && state !== 'down') throw new LibvirtError(`invalid link state '${state}'`);
+  if (!device) throw new LibvirtError(`interface '${args.get('interface')}' not found`);
   part(device, 'link').attributes.state = state;
   if (args.has('print-xml')) return dump(device, args);
   const nic = guest.network.nics.find(({ mac }) => mac === macOf(device));
@@ -132,12 +135,12 @@ const setLink = ofDomain((guest, call) => {
   return done('Device updated successfully');
 });
 
-/** Throws Failure. */
+/** Throws LibvirtError. */
 export function findDisk(call: Call, guest: Machine, key: string): DomainDisk {
   const disk = disksOf(askedDefinition(call, guest)).find(({ target, source }) => key === target || key === source);
-  if (!disk) throw new Failure(`invalid argument: invalid path ${key} not assigned to domain`);
+  if (!disk) throw new LibvirtError(`invalid argument: invalid path ${key} not assigned to domain`);
   if (!imageAt(call.libvirt.host, disk.source))
-    throw new Failure(`cannot stat file '${disk.source}': No such file or directory`);
+    throw new LibvirtError(`cannot stat file '${disk.source}': No such file or directory`);
   return disk;
 }
 
@@ -168,7 +171,8 @@ const commit = ofDomain(({ name }, call) => {
     for (const path of chain) chain.add(imageAt(host, path)?.backing?.path ?? path);
     const base = [...chain].slice(1).at(call.args.has('shallow') ? 0 : -1) ?? '';
     const image = imageAt(host, base);
-    if (!image) throw new Failure(`invalid argument: top '${source}' in chain for '${target}' has no backing file`);
+    if (!image)
+      throw new LibvirtError(`invalid argument: top '${source}' in chain for '${target}' has no backing file`);
     writeImage(world, host, base, { ...image, ...contentsOf(world, host, source) });
     pivot(site, target, source, base);
   });

@@ -1,5 +1,5 @@
 import { findVerb, verbLines } from '../../../kit/verbs';
-import { Failure } from '../libvirt/errors';
+import { LibvirtError } from '../libvirt/errors';
 import { refusedIn } from './arguments';
 import { commands, type Group, groups } from './commands';
 
@@ -8,13 +8,13 @@ function groupText({ title, keyword, verbs }: Group, colon = ':'): string {
   return ` ${title} (help keyword '${keyword}')${colon}\n${lines}\n`;
 }
 
-/** `virsh help`, about everything, a group, or a command. Throws Failure. */
+/** `virsh help`, about everything, a group, or a command. Throws LibvirtError. */
 export function help(about?: string): string {
   if (about === undefined) return `Grouped commands:\n\n${groups.map((group) => groupText(group)).join('')}`;
   const group = groups.find(({ keyword, title }) => keyword === about || title === about);
   if (group) return groupText(group).slice(0, -1);
   const verb = findVerb(commands, [about])?.entry;
-  if (!verb) throw new Failure(`command or command group '${about}' doesn't exist`);
+  if (!verb) throw new LibvirtError(`command or command group '${about}' doesn't exist`);
   const synopsis = `${about} ${verb.operands.replaceAll('!', '')}`.trimEnd();
   const refused = refusedIn(verb.operands)
     .map((name) => ` --${name}`)

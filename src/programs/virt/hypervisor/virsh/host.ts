@@ -4,7 +4,7 @@ import type { Nic } from '../../../../world/network';
 import { element } from '../../../../xml/new';
 import { labels } from '../../../kit/labels';
 import { domains, isOn } from '../domains';
-import { Failure } from '../libvirt/errors';
+import { LibvirtError } from '../libvirt/errors';
 import { byName, type Call, type Command, type Commands, lines, listing } from './command';
 import { isListed } from './objects';
 import { dump } from './xml';
@@ -64,7 +64,7 @@ function findInterface(call: Call): Nic {
   const key = call.args.get('interface');
   const nic = hostInterfaces(call).find(({ name, mac }) => key === name || key === mac);
   if (!nic)
-    throw new Failure(
+    throw new LibvirtError(
       `failed to get interface '${key}'`,
       `Interface not found: couldn't find interface named '${key}'`,
     );

@@ -10,7 +10,7 @@ import { attributesOf, textOf } from '../libvirt/definition';
 import { devicesOf, disksOf, macOf, sourceOf, targetOf } from '../libvirt/devices';
 import { isPersistent, mustRun } from '../libvirt/domain';
 import { consolePath, cpusOf, definitionOf, memoryOf, tapName } from '../libvirt/domain-xml';
-import { attempt, Failure } from '../libvirt/errors';
+import { attempt, LibvirtError } from '../libvirt/errors';
 import {
   byName,
   type Call,
@@ -120,10 +120,10 @@ const leasesOf = (world: World, nic: Nic) =>
 
 function sourceAsked({ args }: Call, guest: Machine, failed: string): Promise<string> {
   const source = args.value('source') ?? 'lease';
-  if (!/^(lease|agent|arp)$/.test(source)) throw new Failure(`Unknown data source '${source}'`);
+  if (!/^(lease|agent|arp)$/.test(source)) throw new LibvirtError(`Unknown data source '${source}'`);
   return attempt(failed, () => {
     mustRun(guest);
-    if (source === 'agent') throw new Failure(NO_AGENT);
+    if (source === 'agent') throw new LibvirtError(NO_AGENT);
     return source;
   });
 }
@@ -158,7 +158,7 @@ const hostname = ofDomain(async (guest, call) => {
     .flatMap((nic) => leasesOf(call.libvirt.world, nic))
     .find((lease) => lease.hostname)?.hostname;
   if (!name)
-    throw new Failure('failed to get hostname', `no hostname found: no hostname found for domain ${guest.name}`);
+    throw new LibvirtError('failed to get hostname', `no hostname found: no hostname found for domain ${guest.name}`);
   return `${name.split('.')[0]}\n`;
 });
 
@@ -175,7 +175,7 @@ const interfaces = ofDomain((guest, call) => {
 
 const link = ofDomain((guest, call) => {
   const [key, nic] = [call.args.get('interface'), askedInterface(call, guest)];
-  if (!nic) throw new Failure(`Interface (${key.includes(':') ? 'mac' : 'dev'}: ${key}) not found.`);
+  if (!nic) throw new LibvirtError(`Interface (${key.includes(':') ? 'mac' : 'dev'}: ${key}) not found.`);
   return `${key} ${attributesOf(nic, 'link').state ?? 'up'}`;
 });
 
@@ -209,7 +209,7 @@ const diskSizes = ofDomain((guest, call) => {
       ['Target', ...headings],
       disksOf(askedDefinition(call, guest)).map(({ target }) => [target, ...sizes(target)]),
     );
-  if (!args.has('device')) throw new Failure("command 'domblkinfo' requires <device> option");
+  if (!args.has('device')) throw new LibvirtError("command 'domblkinfo' requires <device> option");
   return facts(sizes(args.get('device')).map((size, at) => [headings[at] ?? '', size]));
 });
 
@@ -238,16 +238,16 @@ const time = ofDomain((guest, { process, libvirt: { world }, args }) => {
 /** Screens are numbered among the running domains that have one. */
 const display = (prefix: string, missing: string) =>
   ofDomain((guest, { libvirt: { world, host } }) => {
-    if (!isOn(guest)) throw new Failure('Domain is not running');
+    if (!isOn(guest)) throw new LibvirtError('Domain is not running');
     const screen = domains(world)
       .filter((each) => isOn(each) && devicesOf(definitionOf(host, each), 'graphics').length > 0)
       .indexOf(guest);
-    if (screen < 0) throw new Failure(missing);
+    if (screen < 0) throw new LibvirtError(missing);
     return `${prefix}127.0.0.1:${screen}\n`;
   });
 
 const terminal = ofDomain((guest, { libvirt }) => {
-  if (!isOn(guest) || libvirt.isMock) throw new Failure();
+  if (!isOn(guest) || libvirt.isMock) throw new LibvirtError();
   return `${consolePath(libvirt.world, guest)}\n`;
 });
 

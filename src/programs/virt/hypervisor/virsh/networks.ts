@@ -3,7 +3,7 @@ import type { Network } from '../../../../world/network';
 import { formatDate } from '../../../system/coreutils/dates';
 import { domains, isOn } from '../domains';
 import { parseDocument, part } from '../libvirt/definition';
-import { Failure, invalid } from '../libvirt/errors';
+import { invalid, LibvirtError } from '../libvirt/errors';
 import { defineNetwork, networkDefinition, setLiveNetwork, startNetwork, undefineNetwork } from '../libvirt/network';
 import { SECTIONS, updateNetwork } from '../libvirt/network-update';
 import { type Command, type Commands, facts, fileText, listing, scopeOf, yesNo } from './command';
@@ -83,8 +83,8 @@ const update: Command = (call) => {
   const [command, section, xml] = [args.get('command'), args.get('section'), args.get('xml')];
   const scope = scopeOf(args, networks.find(call).active);
   if (!/^(add|add-first|add-last|delete|modify)$/.test(command))
-    throw new Failure(`unrecognized command name '${command}'`);
-  if (!SECTIONS.includes(section)) throw new Failure(`unrecognized section name '${section}'`);
+    throw new LibvirtError(`unrecognized command name '${command}'`);
+  if (!SECTIONS.includes(section)) throw new LibvirtError(`unrecognized section name '${section}'`);
   const text = xml.startsWith('<') ? xml : fileText(call.process, xml);
   const affected = scope.map((which) => (which === 'live' ? 'live state' : 'persistent config')).join(' and ');
   return networks.change('Failed to update network %', `Updated network % ${affected}`, (world, host, network) => {

@@ -2,7 +2,7 @@ import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 import type { Element } from '../../../../world/xml';
 import { type Kind, parseDefinition, textOf } from '../libvirt/definition';
-import { attempt, Failure, invalid } from '../libvirt/errors';
+import { attempt, invalid, LibvirtError } from '../libvirt/errors';
 import type { Arguments } from './arguments';
 import { byName, type Call, type Command, done, fileText, lines, passes } from './command';
 import { edit } from './xml';
@@ -44,7 +44,7 @@ export function objectCommands<T extends Managed>(species: Species<T>) {
   const findIn = (world: World, host: Machine, key: string): T => {
     const found = species.all(world, host).find((each) => each.name === key || uuidOf(each) === key);
     if (!found)
-      throw new Failure(
+      throw new LibvirtError(
         `failed to get ${kind} '${key}'`,
         `${capital(noun)} not found: no ${noun} with matching name '${key}'`,
       );

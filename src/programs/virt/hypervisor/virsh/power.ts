@@ -15,7 +15,7 @@ import {
   undefineDomain,
 } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { attempt, Failure, invalid } from '../libvirt/errors';
+import { attempt, invalid, LibvirtError } from '../libvirt/errors';
 import { type Answer, type Call, type Command, type Commands, done, fileText, ofDomain } from './command';
 import { openConsole } from './console';
 
@@ -26,10 +26,12 @@ function control(verb: string, said: string, act: (site: Site, call: Call) => vo
   return ofDomain(async (guest, call) => {
     const mode = call.args.value('mode') ?? 'acpi';
     if (!/^((acpi|agent|initctl|signal|paravirt),?)+$/.test(mode))
-      throw new Failure(`Unknown mode ${mode} value, expecting 'acpi', 'agent', 'initctl', 'signal' or 'paravirt'`);
+      throw new LibvirtError(
+        `Unknown mode ${mode} value, expecting 'acpi', 'agent', 'initctl', 'signal' or 'paravirt'`,
+      );
     await attempt(`Failed to ${verb} domain '${guest.name}'`, async () => {
       mustRun(guest);
-      if (!mode.includes('acpi')) throw new Failure(NO_AGENT);
+      if (!mode.includes('acpi')) throw new LibvirtError(NO_AGENT);
       await call.process.sleep(300);
       onDomain(call.libvirt, guest.name, (site) => act(site, call));
     });
@@ -47,9 +49,9 @@ async function started(call: Call, name: string, said: string): Promise<Answer> 
 const dropSaved = ({ guest }: Site) => delete guest.saved;
 
 const start = ofDomain(async (guest, call) => {
-  if (isOn(guest)) throw new Failure('Domain is already active');
+  if (isOn(guest)) throw new LibvirtError('Domain is already active');
   // A second domain's name lands here.
-  if (call.args.has('pass-fds')) throw new Failure(`Unable to parse FD number '${call.args.get('pass-fds')}'`);
+  if (call.args.has('pass-fds')) throw new LibvirtError(`Unable to parse FD number '${call.args.get('pass-fds')}'`);
   if (call.args.has('force-boot')) onDomain(call.libvirt, guest.name, dropSaved);
   await attempt(`Failed to start domain '${guest.name}'`, () => startDomain(call.libvirt, guest.name));
   return started(call, guest.name, `Domain '${guest.name}' started`);
@@ -66,7 +68,7 @@ const create: Command = async (call) => {
       const site = defineDomain(world, host, root);
       dropSaved(site);
       const problem = tryStart(site, libvirt.isMock);
-      if (problem) throw new Failure(problem);
+      if (problem) throw new LibvirtError(problem);
       if (config) setConfig(site, config);
       else undefineDomain(site);
       return site.guest.name;
@@ -125,7 +127,7 @@ const removeSaved = ofDomain(({ name, saved }, { libvirt }) => {
 /** Nobody is logged in at a guest's keyboard: only systemd listens there, for Ctrl-Alt-Del. */
 const sendKey = ofDomain((guest, { libvirt, args: { rest } }) => {
   const wrong = rest.length === 0 ? '' : rest.find((key) => !/^KEY_[A-Z0-9]+$/.test(key));
-  if (wrong !== undefined) throw new Failure(`invalid keycode: '${wrong}'`);
+  if (wrong !== undefined) throw new LibvirtError(`invalid keycode: '${wrong}'`);
   mustRun(guest);
   if (['CTRL', 'ALT', 'DELETE'].every((name) => rest.some((key) => key.endsWith(name))))
     libvirt.transact((world) => requestShutdown(world, guest.name, 'reboot'));

@@ -8,7 +8,7 @@ import { parseDocument, textOf } from '../libvirt/definition';
 import { disksOf } from '../libvirt/devices';
 import { destroyDomain, onDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { attempt, Failure } from '../libvirt/errors';
+import { attempt, LibvirtError } from '../libvirt/errors';
 import { createSnapshot, descendantsOf, findSnapshot, revertTo } from '../libvirt/snapshot';
 import {
   type Answer,
@@ -37,24 +37,26 @@ const childrenOf = (guest: Machine, name: string | null) =>
 function chosen(guest: Machine, { args }: Call, option = 'snapshotname'): MachineSnapshot {
   exclusive(args, option, 'current');
   if (args.has(option)) return findSnapshot(guest, args.get(option));
-  if (!args.has('current')) throw new Failure('--snapshotname or --current is required');
+  if (!args.has('current')) throw new LibvirtError('--snapshotname or --current is required');
   const own = guest.snapshots.find((entry) => entry.current);
-  if (!own) throw new Failure('Domain snapshot not found: the domain does not have a current snapshot');
+  if (!own) throw new LibvirtError('Domain snapshot not found: the domain does not have a current snapshot');
   return own;
 }
 
 function parseSnapshot(text: string): Element {
   const root = parseDocument(text, 'domain_snapshot');
   if (root.name !== 'domainsnapshot')
-    throw new Failure(`XML error: expecting root element of 'domainsnapshot', not '${root.name}'`);
+    throw new LibvirtError(`XML error: expecting root element of 'domainsnapshot', not '${root.name}'`);
   return root;
 }
 
 async function create(guest: Machine, { libvirt, args }: Call, wish: Element): Promise<Answer> {
   if (args.has('print-xml')) return dump(wish, args);
-  if (args.has('quiesce')) throw new Failure(NO_AGENT);
+  if (args.has('quiesce')) throw new LibvirtError(NO_AGENT);
   if (args.has('live'))
-    throw new Failure('Operation not supported: live snapshot creation is supported only during full system snapshots');
+    throw new LibvirtError(
+      'Operation not supported: live snapshot creation is supported only during full system snapshots',
+    );
   const name = textOf(wish, 'name') || String(Math.floor((libvirt.world.epoch + libvirt.world.now) / 1000));
   await createSnapshot(libvirt, guest.name, {
     name,
@@ -175,7 +177,7 @@ const current = ofDomain((guest, call) => {
     return { done: `Snapshot ${name} set as current` };
   }
   const own = guest.snapshots.find((snapshot) => snapshot.current);
-  if (!own) throw new Failure(`domain '${guest.name}' has no current snapshot`);
+  if (!own) throw new LibvirtError(`domain '${guest.name}' has no current snapshot`);
   return call.args.has('name') ? own.name : dump(xmlOf(call, own), call.args);
 });
 
@@ -187,7 +189,7 @@ const editSnapshot = ofDomain(async (guest, call) => {
     (text) => {
       const root = parseSnapshot(text);
       if (textOf(root, 'name') !== snapshot.name)
-        throw new Failure(`Must use --rename or --clone to change ${snapshot.name} to ${textOf(root, 'name')}`);
+        throw new LibvirtError(`Must use --rename or --clone to change ${snapshot.name} to ${textOf(root, 'name')}`);
       onDomain(call.libvirt, guest.name, (site) => {
         findSnapshot(site.guest, snapshot.name).description = textOf(root, 'description');
       });
@@ -201,7 +203,7 @@ const revert = ofDomain(async (guest, call) => {
   const wanted = (['running', 'paused'] as const).filter(call.args.has);
   await attempt(`Failed to revert snapshot ${snapshot.name}`, () => {
     if (wanted.length > 1)
-      throw new Failure(
+      throw new LibvirtError(
         "Flags 'VIR_DOMAIN_SNAPSHOT_REVERT_RUNNING' and 'VIR_DOMAIN_SNAPSHOT_REVERT_PAUSED' are mutually exclusive",
       );
     return revertTo(call.libvirt, guest.name, snapshot, wanted[0]);
@@ -220,7 +222,7 @@ const remove = ofDomain(async (guest, call) => {
       external.parent && !findSnapshot(guest, external.parent).external
         ? 'that has internal snapshot as parent'
         : 'without --metadata';
-    throw new Failure(
+    throw new LibvirtError(
       `Failed to delete snapshot ${snapshot.name}`,
       `Operation not supported: deleting external snapshot ${which} not supported`,
     );
@@ -234,7 +236,7 @@ const remove = ofDomain(async (guest, call) => {
 
 const parentOf = ofDomain((guest, call) => {
   const { name, parent } = chosen(guest, call);
-  if (parent === null) throw new Failure(`snapshot '${name}' has no parent`);
+  if (parent === null) throw new LibvirtError(`snapshot '${name}' has no parent`);
   return parent;
 });
 

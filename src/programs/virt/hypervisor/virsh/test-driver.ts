@@ -2,7 +2,7 @@ import { forgetIfUndefined } from '../../../../machine/domain';
 import { powerOff, resume } from '../../../../machine/power';
 import { domainState } from '../domains';
 import { onDomain } from '../libvirt/domain';
-import { Failure, invalid } from '../libvirt/errors';
+import { invalid, LibvirtError } from '../libvirt/errors';
 import { type Call, type Command, ofDomain } from './command';
 
 /* Where libvirt's test driver answers otherwise than QEMU's: it can do less, has its own words, and its guests obey at once. */
@@ -10,7 +10,7 @@ import { type Call, type Command, ofDomain } from './command';
 type Variant = (usual: Command) => Command;
 
 const unsupported = (heading: string, name: string) =>
-  new Failure(heading, `this function is not supported by the connection driver: ${name}`);
+  new LibvirtError(heading, `this function is not supported by the connection driver: ${name}`);
 
 const noAttaching =
   (what: (call: Call) => string): Variant =>
@@ -25,7 +25,7 @@ const onlyWhile =
   (usual) =>
     ofDomain((guest, call) => {
       if (domainState(guest) === state) return usual(call);
-      throw new Failure(
+      throw new LibvirtError(
         `Failed to ${verb} domain '${guest.name}'`,
         `internal error: domain '${guest.name}' not ${state}`,
       );
@@ -37,7 +37,10 @@ const onlyInactive =
   (call) => {
     const name = call.args.get('network');
     if (!call.libvirt.world.networks[name]?.active) return usual(call);
-    throw new Failure(`Failed to ${verb} network ${name}`, invalid(`Network '${name}' is ${adverb} running`).message);
+    throw new LibvirtError(
+      `Failed to ${verb} network ${name}`,
+      invalid(`Network '${name}' is ${adverb} running`).message,
+    );
   };
 
 export const testDriver: Readonly<Record<string, Variant>> = {
@@ -71,7 +74,7 @@ export const testDriver: Readonly<Record<string, Variant>> = {
   undefine: (usual) =>
     ofDomain(({ name }, call) => {
       if (!call.args.has('nvram')) return usual(call);
-      throw new Failure(
+      throw new LibvirtError(
         `Failed to undefine domain '${name}'`,
         'unsupported flags (0x4) in function testDomainUndefineFlags',
       );

@@ -1,14 +1,14 @@
 import { listDirectory, look } from '../../../../machine/files';
 import type { Process, Program } from '../../../../shell/process';
 import { getopt } from '../../../kit/dialects';
-import { type Dialect, type Given, optionList } from '../../../kit/options';
+import { type Dialect, optionList, type ParsedArgs } from '../../../kit/options';
 import { program } from '../../../kit/program';
 import { Prompter } from '../../../kit/prompter';
 import { findVerb } from '../../../kit/verbs';
 import { absolute } from '../../../system/coreutils/common';
 import { connect } from '../libvirt/connect';
 import type { Connection } from '../libvirt/connection';
-import { attempt, Failure, notSimulated, onFiles } from '../libvirt/errors';
+import { attempt, LibvirtError, notSimulated, onFiles } from '../libvirt/errors';
 import { type Arguments, readArguments, refusedIn, splitLine } from './arguments';
 import type { Answer, Command } from './command';
 import { commands } from './commands';
@@ -49,13 +49,13 @@ interface Parsed {
   readonly args: Arguments;
 }
 
-/** Throws Failure. */
+/** Throws LibvirtError. */
 function parse([name = '', ...words]: readonly string[]): Parsed {
   const verb = findVerb(commands, [name])?.entry;
-  if (!verb) throw new Failure(`unknown command: '${name}'`);
+  if (!verb) throw new LibvirtError(`unknown command: '${name}'`);
   if (words.includes('--help')) return parse(['help', name]);
   const args = readArguments(name, verb.operands, words);
-  if ('error' in args) throw new Failure(args.error);
+  if ('error' in args) throw new LibvirtError(args.error);
   const refused = refusedIn(verb.operands).find(args.has);
   if (refused) throw notSimulated(`option --${refused} of '${name}'`);
   return { name, run: verb.run, args };
@@ -68,14 +68,14 @@ class Session {
 
   constructor(
     readonly process: Process,
-    readonly options: Given,
+    readonly options: ParsedArgs,
   ) {}
 
   /** Runs the commands of a line, unless one of them is written wrongly. Gives the last one's status. */
   async run(line: ReturnType<typeof splitLine>): Promise<number> {
     let status = 0;
     const isRight = await this.#reporting(async () => {
-      if ('error' in line) throw new Failure(line.error);
+      if ('error' in line) throw new LibvirtError(line.error);
       for (const command of line.map(parse)) if (!this.#isOver) status = await this.#execute(command);
     });
     return isRight ? status : 1;
@@ -166,7 +166,7 @@ class Session {
       await work();
       return true;
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof LibvirtError)) throw error;
       await this.process.stderr.write(error.lines.map((line) => `error: ${line}\n`).join(''));
       return false;
     }

@@ -11,7 +11,7 @@ import { childNamed } from '../../../../xml/walk';
 import { libvirtSize } from '../../../kit/size';
 import { changeImage, contentsOf, footprint, imageAt, writeImage } from '../images';
 import { attributesOf, checkName, parseDefinition, textOf } from '../libvirt/definition';
-import { attempt, Failure, onFiles } from '../libvirt/errors';
+import { attempt, LibvirtError, onFiles } from '../libvirt/errors';
 import { poolPath, poolWith, volumesOf } from '../libvirt/pool';
 import { type Call, type Command, type Commands, done, facts, fileText, listing, prettySize } from './command';
 import { pools } from './pools';
@@ -32,7 +32,7 @@ function findVolume(call: Call, key = call.args.get('vol')): Volume {
   const path = normalizePath(key, args.has('pool') ? poolPath(pools.find(call)) : '/');
   const [pool, image] = [poolWith(host, path), imageAt(host, path)];
   if (pool && image) return { path, name: baseName(path), pool, image };
-  throw new Failure(
+  throw new LibvirtError(
     `failed to get vol '${key}'${args.has('pool') ? '' : ', specifying --pool might help'}`,
     `Storage volume not found: no storage vol with matching path '${key}'`,
   );
@@ -40,13 +40,13 @@ function findVolume(call: Call, key = call.args.get('vol')): Volume {
 
 function bytesOf(text: string): number {
   const bytes = readQuantity(text.replace(/\d$/, '$&b'), libvirtSize);
-  if (bytes === undefined || bytes > 2 ** 53) throw new Failure(`Malformed size ${text}`);
+  if (bytes === undefined || bytes > 2 ** 53) throw new LibvirtError(`Malformed size ${text}`);
   return bytes;
 }
 
 function formatOf(text = 'raw'): Image['format'] {
   if (text !== 'raw' && text !== 'qcow2')
-    throw new Failure(`unsupported configuration: unknown volume format type ${text}`);
+    throw new LibvirtError(`unsupported configuration: unknown volume format type ${text}`);
   return text;
 }
 
@@ -60,7 +60,7 @@ function create(
   const path = normalizePath(name, poolPath(pool));
   checkName(name);
   volumesOf(libvirt.host, pool);
-  if (exists(libvirt.host, path)) throw new Failure(`storage volume '${name}' exists already`);
+  if (exists(libvirt.host, path)) throw new LibvirtError(`storage volume '${name}' exists already`);
   onFiles(`cannot allocate ${allocation} bytes in file '${path}'`, () =>
     libvirt.transact((world, host) => {
       writeImage(world, host, path, image);
@@ -80,7 +80,7 @@ const createAs: Command = async (call) => {
   await attempt(`Failed to create vol ${name}`, () => {
     const format = formatOf(args.value('format'));
     if (below && format === 'raw')
-      throw new Failure(
+      throw new LibvirtError(
         'this function is not supported by the connection driver: backing storage not supported for raw volumes',
       );
     create(
@@ -102,7 +102,7 @@ const createFromFile: Command = (call) => {
     const size = (name: string) =>
       childNamed(root, name) && bytesOf(textOf(root, name) + (attributesOf(root, name).unit ?? ''));
     const capacity = size('capacity');
-    if (capacity === undefined) throw new Failure('XML error: missing capacity element');
+    if (capacity === undefined) throw new LibvirtError('XML error: missing capacity element');
     create(
       call,
       pool,
@@ -149,13 +149,13 @@ const resize: Command = async (call) => {
   const how = `${isDelta ? 'by' : 'to'} ${text}`;
   await attempt(`Failed to change size of volume '${name}' ${how}`, () => {
     if (capacity < image.capacity && !args.has('shrink'))
-      throw new Failure(
+      throw new LibvirtError(
         "invalid argument: Can't shrink capacity below current capacity unless shrink flag explicitly specified",
       );
     if (capacity < footprint(libvirt.host, path).allocation)
-      throw new Failure("invalid argument: can't shrink capacity below existing allocation");
+      throw new LibvirtError("invalid argument: can't shrink capacity below existing allocation");
     if (isLocked(libvirt.world, path))
-      throw new Failure(`internal error: qemu-img: Could not open '${path}': Failed to get "write" lock`);
+      throw new LibvirtError(`internal error: qemu-img: Could not open '${path}': Failed to get "write" lock`);
     onFiles(`Failed to truncate file '${path}'`, () =>
       libvirt.transact((world, host) => changeImage(world, host, path, { capacity })),
     );

@@ -4,11 +4,11 @@ import type { Process } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
 import { formatXml, LIBVIRT, LIBXML2 } from '../../../../xml/format';
 import { evaluate, parseXPath, type XNode, XPathError } from '../../../../xml/xpath-engine';
-import { Failure, onFiles } from '../libvirt/errors';
+import { LibvirtError, onFiles } from '../libvirt/errors';
 import type { Arguments } from './arguments';
 import { fileText } from './command';
 
-/** A document as the `dumpxml` commands print it: whole, or what `--xpath` selects. Throws Failure. */
+/** A document as the `dumpxml` commands print it: whole, or what `--xpath` selects. Throws LibvirtError. */
 export function dump(root: Element, args: Arguments): string {
   const path = args.value('xpath');
   if (path === undefined) return formatXml(root, LIBVIRT);
@@ -26,10 +26,10 @@ function selected(root: Element, path: string): readonly XNode[] {
   } catch (error) {
     if (!(error instanceof XPathError)) throw error;
   }
-  throw new Failure(`internal error: Incorrect xpath '${path}'`);
+  throw new LibvirtError(`internal error: Incorrect xpath '${path}'`);
 }
 
-/** Has the user's editor change a document until `define` takes it. False: it wasn't changed. Throws Failure. */
+/** Has the user's editor change a document until `define` takes it. False: it wasn't changed. Throws LibvirtError. */
 export async function edit(process: Process, read: () => Element, define: (text: string) => void): Promise<boolean> {
   const before = formatXml(read(), LIBVIRT);
   const editor = process.env.VISUAL || process.env.EDITOR || 'vi';
@@ -44,20 +44,20 @@ export async function edit(process: Process, read: () => Element, define: (text:
     for (let answer = 'y'; answer !== 'n'; answer = await askAgain(process)) {
       const status = answer === 'y' ? await process.run(['sh', '-c', `${editor} ${path}`]) : 0;
       if (status !== 0)
-        throw new Failure(`internal error: Child process (${editor} ${path}) unexpected exit status ${status}`);
+        throw new LibvirtError(`internal error: Child process (${editor} ${path}) unexpected exit status ${status}`);
       const text = fileText(process, path);
       if (text === before) return false;
       try {
         if (answer !== 'f' && formatXml(read(), LIBVIRT) !== before)
-          throw new Failure('The XML configuration was changed by another user.');
+          throw new LibvirtError('The XML configuration was changed by another user.');
         define(text);
         return true;
       } catch (error) {
-        if (!(error instanceof Failure) || !process.stdin.isTerminal) throw error;
+        if (!(error instanceof LibvirtError) || !process.stdin.isTerminal) throw error;
         await process.stderr.write(`error: ${error.message}\n`);
       }
     }
-    throw new Failure();
+    throw new LibvirtError();
   } finally {
     process.transact((world, machine) => removeFileIfThere(machine, path, world.epoch + world.now));
   }

@@ -14,7 +14,7 @@ import {
   setHostname,
   setPassword,
 } from '../guestfs/customize';
-import { Failure } from '../libvirt/errors';
+import { LibvirtError } from '../libvirt/errors';
 import { isYes, subOptions } from './tool';
 
 const USER = 'cloud-user';
@@ -41,10 +41,10 @@ const cloudConfig = z.partial(
 
 function configSteps(file: string, yaml: string): Step[] {
   const document = parseDocument(yaml);
-  if (document.errors[0]) throw new Failure(`${file}: ${document.errors[0].message}`);
+  if (document.errors[0]) throw new LibvirtError(`${file}: ${document.errors[0].message}`);
   const { data, error } = cloudConfig.safeParse(document.toJS() ?? {});
   if (!data)
-    throw new Failure(
+    throw new LibvirtError(
       `${file}: not simulated: ${error.issues.flatMap((issue) => ('keys' in issue ? issue.keys : issue.path.join('.'))).join(', ')}`,
     );
   const name = data.fqdn ?? data.hostname ?? data['local-hostname'];
@@ -67,7 +67,7 @@ function configSteps(file: string, yaml: string): Step[] {
   return steps;
 }
 
-/** What cloud-init makes of `--cloud-init` at a cloud image's first boot. Throws Failure. */
+/** What cloud-init makes of `--cloud-init` at a cloud image's first boot. Throws LibvirtError. */
 export async function cloudInitSteps(process: Process, option = 'root-password-generate=on'): Promise<Step[]> {
   const asked = subOptions(
     'cloud-init',

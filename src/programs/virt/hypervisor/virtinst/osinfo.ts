@@ -1,5 +1,5 @@
 import type { Process } from '../../../../shell/process';
-import { Failure } from '../libvirt/errors';
+import { LibvirtError } from '../libvirt/errors';
 import { isYes, subOptions, warn } from './tool';
 
 /** Of the database's systems, those of the course's time and kind. */
@@ -9,13 +9,13 @@ export const OS_NAMES = [
   'rocky9 rocky9.0 rocky8 ubuntu22.04 ubuntu20.04',
 ].flatMap((line) => line.split(' '));
 
-/** The system that `--osinfo` names. Nothing is ever detected in an imported disk. Throws Failure. */
+/** The system that `--osinfo` names. Nothing is ever detected in an imported disk. Throws LibvirtError. */
 export async function osNamed(process: Process, text: string | undefined): Promise<string> {
   const { name, require: demand = 'on' } = subOptions('osinfo', text, 'name', 'detect', 'require');
   if (name !== undefined && !OS_NAMES.includes(name))
-    throw new Failure(`Unknown OS name '${name}'. See \`--osinfo list\` for valid values.`);
+    throw new LibvirtError(`Unknown OS name '${name}'. See \`--osinfo list\` for valid values.`);
   if (name !== undefined && name !== 'generic') return name;
-  if (!name && isYes(demand) && !process.env.VIRTINSTALL_OSINFO_DISABLE_REQUIRE) throw new Failure(REQUIRED);
+  if (!name && isYes(demand) && !process.env.VIRTINSTALL_OSINFO_DISABLE_REQUIRE) throw new LibvirtError(REQUIRED);
   await warn(process, 'Using --osinfo generic, VM performance may suffer. Specify an accurate OS for optimal results.');
   return 'generic';
 }

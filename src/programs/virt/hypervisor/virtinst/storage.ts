@@ -6,7 +6,7 @@ import { domains } from '../domains';
 import { contentsOf, freeName, IMAGES, imageAt, type writeImage } from '../images';
 import type { Connection } from '../libvirt/connection';
 import { diskElement, targetOf } from '../libvirt/devices';
-import { Failure } from '../libvirt/errors';
+import { LibvirtError } from '../libvirt/errors';
 import { poolPath } from '../libvirt/pool';
 import { isYes, subOptions } from './tool';
 
@@ -17,7 +17,7 @@ export interface PlannedDisk {
   readonly fresh?: Parameters<typeof writeImage>[3];
 }
 
-/** Throws Failure. */
+/** Throws LibvirtError. */
 export function planDisk(
   { process, world, host }: Connection,
   guest: string,
@@ -45,7 +45,7 @@ export function planDisk(
     'backing_store',
     'backing_format',
   );
-  const wrong = (reason: string) => new Failure(`Error: --disk ${text}: ${reason}`);
+  const wrong = (reason: string) => new LibvirtError(`Error: --disk ${text}: ${reason}`);
   const [poolName = asked.pool ?? 'default', volume] = asked.vol?.split('/') ?? [];
   const pool = host.pools?.find(({ name }) => name === poolName);
   if (!pool && poolName !== 'default')
@@ -65,7 +65,7 @@ export function planDisk(
     imagesOf(other).some(({ source, shared }) => source === path && !(shared && isShared)),
   );
   if (checksUse && users.length > 0)
-    throw new Failure(
+    throw new LibvirtError(
       `Disk ${path} is already in use by other guests [${users.map(({ name }) => `'${name}'`).join(', ')}]. (Use --check path_in_use=off or --check all=off to override)`,
     );
   const bus = asked.bus ?? (asked.device === 'cdrom' ? 'sata' : 'virtio');

@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../../../shell/process';
 import { argparse } from '../../../kit/dialects';
-import { type Given, optionList } from '../../../kit/options';
-import { Failure } from '../libvirt/errors';
+import { optionList, type ParsedArgs } from '../../../kit/options';
+import { LibvirtError } from '../libvirt/errors';
 import { optionHelp, virtTool } from '../tool';
 
 const COMMON = [
@@ -16,7 +16,7 @@ const COMMON = [
 export function virtinstTool(
   synopsis: string,
   own: readonly string[],
-  run: (process: Process, given: Given) => Promise<void>,
+  run: (process: Process, given: ParsedArgs) => Promise<void>,
 ): Program {
   const [lines, usage] = [[...own, ...COMMON], `usage: ${synopsis}\n`];
   const answers = { version: '4.1.0\n', help: `${usage}\noptions:\n${optionHelp(lines)}` };
@@ -45,7 +45,7 @@ export const warn = (process: Process, text: string): Promise<void> => process.s
 /** A progress meter at its end. */
 export const meter = (title: string, end = '    '): string => `\r${title.padEnd(59)} |    0 B  00:00 ${end}\n`;
 
-/** The parts of an option such as `--disk a.img,bus=scsi`; one without a name is the first of those that are `known`. Throws Failure. */
+/** The parts of an option such as `--disk a.img,bus=scsi`; one without a name is the first of those that are `known`. Throws LibvirtError. */
 export function subOptions<const Name extends string>(
   option: string,
   text: string | undefined,
@@ -56,7 +56,7 @@ export function subOptions<const Name extends string>(
     .map((part, at) => (at === 0 && !part.includes('=') ? [known[0], part] : part.split(/=(.*)/s, 2)));
   const unknown = entries.filter(([name]) => !known.includes(name as Name));
   if (unknown.length > 0)
-    throw new Failure(`Unknown --${option} options: [${unknown.map(([name]) => `'${name}'`).join(', ')}]`);
+    throw new LibvirtError(`Unknown --${option} options: [${unknown.map(([name]) => `'${name}'`).join(', ')}]`);
   return Object.fromEntries(entries);
 }
 

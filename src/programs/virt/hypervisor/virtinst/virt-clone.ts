@@ -9,7 +9,7 @@ import { drop, part } from '../libvirt/definition';
 import { devicesOf, sourceOf } from '../libvirt/devices';
 import { defineDomain } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { Failure, onFiles } from '../libvirt/errors';
+import { LibvirtError, onFiles } from '../libvirt/errors';
 
 import { meter, virtinstTool } from './tool';
 
@@ -28,14 +28,15 @@ export const virtClone = virtinstTool('virt-clone --original [NAME] ...', OPTION
   const libvirt = await connect(process, given.value('connect'));
   const { world, host } = libvirt;
   if (!given.has('auto-clone') && !given.has('file'))
-    throw new Failure("Either --auto-clone or --file is required, use '--auto-clone or --file' and try again.");
+    throw new LibvirtError("Either --auto-clone or --file is required, use '--auto-clone or --file' and try again.");
   if (!given.has('original'))
-    throw new Failure("An original machine name is required, use '--original src_name' and try again.");
+    throw new LibvirtError("An original machine name is required, use '--original src_name' and try again.");
   const original = domains(world).find((each) => each.name === given.value('original'));
-  if (!original) throw new Failure(`Domain '${given.value('original')}' was not found.`);
-  if (isOn(original)) throw new Failure('Domain to clone must be shutoff.');
+  if (!original) throw new LibvirtError(`Domain '${given.value('original')}' was not found.`);
+  if (isOn(original)) throw new LibvirtError('Domain to clone must be shutoff.');
   const name = given.value('name') ?? freeName(`${original.name}-clone`, (each) => each in world.machines, '');
-  if (name in world.machines) throw new Failure(`Invalid name for new guest: Guest name '${name}' is already in use.`);
+  if (name in world.machines)
+    throw new LibvirtError(`Invalid name for new guest: Guest name '${name}' is already in use.`);
 
   const definition = definitionOf(host, original);
   part(definition, 'name').text = name;
@@ -58,7 +59,7 @@ export const virtClone = virtinstTool('virt-clone --original [NAME] ...', OPTION
     const path = absolute(process, given.values('file')[at] ?? found);
     part(disk, 'source').attributes.file = path;
     if (given.has('preserve-data')) return [];
-    if (exists(host, path)) throw new Failure(`This will overwrite the existing path '${path}'`);
+    if (exists(host, path)) throw new LibvirtError(`This will overwrite the existing path '${path}'`);
     return { path, image: { ...contentsOf(world, host, from), format: imageAt(host, from)?.format ?? 'raw' } };
   });
   if (given.has('print-xml')) return process.stdout.write(formatXml(definition, LIBXML2));

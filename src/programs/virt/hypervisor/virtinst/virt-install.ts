@@ -3,7 +3,7 @@ import type { Process } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
 import { formatXml, LIBXML2 } from '../../../../xml/format';
 import { element } from '../../../../xml/new';
-import type { Given } from '../../../kit/options';
+import type { ParsedArgs } from '../../../kit/options';
 import { absolute } from '../../../system/coreutils/common';
 import { customize } from '../guestfs/customize';
 import { changeImage, contentsOf, freeName, writeImage } from '../images';
@@ -13,7 +13,7 @@ import { part, textOf } from '../libvirt/definition';
 import { interfaceElement } from '../libvirt/devices';
 import { defineDomain, tryStart, undefineDomain } from '../libvirt/domain';
 import { newDomain } from '../libvirt/domain-xml';
-import { Failure, onFiles } from '../libvirt/errors';
+import { LibvirtError, onFiles } from '../libvirt/errors';
 import { ensurePool } from '../libvirt/pool';
 import { openConsole } from '../virsh/console';
 import { OS_NAMES, osNamed } from './osinfo';
@@ -65,11 +65,13 @@ interface Plan {
 type Say = (text: string) => Promise<void>;
 
 /** `--memory` and `--vcpus`: what the guest has, and what it may get. */
-function amount(given: Given, option: string, otherwise: number): [number, number] {
+function amount(given: ParsedArgs, option: string, otherwise: number): [number, number] {
   const asked = subOptions(option, given.value(option), option, `max${option}`);
   const wrong = Object.values(asked).find((text = '') => !/^\d+$/.test(text));
   if (wrong !== undefined)
-    throw new Failure(`Error: --${option} ${given.value(option)}: invalid literal for int() with base 10: '${wrong}'`);
+    throw new LibvirtError(
+      `Error: --${option} ${given.value(option)}: invalid literal for int() with base 10: '${wrong}'`,
+    );
   const current = Number(asked[option] ?? otherwise);
   return [current, Number(asked[`max${option}`] ?? current)];
 }
@@ -87,24 +89,24 @@ function nicOf(text: string): Element {
   return interfaceElement({ type: bridge ? 'bridge' : type, source: type === 'user' ? undefined : source, mac, model });
 }
 
-function checkMethod(process: Process, given: Given): void {
+function checkMethod(process: Process, given: ParsedArgs): void {
   const media = given.value('cdrom') ?? given.value('location');
   if (media && !media.includes('://') && !exists(process.machine, absolute(process, media)))
-    throw new Failure(
+    throw new LibvirtError(
       `Validating install media '${media}' failed: Must specify storage creation parameters for non-existent path '${absolute(process, media)}'.`,
     );
-  if (media) throw new Failure('Installers are not simulated. Make an image with virt-builder and use --import.');
+  if (media) throw new LibvirtError('Installers are not simulated. Make an image with virt-builder and use --import.');
   if (given.has('extra-args'))
-    throw new Failure('Kernel arguments are only supported with location or kernel installs.');
+    throw new LibvirtError('Kernel arguments are only supported with location or kernel installs.');
   if (!['import', 'pxe', 'boot', 'cloud-init', 'print-xml'].some((method) => given.has(method)))
-    throw new Failure(
+    throw new LibvirtError(
       '\nAn install method must be specified\n(--location URL, --cdrom CD/ISO, --pxe, --import, --boot hd|cdrom|...)',
     );
 }
 
-const hasScreen = (given: Given) => !given.has('nographics') && given.value('graphics') !== 'none';
+const hasScreen = (given: ParsedArgs) => !given.has('nographics') && given.value('graphics') !== 'none';
 
-async function plan(libvirt: Connection, given: Given, say: Say): Promise<Plan> {
+async function plan(libvirt: Connection, given: ParsedArgs, say: Say): Promise<Plan> {
   const { process } = libvirt;
   const os = await osNamed(process, given.value('osinfo'));
   const name = given.value('name') ?? freeName(os, (each) => each in libvirt.world.machines);
@@ -141,7 +143,7 @@ async function plan(libvirt: Connection, given: Given, say: Say): Promise<Plan> 
 }
 
 /** What stands in the definition and makes no other guest of it. */
-function addDetails(definition: Element, given: Given): void {
+function addDetails(definition: Element, given: ParsedArgs): void {
   const [model = 'host-passthrough'] =
     given
       .value('cpu')
@@ -160,7 +162,7 @@ function addDetails(definition: Element, given: Given): void {
 }
 
 /** The system of the first disk after cloud-init; nothing where it has none. */
-async function seeded({ process, world, host }: Connection, given: Given, disk: PlannedDisk | undefined) {
+async function seeded({ process, world, host }: Connection, given: ParsedArgs, disk: PlannedDisk | undefined) {
   if (!disk || !given.has('cloud-init')) return undefined;
   const steps = await (await import('./cloud-init')).cloudInitSteps(process, given.value('cloud-init'));
   const path = disk.fresh ? disk.fresh.backing?.path : disk.path;
@@ -169,12 +171,12 @@ async function seeded({ process, world, host }: Connection, given: Given, disk: 
 }
 
 /** Makes the images and the domain, and starts it: all of that, or nothing. */
-async function install(libvirt: Connection, given: Given, { definition, disks }: Plan): Promise<void> {
+async function install(libvirt: Connection, given: ParsedArgs, { definition, disks }: Plan): Promise<void> {
   const name = textOf(definition, 'name');
   const seed = await seeded(libvirt, given, disks[0]);
   await libvirt.process.sleep(1500);
   libvirt.transact((world, host) => {
-    if (Object.hasOwn(world.machines, name)) throw new Failure(`Guest name '${name}' is already in use.`);
+    if (Object.hasOwn(world.machines, name)) throw new LibvirtError(`Guest name '${name}' is already in use.`);
     for (const { path, fresh } of disks) {
       if (fresh)
         onFiles(`Couldn't create storage volume '${baseName(path)}'`, () => writeImage(world, host, path, fresh));
@@ -184,12 +186,12 @@ async function install(libvirt: Connection, given: Given, { definition, disks }:
     const site = defineDomain(world, host, definition);
     site.guest.autostart = given.has('autostart');
     const problem = !given.has('noreboot') && tryStart(site, libvirt.isMock);
-    if (problem) throw new Failure(problem);
+    if (problem) throw new LibvirtError(problem);
     if (given.has('transient')) undefineDomain(site);
   });
 }
 
-async function showConsole(libvirt: Connection, given: Given, name: string, say: Say): Promise<void> {
+async function showConsole(libvirt: Connection, given: ParsedArgs, name: string, say: Say): Promise<void> {
   const { process, uri } = libvirt;
   if (given.has('noautoconsole') || given.has('noreboot')) return;
   // Without a display on the host, a guest that wasn't asked to have a screen is shown by its serial line.
@@ -223,8 +225,8 @@ export const virtInstall = virtinstTool(
     try {
       await install(libvirt, given, planned);
     } catch (error) {
-      if (!(error instanceof Failure)) throw error;
-      throw new Failure(
+      if (!(error instanceof LibvirtError)) throw error;
+      throw new LibvirtError(
         `${error.message}\nDomain installation does not appear to have been successful.\nIf it was, you can ${restart}otherwise, please restart your installation.`,
       );
     }
