@@ -1,5 +1,5 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util';
-import { CliError } from './failure';
+import { CliError } from './cli-error';
 
 type Options = NonNullable<ParseArgsConfig['options']>;
 

@@ -8,7 +8,7 @@ import { labKey, readLab } from '../lab/format/read-lab';
 import { TEMPLATES } from '../lab/format/templates';
 import { reviewLab } from '../lab/prover/check';
 import { parseArguments } from './arguments';
-import { CliError } from './failure';
+import { CliError } from './cli-error';
 import { labCatalogue, readLabFiles } from './labs';
 import { LISTENING, servePage } from './serve';
 

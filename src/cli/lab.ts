@@ -8,7 +8,7 @@ import { checkLab } from '../lab/prover/check';
 import type { Finding } from '../lab/prover/finding';
 import type { FindLab } from '../lab/worlds/lab-world';
 import { parseArguments } from './arguments';
-import { CliError } from './failure';
+import { CliError } from './cli-error';
 import { LANGUAGE, languageOf, newLab, packLab, serveLab } from './lab-author';
 import { labCatalogue, readLabFiles } from './labs';
 

@@ -1,5 +1,5 @@
 import { RELEASE } from '../kernel/release';
-import { CliError } from './failure';
+import { CliError } from './cli-error';
 
 interface Command {
   /** What stands behind `quorate`. */

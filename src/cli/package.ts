@@ -6,7 +6,7 @@ import { LabError } from '../lab/format/problem';
 import { readLab } from '../lab/format/read-lab';
 import { reviewLab } from '../lab/prover/check';
 import { parseArguments } from './arguments';
-import { CliError } from './failure';
+import { CliError } from './cli-error';
 import { locate } from './lab';
 import { labCatalogue } from './labs';
 import { PAGE } from './serve';

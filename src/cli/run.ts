@@ -10,7 +10,7 @@ import { Simulation } from '../simulation/simulation';
 import type { HistoryEntry } from '../world/history';
 import type { World } from '../world/world';
 import { parseArguments } from './arguments';
-import { CliError } from './failure';
+import { CliError } from './cli-error';
 
 const stepSchema = z.object({
   node: z.string(),

@@ -3,7 +3,7 @@ import { createServer, type ServerResponse } from 'node:http';
 import { extname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArguments } from './arguments';
-import { CliError } from './failure';
+import { CliError } from './cli-error';
 
 /** The built page. */
 export const PAGE = fileURLToPath(new URL('../../dist/', import.meta.url));

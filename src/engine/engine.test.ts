@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { realWallClock } from './clock/wall-clock';
 import { Engine } from './engine';
-import { fakeFactory, fakeLabs, fakeWorld } from './fake';
 import { EngineHost } from './host';
 import { memoryStore } from './persistence/stores';
 import { unpackWorld } from './persistence/world-file';
@@ -9,6 +8,7 @@ import type { StoredData, WorldStore } from './persistence/world-store';
 import type { WriteLock } from './persistence/write-lock';
 import type { EngineNotice, FromEngine } from './protocol';
 import { HIGH_WATER } from './terminals/output';
+import { fakeFactory, fakeLabs, fakeWorld } from './testing';
 import { applyDiff, EMPTY_VIEW, type PublicView } from './views/view';
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));

@@ -277,14 +277,14 @@ export class Engine implements EngineContext {
 
   /** Explains a resource's placement in the displayed world. Null if there is no cluster or no such resource. */
   async explain(resource: string): Promise<ResourceAnswer | null> {
-    const { explainPlacement: answerWhy } = await import('./views/why');
+    const { explainPlacement: answerWhy } = await import('./views/explanations');
     const world = this.displayedWorld;
     return answerWhy(world, this.projector.machines(world), resource);
   }
 
   /** Explains each partition's quorum in the displayed world. */
   async quorum(options: Readonly<Record<string, string | null>>): Promise<QuorumAnswer[]> {
-    const { explainQuorum: answerQuorum } = await import('./views/why');
+    const { explainQuorum: answerQuorum } = await import('./views/explanations');
     return answerQuorum(this.displayedWorld, options);
   }
 

@@ -2,7 +2,7 @@ import type { Patches } from 'mutative';
 import type { Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
-import type { DisplayedGoal, LabDisplay } from '../lab/grading/sheet';
+import type { DisplayedGoal, LabDisplay } from '../lab/grading/display';
 import type { LabHost } from '../lab/lab-command';
 import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';

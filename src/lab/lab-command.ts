@@ -3,10 +3,10 @@ import type { Process, Program } from '../shell/process';
 import type { World } from '../world/world';
 import type { Translated } from './format/schema';
 import { recordAnswer } from './grading/answers';
+import { countdown, type DisplayedGoal, HIDDEN, isConcealed, type LabDisplay } from './grading/display';
 import type { Verdict } from './grading/goals';
 import type { Hint } from './grading/hints';
 import { isScored, scoreOf } from './grading/score';
-import { countdown, type DisplayedGoal, HIDDEN, isConcealed, type LabDisplay } from './grading/sheet';
 
 /** The services that the `lab` command needs from the engine or a replay. */
 export interface LabHost {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { parseArguments } from '../../src/cli/arguments';
-import { CliError } from '../../src/cli/failure';
+import { CliError } from '../../src/cli/cli-error';
 import type { ConformanceResult } from './recording';
 
 type Runner = (data: string, options: { filter?: string }) => Promise<ConformanceResult>;

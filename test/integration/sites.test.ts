@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { explainPlacement, explainQuorum } from '../../src/engine/views/explanations';
 import { Projector } from '../../src/engine/views/projector';
 import { resourcesOf } from '../../src/engine/views/resources';
-import { explainPlacement, explainQuorum } from '../../src/engine/views/why';
 import type { Fault } from '../../src/faults/fault';
 import { injectFault } from '../../src/faults/inject';
 import { randomInteger } from '../../src/kernel/random';

@@ -1,5 +1,5 @@
 import type { ESTree } from 'vite';
-import { isSimulated, roomOf } from './rooms';
+import { isSimulated, roomOf } from './layers';
 import type { Finding, Rule } from './source';
 
 type Node = ESTree.Node;

@@ -2,15 +2,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { bans } from './bans';
-import { borders } from './borders';
 import { catches } from './catches';
-import { circle } from './circles';
+import { circle } from './cycles';
+import { bans } from './determinism';
 import { distributions } from './distributions';
-import { houseProblems } from './house';
+import { borders } from './layer-imports';
 import { leftovers } from './leftovers';
 import { manifests } from './manifests';
 import { Source } from './source';
+import { houseProblems } from './source-tree';
 
 const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
 const FOLDERS = ['src', 'test', 'tools', 'bench', 'e2e'];

@@ -2,14 +2,14 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { bans } from './bans';
-import { borders } from './borders';
-import { circle } from './circles';
-import { houseProblems } from './house';
+import { circle } from './cycles';
+import { bans } from './determinism';
+import { borders } from './layer-imports';
+import { ROOMS } from './layers';
 import { leftovers } from './leftovers';
 import { manifests } from './manifests';
-import { ROOMS } from './rooms';
 import { type Rule, Source } from './source';
+import { houseProblems } from './source-tree';
 
 /** Lines at which a rule objects to a file. */
 const lines = (rule: Rule, path: string, text: string) => rule(new Source(path, text)).map(({ line }) => line);

@@ -6,7 +6,7 @@ import { Connection } from '../../servers/postgresql/connection';
 import { PostgresError } from '../../servers/postgresql/error';
 import { SOCKET_DIRECTORY } from '../../servers/postgresql/paths';
 import { postmasterOf, spawnPostgres } from '../../servers/postgresql/server';
-import { Stalled } from '../../servers/sql/fault';
+import { Stalled } from '../../servers/sql/errors';
 import { appendLog, obstacleIn } from '../../servers/sql/server';
 import { agentLog, agentPrints } from './agent-log';
 import { DONE, databaseAgent, isProbe, missingCommand, notInstalled, type Outcome, parametersOf } from './database';

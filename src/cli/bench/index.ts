@@ -6,7 +6,7 @@ import { startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import { parseArguments } from '../arguments';
-import { CliError } from '../failure';
+import { CliError } from '../cli-error';
 import { type Bench, type Figure, median } from './figure';
 import { growthBench } from './growth';
 import { sanBench } from './san';

@@ -2,9 +2,9 @@ import { Catalogue, type LoadedLab } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import { labKey, readLab } from '../../lab/format/read-lab';
+import type { LabDisplay } from '../../lab/grading/display';
 import { recordTrial } from '../../lab/grading/exam';
 import { latchedGoalsMet } from '../../lab/grading/goals';
-import type { LabDisplay } from '../../lab/grading/sheet';
 import type { LabPort, LabRegistryPort, LabSummary } from '../ports';
 
 /** All labs that an engine can open: the built-in ones, followed by the imported ones. */

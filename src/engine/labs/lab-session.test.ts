@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { World } from '../../world/world';
 import { realWallClock } from '../clock/wall-clock';
-import { fakeLabs, fakeWorld } from '../fake';
 import type { Hint, LabCatalogue } from '../ports';
+import { fakeLabs, fakeWorld } from '../testing';
 import { LabSession } from './lab-session';
 
 /** A lab whose hint names the next letter of node1's host name, until the name is `abc`. */

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { fakeWorld } from '../fake';
+import { fakeWorld } from '../testing';
 import { packWorld, unpackWorld } from './world-file';
 
 test('a packed world unpacks, even after an editor has saved it with a BOM or as UTF-16', async () => {

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
-import { fakeLabs } from '../fake';
 import { memoryStore } from '../persistence/stores';
 import type { EngineNotice } from '../protocol';
 import { simulations } from '../simulations';
 import { answerVisit } from '../terminals/page-loads';
+import { fakeLabs } from '../testing';
 import { openRun, shareRun } from './shared-run';
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,5 +1,5 @@
 import type { Fault } from '../../faults/fault';
-import type { LabDisplay } from '../../lab/grading/sheet';
+import type { LabDisplay } from '../../lab/grading/display';
 import type { Danger } from '../../world/danger';
 import type { LinkFault } from '../../world/fault';
 import type { HistoryEntry } from '../../world/history';

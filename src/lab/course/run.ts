@@ -2,7 +2,7 @@ import type { CommandResult } from '../../shell/command';
 import { Simulation } from '../../simulation/simulation';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
-import { worldFacts } from '../facts/view';
+import { worldFacts } from '../facts/world-facts';
 import { startWorld } from '../worlds/worlds';
 import { mustPerform, perform } from './perform';
 import type { Explainer, Gauge } from './schema';

@@ -1,5 +1,5 @@
 import { CelScalar, type CelValue, celFunc, isCelList, isCelMap, parse } from '@bufbuild/cel';
-import { childrenOf, type Expression, nodesOf } from './names';
+import { childrenOf, type Expression, nodesOf } from './syntax-tree';
 
 /**
  * CEL always terminates, but nested loops and doubling values can take years. The library has no cost limit, so

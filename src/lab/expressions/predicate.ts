@@ -18,12 +18,12 @@ import type { World } from '../../world/world';
 import { selectPaths } from '../../xml/xpath';
 import { lvmFacts } from '../facts/lvm';
 import { mayLease } from '../facts/network';
-import type { WorldFacts } from '../facts/view';
+import type { WorldFacts } from '../facts/world-facts';
 import { EXPRESSIONS, unknown } from '../format/mistakes';
 import { MistakeError } from '../format/problem';
 import { nearest } from '../format/reading/nearest';
 import { meter, metered, meterFunction } from './meter';
-import { ANY, type Expression, fieldPathOf, freeNames, isDeeperThan, literalOf, nodesOf } from './names';
+import { ANY, type Expression, fieldPathOf, freeNames, isDeeperThan, literalOf, nodesOf } from './syntax-tree';
 
 /** An expression in a lab can't be parsed or evaluated. */
 export class PredicateError extends MistakeError {}

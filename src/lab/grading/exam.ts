@@ -1,7 +1,7 @@
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { worldFacts } from '../facts/view';
+import { worldFacts } from '../facts/world-facts';
 import type { Lab, Trial } from '../format/model';
 import type { ActionFile, Translated } from '../format/schema';
 import { performAction } from './actions';

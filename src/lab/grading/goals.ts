@@ -1,7 +1,7 @@
 import type { CommandResult } from '../../shell/command';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { worldFacts } from '../facts/view';
+import { worldFacts } from '../facts/world-facts';
 import type { Check, Goal, Lab } from '../format/model';
 import { MistakeError } from '../format/problem';
 import type { ProbeFile, Translated } from '../format/schema';

@@ -1,6 +1,6 @@
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { worldFacts } from '../facts/view';
+import { worldFacts } from '../facts/world-facts';
 import type { HintLadder, Lab } from '../format/model';
 import type { Translated } from '../format/schema';
 import { grade, type Verdict } from './goals';

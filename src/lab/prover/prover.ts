@@ -2,7 +2,7 @@ import type { CommandResult } from '../../shell/command';
 import { allCommands } from '../../simulation/families';
 import type { World } from '../../world/world';
 import { plainValue } from '../expressions/predicate';
-import { worldFacts } from '../facts/view';
+import { worldFacts } from '../facts/world-facts';
 import { HINTS, PROOFS, SCRIPTS, unknown } from '../format/mistakes';
 import type { Goal, Lab, Script } from '../format/model';
 import { type Problem, placed, problemIn } from '../format/problem';

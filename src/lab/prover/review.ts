@@ -1,7 +1,7 @@
 import type { World } from '../../world/world';
-import { ANY } from '../expressions/names';
 import { ExpressionLimitError, PredicateError } from '../expressions/predicate';
-import { worldFacts } from '../facts/view';
+import { ANY } from '../expressions/syntax-tree';
+import { worldFacts } from '../facts/world-facts';
 import { unknown } from '../format/mistakes';
 import type { Lab } from '../format/model';
 import { LabError, lineAt, type Mistake, MistakeError, type Place, type Problem, problemIn } from '../format/problem';

@@ -3,7 +3,7 @@ import type { ServiceEnd } from '../../world/unit';
 import { lookup, readFileIfThere } from '../files';
 import { expandSpecifiers, type UnitDefinition } from '../unitfile';
 import { SIGNAL_NUMBERS } from './exits';
-import { splitWords } from './words';
+import { splitWords } from './split-words';
 
 /** A command of an `Exec…=` line. */
 export interface ExecCommand {

@@ -1,6 +1,6 @@
 import { errorText, FileError, normalizePath, readFile, writeFile } from '../../machine/files';
 import { killProcess } from '../../machine/units';
-import { Stalled } from '../../servers/sql/fault';
+import { Stalled } from '../../servers/sql/errors';
 import { DatabaseError } from '../../servers/sql/link';
 import { StartFailure } from '../../servers/sql/server';
 import { type Dialect, piecesOf } from '../../servers/sql/tokens';

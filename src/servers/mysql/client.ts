@@ -1,5 +1,5 @@
 import type { World } from '../../world/world';
-import { Stalled } from '../sql/fault';
+import { Stalled } from '../sql/errors';
 import type { Result } from '../sql/table';
 import { piecesOf } from '../sql/tokens';
 import { Connection, LOST, type Login } from './connection';

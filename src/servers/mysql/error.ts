@@ -1,4 +1,4 @@
-import type { FaultKind, SqlFault } from '../sql/fault';
+import type { FaultKind, SqlFault } from '../sql/errors';
 import { DatabaseError } from '../sql/link';
 
 const STATES: Readonly<Record<string, readonly number[]>> = {

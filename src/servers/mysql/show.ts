@@ -1,4 +1,4 @@
-import { fault } from '../sql/fault';
+import { fault } from '../sql/errors';
 import { isLike } from '../sql/functions';
 import { openTable } from '../sql/scope';
 import { type Column, type Key, listing, type Result, type Table } from '../sql/table';

@@ -3,7 +3,7 @@ import { killProcess } from '../../machine/units';
 import { reverseLookup } from '../../network/resolve';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { DiskLost, SqlFault } from '../sql/fault';
+import { DiskLost, SqlFault } from '../sql/errors';
 import { delayOf, dial, dialSocket, type Link, type NoLink, peerOf } from '../sql/link';
 import type { Changes, Store } from '../sql/store';
 import type { Result } from '../sql/table';

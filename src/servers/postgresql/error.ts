@@ -1,4 +1,4 @@
-import type { FaultKind, SqlFault } from '../sql/fault';
+import type { FaultKind, SqlFault } from '../sql/errors';
 import { DatabaseError } from '../sql/link';
 
 /** Its message is all that libpq would print. */

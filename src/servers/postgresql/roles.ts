@@ -1,4 +1,4 @@
-import { fault } from '../sql/fault';
+import { fault } from '../sql/errors';
 import { openTable } from '../sql/scope';
 import type { Cursor, TableName } from '../sql/tokens';
 import { accessTo, databasesIn, hashOf, putDatabases, putRoles, ROLE, type Role, rolesIn, tablesIn } from './catalogue';

@@ -1,5 +1,5 @@
 import { profileOf } from '../../machine/distribution/profile';
-import { fault } from '../sql/fault';
+import { fault } from '../sql/errors';
 import { onTexts } from '../sql/functions';
 import type { Link } from '../sql/link';
 import type { Scope } from '../sql/scope';

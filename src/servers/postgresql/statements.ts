@@ -1,5 +1,5 @@
 import { readFileIfThere } from '../../machine/files';
-import { fault } from '../sql/fault';
+import { fault } from '../sql/errors';
 import { runQuery } from '../sql/query';
 import { changeSchema } from '../sql/schema';
 import { openTable } from '../sql/scope';

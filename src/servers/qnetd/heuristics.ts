@@ -2,7 +2,7 @@
 import { cancelEvent, schedule } from '../../kernel/events';
 import type { ServiceEnd } from '../../machine/service';
 import { addProcess } from '../../machine/systemd/processes';
-import { splitWords } from '../../machine/systemd/words';
+import { splitWords } from '../../machine/systemd/split-words';
 import type { HeuristicsOccasion } from '../../world/qdevice';
 import type { UnitExecution } from '../../world/unit';
 import type { World } from '../../world/world';

@@ -1,4 +1,4 @@
-import { fault } from './fault';
+import { fault } from './errors';
 import { type Column, findColumn, type Key, type Table } from './table';
 import type { Cursor, Dialect } from './tokens';
 import { readType } from './types';

@@ -4,7 +4,7 @@ import { localTime, machineZone } from '../../machine/localtime';
 import { md5 } from '../../machine/md5';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { fault } from './fault';
+import { fault } from './errors';
 import type { Scope } from './scope';
 import { charge, MOST_BYTES, type SqlFunction } from './sqlite';
 import { converted, shown } from './types';

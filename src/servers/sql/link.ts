@@ -5,7 +5,7 @@ import { lookup } from '../../network/resolve';
 import { listenerAt } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { Stalled } from './fault';
+import { Stalled } from './errors';
 import { type Server, serversOn } from './server';
 import type { Dialect } from './tokens';
 

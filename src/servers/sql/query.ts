@@ -1,4 +1,4 @@
-import { fault } from './fault';
+import { fault } from './errors';
 import { openTable, type Scope } from './scope';
 import type { Rows } from './sqlite';
 import { type Column, done, findColumn, type Result, type Table } from './table';

@@ -1,5 +1,5 @@
 import { Definition, keyColumns } from './definition';
-import { fault } from './fault';
+import { fault } from './errors';
 import { query } from './query';
 import { fullName, type Opened, openTable, type Scope } from './scope';
 import { type Column, done, isUnique, type Result, type Table } from './table';

@@ -1,4 +1,4 @@
-import { fault } from './fault';
+import { fault } from './errors';
 import type { SqlFunction, Value } from './sqlite';
 import type { Store } from './store';
 import type { Table } from './table';

@@ -19,7 +19,7 @@ import { resolveHost } from '../../network/resolve';
 import { closeSocketsOf, listen } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { DiskLost, SqlFault, Stalled } from './fault';
+import { DiskLost, SqlFault, Stalled } from './errors';
 import type { Dialect } from './tokens';
 
 /** What a database server's main process keeps in its memory. */

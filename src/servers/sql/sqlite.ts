@@ -1,5 +1,5 @@
 import { bytesOf, textOf } from '../../machine/bytes';
-import { fault } from './fault';
+import { fault } from './errors';
 
 // SQLite's own WebAssembly build, without the JavaScript that comes with it. What `loadSqlite` hands it is all that it can
 // reach: no files, no network, no clock but the one that it is told.

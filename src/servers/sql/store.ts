@@ -17,7 +17,7 @@ import { isCutOff, writeBack } from '../../storage/cache';
 import { charactersLeft, spaceLeft } from '../../storage/space';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { DiskLost, fault, Stalled } from './fault';
+import { DiskLost, fault, Stalled } from './errors';
 import { fileOf, type Table, tableIn } from './table';
 
 /** Files that a transaction has changed and nobody else sees yet, each with what it held before. Undefined: no file. */

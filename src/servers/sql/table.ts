@@ -1,5 +1,5 @@
 import { md5 } from '../../machine/md5';
-import { fault } from './fault';
+import { fault } from './errors';
 import type { Type } from './types';
 
 export interface Column {

@@ -1,4 +1,4 @@
-import { fault } from './fault';
+import { fault } from './errors';
 
 export type Dialect = 'mysql' | 'postgres';
 

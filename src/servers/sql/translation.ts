@@ -1,4 +1,4 @@
-import { fault } from './fault';
+import { fault } from './errors';
 import type { Scope } from './scope';
 import type { Value } from './sqlite';
 import { Cursor, commaParts, isName, quoted, syntaxFault, type Token } from './tokens';

@@ -1,4 +1,4 @@
-import { type FaultDetails, fault } from './fault';
+import { type FaultDetails, fault } from './errors';
 import type { Value } from './sqlite';
 import { type Cursor, type Dialect, quoted } from './tokens';
 

@@ -1,4 +1,4 @@
-import { fault, SqlFault } from './fault';
+import { fault, SqlFault } from './errors';
 import { functionsOf } from './functions';
 import { type Opened, openTable, type Scope } from './scope';
 import { type Rows, Scratch, SqliteError, type Value } from './sqlite';

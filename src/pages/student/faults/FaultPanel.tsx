@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import type { FaultRequest } from '../../../engine/protocol';
-import { dangerWords, presetWords } from '../../../faults/words';
+import { dangerWords, presetWords } from '../../../faults/messages';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { clusterNetwork } from '../../shared/state/cluster';

@@ -1,5 +1,5 @@
 import type { FaultRequest } from '../../../engine/protocol';
-import { presetWords } from '../../../faults/words';
+import { presetWords } from '../../../faults/messages';
 import { type FaultMessages, faultMessages } from './messages';
 
 /** Names the machine, link or device that a fault or repair applies to. */

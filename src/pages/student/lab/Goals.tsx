@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { Goal, Verdict } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
+import { HIDDEN, isConcealed } from '../../../lab/grading/display';
 import { isScored, scoreOf } from '../../../lab/grading/score';
-import { HIDDEN, isConcealed } from '../../../lab/grading/sheet';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { Answer } from './Answer';

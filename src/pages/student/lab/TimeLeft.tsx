@@ -1,4 +1,4 @@
-import { countdown } from '../../../lab/grading/sheet';
+import { countdown } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { labMessages } from './messages';

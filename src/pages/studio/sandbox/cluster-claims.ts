@@ -1,4 +1,4 @@
-import { type ClusterFacts, worldFacts } from '../../../lab/facts/view';
+import { type ClusterFacts, worldFacts } from '../../../lab/facts/world-facts';
 import type { World } from '../../../world/world';
 import type { Element } from '../../../world/xml';
 import { descendant, walk } from '../../../xml/walk';

@@ -1,5 +1,5 @@
 import { lvmFacts } from '../../../lab/facts/lvm';
-import { type MachineFacts, worldFacts } from '../../../lab/facts/view';
+import { type MachineFacts, worldFacts } from '../../../lab/facts/world-facts';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { changedFiles } from './changes';

@@ -1,5 +1,5 @@
 import { compilePredicate, holds } from '../../../lab/expressions/predicate';
-import { worldFacts } from '../../../lab/facts/view';
+import { worldFacts } from '../../../lab/facts/world-facts';
 import type { Translated } from '../../../lab/format/schema';
 import type { World } from '../../../world/world';
 import type { Step } from '../script-text';

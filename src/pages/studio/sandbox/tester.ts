@@ -1,5 +1,5 @@
 import { compileFormula, holds, PredicateError, plainValue } from '../../../lab/expressions/predicate';
-import { worldFacts } from '../../../lab/facts/view';
+import { worldFacts } from '../../../lab/facts/world-facts';
 import type { Check, HintLadder, Lab } from '../../../lab/format/model';
 import { MistakeError } from '../../../lab/format/problem';
 import type { Translated } from '../../../lab/format/schema';

@@ -1,5 +1,5 @@
 import { FUNCTIONS } from '../../../lab/expressions/predicate';
-import { worldFacts } from '../../../lab/facts/view';
+import { worldFacts } from '../../../lab/facts/world-facts';
 import { labJsonSchema } from '../../../lab/format/json-schema';
 import type { Translated } from '../../../lab/format/schema';
 import { worldNames } from '../../../lab/worlds/worlds';

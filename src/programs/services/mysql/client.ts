@@ -3,7 +3,7 @@ import { withDefaults } from '../../../servers/mysql/config';
 import { Connection, type Login } from '../../../servers/mysql/connection';
 import { fail, MysqlError } from '../../../servers/mysql/error';
 import { flavourOf, isMariadb } from '../../../servers/mysql/flavour';
-import { Stalled } from '../../../servers/sql/fault';
+import { Stalled } from '../../../servers/sql/errors';
 import type { Result } from '../../../servers/sql/table';
 import type { Process, Program } from '../../../shell/process';
 

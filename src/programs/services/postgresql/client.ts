@@ -4,7 +4,7 @@ import { Connection, type Login } from '../../../servers/postgresql/connection';
 import { PostgresError } from '../../../servers/postgresql/error';
 import { SOCKET_DIRECTORY } from '../../../servers/postgresql/paths';
 import type { Session } from '../../../servers/postgresql/session';
-import { Stalled } from '../../../servers/sql/fault';
+import { Stalled } from '../../../servers/sql/errors';
 import type { Result } from '../../../servers/sql/table';
 import { quoted } from '../../../servers/sql/tokens';
 import type { Process, Program } from '../../../shell/process';

@@ -1,5 +1,5 @@
-import type { Employer, employerOf } from '../../../agents/employer';
 import type { ScriptEnd } from '../../../agents/ocf/script';
+import type { Employer, employerOf } from '../../../agents/run-listener';
 import { credentialsFor } from '../../../machine/accounts';
 import { FileError } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
@@ -52,7 +52,7 @@ export class UnitRunner {
         if (!work) return;
         if (work.kind === 'start') {
           await table.ready();
-          if (isAgent(work.execute)) this.#employerOf ??= (await import('../../../agents/employer')).employerOf;
+          if (isAgent(work.execute)) this.#employerOf ??= (await import('../../../agents/run-listener')).employerOf;
           this.#start(work.machine, work.pid, work.execute);
         } else if (work.kind === 'signal') this.#signal(work.machine, work.pid);
         else table.runtime.transact((world) => unitEmptied(world, work.machine, work.unit));

@@ -1,4 +1,4 @@
-import { mayImport, roomOf } from './rooms';
+import { mayImport, roomOf } from './layers';
 import type { Rule } from './source';
 
 /** `quorate conformance` and `quorate run` load the replay harness and its worlds on demand. */

@@ -1,4 +1,4 @@
-import { isSimulated, roomOf } from './rooms';
+import { isSimulated, roomOf } from './layers';
 import type { Finding, Rule } from './source';
 
 const TIME = 'world.epoch + world.now';

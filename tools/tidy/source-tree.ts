@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isSimulated, ROOMS } from './rooms';
+import { isSimulated, ROOMS } from './layers';
 
 /** What is wrong with the rooms as a whole, a line each. The root is the package's. */
 export function houseProblems(root: string): string[] {
