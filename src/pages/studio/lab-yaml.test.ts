@@ -20,6 +20,9 @@ it('reads what it can of a file with mistakes', () => {
   expect(fieldsOf('world: *nowhere')).toEqual({});
 });
 
-it.each(['['.repeat(50_000), `world: ${'a'.repeat(300_000)}`])('gives up on what no lab can be (%#)', (source) => {
-  expect(fieldsOf(source)).toEqual({});
-});
+it.each(['['.repeat(50_000), `world: ${'a'.repeat(300_000)}`])(
+  'rejects input beyond the size or depth limit (%#)',
+  (source) => {
+    expect(fieldsOf(source)).toEqual({});
+  },
+);

@@ -11,9 +11,17 @@ import { PlayerTopology, reducedMotion } from './PlayerTopology';
 const FRAME_MS = { min: 400, max: 1300 };
 
 /** Plays a recorded scenario in the topology, with a log of the events so far. */
-export function Player({ film, fromEnd, onEnd }: { film: ExplainerFrames; fromEnd: boolean; onEnd: () => void }) {
+export function Player({
+  recording,
+  fromEnd,
+  onEnd,
+}: {
+  recording: ExplainerFrames;
+  fromEnd: boolean;
+  onEnd: () => void;
+}) {
   const t = useMessages(courseMessages);
-  const frames = useMemo(() => keyFrames(film), [film]);
+  const frames = useMemo(() => keyFrames(recording), [recording]);
   const last = frames.length - 1;
   const [index, setIndex] = useState(fromEnd || reducedMotion.matches ? last : 0);
   const [isPaused, setPaused] = useState(false);

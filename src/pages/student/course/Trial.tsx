@@ -27,7 +27,7 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
   const translate = useTranslate();
   const [answer, setAnswer] = useState<string | null>(null);
   const [isRunning, setRunning] = useState(false);
-  const [film, setFilm] = useState<ExplainerFrames | null>(null);
+  const [recording, setRecording] = useState<ExplainerFrames | null>(null);
   const [failure, setFailure] = useState<string | null>(null);
   const [verdict, setVerdict] = useState<{ right: boolean | null; reading: string } | null>(null);
   const { gauge, prepare, play, question } = explainer;
@@ -38,7 +38,7 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
     setRunning(true);
     setFailure(null);
     runScenario({ explainer, knob: setting.value })
-      .then(setFilm, (error: Error) => setFailure(error.message))
+      .then(setRecording, (error: Error) => setFailure(error.message))
       .finally(() => setRunning(false));
   };
   const end = ({ reading }: ExplainerFrames) => {
@@ -55,14 +55,14 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
         <pre>{stepsOf(`${prepare}\n${play}`, setting.value).map((step) => `${stepText(step, t)}\n`)}</pre>
       </details>
       <form onSubmit={run}>
-        <fieldset disabled={isRunning || film !== null}>
+        <fieldset disabled={isRunning || recording !== null}>
           <legend>
             {!isQuestion && <span className="course-note">{t.predict} </span>}
             {translate(question)}
           </legend>
           <AnswerField explainer={explainer} answer={answer} onChange={setAnswer} />
         </fieldset>
-        {!film && (
+        {!recording && (
           <div className="course-controls">
             <button type="submit" className="button primary" disabled={isQuestion && answer === null}>
               {isRunning ? t.running : isQuestion ? t.check : t.run}
@@ -80,7 +80,7 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
           {t.failed} <code>{failure}</code>
         </p>
       )}
-      {film && <Player film={film} fromEnd={isQuestion} onEnd={() => end(film)} />}
+      {recording && <Player recording={recording} fromEnd={isQuestion} onEnd={() => end(recording)} />}
       <output>{verdict && <Verdict {...verdict} explainer={explainer} setting={setting} />}</output>
     </>
   );

@@ -7,7 +7,7 @@ import { reviewQueue, strengthsOf } from './statistics';
 const DAY = 86_400_000;
 const known = scheduleCard(undefined, 0, true, 0);
 
-test('what is known comes ever more rarely, and with another setting each time', () => {
+test('correct answers lengthen the interval and rotate the setting', () => {
   let card = known;
   const asked = Array.from({ length: 6 }, () => {
     const { due, turn } = card;
@@ -17,20 +17,20 @@ test('what is known comes ever more rarely, and with another setting each time',
   expect(asked).toEqual(['a1', 'b4', 'c11', 'a32', 'b92', 'c152']);
 });
 
-test('what was missed comes again in ten minutes, whatever is answered right meanwhile', () => {
+test('a missed question is due in ten minutes, even if it is answered correctly before then', () => {
   const missed = scheduleCard(undefined, 0, false, 0);
   expect(missed).toEqual({ streak: 0, due: 600_000, turn: 0, passed: false });
   expect(scheduleCard(missed, 1, true, 1000)).toEqual({ ...missed, passed: true });
   expect(scheduleCard(known, 1, false, 0)).toEqual({ ...missed, turn: 1, passed: true });
 });
 
-test('damaged progress loses only what is damaged, and questions that are gone are not asked', () => {
+test('invalid stored entries are dropped, and removed questions are not queued', () => {
   for (const text of ['{', '7', '[]', '{"cards":3}']) expect(parseProgress(text)).toEqual(parseProgress(null));
   const progress = parseProgress(JSON.stringify({ cards: { votes: known, token: { due: 'x' }, gone: known } }));
   expect(reviewQueue(progress).map(({ id }) => id)).toEqual(['votes']);
 });
 
-test('strengths count the fault bench too, and name the chapters that were missed last', () => {
+test('strengths include fault predictions and list the chapters whose last answer was wrong', () => {
   const marks = { votes: [true, false], token: [false, true], keys: [true] };
   const strengths = strengthsOf({ ...parseProgress(null), marks }, [{ quorate: false, fenced: true }]);
   const of = (name: string) => strengths.find(({ topic }) => topic === name);
@@ -38,7 +38,7 @@ test('strengths count the fault bench too, and name the chapters that were misse
   expect(of('fencing')).toMatchObject({ right: 2, level: 'unknown' });
 });
 
-test('a time may be a fifth off', () => {
+test('a time within 20 % counts as correct', () => {
   const right = ['', 'x', '15', '17', '24', '25'].filter((answer) =>
     isCorrectAnswer({ kind: 'seconds', event: '' }, answer, '20'),
   );

@@ -2,6 +2,7 @@ import { type IJsonModel, type IJsonTabNode, Model } from 'flexlayout-react';
 import { create } from 'zustand';
 import { type Preset, useSettings } from '../../shared/state/settings';
 
+/** These names are stored in saved layouts. `picture` is the topology panel. */
 export type PanelKind = 'lab' | 'picture' | 'timeline' | 'extra' | 'terminal';
 
 /** The machines of the standard world. Their tabs are shown before the engine has reported any. */

@@ -24,7 +24,7 @@ it('a dead node whose fencing fails is not fenced', () => {
   expect(after(['power.off', 'b'], asks('a', 'b'), ends(false)).fenced).toEqual([]);
 });
 
-it('of two that shoot at each other, those are fenced who were hit', () => {
+it('in a fence race, only nodes that lost power count as fenced', () => {
   const race = [asks('a', 'b'), asks('b', 'a'), ['power.off', 'b'] as const];
   expect(after(...race).fenced).toEqual(['b']);
   expect(after(...race, ['power.off', 'a']).fenced).toEqual(['a', 'b']);

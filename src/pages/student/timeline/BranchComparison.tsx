@@ -19,7 +19,10 @@ export function BranchComparison() {
       ...guests.map(({ name, state, cluster }): [string, string] => {
         const votes =
           cluster &&
-          core.picture[cluster.quorate ? 'islandQuorate' : 'islandBlocked'](cluster.votes, cluster.expectedVotes);
+          core.picture[cluster.quorate ? 'partitionQuorate' : 'partitionInquorate'](
+            cluster.votes,
+            cluster.expectedVotes,
+          );
         return [name, [core.state[state], votes ?? []].flat().join(' · ')];
       }),
       ...Object.values(resources).map(({ id, places }): [string, string] => {

@@ -21,13 +21,13 @@ test('an entry of an unknown kind shows its name and facts', () => {
   expect(entryText(entry('ghost.seen', { room: 'cellar' }), 'en')).toBe('ghost seen: room cellar');
 });
 
-test('the start of a unit is notable when a cluster has to do with it', () => {
+test('unit starts are notable only for cluster-related units', () => {
   expect(isNotable(entry('unit.started', { unit: 'corosync.service' }))).toBe(true);
   expect(isNotable(entry('unit.started', { unit: 'crond.service' }))).toBe(false);
   expect(isNotable(entry('unit.failed', { unit: 'crond.service' }))).toBe(true);
 });
 
-test('a decision tells what becomes of the resources, or that nothing does', () => {
+test('a transition lists its resource changes, or says that there are none', () => {
   const moved = entry('pacemaker.transition', {
     id: 4,
     actions: 3,

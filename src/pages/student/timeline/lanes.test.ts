@@ -18,7 +18,7 @@ const history = (
   ] as const
 ).map(([time, kind, machine, facts], id): HistoryEntry => ({ id, time, kind, machine, facts, cause: null }));
 
-test('a lane tells how its machine stood, when it was the DC, and what was done on it', () => {
+test('a lane shows the node states, DC periods and events of its machine', () => {
   const [node1, node2] = lanesOf(['node1', 'node2'], history, 50);
   expect(node1?.states.map(({ from, state }) => [from, state])).toEqual([
     [0, 'booting'],
@@ -34,7 +34,7 @@ test('a lane tells how its machine stood, when it was the DC, and what was done 
   expect(node2?.marks.map(({ type }) => type)).toEqual(['started']);
 });
 
-test('a future that begins in the middle knows how its machines stood', () => {
+test('a branch that starts midway begins with the states at that time', () => {
   const [node1] = lanesOf(['node1'], history, 50, 25);
   expect(node1?.states[0]).toEqual({ from: 25, to: 30, state: 'quorate' });
 });

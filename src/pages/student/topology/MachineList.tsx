@@ -21,7 +21,10 @@ export function MachineList() {
         {partitions.map(({ id, belief, members }) => (
           <li key={id} className={belief.quorate ? 'is-good' : 'is-bad'}>
             {members.map(({ name }) => name).join(', ')}:{' '}
-            {(belief.quorate ? t.picture.islandQuorate : t.picture.islandBlocked)(belief.votes, belief.expectedVotes)}
+            {(belief.quorate ? t.picture.partitionQuorate : t.picture.partitionInquorate)(
+              belief.votes,
+              belief.expectedVotes,
+            )}
             {`, ${t.status.dc}: ${belief.dc ?? t.status.noDc}`}
           </li>
         ))}

@@ -84,7 +84,7 @@ function bandsOf(rows: readonly (readonly Cell[])[], tallest: readonly number[],
   /** A partition within one row needs extra space for its vote label. Others have the label between their rows. */
   const labelHeights = rows.map((row) => {
     const fitsInRow = ({ partition }: Cell) =>
-      partition?.members.every((member) => row.some((seat) => seat.machine === member));
+      partition?.members.every((member) => row.some((cell) => cell.machine === member));
     return !box.isDense && row.some(fitsInRow) ? MARGIN.label : 0;
   });
   const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);

@@ -40,13 +40,13 @@ describe('chips', () => {
     expect((first?.y ?? 0) + (first?.height ?? 0)).toBeLessThan((box?.y ?? 0) + (box?.height ?? 0));
   });
 
-  test('where there is little room a group is closed and shows its members as marks', () => {
+  test('a group collapses to member marks when space is short', () => {
     const { chips, isComplete: isWhole } = stackOn(table(...group), 'node1', { ...at, room: 30 });
     expect(chips.map(({ resource: { id }, dots }) => [id, dots])).toEqual([['g', ['started', 'stopped']]]);
     expect(isWhole).toBe(false);
   });
 
-  test('of many those are shown for which there is room, the others counted, and the selected one stays', () => {
+  test('chips that do not fit are counted, and the selected one stays visible', () => {
     const { chips, more, height } = stackOn(table(...many), 'node1', { ...at, room: 100, pinned: 'r30' });
     expect(height).toBeLessThanOrEqual(100);
     expect(chips[0]?.resource.id).toBe('r30');
@@ -68,7 +68,7 @@ describe('chips', () => {
     expect(chips[2]?.y).toBeGreaterThan(chips[1]?.y ?? 0);
   });
 
-  test('what runs nowhere lies in the tray, in as many rows as there may be', () => {
+  test('stopped resources go into the tray, up to its row limit', () => {
     const idle = many.map((each) => ({ ...each, places: [], idle: 'stopped' as const }));
     const { chips, more } = trayOf(table(...idle), 60, 380, 2);
     expect(chips.length + (more?.count ?? 0)).toBe(30);
@@ -76,7 +76,7 @@ describe('chips', () => {
     for (const chip of chips) expect(chip.x + chip.width).toBeLessThanOrEqual(380);
   });
 
-  test('a chip is the same thing wherever it runs, an instance of a clone belongs to its machine', () => {
+  test('a chip keeps its key when it moves, but clone instances are keyed by machine', () => {
     const elsewhere = [{ machine: 'node2', state: 'started' as const, managed: true }];
     const keyOn = (machine: string, each: ResourceView) => stackOn(table(each), machine, at).chips[0]?.key;
     expect(keyOn('node1', resource('vip'))).toBe(keyOn('node2', resource('vip', { places: elsewhere })));

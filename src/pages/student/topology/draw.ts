@@ -77,7 +77,7 @@ function drawVotes(parent: Group<unknown>, hulls: readonly Hull[], { t, actions 
     .attr('transform', ({ label: at }) => `translate(${at?.x ?? 0},${at?.y ?? 0})`)
     .style('display', ({ label: at }) => (at === null ? 'none' : null));
   const text = ({ quorate, votes, expected }: Hull) =>
-    quorate ? t.picture.islandQuorate(votes, expected) : t.picture.islandBlocked(votes, expected);
+    quorate ? t.picture.partitionQuorate(votes, expected) : t.picture.partitionInquorate(votes, expected);
   all.select('text').text(text);
   all.attr('aria-label', (hull) => `${text(hull)}: ${t.picture.why}`);
   makeButton(all, () => actions.explainQuorum());

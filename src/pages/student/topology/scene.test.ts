@@ -48,8 +48,8 @@ const parted = viewOf([
   machine('node4', belief(4, ['node4'], false)),
 ]);
 
-describe('the picture', () => {
-  test('draws one outline an island, with its own votes', () => {
+describe('the topology', () => {
+  test('draws one outline per partition, with its votes', () => {
     const { hulls } = layoutScene(parted, 430, 560);
     expect(hulls.map(({ quorate, votes }) => [quorate, votes])).toEqual([
       [true, 3],
@@ -57,7 +57,7 @@ describe('the picture', () => {
     ]);
   });
 
-  test('crowns the DC only', () => {
+  test('marks only the DC of each partition', () => {
     const { cards } = layoutScene(parted, 430, 560);
     expect(cards.filter(({ isDc }) => isDc).map(({ machine: { name } }) => name)).toEqual(['node1', 'node4']);
   });
@@ -89,7 +89,7 @@ describe('the picture', () => {
     expect(states).toEqual({ 'node1:node2': 'cut', 'node1:node3': 'idle', 'node2:node3': 'idle' });
   });
 
-  test('keeps islands, cards and lines apart, however a cluster of up to five falls apart', () => {
+  test('keeps outlines, cards and links apart in every split of up to five nodes', () => {
     for (const [width, height] of [
       [404, 330],
       [430, 560],
@@ -118,10 +118,10 @@ describe('the picture', () => {
     }
   });
 
-  test('leaves who is cut off in its seat', () => {
-    const seats = (view: PublicView) => layoutScene(view, 430, 560).cards.map(({ machine: { name } }) => name);
+  test('keeps an isolated node in its position', () => {
+    const order = (view: PublicView) => layoutScene(view, 430, 560).cards.map(({ machine: { name } }) => name);
     const whole = ['node1', 'node2', 'node3', 'node4'];
-    expect(seats(parted)).toEqual(seats(viewOf(whole.map((name, id) => machine(name, belief(id + 1, whole, true))))));
+    expect(order(parted)).toEqual(order(viewOf(whole.map((name, id) => machine(name, belief(id + 1, whole, true))))));
   });
 });
 

@@ -62,7 +62,7 @@ export function layoutScene(view: PublicView, width: number, height: number, opt
     candidates.find(({ cards, fits }) => fits && cards.every(({ stack }) => test(stack)));
   const best =
     firstFitting(({ isComplete }) => isComplete) ?? firstFitting(({ more }) => more === null) ?? candidates.at(-1);
-  if (!best) throw new RangeError('a picture without a format');
+  if (!best) throw new RangeError('no layout variant');
   const { format, tray, trayHeight, cards, bands, height: top } = best;
   const machines = [...hosts, ...Object.values(view.machines).filter(({ kind }) => kind === 'guest')].filter(
     ({ nics }) => nics.some(({ network }) => network !== null && network in view.networks),
@@ -77,7 +77,7 @@ export function layoutScene(view: PublicView, width: number, height: number, opt
     height: Math.max(height, disks.height > 0 ? disksTop + disks.height : top + trayHeight),
     disks: { ...disks, top: disksTop },
     cards,
-    hulls: partitions.flatMap((island) => outlineOf(island, bands, width)),
+    hulls: partitions.flatMap((partition) => outlineOf(partition, bands, width)),
     links: linksOf(view, cards, top),
     chips: [...docked, trayStack].flatMap(({ chips }) => chips),
     more: [...docked, trayStack].flatMap(({ more }) => more ?? []),

@@ -28,14 +28,14 @@ const together = '<rsc_colocation id="c" rsc="vip" with-rsc="web" score="INFINIT
 const failed = { 'fail-count-vip#start_0': 'INFINITY' };
 const standby = { standby: 'on' };
 
-describe('the sentence says', () => {
+describe('the explanation says', () => {
   it('that a fresh resource may be anywhere', () => {
     expect(explain({ resources: vip }).en).toBe(
       'vip is to start on node1 because all usable nodes score the same, so the one with fewer resources is taken, then the first by name.',
     );
   });
 
-  it('what prefers it there', () => {
+  it('which constraint prefers the node', () => {
     const cluster = {
       resources: vip,
       history: { node2: ran('vip', 'start') },
@@ -71,7 +71,7 @@ describe('the sentence says', () => {
     expect(summary.command).toBe('pcs resource clear g');
   });
 
-  it('that the node it would rather run on is out', () => {
+  it('that the preferred node is unavailable', () => {
     const cluster: TestCluster = {
       resources: vip,
       history: here,
@@ -83,7 +83,7 @@ describe('the sentence says', () => {
     );
   });
 
-  it('with whom it must be', () => {
+  it('which resource it is colocated with', () => {
     const resources = dummy('web') + vip;
     expect(explain({ resources, constraints: together }).en).toContain('it must run where web runs (c)');
     const apart = together.replace('INFINITY', '-INFINITY');
@@ -93,20 +93,20 @@ describe('the sentence says', () => {
     );
   });
 
-  it('that the one it must be with has no node, and where to look', () => {
+  it('that its colocation target has no node, and links to it', () => {
     const summary = explain({ resources: dummy('web', { 'target-role': 'Stopped' }) + vip, constraints: together });
     expect(summary.en).toBe("vip isn't running because it must run where web runs, and web has no node.");
     expect(summary.look).toBe('web');
   });
 
-  it('for what it waits', () => {
+  it('which resource it waits for', () => {
     const constraints = '<rsc_order id="o" first="web" then="vip"/>';
     const summary = explain({ resources: dummy('web', { 'target-role': 'Stopped' }) + vip, constraints });
     expect(summary.en).toContain('it comes after the start of web');
     expect(summary.look).toBe('web');
   });
 
-  it('whom a member of a group follows', () => {
+  it('which group member it follows', () => {
     const resources = `<group id="g">${dummy('a')}${dummy('b')}</group>`;
     expect(explain({ resources }, 'b').en).toBe('b is to start on node1 because in the group g it follows a.');
   });
@@ -174,7 +174,7 @@ describe('the sentence says', () => {
     expect(summary.command).toBe('pcs resource cleanup vip');
   });
 
-  it("what to do about the newcomer's trap", () => {
+  it('what to do when fencing is enabled without a fence device', () => {
     const summary = explain({ resources: vip, options: { 'stonith-enabled': 'true' } });
     expect(summary.en).toContain('no fence device is configured');
     expect(summary.ko).toContain('펜스 장치가 없어서');

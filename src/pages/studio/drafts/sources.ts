@@ -38,14 +38,14 @@ export const fromLink = async (link: string): Promise<LabFiles> => unpackLink(li
 
 const START = 'start.json.gz';
 
-async function fromWorld(source: 'student' | 'bench'): Promise<LabFiles> {
+async function fromWorld(source: 'student' | 'sandbox'): Promise<LabFiles> {
   const world = await sandbox.pack(source);
   if (!world) throw new Error(getMessages(studioMessages).noCluster);
   return { ...blankLab(START, world.machines), [START]: contentOf(START, world.bytes) };
 }
 
 export const fromStudentsPage = () => fromWorld('student');
-export const fromSandbox = () => fromWorld('bench');
+export const fromSandbox = () => fromWorld('sandbox');
 
 /** Adds images or handouts to the draft. Throws LabError and adds nothing if the lab would exceed the limits. */
 export async function attach(chosen: readonly File[]): Promise<void> {

@@ -52,7 +52,7 @@ it.each([
   expect(labels).not.toContain(unwanted);
 });
 
-it('writes a key with what must stand below it, and a name with a dash in brackets', async () => {
+it('inserts a key with its required children, and uses brackets for names with a dash', async () => {
   expect((await offers(`${CHECK}pro▮`)).find(({ label }) => label === 'probe')?.insert).toBe(
     'probe:\n    machine: $1\n    run: $2',
   );

@@ -34,7 +34,7 @@ const commands = (script: string) =>
   stepsOf(script).map(({ user, machine, command }) => `${user}@${machine} ${command}`);
 
 describe('recording', { timeout: 60_000 }, () => {
-  it('makes comments of mistakes and of looks around', async () => {
+  it('comments out failed and read-only commands', async () => {
     const looks = [
       'pcs status',
       'pcs config',
@@ -148,7 +148,7 @@ node1# pcs property set stonith-enabled=false`,
     expect(holds).toBe(true);
   });
 
-  it('are none where somebody only looked', async () => {
+  it('are empty after read-only commands', async () => {
     const start = await startWorld(CLUSTER, 1);
     expect(await propose(start, start, stepsOf('node1# pcs status'))).toEqual([]);
   });

@@ -174,7 +174,7 @@ export class Sandbox {
   }
 
   /** Packs a world for use as a lab's start: the sandbox's, or the one saved by the student page (opened read-only). */
-  async pack(source: 'student' | 'bench'): Promise<{ bytes: Uint8Array; machines: string[] } | null> {
+  async pack(source: 'student' | 'sandbox'): Promise<{ bytes: Uint8Array; machines: string[] } | null> {
     const saved = source === 'student' ? await indexedDbStore().read('current') : undefined;
     if (saved === null) return null;
     const { lab: _lab, ...world } = saved === undefined ? this.#engine.simulation.closed() : simulations.parse(saved);
