@@ -1,39 +1,47 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import { pieces } from './tools/build/chunks.ts';
+import { chunkGroups, type Group } from './tools/build/chunks.ts';
 import { labs } from './tools/build/labs.ts';
+import { lmsFiles } from './tools/build/lms-files.ts';
 import { offline } from './tools/build/offline.ts';
 import { preloads } from './tools/build/preloads.ts';
-import { startWorlds } from './tools/build/worlds.ts';
-import { classPages } from './tools/vite-class.ts';
-import { studio } from './tools/vite-studio.ts';
+import { CHECKS, sharedWorkers } from './tools/build/workers.ts';
+import { startWorlds, worldFiles } from './tools/build/worlds.ts';
 
-/** Rooms load each other lazily wherever the first prompt would wait; that others have them already is no mistake. */
-const checks = { ineffectiveDynamicImport: false, bundlerTimings: false };
+const PAGES = ['index.html', 'class.html', 'lms.html', ...(process.env.WITHOUT_STUDIO ? [] : ['studio.html'])];
+
+const PAGE_GROUPS: readonly Group[] = [
+  ['terminal', 'src/pages/student/boot.ts'],
+  ['page', 'src/pages/student/main.tsx'],
+];
+
+const workers = sharedWorkers();
 
 export default defineConfig({
   // Relative, so that the built page works at any sub-path of any web server.
   base: './',
-  // In the development server the worker's modules go through the page's plugins.
-  plugins: [react(), labs(), preloads(), offline(), classPages(), studio(), { ...startWorlds(), apply: 'serve' }],
-  worker: {
-    format: 'es',
-    plugins: () => [labs(), startWorlds()],
-    rolldownOptions: {
-      checks,
-      output: { codeSplitting: { groups: [pieces(['worker', 'engine/worker.ts'], ['engine', 'engine/serve.ts'])] } },
-    },
-  },
+  plugins: [
+    worldFiles(),
+    workers.plugin,
+    react(),
+    labs(),
+    preloads(workers.bundle),
+    offline(workers.bundle),
+    lmsFiles(workers.bundle),
+    // The development server passes the workers' modules through the pages' plugins.
+    { ...startWorlds(), apply: 'serve' },
+  ],
+  worker: { format: 'es' },
   build: {
     target: 'es2023',
-    manifest: true,
-    chunkSizeWarningLimit: 700,
+    reportCompressedSize: false,
+    // Monaco, which only the studio loads.
+    chunkSizeWarningLimit: 4000,
     assetsInlineLimit: 2048,
     rolldownOptions: {
-      checks,
-      output: {
-        codeSplitting: { groups: [pieces(['terminal', 'pages/student/boot.ts'], ['page', 'pages/student/main.tsx'])] },
-      },
+      input: PAGES,
+      checks: CHECKS,
+      output: { codeSplitting: { groups: [chunkGroups(PAGE_GROUPS, PAGES)] } },
     },
   },
   // Found late, these would make the development server reload the page.

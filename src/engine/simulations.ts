@@ -3,7 +3,7 @@ import { TerminalSession } from '../shell/terminal';
 import { parseWorld } from '../simulation/saved-world';
 import { Simulation, withoutSessions } from '../simulation/simulation';
 import type { SimulationFactory, SimulationPort, TerminalEvents, TerminalPort } from './ports';
-import { fetchWorld, takeEarly } from './worlds/prebuilt-worlds';
+import { fetchWorld } from './worlds/prebuilt-worlds';
 
 class EngineSimulation extends Simulation implements SimulationPort {
   openTerminal(machine: string, columns: number, rows: number, events: TerminalEvents): TerminalPort {
@@ -48,8 +48,5 @@ export const simulations: SimulationFactory = {
       if (power === 'running') await copy.command(name, 'true', { limit: TRIAL_MS });
     }
   },
-  parse(text) {
-    takeEarly(null);
-    return parseWorld(text);
-  },
+  parse: parseWorld,
 };

@@ -1,34 +1,42 @@
 import { resolve } from 'node:path';
 import type { Rolldown } from 'vite';
+import { ROOT } from './graph.ts';
 
-/** A file, and the first module of what it holds, in `src`. */
-type Piece = readonly [name: string, first: string];
+/** A chunk's name, and the modules whose static imports it collects, as paths from the project root. */
+export type Group = readonly [name: string, ...roots: string[]];
 
 /**
- * Puts what the first module of each piece imports statically, and no earlier piece has, into one file. Left alone, whatever lazy
- * code shares with it is split off: small files that compress badly and stand in a queue, since browsers open six
- * connections to a server.
+ * Puts the static imports of each group's roots into one chunk, unless an earlier group has them. By default the bundler
+ * splits off everything that lazy code shares, and the many small files compress badly and queue for six connections.
+ *
+ * `entries`: a group is split by which of these entries use a module, so that no page loads or runs another page's code.
  */
-export function pieces(...wanted: readonly Piece[]): Rolldown.CodeSplittingGroup {
-  let found: Map<string, string> | null = null;
+export function chunkGroups(groups: readonly Group[], entries: readonly string[] = []): Rolldown.CodeSplittingGroup {
+  let names: Map<string, string> | undefined;
   return {
-    name: (id, bundle) => {
-      found ??= assign(wanted, bundle);
-      return found.get(id) ?? null;
+    name: (id, context) => {
+      names ??= assignNames(groups, entries, context);
+      return names.get(id) ?? null;
     },
     includeDependenciesRecursively: false,
   };
 }
 
-function assign(wanted: readonly Piece[], bundle: Rolldown.ChunkingContext): Map<string, string> {
-  const found = new Map<string, string>();
-  for (const [name, first] of wanted) {
-    const add = (id: string) => {
-      if (found.has(id)) return;
-      found.set(id, name);
-      bundle.getModuleInfo(id)?.importedIds.forEach(add);
-    };
-    add(resolve(import.meta.dirname, '../../src', first));
+function assignNames(groups: readonly Group[], entries: readonly string[], context: Rolldown.ChunkingContext) {
+  const users = entries.map((entry) => importedBy([entry], context, true));
+  const names = new Map<string, string>();
+  for (const [name, ...roots] of groups)
+    for (const id of importedBy(roots, context, false))
+      if (!names.has(id)) names.set(id, name + users.map((used, index) => (used.has(id) ? index : '')).join(''));
+  return names;
+}
+
+function importedBy(roots: readonly string[], context: Rolldown.ChunkingContext, lazily: boolean): Set<string> {
+  const found = new Set(roots.map((root) => resolve(ROOT, root).replaceAll('\\', '/')));
+  for (const id of found) {
+    const module = context.getModuleInfo(id);
+    if (!module) throw new Error(`${id} is not part of the bundle`);
+    for (const next of [...module.importedIds, ...(lazily ? module.dynamicallyImportedIds : [])]) found.add(next);
   }
   return found;
 }

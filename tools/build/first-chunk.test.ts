@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { expect, test } from 'vitest';
-import { pieces } from './chunks';
+import { chunkGroups } from './chunks';
 import { labs } from './labs';
 
 /** Finds the example family as well, as if its folder stood among the others. */
@@ -32,7 +32,7 @@ async function engineChunks(...plugins: Plugin[]): Promise<Rolldown.OutputChunk[
         input: 'src/engine/serve.ts',
         // Or what only `serve` uses would be shaken out.
         preserveEntrySignatures: 'allow-extension',
-        output: { codeSplitting: { groups: [pieces(['engine', 'engine/serve.ts'])] } },
+        output: { codeSplitting: { groups: [chunkGroups([['engine', 'src/engine/serve.ts']])] } },
       },
     },
   });

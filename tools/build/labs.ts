@@ -23,20 +23,31 @@ interface Summary {
 export function labs(folder = 'labs'): Plugin {
   return {
     name: 'quorate-labs',
-    resolveId: (id) => (id === INDEX || id === FIRST || id.startsWith(ONE) ? `\0${id}` : undefined),
-    load(id) {
-      if (id === `\0${INDEX}`) return indexModule(cards(folder));
-      if (id === `\0${FIRST}`) {
-        const withMachines = cards(folder).filter(({ world }) => world !== 'empty');
-        return `export const first = ${JSON.stringify(withMachines.slice(0, 1))};`;
-      }
-      if (!id.startsWith(`\0${ONE}`)) return undefined;
-      const files = readFolder(join(folder, id.slice(ONE.length + 1)));
-      for (const name of Object.keys(files))
-        this.addWatchFile(join(process.cwd(), folder, id.slice(ONE.length + 1), name));
-      return `export default ${JSON.stringify(files)}`;
+    resolveId: { filter: { id: new RegExp(`^(${INDEX}$|${FIRST}$|${ONE})`) }, handler: (id) => `\0${id}` },
+    load: {
+      filter: { id: /^\0virtual:/ },
+      handler(id) {
+        if (id === `\0${INDEX}`) return indexModule(cards(folder));
+        if (id === `\0${FIRST}`) {
+          const withMachines = cards(folder).filter(({ world }) => world !== 'empty');
+          return `export const first = ${JSON.stringify(withMachines.slice(0, 1))};`;
+        }
+        if (!id.startsWith(`\0${ONE}`)) return undefined;
+        const files = readFolder(join(folder, id.slice(ONE.length + 1)));
+        for (const name of Object.keys(files))
+          this.addWatchFile(join(process.cwd(), folder, id.slice(ONE.length + 1), name));
+        return `export default ${JSON.stringify(files)}`;
+      },
     },
   };
+}
+
+const parsed = new Map<string, Summary>();
+
+/** A build asks for the summaries several times, and parsing every lab.yaml takes half a second. */
+function parseOnce(yaml: string): Summary {
+  if (!parsed.has(yaml)) parsed.set(yaml, parse(yaml));
+  return parsed.get(yaml) as Summary;
 }
 
 /** Name, title and place of every lab, in the order of the course's exercises; labs of no exercise come last. */
@@ -45,9 +56,7 @@ export function summaries(folder: string): Summary[] {
   const found = readdirSync(folder)
     .filter((name) => statSync(join(folder, name)).isDirectory())
     .map((name) => {
-      const { id, exercise, title, world, ...rest } = parse(
-        readFileSync(join(folder, name, 'lab.yaml'), 'utf8'),
-      ) as Summary;
+      const { id, exercise, title, world, ...rest } = parseOnce(readFileSync(join(folder, name, 'lab.yaml'), 'utf8'));
       const prepared =
         ['after', 'variables', 'files', 'faults', 'minutes'].some((field) => field in rest) ||
         existsSync(join(folder, name, 'before.sh'));

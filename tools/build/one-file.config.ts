@@ -17,7 +17,7 @@ const inside: Plugin = {
     if (importer && resolve(importer, '..', id) === join(root, 'src/pages/shared/state/worker'))
       return join(root, 'src/pages/shared/state/worker-inside.ts');
     // Five megabytes of Hangul for headings: the system's own face does.
-    return id === './styles/interface-font' ? '\0nothing' : undefined;
+    return id.endsWith('/styles/interface-font') ? '\0nothing' : undefined;
   },
   load: (id) => (id === '\0nothing' ? '' : undefined),
   transformIndexHtml: (html) => {
@@ -42,7 +42,7 @@ export default defineConfig({
   worker: {
     // Browsers take no modules from a page without a server.
     format: 'iife',
-    plugins: () => [labs(), startWorlds({ inside: true })],
+    plugins: () => [labs(), startWorlds({ inline: true })],
     rolldownOptions: { output: { codeSplitting: false } },
   },
   build: { target: 'es2023', outDir: FOLDER, emptyOutDir: true, rolldownOptions: { output: { codeSplitting: false } } },

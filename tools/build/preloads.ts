@@ -1,11 +1,11 @@
 import type { Plugin, Rolldown } from 'vite';
+import { ChunkGraph } from './graph.ts';
+import type { WorkerBundle } from './workers.ts';
 
 /** What comes behind the first prompt. */
-const PAGE = '/src/pages/student/main.tsx';
+const PAGE = 'src/pages/student/main.tsx';
 /** The page's words: a visitor reads one language, which index.html has found out. */
 const LANGUAGES = ['ko', 'en'];
-/** The engine's worker, which nothing has to wait for. */
-const WORKER = /\/worker-[^/]*\.js$/;
 /** The terminal's face: measured with anything else, its cells would have to be measured and painted twice. */
 const FONT = /mono-latin-regular[^/]*\.woff2$/;
 
@@ -13,15 +13,17 @@ const FONT = /mono-latin-regular[^/]*\.woff2$/;
  * Starts the engine in index.html, and names there what the boot module is going to ask for anyway, so that all is on
  * its way at once. Addresses are relative: the page may live at any sub-path.
  */
-export function preloads(): Plugin {
+export function preloads(workers: () => Promise<WorkerBundle>): Plugin {
   return {
     name: 'quorate-preloads',
     apply: 'build',
     transformIndexHtml: {
       order: 'post',
       // Behind a style sheet a script would wait for it.
-      handler: (html, { bundle }) =>
-        bundle ? html.replace('<script type="module"', `${beginning(bundle)}\n    $&`) : html,
+      handler: async (html, { bundle, path }) =>
+        bundle && path === '/index.html'
+          ? html.replace('<script type="module"', `${beginning(bundle, await workers())}\n    $&`)
+          : html,
     },
   };
 }
@@ -30,25 +32,12 @@ export function preloads(): Plugin {
  * A worker's thread is made by the page's own, which is busy as soon as the page's modules have come: the engine is started before them.
  * What comes behind the first prompt is asked for when the engine has been loaded, so that it takes nothing from it.
  */
-function beginning(bundle: Rolldown.OutputBundle): string {
-  const chunks = Object.values(bundle).filter((one) => one.type === 'chunk');
-  const byName = new Map(chunks.map((chunk) => [chunk.fileName, chunk]));
-  const chunkOf = (module: string): Rolldown.OutputChunk => {
-    const chunk = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(module));
-    if (!chunk) throw new Error(`no chunk is made of ${module}`);
-    return chunk;
-  };
-  const withImports = (chunk: Rolldown.OutputChunk, found = new Set<Rolldown.OutputChunk>()) => {
-    if (found.has(chunk)) return found;
-    found.add(chunk);
-    for (const name of chunk.imports) withImports(byName.get(name) as Rolldown.OutputChunk, found);
-    return found;
-  };
-  const first = withImports(chunkOf('/index.html'));
-  const page = [...withImports(chunkOf(PAGE))].filter((chunk) => !first.has(chunk));
-  const words = LANGUAGES.map((language) => [language, chunkOf(`/src/pages/messages/${language}.ts`).fileName]);
-  const [worker] = Object.keys(bundle).filter((name) => WORKER.test(name));
-  if (!worker) throw new Error('the engine has no worker');
+function beginning(bundle: Rolldown.OutputBundle, workers: WorkerBundle): string {
+  const graph = new ChunkGraph(Object.values(bundle));
+  const first = graph.reach([graph.chunkOf('src/pages/student/boot.ts')]);
+  const page = graph.reach([graph.chunkOf(PAGE)]).filter((chunk) => !first.includes(chunk));
+  const words = LANGUAGES.map((language) => [language, graph.chunkOf(`src/pages/messages/${language}.ts`).fileName]);
+  const worker = workers.entry('worker').fileName;
   const fonts = Object.keys(bundle).filter((name) => FONT.test(name));
   const names = page.map(({ fileName }) => fileName);
   return `<script>

@@ -1,51 +1,108 @@
+import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import type { Plugin, Rolldown } from 'vite';
-import { load } from '../bundle.mjs';
-import { cards } from './labs.ts';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Plugin } from 'vite';
+import { ROOT, sourcePath } from './graph.ts';
 
 const ID = 'virtual:start-worlds';
-
-type Prebuilt = readonly (readonly [name: string, json: string])[];
+const CACHE = join(ROOT, 'node_modules/.cache/quorate-worlds');
+/** Everything that a start world can depend on. */
+const INPUTS = ['src', 'content', 'labs', 'tools/build', 'package-lock.json'];
+const NOT_INPUTS = /^src\/(pages|cli)\/|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs)/;
 
 /**
- * `virtual:start-worlds` gives addresses of JSON that was made at build time: the folded world of a first visit by its name, as
- * `lab/<id>` those of labs that begin in a world of their own, and as `card/<id>` what the list of labs says of one. Worlds are values and
- * their making is deterministic, so a prebuilt one is the same as one made in the browser. While developing there are
- * none, and the browser makes them. `inside`: the addresses hold the worlds themselves.
+ * `virtual:start-worlds` gives the URL of a file that make-worlds.ts has written. The simulation is deterministic, so a
+ * prebuilt world equals one made in the browser. The development server has none, and the browser makes them.
+ * `inline`: as data URLs, for the page in one file.
  */
-export function startWorlds({ folder = 'labs', inside = false } = {}): Plugin {
+export function startWorlds({ inline = false } = {}): Plugin {
   let building = false;
   return {
     name: 'quorate-start-worlds',
-    configResolved: (config) => {
+    configResolved(config) {
       building = config.command === 'build';
     },
-    resolveId: (id) => (id === ID ? `\0${ID}` : undefined),
-    async load(id) {
-      if (id !== `\0${ID}`) return undefined;
-      if (!building) return asData([]);
-      const { prebuiltWorlds } = await load<typeof import('./make-worlds')>('tools/prebuilt-worlds.ts');
-      const worlds = await prebuiltWorlds(folder);
-      const listed = cards(folder).map((card) => [`card/${card.id}`, JSON.stringify(card)] as const);
-      return inside ? asData(worlds) : asFiles(this, [...worlds, ...listed]);
+    resolveId: { filter: { id: new RegExp(`^${ID}$`) }, handler: () => `\0${ID}` },
+    load: {
+      filter: { id: new RegExp(`^\0${ID}$`) },
+      async handler() {
+        if (!building) return urlTable([]);
+        if (inline) return urlTable([...(await makeWorlds())]);
+        // The files lie beside the worker's chunks, and their names follow from a rule: the engine doesn't grow with the labs.
+        return `export const prebuilt = (name) =>
+          /^(common|bare|(lab|card)\\/[a-z0-9-]+)$/.test(name) ? 'world-' + name.replace('/', '-') + '-${stamp()}.json' : undefined;`;
+      },
     },
   };
 }
 
-/** For a page without other files. */
-function asData(all: Prebuilt): string {
-  const entries = all.map(([name, json]) => [
+/** Adds the start worlds to the site. They are made in another process while the code is bundled. */
+export function worldFiles(): Plugin {
+  return {
+    name: 'quorate-world-files',
+    apply: 'build',
+    buildStart() {
+      // A failure is reported by generateBundle.
+      makeWorlds().catch(() => {});
+    },
+    async generateBundle() {
+      for (const [name, source] of await makeWorlds())
+        this.emitFile({ type: 'asset', fileName: worldFile(name), source });
+    },
+  };
+}
+
+export const worldFile = (name: string): string => `assets/world-${name.replace('/', '-')}-${stamp()}.json`;
+
+function urlTable(files: readonly (readonly [name: string, json: string])[]): string {
+  const urls = files.map(([name, json]) => [
     name,
     `data:application/json;base64,${Buffer.from(json).toString('base64')}`,
   ]);
-  return `const all = new Map(${JSON.stringify(entries)});\nexport const prebuilt = (name) => all.get(name);`;
+  return `const urls = new Map(${JSON.stringify(urls)});\nexport const prebuilt = (name) => urls.get(name);`;
 }
 
-/** All have one stamp, so an address follows from a name, and no table of them is loaded. They lie beside the worker. */
-function asFiles(context: Rolldown.PluginContext, all: Prebuilt): string {
-  const stamp = createHash('sha1').update(all.join()).digest('hex').slice(0, 8);
-  for (const [name, source] of all)
-    context.emitFile({ type: 'asset', fileName: `assets/world-${name.replace('/', '-')}-${stamp}.json`, source });
-  return `export const prebuilt = (name) =>
-  ${/^(bare|(lab|card)\/[a-z0-9-]+)$/}.test(name) ? 'world-' + name.replace('/', '-') + '-${stamp}.json' : undefined;`;
+let knownStamp: string | undefined;
+
+/** A hash of the inputs rather than of the worlds, so that bundling need not wait for them. It is also the cache key. */
+function stamp(): string {
+  if (knownStamp) return knownStamp;
+  const hash = createHash('sha1');
+  const paths = INPUTS.map((input) => join(ROOT, input)).flatMap((input) =>
+    statSync(input).isFile()
+      ? input
+      : readdirSync(input, { recursive: true, withFileTypes: true })
+          .filter((entry) => entry.isFile())
+          .map((entry) => join(entry.parentPath, entry.name)),
+  );
+  for (const path of paths.map(sourcePath).sort())
+    if (!NOT_INPUTS.test(path)) hash.update(`${path}\0`).update(readFileSync(join(ROOT, path)));
+  knownStamp = hash.digest('hex').slice(0, 8);
+  return knownStamp;
+}
+
+let making: Promise<Map<string, string>> | undefined;
+
+/** The JSON of each prebuilt file by its name. */
+export function makeWorlds(): Promise<Map<string, string>> {
+  making ??= (async () => {
+    const file = join(CACHE, `${stamp()}.json`);
+    if (!existsSync(file)) await fillCache(file);
+    return new Map(JSON.parse(readFileSync(file, 'utf8')));
+  })();
+  return making;
+}
+
+/** Keeps only the latest worlds. Another build may be running, so the file appears whole or not at all. */
+async function fillCache(file: string): Promise<void> {
+  mkdirSync(CACHE, { recursive: true });
+  const unfinished = `${file}.${process.pid}`;
+  const args = ['tools/run.mjs', 'tools/build/make-worlds.ts', unfinished];
+  const [status] = await once(spawn(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 2, 2] }), 'exit');
+  if (status !== 0) throw new Error('the start worlds could not be made');
+  for (const name of readdirSync(CACHE))
+    if (!name.startsWith(stamp()) && name.endsWith('.json')) rmSync(join(CACHE, name), { force: true });
+  renameSync(unfinished, file);
 }

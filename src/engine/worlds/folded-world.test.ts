@@ -1,16 +1,19 @@
 import { expect, test } from 'vitest';
 import { startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
-import { foldWorld, unfoldWorld } from './folded-world';
+import type { World } from '../../world/world';
+import { foldWorlds, unfoldParts, unfoldWorld } from './folded-world';
 
-test('a folded world is the same one, holds alike machines once, and goes on alike', async () => {
-  const world = await startWorld('ready', 5);
+test('folded worlds are unchanged, store repeated values once, and run alike', async () => {
+  const [world, other] = [await startWorld('ready', 5), await startWorld('qdevice', 5)];
+  const { common, folded } = foldWorlds(new Map([world, other].map((each) => [each, each])));
+  const parts = unfoldParts(JSON.parse(JSON.stringify(common)));
+  const restore = (each: World) => unfoldWorld(JSON.parse(JSON.stringify(folded.get(each))), parts);
+  const unfolded = restore(world);
   const text = JSON.stringify(world);
-  const folded = foldWorld(world);
-  // Four of its five machines are alike.
-  expect(folded.length).toBeLessThan(text.length * 0.4);
-  const unfolded = unfoldWorld(JSON.parse(folded));
   expect(JSON.stringify(unfolded)).toBe(text);
+  expect(JSON.stringify(restore(other))).toBe(JSON.stringify(other));
+  expect(JSON.stringify([common, ...folded.values()]).length).toBeLessThan(text.length * 0.6);
 
   const nodes = 'node1.example.com node2.example.com';
   const ends = [world, unfolded].map(async (start) => {

@@ -1,66 +1,142 @@
 import type { World } from '../../world/world';
 
 /*
- * A start world as a file. Its machines are installed alike: what is in it several times stands in the file once, which makes it a
- * quarter as long, and once in memory too, since worlds are values.
+ * Start worlds as files. Their machines are installed alike, so each repeated value is stored once, as a numbered part. Parts
+ * that most worlds use are in one common file. Worlds are immutable, so the parts stay shared in memory too.
  */
 
-/** Stands for a part; worlds have no such key. */
+/** The key of a reference to a part. No world has such a key. */
 const PART = '\u00a7';
-/** Characters of JSON below which a reference saves nothing. */
-const SHORTEST = 40;
+/** A reference to a shorter string saves nothing. */
+const SHORTEST_STRING = 40;
 
-interface Folded {
-  /** Each refers only to earlier ones. */
-  readonly parts: readonly unknown[];
+/** Each part refers only to earlier ones. */
+export type Parts = readonly unknown[];
+
+export interface FoldedWorld {
+  /** Numbered after the common parts. */
+  readonly parts: Parts;
   readonly world: unknown;
 }
 
-export function foldWorld(world: World): string {
-  const seen = new Map<string, number>();
-  const count = (value: unknown): void => {
-    if (!isBig(value)) return;
-    const text = JSON.stringify(value);
-    if (text.length < SHORTEST) return;
-    const times = (seen.get(text) ?? 0) + 1;
-    seen.set(text, times);
-    if (times === 1 && typeof value === 'object') Object.values(value).forEach(count);
-  };
-  count(world);
-  const parts: unknown[] = [];
-  const places = new Map<string, number>();
-  const fold = (value: unknown): unknown => {
-    if (!isBig(value)) return value;
-    const text = JSON.stringify(value);
-    const known = places.get(text);
-    if (known !== undefined) return { [PART]: known };
-    const folded =
-      typeof value === 'string'
-        ? value
-        : Array.isArray(value)
-          ? value.map(fold)
-          : Object.fromEntries(Object.entries(value).map(([key, each]) => [key, fold(each)]));
-    if ((seen.get(text) ?? 0) < 2) return folded;
-    places.set(text, parts.push(folded) - 1);
-    return { [PART]: parts.length - 1 };
-  };
-  const folded: Folded = { world: fold(world), parts };
-  return JSON.stringify(folded);
+/** A distinct value. Equal values have the same node. */
+interface ValueNode {
+  readonly id: number;
+  readonly value: unknown;
+  /** For an array or object: the node of each entry that is large enough to be shared. */
+  readonly children: ReadonlyMap<string, ValueNode>;
 }
 
-const isBig = (value: unknown): value is object | string =>
-  typeof value === 'string' ? value.length >= SHORTEST : typeof value === 'object' && value !== null;
+export function foldWorlds<Name>(worlds: ReadonlyMap<Name, World>): { common: Parts; folded: Map<Name, FoldedWorld> } {
+  const nodeOf = interner();
+  const roots = [...worlds].map(([name, world]) => ({ name, root: nodeOf(world) as ValueNode }));
+  const worldsUsing = new Map<ValueNode, number>();
+  for (const { root } of roots) for (const node of countUses([root], new Map()).keys()) increment(worldsUsing, node);
+  const isCommon = (node: ValueNode) => (worldsUsing.get(node) ?? 0) * 2 > roots.length;
 
-export function unfoldWorld({ parts, world }: Folded): World {
-  const whole: unknown[] = [];
-  const unfold = (value: unknown): unknown => {
-    if (typeof value !== 'object' || value === null) return value;
-    const part = (value as Record<string, unknown>)[PART];
-    if (part !== undefined) return whole[part as number];
-    const fields = value as Record<string, unknown>;
-    for (const key in fields) fields[key] = unfold(fields[key]);
-    return value;
+  const common = new PartWriter(new Map(), (node) => isCommon(node) && (uses.get(node) ?? 0) > 1);
+  const uses = countUses(
+    roots.map(({ root }) => root),
+    new Map(),
+  );
+  for (const node of uses.keys()) if (isCommon(node)) common.add(node);
+
+  const folded = new Map<Name, FoldedWorld>();
+  for (const { name, root } of roots) {
+    const ownUses = countUses([root], common.numbers);
+    const own = new PartWriter(common.numbers, (node) => (ownUses.get(node) ?? 0) > 1);
+    folded.set(name, { world: own.fold(root), parts: own.parts });
+  }
+  return { common: common.parts, folded };
+}
+
+/** Gives the node of a value; none for a value that is too small to share. */
+function interner(): (value: unknown) => ValueNode | undefined {
+  const byIdentity = new Map<unknown, ValueNode>();
+  const byContent = new Map<string, ValueNode>();
+  const nodeOf = (value: unknown): ValueNode | undefined => {
+    if (typeof value === 'string' ? value.length < SHORTEST_STRING : typeof value !== 'object' || value === null)
+      return undefined;
+    const known = byIdentity.get(value);
+    if (known) return known;
+    const children = new Map<string, ValueNode>();
+    let content = typeof value === 'string' ? `"${value}` : Array.isArray(value) ? '[' : '{';
+    for (const [key, entry] of typeof value === 'object' ? Object.entries(value as object) : []) {
+      const child = nodeOf(entry);
+      if (child) children.set(key, child);
+      content += `${JSON.stringify(key)}:${child ? `#${child.id}` : JSON.stringify(entry)},`;
+    }
+    if (content.length === 1) return undefined;
+    const node = byContent.get(content) ?? { id: byContent.size, value, children };
+    byContent.set(content, node);
+    byIdentity.set(value, node);
+    return node;
   };
-  for (const part of parts) whole.push(unfold(part));
-  return unfold(world) as World;
+  return nodeOf;
+}
+
+/** How many distinct values refer to each node below the roots. What is inside a `stored` part isn't counted. */
+function countUses(roots: readonly ValueNode[], stored: ReadonlyMap<ValueNode, number>): Map<ValueNode, number> {
+  const uses = new Map<ValueNode, number>();
+  const visit = (node: ValueNode) => {
+    if (increment(uses, node) === 1 && !stored.has(node)) node.children.forEach(visit);
+  };
+  roots.forEach(visit);
+  return uses;
+}
+
+function increment(counts: Map<ValueNode, number>, node: ValueNode): number {
+  const count = (counts.get(node) ?? 0) + 1;
+  counts.set(node, count);
+  return count;
+}
+
+class PartWriter {
+  readonly parts: unknown[] = [];
+  readonly numbers: Map<ValueNode, number>;
+  readonly #isPart: (node: ValueNode) => boolean;
+
+  constructor(earlier: ReadonlyMap<ValueNode, number>, isPart: (node: ValueNode) => boolean) {
+    this.numbers = new Map(earlier);
+    this.#isPart = isPart;
+  }
+
+  /** Stores a node, if it is to be a part and isn't stored yet. */
+  add(node: ValueNode): void {
+    if (this.numbers.has(node) || !this.#isPart(node)) return;
+    this.parts.push(this.#content(node));
+    this.numbers.set(node, this.numbers.size);
+  }
+
+  fold(node: ValueNode): unknown {
+    this.add(node);
+    const number = this.numbers.get(node);
+    return number === undefined ? this.#content(node) : { [PART]: number };
+  }
+
+  #content({ value, children }: ValueNode): unknown {
+    if (children.size === 0) return value;
+    const copy = (Array.isArray(value) ? [...value] : { ...(value as object) }) as Record<string, unknown>;
+    for (const [key, child] of children) copy[key] = this.fold(child);
+    return copy;
+  }
+}
+
+/** Resolves the references in freshly parsed parts, in place. Gives `earlier` followed by these. */
+export function unfoldParts(parts: Parts, earlier: Parts = []): Parts {
+  const all = [...earlier];
+  for (const part of parts) all.push(unfold(part, all));
+  return all;
+}
+
+/** `common`: the common parts, unfolded. */
+export const unfoldWorld = ({ parts, world }: FoldedWorld, common: Parts): World =>
+  unfold(world, unfoldParts(parts, common)) as World;
+
+function unfold(value: unknown, parts: Parts): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  const fields = value as Record<string, unknown>;
+  if (fields[PART] !== undefined) return parts[fields[PART] as number];
+  for (const key in fields) fields[key] = unfold(fields[key], parts);
+  return value;
 }

@@ -1,44 +1,45 @@
 import { prebuilt } from 'virtual:start-worlds';
 import type { World } from '../../world/world';
-import { unfoldWorld } from './folded-world';
+import { type FoldedWorld, type Parts, unfoldParts, unfoldWorld } from './folded-world';
 
 /** The start world when no lab is open, and the first lab's. */
 export const FIRST_WORLD = 'bare';
 
-/** The world that somebody probably wants first, on its way while the engine is loaded and the store is asked for a saved one. */
-let early: { readonly name: string; readonly response: Promise<Response>; abort(): void } | null = null;
+/** Downloads that began before anybody asked for them. Each is used once, because unfolding changes it. */
+const early = new Map<string, Promise<unknown>>();
 
-/** Begins to fetch a start world made at build time, before anybody has asked for it. */
+let common: Promise<Parts | undefined> | undefined;
+
+/** Starts to download a world that will probably be wanted, while the engine is still loading. */
 export function expectWorld(name: string): void {
-  const address = prebuilt(name);
-  if (address === undefined) return;
-  const controller = new AbortController();
-  const response = fetch(address, { signal: controller.signal });
-  // Whoever takes it hears of the failure; nobody may.
-  response.catch(() => {});
-  early = { name, response, abort: () => controller.abort() };
-}
-
-/** The expected world's response, once; another expected world isn't wanted any more. */
-export function takeEarly(name: string | null): Promise<Response> | undefined {
-  const taken = early;
-  early = null;
-  if (taken?.name === name) return taken?.response;
-  taken?.abort();
-  return undefined;
+  early.set(name, fetchPrebuilt(name));
+  void commonParts();
 }
 
 /** A start world made at build time; undefined when there is none, or when it can't be fetched. */
 export async function fetchWorld(name: string): Promise<World | undefined> {
-  const folded = await fetchPrebuilt<Parameters<typeof unfoldWorld>[0]>(name);
-  return folded && unfoldWorld(folded);
+  if (prebuilt(name) === undefined) return undefined;
+  const [folded, parts] = await Promise.all([fetchPrebuilt<FoldedWorld>(name), commonParts()]);
+  return folded && parts && unfoldWorld(folded, parts);
+}
+
+function commonParts(): Promise<Parts | undefined> {
+  common ??= fetchPrebuilt<Parts>('common').then((parts) => {
+    // A failed download is tried again for the next world.
+    if (!parts) common = undefined;
+    return parts && unfoldParts(parts);
+  });
+  return common;
 }
 
 export async function fetchPrebuilt<Content>(name: string): Promise<Content | undefined> {
-  const address = prebuilt(name);
-  if (address === undefined) return undefined;
+  const started = early.get(name);
+  early.delete(name);
+  if (started) return started as Promise<Content | undefined>;
+  const url = prebuilt(name);
+  if (url === undefined) return undefined;
   try {
-    const response = await (takeEarly(name) ?? fetch(address));
+    const response = await fetch(url);
     return response.ok ? await response.json() : undefined;
   } catch {
     return undefined;

@@ -12,7 +12,7 @@ interface Packed {
   readonly files: LabFiles;
 }
 
-/** Names the files of the built page that a package needs (tools/vite-class.ts). */
+/** Names the files of the built page that a package needs (tools/build/lms-files.ts). */
 export const FILE_LIST = 'lms-files.json';
 const LAUNCH = 'lms.html';
 

@@ -1,8 +1,6 @@
 import type { CheckerRequests } from '../../engine/class/checker';
 import { RefusalError } from '../../engine/class/refusal';
-
-/** The student's own worker file, which under this name checks results (tools/vite-class.ts). */
-const ADDRESS: string = import.meta.env.ENGINE_WORKER ?? 'src/engine/worker.ts?worker_file&type=module';
+import { startWorker } from '../shared/state/worker';
 
 /** A worker that does one thing at a time, and is replaced by a new one when it takes too long or fails. */
 export class Checker {
@@ -11,7 +9,7 @@ export class Checker {
 
   /** Rejects with RefusalError. */
   ask<Name extends keyof CheckerRequests>(seconds: number, name: Name, ...params: Parameters<CheckerRequests[Name]>) {
-    this.#worker ??= new Worker(ADDRESS, { type: 'module', name: 'checker' });
+    this.#worker ??= startWorker('checker');
     const worker = this.#worker;
     const timer = setTimeout(() => this.end(new RefusalError('time', `${seconds} s`)), seconds * 1000);
     return new Promise((resolve, reject) => {

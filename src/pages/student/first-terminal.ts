@@ -1,10 +1,4 @@
-import '@xterm/xterm/css/xterm.css';
-import 'flexlayout-react/style/alpha_light.css';
-import '../shared/styles/fonts.css';
-import '../shared/styles/tokens.css';
-import '../shared/styles/page.css';
-import '../shared/styles/panels.css';
-import '../shared/styles/topology.css';
+import '../shared/styles/workspace.css';
 import { engine, FIRST_TERMINAL, firstTerminalOpened, onEngineDeath } from '../shared/state/engine';
 import { afterFirstPrompt, firstPromptIsPast } from '../shared/state/first-prompt';
 import { connectSession } from '../shared/state/session';

@@ -1,11 +1,5 @@
-import '@xterm/xterm/css/xterm.css';
-import 'flexlayout-react/style/alpha_light.css';
-import '../shared/styles/fonts.css';
+import '../shared/styles/workspace.css';
 import '../shared/styles/interface-font';
-import '../shared/styles/tokens.css';
-import '../shared/styles/page.css';
-import '../shared/styles/panels.css';
-import '../shared/styles/topology.css';
 import './studio.css';
 import { createRoot } from 'react-dom/client';
 import { droppedFiles } from '../shared/files/dropped-files';

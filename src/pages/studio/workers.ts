@@ -1,2 +1,4 @@
-/** The sandbox, the reviewer and the prover all run the same script, worker.ts. */
-export const startWorker = (): Worker => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
+import workerUrl from './worker.ts?worker&url';
+
+/** One script serves as the world beside the editor, as its reviewer and as the prover: worker.ts. */
+export const startWorker = (): Worker => new Worker(workerUrl, { type: 'module' });

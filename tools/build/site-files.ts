@@ -1,0 +1,24 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Rolldown } from 'vite';
+import { ChunkGraph, filesOf, ROOT } from './graph.ts';
+import type { WorkerBundle } from './workers.ts';
+import { makeWorlds, worldFile } from './worlds.ts';
+
+/** Every file that the given entry modules can load, with the engine, the start worlds and `public/`. */
+export async function siteFiles(
+  modules: readonly string[],
+  bundle: Rolldown.OutputBundle,
+  workers: WorkerBundle,
+): Promise<string[]> {
+  const graph = new ChunkGraph(Object.values(bundle));
+  const entries = modules.map((module) => graph.chunkOf(module));
+  return [
+    ...new Set([
+      ...filesOf(graph.reach(entries, () => true)),
+      ...filesOf(workers.graph.reach([workers.entry('worker')], () => true)),
+      ...[...(await makeWorlds()).keys()].map(worldFile),
+      ...readdirSync(join(ROOT, 'public')),
+    ]),
+  ].filter((file) => file in bundle || !file.startsWith('assets/'));
+}
