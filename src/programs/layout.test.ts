@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { builtins } from '../shell/bash/builtins';
+import { families } from './families';
+import { ALIASES as lvmCommands } from './storage/lvm/aliases';
+
+/** Further names of another command. They run the same code, so they have no file of their own. */
+const ALIASES = '. : [ apache2 dir gunzip mkfs.ext4 readarray vdir zcat'.split(' ');
+
+/** The vendors' fence agents share fence-ipmilan.ts or unreachable-devices.ts, and differ only in their options. */
+const VENDOR_FENCE_AGENT = /^fence_(?!ipmilan|sbd|scsi|virsh|xvm)/;
+
+const paths = Object.keys(import.meta.glob(['./*/*/**/*.ts', '../shell/bash/builtins/*.ts', '!**/*.test.ts']));
+
+/** File names use hyphens where commands use underscores. */
+const hyphenated = (name: string) => name.replaceAll('_', '-');
+
+/** The commands for which no file or folder in `folder` has the command's name. */
+function withoutFile(commands: readonly string[], folder: RegExp): string[] {
+  const names = new Set(
+    paths
+      .filter((path) => folder.test(path))
+      .flatMap((path) => hyphenated(path).replace(/\.ts$/, '').split('/').slice(2)),
+  );
+  return commands.filter((command) => !names.has(hyphenated(command)));
+}
+
+test('every command is implemented in a file or folder of its name', () => {
+  const missing = [
+    ...families.flatMap(({ name, programs = {} }) =>
+      withoutFile(Object.keys(programs), new RegExp(`^\\./[^/]+/${name}/`)),
+    ),
+    ...withoutFile(lvmCommands, /\/lvm\/commands\//),
+    ...withoutFile(Object.keys(builtins), /\/builtins\//),
+  ];
+  expect([...new Set(missing)].filter((name) => !VENDOR_FENCE_AGENT.test(name)).sort()).toEqual(ALIASES);
+});
