@@ -5,9 +5,9 @@ export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
     exportfs: { load: async () => (await import('./exportfs')).exportfs },
-    'mount.nfs': { load: async () => (await import('./mount-nfs')).mountNfs },
+    'mount.nfs': { load: async () => (await import('./mount.nfs')).mountNfs },
     nfsstat: { load: async () => (await import('./nfsstat')).nfsstat },
-    'rpc.nfsd': { load: async () => (await import('./rpc-nfsd')).rpcNfsd },
+    'rpc.nfsd': { load: async () => (await import('./rpc.nfsd')).rpcNfsd },
     rpcinfo: { load: async () => (await import('./rpcinfo')).rpcinfo },
     showmount: { load: async () => (await import('./showmount')).showmount },
     'sm-notify': { load: async () => (await import('./sm-notify')).smNotify },
