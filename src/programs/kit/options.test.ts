@@ -3,7 +3,7 @@ import { argparse, bsd, getopt, glib, pythonGetopt } from './dialects';
 import { type Dialect, letters, optionList, optionsIn, type ParsedArgs, readOptions, UsageError } from './options';
 import { optionLines } from './usage';
 
-/** What a call comes to, in short: `a=1 b | operands`, or what is said of it. */
+/** Summarizes a parsed command line as `a=1 b | operands`, or returns its error message. */
 function read(dialect: Dialect, known: Parameters<typeof readOptions>[1], line: string): string {
   let result: ParsedArgs;
   try {
@@ -74,7 +74,7 @@ it('letters are described as in C, and options may end at the first operand', ()
 
 const python = optionList('-q, --quiet', '-n, --name=NAME', '--number=N', '-v', '--color[=WHEN]');
 
-/** Calls, and what the real tools made of them. */
+/** Command lines, and how the real tools parsed them. */
 const recorded: Readonly<
   Record<string, [Dialect, Parameters<typeof readOptions>[1], Readonly<Record<string, string>>]>
 > = {
