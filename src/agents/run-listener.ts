@@ -3,20 +3,20 @@ import type { World } from '../world/world';
 import { type ScriptEnd, scriptEnded, scriptTaken, scriptWrote } from './ocf/script';
 import { fenceRunEnded, fenceRunTaken, fenceRunWrote } from './stonith/run';
 
-/** A daemon of pacemaker's that has an agent's program run beside the world, and hears what becomes of it. */
-export interface Employer {
-  /** It runs, under the number `taken`. */
+/** Receives the progress of an agent process on behalf of the Pacemaker daemon that started it. */
+export interface AgentRunListener {
+  /** The process has started. `taken` is its pid in the shell's process table. */
   taken(world: World, machine: string, pid: number, taken: number): void;
   wrote(world: World, machine: string, pid: number, stream: 'stdout' | 'stderr', text: string): void;
   ended(world: World, machine: string, pid: number, end: ScriptEnd): void;
 }
 
-/** Who waits for a process; null for the commands of units. */
-export function employerOf({ call, fenceRun }: UnitExecution): Employer | null {
+/** The listener for a process; null if it is an ordinary unit's command. */
+export function runListenerOf({ call, fenceRun }: UnitExecution): AgentRunListener | null {
   if (call !== undefined) {
     return {
       taken: (world, machine, pid, taken) => scriptTaken(world, machine, call, pid, taken),
-      // What a resource agent prints is lost; in its error stream the executor looks for the exit reason.
+      // A resource agent's stdout is discarded. The executor searches its stderr for the exit reason.
       wrote: (world, machine, pid, stream, text) => {
         if (stream === 'stderr') scriptWrote(world, machine, call, pid, text);
       },

@@ -230,7 +230,7 @@ function cancelOwnEvents(world: World, machine: Machine): void {
   );
 }
 
-/** Has everybody look at links and tokens anew. */
+/** Has everybody look at links and tokens again. */
 export function reconsider(world: World): void {
   examineLinks(world);
   watchTokens(world);

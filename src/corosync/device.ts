@@ -103,7 +103,7 @@ export function deviceTimedOut(world: World, machine: CorosyncMachine): void {
   recount(world, machine);
 }
 
-/** A new ring stands: the device is asked anew whom it votes for. The services wait for it. */
+/** A new ring stands: the device is asked again whom it votes for. The services wait for it. */
 export function askDevice(world: World, machine: CorosyncMachine): void {
   const { quorum, totem, settings } = machine.corosync;
   if (quorum.device === null) return;

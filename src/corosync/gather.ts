@@ -71,7 +71,7 @@ export function enterGather(
   tellSets(world, machine, totem.gather);
 }
 
-/** The own sets changed: everybody has to agree anew, within a new consensus timeout. */
+/** The own sets changed: everybody has to agree again, within a new consensus timeout. */
 function tellSets(world: World, machine: CorosyncMachine, gather: GatherState): void {
   const { corosync } = machine;
   gather.agreed = [corosync.nodeId];

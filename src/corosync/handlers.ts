@@ -17,7 +17,7 @@ function onLive(world: World, name: string, act: (machine: CorosyncMachine) => v
   if (isAlive(machine)) act(machine);
 }
 
-/** The event handlers of this room. */
+/** The event handlers of this layer. */
 export const corosyncHandlers: EventHandlers = {
   'connectivity.changed': (world) => {
     followSignals(world);

@@ -81,7 +81,7 @@ export function addressOf(world: World, machineName: string, name: string | unde
   return name === undefined ? null : (resolveHost(world, machineName, name)[0] ?? null);
 }
 
-/** Looks at every link of every live daemon anew and has those change that now pass or don't. */
+/** Looks at every link of every live daemon again and has those change that now pass or don't. */
 export function examineLinks(world: World): void {
   const view = plain(world);
   const daemons = liveDaemons(view);

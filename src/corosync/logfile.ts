@@ -40,7 +40,7 @@ export function localStamp(machine: Machine, time: number): string {
   return strftime('%b %d %T', time + zoneOffset(machine, time));
 }
 
-/** Making one costs more than all else that a log line does. */
+/** Cached per time zone: constructing a formatter dominates logging time. */
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** How far a zone is ahead of UTC, in ms; an unknown zone counts as UTC. */

@@ -158,7 +158,7 @@ describe('membership', () => {
     expect(journal).toContain('link: host: 3 link: 0 is down');
   });
 
-  it('loses the token by a loss of one second, and forms the same membership anew', () => {
+  it('loses the token by a loss of one second, and forms the same membership again', () => {
     const test = cluster(3);
     const since = test.now;
     test.partition(['node1', 'node2'], ['node3']);

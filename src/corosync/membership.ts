@@ -28,7 +28,7 @@ export interface LocalMembership {
 
 /** What clients of the local daemon are told, at the simulated moment at which they hear it. */
 export type MembershipChange =
-  /** The services agree on a new membership (or the same one anew). */
+  /** The services agree on a new membership (or the same one again). */
   | { kind: 'membership'; ringId: string; members: Member[]; joined: number[]; left: number[]; quorate: boolean }
   /** Quorum changed without a change of the membership. */
   | { kind: 'quorum'; quorate: boolean }

@@ -116,7 +116,7 @@ function logCryptoModule(world: World, machine: CorosyncMachine): void {
 }
 
 /**
- * The links are set up anew after a reload; `added` are the peers that weren't in the nodelist before, `crypto` is how the
+ * The links are set up again after a reload; `added` are the peers that weren't in the nodelist before, `crypto` is how the
  * traffic is encrypted if that has changed.
  */
 export function logReloadedLinks(

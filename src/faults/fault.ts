@@ -26,7 +26,7 @@ const power = z.strictObject({
 /** The cable of one NIC. */
 const cable = z.strictObject({ kind: z.literal('cable'), machine, nic: z.string(), plugged: z.boolean() });
 
-/** What lies between two machines, or between one and all others. It replaces what was there; `cut: false` mends it. */
+/** What lies between two machines, or between one and all others. It replaces what was there; `cut: false` repairs it. */
 const link = z
   .strictObject({
     kind: z.literal('link'),

@@ -1,16 +1,16 @@
 import type { Danger } from '../world/danger';
 import type { PresetName } from './fault';
 
-interface Words {
+interface Label {
   readonly name: string;
   /** What happens, in a sentence. */
   readonly what: string;
 }
 
-type Bilingual = Readonly<Record<'en' | 'ko', Words>>;
+type Bilingual = Readonly<Record<'en' | 'ko', Label>>;
 
 /** What presets are called where somebody chooses one. */
-export const presetWords: Readonly<Record<PresetName, Bilingual>> = {
+export const presetMessages: Readonly<Record<PresetName, Bilingual>> = {
   isolate: {
     en: { name: 'Isolate one node', what: 'No packet of the cluster passes between one node and the others.' },
     ko: { name: '노드 하나 고립', what: '한 노드와 나머지 노드 사이에 클러스터 패킷이 오가지 못합니다.' },
@@ -48,7 +48,7 @@ export const presetWords: Readonly<Record<PresetName, Bilingual>> = {
 };
 
 /** What the watchers say. */
-export const dangerWords: Readonly<Record<Danger['kind'], Bilingual>> = {
+export const dangerMessages: Readonly<Record<Danger['kind'], Bilingual>> = {
   'two-partitions': {
     en: { name: 'Two quorate partitions', what: 'Parts of one cluster that don’t hear each other both have quorum.' },
     ko: {

@@ -4,7 +4,7 @@ import type { World } from '../world/world';
 import { filledPlaces } from './disk';
 import type { Fault } from './fault';
 
-/** What is broken now and doesn't mend itself, each as the fault that takes it back: for a list with a button behind each line. */
+/** What is broken now and doesn't repair itself, each as the fault that takes it back: for a list with a button behind each line. */
 export function standingFaults(world: World): Fault[] {
   const links = world.faults.flatMap(({ network, from, to, bothWays }): Fault[] => {
     if (from === null) return [];

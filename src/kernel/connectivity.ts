@@ -5,19 +5,18 @@ import type { Reaction } from './kernel';
 
 declare module './events' {
   interface EventMap {
-    /** Something that decides who reaches whom became another one: power, NICs, addresses, firewalls, cuts. */
+    /** Something that affects reachability has changed: power, NICs, addresses, firewalls or link faults. */
     'connectivity.changed': Record<string, never>;
   }
 }
 
-/** Has everybody who depends on the network look at it again, still at the present time. */
+/** Notifies everything that depends on the network, at the current time. */
 function connectivityChanged(world: World): void {
   schedule(world, 0, 'connectivity.changed', {}, { key: 'connectivity.changed' });
 }
 
 /**
- * Notices by reference whatever decides who reaches whom, so that no code that changes the network has to say so. Give
- * it to the kernel.
+ * Detects changes of reachability by comparing references, so that code that changes the network needn't announce it.
  */
 export const connectivityReaction: Reaction = {
   concerns(before, after) {
@@ -34,12 +33,12 @@ export const connectivityReaction: Reaction = {
   react: connectivityChanged,
 };
 
-/** Heard by whoever depends on the network; in a world without any of them by nobody. */
+/** A default handler, for worlds in which nothing depends on the network. */
 export const handlers: EventHandlers = { 'connectivity.changed': () => {} };
 
 function differs(then: Machine | undefined, now: Machine | undefined): boolean {
   if (then?.network !== now?.network || then?.power !== now?.power || then?.boot !== now?.boot) return true;
-  // A daemon stopped by a signal answers nobody.
+  // A daemon stopped by a signal doesn't respond.
   const pid = now?.corosync?.pid;
   return pid !== undefined && then?.processes[pid]?.state !== now?.processes[pid]?.state;
 }

@@ -5,37 +5,37 @@ import type { World } from '../world/world';
 import { withoutDrafts } from './plain';
 
 /**
- * Payload types of all events, by event type. A room adds its own by declaration merging:
+ * Payload types of all events, by event type. Each layer adds its own by declaration merging:
  * `declare module './events' { interface EventMap { 'corosync.token': { machine: string } } }`.
  */
-// biome-ignore lint/suspicious/noEmptyInterface: filled by the rooms
+// biome-ignore lint/suspicious/noEmptyInterface: extended by declaration merging
 export interface EventMap {}
 
 export type EventType = keyof EventMap & string;
 export type EventHandler<T extends EventType> = (world: World, payload: EventMap[T], event: PendingEvent) => void;
-/** The handlers of one room. All rooms' tables are joined in `simulation/`. */
+/** One layer's handlers. `simulation/` merges the tables of all layers. */
 export type EventHandlers = { [T in EventType]?: EventHandler<T> };
 
 export interface ScheduleOptions {
   /** Replaces the pending event of the same key, if any. */
   key?: string;
-  /** Machine whose power this event depends on. */
+  /** The event is cancelled if this machine loses power. */
   machine?: string;
 }
 
 /**
- * The queue as a plain value. It is never changed in place: a search through a draft of it would make a draft of each
- * event, and there may be thousands.
+ * The event queue without a draft, read-only. Searching a draft would create a draft of each of possibly thousands of
+ * events.
  */
 export function pendingEvents(world: World): readonly PendingEvent[] {
   const { queue } = world;
   return isDraft(queue) ? (original(queue) as readonly PendingEvent[]) : queue;
 }
 
-/** Queues that the running transactions have made for themselves. */
+/** Queues that a running transaction has copied and may therefore mutate. */
 const own = new WeakSet<readonly PendingEvent[]>();
 
-/** The transaction's own copy of the queue, to be changed. */
+/** The transaction's mutable copy of the queue. */
 function ownQueue(world: World): PendingEvent[] {
   const present = pendingEvents(world);
   if (own.has(present)) return present as PendingEvent[];
@@ -46,7 +46,7 @@ function ownQueue(world: World): PendingEvent[] {
   return copy;
 }
 
-/** Ends the changes of a transaction: frozen, the queue isn't searched for drafts. */
+/** Freezes the queue at the end of a transaction, so that `mutative` doesn't search it for drafts. */
 export function closeQueue(world: World): void {
   const present = pendingEvents(world);
   if (own.delete(present)) Object.freeze(present);
@@ -57,7 +57,7 @@ export function takeEvent(world: World): void {
   ownQueue(world).shift();
 }
 
-/** Adds an event `delay` ms from now. Same time: in the order of scheduling. */
+/** Schedules an event `delay` ms from now. Events at the same time run in the order they were scheduled. */
 export function schedule<T extends EventType>(
   world: World,
   delay: Millis,
@@ -78,7 +78,7 @@ export function schedule<T extends EventType>(
   });
 }
 
-/** Puts an event behind those that are due before it or at the same time. */
+/** Inserts an event after all those due at or before its time. */
 export function insertEvent(world: World, event: PendingEvent): void {
   const queue = ownQueue(world);
   let low = 0;
@@ -99,13 +99,13 @@ export function cancelEvent(world: World, key: string): boolean {
   return true;
 }
 
-/** Removes every pending event that fits. */
-export function cancelEvents(world: World, fits: (event: PendingEvent) => boolean): void {
-  const left = pendingEvents(world).filter((event) => !fits(event));
+/** Removes every pending event that matches. */
+export function cancelEvents(world: World, matches: (event: PendingEvent) => boolean): void {
+  const left = pendingEvents(world).filter((event) => !matches(event));
   ownQueue(world).splice(0, Number.POSITIVE_INFINITY, ...left);
 }
 
-/** Removes every pending event of a machine: its power is gone. */
+/** Removes every pending event of a machine that has lost power. */
 export function cancelMachineEvents(world: World, machine: string): void {
   cancelEvents(world, (event) => event.machine === machine);
 }

@@ -5,8 +5,8 @@ import type { World } from '../world/world';
 const HISTORY_LIMIT = 5000;
 
 /**
- * Appends to the history what just happened. Its cause is what is being handled now, and it becomes the cause of what
- * the same handler does next. Returns the entry's id.
+ * Appends an entry to the history and returns its id. Its cause is `world.cause`, and it becomes the cause of whatever
+ * the same handler does next.
  */
 export function record(world: World, kind: string, machine: string | null, facts: HistoryEntry['facts'] = {}): number {
   const id = world.sequence++;

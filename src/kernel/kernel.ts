@@ -7,7 +7,7 @@ import { closeQueue, type EventHandlers, takeEvent } from './events';
 /** Called after every change of the world. `patches` are JSON patches from the previous world to this one. */
 export type WorldListener = (world: World, patches: Patches) => void;
 
-/** An exception in an event handler: always a bug of ours, never a simulated tool's error. */
+/** An exception in an event handler. Always an internal error, never a simulated tool's. */
 export class HandlerError extends Error {
   constructor(
     readonly event: PendingEvent,
@@ -21,13 +21,13 @@ export class HandlerError extends Error {
 }
 
 /**
- * What follows at once from a change, whoever made it: for parts of the world that many rooms change and few must
- * notice. Part of the rules as handlers are, so that forks and replays have them too.
+ * A rule that runs after every change, whatever made it. For state that many layers write and few need to observe. Like
+ * handlers, reactions carry over to forks and replays.
  */
 export interface Reaction {
-  /** Whether the part it looks after became another one. Asked after every change, so it compares references. */
+  /** Whether the observed state has changed. Called after every change, so it should only compare references. */
   concerns(before: World, after: World): boolean;
-  /** Changes the draft of the changed world; usually it schedules an event for now. */
+  /** Updates the changed world's draft, usually by scheduling an immediate event. */
   react(world: World, before: World): void;
 }
 
@@ -49,8 +49,8 @@ export class Kernel {
   }
 
   /**
-   * Changes the world by mutating a draft; all or nothing: an exception leaves the world as it was. `cause` is the history
-   * entry that the change follows from.
+   * Changes the world by mutating a draft. Atomic: an exception leaves the world unchanged. `cause` is the id of the
+   * history entry that led to the change.
    */
   transact<R>(change: (draft: World) => R, cause: number | null = null): R {
     let result!: R;
@@ -71,7 +71,7 @@ export class Kernel {
   step(): PendingEvent | undefined {
     const event = this.#world.queue[0];
     if (!event) return undefined;
-    // The payload comes from the frozen past, so a handler can't change it by accident.
+    // The payload is read from the previous world, not from the draft.
     const handler = this.#handlers[event.type as keyof EventHandlers] as
       | ((world: World, payload: unknown, event: PendingEvent) => void)
       | undefined;
@@ -89,7 +89,7 @@ export class Kernel {
     return event;
   }
 
-  /** Moves time forward to `time`, which must not lie behind the next event. */
+  /** Moves time forward to `time`, which must not be later than the next event. */
   advance(time: Millis): void {
     const next = this.nextEventTime;
     if (time < this.#world.now || (next !== undefined && next < time)) {
@@ -99,12 +99,12 @@ export class Kernel {
       this.#replace({ ...this.#world, now: time }, [{ op: 'replace', path: ['now'], value: time }]);
   }
 
-  /** Puts another world in place: undo, revert, load. */
+  /** Replaces the world, for undo, revert or load. */
   restore(world: World): void {
     this.#replace(world, [{ op: 'replace', path: [], value: world }]);
   }
 
-  /** A kernel of its own on the same world, or on another one. Costs nothing: worlds are values. */
+  /** An independent kernel with the same rules. Cheap, because worlds are immutable. */
   fork(world: World = this.#world): Kernel {
     return new Kernel(world, this.#handlers, this.#reactions);
   }

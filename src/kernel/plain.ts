@@ -1,14 +1,14 @@
 import { current, isDraft } from 'mutative';
 
 /**
- * A part of the world as it is now, to look at: reading a draft makes drafts of all that is read, while this copies only
- * what the transaction has changed so far.
+ * A read-only snapshot of a possible draft. Reading a draft creates a draft of everything read, whereas this copies
+ * only what the transaction has changed.
  */
 export function plain<T>(value: T): T {
   return isDraft(value) ? (current(value as object) as T) : value;
 }
 
-/** A small value of one's own making in which parts of the world may stand, without drafts. */
+/** Replaces any drafts nested in a small, newly built value with their current contents. */
 export function withoutDrafts<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;
   if (isDraft(value)) return current(value as object) as T;
@@ -20,8 +20,8 @@ export function withoutDrafts<T>(value: T): T {
 }
 
 /**
- * One part of an object as it is now, to look at and not to change: an ordinary read of a draft copies the object and
- * makes a draft of the part, which costs most in large directories.
+ * Reads one property of a possible draft, read-only. An ordinary read copies the object and drafts the property, which
+ * is slow for large directories.
  */
 export function peek<T extends object, K extends keyof T>(value: T, key: K): T[K] {
   return isDraft(value) ? (Object.getOwnPropertyDescriptor(value, key)?.value as T[K]) : value[key];

@@ -4,7 +4,7 @@ import { type EventHandlers, schedule } from './events';
 import { Kernel } from './kernel';
 import { seedRandom } from './random';
 import { Runtime } from './runtime';
-import { Interrupted } from './tasks';
+import { InterruptedError } from './tasks';
 
 declare module './events' {
   interface EventMap {
@@ -97,7 +97,7 @@ describe('runtime', () => {
       try {
         await self.sleep(1000);
       } catch (error) {
-        log.push(error instanceof Interrupted ? String(error.reason) : 'other');
+        log.push(error instanceof InterruptedError ? String(error.reason) : 'other');
       }
       await self.sleep(10);
       log.push(`on at ${sim.world.now}`);

@@ -4,29 +4,29 @@ import { record } from './history';
 import type { Kernel } from './kernel';
 import { type Task, TaskPool } from './tasks';
 
-/** Code that worlds need and that is loaded when one first does. */
+/** Loads the code that a world needs, on demand. */
 export interface CodeLoader {
-  /** Loads what this world can't go on without; null when all of it is there. Asked often: after every change. */
+  /** Loads any code that this world needs; null if none is missing. Called after every change, so it must be cheap. */
   missing(world: World): Promise<void> | null;
 }
 
-/** Why `Runtime.run` came back. */
+/** Why `Runtime.run` returned. */
 export type RunEnd = 'time' | 'stopped' | 'idle';
 
 /**
- * A kernel and the tasks beside it, under the one law of determinism: simulated time moves only while every task is
- * blocked. Events of the world come before timers of tasks at the same time.
+ * Runs a kernel together with its tasks. For determinism, simulated time advances only while every task is blocked, and
+ * events run before task timers due at the same time.
  */
 export class Runtime {
   readonly kernel: Kernel;
   readonly tasks: TaskPool;
   readonly #code: CodeLoader | null;
-  /** How often the world was changed by something else than its own events. */
+  /** The number of changes made by anything other than kernel events. */
   transactions = 0;
   #steps = 0;
-  /** Told of the last world of each instant, before time goes on. */
+  /** Called with the last world of each instant, before time advances. */
   onLeave: (world: World) => void = () => {};
-  /** Told between any two turns or events; what it throws ends the run. */
+  /** Called between any two turns or events. Throwing ends the run. */
   onTurn: () => void = () => {};
 
   constructor(kernel: Kernel, code: CodeLoader | null = null) {
@@ -43,7 +43,7 @@ export class Runtime {
     return this.tasks.spawn(name, body);
   }
 
-  /** Changes the world and tells the tasks that wait for it. */
+  /** Changes the world and wakes the tasks that are waiting for a change. */
   transact<R>(change: (draft: World) => R): R {
     this.transactions++;
     const result = this.kernel.transact(change, this.tasks.current?.cause);
@@ -51,25 +51,28 @@ export class Runtime {
     return result;
   }
 
-  /** Records what the running task begins to do: the cause of all that it and its children do from now on. */
+  /**
+   * Records that the running task starts something. The entry becomes the cause of all that the task and its children
+   * do next.
+   */
   begin(kind: string, machine: string, facts: Parameters<typeof record>[3]): void {
-    // It doesn't follow from what the task did before.
+    // The new entry is a root cause, unrelated to what the task did before.
     if (this.tasks.current) this.tasks.current.cause = null;
     const id = this.transact((world) => record(world, kind, machine, facts));
     if (this.tasks.current) this.tasks.current.cause = id;
   }
 
-  /** A copy that runs on its own, from this world or another one, without the tasks. */
+  /** An independent runtime on this or another world. Tasks are not copied. */
   fork(world: World = this.world): Runtime {
     return new Runtime(this.kernel.fork(world), this.#code);
   }
 
-  /** Turns of tasks and steps of time so far: with the time, it names a moment between two of them. */
+  /** Task turns plus time steps so far. Together with the time, it identifies a point between two turns. */
   get steps(): number {
     return this.#steps + this.tasks.turns;
   }
 
-  /** Whether all that belongs to the present instant has happened. */
+  /** Whether everything due at the current time has happened. */
   get settled(): boolean {
     const next = this.nextTime;
     return this.tasks.idle && (next === undefined || next > this.world.now);
@@ -84,8 +87,8 @@ export class Runtime {
   }
 
   /**
-   * Runs until simulated time `until`, or until `stop` says so (asked between turns and between events), or until
-   * nothing at all is pending. At the end of `time`, `now === until`.
+   * Runs until simulated time `until`, until `stop` returns true (checked between turns and events), or until nothing
+   * is pending. After `'time'`, `now === until`.
    */
   async run(until: Millis, stop: () => boolean = () => false): Promise<RunEnd> {
     const stops = () => {
@@ -119,7 +122,7 @@ export class Runtime {
     this.kernel.advance(time);
   }
 
-  /** Whether a turn or an event has just brought something that other code has to look after: a package, a snapshot. */
+  /** Whether the last turn or event added something whose code isn't loaded, such as a package or a snapshot. */
   #lacksCode(): boolean {
     return this.#code !== null && this.#code.missing(this.world) !== null;
   }

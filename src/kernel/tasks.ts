@@ -1,31 +1,31 @@
 import type { Millis } from '../world/time';
 
 /** Thrown inside a task's blocking call when the task is interrupted. */
-export class Interrupted extends Error {
+export class InterruptedError extends Error {
   constructor(readonly reason: unknown) {
     super('task interrupted');
-    this.name = 'Interrupted';
+    this.name = 'InterruptedError';
   }
 }
 
 /**
- * One async program that lives beside the world. It may block only through the calls of this class, and only one call
- * at a time: concurrent branches are tasks of their own. That is what lets the runtime know when everything waits.
+ * An async program that runs outside the world. It may block only through this class, and only on one call at a time,
+ * so concurrent branches need their own tasks. This is how the runtime knows when everything is waiting.
  */
 export class Task {
   readonly id: number;
   readonly name: string;
   readonly #pool: TaskPool;
-  /** Ends the present wait with an error; null while the task runs. */
-  #interruptWait: ((error: Interrupted) => void) | null = null;
+  /** Rejects the current wait; null while the task is running. */
+  #interruptWait: ((error: InterruptedError) => void) | null = null;
   #interruption: { reason: unknown } | null = null;
   #finished = false;
-  /** The history entry that all it does follows from, such as the command that was typed; its children inherit it. */
+  /** The history entry that caused this task's actions, such as the typed command. Children inherit it. */
   cause: number | null;
   /** Resolves when the task's body has returned or thrown. */
   readonly done: Promise<void>;
 
-  /** Made by `TaskPool.spawn`. */
+  /** Use `TaskPool.spawn` instead. */
   constructor(pool: TaskPool, id: number, name: string, body: (task: Task) => Promise<void>) {
     this.#pool = pool;
     this.id = id;
@@ -48,7 +48,7 @@ export class Task {
       await this.pass();
       await body(this);
     } catch (error) {
-      if (!(error instanceof Interrupted)) this.#pool.failed(this, error);
+      if (!(error instanceof InterruptedError)) this.#pool.failed(this, error);
     } finally {
       this.#finished = true;
       this.#pool.ended(this);
@@ -56,14 +56,14 @@ export class Task {
   }
 
   /**
-   * Blocks until somebody wakes it. `arm` is called at once and may register wherever the wake-up comes from: it gets
-   * a `wake` function, and returns a function that deregisters (called on interruption), or nothing.
+   * Blocks until woken. `arm` is called immediately with a `wake` function. It may return a clean-up function, which is
+   * called if the task is interrupted.
    */
   park<T>(arm: (wake: (value: T) => void) => (() => void) | void): Promise<T> {
     if (this.#interruption) {
       const { reason } = this.#interruption;
       this.#interruption = null;
-      return Promise.reject(new Interrupted(reason));
+      return Promise.reject(new InterruptedError(reason));
     }
     if (this.#interruptWait) throw new Error(`task ${this.name} blocks twice at a time`);
     return new Promise<T>((resolve, reject) => {
@@ -106,8 +106,8 @@ export class Task {
   }
 
   /**
-   * Blocks until `probe` gives something other than undefined, asked now and after each change of the world. Gives
-   * undefined after `timeout` simulated ms.
+   * Blocks until `probe` returns a value other than undefined. It is called now and after each change of the world.
+   * Resolves to undefined after `timeout` simulated ms.
    */
   until<T>(probe: () => T | undefined, timeout?: Millis): Promise<T | undefined> {
     return this.park<T | undefined>((wake) => {
@@ -137,16 +137,16 @@ export class Task {
     });
   }
 
-  /** Makes the present or the next blocking call throw `Interrupted`. */
+  /** Makes the current or next blocking call throw `InterruptedError`. */
   interrupt(reason: unknown): void {
     if (this.#finished) return;
     const end = this.#interruptWait;
-    if (end) this.#pool.ready(() => end(new Interrupted(reason)));
+    if (end) this.#pool.ready(() => end(new InterruptedError(reason)));
     else this.#interruption = { reason };
   }
 }
 
-/** A timer of a task: outside the world, as tasks are. */
+/** A task's timer. Like tasks, timers aren't part of the world. */
 interface Timer {
   time: Millis;
   order: number;
@@ -155,7 +155,7 @@ interface Timer {
 
 /** Runs tasks one at a time, in the order in which they became ready. */
 export class TaskPool {
-  /** Tasks that are running now: 0 or 1, but for the moment between two turns. */
+  /** The number of running tasks: 0 or 1, except briefly between two turns. */
   running = 0;
   /** The task whose turn it is; null between two turns. */
   current: Task | null = null;
@@ -191,7 +191,7 @@ export class TaskPool {
     return this.#timers[0]?.time;
   }
 
-  /** Whether every task waits for something that isn't there yet. */
+  /** Whether every task is blocked. */
   get idle(): boolean {
     return this.running === 0 && this.#ready.length === 0;
   }
@@ -219,12 +219,12 @@ export class TaskPool {
     while (this.#timers[0] && this.#timers[0].time <= now) (this.#timers.shift() as Timer).fire();
   }
 
-  /** Tells the tasks that wait for a state of the world that it changed. */
+  /** Re-evaluates the conditions that tasks are waiting for. */
   worldChanged(): void {
     for (const watcher of [...this.#watchers]) watcher();
   }
 
-  // What follows is called by tasks only.
+  // The methods below are for `Task` only.
 
   ready(turn: () => void): void {
     this.#ready.push(turn);

@@ -12,7 +12,7 @@ export interface DaemonBehaviour {
 
 const table = new Map<string, DaemonBehaviour>();
 
-/** Joins a room's servers: called by `simulation/` when it is loaded. Code, not truth. */
+/** Joins a layer's servers: called by `simulation/` when it is loaded. Code, not truth. */
 export function registerDaemons(daemons: Readonly<Record<string, DaemonBehaviour>>): void {
   for (const [kind, behaviour] of Object.entries(daemons)) table.set(kind, behaviour);
 }

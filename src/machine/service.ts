@@ -6,7 +6,7 @@ import type { World } from '../world/world';
 export type { ServiceEnd };
 
 /**
- * What a unit's main process does, for units whose program is part of the simulation. Rooms above supply these; the
+ * What a unit's main process does, for units whose program is part of the simulation. Higher layers supply these; the
  * unit file still decides dependencies, restarts and enablement. All functions change the draft they are given.
  */
 export interface ServiceBehaviour {
@@ -56,7 +56,7 @@ export type ServiceTable = Readonly<Record<string, ServiceBehaviour>>;
 
 const table = new Map<string, ServiceBehaviour>();
 
-/** Joins rooms' tables: called by `simulation/` when it is loaded. Code, not truth: nothing in it ever changes a world. */
+/** Joins layers' tables: called by `simulation/` when it is loaded. Code, not truth: nothing in it ever changes a world. */
 export function registerServices(services: ServiceTable): void {
   for (const [unit, behaviour] of Object.entries(services)) table.set(unit, behaviour);
 }

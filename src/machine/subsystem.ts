@@ -7,11 +7,11 @@ type Hook = (world: World, machine: Machine) => void;
 /** Undefined: it was done at once, and the unit's state follows. Else the job's result, with the state as the action has left it. */
 type UnitAction = (world: World, machine: Machine, unit: string) => JobResult | 'running' | undefined;
 
-/** A part of the kernel and of systemd that a room above supplies. All functions change the draft they are given. */
+/** A part of the kernel and of systemd that a layer above supplies. All functions change the draft they are given. */
 export interface Subsystem {
   /** Before systemd starts its first unit. */
   readonly boot?: Hook;
-  /** systemd reads its configuration anew. */
+  /** systemd reads its configuration again. */
   readonly reload?: Hook;
   /** A clean shutdown begins. */
   readonly shutdown?: Hook;

@@ -11,10 +11,10 @@ import { handlers as powerHandlers, powerOn } from './power';
 import { registerServices, type ServiceTable } from './service';
 import { handlers as unitHandlers } from './units';
 
-/** Spring 2023: the time of the test worlds of this room. */
+/** Spring 2023: the time of the test worlds of this layer. */
 export const TEST_EPOCH = Date.UTC(2023, 3, 3, 9, 0, 0);
 
-/** Handlers of the machine room, and a quiet end for what the network would notice. */
+/** Handlers of the machine layer, and a quiet end for what the network would notice. */
 export const testHandlers: EventHandlers = {
   ...powerHandlers,
   ...unitHandlers,
@@ -22,7 +22,7 @@ export const testHandlers: EventHandlers = {
   'connectivity.changed': () => {},
 };
 
-/** Daemons that rooms above supply, as far as a boot needs them. */
+/** Daemons that layers above supply, as far as a boot needs them. */
 const standIns: ServiceTable = {
   'NetworkManager.service': idleDaemon(100),
   'NetworkManager-wait-online.service': oneshot(500),

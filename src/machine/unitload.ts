@@ -7,7 +7,7 @@ import { templateOf, UnitDefinition } from './unitfile';
 /** Units that `systemd-run` makes: their files go with them. */
 export const TRANSIENT_PATH = '/run/systemd/transient';
 
-/** Units that systemd makes of other configuration, anew at each reload. */
+/** Units that systemd makes of other configuration, again at each reload. */
 export const GENERATOR_PATH = '/run/systemd/generator';
 
 /** Where unit files lie, most important first. */

@@ -127,7 +127,7 @@ export function disableUnit(world: World, machineName: string, unit: string): En
   return result;
 }
 
-/** `systemctl daemon-reload`: systemd reads its units anew. */
+/** `systemctl daemon-reload`: systemd reads its units again. */
 export function reloadDaemon(world: World, machineName: string): void {
   const machine = machineOf(world, machineName);
   if (!isManaged(machine)) return;

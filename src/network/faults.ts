@@ -128,7 +128,7 @@ function awaitTurn(world: World, fault: LinkFault): void {
   }
 }
 
-/** How long chance spares a lossy link; null: longer than anybody would wait. */
+/** A random time until a lossy link next fails; null if it is too far away to matter. */
 function untilOutage(world: World, loss: number): number | null {
   const perSecond = 1 - (1 - loss ** ATTEMPTS) ** PACKETS_PER_SECOND;
   if (perSecond >= 1) return 0;

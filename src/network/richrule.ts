@@ -84,14 +84,14 @@ const NAMED = ['service', 'protocol', 'icmp-block', 'icmp-type'];
 const LIMITED = ['log', 'nflog', 'audit', 'accept', 'drop', 'reject', 'mark'];
 const LEVELS = ['emerg', 'alert', 'crit', 'error', 'warning', 'notice', 'info', 'debug'];
 
-class Refused extends Error {
+class RichRuleError extends Error {
   constructor(readonly problem: RuleProblem) {
     super(problem.detail);
   }
 }
 
 const refuse = (detail: string, code: RuleProblem['code'] = 'INVALID_RULE'): never => {
-  throw new Refused({ code, detail });
+  throw new RichRuleError({ code, detail });
 };
 
 const isOneOf = <Word extends string>(words: readonly Word[], word: string): word is Word =>
@@ -112,7 +112,7 @@ export function parseRichRule(text: string): RichRule | RuleProblem {
   try {
     result = check(read(wordsOf(text)));
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
+    if (!(error instanceof RichRuleError)) throw error;
     result = error.problem;
   }
   if (parsed.size >= PARSED_LIMIT) parsed.clear();

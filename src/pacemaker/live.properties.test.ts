@@ -28,7 +28,7 @@ interface Config {
 type Fault =
   | { kind: 'fail'; resource: number }
   | { kind: 'break'; resource: number; node: number }
-  | { kind: 'mend' }
+  | { kind: 'repair' }
   | { kind: 'standby'; node: number; on: boolean }
   | { kind: 'stop'; node: number }
   | { kind: 'start'; node: number }
@@ -60,7 +60,7 @@ const config: fc.Arbitrary<Config> = fc.record({
 const fault: fc.Arbitrary<Fault> = fc.oneof(
   fc.record({ kind: fc.constant('fail' as const), resource: index }),
   fc.record({ kind: fc.constant('break' as const), resource: index, node }),
-  fc.constant({ kind: 'mend' as const }),
+  fc.constant({ kind: 'repair' as const }),
   fc.record({ kind: fc.constant('standby' as const), node, on: fc.boolean() }),
   fc.record({ kind: fc.constant('stop' as const), node }),
   fc.record({ kind: fc.constant('start' as const), node }),
@@ -215,7 +215,7 @@ function perform(cluster: PacemakerCluster, of: Config, action: Fault, number: n
         if (machine.name === name) machine.root.entries[`broken-p${action.resource}`] = broken;
       });
       return;
-    case 'mend':
+    case 'repair':
       edit((machine) => {
         for (const entry of Object.keys(machine.root.entries))
           if (entry.startsWith('broken-')) delete machine.root.entries[entry];

@@ -1,4 +1,4 @@
-import { Interrupted, type Task } from '../kernel/tasks';
+import { InterruptedError, type Task } from '../kernel/tasks';
 import { joinAll } from '../machine/bytes';
 import { FileError } from '../machine/errno';
 import { keepWithinDisk } from '../storage/space';
@@ -24,7 +24,7 @@ import {
   loadProgram,
   type Output,
   type Process,
-  ProcessEnded,
+  ProcessEndedError,
   type ProgramEntry,
   type SignalName,
   type SpawnOptions,
@@ -151,7 +151,7 @@ export class BoundProcess implements Process, Caller {
   }
   get machine(): Machine {
     const machine = this.running.machine;
-    if (!machine) throw new ProcessEnded(137);
+    if (!machine) throw new ProcessEndedError(137);
     return machine;
   }
   get world(): World {
@@ -174,7 +174,7 @@ export class BoundProcess implements Process, Caller {
 
   /** Throws where the process has been told to end. */
   check(): void {
-    if (this.running.ending) throw new ProcessEnded(this.running.ending.status);
+    if (this.running.ending) throw new ProcessEndedError(this.running.ending.status);
   }
 
   /** Every blocking call: ends with the process, and holds still while it is stopped. */
@@ -187,7 +187,8 @@ export class BoundProcess implements Process, Caller {
       if (this.running.frozen) await this.#thawed();
       return result;
     } catch (error) {
-      if (error instanceof Interrupted && this.running.ending) throw new ProcessEnded(this.running.ending.status);
+      if (error instanceof InterruptedError && this.running.ending)
+        throw new ProcessEndedError(this.running.ending.status);
       throw error;
     }
   }
@@ -203,7 +204,7 @@ export class BoundProcess implements Process, Caller {
     this.check();
     return this.running.table.runtime.transact((world) => {
       const machine = world.machines[this.machineName];
-      if (!machine) throw new ProcessEnded(137);
+      if (!machine) throw new ProcessEndedError(137);
       const result = change(world, machine);
       keepWithinDisk(this.running.machine, machine);
       return result;
@@ -364,11 +365,11 @@ export class BoundProcess implements Process, Caller {
   }
 
   exit(status: number): never {
-    throw new ProcessEnded(status & 0xff);
+    throw new ProcessEndedError(status & 0xff);
   }
 }
 
-/** What stands behind a `Process`: for programs of this room and its neighbours that need more than system calls. */
+/** What stands behind a `Process`: for programs of this layer and its neighbours that need more than system calls. */
 export function boundProcess(process: Process): BoundProcess {
   if (process instanceof BoundProcess) return process;
   throw new TypeError('not a process of a process table');

@@ -17,22 +17,25 @@ export const ITEM = 32;
 export const TRIFLE = 2 ** 20;
 
 /** Ends a process that would hold more than it may. */
-export class MemoryExhausted extends Error {
+export class OutOfMemoryError extends Error {
   constructor() {
     super('memory exhausted');
   }
 }
 
-/** Ours, or JavaScript's own refusal to make a text that long (as Chromium, Firefox and Safari word it). */
+/**
+ * Whether this is an OutOfMemoryError, or the JavaScript engine's "string too long" error in Chromium, Firefox or
+ * Safari.
+ */
 export function isExhaustion(error: unknown): boolean {
   return (
-    error instanceof MemoryExhausted ||
+    error instanceof OutOfMemoryError ||
     (error instanceof RangeError && /string length|maximum string size|out of memory/i.test(error.message))
   );
 }
 
 const atMost = (limit: number) => (amount: number) => {
-  if (amount > limit) throw new MemoryExhausted();
+  if (amount > limit) throw new OutOfMemoryError();
   return amount;
 };
 
@@ -73,7 +76,7 @@ function weigh(root: object): number {
 
 /** A process, as far as memory goes. */
 export interface Resident {
-  /** Says how many bytes it holds now. Throws MemoryExhausted where the others leave no room for that. */
+  /** Says how many bytes it holds now. Throws OutOfMemoryError where the others leave no room for that. */
   occupy(bytes: number): void;
 }
 
@@ -89,7 +92,7 @@ export class Heap {
     readonly roots: () => object,
   ) {}
 
-  /** For what is about to be stored. Throws MemoryExhausted. */
+  /** For what is about to be stored. Throws OutOfMemoryError. */
   allocate(bytes: number): void {
     this.#untilCounted -= bytes;
     if (this.#untilCounted > 0) return;

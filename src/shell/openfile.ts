@@ -3,7 +3,7 @@ import { FileError } from '../machine/files';
 import type { Millis } from '../world/time';
 import type { ProcessGroup } from './group';
 import { holding, isExhaustion } from './memory';
-import { BrokenPipe, type Input, type Output } from './process';
+import { BrokenPipeError, type Input, type Output } from './process';
 
 /** Tasks that wait for a change of something outside the world (a pipe, a child, a terminal). */
 export class Waiters {
@@ -36,22 +36,22 @@ export interface ReadLimit {
   delimiter?: string;
   /** Stops after so many characters. */
   max?: number;
-  /** Simulated time after which the read gives up (`ReadTimeout`). */
+  /** Simulated time after which the read gives up (`ReadTimeoutError`). */
   deadline?: Millis;
 }
 
 /** A read's deadline passed. */
-export class ReadTimeout extends Error {
+export class ReadTimeoutError extends Error {
   constructor() {
     super('read timed out');
-    this.name = 'ReadTimeout';
+    this.name = 'ReadTimeoutError';
   }
 }
 
 /** A file that is open didn't take what was written. */
 export class WriteError extends FileError {}
 
-/** What a program says that gives up on a failure which any open file may have; undefined for a bug of ours. */
+/** What a program says that gives up on a failure which any open file may have; undefined for an internal error. */
 export function streamFailure(error: unknown): string | undefined {
   if (isExhaustion(error)) return 'memory exhausted';
   if (!(error instanceof FileError)) return undefined;
@@ -155,7 +155,7 @@ export class TextFile extends OpenFile {
     return taken;
   }
   async write(): Promise<void> {
-    throw new BrokenPipe();
+    throw new BrokenPipeError();
   }
 }
 
@@ -197,7 +197,7 @@ export class ForeignFile extends OpenFile {
     return line === null ? null : `${line}\n`;
   }
   async write(_by: Caller, text: string): Promise<void> {
-    if (!this.#output) throw new BrokenPipe();
+    if (!this.#output) throw new BrokenPipeError();
     await this.#output.write(text);
   }
 }

@@ -1,6 +1,6 @@
 import { join, wholeCharacters } from '../machine/bytes';
-import { type Caller, OpenFile, type ReadLimit, ReadTimeout, takeLength, Waiters } from './openfile';
-import { BrokenPipe } from './process';
+import { type Caller, OpenFile, type ReadLimit, ReadTimeoutError, takeLength, Waiters } from './openfile';
+import { BrokenPipeError } from './process';
 
 /** Capacity of a Linux pipe: 16 pages. Counted in characters here. */
 const PIPE_CAPACITY = 65536;
@@ -23,7 +23,7 @@ export class Pipe {
         return pipe.#read(by, limit);
       }
       async write(): Promise<void> {
-        throw new BrokenPipe();
+        throw new BrokenPipeError();
       }
       override readable() {
         return pipe.#text !== '' || (pipe.#writers === 0 && pipe.#hadWriter);
@@ -66,7 +66,7 @@ export class Pipe {
   async #read(by: Caller, limit?: ReadLimit): Promise<string | null> {
     while (this.#text === '') {
       if (this.#writers === 0) return null;
-      if (!(await by.wait(this.#changed, limit?.deadline))) throw new ReadTimeout();
+      if (!(await by.wait(this.#changed, limit?.deadline))) throw new ReadTimeoutError();
     }
     const length = wholeCharacters(this.#text, takeLength(this.#text, limit));
     const taken = this.#text.slice(0, length);
@@ -78,13 +78,13 @@ export class Pipe {
   async #write(by: Caller, text: string): Promise<void> {
     let rest = text;
     while (rest !== '') {
-      if (this.#readers === 0) throw new BrokenPipe();
-      const room = PIPE_CAPACITY - this.#text.length;
-      if (room <= 0) {
+      if (this.#readers === 0) throw new BrokenPipeError();
+      const free = PIPE_CAPACITY - this.#text.length;
+      if (free <= 0) {
         await by.wait(this.#changed);
         continue;
       }
-      const fits = wholeCharacters(rest, Math.min(room, rest.length));
+      const fits = wholeCharacters(rest, Math.min(free, rest.length));
       this.#text = join(this.#text, rest.slice(0, fits));
       rest = rest.slice(fits);
       this.#changed.wake();

@@ -48,23 +48,23 @@ export interface Output {
   readonly isTerminal: boolean;
   /** The regular file that it goes to. */
   readonly path?: string | null;
-  /** Blocks while the stream is full. Throws `BrokenPipe` when nobody reads any more. Always await it. */
+  /** Blocks while the stream is full. Throws `BrokenPipeError` when nobody reads any more. Always await it. */
   write(text: string): Promise<void>;
 }
 
 /** Thrown by writes to a pipe without readers; ends a process that doesn't catch it with status 141. */
-export class BrokenPipe extends Error {
+export class BrokenPipeError extends Error {
   constructor() {
     super('broken pipe');
-    this.name = 'BrokenPipe';
+    this.name = 'BrokenPipeError';
   }
 }
 
 /** Thrown out of a process's blocking call by a deadly signal, and by `exit`. Programs let it pass. */
-export class ProcessEnded extends Error {
+export class ProcessEndedError extends Error {
   constructor(readonly status: number) {
     super(`process ended with status ${status}`);
-    this.name = 'ProcessEnded';
+    this.name = 'ProcessEndedError';
   }
 }
 
@@ -108,7 +108,7 @@ export interface Child {
 /**
  * A running program's view of its world: the system calls. All blocking goes through here.
  *
- * `world` and `machine` are the present values: read them anew after each await. Change them in `transact` only.
+ * `world` and `machine` are the present values: read them again after each await. Change them in `transact` only.
  */
 export interface Process extends Resident {
   readonly pid: number;

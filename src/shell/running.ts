@@ -4,13 +4,13 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import type { Completers } from './completion';
 import type { ProcessGroup } from './group';
-import { MemoryExhausted, RESIDENT_MAX } from './memory';
+import { OutOfMemoryError, RESIDENT_MAX } from './memory';
 import { type OpenFile, Waiters } from './openfile';
 import type { Pipe } from './pipe';
 import {
   type Credentials,
   type Process,
-  ProcessEnded,
+  ProcessEndedError,
   type Program,
   type ProgramEntry,
   type SignalName,
@@ -170,7 +170,7 @@ export class RunningProcess {
   occupy(bytes: number): void {
     let all = bytes;
     for (const other of this.table.processes) if (other !== this) all += other.#resident;
-    if (all > RESIDENT_MAX) throw new MemoryExhausted();
+    if (all > RESIDENT_MAX) throw new OutOfMemoryError();
     this.#resident = bytes;
   }
 
@@ -242,7 +242,7 @@ export class RunningProcess {
     try {
       handler();
     } catch (error) {
-      if (!(error instanceof ProcessEnded)) throw error;
+      if (!(error instanceof ProcessEndedError)) throw error;
       this.terminate(error.status);
       return;
     }

@@ -12,11 +12,11 @@ import { DEFAULT_PATH, type Executable, findExecutable } from './lookup';
 import { ForeignFile, NullFile, type OpenFile, streamFailure } from './openfile';
 import { Pipe } from './pipe';
 import {
-  BrokenPipe,
+  BrokenPipeError,
   type Credentials,
   type Input,
   type Output,
-  ProcessEnded,
+  ProcessEndedError,
   type Program,
   type ProgramTable,
   type SignalName,
@@ -128,7 +128,7 @@ export class ProcessTable implements Processes {
     return null;
   }
 
-  /** Signals a process that isn't one of ours: a unit's daemon. The machine room says what that does. */
+  /** Signals a process that isn't in this table, such as a unit's daemon. The machine layer decides the effect. */
   protected signalDaemon(machine: string, pid: number, name: SignalName): void {
     this.runtime.transact((world) => killProcess(world, machine, pid, name));
   }
@@ -344,8 +344,8 @@ export class ProcessTable implements Processes {
         await bound.sleep(cost);
         status = await body(bound);
       } catch (error) {
-        if (error instanceof ProcessEnded) status = error.status;
-        else if (error instanceof BrokenPipe) {
+        if (error instanceof ProcessEndedError) status = error.status;
+        else if (error instanceof BrokenPipeError) {
           status = 141;
           process.endedBy ??= 'PIPE';
         } else if (streamFailure(error)) {

@@ -4,7 +4,7 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import type { ProgramTable } from './process';
 
-/** Spring 2023: the time of all test worlds of this room. */
+/** Spring 2023: the time of all test worlds of this layer. */
 export const TEST_EPOCH = Date.UTC(2023, 3, 3, 9, 0, 0);
 
 function directory(entries: Record<string, Inode>, mode = 0o755): Directory {

@@ -1,5 +1,5 @@
 import type { ProcessGroup } from './group';
-import { type Caller, OpenFile, type ReadLimit, ReadTimeout, takeLength, Waiters } from './openfile';
+import { type Caller, OpenFile, type ReadLimit, ReadTimeoutError, takeLength, Waiters } from './openfile';
 import { characterWidth, visible } from './readline/width';
 import type { TerminalTty } from './terminaltty';
 
@@ -224,7 +224,7 @@ export class TerminalDevice {
       }
       this.waiting++;
       try {
-        if (!(await by.wait(this.#changed, limit?.deadline))) throw new ReadTimeout();
+        if (!(await by.wait(this.#changed, limit?.deadline))) throw new ReadTimeoutError();
       } finally {
         this.waiting--;
       }
@@ -310,7 +310,7 @@ export class DeviceTty implements TerminalTty {
   }
 }
 
-/** The terminal behind a process's tty, where it is one of ours. */
+/** The `Tty` behind a process's terminal, if it has a simulated one. */
 export function deviceOf(tty: unknown): TerminalDevice | null {
   return tty instanceof DeviceTty ? tty.device : null;
 }

@@ -18,7 +18,7 @@ type AnyHandler = EventHandler<EventType>;
 const heard = new Map<string, { family: string; handler: AnyHandler }[]>();
 const joined: Record<string, AnyHandler> = { 'lab.deadline': approachDeadline };
 
-/** Event handlers of all rooms and of the families that were loaded so far: it grows, and never changes what is there. */
+/** Event handlers of all layers and of the families that were loaded so far: it grows, and never changes what is there. */
 export const handlers: EventHandlers = joined;
 
 /** What follows at once from changes; it grows likewise. */

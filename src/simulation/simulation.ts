@@ -25,7 +25,7 @@ export interface CommandOptions {
   readonly drive?: boolean;
 }
 
-/** A world that runs: its kernel, the processes beside it, and the rules of all rooms. */
+/** A world that runs: its kernel, the processes beside it, and the rules of all layers. */
 export class Simulation {
   readonly runtime: Runtime;
   readonly processes: ProcessTable;

@@ -87,7 +87,7 @@ function giveUp(site: Site, volume: Volume, cause: 'refused' | 'corrupt', failur
   return failure;
 }
 
-/** Forgets what a volume has in memory, unless that waits to be written, and reads the disk anew. */
+/** Forgets what a volume has in memory, unless that waits to be written, and reads the disk again. */
 export function reread(site: Site): void {
   const volume = site.machine.volumes?.[site.device];
   const place = placeAt(site);

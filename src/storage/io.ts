@@ -52,7 +52,7 @@ export function readRange(place: Place | undefined, range: Range): readonly Exte
   return driverOf(place).read(place, clipped(place, range));
 }
 
-/** Writes a range of a device anew: zeros, but for the extents. Undefined: it is on the disk. */
+/** Writes a range of a device again: zeros, but for the extents. Undefined: it is on the disk. */
 export function writeRange(place: Place | undefined, range: Range, extents: readonly Extent[]): IoFailure | undefined {
   if (!place) return 'EIO';
   const failure = ioFailure(place, 'write');

@@ -28,7 +28,7 @@ export function shifted(extents: readonly Extent[], by: number): Extent[] {
   return extents.map(({ offset, content }) => ({ offset: offset + by, content }));
 }
 
-/** Extents after a range was written anew. */
+/** Extents after a range was written again. */
 export function overwritten(extents: readonly Extent[], range: Range, written: readonly Extent[]): Extent[] {
   return [
     ...within(extents, { ...WHOLE, end: range.start }),
@@ -43,7 +43,7 @@ export function readMedium(machine: Machine, path: string): readonly Extent[] | 
   return file?.kind === 'file' ? (plain(peek(file, 'extents')) ?? []) : undefined;
 }
 
-/** Writes a range of an image file anew, on a draft. */
+/** Writes a range of an image file again, on a draft. */
 export function writeMedium(machine: Machine, path: string, range: Range, written: readonly Extent[]): void {
   const file = lookup(machine, path);
   if (file?.kind !== 'file') return;

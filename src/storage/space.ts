@@ -30,7 +30,7 @@ const sum = (weights: readonly Weight[], sign = 1, first: Weight = { bytes: 0, i
 
 const LONG = 2 ** 20;
 
-/** What a file takes of its disk. A long one counts by its characters: counting its bytes anew at each write would never end. */
+/** What a file takes of its disk. A long one counts by its characters: counting its bytes again at each write would never end. */
 export function heldBytes({ content, reserved = 0 }: RegularFile): number {
   return Math.max(reserved, content.length > LONG ? content.length : byteLength(content));
 }

@@ -62,7 +62,7 @@ export function changeDevice(world: World, machine: Machine, name: string, chang
   listPartitions(machine, blockDevices(machine), timeOf(world));
 }
 
-/** udev looks at a device anew, as it does when a program of this machine closes it after writing. Other machines' udev doesn't. */
+/** udev looks at a device again, as it does when a program of this machine closes it after writing. Other machines' udev doesn't. */
 export function probe(world: World, machine: Machine, name: string): void {
   const device = machine.devices?.[name];
   if (!device) return;

@@ -22,7 +22,7 @@ export interface DlmDaemon {
 
 export interface DlmPeer {
   machine: string;
-  /** Of its daemon: one that has started anew holds no locks from before. */
+  /** Of its daemon: one that has restarted holds no locks from before. */
   startedAt: Millis;
   /** `failed`: it may still believe that it holds its locks, and isn't fenced yet. */
   state: 'member' | 'failed' | 'gone';

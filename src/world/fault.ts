@@ -12,7 +12,7 @@ export interface LinkFault {
   readonly delayMs: number;
   /** A fault works one way unless this is set. */
   readonly bothWays: boolean;
-  /** Packets that are lost by chance, in per cent; absent: none. */
+  /** Packets that are lost at random, in per cent; absent: none. */
   readonly lossPercent?: number;
   /** It comes and goes: so long it is there, and so long it isn't. */
   readonly flaps?: { readonly downMs: number; readonly upMs: number };

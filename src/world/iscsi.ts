@@ -7,7 +7,7 @@ declare module './storage' {
   }
 }
 
-/** A machine's iSCSI initiator. Sessions are the kernel's: they outlive iscsid, but only it can mend them. */
+/** A machine's iSCSI initiator. Sessions are the kernel's: they outlive iscsid, but only it can repair them. */
 export interface Initiator {
   /** While iscsid runs: the name that it read when it started, empty if it found none. */
   daemon?: { pid: number; name: string };

@@ -42,7 +42,7 @@ export interface Machine {
   machineId: string;
   /** The kernel's host name. The one for the next boot stands in /etc/hostname. */
   hostname: string;
-  /** The file system tree. /run, /dev and /proc are emptied and made anew at boot. */
+  /** The file system tree. /run, /dev and /proc are emptied and made again at boot. */
   root: Directory;
   /** What is mounted besides the file systems that the machine boots from, in the order of mounting. */
   mounts?: Graft[];

@@ -98,7 +98,7 @@ export interface ControllerState {
   peers: string[];
   /** Names of nodes that have joined this DC. */
   joined: string[];
-  /** Began anew while the other daemons of its node went on. */
+  /** Restarted while the other daemons of its node went on. */
   respawned?: boolean;
   /** Nodes that it knows to be meant as members: its DCs, and those that joined it. Absent: all. */
   expected?: string[];

@@ -149,7 +149,7 @@ describe('an OCF script of a student', () => {
     expect((await simulation.command(node, 'pgrep -c sleep')).stdout).toBe('0\n');
   });
 
-  it('is run anew from its beginning where a fork or a saved world leaves its process behind', async () => {
+  it('is run again from its beginning where a fork or a saved world leaves its process behind', async () => {
     const simulation = Simulation.ofFork(cluster);
     for (const node of NODES) await simulation.command(node, 'touch /tmp/slow');
     await simulation.command('node1', 'pcs resource create mine ocf:student:Mine color=red op start timeout=100s');

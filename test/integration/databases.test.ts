@@ -16,7 +16,7 @@ const SERVERS = [
     client: (host: string) => `mysql -h ${host} -u app -ppw app -N`,
     prompt: 'MariaDB [app]> ',
     again: 'Trying to reconnect',
-    chance: 'rand()',
+    random: 'rand()',
   },
   {
     name: 'postgresql',
@@ -28,7 +28,7 @@ const SERVERS = [
     client: (host: string) => `psql -Atq -v ON_ERROR_STOP=1 postgresql://app:pw@${host}/app`,
     prompt: 'app=> ',
     again: 'Attempting reset: Succeeded',
-    chance: 'random()',
+    random: 'random()',
   },
 ];
 
@@ -139,9 +139,9 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
     expect(await type('SELECT n FROM t;\r')).toContain('110');
   });
 
-  test("time and chance are the world's, and endless queries end", async () => {
+  test("time and randomness are the world's, and endless queries end", async () => {
     const [one, other] = [await lab(), await lab()];
-    const query = `SELECT now(), datetime('now'), ${server.chance}, random()`;
+    const query = `SELECT now(), datetime('now'), ${server.random}, random()`;
     const answer = await one.sql(query);
     expect(answer).toMatch(/^2023-05-08 .*2023-05-08 /);
     expect(await other.sql(query)).toBe(answer);

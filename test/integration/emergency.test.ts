@@ -23,7 +23,7 @@ async function bootWith(line: string) {
 }
 
 describe('a bad line in fstab', () => {
-  it('stops the boot in emergency mode, from where root mends it', async () => {
+  it('stops the boot in emergency mode, from where root repairs it', async () => {
     const type = await bootWith('/dev/sdz1 /data xfs defaults 0 0');
     expect(await type('')).toContain('A start job is running for /dev/sdz1');
     expect(await type('', 90)).toContain('Give root password for maintenance');

@@ -13,7 +13,7 @@ async function freshPage() {
     handlers,
     Simulation,
     startWorld,
-    has: (room: string) => Object.keys(handlers).some((type) => type.startsWith(`${room}.`)),
+    has: (layer: string) => Object.keys(handlers).some((type) => type.startsWith(`${layer}.`)),
   };
 }
 

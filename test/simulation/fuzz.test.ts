@@ -111,7 +111,7 @@ const RUNS = Number(process.env.QUORATE_FUZZ ?? 10_000);
 const SEED = Number(process.env.QUORATE_FUZZ_SEED ?? 20230508);
 
 describe('any command line', () => {
-  it(`ends with an exit status and never with an exception of ours (${RUNS} lines)`, async () => {
+  it(`ends with an exit status and never with an internal error (${RUNS} lines)`, async () => {
     const start = await startWorld('ready', 1);
     let simulation = new Simulation(start);
     let typed = 0;

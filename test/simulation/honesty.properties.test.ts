@@ -98,7 +98,7 @@ class Site {
 }
 
 /** Each gets a node, and a file of that name. */
-const DEEDS = {
+const ACTIONS = {
   async write(site, name) {
     site.moments.push({ ...site.present, [name]: `${++site.count}` });
     await site.run(`echo ${site.count} > /mnt/${name}`);
@@ -151,8 +151,8 @@ const DEEDS = {
   },
 } satisfies Record<string, (site: Site, node: string) => Promise<unknown>>;
 
-const names = Object.keys(DEEDS) as (keyof typeof DEEDS)[];
-const deeds = fc.tuple(
+const names = Object.keys(ACTIONS) as (keyof typeof ACTIONS)[];
+const actions = fc.tuple(
   fc.oneof(fc.constant('write' as const), fc.constantFrom(...names), fc.constantFrom(...names)),
   fc.constantFrom(...NODES),
 );
@@ -166,19 +166,23 @@ async function built(stack: Stack): Promise<Site> {
 const numRuns = Number(process.env.SCHEDULES ?? 16);
 
 it('what was synced is there from every side, and nothing else appears', { timeout: numRuns * 20_000 }, async () => {
-  const honest = fc.asyncProperty(stacks, fc.array(deeds, { minLength: 4, maxLength: 14 }), async (stack, schedule) => {
-    const site = await built(stack);
-    for (const [deed, node] of schedule) await DEEDS[deed](site, node);
-    for (const node of NODES) await DEEDS.move(site, node);
-  });
+  const honest = fc.asyncProperty(
+    stacks,
+    fc.array(actions, { minLength: 4, maxLength: 14 }),
+    async (stack, schedule) => {
+      const site = await built(stack);
+      for (const [action, node] of schedule) await ACTIONS[action](site, node);
+      for (const node of NODES) await ACTIONS.move(site, node);
+    },
+  );
   await fc.assert(honest, { numRuns, seed: Number(process.env.SEED ?? 1) });
 });
 
 it('what was not synced goes with the power', { timeout: 60_000 }, async () => {
   const site = await built({ multipath: false, partition: true, lvm: true, type: 'xfs' });
-  await DEEDS.write(site, 'kept');
-  await DEEDS.sync(site);
-  await DEEDS.write(site, 'lost');
-  await DEEDS.powerCut(site, 'node2');
+  await ACTIONS.write(site, 'kept');
+  await ACTIONS.sync(site);
+  await ACTIONS.write(site, 'lost');
+  await ACTIONS.powerCut(site, 'node2');
   expect(await site.files('/mnt')).toEqual({ kept: '1' });
 });

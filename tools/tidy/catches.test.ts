@@ -33,11 +33,11 @@ describe('a catch', () => {
     expect(lines('src/lab/format/read-lab.ts', `function f() { try { g(); } ${text} }`)).toEqual([]);
   });
 
-  it('is no callback', () => {
+  it('may not be a .catch() callback', () => {
     expect(lines('src/lab/format/read-lab.ts', 'open().catch(() => undefined);')).toEqual([1]);
   });
 });
 
-it('may be anything where a failure is shown to whoever uses the page', () => {
+it('a catch is unrestricted from the engine upwards', () => {
   expect(lines('src/engine/save.ts', 'try { g(); } catch {}')).toEqual([]);
 });

@@ -1,16 +1,15 @@
 import type { Source } from './source';
 
-/** What an import leaves out of a file's name. */
+/** Suffixes that an import specifier may omit. */
 const ENDINGS = ['', '.ts', '.tsx', '/index.ts', '/index.tsx'];
 
 /**
- * Files that import each other in a circle, types and lazy imports included, the first one again at the end; empty: there
- * are none. Whoever wants to understand one of them has to read them all. Files that are found by a pattern don't count:
- * whoever looks for them knows none of them.
+ * Finds one import cycle, counting type-only and dynamic imports but not glob imports. Returns its files with the first
+ * one repeated at the end, or an empty array.
  */
-export function circle(sources: readonly Source[]): string[] {
+export function importCycle(sources: readonly Source[]): string[] {
   const paths = new Set(sources.map(({ path }) => path));
-  const unread = new Map(
+  const remaining = new Map(
     sources.map((source) => [
       source.path,
       source
@@ -18,17 +17,17 @@ export function circle(sources: readonly Source[]): string[] {
         .flatMap(({ path }) => ENDINGS.map((ending) => path + ending).find((file) => paths.has(file)) ?? []),
     ]),
   );
-  const nextOf = (file: string) => unread.get(file)?.find((other) => unread.has(other));
-  // A file can be read when all that it imports has been.
-  for (let before = 0; before !== unread.size; ) {
-    before = unread.size;
-    for (const file of unread.keys()) if (nextOf(file) === undefined) unread.delete(file);
+  const nextOf = (file: string) => remaining.get(file)?.find((other) => remaining.has(other));
+  // Repeatedly remove files whose imports have all been removed. Every remaining file leads into a cycle.
+  for (let before = 0; before !== remaining.size; ) {
+    before = remaining.size;
+    for (const file of remaining.keys()) if (nextOf(file) === undefined) remaining.delete(file);
   }
-  const way: string[] = [];
-  for (let [file] = unread.keys(); file !== undefined; file = nextOf(file)) {
-    const first = way.indexOf(file);
-    way.push(file);
-    if (first >= 0) return way.slice(first);
+  const trail: string[] = [];
+  for (let [file] = remaining.keys(); file !== undefined; file = nextOf(file)) {
+    const first = trail.indexOf(file);
+    trail.push(file);
+    if (first >= 0) return trail.slice(first);
   }
   return [];
 }

@@ -1,10 +1,10 @@
-import { isSimulated, roomOf } from './layers';
+import { isSimulated, layerOf } from './layers';
 import type { Finding, Rule } from './source';
 
 const TIME = 'world.epoch + world.now';
 const CONCURRENCY = 'process.concurrently';
 
-/** What would give the same world another future elsewhere, and what the simulation uses instead. */
+/** Sources of nondeterminism, and what to use instead. */
 const INSTEAD = new Map([
   ['Math.random', 'randomWord(world) of kernel/random.ts'],
   ['Date.now', TIME],
@@ -16,12 +16,12 @@ const INSTEAD = new Map([
 const LOCALE = /^(localeCompare|toLocale\w*)$/;
 
 /**
- * Below the engine there is no clock, no chance and no order of promises but the kernel's. Timers and other globals are
- * denied there by biome.json, since it knows which names are global.
+ * Below the engine, time, randomness and scheduling must come from the kernel. Timers and other globals are banned in
+ * biome.json instead, because Biome can tell globals from locals.
  */
-export const bans: Rule = (source) => {
-  const room = roomOf(source.path);
-  if (room === undefined || !isSimulated(room) || source.isTest) return [];
+export const determinism: Rule = (source) => {
+  const layer = layerOf(source.path);
+  if (layer === undefined || !isSimulated(layer) || source.isTest) return [];
   const found: Finding[] = [];
   source.visit({
     MemberExpression: (node) => {
@@ -29,13 +29,13 @@ export const bans: Rule = (source) => {
       if (property.type !== 'Identifier') return;
       const name = object.type === 'Identifier' ? `${object.name}.${property.name}` : '';
       const instead = LOCALE.test(property.name)
-        ? "an order of ours: locales aren't the same everywhere"
+        ? 'a locale-independent function: results differ between browsers'
         : INSTEAD.get(name);
-      if (instead) found.push(source.finding(property, `${name || property.name} in ${room}/: use ${instead}`));
+      if (instead) found.push(source.finding(property, `${name || property.name} in ${layer}/: use ${instead}`));
     },
     NewExpression: (node) => {
       if (node.callee.type === 'Identifier' && node.callee.name === 'Date' && node.arguments.length === 0)
-        found.push(source.finding(node, `new Date() in ${room}/: use ${TIME}`));
+        found.push(source.finding(node, `new Date() in ${layer}/: use ${TIME}`));
     },
   });
   return found;

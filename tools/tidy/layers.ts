@@ -1,5 +1,5 @@
-/** The rooms of src/. Each imports only from rooms before it. */
-export const ROOMS = [
+/** The layers of src/, lowest first. A layer may import only from itself and from those before it. */
+export const LAYERS = [
   'world',
   'xml',
   'kernel',
@@ -20,22 +20,22 @@ export const ROOMS = [
   'cli',
 ];
 
-/** The first room that may know the wall's clock, throw real dice and use what only a browser has. */
-const FIRST_OUTSIDE = 'engine';
+/** The first layer that may use real time, real randomness and browser APIs. */
+const FIRST_REAL_TIME_LAYER = 'engine';
 
-/** The room that a path from the package's root lies in, or undefined outside src/. */
-export function roomOf(path: string): string | undefined {
-  const [top, room] = path.split('/');
-  return top === 'src' ? room : undefined;
+/** The layer of a path relative to the package root; undefined outside src/. */
+export function layerOf(path: string): string | undefined {
+  const [top, layer] = path.split('/');
+  return top === 'src' ? layer : undefined;
 }
 
-export function mayImport(room: string, other: string): boolean {
-  // Other pages are made of the student's parts; the command has no page.
-  if (room === 'cli' && other === 'pages') return false;
-  return ROOMS.indexOf(other) <= ROOMS.indexOf(room);
+export function mayImport(layer: string, other: string): boolean {
+  // The command line must not depend on page code.
+  if (layer === 'cli' && other === 'pages') return false;
+  return LAYERS.indexOf(other) <= LAYERS.indexOf(layer);
 }
 
-/** Whether only the kernel knows the time there. */
-export function isSimulated(room: string): boolean {
-  return ROOMS.indexOf(room) < ROOMS.indexOf(FIRST_OUTSIDE);
+/** Whether a layer must be deterministic, taking time and randomness from the kernel alone. */
+export function isSimulated(layer: string): boolean {
+  return LAYERS.indexOf(layer) < LAYERS.indexOf(FIRST_REAL_TIME_LAYER);
 }

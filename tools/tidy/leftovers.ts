@@ -1,9 +1,10 @@
 import type { ESTree } from 'vite';
-import type { Finding, Rule } from './source';
+import type { Finding, Rule, Source } from './source';
 
-const LINES_MAX = 600;
+/** Comments and blank lines don't count, so that deleting them never brings a file under the limit. */
+const CODE_LINES_MAX = 600;
 
-/** What was left lying: code without effect, work put off, files that grew too long. */
+/** Flags code without effect, unfinished work and oversized files. */
 export const leftovers: Rule = (source) => {
   const found: Finding[] = [];
   const compare = (node: ESTree.IfStatement | ESTree.ConditionalExpression) => {
@@ -20,24 +21,33 @@ export const leftovers: Rule = (source) => {
         expression.operator === 'void' &&
         expression.argument.type === 'Identifier'
       )
-        found.push(source.finding(node, `void ${expression.argument.name} only hides that it isn't used: take it out`));
+        found.push(source.finding(node, `void ${expression.argument.name} only hides an unused variable: remove it`));
     },
   });
   for (const comment of source.comments)
-    if (/\b(TODO|FIXME)\b/.test(comment.value)) found.push(source.finding(comment, 'something is left to do'));
-  const lines = source.text.split('\n').length;
-  if (lines > LINES_MAX && !/\bhence its length\b/.test(source.text))
+    if (/\b(TODO|FIXME)\b/.test(comment.value))
+      found.push(source.finding(comment, 'unfinished work: finish it or file an issue'));
+  if (codeLines(source) > CODE_LINES_MAX && !/\bhence its length\b/.test(source.text))
     found.push({
-      line: LINES_MAX,
-      problem: `longer than ${LINES_MAX} lines, and no comment says why ("hence its length")`,
+      line: 1,
+      problem: `over ${CODE_LINES_MAX} lines of code: split it by responsibility, or explain in a comment ("hence its length")`,
     });
   return found;
 };
 
-/** Code without its place in the file. */
+/** Serializes a node without its source positions, for comparison. */
 function shape(node: ESTree.Node): string {
   return JSON.stringify(node, (key, value: unknown) => {
     if (key === 'start' || key === 'end') return undefined;
     return typeof value === 'bigint' ? String(value) : value;
   });
+}
+
+function codeLines({ text, comments }: Source): number {
+  const code = comments.map(({ start }, index) => text.slice(comments[index - 1]?.end ?? 0, start));
+  code.push(text.slice(comments.at(-1)?.end ?? 0));
+  return code
+    .join('')
+    .split('\n')
+    .filter((line) => line.trim() !== '').length;
 }

@@ -1,16 +1,16 @@
-// `node tools/run.mjs tools/tidy/main.ts`: holds the sources against the rules of this folder.
+// `node tools/run.mjs tools/tidy/main.ts` checks the sources against the project's own lint rules in this folder.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { catches } from './catches';
-import { circle } from './cycles';
-import { bans } from './determinism';
+import { importCycle } from './cycles';
+import { determinism } from './determinism';
 import { distributions } from './distributions';
-import { borders } from './layer-imports';
+import { layerImports } from './layer-imports';
 import { leftovers } from './leftovers';
 import { manifests } from './manifests';
 import { Source } from './source';
-import { houseProblems } from './source-tree';
+import { sourceTreeProblems } from './source-tree';
 
 const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
 const FOLDERS = ['src', 'test', 'tools', 'bench', 'e2e'];
@@ -21,12 +21,12 @@ const files = FOLDERS.flatMap((folder) =>
     .map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
 );
 const sources = files.sort().map((path) => new Source(path, readFileSync(join(ROOT, path), 'utf8')));
-const problems = houseProblems(ROOT);
+const problems = sourceTreeProblems(ROOT);
 for (const source of sources)
-  for (const rule of [borders, bans, catches, distributions, leftovers, manifests])
+  for (const rule of [layerImports, determinism, catches, distributions, leftovers, manifests])
     for (const { line, problem } of rule(source)) problems.push(`${source.path}:${line}: ${problem}`);
-const round = circle(sources);
-if (round.length > 0) problems.push(`a circle of imports: ${round.join(' > ')}`);
+const cycle = importCycle(sources);
+if (cycle.length > 0) problems.push(`import cycle: ${cycle.join(' > ')}`);
 for (const problem of problems) console.error(problem);
 console.log(`${files.length} files: ${problems.length} problems`);
 process.exitCode = problems.length > 0 ? 1 : 0;

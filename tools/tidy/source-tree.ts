@@ -1,43 +1,43 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isSimulated, ROOMS } from './layers';
+import { isSimulated, LAYERS } from './layers';
 
-/** What is wrong with the rooms as a whole, a line each. The root is the package's. */
-export function houseProblems(root: string): string[] {
+/** Checks the layout of src/ against the list of layers. `root` is the package root. Returns one line per problem. */
+export function sourceTreeProblems(root: string): string[] {
   return [
     ...readdirSync(join(root, 'src'))
-      .filter((name) => !ROOMS.includes(name))
-      .map((name) => `src/${name} is no room of tools/tidy/rooms.ts`),
-    ...ROOMS.flatMap((room) => doorProblems(root, room)),
-    ...planProblems(root),
-    ...banProblems(root),
+      .filter((name) => !LAYERS.includes(name))
+      .map((name) => `src/${name} is not a layer listed in tools/tidy/layers.ts`),
+    ...LAYERS.flatMap((layer) => readmeProblems(root, layer)),
+    ...architectureProblems(root),
+    ...globalsProblems(root),
   ];
 }
 
-/** At each room's door a few lines say what it holds and where to begin. */
-function doorProblems(root: string, room: string): string[] {
-  const door = `src/${room}/README.md`;
-  if (!existsSync(join(root, door))) return [`${door} must say what the room holds and where to begin`];
-  const links = [...readFileSync(join(root, door), 'utf8').matchAll(/\]\(([^)]+)\)/g)].map(
+/** Each layer needs a README whose links resolve. */
+function readmeProblems(root: string, layer: string): string[] {
+  const readme = `src/${layer}/README.md`;
+  if (!existsSync(join(root, readme))) return [`${readme} is missing: describe the layer and where to start reading`];
+  const links = [...readFileSync(join(root, readme), 'utf8').matchAll(/\]\(([^)]+)\)/g)].map(
     ([, link]) => link as string,
   );
   return links
-    .filter((link) => !existsSync(join(root, 'src', room, link)))
-    .map((link) => `${door} leads to ${link}, which isn't there`);
+    .filter((link) => !existsSync(join(root, 'src', layer, link)))
+    .map((link) => `${readme} links to ${link}, which doesn't exist`);
 }
 
-function planProblems(root: string): string[] {
-  const plan = readFileSync(join(root, 'docs/ARCHITECTURE.md'), 'utf8');
-  const rows = [...plan.matchAll(/^\| `(\w+)\/` \|/gm)].map(([, room]) => room);
-  return rows.join() === ROOMS.join() ? [] : [`docs/ARCHITECTURE.md must list the rooms as ${ROOMS.join(', ')}`];
+function architectureProblems(root: string): string[] {
+  const text = readFileSync(join(root, 'docs/ARCHITECTURE.md'), 'utf8');
+  const rows = [...text.matchAll(/^\| `(\w+)\/` \|/gm)].map(([, layer]) => layer);
+  return rows.join() === LAYERS.join() ? [] : [`docs/ARCHITECTURE.md must list the layers as ${LAYERS.join(', ')}`];
 }
 
-/** The linter denies timers and other globals where only the kernel knows the time. */
-function banProblems(root: string): string[] {
+/** biome.json must ban timers and similar globals in exactly the simulated layers. */
+function globalsProblems(root: string): string[] {
   const { overrides } = JSON.parse(readFileSync(join(root, 'biome.json'), 'utf8')) as {
     overrides: { includes: string[]; linter: { rules: { style?: { noRestrictedGlobals?: unknown } } } }[];
   };
   const denying = overrides.find(({ linter }) => linter.rules.style?.noRestrictedGlobals);
-  const wanted = ['src/**', ...ROOMS.filter((room) => !isSimulated(room)).map((room) => `!src/${room}/**`)];
+  const wanted = ['src/**', ...LAYERS.filter((layer) => !isSimulated(layer)).map((layer) => `!src/${layer}/**`)];
   return denying?.includes.join() === wanted.join() ? [] : [`biome.json must deny globals in ${wanted.join(', ')}`];
 }

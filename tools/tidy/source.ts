@@ -1,18 +1,18 @@
 import { dirname, join } from 'node:path/posix';
 import { type ESTree, type ParseResult, parseSync, Visitor, type VisitorObject } from 'vite';
 
-/** What a rule objects to. */
+/** A rule violation. */
 export interface Finding {
   readonly line: number;
   readonly problem: string;
 }
 
 export interface Import {
-  /** From the package's root, without the ending where the source leaves it out. */
+  /** Relative to the package root. Has an extension only if the specifier does. */
   readonly path: string;
-  /** Where the source names it. */
+  /** The position of the specifier. */
   readonly name: ESTree.Span;
-  /** Whether it comes when it is first needed. */
+  /** Whether it is a dynamic `import()`. */
   readonly lazy: boolean;
 }
 
@@ -22,7 +22,7 @@ export type Rule = (source: Source) => Finding[];
 export class Source {
   readonly #parsed;
 
-  /** The path is from the package's root. */
+  /** `path` is relative to the package root. */
   constructor(
     readonly path: string,
     readonly text: string,
@@ -48,7 +48,7 @@ export class Source {
     return { line: this.text.slice(0, node.start).split('\n').length, problem };
   }
 
-  /** The files that this one names to import them, to import their types or to add to them. */
+  /** All relative imports, including re-exports, type imports, globs and module augmentations. */
   imports(): Import[] {
     const found: Import[] = [];
     const add = (name: ESTree.Node | null, lazy = false) => {

@@ -2,19 +2,19 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { circle } from './cycles';
-import { bans } from './determinism';
-import { borders } from './layer-imports';
-import { ROOMS } from './layers';
+import { importCycle } from './cycles';
+import { determinism } from './determinism';
+import { layerImports } from './layer-imports';
+import { LAYERS } from './layers';
 import { leftovers } from './leftovers';
 import { manifests } from './manifests';
 import { type Rule, Source } from './source';
-import { houseProblems } from './source-tree';
+import { sourceTreeProblems } from './source-tree';
 
-/** Lines at which a rule objects to a file. */
+/** The lines that a rule reports in a file. */
 const lines = (rule: Rule, path: string, text: string) => rule(new Source(path, text)).map(({ line }) => line);
 
-describe('borders', () => {
+describe('layer imports', () => {
   it.each([
     "import { Engine } from '../engine/engine';",
     "import type { Engine } from '../engine/engine';",
@@ -26,26 +26,26 @@ describe('borders', () => {
     "declare module '../engine/engine' {}",
     "const engines = import.meta.glob('../engine/*.ts');",
     "const engines = import.meta.glob(['./a.ts', '../engine/*.ts']);",
-  ])('refuse %s in a room below', (statement) => {
-    expect(lines(borders, 'src/kernel/kernel.ts', `\n${statement}`)).toEqual([2]);
-    expect(lines(borders, 'src/pages/student/App.tsx', `\n${statement}`)).toEqual([]);
+  ])('refuse %s in a layer below', (statement) => {
+    expect(lines(layerImports, 'src/kernel/kernel.ts', `\n${statement}`)).toEqual([2]);
+    expect(lines(layerImports, 'src/pages/student/App.tsx', `\n${statement}`)).toEqual([]);
   });
 
-  it('say which rooms and which rule', () => {
+  it('name both layers and the rule', () => {
     const source = new Source('src/shell/bash/parse.ts', "import { pcs } from '../../programs/pcs';");
-    expect(borders(source)).toEqual([
-      { line: 1, problem: 'shell/ imports from programs/: only rooms before it in tools/tidy/rooms.ts may be' },
+    expect(layerImports(source)).toEqual([
+      { line: 1, problem: 'shell/ imports from programs/, which is not below it in tools/tidy/layers.ts' },
     ]);
   });
 
-  it('keep the page and the command apart, and the tools out of both', () => {
-    expect(lines(borders, 'src/cli/main.ts', "import '../pages/student/boot';")).toEqual([1]);
-    expect(lines(borders, 'src/cli/main.ts', "import '../../tools/check';")).toEqual([1]);
-    expect(lines(borders, 'tools/check.ts', "import '../src/cli/main';")).toEqual([]);
+  it('keep pages out of the CLI, and tools out of src/', () => {
+    expect(lines(layerImports, 'src/cli/main.ts', "import '../pages/student/boot';")).toEqual([1]);
+    expect(lines(layerImports, 'src/cli/main.ts', "import '../../tools/check';")).toEqual([1]);
+    expect(lines(layerImports, 'tools/check.ts', "import '../src/cli/main';")).toEqual([]);
   });
 });
 
-describe('bans', () => {
+describe('determinism rules', () => {
   it.each([
     'Math.random()',
     'Date.now()',
@@ -54,14 +54,14 @@ describe('bans', () => {
     'Promise.race([])',
     "'a'.localeCompare('b')",
     '(1).toLocaleString()',
-  ])('refuse %s where the kernel has the clock', (expression) => {
-    expect(lines(bans, 'src/lab/grading/goals.ts', `export const it = ${expression};`)).toEqual([1]);
-    expect(lines(bans, 'src/engine/clock/wall-clock.ts', `export const it = ${expression};`)).toEqual([]);
+  ])('refuse %s in a simulated layer', (expression) => {
+    expect(lines(determinism, 'src/lab/grading/goals.ts', `export const it = ${expression};`)).toEqual([1]);
+    expect(lines(determinism, 'src/engine/clock/wall-clock.ts', `export const it = ${expression};`)).toEqual([]);
   });
 
-  it('know words from code', () => {
+  it('ignore comments and strings', () => {
     expect(
-      lines(bans, 'src/lab/grading/goals.ts', "// Math.random()\nconst text = 'Date.now()';\nnew Date(0);"),
+      lines(determinism, 'src/lab/grading/goals.ts', "// Math.random()\nconst text = 'Date.now()';\nnew Date(0);"),
     ).toEqual([]);
   });
 });
@@ -78,9 +78,13 @@ describe('leftovers', () => {
     expect(lines(leftovers, 'src/lab/grading/goals.ts', right)).toEqual([]);
   });
 
+  it('count neither comments nor blank lines towards the length', () => {
+    expect(lines(leftovers, 'src/lab/grading/goals.ts', '/**\n * 한글\n */\na();\n\n'.repeat(600))).toEqual([]);
+  });
+
   it('refuse a long file that does not say why', () => {
-    const long = 'a();\n'.repeat(600);
-    expect(lines(leftovers, 'src/lab/grading/goals.ts', long)).toEqual([600]);
+    const long = 'a();\n'.repeat(601);
+    expect(lines(leftovers, 'src/lab/grading/goals.ts', long)).toEqual([1]);
     expect(lines(leftovers, 'src/lab/grading/goals.ts', `// A table, hence its length.\n${long}`)).toEqual([]);
   });
 });
@@ -106,9 +110,9 @@ describe('manifests', () => {
   });
 });
 
-describe('a circle of imports', () => {
-  const round = (files: Record<string, string>) =>
-    circle(Object.entries(files).map(([path, text]) => new Source(`src/lab/${path}`, text))).map((path) =>
+describe('an import cycle', () => {
+  const cycle = (files: Record<string, string>) =>
+    importCycle(Object.entries(files).map(([path, text]) => new Source(`src/lab/${path}`, text))).map((path) =>
       path.replace('src/lab/', ''),
     );
 
@@ -120,46 +124,46 @@ describe('a circle of imports', () => {
     "export * from '../lab/a';",
   ])('is closed by %s', (statement) => {
     const files = { 'goals.ts': "import './a';", 'a.ts': "import './b';", 'b/index.ts': "import '../c';" };
-    expect(round({ ...files, 'c.tsx': '' })).toEqual([]);
-    expect(round({ ...files, 'c.tsx': statement })).toEqual(['a.ts', 'b/index.ts', 'c.tsx', 'a.ts']);
+    expect(cycle({ ...files, 'c.tsx': '' })).toEqual([]);
+    expect(cycle({ ...files, 'c.tsx': statement })).toEqual(['a.ts', 'b/index.ts', 'c.tsx', 'a.ts']);
   });
 
   it('may be one file', () => {
-    expect(round({ 'a.ts': "import './a';" })).toEqual(['a.ts', 'a.ts']);
+    expect(cycle({ 'a.ts': "import './a';" })).toEqual(['a.ts', 'a.ts']);
   });
 });
 
-describe('the house', () => {
+describe('the source tree', () => {
   let root: string;
   beforeEach(() => {
-    root = mkdtempSync(join(tmpdir(), 'quorate-house-'));
+    root = mkdtempSync(join(tmpdir(), 'quorate-tree-'));
     for (const file of ['biome.json', 'docs/ARCHITECTURE.md']) cpSync(file, join(root, file));
-    for (const room of ROOMS) {
-      mkdirSync(join(root, 'src', room), { recursive: true });
-      writeFileSync(join(root, 'src', room, 'README.md'), 'Begin [here](README.md).');
+    for (const layer of LAYERS) {
+      mkdirSync(join(root, 'src', layer), { recursive: true });
+      writeFileSync(join(root, 'src', layer, 'README.md'), 'Begin [here](README.md).');
     }
   });
   afterEach(() => rmSync(root, { recursive: true }));
 
-  it('is in order', () => {
-    expect(houseProblems(root)).toEqual([]);
+  it('passes when it matches the list of layers', () => {
+    expect(sourceTreeProblems(root)).toEqual([]);
   });
 
-  it('says at each door where to begin', () => {
+  it('needs a README with working links in each layer', () => {
     rmSync(join(root, 'src/xml/README.md'));
     writeFileSync(join(root, 'src/lab/README.md'), 'Begin with [goals](goals.ts).');
-    expect(houseProblems(root)).toEqual([
-      'src/xml/README.md must say what the room holds and where to begin',
-      "src/lab/README.md leads to goals.ts, which isn't there",
+    expect(sourceTreeProblems(root)).toEqual([
+      'src/xml/README.md is missing: describe the layer and where to start reading',
+      "src/lab/README.md links to goals.ts, which doesn't exist",
     ]);
   });
 
-  it('has no room that is not in the list, and one list', () => {
+  it('must agree with the architecture page and biome.json', () => {
     mkdirSync(join(root, 'src/attic'));
     writeFileSync(join(root, 'docs/ARCHITECTURE.md'), '| `app/` | the page |\n');
     writeFileSync(join(root, 'biome.json'), '{ "overrides": [] }');
-    expect(houseProblems(root)).toEqual([
-      'src/attic is no room of tools/tidy/rooms.ts',
+    expect(sourceTreeProblems(root)).toEqual([
+      'src/attic is not a layer listed in tools/tidy/layers.ts',
       expect.stringContaining('docs/ARCHITECTURE.md must list'),
       expect.stringContaining('biome.json must deny'),
     ]);

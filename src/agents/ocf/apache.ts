@@ -6,7 +6,7 @@ import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../.
 import type { HttpdConfig } from '../../servers/httpd/config';
 import { underRoot } from '../../servers/httpd/log';
 import { loadConfig, runningMain, startHttpd, stopHttpd } from '../../servers/httpd/server';
-import { ConfigProblem } from '../../servers/httpd/syntax';
+import { HttpdConfigError } from '../../servers/httpd/syntax';
 import { agentLog, agentPrints } from './agent-log';
 
 /** Times of the agent's runs on an idle node, in ms. The first look at the status page comes some time after the start. */
@@ -48,7 +48,7 @@ function configuration(call: AgentCall): HttpdConfig | null {
   try {
     return loadConfig(call.machine, placeOf(call).config, ['STATUS']);
   } catch (error) {
-    if (error instanceof ConfigProblem) return null;
+    if (error instanceof HttpdConfigError) return null;
     throw error;
   }
 }

@@ -17,7 +17,7 @@ import { type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/
 import { connectMysql, MysqlError } from '../../servers/mysql/client';
 import { flavourOf, isMariadb } from '../../servers/mysql/flavour';
 import { initialise, isInitialised, startMysql } from '../../servers/mysql/server';
-import { obstacleIn, StartFailure } from '../../servers/sql/server';
+import { obstacleIn, ServerStartError } from '../../servers/sql/server';
 import { agentLog, agentPrints } from './agent-log';
 import { DONE, databaseAgent, isProbe, missingCommand, notInstalled, type Outcome, parametersOf } from './database';
 
@@ -72,7 +72,7 @@ function becomeUser(call: AgentCall): void {
     agentPrints(call, `runuser: warning: cannot change directory to ${home}: No such file or directory\n`);
 }
 
-/** The log, the databases where that is asked for, and the directories. Throws FileError and StartFailure. */
+/** The log, the databases where that is asked for, and the directories. Throws FileError and ServerStartError. */
 function prepare(call: AgentCall, owner: Actor): AgentResult | undefined {
   const { world, machine } = call;
   const { log, datadir, pid, socket, user, enable_creation } = settingsOf(call);
@@ -84,7 +84,7 @@ function prepare(call: AgentCall, owner: Actor): AgentResult | undefined {
   if (/^(1|yes|true|on)$/i.test(enable_creation) && !isInitialised(machine, datadir)) {
     agentLog(call, 'INFO', 'Initializing MySQL database: ');
     // MySQL 8 has no mysql_install_db.
-    if (!isMariadb(machine)) throw new StartFailure('127');
+    if (!isMariadb(machine)) throw new ServerStartError('127');
     changeOwner(machine, datadir, owner.uid, owner.gid, own);
     initialise(world, machine, datadir, owner);
   }
@@ -108,7 +108,7 @@ function launch(call: AgentCall): Outcome {
     const failure = prepare(call, owner);
     if (failure) return failure;
   } catch (error) {
-    if (!(error instanceof StartFailure) && !(error instanceof FileError)) throw error;
+    if (!(error instanceof ServerStartError) && !(error instanceof FileError)) throw error;
     return { rc: OCF.error, reason: `Initialization failed: ${error.message}` };
   }
   agentLog(call, 'INFO', 'MySQL is not running');

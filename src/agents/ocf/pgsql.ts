@@ -6,7 +6,7 @@ import { Connection } from '../../servers/postgresql/connection';
 import { PostgresError } from '../../servers/postgresql/error';
 import { SOCKET_DIRECTORY } from '../../servers/postgresql/paths';
 import { postmasterOf, spawnPostgres } from '../../servers/postgresql/server';
-import { Stalled } from '../../servers/sql/errors';
+import { StalledError } from '../../servers/sql/errors';
 import { appendLog, obstacleIn } from '../../servers/sql/server';
 import { agentLog, agentPrints } from './agent-log';
 import { DONE, databaseAgent, isProbe, missingCommand, notInstalled, type Outcome, parametersOf } from './database';
@@ -84,7 +84,7 @@ function monitor(call: AgentCall): Outcome {
     new Connection(call.world, call.machine.name, login).query(call.world, monitor_sql);
     return DONE;
   } catch (error) {
-    if (error instanceof Stalled) return AGAIN;
+    if (error instanceof StalledError) return AGAIN;
     if (!(error instanceof PostgresError)) throw error;
     for (const text of [`psql: error: ${error.message.replace(/\s+/g, ' ')}`, `PostgreSQL ${pgdb} isn't running`])
       agentLog(call, call.action === 'start' ? 'WARNING' : 'ERROR', text);

@@ -50,7 +50,7 @@ function executorEnvironment(call: AgentCall): Record<string, string> {
 /**
  * An agent that is a script of the administrator's. The executor's process record says what is to be run; the shell
  * runs it beside the world and tells how it ended. Such a record survives a fork and a saved world, the process doesn't: there
- * the script is run anew from its beginning, and its timeout goes on counting from the first start.
+ * the script is run again from its beginning, and its timeout goes on counting from the first start.
  */
 export const script: AgentBehaviour = {
   begin(call) {

@@ -29,7 +29,7 @@ function inputOf(call: AgentCall): string {
 /**
  * A fence agent is a program, packaged or the administrator's own: it runs as a process of the fencer's. Its record says
  * what is to be run; the shell runs it beside the world and tells what it prints and how it ends. After a fork or a load
- * it runs anew from its beginning.
+ * it runs again from its beginning.
  */
 const fenceProgram: AgentBehaviour = {
   begin(call) {

@@ -11,7 +11,7 @@ import type { World } from '../../world/world';
 
 /** Modification time of the files in a machine image: some weeks before the course. */
 export const IMAGE_TIME = Date.UTC(2023, 3, 20, 3, 12, 0);
-/** Simulated time given to machines to boot before the world is handed out. */
+/** Simulated time allowed for the machines to boot. */
 const BOOT_MS = 60_000;
 
 export function network(
@@ -31,7 +31,7 @@ export function assemble(name: string, machines: Machine[], nets: Record<string,
     name,
     now: 0,
     epoch,
-    // Not a seed that a student's world begins with, else its first keys and ids would be the ones made here.
+    // Students' worlds never use this seed. Otherwise their first keys and ids would repeat the ones generated here.
     random: seedRandom(0),
     sequence: 1,
     queue: [],

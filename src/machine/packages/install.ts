@@ -7,10 +7,10 @@ import type { Package } from './package';
 import { addPackageAccounts, placedFile, placeFiles, removeFiles } from './placement';
 
 /** Thrown when a name is asked for that no package has. */
-export class UnknownPackage extends Error {
+export class UnknownPackageError extends Error {
   constructor(readonly packageName: string) {
     super(`no package ${packageName}`);
-    this.name = 'UnknownPackage';
+    this.name = 'UnknownPackageError';
   }
 }
 
@@ -63,7 +63,7 @@ export function closure(machine: Machine, names: readonly string[]): Package[] {
     const entry =
       knownPackage(machine, name) ?? (profileOf(machine).packageFormat === 'deb' ? undefined : packagesFor(name)[0]);
     if (!entry) {
-      if (required) throw new UnknownPackage(name);
+      if (required) throw new UnknownPackageError(name);
       return;
     }
     seen.add(name);

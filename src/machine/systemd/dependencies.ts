@@ -99,7 +99,7 @@ function links(machine: Machine, unit: string, suffix: 'wants' | 'requires'): st
   return [...linkedUnits(machine, unit, suffix), ...ofTemplate];
 }
 
-/** Graphs by the vendor's unit directory, the administrator's, and what each boot makes anew. */
+/** Graphs by the vendor's unit directory, the administrator's, and what each boot makes again. */
 const graphs = new WeakMap<object, WeakMap<object, Map<string, UnitGraph>>>();
 const GRAPHS_LIMIT = 64;
 

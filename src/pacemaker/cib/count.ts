@@ -18,7 +18,7 @@ export function configurationChanged(before: Element, after: Element): boolean {
 }
 
 /**
- * The changed CIB with its counters moved on: a changed configuration raises `epoch` and starts `num_updates` anew,
+ * The changed CIB with its counters moved on: a changed configuration raises `epoch` and resets `num_updates`,
  * anything else raises `num_updates`. Gives `before` itself when nothing changed.
  */
 export function countChange(before: Element, after: Element, kind: CibOperation['kind']): Element {

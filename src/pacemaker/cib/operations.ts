@@ -225,7 +225,7 @@ function erase(cib: Element): Element {
   };
 }
 
-/** Schemas of the 3 series only add to each other: an upgrade between them changes just the name. The counters begin anew. */
+/** Schemas of the 3 series only add to each other: an upgrade between them changes just the name. The counters restart. */
 function upgrade(cib: Element): Element {
   const present = cib.attributes['validate-with'] ?? '';
   if (present === NEWEST_SCHEMA || present === 'none') throw new CibError('schema-unchanged');

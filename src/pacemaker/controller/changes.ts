@@ -15,7 +15,7 @@ const CHANGE_DECISION = 60;
 /** A changed transient attribute. */
 const ATTRIBUTE_DECISION = 20;
 
-/** A client changed the CIB: the designated controller decides anew. */
+/** A client changed the CIB: the designated controller decides again. */
 export function hearCibChange(
   world: World,
   payload: { machine: string; configuration: boolean; client: string; by: string | null },

@@ -68,7 +68,7 @@ export function abortTransition(world: World, dc: PacemakerMachine, reason: stri
   controller.abortReason = reason;
 }
 
-/** Nothing more of the running transition is begun, and it isn't decided anew until something else happens. */
+/** Nothing more of the running transition is begun, and it isn't decided again until something else happens. */
 export function haltTransition(world: World, dc: PacemakerMachine, reason: string): void {
   const { transition } = dc.pacemaker.controller;
   if (!transition) return;

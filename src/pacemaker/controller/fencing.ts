@@ -17,7 +17,7 @@ import { departGroup } from './shutdown';
 import { advance, settleAction } from './transition';
 
 const MAX_ATTEMPTS = 10;
-/** After a fencing that the cluster didn't ask for, the designated controller decides anew so much later. */
+/** After a fencing that the cluster didn't ask for, the designated controller decides again so much later. */
 const OUTSIDE_DECISION = 1000;
 /** Exit status of a daemon that isn't to be started again. */
 const FATAL = 100;

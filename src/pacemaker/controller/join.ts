@@ -35,7 +35,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   const joining = members.filter((member) => !hasJoined(dc, member));
   if (joining.length === 0) {
     if (controller.state !== 'S_INTEGRATION') return;
-    // Who was waited for has gone again.
+    // The joining node left, so integration is over.
     setState(world, dc, 'S_POLICY_ENGINE');
     requestDecision(world, dc, PROMPT_DECISION, 'Peer Halt');
     return;
@@ -45,7 +45,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   controller.transition = null;
   const returned = !fresh && joining.every((member) => isBlank(member) && hasRestarted(dc, member));
   const source = synchronizeCib(world, dc, members);
-  // In another side's CIB the nodes of this one count as gone: all of them join anew.
+  // In another side's CIB the nodes of this one count as gone: all of them join again.
   const admitted = source.name === dc.name ? joining : members;
   addNodes(
     world,
@@ -76,7 +76,7 @@ function isBlank({ pacemaker: { controller } }: PacemakerMachine): boolean {
 
 /**
  * A node has joined when both say so. One that lost sight of the designated controller for a moment, or whose controller
- * began anew, has to join again, even if the designated controller never missed it.
+ * restarted, has to join again, even if the designated controller never missed it.
  */
 function hasJoined(dc: PacemakerMachine, { pacemaker: { nodeName, controller } }: PacemakerMachine): boolean {
   return dc.pacemaker.controller.joined.includes(nodeName) && controller.dc === dc.pacemaker.nodeName;
@@ -84,13 +84,13 @@ function hasJoined(dc: PacemakerMachine, { pacemaker: { nodeName, controller } }
 
 /**
  * Nodes become members: their states, operation histories and attributes go into the CIB. The real daemons' messages
- * arrive as chance has it; this is an order that was recorded with the first and with the last node as DC: an attribute
+ * arrive in random order; this is an order that was recorded with the first and with the last node as DC: an attribute
  * of the first other node, the histories from the last node on, the other attributes, the first one's history.
  */
 function admitAll(world: World, dc: PacemakerMachine, joining: readonly PacemakerMachine[]): void {
   for (const member of joining) welcome(world, dc, member);
-  const chance = joining.map(({ pacemaker }) => pacemaker.controller.arrival);
-  if (chance.every((arrival) => arrival !== undefined)) admitByArrival(world, dc, joining);
+  const arrivals = joining.map(({ pacemaker }) => pacemaker.controller.arrival);
+  if (arrivals.every((arrival) => arrival !== undefined)) admitByArrival(world, dc, joining);
   else admitAsUsual(world, dc, joining);
   editLiveCib(world, dc.name, (cib) =>
     joining.reduce(

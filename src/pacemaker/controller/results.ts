@@ -29,7 +29,7 @@ export function hearResult(world: World, report: OperationReport): void {
   advance(world, dc, current ? Number(action) : undefined);
 }
 
-/** A result that isn't the one that was asked for: what runs is aborted, and a decision made anew. */
+/** A result that isn't the one that was asked for: what runs is aborted, and a decision made again. */
 function hearFailure(
   world: World,
   dc: PacemakerMachine,

@@ -22,7 +22,7 @@ const LEAVE_DELAY = 20;
 /** From the controller's end to pacemakerd's. */
 const EXIT_DELAY = 170;
 const SHUTDOWN_DECISION = 20;
-/** After a peer's controller went away, the DC decides anew so much later. */
+/** After a peer's controller went away, the DC decides again so much later. */
 const DEPARTURE_DECISION = 1000;
 /** shutdown-escalation's default: a node that isn't let go by then goes without leave. */
 const ESCALATION = 20 * 60_000;

@@ -37,7 +37,7 @@ const TRIGGER_EXTRA = 1000;
 const DC_DEADTIME = 20_000;
 /** From a new peer's arrival to the offer that the designated controller makes it. */
 const INTEGRATION_DELAY = 150;
-/** A controller that began anew speaks to the fencer a while later, and to the designated controller only then. */
+/** A controller that restarted speaks to the fencer a while later, and to the designated controller only then. */
 const FENCER_DELAY = 850;
 
 const ROOT_DAEMONS: readonly PacemakerDaemon[] = ['fenced', 'execd'];

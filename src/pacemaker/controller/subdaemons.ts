@@ -135,7 +135,7 @@ function endDaemons(world: World, machine: PacemakerMachine, ended: readonly Pac
   if (!ended.includes('controld')) return;
   pacemaker.controller = newController();
   if (!ended.includes('attrd')) pacemaker.controller.respawned = true;
-  // A new controller knows of no results: the node is probed anew. Recurring operations end with who ordered them.
+  // A new controller knows of no results: the node is probed again. Recurring operations end with who ordered them.
   pacemaker.executor = { history: {}, recurring: {}, running: [], nextCall: 2 };
   cancelEvents(world, (event) => event.machine === machine.name && event.type.startsWith('pacemaker.'));
 }

@@ -101,7 +101,7 @@ export interface FenceAgent extends AgentBehaviour {
   readonly onTarget?: readonly string[];
 }
 
-/** The agents that a cluster works with; the room `agents/` supplies them. */
+/** The agents that a cluster works with; the layer `agents/` supplies them. */
 export interface Agents {
   /** What the executor runs. Of class stonith: devices that are started and watched. */
   readonly find: AgentFinder;

@@ -477,7 +477,7 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
   awaitAgent(world, machine, operation, result === null ? needs : result.again);
 }
 
-/** The interval of a recurring operation begins anew with its result. Nobody waits for one that was cancelled meanwhile. */
+/** The interval of a recurring operation restarts with its result. Nobody waits for one that was cancelled meanwhile. */
 function finishRepeat(
   world: World,
   machine: PacemakerMachine,
@@ -505,7 +505,7 @@ function finishRepeat(
   sendReport(world, machine, operation, outcome);
 }
 
-/** What changes a resource's state, or asks for it anew, doesn't wait for the repetition that is under way. */
+/** What changes a resource's state, or asks for it again, doesn't wait for the repetition that is under way. */
 function abandonRepeats(world: World, machine: PacemakerMachine, resource: string, find: AgentFinder): void {
   const { executor } = machine.pacemaker;
   for (const { callId } of plain(executor.running).filter((each) => each.resource === resource && each.repeated)) {

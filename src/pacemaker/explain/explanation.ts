@@ -103,7 +103,7 @@ export type Why =
   /** All usable nodes are banned for the same reason. */
   | { readonly is: 'banned'; readonly term: ScoreTerm; readonly ruledOut: readonly RuledOut[] }
   | { readonly is: 'failures'; readonly counts: readonly FailCountView[]; readonly ruledOut: readonly RuledOut[] }
-  /** A failure that no node can mend: a wrong configuration, a missing agent. */
+  /** A failure that no node can repair: a wrong configuration, a missing agent. */
   | { readonly is: 'hard-failure'; readonly failure: Failure | null }
   | { readonly is: 'ruled-out'; readonly ruledOut: readonly RuledOut[] }
   /** Must be with another one, which has no node. */

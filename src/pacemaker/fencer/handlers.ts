@@ -92,13 +92,13 @@ const runEnded: RunEnd = (world, machine, run, result, agents) => {
 export function configurationChanged(world: World, machineName: string): void {
   for (const machine of partition(world, machineName)) {
     const gone = refreshDevices(world, machine);
-    // All are registered anew: who answered before must answer again.
+    // All are registered again: who answered before must answer again.
     for (const device of Object.values(machine.pacemaker.fencer?.devices ?? {})) device.verified = false;
     for (const device of gone) for (const run of purgeRuns(world, machine, device)) hearPurge(world, machine, run);
   }
 }
 
-/** A node's ring is another one, or the same anew: messages go through again, and the histories of newcomers are heard. */
+/** A node's ring is another one, or the same again: messages go through again, and the histories of newcomers are heard. */
 export function fencerMeets(world: World, machineName: string): void {
   const machine = world.machines[machineName];
   if (!hasPacemaker(machine)) return;

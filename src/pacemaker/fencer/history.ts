@@ -33,7 +33,7 @@ export function tellController(world: World, machine: PacemakerMachine, record: 
 }
 
 /**
- * Fencers of a partition tell each other their histories. What somebody else led and no longer knows, since that daemon began anew,
+ * Fencers of a partition tell each other their histories. What somebody else led and no longer knows, since that daemon restarted,
  * has failed.
  */
 export function shareHistory(world: World, machineName: string): void {

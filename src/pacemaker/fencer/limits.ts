@@ -60,7 +60,7 @@ export function delayRange(device: FenceDevice, action: string, target: string):
   return { least: Math.min(least, most), most };
 }
 
-/** The delay of one run: by chance within its range, in whole seconds. */
+/** The delay of one run: random within its range, in whole seconds. */
 export function chooseDelay(world: World, device: FenceDevice, action: string, target: string): Millis {
   const { least, most } = delayRange(device, action, target);
   return most > least ? least + randomInteger(world, 0, (most - least) / SECOND - 1) * SECOND : least;

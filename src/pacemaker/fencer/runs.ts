@@ -132,9 +132,9 @@ export function beginRun(world: World, payload: { machine: string; run: number }
   const busy = plain(fencerOf(machine).runs).filter(
     (other) => other.device === run.device && other.startedAt !== null && other.number !== run.number,
   );
-  const room = device ? parallelRuns(device) : 0;
+  const limit = device ? parallelRuns(device) : 0;
   // It is looked at again when one of them has ended.
-  if (run.startedAt === null && room > 0 && busy.length >= room) return;
+  if (run.startedAt === null && limit > 0 && busy.length >= limit) return;
   run.startedAt ??= world.now;
   run.begun++;
   run.scratch = {};

@@ -1,8 +1,8 @@
 import { errorText, FileError, normalizePath, readFile, writeFile } from '../../machine/files';
 import { killProcess } from '../../machine/units';
-import { Stalled } from '../../servers/sql/errors';
+import { StalledError } from '../../servers/sql/errors';
 import { DatabaseError } from '../../servers/sql/link';
-import { StartFailure } from '../../servers/sql/server';
+import { ServerStartError } from '../../servers/sql/server';
 import { type Dialect, piecesOf } from '../../servers/sql/tokens';
 import type { Process } from '../../shell/process';
 import type { World } from '../../world/world';
@@ -14,7 +14,7 @@ const RETRY_MS = 1000;
 
 /**
  * Runs one client request against a database server, in a transaction. While the server does not answer, it retries
- * every second; after `patience` ms (default: never) it throws `Stalled`.
+ * every second; after `patience` ms (default: never) it throws `StalledError`.
  *
  * A `DatabaseError` is thrown only after the transaction has committed, so that the server's log entries or crash are
  * kept.
@@ -39,7 +39,7 @@ export async function exchange<T>(
       await pause(process, Math.min(outcome.after, patience));
       throw outcome;
     } catch (error) {
-      if (!(error instanceof Stalled) || waited >= patience) throw error;
+      if (!(error instanceof StalledError) || waited >= patience) throw error;
       await pause(process, RETRY_MS);
     }
   }
@@ -51,7 +51,7 @@ export function orRefuse<T>(work: () => T, complaint = (reason: string) => reaso
     return work();
   } catch (error) {
     if (error instanceof FileError) refuse(complaint(errorText[error.code]), status);
-    if (!(error instanceof StartFailure)) throw error;
+    if (!(error instanceof ServerStartError)) throw error;
     return refuse(complaint(error.message), status);
   }
 }

@@ -6,7 +6,7 @@ const PIECE = 16_384;
 
 /**
  * Decompresses in steps and checks the memory limit after each, because a small input can expand to gigabytes. Throws
- * fflate's errors and `MemoryExhausted`.
+ * fflate's errors and `OutOfMemoryError`.
  */
 export function inflated(stream: Gunzip | Inflate | Unzlib, bytes: Uint8Array): Uint8Array {
   const parts: { at: number; part: Uint8Array }[] = [];

@@ -1,5 +1,5 @@
 import type { Machine } from '../../world/machine';
-import { type ConfigLine, ConfigProblem, readConfigFile, sectionText } from './syntax';
+import { type ConfigLine, HttpdConfigError, readConfigFile, sectionText } from './syntax';
 
 /** Who may see what a section is about: the lines of its `Require`, or of the old `Order`/`Allow`/`Deny`. */
 export interface Access {
@@ -78,7 +78,7 @@ export interface ConfigOptions {
   readonly defines: readonly string[];
 }
 
-/** Reads a server's configuration with all that it includes. Throws ConfigProblem. */
+/** Reads a server's configuration with all that it includes. Throws HttpdConfigError. */
 export function readConfig(machine: Machine, path: string, options: ConfigOptions): HttpdConfig {
   const draft: Draft = {
     root: options.root,
@@ -186,7 +186,7 @@ function listenAddress(line: ConfigLine): { address: string; port: number } {
   const text = line.words[0] ?? '';
   const match = /^(?:\[?([^\]]*?)\]?:)?(\d+)$/.exec(text);
   const port = Number(match?.[2] ?? Number.NaN);
-  if (!match || !(port >= 1 && port <= 65_535)) throw new ConfigProblem(line, 'Port must be specified');
+  if (!match || !(port >= 1 && port <= 65_535)) throw new HttpdConfigError(line, 'Port must be specified');
   const address = match[1] ?? '*';
   return { address: address === '' ? '*' : address, port };
 }
@@ -257,7 +257,7 @@ function readSection(line: ConfigLine): Section {
   try {
     if (kind.endsWith('-match')) new RegExp(path);
   } catch (error) {
-    throw error instanceof SyntaxError ? new ConfigProblem(line, 'Regex could not be compiled') : error;
+    throw error instanceof SyntaxError ? new HttpdConfigError(line, 'Regex could not be compiled') : error;
   }
   return sectionOf(kind, path.replace(/(.)\/$/, '$1'), line.body);
 }

@@ -8,7 +8,7 @@ import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
 import { type HttpdConfig, readConfig } from './config';
 import { errorLog, logDirectory, underRoot } from './log';
-import { ConfigProblem } from './syntax';
+import { HttpdConfigError } from './syntax';
 
 const KIND = 'httpd';
 
@@ -31,7 +31,7 @@ export type HttpdStart =
   /** What it prints before it exits with status 1. */
   | { readonly kind: 'failed'; readonly text: string };
 
-/** Reads the configuration as the server would now. Throws ConfigProblem. */
+/** Reads the configuration as the server would now. Throws HttpdConfigError. */
 export function loadConfig(machine: Machine, path: string, defines: readonly string[]): HttpdConfig {
   const flavour = profileOf(machine).httpd;
   return readConfig(machine, path, { root: flavour.root, pidFile: flavour.pidFile, defines });
@@ -52,7 +52,7 @@ export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch):
     config = loadConfig(machine, launch.config, launch.defines);
     if (launch.pidFile !== undefined) config = { ...config, pidFile: launch.pidFile };
   } catch (error) {
-    if (!(error instanceof ConfigProblem)) throw error;
+    if (!(error instanceof HttpdConfigError)) throw error;
     return { kind: 'failed', text: error.text(flavour.name) };
   }
   const warning = nameWarning(machine, config);
@@ -173,7 +173,7 @@ export function stopHttpd(world: World, machine: Machine, main: number, how: 'TE
   closeServerSockets(machine, main);
 }
 
-/** Reads the configuration anew, as SIGHUP and SIGUSR1 make a server do. A wrong one ends it. */
+/** Reads the configuration again, as SIGHUP and SIGUSR1 make a server do. A wrong one ends it. */
 export function reloadHttpd(world: World, machine: Machine, main: number, path: string): boolean {
   const before = configOf(machine, main);
   const record = machine.processes[main];
@@ -182,7 +182,7 @@ export function reloadHttpd(world: World, machine: Machine, main: number, path: 
   try {
     config = { ...loadConfig(machine, path, before.defines), pidFile: before.pidFile };
   } catch (error) {
-    if (!(error instanceof ConfigProblem)) throw error;
+    if (!(error instanceof HttpdConfigError)) throw error;
     return false;
   }
   const unit = record.unit;

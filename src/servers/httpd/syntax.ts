@@ -15,7 +15,7 @@ export interface ConfigLine {
 }
 
 /** The configuration can't be used. The message is what the server says after `AH00526: Syntax error on line …`. */
-export class ConfigProblem extends Error {
+export class HttpdConfigError extends Error {
   readonly at: { readonly file: string; readonly line: number } | null;
 
   constructor(at: { readonly file: string; readonly line: number } | null, message: string) {
@@ -43,12 +43,12 @@ interface Reader extends Context {
   depth: number;
 }
 
-/** Reads a file and what it includes into lines; conditions that don't hold are left out. Throws ConfigProblem. */
+/** Reads a file and what it includes into lines; conditions that don't hold are left out. Throws HttpdConfigError. */
 export function readConfigFile(machine: Machine, path: string, context: Context): ConfigLine[] {
   const reader: Reader = { ...context, machine, loaded: new Set(['core', 'so', 'http']), depth: 0 };
   if (lookup(machine, path)?.kind !== 'file') {
     const reason = lookup(machine, path) ? 'Is a directory' : 'No such file or directory';
-    throw new ConfigProblem(null, `Could not open configuration file ${path}: ${reason}`);
+    throw new HttpdConfigError(null, `Could not open configuration file ${path}: ${reason}`);
   }
   return readText(reader, path);
 }
@@ -73,7 +73,7 @@ function readText(reader: Reader, file: string): ConfigLine[] {
     if (close) {
       const open = stack.pop();
       if (open?.line.name !== `<${(close[1] ?? '').toLowerCase()}`)
-        throw new ConfigProblem(place, `${text} without matching <${close[1]}> section`);
+        throw new HttpdConfigError(place, `${text} without matching <${close[1]}> section`);
       if (open.kept) emit(reader, stack, top, open.line);
       continue;
     }
@@ -93,13 +93,13 @@ function readText(reader: Reader, file: string): ConfigLine[] {
   const open = stack.pop();
   if (open) {
     const { name, written } = open.line;
-    throw new ConfigProblem(open.line, `${written}> was not closed.`.replace(name, name));
+    throw new HttpdConfigError(open.line, `${written}> was not closed.`.replace(name, name));
   }
   return top;
 }
 
-function unknown(place: { file: string; line: number }, written: string): ConfigProblem {
-  return new ConfigProblem(
+function unknown(place: { file: string; line: number }, written: string): HttpdConfigError {
+  return new HttpdConfigError(
     place,
     `Invalid command '${written}', perhaps misspelled or defined by a module not included in the server configuration`,
   );
@@ -119,7 +119,7 @@ function emit(
     if (line.name === 'serverroot') {
       const root = line.words[0] ?? '';
       if (lookup(reader.machine, root)?.kind !== 'directory')
-        throw new ConfigProblem(line, 'ServerRoot must be a valid directory');
+        throw new HttpdConfigError(line, 'ServerRoot must be a valid directory');
       reader.root = () => root;
     }
     if (line.name === 'loadmodule') loadModule(reader, line);
@@ -133,7 +133,7 @@ function loadModule(reader: Reader, line: ConfigLine): void {
   const name = symbol.replace(/_module$/, '');
   if (!MODULES.has(name)) {
     const full = absolute(reader, path);
-    throw new ConfigProblem(
+    throw new HttpdConfigError(
       line,
       `Cannot load ${path} into server: ${full}: cannot open shared object file: No such file or directory`,
     );
@@ -144,7 +144,7 @@ function loadModule(reader: Reader, line: ConfigLine): void {
 function checkDocumentRoot(reader: Reader, line: ConfigLine): void {
   const path = line.words[0] ?? '';
   if (lookup(reader.machine, absolute(reader, path))?.kind !== 'directory')
-    throw new ConfigProblem(line, `DocumentRoot '${path}' is not a directory, or is not readable`);
+    throw new HttpdConfigError(line, `DocumentRoot '${path}' is not a directory, or is not readable`);
 }
 
 function absolute(reader: Reader, path: string): string {
@@ -165,15 +165,15 @@ function holds(reader: Reader, line: ConfigLine): boolean {
 
 function include(reader: Reader, line: ConfigLine): ConfigLine[] {
   const pattern = absolute(reader, line.words[0] ?? '');
-  if (++reader.depth > 20) throw new ConfigProblem(line, 'Exceeded maximum include depth');
+  if (++reader.depth > 20) throw new HttpdConfigError(line, 'Exceeded maximum include depth');
   const files = matching(reader.machine, pattern);
   if (files.length === 0 && line.name === 'include') {
     if (/[*?[]/.test(pattern))
-      throw new ConfigProblem(
+      throw new HttpdConfigError(
         line,
         `No matches for the wildcard '${pattern.slice(pattern.lastIndexOf('/') + 1)}' in '${pattern.slice(0, pattern.lastIndexOf('/'))}', failing (use IncludeOptional if required)`,
       );
-    throw new ConfigProblem(line, `Could not open configuration file ${pattern}: No such file or directory`);
+    throw new HttpdConfigError(line, `Could not open configuration file ${pattern}: No such file or directory`);
   }
   const lines = files.flatMap((file) => readText(reader, file));
   reader.depth--;

@@ -1,5 +1,5 @@
 import type { World } from '../../world/world';
-import { Stalled } from '../sql/errors';
+import { StalledError } from '../sql/errors';
 import type { Result } from '../sql/table';
 import { piecesOf } from '../sql/tokens';
 import { Connection, LOST, type Login } from './connection';
@@ -26,7 +26,7 @@ function atOnce<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
-    if (!(error instanceof Stalled)) throw error;
+    if (!(error instanceof StalledError)) throw error;
     return fail(2013, LOST);
   }
 }

@@ -1,6 +1,6 @@
 import { listDirectory, look, readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
-import { StartFailure } from '../sql/server';
+import { ServerStartError } from '../sql/server';
 import { isMariadb } from './flavour';
 
 const MOST_DEPTH = 4;
@@ -49,14 +49,14 @@ function optionsIn(machine: Machine, path: string, groups: readonly string[], de
     const isHeading = line.startsWith('[');
     if (isHeading) group = /^\[(.*)\]/.exec(line)?.[1]?.trim().toLowerCase();
     if (group === undefined)
-      throw new StartFailure(
+      throw new ServerStartError(
         `error: ${isHeading ? 'Wrong group definition' : 'Found option without preceding group'} in config file: ${path} at line: ${index + 1}\n${ABORTED}`,
       );
     return isHeading || !groups.includes(group) ? [] : `--${line.replace(/\s*=\s*(["']?)(.*)\1$/, '=$2')}`;
   });
 }
 
-/** A program's arguments behind those that option files have for its groups: the last one counts. Throws StartFailure. */
+/** A program's arguments behind those that option files have for its groups: the last one counts. Throws ServerStartError. */
 export function withDefaults(
   machine: Machine,
   args: readonly string[],
@@ -66,7 +66,7 @@ export function withDefaults(
   if (args[0] === '--no-defaults') return args.slice(1);
   const [, isExtra, file] = /^--defaults-(extra-)?file=(.*)/.exec(args[0] ?? '') ?? [];
   if (file !== undefined && readFileIfThere(machine, file) === undefined)
-    throw new StartFailure(`Could not open required defaults file: ${file}\n${ABORTED}`);
+    throw new ServerStartError(`Could not open required defaults file: ${file}\n${ABORTED}`);
   const paths = file && !isExtra ? [file] : ['/etc/my.cnf', '/etc/mysql/my.cnf', file, home && `${home}/.my.cnf`];
   return [...paths.flatMap((path) => (path ? optionsIn(machine, path, groups) : [])), ...args.slice(file ? 1 : 0)];
 }
@@ -80,7 +80,7 @@ export function serverOptions(machine: Machine, args: readonly string[]): string
   return withDefaults(machine, args, groups);
 }
 
-/** What a server would start with now. Throws StartFailure. */
+/** What a server would start with now. Throws ServerStartError. */
 export function serverSettings(
   machine: Machine,
   args: readonly string[],
@@ -89,7 +89,7 @@ export function serverSettings(
     const [, given = '', value] = /^--([^=]*)(?:=(.*))?$/.exec(option) ?? [];
     const name = given.replaceAll('-', '_');
     if (!Object.hasOwn(DEFAULTS, name) && !OTHER_SETTINGS.test(name))
-      throw new StartFailure(
+      throw new ServerStartError(
         value === undefined ? `unknown option '${option}'` : `unknown variable '${option.slice(2)}'`,
       );
     return [name, value ?? 'ON'];

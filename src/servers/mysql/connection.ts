@@ -3,7 +3,7 @@ import { killProcess } from '../../machine/units';
 import { reverseLookup } from '../../network/resolve';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { DiskLost, SqlFault } from '../sql/errors';
+import { DiskLostError, SqlError } from '../sql/errors';
 import { delayOf, dial, dialSocket, type Link, peerOf } from '../sql/link';
 import { remember } from '../sql/server';
 import type { Changes, Store } from '../sql/store';
@@ -61,7 +61,7 @@ function linkTo(world: World, from: string, login: Login): Link {
   throw Object.assign(error, { after: delayOf(link) });
 }
 
-/** A client's connection. It works on drafts, and throws MysqlError; after Stalled it is as it was before. */
+/** A client's connection. It works on drafts, and throws MysqlError; after StalledError it is as it was before. */
 export class Connection {
   readonly link: Link;
   /** The server's. */
@@ -136,11 +136,11 @@ export class Connection {
       store.check();
       return work(store, server);
     } catch (error) {
-      if (error instanceof SqlFault) {
+      if (error instanceof SqlError) {
         if (error.kind === 'conflict') this.#endTransaction();
         throw errorOf(error, sql, this.flavour.product, sql ? this.state.database : 'mysql');
       }
-      if (!(error instanceof DiskLost)) throw error;
+      if (!(error instanceof DiskLostError)) throw error;
       report(
         world,
         machine,

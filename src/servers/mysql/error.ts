@@ -1,4 +1,4 @@
-import type { FaultKind, SqlFault } from '../sql/errors';
+import type { FaultKind, SqlError } from '../sql/errors';
 import { DatabaseError } from '../sql/link';
 
 const STATES: Readonly<Record<string, readonly number[]>> = {
@@ -38,7 +38,7 @@ export function fail(code: number, message: string): never {
 }
 
 export function errorOf(
-  { kind, subject, details }: SqlFault,
+  { kind, subject, details }: SqlError,
   sql: string,
   product: string,
   database: string | null,

@@ -27,7 +27,7 @@ import {
   release,
   remember,
   type Server,
-  StartFailure,
+  ServerStartError,
   serversOn,
 } from '../sql/server';
 import { type Changes, Store } from '../sql/store';
@@ -69,7 +69,7 @@ export function isEmpty(machine: Machine, datadir: string): boolean {
   );
 }
 
-/** Makes the system's databases and the first accounts. `hash`: of root's password. Throws StartFailure. */
+/** Makes the system's databases and the first accounts. `hash`: of root's password. Throws ServerStartError. */
 export function initialise(
   world: World,
   machine: Machine,
@@ -79,7 +79,7 @@ export function initialise(
 ): void {
   const obstacle = obstacleIn(machine, datadir, owner);
   if (obstacle)
-    throw new StartFailure(
+    throw new ServerStartError(
       `Can't create/write to file '${datadir}/ibdata1' (Errcode: ${ERRNO[obstacle]} "${obstacle}")`,
     );
   const store = storeOf(world, machine, { datadir, owner });
@@ -134,14 +134,15 @@ export function report(
 function openData(world: World, machine: Machine, server: MysqlServer): void {
   const { datadir, owner } = server;
   const obstacle = obstacleIn(machine, datadir, owner);
-  if (obstacle) throw new StartFailure(`Can't change dir to '${datadir}/' (Errcode: ${ERRNO[obstacle]} "${obstacle}")`);
+  if (obstacle)
+    throw new ServerStartError(`Can't change dir to '${datadir}/' (Errcode: ${ERRNO[obstacle]} "${obstacle}")`);
   if (mysqlServers(machine).some((other) => other.datadir === datadir))
-    throw new StartFailure('InnoDB: Unable to lock ./ibdata1 error: 11');
+    throw new ServerStartError('InnoDB: Unable to lock ./ibdata1 error: 11');
   const system = look(machine, `${datadir}/ibdata1`);
   if (system && !permitted(system, owner, 6))
-    throw new StartFailure("InnoDB: The innodb_system data file 'ibdata1' must be writable");
+    throw new ServerStartError("InnoDB: The innodb_system data file 'ibdata1' must be writable");
   if (!exists(machine, `${datadir}/mysql/db.ibd`))
-    throw new StartFailure("Fatal error: Can't open and lock privilege tables: Table 'mysql.db' doesn't exist");
+    throw new ServerStartError("Fatal error: Can't open and lock privilege tables: Table 'mysql.db' doesn't exist");
   onDisk(() => accountsIn(storeOf(world, machine, server)));
   if (readFileIfThere(machine, `${datadir}/ib_logfile0`) === IN_USE)
     report(world, machine, server, 'Note', 'InnoDB: Starting crash recovery.');
@@ -150,12 +151,12 @@ function openData(world: World, machine: Machine, server: MysqlServer): void {
 function openPort(world: World, machine: Machine, server: MysqlServer): void {
   const { pid, port, settings } = server;
   if (!Number.isInteger(port) || port < 0 || port > 65535)
-    throw new StartFailure(`Error while setting value '${settings.port}' to 'port'`);
+    throw new ServerStartError(`Error while setting value '${settings.port}' to 'port'`);
   for (const address of port === 0 ? [] : (settings.bind_address || '*').split(',')) {
     const obstacle = bind(world, machine, pid, address, port);
     const number = isMariadb(machine) ? `. Got error: ${ERRNO[obstacle ?? ''] ?? 2}` : '';
     if (obstacle)
-      throw new StartFailure(
+      throw new ServerStartError(
         `Can't start server: Bind on TCP/IP port${number}: ${obstacle}\nDo you already have another mysqld server running on port: ${port} ?`,
       );
     report(world, machine, server, 'Note', `Server socket created on IP: '${address === '*' ? '::' : address}'.`);
@@ -170,7 +171,7 @@ export function startMysql(world: World, machine: Machine, pid: number, args: re
   try {
     const settings = serverSettings(machine, args);
     const owner = credentialsFor(machine, starter === 'root' ? (settings.user ?? '') : starter);
-    if (!owner) throw new StartFailure('Please consult the Knowledge Base to find out how to run mysqld as root!');
+    if (!owner) throw new ServerStartError('Please consult the Knowledge Base to find out how to run mysqld as root!');
     const given = normalizePath(settings.datadir);
     const datadir = exists(machine, given) ? realPath(machine, given) : given;
     const pidFile = normalizePath(settings.pid_file ?? `${machine.hostname.split('.')[0]}.pid`, datadir);
@@ -194,7 +195,7 @@ export function startMysql(world: World, machine: Machine, pid: number, args: re
     openData(world, machine, server);
     openPort(world, machine, server);
     const obstacle = obstacleIn(machine, parentPath(pidFile), owner);
-    if (obstacle) throw new StartFailure(`Can't start server: can't create PID file: ${obstacle}`);
+    if (obstacle) throw new ServerStartError(`Can't start server: can't create PID file: ${obstacle}`);
     const sockets = [
       bindSocket(world, machine, socket, owner, (reason) => `Can't start server : Bind on unix socket: ${reason}`),
     ];
@@ -210,7 +211,7 @@ export function startMysql(world: World, machine: Machine, pid: number, args: re
     );
     return null;
   } catch (error) {
-    if (!(error instanceof StartFailure) && !(error instanceof FileError)) throw error;
+    if (!(error instanceof ServerStartError) && !(error instanceof FileError)) throw error;
     closeSocketsOf(machine, pid);
     return report(world, machine, logger, 'ERROR', `${error.message}\nAborting`);
   }

@@ -4,7 +4,7 @@ import type { ServiceBehaviour } from '../../machine/service';
 import { closeSockets } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { StartFailure, tellUnitServer } from '../sql/server';
+import { ServerStartError, tellUnitServer } from '../sql/server';
 import { serverSettings } from './config';
 import { flavourOf, isMariadb } from './flavour';
 import { initialise, isEmpty, isInitialised, shutDown, startMysql } from './server';
@@ -27,14 +27,14 @@ function prepare(world: World, machine: Machine, args: readonly string[]): boole
     const owner = credentialsFor(machine, 'mysql');
     if (!owner || isInitialised(machine, datadir)) return true;
     if (!isEmpty(machine, datadir))
-      throw new StartFailure(
+      throw new ServerStartError(
         `Database ${product} is not initialized, but the directory ${datadir} is not empty, so initialization cannot be done.`,
       );
     say(`Initializing ${product} database`);
     initialise(world, machine, datadir, owner);
     return true;
   } catch (error) {
-    if (!(error instanceof StartFailure)) throw error;
+    if (!(error instanceof ServerStartError)) throw error;
     say(error.message);
     return false;
   }

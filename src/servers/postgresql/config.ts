@@ -1,7 +1,7 @@
 import { readFileIfThere } from '../../machine/files';
 import { inPrefix, isAddress, parseCidr, prefixOfNetmask } from '../../network/addresses';
 import type { Machine } from '../../world/machine';
-import { StartFailure } from '../sql/server';
+import { ServerStartError } from '../sql/server';
 import { SOCKET_DIRECTORY } from './paths';
 
 export const DEFAULTS: Readonly<Record<string, string>> = {
@@ -24,7 +24,7 @@ const OTHER_SETTINGS =
 export const isSetting = (name: string) => Object.hasOwn(DEFAULTS, name) || OTHER_SETTINGS.test(name);
 export const itemsOf = (list = '') => list.match(/[^\s,]+/g) ?? [];
 
-/** Throws StartFailure. */
+/** Throws ServerStartError. */
 export function readSettings(machine: Machine, path: string): Record<string, string> {
   const settings = (readFileIfThere(machine, path) ?? '').split('\n').flatMap((line, at) => {
     if (/^\s*(#|$)/.test(line)) return [];
@@ -36,7 +36,7 @@ export function readSettings(machine: Machine, path: string): Record<string, str
       value === undefined || rest !== ''
         ? `syntax error ${where}, near ${rest ? `token "${rest}"` : 'end of line'}`
         : !isSetting(name.toLowerCase()) && `unrecognized configuration parameter "${name}" ${where}`;
-    if (problem) throw new StartFailure(`LOG:  ${problem}\nFATAL:  configuration file "${path}" contains errors`);
+    if (problem) throw new ServerStartError(`LOG:  ${problem}\nFATAL:  configuration file "${path}" contains errors`);
     return [[name.toLowerCase(), value]];
   });
   return Object.fromEntries(settings);
@@ -53,10 +53,10 @@ export interface Rule {
 
 export const isMethod = (name: string) => /^(trust|reject|peer|ident|md5|password|scram-sha-256)$/.test(name);
 
-/** Throws StartFailure. */
+/** Throws ServerStartError. */
 export function readRules(machine: Machine, path: string): Rule[] {
   const refuse = (problem: string) => {
-    throw new StartFailure(`LOG:  ${problem}\nFATAL:  could not load pg_hba.conf`);
+    throw new ServerStartError(`LOG:  ${problem}\nFATAL:  could not load pg_hba.conf`);
   };
   const text =
     readFileIfThere(machine, path) ?? refuse(`could not open configuration file "${path}": No such file or directory`);

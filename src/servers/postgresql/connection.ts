@@ -3,7 +3,7 @@ import { killProcess } from '../../machine/units';
 import { reverseLookup } from '../../network/resolve';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { DiskLost, SqlFault } from '../sql/errors';
+import { DiskLostError, SqlError } from '../sql/errors';
 import { delayOf, dial, dialSocket, type Link, type NoLink, peerOf } from '../sql/link';
 import type { Changes, Store } from '../sql/store';
 import type { Result } from '../sql/table';
@@ -91,7 +91,7 @@ function objection(
     : `permission denied for database "${database}"\nDETAIL:  User does not have CONNECT privilege.`;
 }
 
-/** A client's connection. It works on drafts, and throws PostgresError; after Stalled it is as it was before. */
+/** A client's connection. It works on drafts, and throws PostgresError; after StalledError it is as it was before. */
 export class Connection {
   state: SessionState;
   readonly isSuperuser: boolean;
@@ -151,8 +151,8 @@ export class Connection {
       store.check();
       return work(store, peer.server);
     } catch (error) {
-      if (error instanceof SqlFault) throw errorOf(error, sql);
-      if (!(error instanceof DiskLost)) throw error;
+      if (error instanceof SqlError) throw errorOf(error, sql);
+      if (!(error instanceof DiskLostError)) throw error;
       const panic = 'PANIC:  could not fdatasync log file: Input/output error';
       report(world, peer.machine, peer.server, panic);
       killProcess(world, peer.machine.name, peer.server.pid, 'ABRT');

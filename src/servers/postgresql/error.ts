@@ -1,4 +1,4 @@
-import type { FaultKind, SqlFault } from '../sql/errors';
+import type { FaultKind, SqlError } from '../sql/errors';
 import { DatabaseError } from '../sql/link';
 
 /** Its message is all that libpq would print. */
@@ -22,7 +22,7 @@ function pointer(sql: string, at: number): string {
   return `\n${head}${sql.split('\n')[before.length - 1]}\n${' '.repeat(head.length + (before.at(-1)?.length ?? 0))}^`;
 }
 
-export function errorOf({ kind, subject, details }: SqlFault, sql: string): PostgresError {
+export function errorOf({ kind, subject, details }: SqlError, sql: string): PostgresError {
   const { at, table, type = '', columns = [], values = [] } = details;
   const key = `\nDETAIL:  Key (${columns.join(', ')})=(${values.join(', ')})`;
   const row = `\nDETAIL:  Failing row contains (${values.join(', ')}).`;

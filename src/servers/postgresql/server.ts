@@ -16,7 +16,7 @@ import {
   release,
   remember,
   type Server,
-  StartFailure,
+  ServerStartError,
   serversOn,
 } from '../sql/server';
 import { type Changes, Store } from '../sql/store';
@@ -80,7 +80,7 @@ export function report(
 }
 
 function fatal(text: string): never {
-  throw new StartFailure(`FATAL:  ${text}`);
+  throw new ServerStartError(`FATAL:  ${text}`);
 }
 
 /** `-p 5433 -c name=value --name=value`. */
@@ -97,7 +97,7 @@ function overridesOf(options: string): Record<string, string> {
 function configuration(machine: Machine, directory: string, overrides: Postmaster['overrides']) {
   const config_file = overrides.config_file ?? `${directory}/postgresql.conf`;
   if (!exists(machine, config_file))
-    throw new StartFailure(
+    throw new ServerStartError(
       `postgres: could not access the server configuration file "${config_file}": No such file or directory`,
     );
   const given = {
@@ -187,7 +187,7 @@ export function startPostgres(
     output += report(world, machine, { pid, owner, log }, text);
   };
   try {
-    if (uid === 0) throw new StartFailure('"root" execution of the PostgreSQL server is not permitted.');
+    if (uid === 0) throw new ServerStartError('"root" execution of the PostgreSQL server is not permitted.');
     const overrides = overridesOf(launch.options);
     const { settings, datadir, rules } = configuration(machine, launch.datadir, overrides);
     checkDirectory(machine, datadir, owner);
@@ -229,7 +229,7 @@ export function startPostgres(
     say('LOG:  database system is ready to accept connections');
     return { isUp: true, output };
   } catch (error) {
-    if (!(error instanceof StartFailure)) throw error;
+    if (!(error instanceof ServerStartError)) throw error;
     closeSocketsOf(machine, pid);
     say(error.message);
     return { isUp: false, output };
@@ -267,7 +267,7 @@ export function reload(world: World, machine: Machine, server: Postmaster): void
     }
     remember(machine, 'postgres', { ...server, settings, rules });
   } catch (error) {
-    if (!(error instanceof StartFailure)) throw error;
+    if (!(error instanceof ServerStartError)) throw error;
     say(error.message.replace('FATAL', 'LOG'));
   }
 }

@@ -121,7 +121,7 @@ export function clientIsSilent(world: World, machine: QnetdMachine, name: string
   dismiss(world, machine, name);
 }
 
-/** Votes anew in a cluster. With lms the nodes wait a while when their partitions aren't clear. */
+/** Votes again in a cluster. With lms the nodes wait a while when their partitions aren't clear. */
 function decide(world: World, machine: QnetdMachine, cluster: string): void {
   const voters = machine.qnetd.clients.filter((client) => client.cluster === cluster);
   const [first] = voters;

@@ -26,7 +26,7 @@ import {
 import { heuristicsEnded, heuristicsTimedOut } from './heuristics';
 import { hasQdevice, QDEVICE_UNIT, type QdeviceMachine } from './machine';
 import { checkClients, clientIsSilent, closeAll, hasQnetd, QNETD_UNIT, type QnetdMachine, settle } from './server';
-import { deviceSettings, UnusableDevice } from './settings';
+import { deviceSettings, UnusableDeviceError } from './settings';
 import { CLIENT_STORE, openStore, SERVER_STORE } from './store';
 
 const FAIL_MS = 15;
@@ -45,7 +45,7 @@ const qdevice: ServiceBehaviour = {
       settings = deviceSettings(machine.corosync.settings, /net_test_algorithm_enabled=on/.test(command));
       if (settings.tls !== 'off') openStore(machine, CLIENT_STORE, { uid: 0, gid: 0, groups: [0] });
     } catch (error) {
-      if (error instanceof UnusableDevice) return refuse(error.message);
+      if (error instanceof UnusableDeviceError) return refuse(error.message);
       if (error instanceof FileError) return refuse(NO_STORE);
       throw error;
     }

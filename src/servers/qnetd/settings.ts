@@ -10,36 +10,38 @@ const HEARTBEAT = { least: 1000, most: 120_000 } as const;
 const CONNECT = { least: 1000, most: 120_000 } as const;
 
 /** A configuration that the daemon refuses, in its words. */
-export class UnusableDevice extends Error {
-  override readonly name = 'UnusableDevice';
+export class UnusableDeviceError extends Error {
+  override readonly name = 'UnusableDeviceError';
 }
 
 const isOn = (text: string | undefined) => text === undefined || ['on', 'yes', '1'].includes(text);
 
-/** Throws UnusableDevice. `forced` turns on the algorithm for developers. */
+/** Throws UnusableDeviceError. `forced` turns on the algorithm for developers. */
 export function deviceSettings(corosync: CorosyncSettings, forced: boolean): QdeviceSettings {
   const { device } = corosync.quorum;
-  if (device === null) throw new UnusableDevice("Can't read quorum.device.model cmap key.");
-  if (device.model !== 'net') throw new UnusableDevice(`Configured device model ${device.model} is not supported.`);
+  if (device === null) throw new UnusableDeviceError("Can't read quorum.device.model cmap key.");
+  if (device.model !== 'net')
+    throw new UnusableDeviceError(`Configured device model ${device.model} is not supported.`);
   const { settings } = device;
   const { tls = 'on', host, algorithm = 'ffsplit' } = settings;
   if (tls !== 'on' && tls !== 'off' && tls !== 'required')
-    throw new UnusableDevice('quorum.device.net.tls value is not valid.');
+    throw new UnusableDeviceError('quorum.device.net.tls value is not valid.');
   if (host === undefined)
-    throw new UnusableDevice('Qdevice net daemon address is not defined (quorum.device.net.host)');
+    throw new UnusableDeviceError('Qdevice net daemon address is not defined (quorum.device.net.host)');
   const port = Number(settings.port ?? PORT);
-  if (!(port >= 1 && port <= 65535)) throw new UnusableDevice('quorum.device.net.port must be in range 1-65535');
-  if (corosync.clusterName === '') throw new UnusableDevice('Cluster name (totem.cluster_name) has to be defined.');
-  if (!ALGORITHMS.includes(algorithm)) throw new UnusableDevice(`Unknown decision algorithm ${algorithm}`);
+  if (!(port >= 1 && port <= 65535)) throw new UnusableDeviceError('quorum.device.net.port must be in range 1-65535');
+  if (corosync.clusterName === '')
+    throw new UnusableDeviceError('Cluster name (totem.cluster_name) has to be defined.');
+  if (!ALGORITHMS.includes(algorithm)) throw new UnusableDeviceError(`Unknown decision algorithm ${algorithm}`);
   if (algorithm === 'test' && !forced)
-    throw new UnusableDevice(
+    throw new UnusableDeviceError(
       'Test algorithm is not enabled. You can force enable it by passing -S net_test_algorithm_enabled=on to corosync-qdevice command',
     );
   const timeout = device.timeout ?? 10_000;
   const heartbeat = Math.round(Math.min(HEARTBEAT.most, Math.max(HEARTBEAT.least, timeout * SHARE)));
   const connectTimeout = Number(settings.connect_timeout ?? heartbeat);
   if (!(connectTimeout >= CONNECT.least && connectTimeout <= CONNECT.most))
-    throw new UnusableDevice(`connect_timeout must be valid number in range <${CONNECT.least},${CONNECT.most}>`);
+    throw new UnusableDeviceError(`connect_timeout must be valid number in range <${CONNECT.least},${CONNECT.most}>`);
   return {
     clusterName: corosync.clusterName,
     host,
@@ -68,11 +70,12 @@ function heuristicsSettings(
   );
   const mode = given.get('mode') ?? 'off';
   if (mode === 'off') return null;
-  if (mode !== 'on' && mode !== 'sync') throw new UnusableDevice('quorum.device.heuristics.mode value is not valid.');
+  if (mode !== 'on' && mode !== 'sync')
+    throw new UnusableDeviceError('quorum.device.heuristics.mode value is not valid.');
   const time = (key: string, usual: number, most: number) => {
     const value = Number(given.get(key) ?? usual);
     if (value >= 1000 && value <= most) return value;
-    throw new UnusableDevice(`heuristics.${key} must be valid number in range <1000,${most}>`);
+    throw new UnusableDeviceError(`heuristics.${key} must be valid number in range <1000,${most}>`);
   };
   const commands = [...given].flatMap(([key, value]) =>
     /^exec_./.test(key) ? [[key.slice('exec_'.length), value]] : [],
@@ -90,5 +93,5 @@ function heuristicsSettings(
 function tieBreaker({ nodes }: CorosyncSettings, text: string): QdeviceSettings['tieBreaker'] {
   if (text === 'lowest' || text === 'highest') return text;
   if (nodes.some(({ nodeId }) => String(nodeId) === text)) return Number(text);
-  throw new UnusableDevice('tie_breaker must be lowest|highest|valid_node_id');
+  throw new UnusableDeviceError('tie_breaker must be lowest|highest|valid_node_id');
 }

@@ -42,7 +42,7 @@ export interface FaultDetails {
   row?: number;
 }
 
-export class SqlFault extends Error {
+export class SqlError extends Error {
   constructor(
     readonly kind: FaultKind,
     /** The name or word that it is about. */
@@ -54,11 +54,11 @@ export class SqlFault extends Error {
 }
 
 export function fault(kind: FaultKind, subject?: string, details?: FaultDetails): never {
-  throw new SqlFault(kind, subject, details);
+  throw new SqlError(kind, subject, details);
 }
 
 /** No answer comes for now: the disk, the network or the server's process stands still. */
-export class Stalled extends Error {}
+export class StalledError extends Error {}
 
 /** The file system has given up under the server. */
-export class DiskLost extends Error {}
+export class DiskLostError extends Error {}

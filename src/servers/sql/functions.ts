@@ -90,7 +90,7 @@ function trimmed(text: string, letters: string, sides: string): string {
 /** What the servers have and SQLite hasn't, or has with another meaning. Names with a blank are for translations only. */
 export function functionsOf({ store: { world, machine }, dialect, functions }: Scope): Record<string, SqlFunction> {
   const clock = clockOf(world, machine);
-  const chance = () => randomWord(world) / 2 ** 32;
+  const randomFraction = () => randomWord(world) / 2 ** 32;
   const parts = Object.entries(PARTS).map(([name, place]) => [name, onTexts((text) => Number(text.slice(...place)))]);
   const own: Record<string, SqlFunction> =
     dialect === 'mysql'
@@ -110,14 +110,14 @@ export function functionsOf({ store: { world, machine }, dialect, functions }: S
               ),
             ),
           ),
-          rand: chance,
+          rand: randomFraction,
           uuid: () => randomUuid(world),
           concat: onTexts((...texts) => texts.join('')),
           length: onTexts(byteLength),
         }
       : {
           now: () => `${clock.text}${`.${clock.millis}`.replace(/\.?0+$/, '')}${clock.hours}`,
-          random: chance,
+          random: randomFraction,
           gen_random_uuid: () => randomUuid(world),
           // SQLite's spare operator stands for the LIKE that minds case.
           regexp: onTexts((pattern, text) => Number(isLike(text, pattern))),

@@ -5,7 +5,7 @@ import { lookup } from '../../network/resolve';
 import { listenerAt } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { Stalled } from './errors';
+import { StalledError } from './errors';
 import { type Server, serversOn } from './server';
 import type { Dialect } from './tokens';
 
@@ -54,14 +54,14 @@ export function dial(world: World, from: string, kind: Dialect, host: string, po
   return { kind, from, machine: machine.name, boot: machine.boot, pid, address, source: way.source };
 }
 
-/** The other end. Undefined: the connection is reset. Throws Stalled while nobody answers, as after a pulled plug. */
+/** The other end. Undefined: the connection is reset. Throws StalledError while nobody answers, as after a pulled plug. */
 export function peerOf<S extends Server>(world: World, link: Link): { machine: Machine; server: S } | undefined {
   const machine = world.machines[link.machine];
   const server = machine?.boot === link.boot && serversOn<S>(machine, link.kind).find(({ pid }) => pid === link.pid);
   if (machine?.power === 'running' && !server) return undefined;
   const way = link.address === undefined ? undefined : reach(world, link.from, link.address);
-  if (way && way.kind !== 'connected') throw new Stalled();
+  if (way && way.kind !== 'connected') throw new StalledError();
   if (!machine || !server || (way && way.machine !== link.machine)) return undefined;
-  if (machine.processes[link.pid]?.state === 'T') throw new Stalled();
+  if (machine.processes[link.pid]?.state === 'T') throw new StalledError();
   return { machine, server };
 }

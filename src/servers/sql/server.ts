@@ -19,7 +19,7 @@ import { resolveHost } from '../../network/resolve';
 import { closeSocketsOf, listen } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { DiskLost, SqlFault, Stalled } from './errors';
+import { DiskLostError, SqlError, StalledError } from './errors';
 import type { Dialect } from './tokens';
 
 /** What a database server's main process keeps in its memory. */
@@ -38,7 +38,7 @@ export interface Server {
 }
 
 /** A server doesn't come up: what it logs before it exits. */
-export class StartFailure extends Error {}
+export class ServerStartError extends Error {}
 
 export function serversOn<S extends Server>(machine: Machine, kind: Dialect): S[] {
   return Object.values(plain(peek(machine, 'processes'))).flatMap(({ daemon }) =>
@@ -86,13 +86,13 @@ export function bindSocket(
   complaint: (reason: string) => string,
 ): string {
   const obstacle = obstacleIn(machine, parentPath(path), { uid, gid, groups });
-  if (obstacle) throw new StartFailure(complaint(obstacle));
+  if (obstacle) throw new ServerStartError(complaint(obstacle));
   const real = realPath(machine, path);
   const isTaken = [...serversOn(machine, 'mysql'), ...serversOn(machine, 'postgres')].some(({ sockets }) =>
     sockets.includes(real),
   );
   if (isTaken || (look(machine, real)?.kind ?? 'socket') !== 'socket')
-    throw new StartFailure(complaint('Address already in use'));
+    throw new ServerStartError(complaint('Address already in use'));
   const time = world.epoch + world.now;
   removeFileIfThere(machine, real, time);
   placeInode(machine, real, { kind: 'socket', major: 0, minor: 0, mode: 0o777, uid, gid, mtime: time }, { time });
@@ -154,9 +154,10 @@ export function onDisk(work: () => void): void {
   try {
     work();
   } catch (error) {
-    if (error instanceof Stalled || error instanceof DiskLost) throw new StartFailure('Input/output error');
-    if (!(error instanceof SqlFault)) throw error;
-    throw new StartFailure(
+    if (error instanceof StalledError || error instanceof DiskLostError)
+      throw new ServerStartError('Input/output error');
+    if (!(error instanceof SqlError)) throw error;
+    throw new ServerStartError(
       error.kind === 'full'
         ? 'No space left on device'
         : `could not ${error.kind === 'unreadable' ? 'read' : 'write'} '${error.subject}'`,

@@ -147,7 +147,7 @@ export class Scratch {
     withText(name, (text) => c('create_function', this.#handle, text, -1, UTF8, index, address.invoke, 0, 0));
   }
 
-  /** Runs the first statement of a text, with `?` standing for `parameter`. Throws SqliteError and SqlFault. */
+  /** Runs the first statement of a text, with `?` standing for `parameter`. Throws SqliteError and SqlError. */
   run(sql: string, parameter?: string): Rows {
     const prepared = withText(sql, (text, length) => c('prepare_v2', this.#handle, text, length, address.out, 0));
     if (prepared !== 0) this.#fail(prepared, sql);

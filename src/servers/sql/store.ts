@@ -17,7 +17,7 @@ import { isCutOff, writeBack } from '../../storage/cache';
 import { charactersLeft, spaceLeft } from '../../storage/space';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { DiskLost, fault, Stalled } from './errors';
+import { DiskLostError, fault, StalledError } from './errors';
 import { fileOf, type Table, tableIn } from './table';
 
 /** Files that a transaction has changed and nobody else sees yet, each with what it held before. Undefined: no file. */
@@ -133,7 +133,7 @@ export class Store {
       const place = look(machine, before && after ? path : parentPath(path), { as: this.owner });
       if (!place || !permitted(place, this.owner, 2)) fault('unwritable', name);
       growth += (after?.length ?? 0) - (before?.length ?? 0);
-      if (growth > 0 && growth + BLOCK > this.#room()) fault('full', name);
+      if (growth > 0 && growth + BLOCK > this.#freeSpace()) fault('full', name);
     }
     if (changes.length === 0) return;
     this.#synced(() => {
@@ -143,7 +143,7 @@ export class Store {
     });
   }
 
-  #room(): number {
+  #freeSpace(): number {
     const machine = plain(this.machine);
     return Math.min(charactersLeft(machine), spaceLeft(machine, this.root) ?? Number.POSITIVE_INFINITY);
   }
@@ -166,8 +166,8 @@ export class Store {
     const site = this.#site();
     if (!site) return;
     const volume = this.machine.volumes?.[site.device];
-    if (volume?.failure) throw new DiskLost();
-    if (isCutOff(site) || volume?.nfs?.holds === 'lookup') throw new Stalled();
+    if (volume?.failure) throw new DiskLostError();
+    if (isCutOff(site) || volume?.nfs?.holds === 'lookup') throw new StalledError();
   }
 
   #synced(change: () => void): void {
@@ -179,6 +179,6 @@ export class Store {
     }
     const site = this.#site();
     const failure = site && writeBack(site);
-    if (failure) throw failure === 'blocked' ? new Stalled() : new DiskLost();
+    if (failure) throw failure === 'blocked' ? new StalledError() : new DiskLostError();
   }
 }

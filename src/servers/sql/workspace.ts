@@ -1,4 +1,4 @@
-import { fault, SqlFault } from './errors';
+import { fault, SqlError } from './errors';
 import { functionsOf } from './functions';
 import { type Opened, openTable, type Scope } from './scope';
 import { type Rows, Scratch, SqliteError, type Value } from './sqlite';
@@ -231,7 +231,7 @@ export class Workspace {
       );
       this.scope.store.put(folder, { ...table, rows: String(rows[0]?.[0]) });
     } catch (error) {
-      throw error instanceof SqlFault && error.kind === 'full' ? new SqlFault('full', table.name) : error;
+      throw error instanceof SqlError && error.kind === 'full' ? new SqlError('full', table.name) : error;
     }
   }
 

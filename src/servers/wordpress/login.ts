@@ -26,7 +26,7 @@ export function login(site: Site): HttpResponse {
   let mistake: string | null = null;
   if (site.request.method === 'POST') {
     const [user] = site.select('SELECT * FROM wp_users WHERE user_login = ? OR user_email = ?', name, name);
-    // A forgotten password is set anew with SQL's MD5().
+    // A forgotten password is set again with SQL's MD5().
     if (user?.user_pass && (user.user_pass === md5(password) || matchesHash(password, user.user_pass)))
       return leave('/wp-admin/', cookieOf(site, user));
     mistake = user

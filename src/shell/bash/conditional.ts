@@ -58,13 +58,13 @@ export async function runTest(shell: Shell, expression: TestExpression): Promise
   try {
     return (await evaluateTest(shell, expression)) ? 0 : 1;
   } catch (error) {
-    if (!(error instanceof TestProblem)) throw error;
+    if (!(error instanceof TestError)) throw error;
     if (error.message !== '') await shell.error(error.message);
     return error.status;
   }
 }
 
-class TestProblem extends Error {
+class TestError extends Error {
   constructor(
     message: string,
     readonly status: number,
@@ -131,7 +131,7 @@ async function evaluateBinary(shell: Shell, node: Extract<TestExpression, { type
       try {
         return compareNumbers(node.operator, shell.evaluate(left), shell.evaluate(right));
       } catch (error) {
-        if (error instanceof ExpansionError && !error.fatal) throw new TestProblem(`[[: ${error.message}`, 1);
+        if (error instanceof ExpansionError && !error.fatal) throw new TestError(`[[: ${error.message}`, 1);
         throw error;
       }
     }
@@ -170,7 +170,7 @@ async function matchRegExp(shell: Shell, text: string, source: string): Promise<
     regExp = new RegExp(translated, shell.shopts.has('nocasematch') ? 'is' : 's');
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    throw new TestProblem('', 2);
+    throw new TestError('', 2);
   }
   await trace(shell, `${text} =~ ${source}`);
   const match = regExp.exec(text);

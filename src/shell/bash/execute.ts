@@ -1,9 +1,9 @@
 import type { AndOr, CommandNode, CompoundList, PipelineNode, Statement } from 'unbash';
-import { Interrupted } from '../../kernel/tasks';
+import { InterruptedError } from '../../kernel/tasks';
 import { boundProcess } from '../bound';
 import type { ProcessGroup } from '../group';
 import type { OpenFile } from '../openfile';
-import { ProcessEnded } from '../process';
+import { ProcessEndedError } from '../process';
 import type { RunningProcess } from '../running';
 import { signalNumbers } from '../signals';
 import { Discard, ExpansionError, INTERRUPT, LoopJump, ReturnJump, ShellExit } from './errors';
@@ -234,11 +234,11 @@ async function endGuard(shell: Shell, body: () => Promise<void>): Promise<void> 
     await guarded(shell, body);
   } catch (error) {
     if (error instanceof ShellExit) shell.status = error.status;
-    else if (error instanceof Interrupted && error.reason === INTERRUPT) {
+    else if (error instanceof InterruptedError && error.reason === INTERRUPT) {
       const signal = shell.traps.fatal ?? 'INT';
       shell.status = 128 + signalNumbers[signal];
       shell.running.endedBy = signal;
-    } else if (error instanceof ProcessEnded && !shell.running.ending) shell.status = error.status;
+    } else if (error instanceof ProcessEndedError && !shell.running.ending) shell.status = error.status;
     else throw error;
   }
 }

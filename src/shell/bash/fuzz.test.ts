@@ -148,7 +148,7 @@ const samples = [
 ];
 
 describe('any command line', () => {
-  it('of random pieces ends with an exit status, never with a bug of ours', async () => {
+  it('of random pieces ends with an exit status, never with an internal error', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(pieces, { maxLength: 14 }), async (parts) => {
         const status = await statusOf(parts.join(' '));
@@ -159,7 +159,7 @@ describe('any command line', () => {
     );
   }, 60_000);
 
-  it('mutated from a good one ends with an exit status, never with a bug of ours', async () => {
+  it('mutated from a good one ends with an exit status, never with an internal error', async () => {
     const mutation = fc.tuple(
       fc.constantFrom(...samples),
       fc.nat(60),

@@ -1,4 +1,4 @@
-import { Interrupted } from '../../kernel/tasks';
+import { InterruptedError } from '../../kernel/tasks';
 import { FileError, readFileIfThere, writeFile } from '../../machine/files';
 import type { World } from '../../world/world';
 import { BoundInput } from '../bound';
@@ -105,7 +105,7 @@ async function interruptible(shell: Shell, body: () => Promise<boolean>): Promis
   try {
     return await body();
   } catch (error) {
-    const isInterrupt = error instanceof Interrupted && error.reason === INTERRUPT;
+    const isInterrupt = error instanceof InterruptedError && error.reason === INTERRUPT;
     if (!isInterrupt && !isExhaustion(error)) throw error;
     shell.interrupted = false;
     shell.status = isInterrupt ? 130 : 1;

@@ -35,7 +35,7 @@ interface CommandLine {
 }
 
 /** What is wrong with bash's command line: printed after its name, status 2. */
-class UsageProblem extends Error {}
+class UsageError extends Error {}
 
 function parseCommandLine(argv: readonly string[]): CommandLine {
   const line: CommandLine = {
@@ -77,7 +77,7 @@ function parseCommandLine(argv: readonly string[]): CommandLine {
   }
   const rest = argv.slice(i);
   if (wantsCommand) {
-    if (rest[0] === undefined) throw new UsageProblem('-c: option requires an argument');
+    if (rest[0] === undefined) throw new UsageError('-c: option requires an argument');
     line.command = rest[0];
     line.args = rest.slice(1);
   } else if (rest[0] !== undefined && !line.stdin) {
@@ -111,7 +111,7 @@ function longOption(line: CommandLine, arg: string, next: string | undefined): n
       line.noRc = next === undefined;
       return 1;
     default:
-      throw new UsageProblem(`${arg}: invalid option`);
+      throw new UsageError(`${arg}: invalid option`);
   }
 }
 
@@ -145,7 +145,7 @@ export async function bash(process: Process): Promise<number> {
   try {
     line = parseCommandLine(process.argv);
   } catch (error) {
-    if (!(error instanceof UsageProblem)) throw error;
+    if (!(error instanceof UsageError)) throw error;
     await process.stderr.write(`${zeroth}: ${error.message}\n`);
     return 2;
   }

@@ -42,7 +42,7 @@ export async function applyRedirects(shell: Shell, redirects: readonly Redirecti
   } catch (error) {
     // The message goes where stderr pointed to before.
     restore();
-    if (!(error instanceof RedirectProblem)) throw error;
+    if (!(error instanceof RedirectError)) throw error;
     await shell.error(error.message);
     throw new RedirectFailure(1);
   }
@@ -54,13 +54,13 @@ export async function applyForGood(shell: Shell, redirects: readonly Redirection
   try {
     for (const redirect of redirects) await applyOne(shell, redirect, () => {});
   } catch (error) {
-    if (!(error instanceof RedirectProblem)) throw error;
+    if (!(error instanceof RedirectError)) throw error;
     await shell.error(error.message);
     throw new RedirectFailure(1);
   }
 }
 
-class RedirectProblem extends Error {}
+class RedirectError extends Error {}
 
 async function applyOne(shell: Shell, redirect: Redirection, save: (fd: number) => void): Promise<void> {
   if (redirect.type === 'HereDoc' || redirect.type === 'HereString') {
@@ -143,10 +143,10 @@ async function expandTarget(shell: Shell, redirect: Redirect): Promise<string> {
   try {
     words = await expandWords(shell, [word]);
   } catch (error) {
-    if (error instanceof NoMatchError) throw new RedirectProblem(error.message);
+    if (error instanceof NoMatchError) throw new RedirectError(error.message);
     throw error;
   }
-  if (words.length !== 1) throw new RedirectProblem(`${word.text}: ambiguous redirect`);
+  if (words.length !== 1) throw new RedirectError(`${word.text}: ambiguous redirect`);
   return words[0] as string;
 }
 
@@ -168,14 +168,14 @@ function modeOf(shell: Shell, operator: Redirect['operator']): OpenMode {
 
 async function openTarget(shell: Shell, path: string, mode: OpenMode): Promise<OpenFile> {
   const connection = await connectionAt(shell.process, path);
-  if (typeof connection === 'string') throw new RedirectProblem(`${path}: ${connection}`);
+  if (typeof connection === 'string') throw new RedirectError(`${path}: ${connection}`);
   if (connection) return connection;
   try {
     return await openPath(shell.process, path, mode);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    if (error.code === 'EEXIST') throw new RedirectProblem(`${path}: cannot overwrite existing file`);
-    throw new RedirectProblem(`${path}: ${error.text}`);
+    if (error.code === 'EEXIST') throw new RedirectError(`${path}: cannot overwrite existing file`);
+    throw new RedirectError(`${path}: ${error.text}`);
   }
 }
 
@@ -194,10 +194,10 @@ async function duplicate(shell: Shell, redirect: Redirect, target: string, save:
     return;
   }
   const match = /^(\d+)(-?)$/.exec(target);
-  if (!match) throw new RedirectProblem(`${redirect.target?.text ?? target}: ambiguous redirect`);
+  if (!match) throw new RedirectError(`${redirect.target?.text ?? target}: ambiguous redirect`);
   const from = Number(match[1]);
   const file = running.fds.get(from);
-  if (!file) throw new RedirectProblem(`${target}: Bad file descriptor`);
+  if (!file) throw new RedirectError(`${target}: Bad file descriptor`);
   const fd = await descriptorOf(shell, redirect.descriptor, fallback, save);
   running.setFd(fd, file);
   if (match[2] && from !== fd) {

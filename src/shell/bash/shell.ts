@@ -8,7 +8,7 @@ import type {
   Word,
 } from 'unbash';
 import { randomInteger, randomWord } from '../../kernel/random';
-import { Interrupted } from '../../kernel/tasks';
+import { InterruptedError } from '../../kernel/tasks';
 import { BoundOutput, type BoundProcess } from '../bound';
 import { findAccount } from '../login';
 import { Heap, sizeOf } from '../memory';
@@ -197,7 +197,7 @@ export class Shell {
   async step(): Promise<void> {
     if (this.interrupted) {
       this.interrupted = false;
-      throw new Interrupted(INTERRUPT);
+      throw new InterruptedError(INTERRUPT);
     }
     this.process.check();
     if (++this.#steps % STEPS_PER_MILLISECOND === 0) await this.process.sleep(1);

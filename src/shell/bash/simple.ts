@@ -1,7 +1,7 @@
 import type { Assignment, Command, CommandArgument, Redirection, Word } from 'unbash';
 import { DEFAULT_PATH } from '../lookup';
 import { streamFailure } from '../openfile';
-import { BrokenPipe } from '../process';
+import { BrokenPipeError } from '../process';
 import type { RunningProcess } from '../running';
 import { assign, expandAssignmentText, traceAssignment } from './assignment';
 import { ExpansionError, ReturnJump, ShellExit } from './errors';
@@ -208,7 +208,7 @@ async function runBuiltin(shell: Shell, name: string, invocation: Invocation): P
   try {
     shell.status = await builtin(shell, invocation.argv.slice(1), invocation);
   } catch (error) {
-    if (error instanceof BrokenPipe) {
+    if (error instanceof BrokenPipeError) {
       // The write fails; the default action of the signal has ended us unless it is ignored.
       if (!shell.running.ignored.has('PIPE')) throw error;
       await shell.error(`${name}: write error: Broken pipe`);

@@ -103,7 +103,7 @@ export class LineDisplay {
     return `${this.#move(this.#end(this.#shown.slice(0, this.#cursor)), this.#end(this.#shown))}\r\n`;
   }
 
-  /** Draws everything anew at the beginning of a row (after a listing, or ^L). */
+  /** Draws everything again at the beginning of a row (after a listing, or ^L). */
   redraw(): string {
     const line = this.#shown;
     const cursor = this.#cursor;

@@ -4,7 +4,7 @@ export type HistoryExpansion =
   | { readonly kind: 'changed'; readonly text: string; readonly print: boolean }
   | { readonly kind: 'error'; readonly message: string };
 
-class ExpansionProblem extends Error {}
+class HistoryExpansionError extends Error {}
 
 /** Expands `!!`, `!$`, `!n`, `!text`, `^a^b` … in a line. `base`: number of the first entry. */
 export function expandHistory(line: string, history: readonly string[], base: number): HistoryExpansion {
@@ -13,12 +13,12 @@ export function expandHistory(line: string, history: readonly string[], base: nu
     if (quick) {
       const last = history[history.length - 1];
       const [, from = '', to = '', rest = ''] = quick;
-      if (last === undefined || !last.includes(from)) throw new ExpansionProblem(`:s${line}: substitution failed`);
+      if (last === undefined || !last.includes(from)) throw new HistoryExpansionError(`:s${line}: substitution failed`);
       return { kind: 'changed', text: last.replace(from, () => to) + rest, print: false };
     }
     return expandLine(line, history, base);
   } catch (error) {
-    if (error instanceof ExpansionProblem) return { kind: 'error', message: error.message };
+    if (error instanceof HistoryExpansionError) return { kind: 'error', message: error.message };
     throw error;
   }
 }
@@ -62,7 +62,7 @@ function parseEvent(
   history: readonly string[],
   base: number,
 ): { text: string; length: number; print: boolean } {
-  const notFound = (length: number) => new ExpansionProblem(`${source.slice(0, length)}: event not found`);
+  const notFound = (length: number) => new HistoryExpansionError(`${source.slice(0, length)}: event not found`);
   const last = history.length - 1;
   let match = /^!(?:!|(?=[$^*:]))/.exec(source);
   let index = last;
@@ -107,7 +107,7 @@ function applyDesignators(
     else {
       const from = Number(word[2]);
       const to = word[4] || word[3] === '$' ? words.length - 1 : Number(word[3] ?? word[2]);
-      if (from >= words.length) throw new ExpansionProblem(`:${word[2]}: bad word specifier`);
+      if (from >= words.length) throw new HistoryExpansionError(`:${word[2]}: bad word specifier`);
       text = words.slice(from, to + 1).join(' ');
     }
   }
@@ -121,7 +121,7 @@ function applyDesignators(
     else if (letter === 't') text = text.replace(/^.*\//, '');
     else if (letter === 'r') text = text.replace(/\.[^./]*$/, '');
     else if (letter === 'e') text = /\.[^./]*$/.exec(text)?.[0] ?? '';
-    else if (!text.includes(from)) throw new ExpansionProblem(`${modifier[0]}: substitution failed`);
+    else if (!text.includes(from)) throw new HistoryExpansionError(`${modifier[0]}: substitution failed`);
     else text = global ? text.replaceAll(from, () => to) : text.replace(from, () => to);
   }
 }

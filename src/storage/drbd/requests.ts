@@ -206,7 +206,7 @@ export function outdate({ resource: { disk, peer, role } }: Side): Outcome {
   if (disk.meta.state !== 'Inconsistent') disk.meta.state = 'Outdated';
 }
 
-/** Gives up a copy, to have all of it sent anew. */
+/** Gives up a copy, to have all of it sent again. */
 export function invalidate(side: Side | undefined): Outcome {
   if (!side) return 'noConnection';
   if (!isAttached(side)) return 'noLocalDisk';

@@ -12,7 +12,7 @@ import type { Program, ProgramTable } from '../../../src/shell/process';
 import { ProcessTable } from '../../../src/shell/table';
 import { testWorld } from '../../../src/shell/testing';
 
-/** What bash did with each snippet. `COMPAT=record` records anew with the installed bash. */
+/** What bash did with each snippet. `COMPAT=record` records again with the installed bash. */
 interface Case {
   snippet: string;
   stdout: string;

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import type { FaultRequest } from '../../../engine/protocol';
-import { dangerWords, presetWords } from '../../../faults/messages';
+import { dangerMessages, presetMessages } from '../../../faults/messages';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { clusterNetwork } from '../../shared/state/cluster';
@@ -39,8 +39,9 @@ export function Dangers() {
   const dangers = useSession((session) => session.view.dangers);
   return dangers.map((danger) => (
     <p className="fault-danger" role="alert" key={`${danger.kind} ${danger.what}`}>
-      <strong>{dangerWords[danger.kind][language].name}</strong> {danger.kind === 'two-partitions' ? '' : danger.what} (
-      {danger.machines.join(', ')}). {dangerWords[danger.kind][language].what}
+      <strong>{dangerMessages[danger.kind][language].name}</strong>{' '}
+      {danger.kind === 'two-partitions' ? '' : danger.what} ({danger.machines.join(', ')}).{' '}
+      {dangerMessages[danger.kind][language].what}
     </p>
   ));
 }
@@ -114,7 +115,7 @@ function FaultControls({ t }: { t: FaultMessages }) {
         </label>
       </p>
       <Group title={t.presets}>
-        {Object.entries(presetWords).map(([preset, text]) => (
+        {Object.entries(presetMessages).map(([preset, text]) => (
           <button
             type="button"
             key={preset}
@@ -122,7 +123,7 @@ function FaultControls({ t }: { t: FaultMessages }) {
             onClick={() =>
               inject({
                 kind: 'preset',
-                preset: preset as keyof typeof presetWords,
+                preset: preset as keyof typeof presetMessages,
                 ...(preset === 'random' ? { seed: Math.floor(Date.now() / DAY_MS) } : { machine }),
               })
             }

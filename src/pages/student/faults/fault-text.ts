@@ -1,5 +1,5 @@
 import type { FaultRequest } from '../../../engine/protocol';
-import { presetWords } from '../../../faults/messages';
+import { presetMessages } from '../../../faults/messages';
 import { type FaultMessages, faultMessages } from './messages';
 
 /** Names the machine, link or device that a fault or repair applies to. */
@@ -32,7 +32,7 @@ export function faultText(fault: FaultRequest, language: 'ko' | 'en'): string {
   const t = faultMessages[language];
   switch (fault.kind) {
     case 'preset':
-      return [(fault.preset !== 'halves' && fault.machine) || [], presetWords[fault.preset][language].name]
+      return [(fault.preset !== 'halves' && fault.machine) || [], presetMessages[fault.preset][language].name]
         .flat()
         .join(': ');
     case 'power': {

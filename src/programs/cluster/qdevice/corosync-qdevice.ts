@@ -1,4 +1,4 @@
-import { deviceSettings, UnusableDevice } from '../../../servers/qnetd/settings';
+import { deviceSettings, UnusableDeviceError } from '../../../servers/qnetd/settings';
 import type { Process, Program } from '../../../shell/process';
 import { letters } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
@@ -22,7 +22,7 @@ function problemOf({ machine }: Process): string {
   try {
     deviceSettings(machine.corosync.settings, false);
   } catch (error) {
-    if (error instanceof UnusableDevice) return error.message;
+    if (error instanceof UnusableDeviceError) return error.message;
     throw error;
   }
   return "Can't acquire lock";

@@ -1,5 +1,5 @@
 import { FileError } from '../../../machine/files';
-import { Heap, ITEM, MemoryExhausted, sizeOf } from '../../../shell/memory';
+import { Heap, ITEM, OutOfMemoryError, sizeOf } from '../../../shell/memory';
 import type { Process, Program } from '../../../shell/process';
 import { BufferedWriter } from '../../kit/lines';
 import { optionList } from '../../kit/options';
@@ -329,7 +329,7 @@ class Calculator {
     const kept = own.map((variable) => [variable, outer.get(variable)] as const);
     for (const [i, variable] of own.entries()) this.#store(variable, values[i] ?? ZERO);
     this.#returned = ZERO;
-    if (this.#hidden.push(kept) > DEPTH_MAX) throw new MemoryExhausted();
+    if (this.#hidden.push(kept) > DEPTH_MAX) throw new OutOfMemoryError();
     await this.#step();
     await this.#run(defined.body).finally(() => this.#hidden.pop());
     for (const [variable, value] of kept) {

@@ -10,7 +10,7 @@ import {
   startHttpd,
   stopHttpd,
 } from '../../../servers/httpd/server';
-import { ConfigProblem } from '../../../servers/httpd/syntax';
+import { HttpdConfigError } from '../../../servers/httpd/syntax';
 import type { Process, Program } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
 import { letters, type ParsedArgs } from '../../kit/options';
@@ -85,7 +85,7 @@ export const httpd: Program = async (process) => {
   try {
     config = loadConfig(process.machine, line.config, line.defines);
   } catch (error) {
-    if (!(error instanceof ConfigProblem)) throw error;
+    if (!(error instanceof HttpdConfigError)) throw error;
     await process.stderr.write(error.text(flavour.name));
     return 1;
   }

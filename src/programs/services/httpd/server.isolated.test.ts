@@ -4,7 +4,7 @@ import { removeFile, writeFile } from '../../../machine/files';
 import { bootedKernel, TEST_EPOCH } from '../../../machine/testing';
 import { respond } from '../../../servers/httpd/respond';
 import { configOf, loadConfig, orphanWorkers, startHttpd, stopHttpd, workerGone } from '../../../servers/httpd/server';
-import { ConfigProblem } from '../../../servers/httpd/syntax';
+import { HttpdConfigError } from '../../../servers/httpd/syntax';
 import type { Machine } from '../../../world/machine';
 import { offerPackages } from '../../families';
 
@@ -52,7 +52,7 @@ function problem(): string {
     change((machine) => loadConfig(machine, MAIN, []));
     return '';
   } catch (error) {
-    if (error instanceof ConfigProblem) return error.text('httpd');
+    if (error instanceof HttpdConfigError) return error.text('httpd');
     throw error;
   }
 }

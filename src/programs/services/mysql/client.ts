@@ -3,7 +3,7 @@ import { withDefaults } from '../../../servers/mysql/config';
 import { Connection, type Login } from '../../../servers/mysql/connection';
 import { fail, MysqlError } from '../../../servers/mysql/error';
 import { flavourOf, isMariadb } from '../../../servers/mysql/flavour';
-import { Stalled } from '../../../servers/sql/errors';
+import { StalledError } from '../../../servers/sql/errors';
 import type { Result } from '../../../servers/sql/table';
 import type { Process, Program } from '../../../shell/process';
 
@@ -74,7 +74,7 @@ export class Client {
         patience,
       );
     } catch (error) {
-      if (!(error instanceof Stalled)) throw error;
+      if (!(error instanceof StalledError)) throw error;
       fail(
         2013,
         "Lost connection to MySQL server at 'handshake: reading initial communication packet', system error: 110",

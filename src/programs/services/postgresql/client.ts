@@ -4,7 +4,7 @@ import { Connection, type Login } from '../../../servers/postgresql/connection';
 import { PostgresError } from '../../../servers/postgresql/error';
 import { SOCKET_DIRECTORY } from '../../../servers/postgresql/paths';
 import type { Session } from '../../../servers/postgresql/session';
-import { Stalled } from '../../../servers/sql/errors';
+import { StalledError } from '../../../servers/sql/errors';
 import type { Result } from '../../../servers/sql/table';
 import { quoted } from '../../../servers/sql/tokens';
 import type { Process, Program } from '../../../shell/process';
@@ -109,7 +109,7 @@ export async function reachServer(
       Number(seconds) * 1000 || undefined,
     );
   } catch (error) {
-    throw error instanceof Stalled ? new PostgresError('timeout expired', 'unreachable') : error;
+    throw error instanceof StalledError ? new PostgresError('timeout expired', 'unreachable') : error;
   }
 }
 

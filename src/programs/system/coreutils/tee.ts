@@ -1,6 +1,6 @@
 import { FileError } from '../../../machine/files';
 import { openOutput } from '../../../shell/openpath';
-import { BrokenPipe, type Output, type Program } from '../../../shell/process';
+import { BrokenPipeError, type Output, type Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, attempt, complain } from './common';
@@ -26,7 +26,7 @@ export const tee: Program = (process) =>
           try {
             await each.output.write(part);
           } catch (error) {
-            const lost = error instanceof FileError || (error instanceof BrokenPipe && options.has('errors'));
+            const lost = error instanceof FileError || (error instanceof BrokenPipeError && options.has('errors'));
             if (!lost) throw error;
             if (error instanceof FileError) await complain(process, `${each.name}: ${error.text}`);
             outputs.splice(outputs.indexOf(each), 1);

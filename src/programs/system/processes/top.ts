@@ -2,7 +2,7 @@ import { findUser } from '../../../machine/accounts';
 import { readFileIfThere } from '../../../machine/files';
 import { processName } from '../../../machine/systemd/processes';
 import { type BoundProcess, boundProcess } from '../../../shell/bound';
-import { ReadTimeout } from '../../../shell/openfile';
+import { ReadTimeoutError } from '../../../shell/openfile';
 import type { Process, Program } from '../../../shell/process';
 import { isTerminalTty, type TerminalTty } from '../../../shell/terminaltty';
 import type { ProcessRecord } from '../../../world/unit';
@@ -137,7 +137,7 @@ async function keysWithin(bound: BoundProcess, terminal: TerminalTty, ms: number
   try {
     return keysOf((await terminal.file.read(bound, { deadline: bound.world.now + ms })) ?? 'q');
   } catch (error) {
-    if (error instanceof ReadTimeout) return [];
+    if (error instanceof ReadTimeoutError) return [];
     throw error;
   }
 }

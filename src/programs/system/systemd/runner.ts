@@ -1,5 +1,5 @@
 import type { ScriptEnd } from '../../../agents/ocf/script';
-import type { Employer, employerOf } from '../../../agents/run-listener';
+import type { AgentRunListener, runListenerOf } from '../../../agents/run-listener';
 import { credentialsFor } from '../../../machine/accounts';
 import { FileError } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
@@ -42,7 +42,7 @@ export class UnitRunner {
   /** Process tables that had nothing to do when last seen. */
   readonly #seen = new Map<string, unknown>();
   /** Where the cluster's daemons hear of their agents: loaded as soon as one is run. */
-  #employerOf: typeof employerOf | null = null;
+  #runListenerOf: typeof runListenerOf | null = null;
 
   constructor(table: ProcessTable) {
     this.#table = table;
@@ -52,7 +52,8 @@ export class UnitRunner {
         if (!work) return;
         if (work.kind === 'start') {
           await table.ready();
-          if (isAgent(work.execute)) this.#employerOf ??= (await import('../../../agents/run-listener')).employerOf;
+          if (isAgent(work.execute))
+            this.#runListenerOf ??= (await import('../../../agents/run-listener')).runListenerOf;
           this.#start(work.machine, work.pid, work.execute);
         } else if (work.kind === 'signal') this.#signal(work.machine, work.pid);
         else table.runtime.transact((world) => unitEmptied(world, work.machine, work.unit));
@@ -82,10 +83,10 @@ export class UnitRunner {
     return record.signals && record.signals.length > 0 ? { kind: 'signal', machine, pid } : undefined;
   }
 
-  #employer(execute: UnitExecution): Employer | null {
+  #listener(execute: UnitExecution): AgentRunListener | null {
     if (!isAgent(execute)) return null;
-    if (!this.#employerOf) throw new Error('an agent runs whose daemon was never loaded');
-    return this.#employerOf(execute);
+    if (!this.#runListenerOf) throw new Error('an agent runs whose daemon was never loaded');
+    return this.#runListenerOf(execute);
   }
 
   #key(machine: string, pid: number): string {
@@ -108,15 +109,15 @@ export class UnitRunner {
     }
     const { program } = found;
     const body: Program = async (process) => (await loadProgram(program))(process);
-    const employer = this.#employer(execute);
-    const streams = employer ? this.#pipes(machineName, employer) : this.#output(machineName, pid, execute);
+    const listener = this.#listener(execute);
+    const streams = listener ? this.#pipes(machineName, listener) : this.#output(machineName, pid, execute);
     if (!streams) return;
     const process = this.#table.start(found.argv, body, {
       machine: machineName,
       credentials,
       env: execute.env,
       cwd: execute.cwd,
-      ...(employer ? { umask: DAEMON_UMASK } : {}),
+      ...(listener ? { umask: DAEMON_UMASK } : {}),
       ...(execute.stdin === undefined ? {} : { stdin: new TextFile(execute.stdin) }),
       stdout: streams.stdout,
       stderr: streams.stderr,
@@ -127,7 +128,7 @@ export class UnitRunner {
     process.atEnd.push(() => this.#ended(machineName, process, execute, key));
     runtime.transact((world) => {
       unitProcessTaken(world, machineName, pid, process.pid);
-      employer?.taken(world, machineName, pid, process.pid);
+      listener?.taken(world, machineName, pid, process.pid);
     });
   }
 
@@ -143,13 +144,13 @@ export class UnitRunner {
   }
 
   /** What an agent writes goes to the daemon that runs it. */
-  #pipes(machineName: string, employer: Employer): UnitStreams {
+  #pipes(machineName: string, listener: AgentRunListener): UnitStreams {
     const { runtime } = this.#table;
     const pipe = (stream: 'stdout' | 'stderr'): Output & { pid: number } => ({
       pid: 0,
       isTerminal: false,
       async write(text: string) {
-        runtime.transact((world) => employer.wrote(world, machineName, this.pid, stream, text));
+        runtime.transact((world) => listener.wrote(world, machineName, this.pid, stream, text));
       },
     });
     const [stdout, stderr] = [pipe('stdout'), pipe('stderr')];
@@ -158,10 +159,10 @@ export class UnitRunner {
 
   /** A command that can't be executed ends at once, as exec would. */
   #failed(machineName: string, pid: number, execute: UnitExecution, status: keyof typeof STEPS): void {
-    const employer = this.#employer(execute);
-    if (employer) {
+    const listener = this.#listener(execute);
+    if (listener) {
       const end: ScriptEnd = status === 203 ? 'absent' : 'barred';
-      this.#table.runtime.transact((world) => employer.ended(world, machineName, pid, end));
+      this.#table.runtime.transact((world) => listener.ended(world, machineName, pid, end));
       return;
     }
     this.#table.runtime.transact((world) => {
@@ -211,8 +212,8 @@ export class UnitRunner {
   #report(world: World, machineName: string, process: Running, execute: UnitExecution): void {
     const { endedBy, pid } = process;
     const status = process.status ?? 0;
-    const employer = this.#employer(execute);
-    if (employer) employer.ended(world, machineName, pid, endedBy ? `signal ${endedBy}` : status);
+    const listener = this.#listener(execute);
+    if (listener) listener.ended(world, machineName, pid, endedBy ? `signal ${endedBy}` : status);
     else {
       const how: ServiceEnd = endedBy ? { kind: 'signal', signal: endedBy } : { kind: 'exited', status };
       unitProcessEnded(world, machineName, pid, how);

@@ -43,7 +43,7 @@ export function calculate(operator: string, a: number, b: number): number {
   }
 }
 
-/** Throws MemoryExhausted for a text that doubles without end. */
+/** Throws OutOfMemoryError for a text that doubles without end. */
 function joined(a: string, b: string): string {
   holding(a.length + b.length);
   return a + b;

@@ -1,4 +1,4 @@
-import { ITEM, MemoryExhausted, RESIDENT_MAX, sizeOf } from '../../../shell/memory';
+import { ITEM, OutOfMemoryError, RESIDENT_MAX, sizeOf } from '../../../shell/memory';
 import { isArray, type Json } from './json';
 
 /** Values never change, so a large one is weighed once. */
@@ -19,7 +19,7 @@ function weightOf(value: Json): number {
 
 /** Gives a value back if jq may hold it. */
 export function bearable(value: Json): Json {
-  if (weightOf(value) > RESIDENT_MAX) throw new MemoryExhausted();
+  if (weightOf(value) > RESIDENT_MAX) throw new OutOfMemoryError();
   return value;
 }
 
@@ -29,7 +29,7 @@ export function collected(values: Iterable<Json>): Json[] {
   let weight = 0;
   for (const value of values) {
     weight += weightOf(value);
-    if (weight > RESIDENT_MAX) throw new MemoryExhausted();
+    if (weight > RESIDENT_MAX) throw new OutOfMemoryError();
     all.push(value);
   }
   return all;

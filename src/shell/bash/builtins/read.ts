@@ -1,5 +1,5 @@
 import { holding } from '../../memory';
-import { type OpenFile, ReadTimeout } from '../../openfile';
+import { type OpenFile, ReadTimeoutError } from '../../openfile';
 import type { Shell } from '../shell';
 import { ReadonlyError } from '../variables';
 import { splitRecord } from './records';
@@ -121,7 +121,7 @@ async function readRecord(
       }
     }
   } catch (error) {
-    if (error instanceof ReadTimeout) return { text, marks, ended: false, timedOut: true };
+    if (error instanceof ReadTimeoutError) return { text, marks, ended: false, timedOut: true };
     throw error;
   }
   return { text, marks, ended: false, timedOut: false };

@@ -1,7 +1,7 @@
 import { FileError, readFile } from '../../../../machine/files';
 import { boundProcess } from '../../../../shell/bound';
 import { openInput } from '../../../../shell/openpath';
-import { type Process, ProcessEnded, type Program } from '../../../../shell/process';
+import { type Process, ProcessEndedError, type Program } from '../../../../shell/process';
 import { isTerminalTty } from '../../../../shell/terminaltty';
 import { programName } from '../../../kit/program';
 import { Display } from './display';
@@ -135,7 +135,7 @@ export const vi: Program = async (process) => {
     if (await begin(session, { ...call, readOnly }, piped)) status = await loop(session);
   } catch (error) {
     // Whoever was thrown out finds what they typed in the swap file.
-    if (error instanceof ProcessEnded)
+    if (error instanceof ProcessEndedError)
       for (const { document, swap } of editor.buffers) if (document.isModified) swap?.abandon();
     throw error;
   } finally {
