@@ -7,13 +7,13 @@ import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import type { FaultOf } from './fault';
 
-/** The file that takes all the room, at the top of its file system. */
+/** The file that fills a file system, placed in its root. */
 const BALLAST = 'ballast';
 
-/** Longer than the usual time-out of an operation. */
+/** Longer than the default operation timeout. */
 const SLOW_MS: Millis = 30_000;
 
-/** Fills a file system or makes room again, makes a machine's disks slow or quick. */
+/** Fills or frees a file system, or changes the speed of a machine's disks. */
 export function changeDisk(world: World, fault: FaultOf<'disk'>): string | null {
   const machine = world.machines[fault.machine] as Machine;
   switch (fault.action) {
@@ -37,15 +37,15 @@ const ballastAt = (target: string) => `${target === '/' ? '' : target}/${BALLAST
 
 function fill(world: World, machine: Machine, path: string): string | null {
   const mount = mountOf(mountTable(machine), path);
-  const room = mount && findDevice(machine, mount.source) ? spaceLeft(machine, path) : null;
-  if (!mount || room === null) return `${machine.name} has no disk at ${path}`;
-  if (room > 0)
-    reserve(machine, ballastAt(mount.target), room, { time: world.epoch + world.now, mode: 0o600 }).size = room;
+  const free = mount && findDevice(machine, mount.source) ? spaceLeft(machine, path) : null;
+  if (!mount || free === null) return `${machine.name} has no disk at ${path}`;
+  if (free > 0)
+    reserve(machine, ballastAt(mount.target), free, { time: world.epoch + world.now, mode: 0o600 }).size = free;
   return null;
 }
 
-/** Where file systems of a machine were filled. */
-export function filledPlaces(machine: Machine): string[] {
+/** The mount points that a `fill` fault has filled. */
+export function filledMounts(machine: Machine): string[] {
   if (!machine.crowded && !machine.volumes) return [];
   const targets = mountTable(machine).map(({ target }) => target);
   return targets.filter((target) => lookup(machine, ballastAt(target)) !== undefined);

@@ -4,12 +4,12 @@ import en from 'zod/v4/locales/en.js';
 z.config(en());
 
 /**
- * Everything that can be done to a lab from outside, as data: what the fault bench sends, what `{"fault":{…}}` lines of transcripts
- * and the exams of labs hold. Each has a way back; `heal` takes all of them back.
+ * The schema of faults, shared by the page's fault menu, `{"fault":{…}}` lines in transcripts, and lab exams. Each
+ * fault has an inverse, and `heal` clears them all.
  */
 
 const machine = z.string();
-/** A network of the hypervisor; absent: all of them. */
+/** A virtual network; all networks if omitted. */
 const network = z.optional(z.string());
 const positive = z.number().check(z.positive());
 
@@ -17,8 +17,8 @@ const power = z.strictObject({
   kind: z.literal('power'),
   machine,
   /**
-   * `crash`: the kernel panics, and boots again where `kernel.panic` says so. `freeze`: all processes stand still while the clock goes
-   * on, until `thaw`.
+   * `crash`: a kernel panic, followed by a reboot if `kernel.panic` is set. `freeze`: all processes stop until `thaw`,
+   * while the clock keeps running.
    */
   action: z.enum(['on', 'off', 'reset', 'crash', 'shutdown', 'reboot', 'freeze', 'thaw']),
 });
@@ -26,21 +26,24 @@ const power = z.strictObject({
 /** The cable of one NIC. */
 const cable = z.strictObject({ kind: z.literal('cable'), machine, nic: z.string(), plugged: z.boolean() });
 
-/** What lies between two machines, or between one and all others. It replaces what was there; `cut: false` repairs it. */
+/**
+ * The link between two machines, or between one and all others. Replaces any earlier link fault; `cut: false` repairs
+ * it.
+ */
 const link = z
   .strictObject({
     kind: z.literal('link'),
     network,
     from: machine,
     to: z.optional(machine),
-    /** Only packets from `from` to `to`; the answers get through. */
+    /** Affects only packets from `from` to `to`. */
     oneWay: z.optional(z.boolean()),
     cut: z.optional(z.boolean()),
-    /** Per cent of packets that are lost. */
+    /** Packet loss in percent. */
     loss: z.optional(z.number().check(z.minimum(0), z.maximum(100))),
-    /** Milliseconds that a packet takes longer. */
+    /** Added latency in milliseconds. */
     delay: z.optional(z.number().check(z.minimum(0))),
-    /** Cut for so many seconds, and whole for so many, again and again. */
+    /** Alternates between `down` seconds cut and `up` seconds working. */
     flap: z.optional(z.strictObject({ down: positive, up: positive })),
   })
   .check(
@@ -50,10 +53,10 @@ const link = z
     ),
   );
 
-/** No packet between these machines and the others. */
+/** Cuts the machines in `island` off from all others. */
 const split = z.strictObject({ kind: z.literal('split'), network, island: z.array(machine).check(z.minLength(1)) });
 
-/** A signal for the processes of a name (`corosync`, `pacemaker-controld`), or for those that a resource runs. */
+/** Signals the processes with a given name (`corosync`, `pacemaker-controld`), or those of a resource. */
 const process = z
   .strictObject({
     kind: z.literal('process'),
@@ -70,15 +73,15 @@ const process = z
 const disk = z.strictObject({
   kind: z.literal('disk'),
   machine,
-  /** `fill` leaves no room on the file system of `path`; `slow` has whatever agents do there take `delay` longer. */
+  /** `fill` uses up the file system that holds `path`. `slow` adds `delay` to every resource agent action. */
   action: z.enum(['fill', 'free', 'slow', 'fast']),
-  /** Default: the root. */
+  /** Default: `/`. */
   path: z.optional(z.string().check(z.startsWith('/'))),
-  /** Milliseconds; default: longer than most operations may take. */
+  /** In milliseconds. The default exceeds most operation timeouts. */
   delay: z.optional(positive),
 });
 
-/** The device that would fence a machine: it says that it can't, says nothing, or works. */
+/** Makes fencing of a machine fail, hang or work again. */
 const fence = z.strictObject({
   kind: z.literal('fence'),
   machine,
@@ -90,13 +93,13 @@ const load = z.strictObject({ kind: z.literal('load'), machine, average: z.numbe
 
 export const PRESETS = ['isolate', 'halves', 'one-way', 'flapping', 'fence-race', 'slow-disk', 'random'] as const;
 
-/** Faults that are known by a name; what they do depends on the cluster that is there, see presets.ts. */
+/** A named scenario, which presets.ts expands according to the running cluster. */
 const preset = z.strictObject({
   kind: z.literal('preset'),
   preset: z.enum(PRESETS),
   /** Default: the first node. */
   machine: z.optional(machine),
-  /** Of `random`: the same number gives the same fault in the same cluster. */
+  /** For `random`: the same seed gives the same fault in the same cluster. */
   seed: z.optional(z.int()),
 });
 
@@ -118,7 +121,7 @@ export type FaultOf<Kind extends Fault['kind']> = Extract<Fault, { kind: Kind }>
 export type PowerAction = FaultOf<'power'>['action'];
 export type PresetName = (typeof PRESETS)[number];
 
-/** What is wrong with data that should be a fault, in a sentence; null: nothing. */
+/** Validates a fault. Returns a one-line description of the first problem, or null. */
 export function faultProblem(value: unknown): string | null {
   const result = z.safeParse(faultSchema, value);
   const issue = result.error?.issues[0];

@@ -8,12 +8,9 @@ import { changeDisk } from './disk';
 import type { Fault, FaultOf } from './fault';
 import { expandPreset } from './presets';
 import { signalProcesses } from './processes';
-import { standingFaults } from './standing';
+import { repairsOf } from './standing';
 
-/**
- * Does to a world what a hand in the server room would do. Gives a sentence where that can't be done, as when there is no such
- * machine; then nothing has changed.
- */
+/** Applies a fault to a draft world. Returns null on success, or else the reason, such as an unknown machine. */
 export function injectFault(world: World, fault: Fault): string | null {
   const unknown = machinesOf(fault).find((name) => !world.machines[name]);
   if (unknown !== undefined) return `there is no machine ${unknown}`;
@@ -45,10 +42,13 @@ export function injectFault(world: World, fault: Fault): string | null {
       changeLoad(world, fault);
       return null;
     case 'preset':
-      return expandPreset(world, fault).reduce<string | null>((said, each) => said ?? injectFault(world, each), null);
+      return expandPreset(world, fault).reduce<string | null>(
+        (problem, each) => problem ?? injectFault(world, each),
+        null,
+      );
     case 'heal':
       removeFaults(world);
-      for (const each of standingFaults(world)) injectFault(world, each);
+      for (const each of repairsOf(world)) injectFault(world, each);
       return null;
   }
 }
@@ -88,7 +88,7 @@ function changePower(world: World, { machine, action }: FaultOf<'power'>): strin
   }
 }
 
-/** A guest needs of its hypervisor what it needs for `virsh start`. */
+/** Powering on a guest has the same preconditions as `virsh start`. */
 function switchOn(world: World, name: string): string | null {
   const [host, guest] = [hypervisorOf(world), world.machines[name]];
   const problem = host && guest?.disk && guest.domainId === undefined && startProblem(world, host, guest);
@@ -102,7 +102,7 @@ function changeCable(world: World, { machine, nic, plugged }: FaultOf<'cable'>):
   return null;
 }
 
-/** What is asked for takes the place of what was between the same two ends; one way, the other direction keeps its own. */
+/** Replaces the faults between the same two machines. A one-way fault leaves one in the other direction in place. */
 function changeLink(world: World, fault: FaultOf<'link'>): void {
   const { from, to = null, oneWay = false, cut = false, loss = 0, delay = 0, flap } = fault;
   const ends = [from, to];

@@ -3,13 +3,13 @@ import type { PresetName } from './fault';
 
 interface Label {
   readonly name: string;
-  /** What happens, in a sentence. */
+  /** A one-sentence description. */
   readonly what: string;
 }
 
 type Bilingual = Readonly<Record<'en' | 'ko', Label>>;
 
-/** What presets are called where somebody chooses one. */
+/** Names and descriptions of the presets, for menus. */
 export const presetMessages: Readonly<Record<PresetName, Bilingual>> = {
   isolate: {
     en: { name: 'Isolate one node', what: 'No packet of the cluster passes between one node and the others.' },
@@ -47,7 +47,7 @@ export const presetMessages: Readonly<Record<PresetName, Bilingual>> = {
   },
 };
 
-/** What the watchers say. */
+/** Names and descriptions of the safety violations that the watchers report. */
 export const dangerMessages: Readonly<Record<Danger['kind'], Bilingual>> = {
   'two-partitions': {
     en: { name: 'Two quorate partitions', what: 'Parts of one cluster that don’t hear each other both have quorum.' },

@@ -3,46 +3,45 @@ import type { World } from '../world/world';
 import type { Fault, FaultOf, PresetName } from './fault';
 import { clusterNetworks, nodesOf } from './scene';
 
-/** Who is there when a preset is called, and chance that its seed decides. */
-interface Scene {
+/** The machines and networks that a preset acts on. */
+interface Targets {
   readonly machine: string;
-  /** Another one than that. */
+  /** A second node, for presets that need two. */
   readonly other: string;
   readonly nodes: readonly string[];
-  /** Those on which the cluster talks: others, over which fence devices may be reached, stay whole. */
+  /** The networks that corosync uses. Others are left intact, since fence devices may depend on them. */
   readonly networks: readonly string[];
-  /** A number from 0 to below `count`. */
+  /** A seeded choice from 0 to `count - 1`. */
   choose(count: number): number;
 }
 
-const isolate = ({ networks, machine }: Scene): Fault[] =>
+const isolate = ({ networks, machine }: Targets): Fault[] =>
   networks.map((network) => ({ kind: 'split', network, island: [machine] }));
 
-/** The faults that a preset's name stands for. */
-const presets: Readonly<Record<PresetName, (scene: Scene) => Fault[]>> = {
+const presets: Readonly<Record<PresetName, (targets: Targets) => Fault[]>> = {
   isolate,
   halves: ({ networks, nodes }) =>
     networks.map((network) => ({ kind: 'split', network, island: nodes.slice(0, Math.ceil(nodes.length / 2)) })),
-  /** The others don't hear the machine, and it hears them. */
+  /** The machine receives packets, but those it sends are lost. */
   'one-way': ({ networks, machine }) =>
     networks.map((network) => ({ kind: 'link', network, from: machine, oneWay: true, cut: true })),
-  /** Too short for some to notice, long enough to lose the token now and then. */
+  /** The outages are long enough to lose the token occasionally, but too short for some checks to notice. */
   flapping: ({ networks, machine }) =>
     networks.map((network) => ({ kind: 'link', network, from: machine, flap: { down: 4, up: 10 } })),
-  /** Two machines lose each other and nothing else: each may have the other shot. */
+  /** Cuts only the link between two nodes, so that each may try to fence the other. */
   'fence-race': ({ networks, machine, other }) =>
     networks.map((network) => ({ kind: 'link', network, from: machine, to: other, cut: true })),
   'slow-disk': ({ machine }) => [{ kind: 'disk', machine, action: 'slow' }],
-  random: (scene) => {
-    const choices = [...OF_THE_DAY, ...NAMED.map((name) => presets[name])];
-    return (choices[scene.choose(choices.length)] as (scene: Scene) => Fault[])(scene);
+  random: (targets) => {
+    const choices = [...RANDOM_EXTRAS, ...NAMED.map((name) => presets[name])];
+    return (choices[targets.choose(choices.length)] as (targets: Targets) => Fault[])(targets);
   },
 };
 
 const NAMED = ['isolate', 'halves', 'one-way', 'flapping', 'fence-race', 'slow-disk'] as const;
 
-/** What may happen on a day besides the presets. */
-const OF_THE_DAY: readonly ((scene: Scene) => Fault[])[] = [
+/** Further faults that `random` can pick. */
+const RANDOM_EXTRAS: readonly ((targets: Targets) => Fault[])[] = [
   ({ machine }) => [{ kind: 'power', machine, action: 'off' }],
   ({ machine }) => [{ kind: 'power', machine, action: 'crash' }],
   ({ machine }) => [{ kind: 'power', machine, action: 'freeze' }],
@@ -51,18 +50,18 @@ const OF_THE_DAY: readonly ((scene: Scene) => Fault[])[] = [
   ({ machine }) => [{ kind: 'process', machine, name: 'pacemaker-controld', action: 'kill' }],
   ({ machine }) => [{ kind: 'disk', machine, action: 'fill' }],
   ({ networks, machine }) => networks.map((network) => ({ kind: 'link', network, from: machine, loss: 50 })),
-  (scene) => [{ kind: 'fence', machine: scene.machine, state: 'fails' }, ...isolate(scene)],
+  (targets) => [{ kind: 'fence', machine: targets.machine, state: 'fails' }, ...isolate(targets)],
 ];
 
-/** The faults that a preset stands for in the world as it is. */
+/** Expands a preset into faults for the current world. */
 export function expandPreset(world: World, { preset, machine, seed = 0 }: FaultOf<'preset'>): Fault[] {
   const nodes = nodesOf(world, machine);
   const [first, second] = seedRandom(seed);
-  const own = machine ?? (preset === 'random' ? nodes[first % nodes.length] : nodes[0]);
-  if (own === undefined) return [];
-  const other = nodes.find((name) => name !== own) ?? own;
+  const target = machine ?? (preset === 'random' ? nodes[first % nodes.length] : nodes[0]);
+  if (target === undefined) return [];
+  const other = nodes.find((name) => name !== target) ?? target;
   return presets[preset]({
-    machine: own,
+    machine: target,
     other,
     nodes,
     networks: clusterNetworks(world),

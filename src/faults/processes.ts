@@ -8,10 +8,10 @@ import type { FaultOf } from './fault';
 
 const SIGNALS = { kill: 'KILL', stop: 'STOP', continue: 'CONT' } as const;
 
-/** What a server is called where its agent has another name. */
+/** Process names of servers whose resource agent is named differently. */
 const PROGRAMS: Readonly<Record<string, readonly string[]>> = { apache: ['httpd', 'apache2'] };
 
-/** Sends a signal to the processes of a name, or to those that a resource runs, the first one first. */
+/** Signals the processes with a given name, or those of a resource. */
 export function signalProcesses(world: World, fault: FaultOf<'process'>): string | null {
   const machine = world.machines[fault.machine] as Machine;
   const found = fault.name === undefined ? ofResource(machine, fault.resource ?? '') : named(machine, [fault.name]);
@@ -25,7 +25,7 @@ export function signalProcesses(world: World, fault: FaultOf<'process'>): string
   return null;
 }
 
-/** Daemons, not what somebody runs at a terminal. The kernel cuts names after fifteen characters. */
+/** Finds daemons by name, ignoring terminal sessions. Linux truncates process names to 15 characters. */
 function named(machine: Machine, names: readonly string[]): ProcessRecord[] {
   return Object.values(machine.processes).filter(
     (process) =>

@@ -2,7 +2,10 @@ import { clusterOf } from '../corosync/identity';
 import { liveDaemons } from '../corosync/nodes';
 import type { World } from '../world/world';
 
-/** The machines that a fault without names means: those of the cluster that runs (of several, the one with `near`), else all guests. */
+/**
+ * The default targets of a fault: the running cluster's nodes (the cluster of `near`, if there are several), or else
+ * all guests.
+ */
 export function nodesOf(world: World, near?: string): string[] {
   const daemons = liveDaemons(world);
   const one = daemons.find(({ name }) => name === near) ?? daemons[0];
@@ -13,7 +16,7 @@ export function nodesOf(world: World, near?: string): string[] {
     .map(({ name }) => name);
 }
 
-/** The networks on which that cluster's nodes talk to each other; without one all that guests are plugged into. */
+/** The networks that corosync uses or, without a cluster, all networks of the guests. */
 export function clusterNetworks(world: World): string[] {
   const daemons = liveDaemons(world);
   const own = daemons.flatMap(({ corosync }) => Object.values(corosync.localAddresses));

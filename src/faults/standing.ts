@@ -1,11 +1,11 @@
 import { processName } from '../machine/systemd/processes';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { filledPlaces } from './disk';
+import { filledMounts } from './disk';
 import type { Fault } from './fault';
 
-/** What is broken now and doesn't repair itself, each as the fault that takes it back: for a list with a button behind each line. */
-export function standingFaults(world: World): Fault[] {
+/** For each active fault that won't clear by itself, the request that repairs it. */
+export function repairsOf(world: World): Fault[] {
   const links = world.faults.flatMap(({ network, from, to, bothWays }): Fault[] => {
     if (from === null) return [];
     const place = { ...(network === null ? {} : { network }), ...(to === null ? {} : { to }) };
@@ -24,7 +24,7 @@ function ofMachine(machine: Machine): Fault[] {
     ...[...new Set(stopped.map(processName))].map(
       (process): Fault => ({ kind: 'process', machine: name, name: process, action: 'continue' }),
     ),
-    ...filledPlaces(machine).map((path): Fault => ({ kind: 'disk', machine: name, action: 'free', path })),
+    ...filledMounts(machine).map((path): Fault => ({ kind: 'disk', machine: name, action: 'free', path })),
     ...(machine.diskDelayMs === undefined ? [] : [{ kind: 'disk', machine: name, action: 'fast' } satisfies Fault]),
     ...(machine.powerControl === undefined ? [] : [{ kind: 'fence', machine: name, state: 'works' } satisfies Fault]),
     ...(machine.load === undefined ? [] : [{ kind: 'load', machine: name, average: 0 } satisfies Fault]),

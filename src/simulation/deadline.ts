@@ -9,8 +9,8 @@ declare module '../kernel/events' {
 }
 
 /**
- * Sets aside the world as it is when a lab's time is up: that one is graded. It goes there a minute at a time, or one step
- * of the paused clock in a quiet world would use up all the time there is.
+ * Stores the world at a lab's deadline, for grading. The event is rescheduled at most a minute ahead: otherwise one
+ * step of the paused clock in an idle world would jump straight to the deadline.
  */
 export function approachDeadline(world: World): void {
   const { lab } = world;

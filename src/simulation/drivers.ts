@@ -3,8 +3,11 @@ import { registerFilesystems } from '../storage/drivers';
 import { registerBlockDrivers } from '../storage/io';
 import { registerMounters } from '../storage/mount';
 
-/** Makes a family's storage drivers part of every simulation. Apart from `joinServices`: the first prompt waits for no disk. */
-export function joinDrivers(services: Services): void {
+/**
+ * Registers a family's storage drivers. Separate from `registerFamily`, so that the first prompt doesn't load storage
+ * code.
+ */
+export function registerDrivers(services: Services): void {
   registerBlockDrivers(services.blockDrivers ?? {});
   registerMounters(services.mounters ?? {});
   registerFilesystems(services.filesystems ?? {});

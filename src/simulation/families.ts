@@ -3,26 +3,25 @@ import { INSTALLER } from '../machine/packages/installer';
 import type { ServiceEntry } from '../programs/kit/family';
 import type { Commands } from '../shell/table';
 import type { InstalledPackage, Machine } from '../world/machine';
-import { joinServices } from './services';
+import { registerFamily } from './services';
 
-/** What was loaded and joined. Code is shared by all simulations. */
+/** Service entries that are loaded and registered. All simulations share them. */
 const joined = new Set<ServiceEntry>();
 
-/** Sets of packages whose daemons are all there. */
+/** Package sets whose services are all loaded. */
 const served = new WeakSet<Record<string, InstalledPackage>>();
 
 let hasBase = false;
 
-/** Whether a machine only stands there, as those of a new world do until the first command. */
+/** Whether a machine needs no further code yet, as in a new world before the first command. */
 const isIdle = ({ power, jobs, devices, volumes }: Machine) =>
   power === 'running' && jobs.length === 0 && !devices && !volumes;
 
 let loading: Promise<void> | null = null;
 
 /**
- * What is installed in a world decides what is loaded: the daemons of a fresh installation are there from the beginning, those
- * of everything else come with the first machine that has it. Machines' sets of packages are values: each is looked at once, so
- * the question costs next to nothing after every event.
+ * Loads the services of the packages installed in a world. Those of a base installation are always present. Package
+ * sets are immutable and each is checked once, so this is cheap enough to call after every event.
  */
 export const familyLoader: CodeLoader = {
   missing(world) {
@@ -53,13 +52,13 @@ async function load(machines: readonly Machine[]): Promise<void> {
   const arriving = families.flatMap(({ name, services = [] }) =>
     services.filter(isNeeded).map((entry) => ({ name, entry, module: entry.load() })),
   );
-  const { joinDrivers } = await drivers;
+  const { registerDrivers } = await drivers;
   for (const { name, entry, module } of arriving) {
     const { services } = await module;
     if (joined.has(entry)) continue;
     joined.add(entry);
-    joinServices(name, services);
-    joinDrivers(services);
+    registerFamily(name, services);
+    registerDrivers(services);
   }
   hasBase = true;
   for (const packages of installed) served.add(packages);

@@ -10,7 +10,9 @@ import type { Machine } from '../world/machine';
 import type { ContentOf } from '../world/medium';
 import type { World } from '../world/world';
 
-/** In format 2 a file system lay in the guest that had its disk, or as the last line of the image's text while nobody had. */
+/**
+ * Format 2 stored a file system in the guest that had the disk attached, or else as the last line of the image file.
+ */
 interface OldFilesystem {
   type: string;
   uuid: string;
@@ -28,7 +30,7 @@ interface OldParts {
 
 const IMAGE = /^(QFI\u00fb\n.*\n(\d+)\n.*\n.*)\n(\{"type":"[^\n]*\})$/;
 
-/** Turns a parsed world of format 2 into one of format 3, in place: contents move into the images, mounts get volumes. */
+/** Migrates a parsed world from format 2 to 3, in place: contents move into the images, and mounts get volumes. */
 export function fromFormat2(value: object): World {
   const world = Object.assign(value, { format: 3 }) as World;
   // The hypervisor first: its mounts lead to the images.
@@ -40,7 +42,7 @@ export function fromFormat2(value: object): World {
     const contents = migrate(world, machine);
     for (const [name, { source, size }] of Object.entries(machine.disks ?? {})) {
       if (!host) continue;
-      // An image that was removed or renamed under its guest lived on there.
+      // In format 2, an image that was removed or renamed stayed usable in its guest.
       const time = world.epoch + world.now;
       const image =
         readFileIfThere(host, source) === undefined
@@ -60,7 +62,7 @@ export function fromFormat2(value: object): World {
 
 const extentsOf = (content?: ContentOf<'filesystem'>) => (content ? [{ offset: 0, content }] : []);
 
-/** Gives what was on the machine's disks. */
+/** Returns the contents of the machine's disks. */
 function migrate(world: World, machine: Machine): Record<string, ContentOf<'filesystem'>> {
   const { disks = {}, mounts = {} } = machine as unknown as OldParts;
   const contents: Record<string, ContentOf<'filesystem'>> = {};
@@ -122,7 +124,7 @@ function contentOf({ type, uuid, label, root }: OldFilesystem, size: number): Co
   };
 }
 
-/** Takes the marks off mount points, and file systems out of the texts of images. */
+/** Removes format 2's markers from mount points, and its file systems from the text of image files. */
 function tidy<T extends Inode>(inode: T): T {
   if (inode.kind === 'directory') {
     Reflect.deleteProperty(inode, 'mounted');
@@ -134,7 +136,7 @@ function tidy<T extends Inode>(inode: T): T {
       inode.extents = extentsOf(contentOf(JSON.parse(tree) as OldFilesystem, Number(size)));
       inode.content = header;
     } catch (error) {
-      // An image that somebody has edited stays the text that it is.
+      // An image that the user has edited stays plain text.
       if (!(error instanceof SyntaxError)) throw error;
     }
   }

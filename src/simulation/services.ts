@@ -15,38 +15,39 @@ import { approachDeadline } from './deadline';
 
 type AnyHandler = EventHandler<EventType>;
 
-const heard = new Map<string, { family: string; handler: AnyHandler }[]>();
-const joined: Record<string, AnyHandler> = { 'lab.deadline': approachDeadline };
+const handlersByType = new Map<string, { family: string; handler: AnyHandler }[]>();
+const merged: Record<string, AnyHandler> = { 'lab.deadline': approachDeadline };
 
-/** Event handlers of all layers and of the families that were loaded so far: it grows, and never changes what is there. */
-export const handlers: EventHandlers = joined;
+/** The event handlers of all layers and of the families loaded so far. Grows as families load. */
+export const handlers: EventHandlers = merged;
 
-/** What follows at once from changes; it grows likewise. */
+/** The reactions of the families loaded so far. */
 export const reactions: Reaction[] = [connectivityReaction];
-/** The family of each. */
-const reacting = [''];
+/** The family that each entry of `reactions` belongs to. */
+const reactionFamilies = [''];
 
-/** Makes what a family runs on machines part of every simulation. */
-export function joinServices(family: string, services: Services): void {
+/** Registers a family's units, daemons, agents and handlers for all simulations. */
+export function registerFamily(family: string, services: Services): void {
   registerServices(services.units ?? {});
   registerDaemons(services.daemons ?? {});
   registerResponders(services.responders ?? {});
   registerAgents(services.agents ?? {});
   if (services.subsystem) registerSubsystem(family, services.subsystem);
-  // In the order of the families' names, whichever was loaded first: a replay elsewhere must come out the same.
+  // Sorted by family name, not load order, so that a replay gives the same result everywhere.
   for (const reaction of services.reactions ?? []) {
-    const at = reacting.findLastIndex((other) => other <= family) + 1;
-    reacting.splice(at, 0, family);
+    const at = reactionFamilies.findLastIndex((other) => other <= family) + 1;
+    reactionFamilies.splice(at, 0, family);
     reactions.splice(at, 0, reaction);
   }
-  for (const [type, handler] of Object.entries(services.handlers ?? {})) hear(type, family, handler as AnyHandler);
+  for (const [type, handler] of Object.entries(services.handlers ?? {}))
+    addHandler(type, family, handler as AnyHandler);
 }
 
-/** Several families may hear one event: always in the order of their names, whichever was loaded first. */
-function hear(type: string, family: string, handler: AnyHandler): void {
-  const all = [...(heard.get(type) ?? []), { family, handler }].sort((a, b) => (a.family < b.family ? -1 : 1));
-  heard.set(type, all);
-  joined[type] =
+/** Several handlers of one event run in order of family name, not load order. */
+function addHandler(type: string, family: string, handler: AnyHandler): void {
+  const all = [...(handlersByType.get(type) ?? []), { family, handler }].sort((a, b) => (a.family < b.family ? -1 : 1));
+  handlersByType.set(type, all);
+  merged[type] =
     all.length === 1
       ? handler
       : (world, payload, event) => {
@@ -54,11 +55,11 @@ function hear(type: string, family: string, handler: AnyHandler): void {
         };
 }
 
-joinServices('', { handlers: { ...connectivityHandlers, ...faultHandlers } });
-joinServices('', { units: daemons, handlers: { ...powerHandlers, ...unitHandlers, ...daemonHandlers } });
+registerFamily('', { handlers: { ...connectivityHandlers, ...faultHandlers } });
+registerFamily('', { units: daemons, handlers: { ...powerHandlers, ...unitHandlers, ...daemonHandlers } });
 
-/** The daemons of a fresh installation. */
+/** The daemons of a base installation. */
 const boot = import.meta.glob<{ readonly services: Services }>('../programs/*/*/boot.ts', { eager: true });
 const booting = Object.entries(boot).map(([path, { services }]) => ({ family: path.split('/')[3] ?? path, services }));
 for (const { family, services } of booting.sort((a, b) => (a.family < b.family ? -1 : 1)))
-  joinServices(family, services);
+  registerFamily(family, services);

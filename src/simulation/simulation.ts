@@ -12,25 +12,25 @@ import { allCommands, familyLoader } from './families';
 import { makeKernel } from './kernel';
 
 export interface CommandOptions {
-  /** Account that types it; default root. */
+  /** The account to run as. Default: root. */
   readonly user?: string;
   readonly stdin?: string;
-  /** Standard input passes for a terminal. */
+  /** Makes standard input appear to be a terminal. */
   readonly isTyped?: boolean;
-  /** Variables beside those of the account's login. */
+  /** Added to the account's login environment. */
   readonly env?: Readonly<Record<string, string>>;
   /** Simulated ms after which it is killed (status 124). */
   readonly limit?: Millis;
-  /** Whether to run the simulation until it ends (default); false: somebody else runs it. */
+  /** Whether to run the simulation until the command ends. Default: true. Pass false if it is already being run. */
   readonly drive?: boolean;
 }
 
-/** A world that runs: its kernel, the processes beside it, and the rules of all layers. */
+/** A running world: the kernel with the rules of all layers, plus the process table. */
 export class Simulation {
   readonly runtime: Runtime;
   readonly processes: ProcessTable;
 
-  /** `extra`: programs that belong to whoever runs the world, such as `lab`, and what Tab knows of them. */
+  /** `extra` and `extraCompletions` add programs that the caller provides, such as `lab`. */
   constructor(world: World, extra: ProgramTable = {}, extraCompletions: CompletionTable = {}) {
     const kernel: Kernel = makeKernel(world);
     this.runtime = new Runtime(kernel, familyLoader);
@@ -38,7 +38,7 @@ export class Simulation {
     new UnitRunner(this.processes);
   }
 
-  /** A copy of a world that runs on its own. Terminals and scripts stay behind, as in a dropped connection. */
+  /** Runs a copy of a world. Terminal sessions and their processes are dropped, as if disconnected. */
   static ofFork(world: World): Simulation {
     return new Simulation(withoutSessions(world));
   }
@@ -47,36 +47,36 @@ export class Simulation {
     return this.runtime.world;
   }
 
-  /** Runs a command line by `bash -c`, without a terminal, to its end. */
+  /** Runs a command line with `bash -c`, without a terminal, and waits for it to finish. */
   command(machine: string, command: string, options: CommandOptions = {}): Promise<CommandResult> {
     return runCommand(this.processes, { machine, command, ...options });
   }
 
   /** The world as it would be if every terminal were closed now. */
   closed(): World {
-    return this.#hungUp(this.world, false).world;
+    return this.#hangUp(this.world, false).world;
   }
 
   /**
-   * Another moment of the world, in which the shells then still know what was typed since; and what that changes in the moment without
-   * its terminals.
+   * Prepares an earlier world for use: closes its terminals and carries over the current shell histories. `patches`
+   * describe the result relative to that world without its terminals.
    */
   goneBack(moment: World): { world: World; patches: Patches } {
-    return this.#hungUp(moment, true);
+    return this.#hangUp(moment, true);
   }
 
-  #hungUp(moment: World, elsewhen: boolean): { world: World; patches: Patches } {
+  #hangUp(moment: World, isRewind: boolean): { world: World; patches: Patches } {
     const kernel = new Kernel(withoutSessions(moment), {});
-    const wills = [...this.processes.processes].flatMap(({ lastWill }) => lastWill ?? []);
+    const hooks = [...this.processes.processes].flatMap(({ lastWill }) => lastWill ?? []);
     let patches: Patches = [];
-    if (wills.length > 0) {
-      if (elsewhen) {
-        kernel.subscribe((_, made) => {
-          patches = made;
+    if (hooks.length > 0) {
+      if (isRewind) {
+        kernel.subscribe((_, changes) => {
+          patches = changes;
         });
       }
       kernel.transact((draft) => {
-        for (const will of wills) will(draft, elsewhen);
+        for (const hook of hooks) hook(draft, isRewind);
       });
     }
     return { world: kernel.world, patches };
@@ -88,7 +88,7 @@ export class Simulation {
   }
 }
 
-/** The world without the processes that live outside it. */
+/** The world without its session processes, whose code can't be saved or forked. */
 export function withoutSessions(world: World): World {
   const machines = Object.fromEntries(
     Object.entries(world.machines).map(([name, machine]) => {

@@ -1,10 +1,10 @@
 import type { Millis } from './time';
 
-/** A running boothd: a site's, or an arbitrator's. */
+/** A running boothd, on a site or an arbitrator. */
 export interface BoothDaemon {
   readonly pid: number;
   readonly startedAt: Millis;
-  /** The member that it is. */
+  /** This member's address. */
   readonly address: string;
   readonly config: BoothConfig;
   /** The other members, by address. */
@@ -45,28 +45,28 @@ export interface BoothPeer {
   invalid: number;
 }
 
-/** Who has a ticket. Of two leases the later one counts. */
+/** The holder of a ticket. The later of two leases wins. */
 export interface Lease {
   readonly term: number;
-  /** Null: nobody is to have it. */
+  /** Null if the ticket is revoked. */
   readonly leader: string | null;
   readonly since: Millis;
   readonly expires: Millis;
 }
 
-/** What one member knows of a ticket. */
+/** One member's view of a ticket. */
 export interface Ticket {
   readonly rules: TicketRules;
-  /** The latest that a majority has agreed to. */
+  /** The latest lease that a majority has agreed to. */
   lease: Lease;
-  /** What it has acknowledged last: until that expires it acknowledges no other site. */
+  /** The lease it acknowledged last. It acknowledges no other site until this expires. */
   promise?: Lease;
   vote?: { site: string; until: Millis };
-  /** The lease has run out, and nobody has revoked it. */
+  /** The lease expired without being revoked. */
   isLost?: true;
-  /** Why this site wants it. */
+  /** Why this site is trying to acquire the ticket. */
   wish?: ElectionReason;
-  /** It has the lease, and tells its cluster only then: a site that didn't answer may still use the ticket. */
+  /** When to grant the ticket to the cluster. Delayed because an unreachable site may still be using it. */
   commitAt?: Millis;
   round?: Round;
   /** Why the last attempt to acquire it was given up. */
@@ -77,12 +77,12 @@ export interface Ticket {
 
 export type ElectionReason = 'granted' | 'forced' | 'lost';
 
-/** A question to all other members, repeated to those that don't answer. Named as in booth's log. */
+/** A request to all other members, resent to those that don't answer. The kinds are named as in booth's log. */
 export interface Round {
   readonly id: number;
   /** Status, request for votes, heartbeat, update, revocation. */
   readonly kind: 'Stat' | 'RVot' | 'HrtB' | 'UpdE' | 'Revk';
-  /** What is proposed. */
+  /** The proposed lease. */
   readonly lease: Lease;
   /** Whether each member has agreed. */
   answers: Record<string, boolean>;

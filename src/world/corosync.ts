@@ -7,13 +7,13 @@ export interface CorosyncState {
   startedAt: Millis;
   /** `starting` until the service engines are loaded and the first ring is formed; `leaving` once told to stop. */
   phase: 'starting' | 'running' | 'leaving';
-  /** Stopped by a signal: neither sends nor answers. Holds since when. */
+  /** When the daemon was stopped by a signal; null while it runs. A stopped daemon neither sends nor answers. */
   frozenSince: Millis | null;
-  /** When it last went on after its links had timed out. */
+  /** When it last resumed after its links had timed out. */
   thawedAt?: Millis;
-  /** What the daemon runs with: corosync.conf as it was at start or at the last reload. */
+  /** The settings from corosync.conf at start or at the last reload. */
   settings: CorosyncSettings;
-  /** How often corosync.conf was read again. */
+  /** The number of reloads. */
   reloads: number;
   /** Own address on each link, by link number. */
   localAddresses: Record<string, string>;
@@ -25,7 +25,7 @@ export interface CorosyncState {
   known: Record<string, KnownMember>;
   /** Digest of the authkey read at start, null without encryption: nodes with different keys don't hear each other. */
   key: string | null;
-  /** Keys somebody set, changed or deleted (null) in the configuration map, over those that follow from the state. */
+  /** cmap keys that were set or deleted (null) by hand. They override the derived keys. */
   cmap: Record<string, CmapValue | null>;
 }
 
@@ -35,13 +35,13 @@ export interface LinkState {
   remoteAddress: string;
   /** Up as knet sees it; lags behind the network. */
   connected: boolean;
-  /** Whether packets of both directions came through when last looked at: what decides how `connected` will go. */
+  /** Whether packets passed in both directions at the last check. `connected` follows this with a delay. */
   passes: boolean;
-  /** Whether packets to the peer come through, whatever happens to its answers. */
+  /** Whether packets reach the peer, regardless of the other direction. */
   sends: boolean;
-  /** When the first ping is lost since packets stopped passing: healed before, nobody notices. */
+  /** When the first ping will be lost after packets stopped passing. An outage that ends earlier goes unnoticed. */
   pingLostAt: Millis | null;
-  /** When `connected` changes, if nothing comes between. */
+  /** When `connected` will change, unless the network changes first. */
   dueAt: Millis | null;
   /** Largest payload found; 469 until path MTU discovery ran. */
   mtu: number;
@@ -55,20 +55,20 @@ export interface RingId {
   sequence: number;
 }
 
-/** The membership protocol of one node, at the level of its states. */
+/** One node's state in the totem membership protocol. */
 interface TotemState {
   state: 'operational' | 'gather' | 'commit' | 'recovery';
-  /** Ring this node is in, or was in last while it looks for a new one. */
+  /** The current ring or, while a new one is forming, the previous one. */
   ring: RingId;
   /** Its members by node id, ascending. */
   members: number[];
-  /** What join messages said so far, while gathering. */
+  /** The join messages received so far, while gathering. */
   gather: GatherState | null;
-  /** Token timers run since this moment because the token doesn't come round; null = it does. */
+  /** Since when the token has been missing; null while it circulates. */
   tokenMissingSince: Millis | null;
   /** Highest ring sequence heard of. */
   highestSequence: number;
-  /** Nodes that said goodbye since the present ring was formed. */
+  /** Nodes that have left cleanly since the current ring was formed. */
   leftCleanly: number[];
   /** Synchronization of the services with the present ring hasn't ended yet. */
   synchronizing: boolean;
@@ -80,12 +80,12 @@ interface TotemState {
 export interface GatherState {
   /** Node ids of all who take part. */
   processors: number[];
-  /** Those given up. */
+  /** Nodes declared failed. */
   failed: number[];
-  /** Those that sent the same two sets. */
+  /** Nodes whose join messages list the same processors and failures. */
   agreed: number[];
   since: Millis;
-  /** Left out by a member of the old ring: goes on alone only when its next consensus timeout is over. */
+  /** Excluded by a member of the old ring. It forms a ring alone only after its next consensus timeout. */
   excluded: boolean;
 }
 
@@ -113,9 +113,9 @@ export interface VotequorumState {
   totalVotes: number;
   /** Votes of each node by node id. */
   votes: Record<string, number>;
-  /** What each node said its expected votes are, by node id: the highest is shown. */
+  /** The expected votes that each node reported, by node id. The highest is displayed. */
   expectedByNode: Record<string, number>;
-  /** Waits for all nodes to be seen at once. */
+  /** wait_for_all is in effect: no quorum until all nodes have been seen at once. */
   waiting: boolean;
   twoNode: boolean;
   /** Lowest and highest node of the last quorate partition: they break ties. Null: never quorate since the daemon's start. */
@@ -129,12 +129,12 @@ export interface VotequorumState {
 export interface QuorumDeviceState {
   name: string;
   votes: number;
-  /** It has polled, and not too long ago. */
+  /** It has polled within the timeout. */
   alive: boolean;
   /** It gives its votes to this node's partition. */
   votesCast: boolean;
   masterWins: boolean;
-  /** Ring that it polled for last. */
+  /** The ring id of its latest poll. */
   polledRing?: RingId;
 }
 
@@ -154,7 +154,7 @@ export interface CmapValue {
   value: string;
 }
 
-/** corosync.conf with every default filled in: what counts. */
+/** The effective configuration: corosync.conf with all defaults filled in. */
 export interface CorosyncSettings {
   clusterName: string;
   transport: 'knet' | 'udp' | 'udpu';
@@ -224,9 +224,9 @@ export interface QuorumSettings {
     model: string;
     votes: number;
     settings: Record<string, string>;
-    /** So long a silent device counts as alive. */
+    /** How long a silent device still counts as alive. */
     timeout?: Millis;
-    /** So long a new membership waits for it. */
+    /** How long a new membership waits for the device's vote. */
     syncTimeout?: Millis;
   } | null;
 }

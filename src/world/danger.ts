@@ -1,17 +1,17 @@
-/** What the watchers keep in mind; absent while there was nothing yet. */
+/** State of the safety watchers (faults/watchers). Absent until they have something to track. */
 export interface Watch {
   /** Machines on which each resource was started and hasn't been stopped, by cluster and resource. */
   active: Record<string, string[]>;
-  /** Dangers that haven't ended. */
+  /** Violations that are still in effect. */
   standing: Danger[];
 }
 
-/** Something that a cluster exists to prevent, while it is so. */
+/** A violation of cluster safety, such as a resource active on two nodes. */
 export interface Danger {
   readonly kind: 'two-partitions' | 'active-twice' | 'mounted-twice' | 'ticket-twice';
-  /** What tells it from others of its kind: the cluster, the resource, the medium, the ticket. */
+  /** The cluster, resource, disk or ticket concerned. Identifies the violation among those of its kind. */
   readonly what: string;
   readonly machines: readonly string[];
-  /** Its entry in the history. */
+  /** Id of the history entry that reported it. */
   readonly entry: number;
 }

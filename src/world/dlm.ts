@@ -3,11 +3,11 @@ import type { Millis } from './time';
 /** The distributed lock manager of one machine. Lockspaces are the kernel's, and outlive the daemon. */
 export interface DlmState {
   daemon?: DlmDaemon;
-  /** The latest first. */
+  /** Newest first. */
   lockspaces: Lockspace[];
 }
 
-/** dlm_controld: it tells the kernel who is a member, and when it is safe to go on without one. */
+/** dlm_controld, which gives the kernel the membership and tells it when recovery is safe. */
 export interface DlmDaemon {
   pid: number;
   startedAt: Millis;
@@ -16,15 +16,15 @@ export interface DlmDaemon {
   /** Whether recovery waits for the fencing of failed nodes, and for quorum. */
   needsFencing: boolean;
   needsQuorum: boolean;
-  /** Every daemon that it has met, itself included, by node id. */
+  /** Every daemon seen so far, including this one, by node id. */
   peers: Record<string, DlmPeer>;
 }
 
 export interface DlmPeer {
   machine: string;
-  /** Of its daemon: one that has restarted holds no locks from before. */
+  /** When the peer's daemon started. A restarted daemon has lost its earlier locks. */
   startedAt: Millis;
-  /** `failed`: it may still believe that it holds its locks, and isn't fenced yet. */
+  /** `failed`: not yet fenced, so it may still believe that it holds its locks. */
   state: 'member' | 'failed' | 'gone';
   addedAt: Millis;
   removedAt?: Millis;
@@ -36,15 +36,15 @@ export interface Lockspace {
   name: string;
   /** Node ids, ascending, as of the last recovery that was finished. */
   members: number[];
-  /** Counts recoveries, also those before this node joined. */
+  /** The number of recoveries, including those before this node joined. */
   generation: number;
-  /** What the last recovery was about. */
+  /** The membership change behind the last recovery. */
   change: { sequence: number; joined: number; removed: number; failed: number };
   /** Members that have failed since. Nothing is granted while there are any. */
   failed: number[];
   /** The locks of all members. */
   locks: DlmLock[];
-  /** The GFS2 that it is for: the kernel's name of its device, and its name in the log. */
+  /** The GFS2 file system that uses it: its kernel device name, and its name in the log. */
   filesystem?: { device: string; fsid: string };
 }
 

@@ -15,51 +15,51 @@ declare module './storage' {
 export type DrbdRole = 'Primary' | 'Secondary';
 export type DiskState = 'Diskless' | 'Inconsistent' | 'Outdated' | 'Consistent' | 'UpToDate';
 
-/** What a copy knows of itself. It lies behind the data, or on a device of its own. Sizes are KiB. */
+/** A replica's on-disk metadata, stored after the data or on a separate device. Sizes are in KiB. */
 export interface DrbdMetadata {
-  /** Names this generation of the data. A new one begins with the first write that the peer doesn't get. */
+  /** UUID of the current data generation. A new generation starts with the first write that the peer misses. */
   current: string;
-  /** The last generation that the peer shared, and when the two parted. */
+  /** The last generation shared with the peer, and when the two diverged. */
   base?: { uuid: string; time: Millis };
-  /** Earlier ones, the latest first. */
+  /** Earlier generations, newest first. */
   history: string[];
   state: Exclude<DiskState, 'Diskless'>;
-  /** The peer is known not to go on with its own copy. */
+  /** The peer's data is known to be outdated, so it won't be promoted. */
   peerOutdated?: true;
   outOfSync: number;
-  /** As last agreed with the peer. */
+  /** The device size last agreed with the peer. */
   size?: number;
 }
 
-/** A resource as one kernel has it. */
+/** A resource's state in one machine's kernel. */
 export interface DrbdResource {
   name: string;
   minor: number;
   role: DrbdRole;
-  /** It became primary by being opened, and is so until it is closed. */
+  /** Promoted by being opened, and demoted when closed. */
   isAutoPromoted?: true;
-  /** Of all sections, the handlers too, as they were last given to the kernel. */
+  /** The options of all sections, including handlers, as last passed to the kernel. */
   options: Record<string, string>;
   disk?: DrbdDisk;
-  /** The generation that a primary's users have seen: it takes no other in its place. */
+  /** The generation that applications on the primary have seen. No other generation may replace it. */
   exposed?: string;
   peerName: string;
   /** Absent: StandAlone. */
   link?: { local: Endpoint; remote: Endpoint; discardsData: boolean };
-  /** What was last heard of the peer, while the connection is believed to stand. */
+  /** The last known state of the peer, while the connection appears to be up. */
   peer?: { machine: string; resource: string; session: number; role: DrbdRole; disk: DiskState };
   sync?: DrbdSync;
-  /** The fence-peer handler. */
+  /** State of the fence-peer handler. */
   fencing?: 'running' | 'failed';
   /** KiB. */
   counters: { sent: number; received: number; written: number; read: number };
-  /** The states that the kernel's log has told of. */
+  /** The states last written to the kernel log. */
   logged: Record<string, string>;
 }
 
 export interface DrbdDisk {
   device: string;
-  /** KiB that data may take. */
+  /** KiB available for data. */
   room: number;
   metaDevice: string;
   metaOffset: number;
@@ -71,12 +71,12 @@ export interface Endpoint {
   port: number;
 }
 
-/** A resync or an online verify, as one side has it. KiB. */
+/** One side's state of a resync or online verify. Sizes are in KiB. */
 export interface DrbdSync {
   state: 'SyncSource' | 'SyncTarget' | 'VerifyS' | 'VerifyT';
   total: number;
   left: number;
-  /** A second. */
+  /** KiB per second. */
   rate: number;
   began: Millis;
   pausedBy?: 'user' | 'peer';

@@ -1,6 +1,6 @@
 /**
- * A fault of the network: what it matches is looked at in order, and the first one whose verdict isn't `pass` wins.
- * `from` and `to` are machine names; null matches every machine.
+ * A network fault. Faults are matched in order, and the first whose verdict isn't `pass` applies. `from` and `to` are
+ * machine names; null matches any machine.
  */
 export interface LinkFault {
   readonly id: string;
@@ -12,10 +12,10 @@ export interface LinkFault {
   readonly delayMs: number;
   /** A fault works one way unless this is set. */
   readonly bothWays: boolean;
-  /** Packets that are lost at random, in per cent; absent: none. */
+  /** Random packet loss in percent. */
   readonly lossPercent?: number;
-  /** It comes and goes: so long it is there, and so long it isn't. */
+  /** For a flapping link: how long it is down and how long it is up. */
   readonly flaps?: { readonly downMs: number; readonly upMs: number };
-  /** What happens to all packets at this moment, where that changes by itself; absent: the verdict. */
+  /** The current state of a flapping or lossy link. If absent, `verdict` applies. */
   now?: 'drop' | 'pass';
 }

@@ -7,158 +7,158 @@ export interface FencingRecord {
   id: string;
   target: string;
   action: FencingAction;
-  /** Node on which somebody asked for it. */
+  /** The node that requested it. */
   origin: string;
-  /** Who asked: `stonith_admin.1759`. */
+  /** The requesting client, such as `stonith_admin.1759`. */
   client: string;
-  /** Node that carried it out, or tried last; null: nobody could. */
+  /** The node that executed it or tried last; null if none could. */
   delegate: string | null;
   state: 'pending' | 'success' | 'failed';
   exitReason: string | null;
   /** Unix milliseconds; 0 while it is pending. */
   completedAt: number;
-  /** How it ended, in the fencer's words, where that isn't `complete`: `No fence device`. */
+  /** The fencer's execution status if it isn't `complete`, such as `No fence device`. */
   execution?: string;
-  /** Node whose fencer leads it to its end, where that isn't the one that was asked. */
+  /** The node whose fencer coordinates it, if that isn't the origin. */
   leader?: string;
 }
 
-/** How a run of fence agents, or a whole fencing, has ended. */
+/** The result of a fence agent run or of a whole fencing operation. */
 export interface FencingOutcome {
   ok: boolean;
-  /** The fencer's word for it: `complete` where an agent gave the result. */
+  /** The execution status: `complete` if an agent produced the result. */
   execution: string;
   reason: string | null;
 }
 
-/** What one node's fencer knows beside the history; it is lost when the daemon ends. */
+/** One fencer's state apart from the history. Lost when the daemon exits. */
 export interface FencerState {
-  /** Registered devices by id, in the order in which they came. */
+  /** Registered devices by id, in order of registration. */
   devices: Record<string, FenceDevice>;
   /**
-   * Levels that were registered by hand: they are on this node only. `beside`: the configuration had levels then; they go
+   * Levels registered by hand, on this node only. `beside`: the CIB had levels at the time, and these are dropped along
    * with the last of those.
    */
   levels?: { beside: boolean; own: FencingLevel[] };
-  /** Fencings that this node leads to their end. */
+  /** Fencing operations that this node coordinates. */
   requests: FencingRequest[];
-  /** Runs of fence agents on this node, and those that wait for their time. */
+  /** Running and queued fence agent runs on this node. */
   runs: AgentRun[];
   lastRun: number;
-  /** For clients of this node: ends of their runs by number, devices that can do what they asked by the question's id. */
+  /** Replies waiting for local clients: agent results by run number, and capable devices by query id. */
   answers?: Record<string, ClientAnswer>;
-  /** Messages to other nodes that wait until the ring carries messages again. */
+  /** Messages to other nodes, held until the ring delivers again. */
   outbox: { to: string; message: FencerMessage }[];
 }
 
 export interface ClientAnswer {
   ok: boolean;
-  /** What the agent printed; or ids of devices, a line each. */
+  /** The agent's output, or one device id per line. */
   stdout: string;
   /** Exit status of the agent. */
   rc: number;
 }
 
-/** A device as a node's fencer has it registered. */
+/** A device as registered with one node's fencer. */
 export interface FenceDevice {
   agent: string;
   parameters: Record<string, string>;
   /** Nodes need its `on` before they may run resources. */
   unfencing: boolean;
-  /** It has answered here since it was registered. */
+  /** It has responded on this node since it was registered. */
   verified: boolean;
-  /** Registered from the configuration; registered by a client of this node. A device goes when neither holds. */
+  /** Whether the CIB registered it, and whether a local client did. The device is removed when neither holds. */
   configured: boolean;
   byHand: boolean;
-  /** Whom the device said that it can fence, and when it said so. */
+  /** Cached result of the device's `list` action. */
   hosts?: { names: string[]; at: Millis };
-  /** It can't list its targets: each one's status is asked instead. */
+  /** The device can't list its targets, so `status` is queried for each instead. */
   unlisted?: boolean;
 }
 
-/** Devices that must all succeed for a target, before the next level is tried. */
+/** A topology level. All of its devices must succeed, or else the next level is tried. */
 export interface FencingLevel {
   index: number;
-  /** How targets are told: by name, by a regular expression, or by `attribute=value`. */
+  /** Selects targets by name, regular expression or `attribute=value`. */
   target: { kind: 'node' | 'pattern'; text: string } | { kind: 'attribute'; name: string; value: string };
   devices: string[];
 }
 
-/** A fencing on its way. */
+/** A fencing operation in progress. */
 export interface FencingRequest {
   /** Id of its record in the history. */
   id: string;
   target: string;
   action: FencingAction;
-  /** What is being done now: a reboot by several devices is `off` with each, then `on` with each. */
+  /** The current phase. A reboot through several devices runs `off` on each, then `on` on each. */
   phase: 'asked' | 'off' | 'on';
   timeoutMs: Millis;
-  /** How long the first device is to wait beside its own delay; null: no device waits at all. */
+  /** Delay added to the first device's own; null disables all delays. */
   delayMs: Millis | null;
-  /** Machines whose fencers haven't said yet what they could do. */
+  /** Machines whose fencers haven't answered the device query yet. */
   awaited: string[];
-  /** What those that answered have, in the order of preference. */
+  /** The devices offered by each machine that answered, in order of preference. */
   answers: { machine: string; devices: OfferedDevice[] }[];
-  /** Index of the level that is tried; null: any device will do. */
+  /** Index of the level being tried; null if there is no topology. */
   level: number | null;
-  /** Devices that are left to do on this level. */
+  /** Devices still to run on this level. */
   left: string[];
-  /** What has been tried: machines, or with levels `machine device`. */
+  /** Attempts so far: `machine`, or `machine device` with a topology. */
   tried: string[];
-  /** Machine that is at it. */
+  /** The machine that is executing it. */
   executor: string | null;
   /** How the last attempt ended. */
   last: FencingOutcome | null;
-  /** Records of equal requests, which end with this one. */
+  /** Records of duplicate requests, which finish with this one. */
   followers: string[];
-  /** It has ended, and its end is being told. */
+  /** Finished, and the result is being broadcast. */
   ended?: true;
 }
 
-/** What a node says about a device by which it could fence a target. */
+/** A device that a node offers for fencing a target. */
 export interface OfferedDevice {
   id: string;
   verified: boolean;
-  /** The `on` of this device can't be left out. */
+  /** The device's `on` action must not be skipped. */
   required: boolean;
-  /** Time that the device needs at most for each action, where it isn't the request's. */
+  /** The device's timeout for each action, where it overrides the request's. */
   timeoutMs: Partial<Record<FencingAction, Millis>>;
   /** Its longest delay. */
   delayMs: Millis;
 }
 
-/** An agent's run for a device of this node. */
+/** One run of a fence agent for a device on this node. */
 export interface AgentRun {
-  /** Absent: that of its device. */
+  /** Defaults to the device's agent. */
   agent?: string;
   number: number;
   device: string;
-  /** As the agent is told: `off`, `status`, `list`. */
+  /** The action passed to the agent: `off`, `status`, `list`. */
   action: string;
   timeoutMs: Millis;
-  /** How often it may be begun. */
+  /** The maximum number of attempts. */
   attempts: number;
   begun: number;
-  /** When it was begun first; null while it waits. */
+  /** When the first attempt started; null while queued. */
   startedAt: Millis | null;
-  /** Waits until then. */
+  /** The earliest time at which it may start. */
   dueAt: Millis;
   parameters: Record<string, string>;
-  /** What the agent keeps between its beginning and its end. */
+  /** The agent's private state during the run. */
   scratch: Record<string, string>;
-  /** What it is for. */
+  /** The purpose of the run. */
   task: RunTask;
 }
 
 export type RunTask =
-  /** A fencing for the request that `leader` leads; `others`: devices that are tried, or needed, after this one. */
+  /** Fences for a request that `leader` coordinates. `others`: the devices to try or run after this one. */
   | { kind: 'fence'; request: string; leader: string; target: string; action: FencingAction; others: string[] }
-  /** Whether the device can do what a question is about. */
+  /** Checks whether the device can fence the target of a query. */
   | { kind: 'search'; how: 'list' | 'status'; question: FencingQuestion }
-  /** A client of this node wants to know; it takes the answer from `answers`. */
+  /** Requested by a local client, which collects the result from `answers`. */
   | { kind: 'client' };
 
-/** What a fencer could do about a target. `leader`: machine that wants to know; null: a client of this node. */
+/** A query for devices that can fence a target. `leader` is the asking machine, or null for a local client. */
 export interface FencingQuestion {
   id: string;
   leader: string | null;
@@ -166,9 +166,9 @@ export interface FencingQuestion {
   action: FencingAction;
 }
 
-/** What fencers tell each other. */
+/** Messages between fencers. */
 export type FencerMessage =
-  /** Somebody else must lead the fencing of the sender. */
+  /** Asks another node to coordinate, because the sender is the target. */
   | { kind: 'lead'; record: FencingRecord; timeoutMs: Millis; delayMs: Millis | null }
   | { kind: 'ask'; record: FencingRecord; timeoutMs: Millis }
   | { kind: 'offer'; request: string; devices: OfferedDevice[] }

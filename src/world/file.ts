@@ -1,6 +1,6 @@
 import type { Extent } from './medium';
 
-/** What every inode has. Times are Unix milliseconds. */
+/** Fields common to all inodes. Times are Unix milliseconds. */
 interface InodeBase {
   /** Permission bits including setuid, setgid and sticky, e.g. 0o644. */
   mode: number;
@@ -19,22 +19,22 @@ export interface Directory extends InodeBase {
 export interface RegularFile extends InodeBase {
   kind: 'file';
   content: string;
-  /** Size in bytes where it isn't the content's (sparse images, program binaries). */
+  /** Size in bytes, if it differs from the content's (sparse images, program binaries). */
   size?: number;
-  /** Bytes of the disk that were set aside for it (fallocate), whatever was written. */
+  /** Bytes preallocated with fallocate. */
   reserved?: number;
   /**
-   * Of a file with several names: its number among its tree's `links`, where the file itself stands. What else is said
-   * at each name doesn't count.
+   * For a hard-linked file: its key in the tree's `links`, which holds the real inode. The other fields here are
+   * ignored.
    */
   link?: string;
-  /** How many names it has, where that isn't one. */
+  /** The link count, if it isn't 1. */
   names?: number;
-  /** Key in the program registry: what executing this file runs. Absent for scripts and data. */
+  /** The simulated program that executing this file runs. Absent for scripts and data. */
   program?: string;
-  /** Of a disk image: what lies on the disk, by offset. Every device of every machine is a view of such a list. */
+  /** For a disk image: its contents by offset. Every block device is a view of such a list. */
   extents?: readonly Extent[];
-  /** Under /sys and /proc: what is written to it is an order to the kernel (event `kernel.told`), and isn't kept. */
+  /** A control file under /sys or /proc. A write raises the event `kernel.told` instead of being stored. */
   control?: true;
 }
 
@@ -43,7 +43,7 @@ export interface Symlink extends InodeBase {
   target: string;
 }
 
-/** A device node, FIFO or socket: something with a place in the tree and no content of its own. */
+/** A device node, FIFO or socket. */
 export interface SpecialFile extends InodeBase {
   kind: 'block' | 'character' | 'fifo' | 'socket';
   major: number;
@@ -55,6 +55,6 @@ export type Inode = Directory | RegularFile | Symlink | SpecialFile;
 /** The files of one file system. */
 export interface FileTree {
   root: Directory;
-  /** Files with several names, by number. */
+  /** Hard-linked files, by number. */
   links?: Record<string, RegularFile>;
 }

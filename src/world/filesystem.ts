@@ -8,25 +8,25 @@ declare module './medium' {
   }
 }
 
-/** A file system as it lies on a disk. */
+/** The on-disk state of a file system. */
 export interface Filesystem extends Signed {
   /** Bytes of its device that it spans. */
   readonly size: number;
   readonly space: Space;
-  /** What only its own tools and driver read: geometry, journals, the lock table. */
+  /** Type-specific fields: geometry, journals, the lock table. */
   readonly superblock: Readonly<Record<string, string | number>>;
-  /** Options that the kernel shows for it without being asked, e.g. `stripe=2048`. */
+  /** Mount options that the kernel adds by itself, e.g. `stripe=2048`. */
   readonly options?: readonly string[];
   readonly tree: FileTree;
-  /** Counts the writings of the tree: a machine that remembers a lower one writes over what it has never read. */
+  /** Incremented on each write-back. A machine holding an older generation overwrites changes it has never read. */
   readonly generation: number;
-  /** The volumes, by id, that have it mounted for writing or went without unmounting it. Any: its log is dirty. */
+  /** Ids of the volumes that have it mounted read-write or never unmounted it. If there are any, its log is dirty. */
   readonly writers: readonly number[];
-  /** It can't be mounted until it is repaired. `orphans`: what no directory leads to any more. */
+  /** Set if it needs repair before it can be mounted. `orphans`: inodes that no directory refers to. */
   readonly damage?: { readonly orphans: readonly Inode[] };
 }
 
-/** What statfs says of a file system without files. Bytes. */
+/** The statfs figures of the empty file system, in bytes. */
 export interface Space {
   readonly size: number;
   readonly used: number;
@@ -35,31 +35,31 @@ export interface Space {
   readonly inodes: number;
 }
 
-/** A mounted file system as one kernel has it in memory. Programs read and write this; the disk follows. */
+/** One kernel's in-memory copy of a mounted file system. Programs use this, and changes are written back later. */
 export interface Volume extends FileTree {
-  /** No other mounting in the world has it. */
+  /** Unique among all mounts in the world. */
   id: number;
   type: string;
   /** Absent where there is no disk below it (tmpfs). */
   disk?: { uuid: string; generation: number; space: Space };
-  /** Of a share: its files mirror a server's, whose file system has this space besides them. */
+  /** For an NFS mount, whose files mirror the server's. `space` is that of the server's file system apart from them. */
   nfs?: NfsMount & { space?: Space };
-  /** It has changes that aren't on the disk, or on the server. */
+  /** Has changes not yet written to the disk or server. */
   dirty?: true;
   /** Changes go to the disk at once: mounted with `sync`, or holding a disk image that is written to. */
   synchronous?: true;
-  /** Cluster locks keep it the same on all machines. */
+  /** A cluster file system, kept coherent across machines by locks. */
   coherent?: true;
-  /** It waits for cluster locks, and so does whoever opens a file of it. */
+  /** Blocked on cluster locks, which also blocks any open of its files. */
   waiting?: true;
-  /** The kernel has given up on it: every access fails, or every write. */
+  /** The error that every access (or with EROFS, every write) fails with. */
   failure?: 'EIO' | 'ESTALE' | 'EROFS';
 }
 
-/** What is seen instead of a directory. */
+/** A mount: the tree that is seen in place of a directory. */
 export interface Graft {
   target: string;
-  /** Key among the machine's volumes; null: the tree that the machine boots from. */
+  /** Key in the machine's `volumes`; null for the root file system. */
   volume: string | null;
   /** The directory of that volume: `/`, unless it is a bind mount. */
   path: string;

@@ -1,14 +1,14 @@
 import type { Millis } from './time';
 
-/** One thing that happened, for the timeline and for "why?". */
+/** One recorded event, for the timeline and for explanations. */
 export interface HistoryEntry {
   readonly id: number;
   readonly time: Millis;
-  /** What kind of thing, dotted, e.g. `power.off`, `membership.formed`, `resource.started`. */
+  /** A dotted name, e.g. `power.off`, `membership.formed`, `resource.started`. */
   readonly kind: string;
   readonly machine: string | null;
-  /** Facts of this kind, by name. */
+  /** Details, which depend on the kind. */
   readonly facts: Record<string, string | number | boolean | readonly string[] | readonly number[]>;
-  /** The entry it follows from. */
+  /** Id of the entry that caused it. */
   readonly cause: number | null;
 }

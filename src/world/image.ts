@@ -3,23 +3,23 @@ import type { Extent } from './medium';
 
 declare module './file' {
   interface RegularFile {
-    /** What QEMU finds in it besides its extents. Absent: a raw disk of the file's size, without a system. */
+    /** Disk image metadata. If absent, the file is a raw disk without an operating system. */
     image?: Image;
   }
 }
 
-/** An installed operating system: all of a machine that lies on its system disk. */
+/** An installed operating system: the parts of a machine that are stored on its system disk. */
 export type System = Pick<Machine, 'distribution' | 'kernel' | 'machineId' | 'root' | 'links' | 'packages'>;
 
-/** A value: who changes one puts a changed copy in its place. */
+/** Immutable: replace it with a changed copy. */
 export interface Image {
   readonly format: 'raw' | 'qcow2';
-  /** Bytes that a guest sees. */
+  /** The virtual size in bytes. */
   readonly capacity: number;
-  /** A system lies once: here, or with the guest that booted it last. */
+  /** The system is stored in one place only: here, or in the guest that booted it last. */
   readonly system?: System | { readonly heldBy: string };
   readonly backing?: { readonly path: string; readonly format: string };
-  /** Those that qemu-img made; libvirt's are their domain's. */
+  /** Snapshots made by qemu-img. libvirt's snapshots are stored with their domain. */
   readonly snapshots?: readonly ImageSnapshot[];
 }
 

@@ -7,13 +7,13 @@ declare module './storage' {
   }
 }
 
-/** A machine's iSCSI initiator. Sessions are the kernel's: they outlive iscsid, but only it can repair them. */
+/** A machine's iSCSI initiator. Sessions live in the kernel and outlive iscsid, but only iscsid can recover them. */
 export interface Initiator {
   /** While iscsid runs: the name that it read when it started, empty if it found none. */
   daemon?: { pid: number; name: string };
   sessions: Session[];
   lastSid: number;
-  /** Why the latest logins have failed, by session id: iscsiadm's exit status. */
+  /** iscsiadm's exit status for recently failed logins, by session id. */
   failures: Record<string, number>;
 }
 
@@ -25,14 +25,17 @@ export interface Session extends Path {
   iface: string;
   /** The node record as it was at the login. */
   settings: Settings;
-  /** What both sides have agreed on. */
+  /** The parameters negotiated with the target. */
   negotiated: Settings;
-  /** `NEW`: its first login isn't done. `FAILED`: I/O waits for it to come back. `FREE`: it was away too long, and I/O fails. */
+  /**
+   * `NEW`: the first login is pending. `FAILED`: I/O is blocked until it reconnects. `FREE`: recovery timed out, and
+   * I/O fails.
+   */
   state: 'NEW' | 'LOGGED_IN' | 'FAILED' | 'FREE';
-  /** When it was made, or last lost its connection, and the logins tried since. */
+  /** When it was created or last lost its connection, and the login attempts since. */
   since: Millis;
   attempts: number;
-  /** While it is logged in. */
+  /** Present while logged in. */
   wire?: Wire;
   /** Nothing gets through, and the initiator hasn't noticed yet. */
   silent?: true;
@@ -41,10 +44,10 @@ export interface Session extends Path {
 
 export interface SessionDisk {
   lun: number;
-  /** The kernel's name. */
+  /** The kernel device name. */
   device: string;
   /** Number of its /dev/sg. */
   generic: number;
-  /** The administrator has set it so. */
+  /** Set offline by the administrator. */
   offline?: true;
 }

@@ -1,14 +1,14 @@
 import type { Element } from './xml';
 
-/** What libvirt has of a domain, a network or a pool. */
+/** libvirt's XML definitions of a domain, network or pool. */
 export interface Definitions {
-  /** What it is started from. Null: it is transient, and gone when it stops. */
+  /** The persistent definition; null for a transient object, which disappears when it stops. */
   config: Element | null;
-  /** What it runs as, where that has come apart from `config`. */
+  /** The live definition, if it differs from `config`. */
   live?: Element;
 }
 
-/** What a domain's definition comes to for its guest. */
+/** The virtual hardware that a domain's definition describes. */
 export interface Hardware {
   cpus: number;
   memoryMib: number;
@@ -16,20 +16,20 @@ export interface Hardware {
   nics: { mac: string; network: string | null; plugged?: boolean }[];
   /** The guest boots from the first. */
   disks: DomainDisk[];
-  /** The firmware asks the network for something to boot. */
+  /** The firmware tries to boot from the network. */
   pxe: boolean;
 }
 
 export interface DomainDisk {
   target: string;
   source: string;
-  /** What QEMU is told the image is, rightly or not. */
+  /** The declared image format, which may be wrong. */
   format: string;
   shared?: true;
 }
 
 export interface Domain extends Definitions {
-  /** Of its next start. */
+  /** The hardware for its next start. */
   hardware: Hardware;
 }
 

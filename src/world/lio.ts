@@ -1,6 +1,6 @@
 import type { Extent } from './medium';
 
-/** Those settings of an object that aren't at their defaults. */
+/** The settings of an object that differ from their defaults. */
 export type Settings = Record<string, string>;
 
 /** The kernel's SCSI target. Its lists are in the order of configfs: the newest first. */
@@ -13,7 +13,7 @@ export interface Lio {
 
 export type Plugin = 'block' | 'fileio' | 'pscsi' | 'ramdisk';
 
-/** A storage object: what initiators see as one disk, by however many LUNs. */
+/** A storage object: one disk, which any number of LUNs may export. */
 export interface Backstore {
   /** `fileio/sdb`. */
   id: string;
@@ -21,16 +21,16 @@ export interface Backstore {
   name: string;
   /** The file or device as it was named; a ramdisk has none. */
   path?: string;
-  /** The kernel's name for it, where it is a device. */
+  /** The kernel device name, if it is backed by a device. */
   device?: string;
-  /** What lies in a ramdisk. */
+  /** The contents of a ramdisk. */
   extents?: readonly Extent[];
   /** Bytes. */
   size: number;
   /** The unit serial number, from which the disk's WWN follows. */
   serial: string;
   readOnly?: true;
-  /** A ramdisk that keeps nothing. */
+  /** A ramdisk that discards writes. */
   nullio?: true;
   attributes: Settings;
   reservations: Reservations;
@@ -43,13 +43,13 @@ export interface Reservations {
   registrations: Registration[];
   /** Type of the reservation that is held: 5 is "Write Exclusive, registrants only". */
   type?: number;
-  /** APTPL: they outlast the target's power. */
+  /** APTPL: the reservations survive a power loss of the target. */
   persistent?: true;
-  /** Those who have lost their keys and haven't been told yet. */
+  /** Initiators whose keys were preempted and who haven't been notified yet. */
   preempted?: Path[];
 }
 
-/** An I_T nexus: one initiator's port and one of a target. Keys belong to it, not to a machine. */
+/** An I_T nexus: a pair of initiator and target ports. Keys belong to a nexus, not to a machine. */
 export interface Path {
   initiator: string;
   /** Twelve hexadecimal digits that tell the sessions of one initiator apart. */
@@ -69,7 +69,7 @@ export interface Target {
   groups: PortalGroup[];
 }
 
-/** A TPG. */
+/** A target portal group (TPG). */
 export interface PortalGroup {
   tag: number;
   enabled: boolean;
@@ -90,7 +90,7 @@ export interface Portal {
 
 export interface Lun {
   index: number;
-  /** Its id. */
+  /** The backstore's id. */
   backstore: string;
   alias: string;
 }
@@ -112,9 +112,9 @@ export interface MappedLun {
   readOnly?: true;
 }
 
-/** A TCP connection of iSCSI, as both of its ends know it. */
+/** An iSCSI TCP connection, recorded at both ends. */
 export interface Wire {
-  /** No other one in the world has it. */
+  /** Unique in the world. */
   id: number;
   /** Names of the machines. */
   client: string;

@@ -15,7 +15,7 @@ declare module './storage' {
   }
 }
 
-/** The head of a physical volume. Its UUID is the signature's. Bytes. */
+/** The label of a physical volume. Its UUID is in the signature. Sizes are in bytes. */
 export interface PvLabel extends Signed {
   readonly size: number;
   /** Where its first extent begins. */
@@ -27,13 +27,13 @@ export interface PvLabel extends Signed {
 export interface VolumeGroup {
   name: string;
   uuid: string;
-  /** Counts the changes: of the copies on the PVs the highest holds. */
+  /** Incremented on each change. Among the copies on the PVs, the highest wins. */
   seqno: number;
   /** Bytes. */
   extentSize: number;
   /** The host that owns it; empty: any may use it. */
   systemId: string;
-  /** Of a shared VG: the cluster whose DLM holds its locks. Else empty. */
+  /** For a shared VG: the cluster whose DLM holds its locks. Otherwise empty. */
   cluster: string;
   exported: boolean;
   autoactivation: boolean;
@@ -44,7 +44,7 @@ export interface VolumeGroup {
 
 export interface PhysicalVolume {
   uuid: string;
-  /** Its path on the machine that wrote last: only for messages. */
+  /** The device path on the machine that wrote the metadata last. Used only in messages. */
   hint: string;
   /** Bytes. */
   size: number;
@@ -65,22 +65,22 @@ export interface LogicalVolume {
   activationSkip: boolean;
   tags: string[];
   segments: Area[];
-  /** Of a snapshot: the name of the LV that it was taken of. Its own extents hold the exception store. */
+  /** For a snapshot: the name of its origin LV. Its own extents hold the exception store. */
   origin?: string;
-  /** The snapshot goes back into its origin at the next activation. */
+  /** The snapshot is merged into its origin at the next activation. */
   merging?: true;
 }
 
-/** Extents of one PV, by its UUID, that follow each other. */
+/** A contiguous range of extents on one PV, which is identified by UUID. */
 export interface Area {
   pv: string;
   start: number;
   extents: number;
 }
 
-/** What a snapshot shows, and how many bytes of that it can no longer share with its origin. */
+/** A snapshot's contents, and how many bytes of them differ from the origin. */
 export interface ExceptionStore {
-  /** Null: it has overflowed, and is lost. */
+  /** Null once the snapshot has overflowed and become invalid. */
   readonly extents: readonly Extent[] | null;
   readonly used: number;
 }

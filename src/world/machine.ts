@@ -35,24 +35,24 @@ export interface Machine {
   /** From power on to the first started unit (firmware, boot loader, kernel, initrd). */
   bootMs: Millis;
   power: Power;
-  /** Counts boots; 0 = never booted. */
+  /** The number of boots so far. */
   boot: number;
   bootedAt: Millis;
   bootId: string;
   machineId: string;
-  /** The kernel's host name. The one for the next boot stands in /etc/hostname. */
+  /** The current host name. The one for the next boot is in /etc/hostname. */
   hostname: string;
-  /** The file system tree. /run, /dev and /proc are emptied and made again at boot. */
+  /** The root file system. /run, /dev and /proc are recreated at boot. */
   root: Directory;
-  /** What is mounted besides the file systems that the machine boots from, in the order of mounting. */
+  /** Mounts other than the root file system, in mount order. */
   mounts?: Graft[];
-  /** The file systems behind those mounts; of a block device by its name. */
+  /** The file systems behind those mounts. One on a block device is keyed by the device's name. */
   volumes?: Record<string, Volume>;
-  /** Files with several names, by number. */
+  /** Hard-linked files, by number. */
   links?: Record<string, RegularFile>;
   /** Disks besides the system disk, by device name. */
   disks?: Record<string, Disk>;
-  /** Name and bytes of the system disk, where they aren't the image's usual ones. */
+  /** Name and size of the system disk, if they differ from the defaults. */
   systemDisk?: { name: string; size: number };
   /** The running kernel's block devices besides the system disk, by name. */
   devices?: Record<string, BlockDevice>;
@@ -61,13 +61,13 @@ export interface Machine {
   /** systemd's job queue, in the order in which the jobs were made. */
   jobs: UnitJob[];
   nextJob: number;
-  /** How the latest jobs ended, by job id; the oldest are forgotten. */
+  /** Results of recent jobs, by job id. */
   jobResults: Record<string, JobResult>;
   processes: Record<string, ProcessRecord>;
   nextPid: number;
-  /** Files that flock holds. Locks of processes that have ended count no more. */
+  /** Locks taken with flock. Those of processes that have exited are ignored. */
   fileLocks?: FileLock[];
-  /** Login sessions, as `who` and `loginctl` list them: kept by whoever opens and closes them. */
+  /** Login sessions, as `who` and `loginctl` list them. */
   logins: LoginRecord[];
   /** When sudo last asked for a password, by `user:terminal`. */
   sudoTimestamps?: Record<string, Millis>;
@@ -84,16 +84,16 @@ export interface Machine {
   autostart: boolean;
   /** libvirt's number of the running domain; absent while it is off. */
   domainId?: number;
-  /** On a hypervisor: the last number it gave. */
+  /** On a hypervisor: the last domain id assigned. */
   lastDomainId?: number;
   /** On a hypervisor: how many `vnet` interfaces it has made. */
   taps?: number;
   pools?: Pool[];
-  /** Absent: the guest came with its world, and is defined as what it is. */
+  /** Absent for a guest of the start world, whose definition is derived from its current state. */
   domain?: Domain;
-  /** No system was found on its disk: it gets no further than its firmware. */
+  /** Its disk has no operating system, so booting stops at the firmware. */
   blank?: true;
-  /** What `virsh managedsave` has kept for its next start. */
+  /** The state kept by `virsh managedsave` for the next start. */
   saved?: MachineState;
   /** Why the domain is off, as `virsh domstate --reason` tells. */
   offReason?: 'shutdown' | 'destroyed' | 'crashed' | 'from snapshot' | 'saved';
@@ -101,50 +101,47 @@ export interface Machine {
   disk?: { path: string; target: string };
   /** UUID that libvirt knows the domain by. */
   uuid?: string;
-  /** A shutdown is under way: what happens when all units are stopped. */
+  /** Set during a shutdown: the action to take once all units have stopped. */
   shutdown?: 'reboot' | 'poweroff' | 'halt' | null;
-  /** While paused, and in snapshots of a running machine: its pending events, with times counted from then. */
+  /** While paused, and in snapshots of a running machine: its pending events, with relative times. */
   frozen?: PendingEvent[];
-  /** Since when it stands still while its clock goes on: what was due meanwhile comes when it goes on. */
+  /** When the machine froze. Its clock keeps running, and overdue events fire when it resumes. */
   stalledSince?: Millis;
-  /** What a resource agent's run takes longer because a disk is slow. */
+  /** Time added to each resource agent action by a slow disk. */
   diskDelayMs?: Millis;
-  /** A file system of it was filled: from then on writing looks whether there is room. */
+  /** One of its file systems was filled, so writes now check for free space. */
   crowded?: boolean;
-  /**
-   * How those fail who would switch it off from outside, by its domain at the hypervisor: they are told that it can't be, or wait
-   * for an answer. Absent: it works.
-   */
+  /** An injected fault: attempts to power it off through the hypervisor fail or hang. */
   powerControl?: 'fails' | 'hangs';
   corosync: CorosyncState | null;
   pacemaker: PacemakerState | null;
   nfsd?: NfsServer;
-  /** Absent while it doesn't run. */
+  /** Present while sbd runs. */
   sbd?: SbdState;
-  /** Once dlm_controld has run in this boot. */
+  /** Present once dlm_controld has run in this boot. */
   dlm?: DlmState;
-  /** By name. */
+  /** DRBD resources by name. */
   drbd?: Record<string, DrbdResource>;
-  /** While corosync-qdevice runs. */
+  /** Present while corosync-qdevice runs. */
   qdevice?: QdeviceState;
   booth?: BoothDaemon[];
-  /** While corosync-qnetd runs. */
+  /** Present while corosync-qnetd runs. */
   qnetd?: QnetdState;
   /** The kernel's iSCSI target and initiator, from their first use after a boot. */
   lio?: Lio;
   iscsi?: Initiator;
 }
 
-/** A lock that a process holds on a file: of several who share it each has one. */
+/** One process's lock on a file. A shared lock has one entry per holder. */
 export interface FileLock {
   path: string;
   pid: number;
   isShared: boolean;
-  /** On a share: the server that answers now doesn't know of it. */
+  /** On NFS: the lock hasn't been reclaimed from the current server. */
   isUnclaimed?: true;
 }
 
-/** One login on a terminal: an entry of utmp while `until` is null, of wtmp for ever. */
+/** One login on a terminal. It is in utmp while `until` is null, and stays in wtmp. */
 export interface LoginRecord {
   user: string;
   /** `pts/0`, `tty1`, `ttyS0`. */
@@ -162,11 +159,11 @@ export interface InstalledPackage {
   architecture: string;
   repository: string;
   installedAt: Millis;
-  /** Installed because asked for, not as a dependency. */
+  /** Installed explicitly, not as a dependency. */
   wanted: boolean;
 }
 
-/** A machine as it was, without what else was saved of it. */
+/** A machine's state without its snapshots and managed save. */
 export type MachineState = Omit<Machine, 'snapshots' | 'saved'>;
 
 export interface MachineSnapshot {
@@ -176,8 +173,8 @@ export interface MachineSnapshot {
   current: boolean;
   description: string;
   state: MachineState;
-  /** It is the image files that the guest had until then, and libvirt can't go back to it. */
+  /** An external snapshot, consisting of the guest's earlier image files. libvirt can't revert to it. */
   external?: true;
-  /** What lay on the further disks that it has for itself, by the paths of their images on the hypervisor. */
+  /** The contents of its unshared extra disks, by image path on the hypervisor. */
   images?: Record<string, readonly Extent[]>;
 }

@@ -1,9 +1,6 @@
 import type { SbdDisk } from './sbd';
 
-/**
- * What can lie on a disk, by kind. The file that describes a further kind adds it by declaration merging. Contents are values: who
- * changes one writes a changed copy.
- */
+/** The kinds of content that a disk can hold. Other files add kinds by declaration merging. Contents are immutable. */
 export interface Contents {
   partitions: PartitionTable;
   swap: Signed & { readonly size: number };
@@ -15,13 +12,13 @@ export interface Contents {
 export type ContentOf<Kind extends keyof Contents> = { readonly kind: Kind } & Contents[Kind];
 export type Content = { [Kind in keyof Contents]: ContentOf<Kind> }[keyof Contents];
 
-/** A content with the byte at which it begins. All between extents is zeros, and costs nothing. */
+/** A content and its byte offset. The gaps between extents read as zeros and take no memory. */
 export interface Extent {
   readonly offset: number;
   readonly content: Content;
 }
 
-/** What blkid tells of a content. */
+/** The signature that blkid reports. */
 export interface Signature {
   /** `xfs`, `LVM2_member`, `swap` … */
   readonly type: string;
@@ -38,19 +35,19 @@ export interface Signed {
 
 export interface PartitionTable {
   readonly scheme: 'gpt' | 'dos';
-  /** GUID, or eight hexadecimal digits; in small letters. */
+  /** A GUID or eight hexadecimal digits, in lower case. */
   readonly id: string;
   readonly partitions: readonly Partition[];
-  /** The sectors that a GPT leaves to partitions. It doesn't notice when its disk grows. */
+  /** The sectors that a GPT allows partitions to use. Not updated when the disk grows. */
   readonly usable?: { readonly first: number; readonly last: number };
 }
 
-/** Places and sizes are bytes. */
+/** Offsets and sizes are in bytes. */
 export interface Partition {
   readonly number: number;
   readonly start: number;
   readonly size: number;
-  /** GUID, or two hexadecimal digits; in small letters. */
+  /** A GUID or two hexadecimal digits, in lower case. */
   readonly type: string;
   readonly uuid: string;
   readonly name?: string;

@@ -1,7 +1,7 @@
 import type { Definitions } from './libvirt';
 import type { Millis } from './time';
 
-/** What a network's definition comes to. */
+/** The settings that a network's definition describes. */
 export interface NetworkSettings {
   /** Bridge on the host, e.g. `virbr1`. */
   bridge: string;
@@ -11,28 +11,31 @@ export interface NetworkSettings {
   forward: 'nat' | 'none';
   /** First and last address that DHCP hands out. */
   dhcp: { first: string; last: string } | null;
-  /** Of the bridge; absent: made from its name. */
+  /** The bridge's MAC address. If absent, it is derived from the name. */
   mac?: string;
-  /** What its DHCP server tells clients to search names in. */
+  /** The search domain that its DHCP server announces. */
   domain?: string | null;
-  /** Addresses that DHCP keeps for one client, known by its MAC or else by its name. */
+  /** Static DHCP reservations, matched by MAC address or else by name. */
   reserved?: { mac?: string; name?: string; ip?: string }[];
-  /** What its name server knows besides the names of leases. */
+  /** Static DNS entries, in addition to the names of leases. */
   names?: { name: string; address: string }[];
 }
 
 /** A virtual network of the hypervisor: a bridge that NICs plug into. */
 export interface Network extends NetworkSettings {
   readonly name: string;
-  /** With the settings of its next start. Absent: it came with its world, and is defined as what it is. */
+  /**
+   * Includes the settings for its next start. Absent for a network of the start world, whose definition is derived from
+   * its state.
+   */
   definitions?: Definitions & { settings: NetworkSettings };
   active: boolean;
   autostart: boolean;
   /** Leases of its DHCP server. */
   leases?: DhcpLease[];
   /**
-   * Which MAC spoke last for an address (gratuitous ARP, ARP replies): decides who gets the packets while two machines
-   * hold the same address.
+   * The MAC that last announced each address by ARP. Decides which machine gets the packets when two hold the same
+   * address.
    */
   arp?: Record<string, string>;
 }
@@ -58,7 +61,7 @@ export interface Nic {
   plugged: boolean;
   /** Number of the `vnet` interface that is its other end while the domain runs. */
   tap?: number;
-  /** No card: the kernel has made it, and it leads nowhere. */
+  /** A dummy interface, connected to nothing. */
   dummy?: true;
   /** Administratively up (the guest's side). */
   up: boolean;
@@ -90,7 +93,7 @@ export interface Route {
   protocol: 'kernel' | 'dhcp' | 'static' | 'boot';
 }
 
-/** A socket somebody listens on. */
+/** A listening socket. */
 export interface ListeningSocket {
   /** The RPC programs behind it, as they are registered with rpcbind. */
   rpc?: { program: string; version: number }[];
@@ -102,15 +105,15 @@ export interface ListeningSocket {
   process: string;
   pid: number;
   fd: number;
-  /** systemd unit it lives and dies with. */
+  /** The systemd unit that owns it. */
   unit: string | null;
   /** Further processes that have it open: a server's workers. */
   holders?: number[];
-  /** What a small server gives out, and lines that its process hasn't printed yet. */
+  /** For a simple file server: the folder it serves, and log lines that its process hasn't printed yet. */
   served?: { folder: string; lines: string[] };
 }
 
-/** The networking of one machine that isn't in its files. */
+/** A machine's runtime network state. */
 export interface MachineNetwork {
   nics: Nic[];
   routes: Route[];
@@ -119,30 +122,30 @@ export interface MachineNetwork {
   firewall: FirewallState | null;
   /** Active NetworkManager connections by device name: the profile's UUID. */
   activeConnections: Record<string, string>;
-  /** What NetworkManager has in memory; absent while it doesn't run. */
+  /** NetworkManager's in-memory state; absent while it isn't running. */
   manager?: ManagerState;
   /** The ARP table, by address: as `ip neigh` shows it. */
   neighbours?: Record<string, Neighbour>;
-  /** Connections of TCP that are open at this machine, for `ss`; both ends have an entry. */
+  /** Open TCP connections, for `ss`. Both ends have an entry. */
   connections?: OpenConnection[];
 }
 
 export interface ManagerState {
-  /** Profiles as last read or written, in the order in which they came; files that changed since wait for a reload. */
+  /** Loaded profiles, in load order. Later changes to their files need a reload. */
   profiles: LoadedProfile[];
   /** D-Bus number of the active connection of each device, and the last number given. */
   numbers: Record<string, number>;
   lastNumber: number;
   /** Devices on which a connection is being activated (waiting for DHCP). */
   activating: Record<string, string>;
-  /** Devices whose connection the user ended: nothing is activated there on its own. */
+  /** Devices that the user disconnected, on which autoconnect is suspended. */
   blocked: string[];
-  /** What DHCP gave each device. */
+  /** The DHCP lease of each device. */
   leases: Record<string, DeviceLease>;
   networking: boolean;
 }
 
-/** What a DHCP server told a machine. */
+/** A DHCP lease, as the client holds it. */
 export interface DeviceLease {
   address: string;
   prefix: number;
@@ -164,9 +167,9 @@ export interface LoadedProfile {
 
 export interface Neighbour {
   device: string;
-  /** Null: nobody answered. */
+  /** Null if resolution failed. */
   mac: string | null;
-  /** When the answer came, or the failure. */
+  /** When resolution succeeded or failed. */
   at: Millis;
 }
 
@@ -190,15 +193,15 @@ export interface FirewallState {
   panic?: boolean;
   ipsets?: Record<string, FirewallSet>;
   policies?: Record<string, FirewallPolicy>;
-  /** What `--timeout` will take away again, as `zone word value`. */
+  /** Rules added with `--timeout`, as `zone word value`. */
   expiring?: string[];
-  /** Denied packets that are logged; absent: none. */
+  /** Which denied packets are logged; none if absent. */
   logDenied?: string;
-  /** The administrator's files couldn't be read at the start: the packaged configuration filters. */
+  /** The configuration in /etc was unreadable at start, so the packaged defaults apply. */
   failed?: boolean;
 }
 
-/** What a service's name stands for. */
+/** A firewalld service definition. */
 export interface FirewallService {
   /** `5405-5412/udp` */
   ports: string[];
@@ -211,7 +214,7 @@ export interface FirewallService {
   helpers: string[];
 }
 
-/** A set of addresses that rules and sources name. */
+/** An ipset, which rules and sources can refer to. */
 export interface FirewallSet {
   /** `hash:ip`, `hash:net`, `hash:mac` … */
   type: string;
@@ -219,10 +222,10 @@ export interface FirewallSet {
   entries: string[];
 }
 
-/** Rules for what goes from some zones to others. `HOST` is the machine itself, `ANY` every zone. */
+/** Rules for traffic between zones. `HOST` is the machine itself, and `ANY` is every zone. */
 export interface FirewallPolicy {
   target: 'CONTINUE' | 'ACCEPT' | 'DROP' | 'REJECT';
-  /** Below 0: before the rules of zones. */
+  /** Negative priorities apply before the zones' rules. */
   priority: number;
   ingressZones: string[];
   egressZones: string[];

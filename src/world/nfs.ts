@@ -1,55 +1,55 @@
 import type { FileTree } from './file';
 import type { Millis } from './time';
 
-/** The kernel's NFS server, while it has threads. What it exports and whom it has served stands in files under /var/lib/nfs. */
+/** The kernel's NFS server, while it has threads. Its exports and client records are files under /var/lib/nfs. */
 export interface NfsServer {
-  /** No other start of a server in the world has it. */
+  /** Unique for each server start in the world. */
   id: number;
-  /** From version 4.1 on, clients reclaim their locks only from a server with the scope of the one that gave them. */
+  /** From NFS 4.1 on, clients reclaim locks only from a server with the same scope as the one that granted them. */
   scope: string;
   versions: string[];
   leaseMs: Millis;
-  /** In its grace period: the clients of version 4, by host name, that may still come back for what they had. */
+  /** During the grace period: host names of the NFSv4 clients that may still reclaim their state. */
   awaited: string[];
-  /** Clients of version 3 held locks. They never say that they are through. */
+  /** NFSv3 clients held locks. They never signal that they have finished reclaiming. */
   awaitsLocks: boolean;
 }
 
-/** How a client names a directory. It holds on any server that exports something under the same `fsid`. */
+/** A file handle for a directory. It is valid on any server that exports the same `fsid`. */
 export interface FileHandle {
-  /** Null: one of the directories by which version 4 leads to the exports. */
+  /** Null for a directory of the NFSv4 pseudo file system. */
   fsid: string | null;
-  /** From the export on. */
+  /** Relative to the export. */
   path: string;
 }
 
-/** What a program wants of a server. One that holds back any of these holds back those after it too. */
+/** Kinds of request. A server that blocks one kind also blocks those after it in this list. */
 export type NfsCall = 'lookup' | 'open' | 'lock';
 
-/** What a client knows of a mounted share, besides its files. */
+/** A client's state of a mounted share, apart from its files. */
 export interface NfsMount {
-  /** As it was typed. */
+  /** The server as given to `mount`. */
   host: string;
   address: string;
   port: number;
   version: string;
   handle: FileHandle;
-  /** Of an export that is reached through another mount: that one's volume. */
+  /** For an export reached through another mount: that mount's volume. */
   within?: string;
-  /** After so long without an answer a hard mount tells the log, and a soft one gives up. */
+  /** How long without a reply before a hard mount logs a warning, or a soft mount fails. */
   patience: Millis;
   isSoft: boolean;
   hasLocalLocks: boolean;
   /** The server that answered last, and the directory there. */
   served?: { machine: string; id: number; scope: string; path: string };
-  /** Whom the server takes root for, or everybody. */
+  /** The ids that root, or with `all` every user, is mapped to. */
   squash?: { uid: number; gid: number; all: boolean };
-  /** From which call on programs have to wait. */
+  /** The first kind of request that is currently blocked. */
   holds?: NfsCall;
-  /** The latest call of a program. */
+  /** The most recent request by a program. */
   call?: { waited: Millis };
-  /** The log has been told that the server is silent. */
+  /** The "not responding" message has been logged. */
   isMissed?: true;
-  /** While changes wait to be sent: the files without them. */
+  /** While there are unsent changes: the files without those changes. */
   base?: FileTree;
 }

@@ -8,16 +8,16 @@ export interface PacemakerState {
   pid: number;
   /** Process ids of the six daemons below it; 0 while one isn't running. */
   daemons: Record<PacemakerDaemon, number>;
-  /** What `crmadmin -P` tells: daemons coming up, all there, going down. */
+  /** The state that `crmadmin -P` reports. */
   phase: 'starting' | 'running' | 'stopping';
   startedAt: Millis;
-  /** This node in the cluster's words: corosync's node id and name. */
+  /** This node's corosync id and name. */
   nodeId: number;
   nodeName: string;
   /**
-   * This node's copy of the CIB: the whole `<cib>` element, status section included. Never changed in place: members
-   * of a partition share it. Null until the CIB manager has read it from disk. Read it by `liveCib`; another one comes
-   * by pacemaker/cib/write.ts alone.
+   * This node's copy of the whole `<cib>` element, including the status section. Null until it has been read from disk.
+   * It is immutable, because the members of a partition share it. Read it with `liveCib`; only pacemaker/cib/write.ts
+   * may replace it.
    */
   readonly cib: Element | null;
   /** When the configuration was last written to the disk. */
@@ -28,15 +28,15 @@ export interface PacemakerState {
   executor: ExecutorState;
   /** The fencing history. */
   fencing: FencingRecord[];
-  /** Absent until this node's fencer has had something to do. */
+  /** Created when the fencer is first used. */
   fencer?: FencerState;
   /** Ids of the fence devices that are registered here. */
   devices?: string[];
   /** Numbers of the last files in /var/lib/pacemaker/pengine, and the CIB's version in the last of them. */
   inputs?: { version: string; input: number; warn: number; error: number };
-  /** Fence agents whose processes run here, or have ended and weren't asked for their result yet; by number. */
+  /** Fence agent processes that are running here or whose result hasn't been collected, by number. */
   fenceRuns?: Record<string, FenceRun>;
-  /** Alerts sent so far. */
+  /** The number of alerts sent. */
   alerts?: number;
   /** Widths of the columns in which the scheduler has logged its actions. */
   summaryColumns?: { resource: number; details: number };
@@ -49,7 +49,7 @@ export interface FenceRun {
   stderr: string;
   /** Exit status, `signal NAME`, or why it couldn't be run; absent while it runs. */
   ended?: string;
-  /** The event that tells who waits for it. */
+  /** The event that notifies the waiting daemon. */
   ready: { type: string; payload: unknown; key?: string };
 }
 
@@ -80,41 +80,41 @@ export type ControllerStateName =
 
 export interface ControllerState {
   state: ControllerStateName;
-  /** Name of the node that this one takes for the designated controller. */
+  /** The designated controller (DC), as this node knows it. */
   dc: string | null;
-  /** Work done so far: what elections compare. Grows with each client served and each decision made. */
+  /** A measure of work done, which elections compare. Grows with each client request and each decision. */
   work: number;
   /**
-   * How soon its messages reach a new designated controller, beside those of others: lower is sooner. Chance; where it
-   * isn't set, the order is the usual one.
+   * The order in which its messages reach a new DC; lower is sooner. On a real cluster this is random. If absent, a
+   * fixed order is used.
    */
   arrival?: number;
   quorate: boolean;
-  /** It has seen a quorum since it was started: only then can one be lost. */
+  /** It has had quorum since it started. Only then can quorum be lost. */
   wasQuorate?: true;
   /** Membership as this controller knows it: node id to name of the members. */
   members: Record<string, string>;
-  /** Names of members whose controller is there (peers in the process group). */
+  /** Names of the members whose controller is in the process group. */
   peers: string[];
   /** Names of nodes that have joined this DC. */
   joined: string[];
-  /** Restarted while the other daemons of its node went on. */
+  /** The controller was restarted while the node's other daemons kept running. */
   respawned?: boolean;
-  /** Nodes that it knows to be meant as members: its DCs, and those that joined it. Absent: all. */
+  /** Nodes that it expects to be members: its DCs, and those that joined it. If absent, all nodes. */
   expected?: string[];
-  /** DC only: a decision has waited for so many rings. */
+  /** DC only: the number of rings for which scheduling has been postponed. */
   ringsAwaited?: number;
   /** Shutdown has been asked for. */
   stopping: boolean;
-  /** DC only: what is being executed. */
+  /** DC only: the transition being executed. */
   transition: ActiveTransition | null;
   /** Number of the next transition of this DC. */
   nextTransition: number;
-  /** DC only: a decision is due, since something changed while a transition ran. */
+  /** DC only: why the running transition was aborted, so that the scheduler must run again. */
   abortReason: string | null;
-  /** Failed attempts to fence in a row, by node name. */
+  /** Consecutive fencing failures, by node name. */
   fencingFailures: Record<string, number>;
-  /** Nodes fenced while there was no designated controller, or it was the target: the next one writes that they are down. */
+  /** Nodes fenced while there was no DC, or the DC was the target. The next DC records them as down. */
   fenced?: string[];
   /** The DC's UUID in transition keys. */
   uuid: string;
@@ -126,9 +126,9 @@ export interface ActiveTransition {
   source: string;
   batchLimit: number;
   synapses: ActiveSynapse[];
-  /** No more actions are begun: results of the running ones are waited for. */
+  /** No further actions start. Running ones are awaited. */
   aborted: boolean;
-  /** No more actions are begun, and no decision follows by itself: trying again wouldn't help. */
+  /** No further actions start and the scheduler isn't rerun, because a retry wouldn't help. */
   halted?: boolean;
   fired: number;
   completed: number;
@@ -160,13 +160,13 @@ export interface ActiveAction {
   state: 'waiting' | 'fired' | 'done' | 'failed';
 }
 
-/** What the local executor and the controller's part for it know. */
+/** State of the local executor and of the controller's interface to it. */
 export interface ExecutorState {
-  /** Results by resource id: what goes into `lrm_resources`. */
+  /** Results by resource id, as written to `lrm_resources`. */
   history: Record<string, ResourceHistory>;
   /** Recurring operations that are scheduled here, by operation key. */
   recurring: Record<string, RecurringOperation>;
-  /** Operations that run or wait for their turn. */
+  /** Running and queued operations. */
   running: RunningOperation[];
   nextCall: number;
 }
@@ -177,7 +177,7 @@ export interface ResourceHistory {
   type: string;
   /** `lrm_rsc_op` elements by their id, in the order in which they came. */
   operations: Record<string, Element>;
-  /** Parameters with which it runs: it is stopped with the same, whatever is configured meanwhile. */
+  /** The parameters it was started with. It is stopped with the same ones, even if the configuration has changed. */
   parameters?: Record<string, string>;
   /** Container attribute of the history element, for bundles. */
   container?: string;
@@ -193,14 +193,14 @@ export interface RecurringOperation {
   transitionKey: string;
   /** Result last reported. */
   lastRc: number;
-  /** How it ended, as `op-status` counts it; done where it isn't set. */
+  /** The `op-status` code; "done" if absent. */
   lastStatus?: number;
   digests: Record<string, string>;
   primitive: { class: string; provider: string | null; type: string };
 }
 
 export interface RunningOperation {
-  /** Number in this executor's run. */
+  /** The call id, counted from the executor's start. */
   callId: number;
   resource: string;
   operation: string;
@@ -214,8 +214,8 @@ export interface RunningOperation {
   startedAt: Millis | null;
   /** Digest attributes for the history entry. */
   digests: Record<string, string>;
-  /** Where the agent keeps what it needs between `begin` and `finish`. */
+  /** The agent's private state between `begin` and `finish`. */
   scratch: Record<string, string>;
-  /** A further run of a recurring operation: only news of it is reported. */
+  /** A repetition of a recurring operation, whose result is reported only if it changes. */
   repeated?: boolean;
 }

@@ -4,7 +4,7 @@ import type { Millis } from './time';
 /** How a quorum device chooses the partition that gets its votes. */
 export type DeviceAlgorithm = 'ffsplit' | 'lms' | '2nodelms' | 'test';
 
-/** What heuristics gave: whether all of their commands succeeded. */
+/** The result of the heuristics: whether all their commands succeeded. */
 export type HeuristicsResult = 'undefined' | 'pass' | 'fail';
 
 /** `quorum.device` of corosync.conf as corosync-qdevice reads it at its start, every default filled in. Times in ms. */
@@ -25,14 +25,14 @@ export interface QdeviceSettings {
   heuristics: HeuristicsSettings | null;
 }
 
-/** Commands whose success counts when partitions are equal. Times in ms. */
+/** Commands whose success breaks ties between partitions. Times in ms. */
 export interface HeuristicsSettings {
-  /** `on`: not only when something changes but at regular times too. */
+  /** `on`: run at regular intervals as well as on changes. */
   mode: 'on' | 'sync';
   timeout: Millis;
   syncTimeout: Millis;
   interval: Millis;
-  /** Commands by the name behind `exec_`. */
+  /** Commands, by the name after `exec_`. */
   commands: Record<string, string>;
 }
 
@@ -41,25 +41,25 @@ export interface QdeviceState {
   pid: number;
   settings: QdeviceSettings;
   link: QdeviceLink;
-  /** It gives the device's votes to this node's partition; null: it hasn't decided yet. */
+  /** Whether the device votes for this node's partition; null if undecided. */
   castVote: boolean | null;
-  /** When its present vote was first told to votequorum; null: not yet. */
+  /** When the current vote was first reported to votequorum; null if it hasn't been. */
   polledSince: Millis | null;
   /** The latest result, and the latest of each occasion. */
   heuristics: HeuristicsResult;
   results?: HeuristicsResults;
-  /** Commands that run now: how many are left, and whether one has failed. */
+  /** The heuristics run in progress: how many commands remain, and whether one has failed. */
   trial?: { number: number; occasion: HeuristicsOccasion; left: number; hasFailed: boolean };
 }
 
-/** When heuristics are run: a connection to qnetd stands, the members are others, or it is time. */
+/** What triggers heuristics: connecting to qnetd, a membership change, or the interval. */
 export type HeuristicsOccasion = 'connect' | 'membership' | 'regular';
 export type HeuristicsResults = Partial<Record<HeuristicsOccasion, HeuristicsResult>>;
 
 /** Its connection to qnetd. */
 export type QdeviceLink =
   | { state: 'connecting' }
-  /** Nobody answered; it tries again after a pause. */
+  /** The connection failed, and is retried after a pause. */
   | { state: 'failed' }
   | {
       state: 'connected';
@@ -67,7 +67,7 @@ export type QdeviceLink =
       /** Machine that qnetd runs on, and the daemon's process there. */
       server: string;
       serverPid: number;
-      /** Nothing gets through since then; null: all is well. */
+      /** Since when packets haven't been getting through; null while they do. */
       cutSince: Millis | null;
     };
 
@@ -76,7 +76,7 @@ export interface QnetdState {
   pid: number;
   port: number;
   tls: 'on' | 'off' | 'required';
-  /** Connected nodes, in the order in which they came. */
+  /** Connected nodes, in order of connection. */
   clients: QnetdClient[];
   /** Nodes of each cluster that got the votes last, by the cluster's name. */
   active: Record<string, number[]>;
@@ -101,11 +101,11 @@ export interface QnetdClient {
   members: number[];
   heuristics: HeuristicsResult;
   results?: HeuristicsResults;
-  /** When it last said something besides its regular heartbeats. */
+  /** When it last sent a message other than a heartbeat. */
   heardAt: Millis;
   /** The vote it was sent last; null: none yet. */
   vote: boolean | null;
-  /** It hasn't been answered since its last message. */
+  /** Its last message hasn't been answered yet. */
   waiting: boolean;
   /** Its last message changed nothing. */
   unchanged: boolean;

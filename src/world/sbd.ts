@@ -1,25 +1,25 @@
 import type { Millis } from './time';
 
-/** The sbd daemon of a machine. It resets the machine when its watchers aren't content for too long. */
+/** A machine's sbd daemon. It resets the machine when its watchers report trouble for too long. */
 export interface SbdState {
   pid: number;
   startedAt: Millis;
   /** Name of the node in the disks' slots. */
   node: string;
-  /** Block devices with message slots; none: the cluster's health alone decides. */
+  /** Block devices with message slots. Empty for diskless sbd, which relies on cluster health alone. */
   disks: string[];
   watchdogMs: Millis;
-  /** What it does to the machine when its time is up. */
+  /** The action taken when the timeout expires. */
   timeoutAction: 'reboot' | 'off' | 'crashdump';
-  /** Since when a watcher has had nothing good to say, by its name: `pcmk`, `cluster`, a device. Others are content. */
+  /** Since when each unhealthy watcher has been so, by name: `pcmk`, `cluster` or a device. */
   troubled: Record<string, Millis>;
-  /** Since when the watchdog isn't fed any more. */
+  /** When sbd stopped feeding the watchdog. */
   starvingSince?: Millis;
-  /** The cluster has been quorate since the start: from then on it counts when it isn't. */
+  /** The cluster has had quorum since sbd started. Only then does a lack of quorum count. */
   hadQuorum?: true;
 }
 
-/** What `sbd create` writes to a disk. Times in seconds. */
+/** The header that `sbd create` writes to a disk. Times in seconds. */
 export interface SbdDisk {
   uuid: string;
   timeouts: { watchdog: number; allocate: number; loop: number; msgwait: number };

@@ -4,17 +4,17 @@ import type { Partition, PartitionTable, Signature } from './medium';
 export interface Disk {
   /** Bytes. */
   size: number;
-  /** The image file on the hypervisor that it is. */
+  /** Path of its image file on the hypervisor. */
   source: string;
   /** Other machines may have the same image open. */
   shared?: true;
 }
 
-/** Where the bytes of a device are, by the driver that knows. The file that describes a further one adds it by declaration merging. */
+/** The backing store of a device, by driver. Other files add drivers by declaration merging. */
 export interface Backings {
-  /** An image file: of the hypervisor for a guest's disk, of the machine itself for a loop device. */
+  /** An image file: on the hypervisor for a guest's disk, or local for a loop device. */
   file: { machine: string; path: string };
-  /** Pieces of other devices of the machine, one behind the other: a partition, a logical volume. */
+  /** A concatenation of ranges of other devices: a partition or a logical volume. */
   linear: { segments: Segment[] };
   /** The disk that the machine boots from, or a part of it. */
   system: Record<never, never>;
@@ -30,13 +30,13 @@ export interface Segment {
   size: number;
 }
 
-/** What a running kernel and its udev know of a block device. It may be stale: the truth lies on the medium. */
+/** A block device as one kernel and its udev know it. This may be stale compared with the disk itself. */
 export interface BlockDevice {
-  /** The kernel's: `sdb1`, `dm-0`. */
+  /** The kernel name: `sdb1`, `dm-0`. */
   name: string;
   /** Its name under /dev/mapper. */
   mapping?: string;
-  /** As lsblk says. */
+  /** The TYPE column of lsblk. */
   type: 'disk' | 'part' | 'lvm' | 'mpath' | 'loop' | 'rom';
   major: number;
   minor: number;
@@ -45,24 +45,24 @@ export interface BlockDevice {
   backing: Backing;
   /** The devices that it is made of. */
   below: string[];
-  /** Symbolic links to it, from /dev on, besides those that follow from its mapping and its signature. */
+  /** Symlinks to it, relative to /dev, other than those derived from its mapping and signature. */
   links: string[];
   readOnly?: true;
-  /** Bytes of a request that it likes best; partitions and LVM align to it. */
+  /** The optimal I/O size in bytes. Partitions and LVM align to it. */
   optimalIo?: number;
   drive?: Drive;
-  /** Of a partition: its entry in the table as last read. */
+  /** For a partition: its table entry as last read. */
   partition?: Partition;
-  /** What udev found when it last looked. */
+  /** The signature from udev's last probe. */
   signature?: Signature;
   table?: Pick<PartitionTable, 'scheme' | 'id'>;
-  /** Who has it open for itself alone, besides mounts and devices: `swap`, `target`. */
+  /** An exclusive opener other than a mount or another device: `swap`, `target`. */
   holder?: string;
-  /** Of a loop device: it goes when nothing uses it any more. */
+  /** For a loop device: detach it when it is no longer used. */
   autoclear?: true;
 }
 
-/** What a drive answers to an inquiry, without padding. */
+/** A drive's SCSI inquiry data, without padding. */
 export interface Drive {
   vendor: string;
   model?: string;
@@ -73,6 +73,6 @@ export interface Drive {
   /** Host, channel, target and LUN of a SCSI drive: `6:0:0:1`. */
   address?: string;
   transport?: string;
-  /** Its place under /sys, up to `/block`. */
+  /** Its path under /sys, up to `/block`. */
   sysPath?: string;
 }

@@ -1,6 +1,6 @@
 import type { Millis } from './time';
 
-/** Runtime state of a systemd unit. What the unit *is* stands in its unit file. */
+/** Runtime state of a systemd unit. Its definition is in the unit file. */
 export interface UnitState {
   active: 'inactive' | 'activating' | 'active' | 'deactivating' | 'failed' | 'reloading';
   /** systemd's sub-state, e.g. `running`, `dead`, `exited`, `failed`, `listening`. */
@@ -15,18 +15,18 @@ export interface UnitState {
   /** Unix ms of the process start, when one runs. */
   startedAt: Millis | null;
   restarts: number;
-  /** The unit file and drop-ins as systemd read them: what counts until the next daemon-reload. Null: not loaded. */
+  /** The unit file and drop-ins as last loaded, in effect until the next daemon-reload. Null if not loaded. */
   loaded: LoadedUnit | null;
   /** Processes of the `Exec…=` lines that ran since the last start, for `systemctl status`. */
   commands: CommandRecord[];
-  /** Number of the process of an `Exec…=` line that is running now, else 0. */
+  /** Pid of the `Exec…=` command that is running, or 0. */
   controlPid: number;
   /** When `active` was last left, or entered, for `Duration:`. */
   activeSince: Millis | null;
   activeUntil: Millis | null;
   /** Times of the latest starts, for the start limit. */
   starts: Millis[];
-  /** Where a unit with several `Exec…=` lines is: which setting, and which of its commands. */
+  /** The `Exec…=` setting being run, and the index of its command. */
   phase: { setting: string; index: number } | null;
   /** Result of the condition checks at the last start; null before the first. */
   conditionMet: boolean | null;
@@ -34,34 +34,34 @@ export interface UnitState {
   checkedAt?: Millis;
   /** The assertion checks of the last start failed. */
   assertFailed?: true;
-  /** How it is coming to its end; absent: it isn't. */
+  /** Present while the unit is stopping. */
   end?: UnitEnd;
-  /** Its `ExecStart=` isn't the package's: whatever stands for the packaged daemon doesn't stand for this one. */
+  /** `ExecStart=` was overridden, so the simulated daemon of the package doesn't apply. */
   ownCommand?: true;
-  /** What the service has told of itself with `systemd-notify --status`. */
+  /** The text set with `systemd-notify --status`. */
   statusText?: string;
-  /** What a timer unit remembers. */
+  /** Present for timer units. */
   timer?: TimerState;
-  /** The unit whose end had this one started by `OnFailure=` or `OnSuccess=`, as the environment tells it. */
+  /** Environment variables that describe the unit whose `OnFailure=` or `OnSuccess=` started this one. */
   monitor?: Record<string, string>;
 }
 
-/** How a main process ended: systemd asked it to, it ended by itself, or a signal did. */
+/** How a main process ended: stopped by systemd, exited by itself, or killed by a signal. */
 export type ServiceEnd = { kind: 'stopped' } | { kind: 'exited'; status: number } | { kind: 'signal'; signal: string };
 
-/** A service on its way down. */
+/** State of a service that is stopping. */
 export interface UnitEnd {
-  /** Somebody has asked it to stop: nothing restarts it. */
+  /** A stop was requested, so it won't be restarted. */
   asked: boolean;
   /** How its main process ended, once it has. */
   main?: ServiceEnd;
 }
 
-/** Memory of a timer unit. */
+/** State of a timer unit. */
 export interface TimerState {
   /** When it last started its unit, as Unix ms; null: never. */
   last: Millis | null;
-  /** When it will next, before the leeway of `AccuracySec=`; null: never, or not while its unit runs. */
+  /** The next elapse time, before `AccuracySec=` is applied; null if there is none or its unit is running. */
   next: Millis | null;
 }
 
@@ -69,7 +69,7 @@ export interface TimerState {
 export interface LoadedUnit {
   /** Path of the fragment. */
   path: string;
-  /** mtime (Unix ms) of fragment and drop-ins together: the newest. */
+  /** The newest mtime (Unix ms) of the fragment and its drop-ins. */
   mtime: number;
   /** Texts of the fragment and its drop-ins, in order. */
   texts: string[];
@@ -85,7 +85,7 @@ export interface CommandRecord {
   code: 'exited' | 'killed' | null;
   /** Exit status, or signal name. */
   status: number | string;
-  /** systemd has read its units again since: it remembers the main process alone. */
+  /** There has been a daemon-reload since, after which systemd remembers only the main process. */
   stale?: true;
 }
 
@@ -93,7 +93,7 @@ export type JobType = 'start' | 'stop' | 'restart' | 'reload' | 'verify-active';
 /** As systemd names job results. */
 export type JobResult = 'done' | 'failed' | 'dependency' | 'canceled' | 'timeout' | 'skipped' | 'assert' | 'invalid';
 
-/** One job of systemd: it waits until the jobs that it is ordered after are finished, runs, and ends with a result. */
+/** A systemd job. It runs once the jobs that it is ordered after have finished. */
 export interface UnitJob {
   id: number;
   unit: string;
@@ -105,7 +105,7 @@ export interface UnitJob {
 
 /** One line of a machine's journal (journald and kernel log). */
 export interface LogEntry {
-  /** The kernel's ring buffer was emptied after it. */
+  /** The kernel's ring buffer was cleared after this entry. */
   cleared?: true;
   time: Millis;
   /** 0 emergency … 7 debug, as syslog. */
@@ -116,7 +116,7 @@ export interface LogEntry {
   /** Unit it belongs to. */
   unit: string | null;
   message: string;
-  /** The machine's host name when it was written; absent: as it is now. */
+  /** The host name at the time; if absent, the current one. */
   hostname?: string;
   /** Boot it belongs to. */
   boot: number;
@@ -141,24 +141,23 @@ export interface ProcessRecord {
   /** Working directory; absent: a daemon's, which is the root. */
   cwd?: string;
   /**
-   * What this process runs where no behaviour stands for it: the simulation has the shell run it, and tells when it has
-   * ended. Absent for daemons and for what only waits.
+   * A command for the shell to run, for a process without a simulated behaviour. Absent for daemons and idle processes.
    */
   execute?: UnitExecution;
-  /** A server whose work is simulated without a unit of its own having to run it. Signals go to its behaviour. */
+  /** Set for a simulated server, with or without a unit. Signals go to its behaviour. */
   daemon?: DaemonPart;
-  /** Signals sent to such a process that haven't reached it yet. */
+  /** Pending signals of such a process. */
   signals?: string[];
 }
 
-/** What a process is in a simulated server. */
+/** A process's role in a simulated server. */
 export interface DaemonPart {
   /** Which server: `httpd`. */
   kind: string;
   role: 'main' | 'worker';
-  /** It was told to end and is about to. */
+  /** It was told to exit and is about to. */
   ending?: boolean;
-  /** What the main process works with: its configuration as it was read, as JSON. */
+  /** The main process's configuration as it was read, as JSON. */
   memory?: string;
 }
 
@@ -169,26 +168,26 @@ export interface UnitExecution {
   env: Record<string, string>;
   cwd: string;
   user: string;
-  /** Number of the executor's operation that it does; absent: a line of a unit file. */
+  /** The executor's call id, if this is a resource agent. */
   call?: number;
-  /** Number of the fence agent's run that it is. */
+  /** The run number, if this is a fence agent. */
   fenceRun?: string;
-  /** What it finds on its standard input; absent: nothing. */
+  /** Its standard input; empty if absent. */
   stdin?: string;
-  /** Where its output goes, in the words of `StandardOutput=`; absent: to the journal. */
+  /** Output targets, in the syntax of `StandardOutput=`. Default: the journal. */
   streams?: { stdout: string; stderr: string };
   /** Its name in the journal; absent: the program's. */
   identifier?: string;
-  /** Absent: what it prints is told by itself, as it is. */
+  /** If absent, its output is logged unchanged under its own name. */
   frame?: OutputFrame;
 }
 
-/** How another process tells the journal of a command's output. */
+/** How a parent process wraps a command's output in the journal. */
 export interface OutputFrame {
   pid: number;
-  /** What stands around each line. */
+  /** The text before and after each line. */
   before: string;
   after: string;
-  /** What is said when the command has ended; null: nothing. */
+  /** The line logged when the command ends, or null. */
   last: string | null;
 }

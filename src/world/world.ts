@@ -8,34 +8,34 @@ import type { Network } from './network';
 import type { Millis } from './time';
 
 /**
- * Everything that is true in a simulated lab, as one plain-data value.
+ * The entire state of a simulated lab, as one plain-data value.
  *
- * It survives `JSON.stringify`: no class instances, closures, promises, `undefined` in arrays, or clocks. Only the
- * kernel makes a new one from an old one; all others read it, or change the draft that a transaction hands them.
+ * It must survive `JSON.stringify`: no class instances, closures, promises or `undefined` in arrays. Only the kernel
+ * creates a new world. Other code reads it, or mutates the draft that a transaction provides.
  */
 export interface World {
-  /** Version of this shape; saved worlds of earlier ones are migrated. */
+  /** The format version. Saved worlds of earlier formats are migrated. */
   readonly format: 3;
-  /** Name of the start world this one grew from, e.g. `bare` or `recording`. */
+  /** Name of the start world that this one derives from, e.g. `bare` or `ready`. */
   name: string;
   now: Millis;
   /** Unix time in milliseconds of the moment `now === 0`. */
   epoch: number;
   /** State of the seeded generator (four unsigned 32-bit words). */
   random: [number, number, number, number];
-  /** Number the next event or history entry gets: the tie-breaker of equal times. */
+  /** The next id for an event or history entry. Breaks ties between equal times. */
   sequence: number;
   /** Pending events, ordered by (time, sequence). */
   queue: readonly PendingEvent[];
-  /** The history entry that what happens now follows from, while an event or a command is handled. */
+  /** While an event or command is handled: the id of the history entry that caused it. */
   cause: number | null;
-  /** What happened and why, newest last, bounded by the kernel. */
+  /** Recent events and their causes, newest last. The kernel bounds its length. */
   history: HistoryEntry[];
   machines: Record<string, Machine>;
   networks: Record<string, Network>;
-  /** Faults of the network in force, in the order in which they were injected. */
+  /** Active network faults, in order of injection. */
   faults: LinkFault[];
   watch?: Watch;
-  /** Progress in the lab that is worked on; absent where there is none. */
+  /** Progress in the open lab, if there is one. */
   lab?: LabProgress<World>;
 }

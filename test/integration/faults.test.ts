@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Fault, faultProblem, PRESETS } from '../../src/faults/fault';
 import { injectFault } from '../../src/faults/inject';
 import { expandPreset } from '../../src/faults/presets';
-import { standingFaults } from '../../src/faults/standing';
+import { repairsOf } from '../../src/faults/standing';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
@@ -54,9 +54,9 @@ describe('a fault', () => {
     simulation.runtime.kernel.restore(world);
     expect(inject(simulation, fault)).toBeNull();
     expect(await look()).toMatch(answer);
-    expect(standingFaults(simulation.world)).not.toEqual([]);
+    expect(repairsOf(simulation.world)).not.toEqual([]);
     expect(inject(simulation, { kind: 'heal' })).toBeNull();
-    expect(standingFaults(simulation.world)).toEqual([]);
+    expect(repairsOf(simulation.world)).toEqual([]);
     expect(await look()).not.toMatch(answer);
   });
 

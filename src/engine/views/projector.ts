@@ -1,5 +1,5 @@
 import type { Fault } from '../../faults/fault';
-import { standingFaults } from '../../faults/standing';
+import { repairsOf } from '../../faults/standing';
 import { familyLoader } from '../../simulation/families';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
@@ -118,7 +118,7 @@ export class Projector {
     if (world.machines !== this.#repairsFrom?.machines || world.faults !== this.#repairsFrom.faults) {
       const { machines, faults } = world;
       this.#repairsFrom = { machines, faults };
-      this.#repairs = standingFaults(world);
+      this.#repairs = repairsOf(world);
     }
     return this.#repairs;
   }

@@ -5,21 +5,21 @@ import { type Found, isUp, watcher } from './watcher';
 
 export const mountWatcher = watcher({ kind: 'mounted-twice', find: mountedTwice });
 
-/** File systems that know nothing of other computers, mounted for writing from one medium on several machines. */
+/** Finds non-cluster file systems that several machines have mounted read-write from the same disk. */
 function mountedTwice(world: World): Found[] {
   const writers = Object.values(world.machines)
     .filter(isUp)
     .flatMap((machine) =>
       Object.entries(machine.volumes ?? {}).flatMap(([device, { id, coherent, failure }]) => {
         const place = placeOf(world, machine, device);
-        // One that was fenced from the disk harms nobody.
+        // A machine that was fenced from the disk can't corrupt it.
         if (!place || failure || ioFailure(place, 'write')) return [];
         const noted = readContent(place, 'filesystem')?.writers ?? [];
         return noted.includes(id) ? [{ id, noted, coherent, name: machine.name, what: devicePath(place.device) }] : [];
       }),
     );
   return writers.flatMap((one): Found[] => {
-    // A copy of a mounted disk names its writer too: only those who find each other's marks share a medium.
+    // A copied disk lists the original's writer too, so two mounts share a disk only if each lists the other.
     const same = writers.filter((other) => one.noted.includes(other.id) && other.noted.includes(one.id));
     if (same.length < 2 || same[0] !== one || same.every(({ coherent }) => coherent)) return [];
     return [{ kind: 'mounted-twice', what: one.what, machines: same.map(({ name }) => name).sort() }];

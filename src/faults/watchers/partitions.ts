@@ -7,8 +7,8 @@ import { type Found, watcher } from './watcher';
 export const partitionWatcher = watcher({ kind: 'two-partitions', find: twoPartitions });
 
 /**
- * Quorate partitions of one cluster that leave each other out. A node that has lost the token and hasn't counted the votes of another ring
- * yet carries nothing out, whatever it counted before.
+ * Finds quorate partitions of one cluster that exclude each other. A node that has lost the token and not yet joined a
+ * new ring is ignored: it can't act on its old quorum.
  */
 function twoPartitions(world: World): Found[] {
   const partitions = new Map<string, Map<string, { members: readonly number[]; nodes: Machine[] }>>();

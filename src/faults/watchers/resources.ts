@@ -11,7 +11,7 @@ import { type Found, isUp, MOVES, newEntries, watcher, watchOf } from './watcher
 
 export const resourceWatcher = watcher({ kind: 'active-twice', find: activeTwice, follow: followMoves });
 
-/** Keeps in mind where exclusive resources are, after what has just happened. */
+/** Tracks where each exclusive resource is active, from the new history entries. */
 function followMoves(draft: World, before: World): void {
   const world = plain(draft);
   for (const { kind, machine: name, facts } of newEntries(before, world)) {
@@ -32,7 +32,7 @@ function followMoves(draft: World, before: World): void {
   }
 }
 
-/** A machine that was switched off runs nothing any more. */
+/** A machine that is off runs no resources. */
 function forget(draft: World, name: string): void {
   for (const [key, places] of Object.entries(plain(draft).watch?.active ?? {})) {
     if (!places.includes(name)) continue;
@@ -46,7 +46,7 @@ function activeTwice(world: World): Found[] {
   return Object.entries(world.watch?.active ?? {}).flatMap(([key, places]): Found[] => {
     if (places.length < 2) return [];
     const [, resource = ''] = key.split('\n');
-    // It may have been made a clone since it first started.
+    // The resource may have been cloned since it first started.
     if (!places.some((name) => exclusiveIds(world.machines[name] as Machine).has(resource))) return [];
     const machines = places.filter((name) => isActive(world, name, resource));
     return machines.length > 1 ? [{ kind: 'active-twice', what: resource, machines: [...machines].sort() }] : [];
@@ -55,7 +55,7 @@ function activeTwice(world: World): Found[] {
 
 const exclusive = new WeakMap<Element, ReadonlySet<string>>();
 
-/** Resources of a machine's configuration that run in one place at a time: no clone's, and no fence devices. */
+/** Resources that may run on only one node at a time: primitives that are neither cloned nor fence devices. */
 function exclusiveIds(machine: Machine): ReadonlySet<string> {
   const cib = liveCib(machine);
   const resources = cib && descendant(cib, 'configuration', 'resources');
@@ -73,8 +73,8 @@ function* primitives(element: Element): Generator<string> {
 }
 
 /**
- * Whether a resource really is there: its agent is asked, in a copy that is thrown away, as daemons may have died or somebody may have
- * stopped it by hand. One that can only be asked by running a script counts as there.
+ * Runs the agent's monitor action on a throwaway copy of the world, since the service may have died or been stopped by
+ * hand. A script agent can't run synchronously, so its resource counts as active.
  */
 function isActive(world: World, name: string, resource: string): boolean {
   const machine = world.machines[name];

@@ -8,24 +8,23 @@ import type { World } from '../../world/world';
 
 export type Found = Omit<Danger, 'entry'>;
 
-/** Entries that say where resources run. */
+/** History entry kinds that change where a resource runs. */
 export const MOVES = ['resource.started', 'resource.stopped', 'resource.migrated'];
 
-interface Watched {
+interface WatcherSpec {
   readonly kind: Danger['kind'];
   find(world: World): Found[];
-  /** Whether something else has changed on a machine that matters to it. */
+  /** Whether a machine has changed in some further way that this watcher cares about. */
   differs?(then: Machine, now: Machine): boolean;
-  /** Notes in the draft what `find` needs to know of the change. */
+  /** Updates any state that `find` needs. */
   follow?(draft: World, before: World): void;
 }
 
 /**
- * Says in the history when something is so that a cluster exists to prevent, with the chain of causes, and when it has ended.
- * Looks only after a change that can matter: of a machine's power, quorum or mounts, or of where resources run. Each watcher
- * is loaded with the family that makes its danger possible.
+ * Builds a reaction that records in the history when a safety violation begins and ends. It checks only after changes
+ * to power, quorum, mounts or resource placement. Each watcher loads with the family that makes its violation possible.
  */
-export function watcher({ kind, find, differs, follow }: Watched): Reaction {
+export function watcher({ kind, find, differs, follow }: WatcherSpec): Reaction {
   return {
     concerns(before, after) {
       if (before.history !== after.history && newEntries(before, after).some(({ kind }) => MOVES.includes(kind)))
@@ -34,7 +33,7 @@ export function watcher({ kind, find, differs, follow }: Watched): Reaction {
       for (const name in after.machines) {
         const now = after.machines[name] as Machine;
         const then = before.machines[name];
-        if (now !== then && (!then || hasTurned(then, now) || differs?.(then, now))) return true;
+        if (now !== then && (!then || hasRelevantChange(then, now) || differs?.(then, now))) return true;
       }
       return false;
     },
@@ -44,14 +43,14 @@ export function watcher({ kind, find, differs, follow }: Watched): Reaction {
       const found = find(world);
       const standing = world.watch?.standing ?? [];
       const own = standing.filter((danger) => danger.kind === kind);
-      const over = own.filter(({ what }) => !found.some((each) => each.what === what));
-      const fresh = found.filter(({ what }) => !own.some((each) => each.what === what));
-      if (over.length + fresh.length === 0) return;
-      for (const { what, machines, entry } of over)
+      const ended = own.filter(({ what }) => !found.some((each) => each.what === what));
+      const begun = found.filter(({ what }) => !own.some((each) => each.what === what));
+      if (ended.length + begun.length === 0) return;
+      for (const { what, machines, entry } of ended)
         record(draft, 'danger.over', machines[0] ?? null, { of: kind, what, since: entry });
       watchOf(draft).standing = [
-        ...standing.filter((danger) => !over.includes(danger)),
-        ...fresh.map((each) => ({ ...each, entry: report(draft, each) })),
+        ...standing.filter((danger) => !ended.includes(danger)),
+        ...begun.map((each) => ({ ...each, entry: report(draft, each) })),
       ];
     },
   };
@@ -66,7 +65,7 @@ function report(draft: World, { kind, what, machines }: Found): number {
   return record(draft, `danger.${kind}`, machines[0] ?? null, { what, machines: [...machines] });
 }
 
-function hasTurned(then: Machine, now: Machine): boolean {
+function hasRelevantChange(then: Machine, now: Machine): boolean {
   return then.corosync?.quorum !== now.corosync?.quorum || then.power !== now.power || then.mounts !== now.mounts;
 }
 
@@ -77,7 +76,7 @@ export function newEntries(before: World, after: World): HistoryEntry[] {
   return history.slice(from);
 }
 
-/** Whether what runs on a machine does anything. */
+/** Whether a machine's processes are executing. */
 export function isUp({ power }: Machine): boolean {
   return power === 'running' || power === 'stopping';
 }
