@@ -4,10 +4,9 @@ import { families } from './families';
 import { ALIASES as lvmCommands } from './storage/lvm/aliases';
 
 /** Further names of another command. They run the same code, so they have no file of their own. */
-const ALIASES = '. : [ apache2 dir gunzip mkfs.ext4 readarray vdir zcat'.split(' ');
-
-/** The vendors' fence agents share fence-ipmilan.ts or unreachable-devices.ts, and differ only in their options. */
-const VENDOR_FENCE_AGENT = /^fence_(?!ipmilan|sbd|scsi|virsh|xvm)/;
+const ALIASES =
+  `. : [ apache2 dir fence_eaton_snmp fence_emerson fence_ibmblade fence_idrac fence_ifmib fence_ilo2 fence_ilo3
+  fence_ilo4 fence_ilo5 fence_imm fence_ipdu fence_tripplite_snmp gunzip mkfs.ext4 readarray vdir zcat`.split(/\s+/);
 
 const paths = Object.keys(import.meta.glob(['./*/*/**/*.ts', '../shell/bash/builtins/*.ts', '!**/*.test.ts']));
 
@@ -32,5 +31,5 @@ test('every command is implemented in a file or folder of its name', () => {
     ...withoutFile(lvmCommands, /\/lvm\/commands\//),
     ...withoutFile(Object.keys(builtins), /\/builtins\//),
   ];
-  expect([...new Set(missing)].filter((name) => !VENDOR_FENCE_AGENT.test(name)).sort()).toEqual(ALIASES);
+  expect([...new Set(missing)].sort()).toEqual(ALIASES);
 });

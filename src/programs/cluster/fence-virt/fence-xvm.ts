@@ -11,6 +11,25 @@ import { DEFAULT_KEY, DEFAULT_PORT } from './daemon';
 import { ANSWER, carryOut, type FenceRequest, hostOf, listing } from './request';
 import { usage } from './usage';
 
+const OPTIONS = [
+  'debug: -d',
+  'ip_family: -i <family>',
+  'multicast_address: -a <address>',
+  'ipport: -p <port>',
+  'retrans: -r <retrans>',
+  'auth: -C <auth>',
+  'hash: -c <hash>',
+  'key_file: -k <file>',
+  'plug: -n <domain>',
+  'use_uuid: -u',
+  'action: -o <operation>',
+  'timeout: -t <timeout>',
+  'help: -?',
+  'help: -h',
+  'version: -V',
+  'delay: -w <delay>',
+];
+
 const VERSION = 'fence_xvm 1.9.0\nfence release 4.12.1\n';
 const ACTIONS = ['null', 'off', 'on', 'reboot', 'status', 'list', 'list-status', 'monitor', 'validate-all', 'metadata'];
 const DIGESTS = ['none', 'sha1', 'sha256', 'sha512'];
@@ -38,7 +57,7 @@ async function readCall(process: Process, names: readonly string[]): Promise<Cal
     settings.set(name, value);
   };
   if (process.argv.length > 1) {
-    const { options } = await factsOf('fence_xvm');
+    const { options } = await factsOf('fence_xvm', OPTIONS);
     for (const { key, value } of readOptions(process.argv.slice(1), options, getopt).given) take(key, value ?? '1');
     return { settings, mistakes };
   }
@@ -76,7 +95,7 @@ const WITHOUT_DOMAIN = ['list', 'list-status', 'monitor'];
 
 /** fence_xvm: asks the host of this virtual machine, by multicast, to switch one. */
 export const fenceXvm: Program = async (process) => {
-  const facts = await factsOf('fence_xvm');
+  const facts = await factsOf('fence_xvm', OPTIONS);
   const say = async (text: string, status: number) => {
     await process.stdout.write(text);
     return status;

@@ -11,7 +11,7 @@ const VERSION = '4.12.1';
 /** What the interpreter and its libraries take before an agent does anything. */
 const START_MS = 110;
 
-/** Gets at a device: logs in, or finds the tool that speaks to it. Throws Failed. */
+/** Connects to a device: logs in, or finds the tool that talks to it. Throws FenceError. */
 export type Connect = (
   process: Process,
   settings: Settings,
@@ -21,12 +21,23 @@ export type Connect = (
 
 const TRUE = ['1', 'yes', 'on', 'true'];
 
-/** A fence agent: reads its options, gets at its device, and does one thing with it. */
-export function fenceAgent(connect: Connect): Program {
+/** The timeouts and delays that every agent accepts, in the order of the usage text. */
+export const TIMING_OPTIONS = [
+  '--power-timeout=[seconds]',
+  '--shell-timeout=[seconds]',
+  '--login-timeout=[seconds]',
+  '--disable-timeout=[true/false]',
+  '--power-wait=[seconds]',
+  '--stonith-status-sleep=[seconds]',
+  '--delay=[seconds]',
+];
+
+/** Builds a fence agent, which reads its options, connects to its device and performs one action. */
+export function fenceAgent(synopses: readonly string[], connect: Connect): Program {
   return async (process) => {
     const began = process.world.now;
     const type = programName(process);
-    const facts = await factsOf(type);
+    const facts = await factsOf(type, synopses);
     const log = new AgentLog(process, type);
     await process.sleep(START_MS);
     try {

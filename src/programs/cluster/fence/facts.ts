@@ -1,7 +1,6 @@
 import { type AgentMetadata, loadAgents } from '../../../agents/metadata';
 import type { Option } from '../../kit/options';
 import { optionList } from '../../kit/options';
-import synopses from './synopses.json';
 
 /** An option of a fence agent. Its key is the name that it has on standard input. */
 export interface FenceOption extends Option {
@@ -29,17 +28,13 @@ export interface FenceFacts {
 
 const keyOf = (name: string) => name.replaceAll('-', '_');
 
-function synopsesOf(type: string): string[] {
-  const found = Object.entries(synopses).find(([types]) => types.split(' ').includes(type));
-  return found?.[1].split(' | ') ?? [];
-}
-
-export async function factsOf(type: string): Promise<FenceFacts> {
+/** Combines an agent's metadata with its options, given in the notation of `optionList` and in the order of its usage text. */
+export async function factsOf(type: string, synopses: readonly string[]): Promise<FenceFacts> {
   const catalogue = await loadAgents();
   const metadata = catalogue.agent('stonith', null, type);
   if (!metadata) throw new Error(`nothing is known of ${type}`);
   const [short = '', long = '', parameters = {}] = catalogue.descriptions('stonith', null, type);
-  const options = optionList(...synopsesOf(type)).map((option, at): FenceOption => {
+  const options = optionList(...synopses).map((option, at): FenceOption => {
     const key = keyOf(option.long?.[0] ?? option.key);
     const parameter = metadata.parameters.find(({ name }) => name === key);
     const kind = parameter?.type ?? 'string';
@@ -47,7 +42,7 @@ export async function factsOf(type: string): Promise<FenceFacts> {
       ...option,
       key,
       value: kind === 'boolean' || (!option.long && option.value === 'none') ? 'none' : 'required',
-      synopsis: (synopsesOf(type)[at] ?? '').replace(/^\w+: /, ''),
+      synopsis: (synopses[at] ?? '').replace(/^\w+: /, ''),
       type: kind,
       default: parameter?.default ?? null,
       values: parameter?.values ?? null,

@@ -1,10 +1,42 @@
 import { lookup } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
-import { fenceAgent } from './agent';
+import { fenceAgent, TIMING_OPTIONS } from './agent';
 import type { Settings } from './call';
 import type { PowerState } from './device';
 import { fail, seconds } from './device';
 import { FenceError } from './log';
+
+const OPTIONS = [
+  '-a, --ip=[ip]',
+  '-l, --username=[name]',
+  '-p, --password=[password]',
+  '-P, --lanplus',
+  '-A, --auth=[auth]',
+  '-C, --cipher=[cipher]',
+  '-L, --privlvl=[level]',
+  '-m, --method=[method]',
+  '--target=[targetaddress]',
+  '--hexadecimal-kg=[key]',
+  '-u, --ipport=[port]',
+  '-S, --password-script=[script]',
+  '-o, --action=[action]',
+  '-n, --plug=[ip]',
+  '-q, --quiet',
+  '-v, --verbose',
+  '--verbose-level',
+  '-D, --debug-file=[debugfile]',
+  '-V, --version',
+  '-h, --help',
+  '--plug-separator=[char]',
+  '-C, --separator=[char]',
+  '--ipmitool-path=[path]',
+  ...TIMING_OPTIONS,
+  '--port-as-ip',
+  '--ipmitool-timeout=[timeout]',
+  '--retry-on=[attempts]',
+  '--use-sudo',
+  '--sudo-path=[path]',
+];
 
 /** ipmitool's words for a board, without the command. */
 function words(settings: Settings): string[] {
@@ -30,7 +62,7 @@ function words(settings: Settings): string[] {
 }
 
 /** fence_ipmilan and those that are it by another name: ask the management board of a server, by ipmitool. */
-export const fenceIpmilan = fenceAgent((process, settings) => {
+export const fenceIpmilan = fenceAgent(OPTIONS, (process, settings) => {
   const program = settings.get('ipmitool_path') ?? '/usr/bin/ipmitool';
   if (lookup(process.machine, program)?.kind !== 'file')
     throw new FenceError('Ipmitool not found or not accessible', true);

@@ -1,9 +1,27 @@
 import { lookup } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
-import { fenceAgent } from './agent';
+import { fenceAgent, TIMING_OPTIONS } from './agent';
 import type { Settings } from './call';
 import type { Outlet, PowerState } from './device';
 import { FenceError } from './log';
+
+const OPTIONS = [
+  '--devices=[device_a,device_b]',
+  '-n, --plug=[id]',
+  '-m, --method=[method]',
+  '-o, --action=[action]',
+  '-q, --quiet',
+  '-v, --verbose',
+  '--verbose-level',
+  '-D, --debug-file=[debugfile]',
+  '-V, --version',
+  '-h, --help',
+  '-C, --separator=[char]',
+  '--plug-separator=[char]',
+  '--sbd-path=[path]',
+  ...TIMING_OPTIONS,
+  '--retry-on=[attempts]',
+];
 
 /** What a message in a node's slot says of the node. */
 const STATES: Readonly<Record<string, PowerState>> = { clear: 'on', off: 'off', reset: 'off' };
@@ -19,7 +37,7 @@ async function check(process: Process, settings: Settings, disk: string): Promis
 }
 
 /** fence_sbd: writes messages into the slots of shared disks, which the nodes' own daemons read. */
-export const fenceSbd = fenceAgent(async (process, settings, _facts, log) => {
+export const fenceSbd = fenceAgent(OPTIONS, async (process, settings, _facts, log) => {
   const disks = (settings.get('devices') ?? '').split(/[ ,]+/).filter((disk) => disk !== '');
   if (disks.length === 0)
     throw new FenceError('No SBD devices specified.                 At least one SBD device is required.', true);

@@ -3,10 +3,35 @@ import { FileError, look, normalizePath, readFileIfThere, writeFile } from '../.
 import { md5 } from '../../../machine/md5';
 import type { Process } from '../../../shell/process';
 import { findDevice } from '../../../storage/devices';
-import { fenceAgent } from './agent';
+import { fenceAgent, TIMING_OPTIONS } from './agent';
 import type { Settings } from './call';
 import { fail, type PowerState, seconds } from './device';
 import { type AgentLog, FenceError } from './log';
+
+const OPTIONS = [
+  '-d, --devices=[devices]',
+  '-n, --plug=[nodename]',
+  '-k, --key=[key]',
+  '-a, --aptpl',
+  '-o, --action=[action]',
+  '--readonly',
+  '--suppress-errors',
+  '-f, --logfile',
+  '-q, --quiet',
+  '-v, --verbose',
+  '--verbose-level',
+  '-D, --debug-file=[debugfile]',
+  '-V, --version',
+  '-h, --help',
+  '--plug-separator=[char]',
+  ...TIMING_OPTIONS,
+  '--retry-on=[attempts]',
+  '--corosync-cmap-path=[path]',
+  '--sg_persist-path=[path]',
+  '--sg_turs-path=[path]',
+  '--vgs-path=[path]',
+  '--key-value',
+];
 
 /** "Write Exclusive, registrants only": who has a key may write, and everybody may read. */
 const TYPE = ['-T', '5'];
@@ -158,7 +183,7 @@ class Registrar {
 }
 
 /** fence_scsi: leaves a node running, and takes its right to write to shared disks. */
-export const fenceScsi = fenceAgent(async (process, settings, _facts, log) => {
+export const fenceScsi = fenceAgent(OPTIONS, async (process, settings, _facts, log) => {
   const registrar = new Registrar(process, settings, log);
   if (settings.has('logfile')) misuse('Failed: --logfile is not supported in this lab');
   log.quiet ||= settings.has('suppress_errors');

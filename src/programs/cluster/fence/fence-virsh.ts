@@ -1,7 +1,37 @@
-import { fenceAgent } from './agent';
+import { fenceAgent, TIMING_OPTIONS } from './agent';
 import type { Outlet, PowerState } from './device';
 import { FenceError } from './log';
 import { ShellSession } from './shell-session';
+
+const OPTIONS = [
+  '-a, --ip=[ip]',
+  '-l, --username=[name]',
+  '-p, --password=[password]',
+  '-c, --command-prompt=[prompt]',
+  '-x, --ssh',
+  '-n, --plug=[id]',
+  '-u, --ipport=[port]',
+  '-S, --password-script=[script]',
+  '-k, --identity-file=[filename]',
+  '--ssh-options=[options]',
+  '-4, --inet4-only',
+  '-6, --inet6-only',
+  '-o, --action=[action]',
+  '-q, --quiet',
+  '-v, --verbose',
+  '--verbose-level',
+  '-D, --debug-file=[debugfile]',
+  '-V, --version',
+  '-h, --help',
+  '-C, --separator=[char]',
+  '--plug-separator=[char]',
+  '--missing-as-off',
+  ...TIMING_OPTIONS,
+  '--retry-on=[attempts]',
+  '--use-sudo',
+  '--ssh-path=[path]',
+  '--sudo-path=[path]',
+];
 
 /** States of a domain that count as on. */
 const ON = ['running', 'blocked', 'idle', 'no state', 'paused'];
@@ -16,7 +46,7 @@ function outletsOf(listing: string): Outlet[] {
 }
 
 /** fence_virsh: logs in to the hypervisor and has virsh switch its domains. `plug` is a domain's name or UUID there. */
-export const fenceVirsh = fenceAgent(async (process, settings) => {
+export const fenceVirsh = fenceAgent(OPTIONS, async (process, settings) => {
   const shell = await ShellSession.open(process, settings);
   const state = async (plug: string): Promise<PowerState> => {
     for (const line of (await shell.run(`virsh domstate ${plug}`)).split('\n')) {

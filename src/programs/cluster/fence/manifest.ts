@@ -1,5 +1,5 @@
 import type { Program } from '../../../shell/process';
-import type { Manifest } from '../../kit/family';
+import { lazyGroup, type Manifest } from '../../kit/family';
 
 const alike = (names: string, load: () => Promise<Program>) =>
   Object.fromEntries(names.split(' ').map((name) => [name, { load }]));
@@ -14,13 +14,10 @@ export const manifest: Manifest = {
       'fence_ipmilan fence_idrac fence_ilo3 fence_ilo4 fence_ilo5 fence_imm',
       async () => (await import('./fence-ipmilan')).fenceIpmilan,
     ),
-    ...alike(
-      'fence_apc fence_bladecenter fence_cisco_ucs fence_eps fence_ilo fence_ilo2 fence_vmware_rest fence_vmware_soap',
-      async () => (await import('./unreachable-devices')).unansweredLogin,
-    ),
-    ...alike(
-      'fence_apc_snmp fence_eaton_snmp fence_emerson fence_ibmblade fence_ifmib fence_ipdu fence_tripplite_snmp',
-      async () => (await import('./unreachable-devices')).unansweredSnmp,
+    ...lazyGroup(
+      'fence_apc fence_apc_snmp fence_bladecenter fence_cisco_ucs fence_eaton_snmp fence_emerson fence_eps fence_ibmblade ' +
+        'fence_ifmib fence_ilo fence_ilo2 fence_ipdu fence_tripplite_snmp fence_vmware_rest fence_vmware_soap',
+      async () => (await import('./programs')).programs,
     ),
   },
 };

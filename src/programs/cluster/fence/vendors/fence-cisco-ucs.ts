@@ -1,0 +1,32 @@
+import { fenceAgent, TIMING_OPTIONS } from '../agent';
+import { unansweredLogin } from './unreachable';
+
+const OPTIONS = [
+  '-a, --ip=[ip]',
+  '-l, --username=[name]',
+  '-p, --password=[password]',
+  '-z, --ssl',
+  '-t, --notls',
+  '-n, --plug=[id]',
+  '--suborg=[path]',
+  '-u, --ipport=[port]',
+  '-S, --password-script=[script]',
+  '--ssl-secure',
+  '--ssl-insecure',
+  '-o, --action=[action]',
+  '-q, --quiet',
+  '-v, --verbose',
+  '--verbose-level',
+  '-D, --debug-file=[debugfile]',
+  '-V, --version',
+  '-h, --help',
+  '-C, --separator=[char]',
+  '--plug-separator=[char]',
+  '--missing-as-off',
+  ...TIMING_OPTIONS,
+  '--retry-on=[attempts]',
+  '--gnutlscli-path=[path]',
+];
+
+/** The agent for Cisco UCS. */
+export const fenceCiscoUcs = fenceAgent(OPTIONS, unansweredLogin);
