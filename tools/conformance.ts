@@ -54,7 +54,7 @@ for (const [area, folder, filters] of AREAS) {
     for (const { id } of result.failures) failing[id] = baseline[id] ?? UNEXPLAINED;
   }
   const fresh = Object.keys(failing).filter((id) => !(id in baseline));
-  const mended = Object.keys(baseline).filter((id) => !(id in failing));
+  const fixed = Object.keys(baseline).filter((id) => !(id in failing));
   console.log(`${area}: ${passed} of ${total} (${((100 * passed) / total).toFixed(1)} %)`);
   if (update) {
     const kept = Object.entries(failing).filter(([id]) => accept || id in baseline);
@@ -69,7 +69,7 @@ for (const [area, folder, filters] of AREAS) {
     good = false;
     console.log(`  without a reason in the baseline: ${unexplained.slice(0, 20).join(', ')}`);
   }
-  if (!update && mended.length > 0)
-    console.log(`  ${mended.length} pass now that are in the baseline: run with --update`);
+  if (!update && fixed.length > 0)
+    console.log(`  ${fixed.length} pass now that are in the baseline: run with --update`);
 }
 process.exit(good ? 0 : 1);

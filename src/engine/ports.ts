@@ -51,7 +51,7 @@ export interface SimulationPort {
    * Prepares an earlier world for use: closes its terminals and carries over the current shell histories. `patches`
    * describe the result relative to that world without its terminals, so that a replay can rebuild it.
    */
-  goneBack(moment: World): { readonly world: World; readonly patches: Patches };
+  rewindTo(moment: World): { readonly world: World; readonly patches: Patches };
 }
 
 /** Creates worlds and simulations. The engine depends on this interface, so that tests can substitute a fake. */

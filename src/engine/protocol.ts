@@ -52,7 +52,7 @@ export interface Requests {
   'chapter.open': { params: { chapter: string }; answer: null };
   /** Switches to another lab: its saved world, or its start world. */
   'lab.open': { params: { lab: string }; answer: null };
-  /** Keeps a foreign lab and opens it. The answer is its key, or why it can't run. `student`: a name that decides its variables. */
+  /** Imports and opens a lab. Answers its id, or why it can't run. `student` is the name that seeds its variables. */
   'lab.add': {
     params: { files: LabFiles; student?: string };
     answer: { lab: string | null; problems: readonly Problem[] };

@@ -180,7 +180,7 @@ class FakeSimulation implements SimulationPort {
     return this.runtime.world;
   }
 
-  goneBack(world: World) {
+  rewindTo(world: World) {
     return { world, patches: [] };
   }
 }

@@ -113,10 +113,10 @@ export class RunningProcess {
   /** Set as soon as it has to end; its tasks still have to notice. */
   ending: { status: number } | null = null;
   /**
-   * Leaves in a draft what the process would write if it were hung up now. `elsewhen`: the draft is another moment of its world, to
-   * which somebody goes back.
+   * Writes to a draft what the process would save on SIGHUP, such as the shell history. `isRewind`: the draft is an
+   * earlier world that the user is returning to.
    */
-  lastWill: ((world: World, elsewhen: boolean) => void) | null = null;
+  onHangUp: ((world: World, isRewind: boolean) => void) | null = null;
   /** Called at the very end. */
   readonly atEnd: (() => void)[] = [];
   #group: ProcessGroup;

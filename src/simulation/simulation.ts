@@ -61,13 +61,13 @@ export class Simulation {
    * Prepares an earlier world for use: closes its terminals and carries over the current shell histories. `patches`
    * describe the result relative to that world without its terminals.
    */
-  goneBack(moment: World): { world: World; patches: Patches } {
+  rewindTo(moment: World): { world: World; patches: Patches } {
     return this.#hangUp(moment, true);
   }
 
   #hangUp(moment: World, isRewind: boolean): { world: World; patches: Patches } {
     const kernel = new Kernel(withoutSessions(moment), {});
-    const hooks = [...this.processes.processes].flatMap(({ lastWill }) => lastWill ?? []);
+    const hooks = [...this.processes.processes].flatMap(({ onHangUp }) => onHangUp ?? []);
     let patches: Patches = [];
     if (hooks.length > 0) {
       if (isRewind) {

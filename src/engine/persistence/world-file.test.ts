@@ -1,10 +1,11 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { RELEASE } from '../../kernel/release';
 import { fakeWorld } from '../testing';
 import { packWorld, unpackWorld } from './world-file';
 
 test('a packed world unpacks, even after an editor has saved it with a BOM or as UTF-16', async () => {
-  const text = JSON.stringify(fakeWorld());
+  const text = JSON.stringify({ ...fakeWorld(), release: RELEASE });
   expect(await unpackWorld(new Uint8Array(packWorld(fakeWorld())))).toBe(text);
   expect(await unpackWorld(new TextEncoder().encode(`\ufeff${text}`))).toBe(text);
   expect(await unpackWorld(new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le')))).toBe(text);

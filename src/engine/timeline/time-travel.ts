@@ -45,6 +45,6 @@ export function fork(engine: EngineContext): Promise<void> {
 
 /** Installs an earlier world. Shell histories keep the commands that were typed since. */
 function rewind(engine: EngineContext, to: Pick<Checkpoint, 'world' | 'moment'>, branch: TimelineBranch): void {
-  const { world, patches } = engine.simulation.goneBack(to.world);
+  const { world, patches } = engine.simulation.rewindTo(to.world);
   engine.install(world, to.moment ? { from: to.moment, patches } : { world }, 'replaced', branch);
 }

@@ -5,12 +5,12 @@ import type { Start } from '../replay/input-log';
 export interface StartOptions {
   readonly factory: SimulationFactory;
   readonly labs: LabCatalogue;
-  /** Start world when no lab is open. */
+  /** Name of the start world when no lab is open. */
   readonly world: string;
   readonly seed: () => number;
 }
 
-/** The worlds that labs begin in. Worlds are values: each is made once, and a reset only puts it in place again. */
+/** Builds and caches start worlds. They are immutable, so a reset reuses the cached one. */
 export class StartWorlds {
   readonly #options: StartOptions;
   readonly #load: (lab: string) => Promise<LabPort>;
@@ -21,7 +21,9 @@ export class StartWorlds {
     this.#load = load;
   }
 
-  /** `name`: without a lab, the end of a chapter is a start of its own. `seed`: the student's, where it is known. */
+  /**
+   * The start world of a lab or, without one, of `name` if that is a chapter's end. `seed` is the student's, if known.
+   */
   async of(lab: string | null, name = '', seed?: number): Promise<{ readonly world: World; readonly start: Start }> {
     const world = lab === null && name.startsWith('after-') ? name : this.#options.world;
     const key = lab ?? `/${world}`;
@@ -37,7 +39,7 @@ export class StartWorlds {
     const { factory, labs } = this.#options;
     const summary = labs.labs.find(({ id }) => id === lab);
     if (!summary) return factory.fresh(world, seed);
-    // Something has to be played first: another lab's solution, or what was typed before this one.
+    // The world needs preparation: another lab's solution, or a set-up script.
     if (summary.prepared)
       return (await factory.labStart(summary.id, seed)) ?? (await this.#load(summary.id)).start(seed);
     return { ...(await factory.fresh(summary.world, seed)), lab: { id: summary.id, reached: {} } };

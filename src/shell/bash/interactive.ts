@@ -44,7 +44,7 @@ export function prepareInteractive(shell: Shell): void {
 /** The loop of an interactive shell. */
 export async function runInteractive(shell: Shell): Promise<void> {
   loadHistory(shell);
-  shell.running.lastWill = (world, elsewhen) => keepHistory(shell, world, elsewhen);
+  shell.running.onHangUp = (world, isRewind) => keepHistory(shell, world, isRewind);
   const device = deviceOf(shell.running.tty);
   if (device) device.foreground = shell.running.group;
   try {
