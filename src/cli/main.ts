@@ -58,13 +58,14 @@ serve shows a folder's lab in the page, as it is at each reload.
     run: async (args) => (await import('./serve')).serveCommand(args),
   },
   conformance: {
-    synopsis: ['conformance AREA --data DIR [--json] [--failures N] [--filter TEXT]'],
+    synopsis: ['conformance AREA --data DIR [--json] [--failures N] [--filter TEXT] [--no-aids]'],
     does: 'replays recordings of the real tools',
-    help: `Areas: scheduler, pcs, pcs-course, cli, cluster, host, course, shell.
+    help: `Areas: scheduler, pcs, pcs-course, cli, cluster, faults, host, agents, course, shell.
 
   --data DIR     where the recordings are
   --failures N   shows so many differences
-  --filter TEXT  only cases whose name contains it`,
+  --filter TEXT  only cases whose name contains it
+  --no-aids      replays without election winners, timings and unrecorded steps taken from the recordings`,
     run: async (args) => (await import('../../test/conformance')).conformanceCommand(args),
   },
   bench: {

@@ -1,14 +1,14 @@
-import type { ConformanceResult } from './recording';
-import { recordedFiles, replaySittings } from './steps';
+import type { ConformanceOptions, ConformanceResult } from './recording';
+import { recordedFiles, replaySessions } from './steps';
 import { namedWorld } from './worlds';
 
 /** Replays the recordings of resource agents: all were made on one machine, one after the other. */
-export function runAgentsConformance(data: string, options: { filter?: string } = {}): Promise<ConformanceResult> {
-  const sitting = {
+export function runAgentsConformance(data: string, options: ConformanceOptions = {}): Promise<ConformanceResult> {
+  const session = {
     files: recordedFiles(data),
     world: () => namedWorld('agents', 1),
     isTimed: true,
     env: { LANG: 'C.UTF-8' },
   };
-  return replaySittings('agents', data, [sitting], options.filter);
+  return replaySessions('agents', data, [session], options);
 }

@@ -9,6 +9,7 @@ import { ProcessTable } from '../../src/shell/table';
 import type { World } from '../../src/world/world';
 import { sameText } from './pcs';
 import { programOf, programs, recordingWorld } from './pcs-world';
+import { readJsonLines } from './recording';
 
 export interface CliFailure {
   readonly id: string;
@@ -85,11 +86,9 @@ export async function runCliConformance(
 ): Promise<CliConformance> {
   const folder = join(dataDirectory, 'cli');
   const blobs = JSON.parse(gunzipSync(readFileSync(join(folder, 'blobs.json.gz'))).toString('utf8')) as Blobs;
-  const records = readFileSync(join(folder, 'records.jsonl'), 'utf8')
-    .split('\n')
-    .filter((line) => line !== '')
-    .map((line) => JSON.parse(line) as CliRecord)
-    .filter((record) => matches(record, options.filter));
+  const records = readJsonLines<CliRecord>(join(folder, 'records.jsonl')).filter((record) =>
+    matches(record, options.filter),
+  );
   const failures: CliFailure[] = [];
   for (const record of records) {
     const failure = await replay(record, blobs);

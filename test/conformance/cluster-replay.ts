@@ -1,17 +1,19 @@
+import { injectFault } from '../../src/faults/inject';
 import { powerOff, powerOn } from '../../src/machine/power';
 import { addFault, cutBetween, removeFaults } from '../../src/network/faults';
 import { setCable } from '../../src/network/links';
 import { Simulation } from '../../src/simulation/simulation';
 import type { LogEntry } from '../../src/world/unit';
 import type { World } from '../../src/world/world';
-import { ElectionChance } from './elections';
+import { RecordedElections } from './elections';
 import type { JournalLine, RecordedLine, StepOutput } from './recording';
 import type { ScenarioLine } from './scenario';
-import { Circumstances } from './timing';
+import type { Setup } from './setups';
+import { RecordedTiming } from './timing';
 import { namedWorld } from './worlds';
 import { failSwitching } from './worlds/power-controller';
 
-/** What a scenario gave. */
+/** The result of playing a scenario. */
 export interface Replay {
   readonly steps: StepOutput[];
   /** By number of the `!poll` directive (as text), then by `node command`. */
@@ -23,7 +25,7 @@ export interface Replay {
 }
 
 interface Recording {
-  readonly name: string;
+  readonly setup: Setup;
   readonly recorded: readonly RecordedLine[];
   readonly journals: ReadonlyMap<string, readonly JournalLine[]>;
 }
@@ -32,49 +34,38 @@ type Step = Extract<ScenarioLine, { kind: 'step' }>;
 type Directive = Extract<ScenarioLine, { kind: 'directive' }>;
 
 /**
- * Plays a scenario's source in the world `recording`. The recorder's machine was busy: commands took two to five times
- * as long as they do, while the daemons' timers kept their time. So a step ends here when it ended there, and begins so
- * much before that as it takes (measured in a fork); never earlier than the one before it has ended.
+ * Plays a scenario's source in the world `recording`. On the busy recording machine commands took two to five times as long
+ * as usual, while the daemons' timers ran normally. Each step is therefore started so that it ends at its recorded time (its duration
+ * is measured in a fork), but never before the previous step has ended.
  */
 export async function replayScenario(
   recording: Recording,
   lines: readonly ScenarioLine[],
-  seed: number,
+  aids: boolean,
 ): Promise<Replay> {
-  const player = new Player(recording, await namedWorld('recording', seed));
+  const player = new Player(recording, await namedWorld('recording', 1), aids);
   for (const line of lines) {
     if (line.kind === 'step') await player.step(line);
     else await player.directive(line);
   }
-  await player.rest();
+  await player.remainingSteps();
   await player.finish();
   return player.replay;
 }
 
-/** Scenarios in which a node that was told to reboot stayed off: a fault of the recorder, mended later (its README). */
-const STAYS_OFF = new Set(['07-process-faults', '08-clean-start']);
-
-/** How often it is seen to that the recorded node would win an election, in ms. */
-const CHANCE_STEP = 100;
+/** How often the recorded winner of the next election is given its lead, in ms. */
+const ELECTION_CHECK_MS = 100;
 
 /** Networks of the recorded machines by interface. */
 const NETWORKS: Record<string, string> & { eth0: string; eth1: string } = { eth0: 'outer', eth1: 'internal' };
 
-/**
- * Scenarios in which it shows that the recorder's machine was busy: the controller began one action after the other. In the
- * others it was so now and then.
- */
-const BUSY = /^0[4579]/;
-/** Load average there. */
-const LOAD = 10;
-
-/** Calls that do their work after a part of their time; the rest goes into asking for the daemons, or waiting for the last node. */
+/** Commands that take effect partway through their run time; they spend the rest querying daemons or waiting for the last node. */
 const MIDWAY = /^pcs ((cluster )?status|cluster start (--all|node\S+( node\S+)+))$/;
 const MIDWAY_PART = 0.6;
-/** A look that took more seconds than these has waited for a daemon. */
+/** A poll that took longer than this many seconds was waiting for a daemon. */
 const WAITED = 1;
 
-/** As the recorder set it for each command. */
+/** The environment that the recorder gave each command. */
 const ENVIRONMENT = { LANG: 'C.UTF-8', COLUMNS: '80', TERM: 'dumb' };
 
 const names = (list: string) => list.split(',').filter((name) => name !== '');
@@ -83,11 +74,10 @@ class Player {
   readonly replay: Replay = { steps: [], polls: new Map(), journals: new Map(), faults: new Map() };
   readonly simulation: Simulation;
   readonly #recorded: RecordedLine[];
-  /** What ran in the background. */
-  readonly #aside: RecordedLine[];
-  readonly #chance: ElectionChance;
-  /** Seconds that a call of pcs took the recorder: the median. */
-  readonly #usual: number;
+  /** Recorded background commands that have not been replayed yet. */
+  readonly #recordedBackground: RecordedLine[];
+  /** Median duration of a recorded pcs call, in seconds. */
+  readonly #pcsSeconds: number;
   /** Simulated time of the recording's zero. */
   #zero: number | null = null;
   #background: Promise<void>[] = [];
@@ -98,24 +88,30 @@ class Player {
     readonly recording: Recording,
     /** The machines, all off. */
     readonly start: World,
+    readonly aids: boolean,
   ) {
     const { recorded, journals } = recording;
     this.simulation = new Simulation(start);
-    new Circumstances(this.simulation.runtime, journals, () => this.#zero).follow();
     this.#recorded = recorded.filter(
       (line) => !line.background && (line.cmd !== undefined || line.fault !== undefined),
     );
-    this.#aside = recorded.filter((line) => line.background);
-    this.#chance = new ElectionChance(recorded);
+    this.#recordedBackground = recorded.filter((line) => line.background);
     const times = recorded.filter((line) => !line.poll && line.cmd?.startsWith('pcs ')).map((line) => line.secs ?? 0);
-    this.#usual = times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0;
+    this.#pcsSeconds = times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0;
     this.simulation.runtime.onLeave = (world) => this.#keepJournals(world);
-    this.simulation.runtime.spawn('chance', async (task) => {
+    if (!aids) return;
+    new RecordedTiming(this.simulation.runtime, journals, () => this.#zero).follow();
+    this.#followElections(new RecordedElections(recorded));
+  }
+
+  #followElections(elections: RecordedElections): void {
+    const { runtime } = this.simulation;
+    runtime.spawn('elections', async (task) => {
       for (;;) {
-        const { world } = this.simulation;
-        for (const prepare of [this.#chance.prepare(world, this.#t), this.#chance.arrange(world)])
-          if (prepare) this.simulation.runtime.transact(prepare);
-        await task.sleep(CHANCE_STEP);
+        const { world } = runtime;
+        for (const change of [elections.prepare(world, this.#t), elections.arrange(world)])
+          if (change) runtime.transact(change);
+        await task.sleep(ELECTION_CHECK_MS);
       }
     });
   }
@@ -129,13 +125,13 @@ class Player {
     return (this.#now - (this.#zero ?? this.#now)) / 1000;
   }
 
-  /** Seconds until the recorder went on. */
+  /** Seconds until the next recorded line. */
   get #left(): number {
     const next = this.#recorded[0];
     return this.#zero === null || !next ? Number.POSITIVE_INFINITY : next.t - this.#t;
   }
 
-  /** Machines forget old lines. */
+  /** Copies new log lines, because machines keep only the latest ones. */
   #keepJournals({ machines }: World): void {
     for (const { name, log } of Object.values(machines)) {
       const lines = this.replay.journals.get(name) ?? [];
@@ -156,25 +152,25 @@ class Player {
     const isLine = (line: RecordedLine) => line.node === step.node && line.cmd === step.command && !line.poll;
     const lasts = await this.#measure(step);
     await this.#waitFor(isLine, lasts);
-    // The end of one that hangs says nothing of its beginning, which took as long as other calls.
-    const late = lasts >= step.limit * 1000 ? Math.floor(this.#usual) : 0;
+    // A command that timed out is assumed to have started as slowly as a typical pcs call.
+    const late = lasts >= step.limit * 1000 ? Math.floor(this.#pcsSeconds) : 0;
     await this.#pass(late);
     this.replay.steps.push(await this.#run(step.node, step.command, { ...step, limit: step.limit - late }));
   }
 
   /**
-   * Nobody recorded when a quiet step ran. It took the busy machine as long as its recorded neighbours: its effect comes
-   * at the end of that, but not later than what was recorded next.
+   * The time of a quiet step was not recorded. It is assumed to take as long as a typical pcs call and to take effect at its end,
+   * but no later than the next recorded line.
    */
   async #delayQuiet(step: Step): Promise<void> {
     const next = this.#recorded[0];
     if (this.#zero === null || !next || !step.command.startsWith('pcs ')) return;
-    const room = Math.min(this.#usual, next.t - this.#t) * 1000 - (await this.#measure(step));
-    if (room > 0) await this.#pass(room / 1000);
+    const slack = Math.min(this.#pcsSeconds, next.t - this.#t) * 1000 - (await this.#measure(step));
+    if (slack > 0) await this.#pass(slack / 1000);
   }
 
-  /** What was recorded behind the end of the source: a later part of it wasn't kept. */
-  async rest(): Promise<void> {
+  /** Replays the steps that were recorded after the end of the scenario's source, part of which was lost. */
+  async remainingSteps(): Promise<void> {
     for (const { node, cmd, user = 'root', stdin = '', poll } of [...this.#recorded]) {
       if (poll || node === undefined || cmd === undefined) continue;
       await this.step({ kind: 'step', quiet: false, user, node, limit: 120, stdin, command: cmd });
@@ -232,7 +228,7 @@ class Player {
         const [node, command] = [argument.slice(0, space), argument.slice(space + 1)];
         await this.#waitFor((line) => line.fault === command && line.node === node);
         await this.#run(node, command, {});
-        if (command === 'systemctl reboot' && STAYS_OFF.has(this.recording.name)) this.#stayOff(node);
+        if (command === 'systemctl reboot' && this.recording.setup.rebootStaysOff) this.#stayOff(node);
         return;
       }
       case 'mark':
@@ -262,7 +258,9 @@ class Player {
     const queue = this.start.queue.map((event) => ({ ...event, time: event.time + this.#now - this.start.now }));
     runtime.kernel.restore({ ...this.start, now: this.#now, queue });
     runtime.transact((world) => {
-      if (BUSY.test(this.recording.name)) for (const machine of Object.values(world.machines)) machine.load = LOAD;
+      const average = this.recording.setup.load;
+      if (this.aids && average)
+        for (const machine of Object.keys(world.machines)) injectFault(world, { kind: 'load', machine, average });
       for (const node of nodes) powerOn(world, node);
     });
     await runtime.run(this.#now + 60_000, () => nodes.every((node) => this.#listens(node)));
@@ -308,7 +306,7 @@ class Player {
     }
   }
 
-  /** Looks when the recorder looked: in the middle of each call, but for those that had to wait. */
+  /** Polls at the recorded times: in the middle of each call, or at its start if it had to wait. */
   async #poll(): Promise<void> {
     const series = new Map<string, StepOutput[]>();
     this.replay.polls.set(String(this.#pollCount++), series);
@@ -324,7 +322,7 @@ class Player {
       await this.#pass(Math.max(0, t + lead(look) - this.#t));
       const outputs = series.get(`${node} ${cmd}`) ?? [];
       series.set(`${node} ${cmd}`, outputs);
-      // One that has to wait keeps nobody else waiting.
+      // A poll that blocks must not delay the others.
       const job = this.#run(node, cmd, { limit: 30 }, false).then((output) => {
         outputs.push({ ...output, t: output.t - lead(look) });
         outputs.sort((a, b) => a.t - b.t);
@@ -338,17 +336,17 @@ class Player {
     const space = argument.indexOf(' ');
     const command = argument.slice(space + 1);
     for (const node of names(argument.slice(0, space))) {
-      // The recorder asked all at the same time: their lines are in any order.
+      // The recorder ran these concurrently, so their lines come in any order.
       await this.#waitFor((line) => line.node === node && line.cmd === command, undefined, false);
       this.replay.steps.push(await this.#run(node, command, {}));
     }
   }
 
-  /** A command beside what follows. The busy machine took longer for its beginning and for its end: half of that is waited. */
+  /** Starts a background command, delayed by half of the extra time that it took on the busy recording machine. */
   async #inBackground(argument: string): Promise<void> {
     const [node = '', command = ''] = argument.split('$ ').map((part) => part.trim());
-    const at = this.#aside.findIndex((line) => line.node === node && line.cmd === command);
-    const [recorded] = at < 0 ? [] : this.#aside.splice(at, 1);
+    const at = this.#recordedBackground.findIndex((line) => line.node === node && line.cmd === command);
+    const [recorded] = at < 0 ? [] : this.#recordedBackground.splice(at, 1);
     const step: Step = { kind: 'step', quiet: false, user: 'root', node, limit: 120, stdin: '', command };
     const delay = recorded ? Math.max(0, (recorded.secs ?? 0) * 1000 - (await this.#measure(step))) / 2 : 0;
     const job = new Promise<void>((ended) => {
@@ -386,7 +384,7 @@ class Player {
     });
   }
 
-  /** The recorder makes a node's interfaces anew whenever it is switched on. */
+  /** The recorder recreates a node's interfaces at each power-on, which plugs the cable back in. */
   #replug(node: string, nic: string): void {
     const { runtime } = this.simulation;
     runtime.spawn('replug', async (task) => {
@@ -421,8 +419,8 @@ class Player {
   }
 
   /**
-   * Runs on until the recorded line that this is had begun; with `lasts`, until so many ms before it had ended. What was
-   * recorded before it is over, unless it isn't `ordered`.
+   * Advances to the start of the matching recorded line or, with `lasts`, to that many ms before its end. If `ordered`, earlier
+   * recorded lines are discarded.
    */
   async #waitFor(isLine: (line: RecordedLine) => boolean, lasts?: number, ordered = true): Promise<void> {
     const at = this.#recorded.findIndex(isLine);

@@ -5,27 +5,29 @@ import { lineDifferences } from './differences';
 import { readJournals } from './journals';
 import { normalise } from './normalise';
 import { comparePolls, type Poll } from './polls';
-import type { ConformanceResult, RecordedLine, StepOutput } from './recording';
+import {
+  type ConformanceOptions,
+  type ConformanceResult,
+  type Failure,
+  type RecordedLine,
+  readJsonLines,
+  type StepOutput,
+} from './recording';
 import { parseScenario } from './scenario';
-
-interface Failure {
-  readonly id: string;
-  readonly detail: string;
-}
+import { readSetup } from './setups';
 
 /**
- * Drives the world `recording` by the recorded scenarios' sources and compares each recorded step in stdout, stderr
- * and exit status after `normalise`; each poll (a command on a node) counts as one step more, compared as the sequence
- * of its distinct states. `filter`: only scenarios whose name contains it.
+ * Plays each recorded scenario once in the world `recording` and compares stdout, stderr and exit status of every step after
+ * `normalise`. A poll (one command on one node) is one more case, compared as the sequence of its distinct states.
  */
 export async function runClusterConformance(
   data: string,
-  options: { filter?: string } = {},
+  { filter, aids = true }: ConformanceOptions = {},
 ): Promise<ConformanceResult> {
   let total = 0;
   const failures: Failure[] = [];
-  for (const name of scenarioNames(data, options.filter)) {
-    const result = await nearestRun(data, name);
+  for (const name of scenarioNames(data, filter)) {
+    const result = await scenarioRun(data, name, aids);
     total += result.total;
     failures.push(...result.failures);
     process.stderr.write(`${name}: ${result.total - result.failures.length} of ${result.total}\n`);
@@ -48,42 +50,21 @@ export function scenarioNames(data: string, filter = ''): string[] {
     .sort();
 }
 
-const runs = new Map<string, ReturnType<typeof compareScenario>>();
+const runs = new Map<string, ReturnType<typeof replayAndCompare>>();
 
-/** A scenario is played once, for its outputs and for its journals. */
-export function nearestRun(data: string, name: string) {
-  const recording = join(data, `${name}.jsonl`);
-  const run = runs.get(recording) ?? compareScenario(data, name, recording);
-  runs.set(recording, run);
+/** Replays a scenario once, for both `cluster` (its outputs) and `faults` (its journals). */
+export function scenarioRun(data: string, name: string, aids: boolean) {
+  const key = JSON.stringify([data, name, aids]);
+  const run = runs.get(key) ?? replayAndCompare(data, name, aids);
+  runs.set(key, run);
   return run;
 }
 
-/**
- * A recording is one of the courses that such a run may take: chance decides how far apart the nodes of a common start
- * come up, and polls see it. So while a few polls differ, the scenario is played with another seed, at most so many times;
- * the nearest run counts. Where many differ it isn't chance, nor where they follow no start.
- */
-const SEEDS_MAX = 12;
-const FEW = 4;
-const COMMON_STARTS = /^0[1238]/;
-
-async function compareScenario(data: string, name: string, recording: string) {
-  const recorded = readFileSync(recording, 'utf8')
-    .split('\n')
-    .filter((line) => line !== '')
-    .map((line) => JSON.parse(line) as RecordedLine);
+async function replayAndCompare(data: string, name: string, aids: boolean) {
+  const recorded = readJsonLines<RecordedLine>(join(data, `${name}.jsonl`));
   const lines = parseScenario(readFileSync(join(sourcesOf(data), `${name}.scn`), 'utf8'));
-  const journals = readJournals(data, name, recorded);
-  const play = async (seed: number) =>
-    compareRun(name, recorded, await replayScenario({ name, recorded, journals }, lines, seed));
-  let best = await play(1);
-  for (let seed = 2; seed <= SEEDS_MAX && COMMON_STARTS.test(name); seed++) {
-    const polls = best.failures.filter((failure) => failure.id.includes(':poll ')).length;
-    if (polls === 0 || polls > FEW) break;
-    const other = await play(seed);
-    if (other.failures.length < best.failures.length) best = other;
-  }
-  return best;
+  const recording = { recorded, journals: readJournals(data, name, recorded), setup: readSetup(data, name) };
+  return compareRun(name, recorded, await replayScenario(recording, lines, aids));
 }
 
 function compareRun(name: string, recorded: readonly RecordedLine[], played: Replay) {

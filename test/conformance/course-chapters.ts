@@ -119,9 +119,9 @@ export const chapters: readonly [slug: string, start: ChapterStart | null][] = [
   ['pgsql', { world: 'ready', before: [] }],
 ];
 
-/** What a reader types in place of a line, where the slides have it too early, twice, as an option, or on the wrong nodes. */
+/** Replay aid: what a reader types in place of a line, where the slides have it too early, twice, as an option, or on the wrong nodes. */
 export const AMENDED: Readonly<Record<string, (line: string) => ChapterStart['before']>> = {
-  // c189 is judged while the cluster of four is still there; then both sites are made, and tied from the primary one.
+  // c189 is checked while the cluster of four is still there; then both sites are made, and tied from the primary one.
   c188: () => [],
   c189: (line) => [
     ['node1', `pcs cluster destroy --all; pcs cluster setup PRsite ${full('12')} --start --enable`],
@@ -145,7 +145,7 @@ export const AMENDED: Readonly<Record<string, (line: string) => ChapterStart['be
   c338: (line) => [['node4', `${line}\nlvchange -an vg_gfs2`]],
 };
 
-/** Lines that are offered instead of the one before them, and what undoes that one and meets their needs. */
+/** Replay aid: for a line that is an alternative to the one before it, what undoes that one and meets its preconditions. */
 export const ALTERNATIVES: Readonly<Record<string, string>> = {
   c207: 'dnf -y remove pcs corosync-qnetd',
   c209: 'pcs qdevice destroy net',

@@ -3,14 +3,12 @@ import type { World } from '../../src/world/world';
 import type { RecordedLine } from './recording';
 
 /**
- * What chance decided in a recorded run and may decide otherwise in every other: who becomes the designated controller.
- * The controllers compare the processor time that they have used so far, which differs by fractions of a millisecond
- * where nothing has happened yet (in the recordings of a common start each of the nodes won in some). So the replay
- * takes the winner from the recording, by giving its controller the most work before an election can come; everything
- * else about the election is the simulator's. Whose state the new controller writes first is chance too, and shows in
- * the order of failed actions and of a clone's instances; that is taken from the recording alike.
+ * Replay aid: takes the winner of each DC election from the recording. Real controllers compare the processor time they have used,
+ * which after a common start differs by fractions of a millisecond, so any node may win. The aid gives the recorded winner the most
+ * work before an election; the election itself is the simulator's. It also reproduces the equally random order in which the new DC
+ * writes node states, which shows in the order of failed actions and clone instances.
  */
-export class ElectionChance {
+export class RecordedElections {
   readonly #seen: readonly { readonly t: number; readonly node: string; readonly dc: string }[];
   /** Nodes in the order in which their states were written. */
   readonly #order: readonly string[];
@@ -26,7 +24,7 @@ export class ElectionChance {
     });
   }
 
-  /** Has the controllers' messages arrive in the recorded order. Returns null, or what to do to the world. */
+  /** Returns the change that makes the controllers' messages arrive in the recorded order, or null if none is needed. */
   arrange(world: World): ((draft: World) => void) | null {
     const running = Object.values(world.machines).filter(hasPacemaker);
     const open = running.filter((machine) => machine.pacemaker.controller.arrival === undefined);
@@ -40,7 +38,7 @@ export class ElectionChance {
     };
   }
 
-  /** Prepares the elections that come after recorded second `t`. Returns null, or what to do to the world. */
+  /** Returns the change that decides the first election after recorded second `t`, or null if none is needed. */
   prepare(world: World, t: number): ((draft: World) => void) | null {
     const running = Object.values(world.machines).filter(hasPacemaker);
     const done = new Set<string>();
@@ -53,7 +51,7 @@ export class ElectionChance {
       if (next && (nearest === null || next.t < nearest.t)) nearest = next;
     }
     nearest ??= this.#seen.find((each) => each.t >= t) ?? null;
-    // It may be on the other side of a split that heals until then.
+    // The winner may be across a split that heals before the election.
     const winner = running.find((machine) => machine.pacemaker.nodeName === nearest?.dc);
     if (!winner) return null;
     const others = running.filter((machine) => machine !== winner).map((machine) => machine.pacemaker.controller.work);
@@ -67,9 +65,9 @@ export class ElectionChance {
 
   /** The designated controller that a partition's nodes show next, other than the one it has. */
   #next(members: readonly PacemakerMachine[], t: number) {
-    // Where two have just met, either may be the next.
-    const rulers = members.filter(isDc);
-    const present = rulers.length === 1 ? rulers[0]?.pacemaker.nodeName : undefined;
+    // After two partitions merge, either DC may be the next.
+    const dcs = members.filter(isDc);
+    const present = dcs.length === 1 ? dcs[0]?.pacemaker.nodeName : undefined;
     const names = members.map((member) => member.name);
     return this.#seen.find((each) => each.t >= t && names.includes(each.node) && each.dc !== present) ?? null;
   }
@@ -87,5 +85,5 @@ function instanceNodes(text: string): string[] {
   return list.match(/\S+\.example\.com/g) ?? [];
 }
 
-/** So much more work than anybody else's decides an election. */
+/** A lead in work that is sure to win an election. */
 const LEAD = 1000;

@@ -1,16 +1,19 @@
-import { nearestRun, scenarioNames } from './cluster';
+import { scenarioNames, scenarioRun } from './cluster';
 import type { Replay } from './cluster-replay';
 import { compareAftermaths, readJournal } from './journals';
-import type { ConformanceResult, JournalLine, RecordedLine } from './recording';
+import type { ConformanceOptions, ConformanceResult, JournalLine, RecordedLine } from './recording';
 
 /**
- * Holds what the nodes log after each recorded fault against their recorded journals. A node's journal counts as two cases: the
+ * Compares what the nodes log after each recorded fault with their recorded journals. A node's journal counts as two cases: the
  * sequence of its memberships, quorum, fencing and resources, and the times from the fault to each membership and fencing.
  */
-export async function runFaultConformance(data: string, options: { filter?: string } = {}): Promise<ConformanceResult> {
+export async function runFaultConformance(
+  data: string,
+  { filter, aids = true }: ConformanceOptions = {},
+): Promise<ConformanceResult> {
   const cases: Case[] = [];
-  for (const name of scenarioNames(data, options.filter)) {
-    const { recorded, played } = await nearestRun(data, name);
+  for (const name of scenarioNames(data, filter)) {
+    const { recorded, played } = await scenarioRun(data, name, aids);
     cases.push(...casesOf(data, name, recorded, played));
   }
   const failures = cases.filter(({ detail }) => detail !== '');

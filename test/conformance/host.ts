@@ -1,12 +1,12 @@
-import type { ConformanceResult } from './recording';
-import { recordedFiles, replaySittings } from './steps';
+import type { ConformanceOptions, ConformanceResult } from './recording';
+import { recordedFiles, replaySessions } from './steps';
 import { namedWorld } from './worlds';
 
-/** These were recorded side by side on one SAN: each finds on the disks what the others left. */
+/** These recordings were made concurrently on one SAN, so each sees what the others left on the disks. */
 const ON_THE_SAN = /^(iscsi_|reservations_|lvm_|dlm_|filesystems|gfs2_|drbd)/;
 
 /** Replays the recordings of storage and host tools: those of the SAN in one world, each of the others in a world of its own. */
-export function runHostConformance(data: string, options: { filter?: string } = {}): Promise<ConformanceResult> {
+export function runHostConformance(data: string, options: ConformanceOptions = {}): Promise<ConformanceResult> {
   const world = () => namedWorld('hosts', 1);
   const files = recordedFiles(data);
   const san = { files: files.filter((file) => ON_THE_SAN.test(file)), world, isTimed: true };
@@ -17,5 +17,5 @@ export function runHostConformance(data: string, options: { filter?: string } = 
       world: file.startsWith('virsh') ? () => namedWorld('kvmhost', 1) : world,
       isTimed: false,
     }));
-  return replaySittings('host', data, [san, ...others], options.filter);
+  return replaySessions('host', data, [san, ...others], options);
 }

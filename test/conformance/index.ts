@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { parseArguments } from '../../src/cli/arguments';
 import { CliError } from '../../src/cli/cli-error';
-import type { ConformanceResult } from './recording';
+import type { ConformanceOptions, ConformanceResult } from './recording';
 
-type Runner = (data: string, options: { filter?: string }) => Promise<ConformanceResult>;
+type Runner = (data: string, options: ConformanceOptions) => Promise<ConformanceResult>;
 
-/** Areas by name, loaded when asked for. */
+/** Areas by name, loaded on demand. */
 const areas: Record<string, () => Promise<Runner>> = {
   agents: async () => (await import('./agents')).runAgentsConformance,
   cli: async () => (await import('./cli')).runCliConformance,
@@ -25,7 +25,7 @@ const areas: Record<string, () => Promise<Runner>> = {
   },
 };
 
-/** How an area is replayed; undefined for an area that isn't known. */
+/** Loads the replay of an area; undefined for an unknown area. */
 export function areaRunner(name: string): (() => Promise<Runner>) | undefined {
   return Object.hasOwn(areas, name) ? areas[name] : undefined;
 }
@@ -37,6 +37,7 @@ export async function conformanceCommand(args: readonly string[]): Promise<numbe
     json: { type: 'boolean', default: false },
     failures: { type: 'string', default: '0' },
     filter: { type: 'string' },
+    'no-aids': { type: 'boolean', default: false },
   });
   const [name] = positionals;
   const load = name === undefined ? undefined : areaRunner(name);
@@ -45,7 +46,7 @@ export async function conformanceCommand(args: readonly string[]): Promise<numbe
   if (values.data === undefined) throw new CliError('conformance needs --data DIR');
   if (!existsSync(values.data)) throw new CliError(`there is no folder ${values.data}`);
   const run = await load();
-  const result = await run(values.data, values.filter === undefined ? {} : { filter: values.filter });
+  const result = await run(values.data, { filter: values.filter, aids: !values['no-aids'] });
   const shown = result.failures.slice(0, Number(values.failures));
   for (const failure of shown) {
     process.stdout.write(

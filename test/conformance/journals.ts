@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JournalLine, RecordedLine } from './recording';
 
-/** A node's `journalctl -o short-monotonic` that a line of a recording has saved; one that was off couldn't be asked. */
+/** Reads the `journalctl -o short-monotonic` that a recording saved for a node. Empty if the node was off. */
 export function readJournal(data: string, scenario: string, saved: RecordedLine, node: string): JournalLine[] {
   const file = join(data, 'journal', `${scenario}.${saved.journal}.${node}.txt`);
   if (!existsSync(file)) return [];
@@ -24,13 +24,13 @@ export function readJournals(data: string, scenario: string, recorded: readonly 
   return journals;
 }
 
-/** A resource agent at work. */
+/** One run of a resource agent. */
 export interface AgentRun {
   readonly node: string;
   readonly operation: string;
   readonly resource: string;
   readonly begun: JournalLine;
-  /** Milliseconds; from the order on where that was logged, as the agent may first be asked for its metadata. */
+  /** Milliseconds, counted from the DC's request if that was logged: the agent may be asked for its metadata first. */
   readonly took: number;
 }
 
@@ -57,7 +57,7 @@ export interface Aftermath {
   readonly lines: readonly JournalLine[];
 }
 
-/** Something in a journal by which a cluster's course is told. */
+/** A journal line that marks a change of membership, quorum, fencing or a resource. */
 interface Milestone {
   readonly t: number;
   readonly state: string;
@@ -76,10 +76,10 @@ const MILESTONES: readonly [line: RegExp, subject: string, state: string, timed:
   ],
 ];
 
-/** Part of the time since the fault by which two runs may differ. */
+/** Fraction of the time since the fault by which two runs may differ. */
 const TOLERANCE = 0.2;
 
-/** The changes of each subject, in order; the order between two subjects is chance. */
+/** The changes of each subject, in order; the order between subjects is random and not compared. */
 function milestonesOf(lines: readonly JournalLine[]): Map<string, Milestone[]> {
   const all = new Map<string, Milestone[]>();
   for (const { t, message } of lines) {
@@ -102,7 +102,7 @@ export function compareAftermaths(recorded: Aftermath, ours: Aftermath): { seque
   for (const subject of new Set([...wanted.keys(), ...got.keys()])) {
     const [there = [], here = []] = [wanted.get(subject), got.get(subject)];
     if (there.length !== here.length || there.some(({ state }, at) => state !== here[at]?.state))
-      sequence.push(`${subject}: ${told(there, recorded)} wanted, ${told(here, ours)} got`);
+      sequence.push(`${subject}: ${describe(there, recorded)} wanted, ${describe(here, ours)} got`);
     for (const [at, { t, state, timed }] of there.entries()) {
       const mine = here[at];
       if (!timed || mine?.state !== state) break;
@@ -115,6 +115,6 @@ export function compareAftermaths(recorded: Aftermath, ours: Aftermath): { seque
   return { sequence, times };
 }
 
-function told(milestones: readonly Milestone[], { faults: [first = 0] }: Aftermath): string {
+function describe(milestones: readonly Milestone[], { faults: [first = 0] }: Aftermath): string {
   return `[${milestones.map(({ t, state }) => `${state} at ${(t - first).toFixed(1)} s`).join(', ')}]`;
 }

@@ -1,8 +1,7 @@
 import { synopsis } from './pcs';
 
 /**
- * What two runs of the same thing on a real cluster differ in. Each rule says what it forgives; nothing else is
- * forgiven.
+ * The differences between two identical runs on a real cluster. Each rule names what it masks; everything else is compared.
  */
 const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   // Clocks: the moment of the run.
@@ -16,7 +15,7 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['resync so far', /(peer-disk:\w+ done:)[\d.]+/g, '$1$$PERCENT'],
   // All that fuser writes to standard output: process ids in six cells, without a newline.
   ['pid of fuser', /^(kernel)?(?=.{6}$) +\d+$/g, '$1 $$PID'],
-  // Drawn for a GPT and each of its partitions. Those of types stay.
+  // Random for a GPT and each of its partitions. Type GUIDs are compared.
   ['guid', /(identifier: |\(GUID\): |GUID: |label-id: |uuid=)[\dA-F]{8}(-[\dA-F]{4}){3}-[\dA-F]{12}/g, '$1$$GUID'],
   ['time of a line of booth', /\w{3} \d\d \d\d:\d\d:\d\d(?= \S+ booth: )/g, '$DATE'],
   ['weekday iso time', /\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun) \d{4}-\d\d-\d\d \d\d:\d\d:\d\d( UTC)?/g, '$DATE'],
@@ -74,7 +73,7 @@ const rules: readonly [what: string, pattern: RegExp, replacement: string][] = [
   ['link-local address', /\bfe80::[0-9a-f:]+/g, 'fe80::$MAC'],
   // How long the kernel had been asking in vain for a host's address when curl came to ask it (0 to 6148 in one run).
   ['time of a refused connection', /(port \d+ after )\d+ ms:/g, '$1$N ms:'],
-  // Whose news came last is told that they change nothing; the vote stands behind it.
+  // qnetd answers the last client to report with "No change"; the vote follows in brackets.
   ['latest word of qnetd', /(Vote:\t+)(?:No change|N?ACK) (?=\(N?ACK\)$)/gm, '$1'],
   ['port of a client', /(::ffff:[\d.]+:)\d+$/gm, '$1$PORT'],
   ['port of an initiator', /(?<=:3260 +[\d.]+:)\d{5}|\d{5}(?= +[\d.]+:3260)/g, '$PORT'],
@@ -131,7 +130,7 @@ function sortRuns(text: string, kind: RegExp): string {
 /** A line of `find -printf '%M %u %g %s %p'`: files come in the order in which their file system keeps them. */
 const foundLine = /^[-dlbcps][rwxsStT-]{9} \S+ \S+ \S+ \/\S*$/;
 
-/** ls sorts the links of LUNs by their WWNs, which chance gives. */
+/** ls sorts the links of LUNs by their WWNs, which are random. */
 const lunLink = /^lrwx.*\$WWN/;
 
 /** One host's reload of corosync is enough: which of them is asked first differs from call to call. */

@@ -14,6 +14,7 @@ import type { Element } from '../../src/world/xml';
 import { parseXml } from '../../src/xml/parse';
 import { mockAgents, recordedAgents } from './pcs-agents';
 import { programOf, programs, recordingWorld } from './pcs-world';
+import { readJsonLines } from './recording';
 
 export interface PcsConformanceOptions {
   /** Only records whose `area`, `cmd` or `id` contains this. */
@@ -81,11 +82,9 @@ export async function runPcsConformance(
     string,
     string
   >;
-  const records = readFileSync(join(folder, 'records.jsonl'), 'utf8')
-    .split('\n')
-    .filter((line) => line !== '')
-    .map((line) => JSON.parse(line) as PcsRecord)
-    .filter((record) => matches(record, options.filter));
+  const records = readJsonLines<PcsRecord>(join(folder, 'records.jsonl')).filter((record) =>
+    matches(record, options.filter),
+  );
   const agents = { debian: recordedAgents(dataDirectory), mock: mockAgents(dataDirectory) };
   const failures: PcsFailure[] = [];
   for (const record of records) {

@@ -2,7 +2,7 @@ import { lineDifferences } from './differences';
 import { normalise } from './normalise';
 import type { StepOutput } from './recording';
 
-/** One look of a poll. */
+/** One sample of a poll. */
 export type Poll = StepOutput;
 
 /** A state that a poll saw, and from when to when. */
@@ -11,10 +11,10 @@ interface Seen {
   readonly from: number;
   /** When the next state was first seen. */
   until: number;
-  looks: number;
+  samples: number;
 }
 
-/** Part of a duration by which two runs may differ. */
+/** Fraction of a duration by which two runs may differ. */
 const TOLERANCE = 0.2;
 
 function statesOf(polls: readonly Poll[]): Seen[] {
@@ -25,13 +25,13 @@ function statesOf(polls: readonly Poll[]): Seen[] {
     const last = seen.at(-1);
     const time = poll.t - start;
     if (last) last.until = time;
-    if (last?.state === state) last.looks++;
-    else seen.push({ state, from: time, until: time, looks: 1 });
+    if (last?.state === state) last.samples++;
+    else seen.push({ state, from: time, until: time, samples: 1 });
   }
   return seen;
 }
 
-/** The longest time between two looks: what falls between them, one run sees and the other doesn't. */
+/** The longest time between two samples: a shorter state may be seen in one run and missed in the other. */
 function longestGap(polls: readonly Poll[]): number {
   let gap = 0;
   for (let i = 1; i < polls.length; i++) gap = Math.max(gap, (polls[i] as Poll).t - (polls[i - 1] as Poll).t);
@@ -40,7 +40,7 @@ function longestGap(polls: readonly Poll[]): number {
 
 /**
  * Compares two runs of a poll as sequences of distinct states. States may be missed that lasted less than the time
- * between two looks; times of changes may differ by 20 %, or by that time. Null when equal, else what differs.
+ * between two samples; times of changes may differ by 20 %, or by that time. Null when equal, else what differs.
  */
 export function comparePolls(recorded: readonly Poll[], ours: readonly Poll[]): string | null {
   if (ours.length === 0) return 'never polled';
@@ -48,7 +48,7 @@ export function comparePolls(recorded: readonly Poll[], ours: readonly Poll[]): 
   const wanted = statesOf(recorded);
   const got = statesOf(ours);
   const lasting = (states: Seen[]) =>
-    states.filter((seen, index) => seen.looks > 1 || index === states.length - 1 || seen.until - seen.from > gap);
+    states.filter((seen, index) => seen.samples > 1 || index === states.length - 1 || seen.until - seen.from > gap);
   const common = align(wanted, got);
   const missing = lasting(wanted).find((seen) => !common.some(([a]) => a === seen));
   if (missing)
@@ -92,7 +92,7 @@ function align(wanted: Seen[], got: Seen[]): [Seen, Seen][] {
   return pairs;
 }
 
-/** What one run showed in the middle of a state of the other. */
+/** The state of one run at the midpoint of a state of the other. */
 function stateAt(states: readonly Seen[], { from, until }: Seen): string {
   return states.findLast((seen) => seen.from <= (from + until) / 2)?.state ?? '';
 }

@@ -1,4 +1,6 @@
-/** A line of a recording. */
+import { readFileSync } from 'node:fs';
+
+/** A line of a cluster recording. */
 export interface RecordedLine {
   readonly t: number;
   readonly node?: string;
@@ -12,9 +14,9 @@ export interface RecordedLine {
   readonly poll?: boolean;
   readonly same?: boolean;
   readonly fault?: string;
-  /** It ran beside what follows it; the line stands where it ended. */
+  /** The command ran in the background; its line was written when it ended. */
   readonly background?: boolean;
-  /** From here on the journals count that are saved next. */
+  /** Starts the time window of the journals that are saved next. */
   readonly mark?: string;
   /** The tag under which the journals of `nodes` were saved. */
   readonly journal?: string;
@@ -40,10 +42,27 @@ export interface StepOutput {
   readonly secs: number;
 }
 
-/** What a replay of recordings gives, whatever the area. */
+export interface ConformanceOptions {
+  /** Counts only the cases whose name contains this. */
+  readonly filter?: string;
+  /** False turns the replay aids off; README.md lists them. Default: true. */
+  readonly aids?: boolean;
+}
+
+export interface Failure {
+  readonly id: string;
+  readonly detail: string;
+}
+
+/** The result of one area. */
 export interface ConformanceResult {
   readonly area: string;
   readonly passed: number;
   readonly total: number;
-  readonly failures: readonly { readonly id: string; readonly detail: string }[];
+  readonly failures: readonly Failure[];
+}
+
+export function readJsonLines<Line>(path: string): Line[] {
+  const lines = readFileSync(path, 'utf8').split('\n');
+  return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Line);
 }

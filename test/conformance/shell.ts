@@ -4,7 +4,7 @@ import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
 import { lineDifferences } from './differences';
-import type { ConformanceResult } from './recording';
+import { type ConformanceResult, readJsonLines } from './recording';
 
 interface Snippet {
   readonly id: string;
@@ -23,11 +23,9 @@ export async function runShellConformance(data: string, options: { filter?: stri
   const folder = /\bcd (\/\S+)/.exec(setup)?.[1];
   if (folder === undefined) throw new Error("setup.sh doesn't go to a folder");
   const world = await prepared(setup);
-  const snippets = readFileSync(join(data, 'snippets.jsonl'), 'utf8')
-    .split('\n')
-    .filter((line) => line !== '')
-    .map((line) => JSON.parse(line) as Snippet)
-    .filter(({ id, cmd }) => options.filter === undefined || id === options.filter || cmd.includes(options.filter));
+  const snippets = readJsonLines<Snippet>(join(data, 'snippets.jsonl')).filter(
+    ({ id, cmd }) => options.filter === undefined || id === options.filter || cmd.includes(options.filter),
+  );
   const failures: { id: string; detail: string }[] = [];
   for (const snippet of snippets) {
     const problem = await replay(world, folder, snippet);

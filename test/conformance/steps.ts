@@ -1,18 +1,20 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
 import { lineDifferences } from './differences';
 import { normalise } from './normalise';
-import type { ConformanceResult } from './recording';
-import { UNRECORDED } from './unrecorded';
+import { type ConformanceOptions, type ConformanceResult, type Failure, readJsonLines } from './recording';
+import { readSetup, type Setup } from './setups';
 
 /** A command that was recorded on a machine. */
 interface Step {
   /** `file:line`. */
   id: string;
   file: string;
+  /** Unrecorded commands that precede it. */
+  setup: NonNullable<Setup['start']>;
   /** Unix seconds. */
   t: number;
   secs?: number;
@@ -26,12 +28,12 @@ interface Step {
   env?: Record<string, string>;
   timeout?: boolean;
   pty?: boolean;
-  /** Of a terminal session: seconds, `i` for what was typed, the text. */
+  /** Events of a terminal session: seconds, `i` for input, and the text. */
   events?: [number, string, string][];
 }
 
 /** Files that were recorded on the same machines. */
-export interface Sitting {
+export interface Session {
   /** Without `.jsonl`. */
   readonly files: readonly string[];
   readonly world: () => Promise<World>;
@@ -40,11 +42,11 @@ export interface Sitting {
    * interrupted commands are run for their effects.
    */
   readonly isTimed: boolean;
-  /** What every command found in its environment. */
+  /** Environment variables of every command. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** Names of recorded machines that are other machines here. */
+/** Recorded machines that have another name in the simulated world. */
 const ALIASES: Record<string, string> = { node3: 'node2' };
 const LIMIT_MS = 600_000;
 
@@ -52,16 +54,16 @@ const LIMIT_MS = 600_000;
  * Replays recorded commands, compared in stdout, stderr and exit status after `normalise`. Terminal sessions and steps that the recorder
  * had to interrupt aren't compared. `filter` chooses the files that count.
  */
-export async function replaySittings(
+export async function replaySessions(
   area: string,
   data: string,
-  sittings: readonly Sitting[],
-  filter = '',
+  sessions: readonly Session[],
+  { filter = '', aids = true }: ConformanceOptions,
 ): Promise<ConformanceResult> {
-  const failures: { id: string; detail: string }[] = [];
+  const failures: Failure[] = [];
   let total = 0;
-  for (const { files, world, isTimed, env } of sittings) {
-    const steps = files.flatMap((file) => readSteps(data, file));
+  for (const { files, world, isTimed, env } of sessions) {
+    const steps = files.flatMap((file) => readSteps(data, file, aids));
     if (isTimed) steps.sort((a, b) => a.t - b.t);
     const counts = (step: Step) => `${step.file}.jsonl`.includes(filter) && isCompared(step);
     steps.length = steps.findLastIndex(counts) + 1;
@@ -84,18 +86,20 @@ export async function replaySittings(
 
 const isCompared = ({ pty, timeout, stdout }: Step) => !pty && !timeout && stdout !== undefined;
 
-function readSteps(data: string, file: string): Step[] {
-  const lines = readFileSync(join(data, `${file}.jsonl`), 'utf8').split('\n');
-  return lines
-    .filter((line) => line !== '')
-    .map((line, index) => ({ ...JSON.parse(line), file, id: `${file}:${index + 1}` }));
+function readSteps(data: string, file: string, aids: boolean): Step[] {
+  const { start = [], before = {} } = readSetup(data, file);
+  return readJsonLines<Step>(join(data, `${file}.jsonl`)).map((step, index) => {
+    const line = index + 1;
+    const setup = [...(line === 1 ? start : []), ...((aids && before[line]) || [])];
+    return { ...step, file, id: `${file}:${line}`, setup };
+  });
 }
 
-/** Identifiers that chance gives and later commands name: of LUNs, file systems, LVM. */
-const DRAWN = /6001405[0-9a-f]{25}|\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b\w{6}(?:-\w{4}){5}-\w{6}\b/g;
+/** Random identifiers of LUNs, file systems and LVM objects, which later commands refer to. */
+const RANDOM_ID = /6001405[0-9a-f]{25}|\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b\w{6}(?:-\w{4}){5}-\w{6}\b/g;
 
 class Replay {
-  /** Ours by the recorded ones. */
+  /** Maps each recorded identifier to the simulated one. */
   readonly #identifiers = new Map<string, string>();
   #last: { recorded: number; simulated: number } | null = null;
 
@@ -104,19 +108,18 @@ class Replay {
     readonly isTimed: boolean,
   ) {}
 
-  /** How it differs from the recording; null: not at all, or it isn't compared. */
+  /** Runs a step and returns how it differs from the recording, or null if it does not or is not compared. */
   async run(step: Step): Promise<string | null> {
     const { simulation } = this;
     const machine = ALIASES[step.node] ?? step.node;
     if (!simulation.world.machines[machine]) return `there is no machine ${machine}`;
-    for (const [node, command] of UNRECORDED[step.id] ?? [])
-      await simulation.command(node, command, { limit: LIMIT_MS });
+    for (const { on, run } of step.setup) await simulation.command(on, run, { limit: LIMIT_MS });
     const known = acceptedHost(step);
     if (known !== null) await simulation.command(machine, `ssh-keyscan -H ${known} >> ~/.ssh/known_hosts`);
     if (this.isTimed) await this.#awaitTurn(step);
     else if (!isCompared(step)) return null;
     const environment = Object.entries(step.env ?? {}).map(([name, value]) => `export ${name}='${value}'; `);
-    const ours = (text: string) => text.replace(DRAWN, (drawn) => this.#identifiers.get(drawn) ?? drawn);
+    const ours = (text: string) => text.replace(RANDOM_ID, (id) => this.#identifiers.get(id) ?? id);
     const command = environment.join('') + ours(step.cmd);
     if (step.pty) return this.#type(machine, command, step);
     const limit = step.timeout ? Math.round((step.secs ?? 0) * 1000) : LIMIT_MS;
@@ -160,19 +163,19 @@ class Replay {
     return null;
   }
 
-  /** Lines that are equal but for their identifiers say which of ours stands for a recorded one. */
+  /** Pairs recorded and simulated identifiers, from lines that differ in nothing else. */
   #learn(recorded: string, ours: string): void {
-    const lines = ours.split('\n').filter((line) => line.match(DRAWN));
+    const lines = ours.split('\n').filter((line) => line.match(RANDOM_ID));
     for (const line of recorded.split('\n')) {
-      const drawn = line.match(DRAWN);
-      const same = drawn ? lines.findIndex((own) => normalise(own) === normalise(line)) : -1;
-      const own = same < 0 ? [] : lines.splice(same, 1)[0]?.match(DRAWN);
-      for (const [at, identifier] of (own ?? []).entries()) this.#identifiers.set(drawn?.[at] ?? '', identifier);
+      const ids = line.match(RANDOM_ID);
+      const same = ids ? lines.findIndex((own) => normalise(own) === normalise(line)) : -1;
+      const own = same < 0 ? [] : lines.splice(same, 1)[0]?.match(RANDOM_ID);
+      for (const [at, identifier] of (own ?? []).entries()) this.#identifiers.set(ids?.[at] ?? '', identifier);
     }
   }
 }
 
-/** The host whose key somebody has accepted in a terminal session: later steps know it. */
+/** The host whose key was accepted in a terminal session; later steps expect it in known_hosts. */
 function acceptedHost({ pty, cmd, events = [] }: Step): string | null {
   const first = events.find(([, kind]) => kind === 'i')?.[2];
   return pty && first === 'yes\n' ? (/^ssh (\w+)/.exec(cmd)?.[1] ?? null) : null;

@@ -8,21 +8,21 @@ import type { World } from '../../src/world/world';
 import { type AgentRun, agentRuns } from './journals';
 import type { JournalLine } from './recording';
 
-/** Within so many ms something here and a line of a recorded journal can be the same thing. */
+/** A simulated event and a recorded journal line can match if they are within this many ms. */
 const NEAR = 3000;
-/** What a daemon or an agent needs at least. */
+/** The shortest reaction time of a daemon or an agent, in ms. */
 const PROMPTLY = 50;
-/** So much later than on an idle machine Pacemaker answered on the busy one, while all else booted beside it. */
+/** How much later Pacemaker answered after a boot on the busy recording machine, in ms. */
 const BOOT_LAG = 600;
 
 /**
- * What differs between any two runs on real machines, and is no rule of the cluster's, the replay takes from the recorded journals:
- * - how much longer than on an idle machine an agent ran on the recorder's busy one,
- * - where in its interval knet's next ping fell, and the monitor that found a failure,
- * - whether the controller found writes pending after a change of membership, and paused.
- * Only the times of events move; which events there are is the simulator's alone.
+ * Replay aid: takes from the recorded journals the timings that differ between any two real runs:
+ * - how much longer an agent ran on the busy recording machine,
+ * - where in their intervals knet's next ping and the monitor that found a failure fell,
+ * - whether the controller found writes pending after a membership change, and paused.
+ * It only moves events in time; the simulator alone decides which events there are.
  */
-export class Circumstances {
+export class RecordedTiming {
   readonly #seen = new Set<number>();
   readonly #used = new Set<JournalLine>();
   readonly #runs: readonly AgentRun[];
@@ -45,7 +45,7 @@ export class Circumstances {
       'pacemaker.scheduler': (event, machine) => this.#raceWrites(event, machine),
     };
     const isNew = ({ type, sequence }: PendingEvent) => type in adjusters && !this.#seen.has(sequence);
-    this.runtime.spawn('circumstances', async (task) => {
+    this.runtime.spawn('recorded timing', async (task) => {
       for (;;) {
         await task.until(() => this.runtime.world.queue.find(isNew));
         for (const event of this.runtime.world.queue.filter(isNew)) {
@@ -60,7 +60,7 @@ export class Circumstances {
     return Math.round(t * 1000) + (this.zero() ?? 0);
   }
 
-  /** A machine's recorded line with a text, about a time; each is given once. */
+  /** Finds a machine's recorded line with this text near this time. Each line is returned once. */
   #take(machine: string, text: string, time: Millis, within: Millis): JournalLine | undefined {
     const fits = (line: JournalLine) =>
       Math.abs(this.#timeOf(line) - time) <= within && line.message.includes(text) && !this.#used.has(line);
@@ -83,14 +83,14 @@ export class Circumstances {
       call.resource,
     );
     if (took === undefined || took > call.timeoutMs) return;
-    // An agent may be looked at several times before it is through.
+    // An agent may need several events to finish.
     const copy = this.runtime.kernel.fork();
     while (running(copy.world) && copy.world.now < world.now + took && copy.step());
     const longer = world.now + took - copy.world.now;
     if (longer > 0) this.runtime.transact((draft) => move(draft, event, event.time + longer));
   }
 
-  /** What an operation that begins now took; where no journal was kept of it, what it usually took. */
+  /** The recorded duration of the operation that starts now, or its median duration if this run has no journal. */
   #runTime(machine: string, operation: string, resource: string): Millis | undefined {
     const alike = this.#runs.filter((run) => run.operation === operation && run.resource === resource);
     const isNear = (line: JournalLine) => Math.abs(this.#timeOf(line) - this.runtime.world.now) <= NEAR;

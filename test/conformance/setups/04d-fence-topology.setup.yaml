@@ -1,0 +1,2 @@
+# The recording machine was busy: the controller started one action at a time.
+load: 10

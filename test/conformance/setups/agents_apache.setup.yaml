@@ -1,0 +1,3 @@
+start:
+  - on: node1
+    run: mv /root/nfs-server.service /lib/systemd/system; systemctl daemon-reload

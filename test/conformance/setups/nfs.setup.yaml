@@ -1,0 +1,3 @@
+start:
+  - on: node4
+    run: mkdir /mnt/data
