@@ -4,11 +4,11 @@
  */
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { injectFault } from '../../src/engine/timeline/fault-label';
-import type { Fault } from '../../src/faults/fault';
-import { startWorld } from '../../src/lab/worlds/worlds';
-import { Simulation } from '../../src/simulation/simulation';
-import type { World } from '../../src/world/world';
+import { injectFault } from '../../../src/engine/timeline/fault-label';
+import type { Fault } from '../../../src/faults/fault';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { Simulation } from '../../../src/simulation/simulation';
+import type { World } from '../../../src/world/world';
 
 const COUNT = Number(process.env.SCHEDULES ?? 12);
 const SEED = Number(process.env.SEED ?? 1);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { startWorld } from '../../src/lab/worlds/worlds';
-import { Simulation } from '../../src/simulation/simulation';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { Simulation } from '../../../src/simulation/simulation';
 
 /** Lines that students type: what is mutated. */
 const LINES = [

@@ -5,9 +5,9 @@
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { startWorld } from '../../src/lab/worlds/worlds';
-import { parseWorld } from '../../src/simulation/saved-world';
-import { Simulation } from '../../src/simulation/simulation';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { parseWorld } from '../../../src/simulation/saved-world';
+import { Simulation } from '../../../src/simulation/simulation';
 
 const NODES = ['node1', 'node2', 'node3'] as const;
 const PORTALS = ['192.168.90.140', '192.168.90.141'] as const;

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
-import type { Fault } from '../../src/faults/fault';
-import { injectFault } from '../../src/faults/inject';
-import { startWorld } from '../../src/lab/worlds/worlds';
-import { exists } from '../../src/machine/files';
-import { Simulation } from '../../src/simulation/simulation';
-import { readMedium } from '../../src/storage/medium';
-import type { Machine } from '../../src/world/machine';
-import type { World } from '../../src/world/world';
+import type { Fault } from '../../../src/faults/fault';
+import { injectFault } from '../../../src/faults/inject';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { exists } from '../../../src/machine/files';
+import { Simulation } from '../../../src/simulation/simulation';
+import { readMedium } from '../../../src/storage/medium';
+import type { Machine } from '../../../src/world/machine';
+import type { World } from '../../../src/world/world';
 
 /** `RUNS=500 SEED=7 npx vitest run snapshots.properties` tries more. */
 const RUNS = Number(process.env.RUNS ?? 25);
