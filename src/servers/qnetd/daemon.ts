@@ -246,7 +246,9 @@ export function checkLink(world: World, machine: QdeviceMachine): void {
   if (open) {
     link.cutSince = null;
     cancelEvent(world, key);
-    report(world, machine, link.server);
+    // qnetd times out before the node does. If it has, the node finds the connection closed and must not keep its vote.
+    if (server.qnetd?.clients.some((client) => client.machine === machine.name)) report(world, machine, link.server);
+    else serverClosed(world, machine);
     return;
   }
   link.cutSince = world.now;
