@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { powerOff, powerOn } from '../../src/machine/power';
 import { parseWorld } from '../../src/simulation/saved-world';
@@ -22,22 +22,25 @@ async function story(world: World): Promise<World> {
 }
 
 describe('determinism', () => {
+  let once: World;
+  beforeAll(async () => {
+    once = await story(await startWorld('ready', 7));
+  });
+
   it('the same world and the same inputs give the same future, to the byte', async () => {
-    const [once, again] = [await story(await startWorld('ready', 7)), await story(await startWorld('ready', 7))];
+    const again = await story(await startWorld('ready', 7));
     expect(JSON.stringify(once)).toBe(JSON.stringify(again));
     const { corosync, pacemaker } = once.machines.node1 ?? {};
     expect(corosync?.quorum.members).toEqual([1, 2, 3]);
     expect(pacemaker?.controller.dc).toMatch(/^node[123]\.example\.com$/);
-  }, 60_000);
+  });
 
   it('another seed gives another future', async () => {
-    expect(JSON.stringify(await story(await startWorld('ready', 7)))).not.toBe(
-      JSON.stringify(await story(await startWorld('ready', 8))),
-    );
-  }, 60_000);
+    expect(JSON.stringify(once)).not.toBe(JSON.stringify(await story(await startWorld('ready', 8))));
+  });
 
   it('a world that was saved and loaded goes on as if nothing had happened', async () => {
     const loaded = parseWorld(new Simulation(await startWorld('ready', 7)).save());
-    expect(JSON.stringify(await story(loaded))).toBe(JSON.stringify(await story(await startWorld('ready', 7))));
-  }, 60_000);
+    expect(JSON.stringify(await story(loaded))).toBe(JSON.stringify(once));
+  });
 });

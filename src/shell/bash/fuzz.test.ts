@@ -155,7 +155,7 @@ describe('any command line', () => {
         expect(status).toBeGreaterThanOrEqual(0);
         expect(status).toBeLessThanOrEqual(255);
       }),
-      { numRuns: 400 },
+      { numRuns: 400, seed: 1 },
     );
   }, 60_000);
 
@@ -171,7 +171,7 @@ describe('any command line', () => {
         const status = await statusOf(sample.slice(0, at) + inserted + sample.slice(at + cut));
         expect(status).toBeLessThanOrEqual(255);
       }),
-      { numRuns: 400 },
+      { numRuns: 400, seed: 1 },
     );
   }, 60_000);
 });

@@ -1,9 +1,9 @@
+/** Mutated command lines. Each must end with an exit status, never with an internal error. */
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { Simulation } from '../../../src/simulation/simulation';
 
-/** Lines that students type: what is mutated. */
+/** Lines that students type, from which the mutations start. */
 const LINES = [
   'nmcli con add con-name eth1 ipv4.addresses 192.168.90.110/24 ipv4.method manual type ethernet ifname eth1',
   'nmcli con up eth1; nmcli device status; nmcli -t -f NAME,UUID con show',
@@ -107,30 +107,20 @@ const commandLine = fc.oneof(
   { weight: 1, arbitrary: fc.string({ maxLength: 40 }) },
 );
 
-const RUNS = Number(process.env.QUORATE_FUZZ ?? 10_000);
-const SEED = Number(process.env.QUORATE_FUZZ_SEED ?? 20230508);
+/** A round starts from a fresh world, because its lines break what later ones need. */
+const LINES_PER_ROUND = 200;
 
-describe('any command line', () => {
-  it(`ends with an exit status and never with an internal error (${RUNS} lines)`, async () => {
-    const start = await startWorld('ready', 1);
-    let simulation = new Simulation(start);
-    let typed = 0;
-    await fc.assert(
-      fc.asyncProperty(commandLine, async (line) => {
-        // A fresh world now and then, as lines break what later ones need.
-        if (typed++ % 200 === 0) simulation = new Simulation(start);
-        const before = simulation.world;
-        try {
-          const result = await simulation.command(typed % 3 === 0 ? 'node2' : 'node1', line, { limit: 20_000 });
-          expect(result.status).toBeGreaterThanOrEqual(0);
-          expect(result.status).toBeLessThanOrEqual(255);
-        } catch (error) {
-          simulation = new Simulation(before);
-          throw error;
-        }
-        if (simulation.world.machines.node1?.power !== 'running') simulation = new Simulation(start);
-      }),
-      { numRuns: RUNS, seed: SEED, endOnFailure: true },
-    );
-  }, 900_000);
-});
+export async function searchCommands(seed: number): Promise<void> {
+  const start = await startWorld('ready', 1);
+  let simulation = new Simulation(start);
+  for (const [index, line] of fc.sample(commandLine, { seed, numRuns: LINES_PER_ROUND }).entries()) {
+    const machine = index % 3 === 0 ? 'node2' : 'node1';
+    try {
+      const { status } = await simulation.command(machine, line, { limit: 20_000 });
+      if (!(status >= 0 && status <= 255)) throw new Error(`exit status ${status}`);
+    } catch (cause) {
+      throw new Error(`line ${index + 1}: ${machine}# ${line}`, { cause });
+    }
+    if (simulation.world.machines.node1?.power !== 'running') simulation = new Simulation(start);
+  }
+}

@@ -1,45 +1,39 @@
+/** Random work and faults around a snapshot. A revert must restore the machine exactly, and leave shared disks as others wrote them. */
+import { deepStrictEqual, strictEqual } from 'node:assert';
 import fc from 'fast-check';
-import { beforeAll, expect, test } from 'vitest';
 import type { Fault } from '../../../src/faults/fault';
 import { injectFault } from '../../../src/faults/inject';
-import { startWorld } from '../../../src/lab/worlds/worlds';
-import { exists } from '../../../src/machine/files';
 import { Simulation } from '../../../src/simulation/simulation';
 import { readMedium } from '../../../src/storage/medium';
 import type { Machine } from '../../../src/world/machine';
 import type { World } from '../../../src/world/world';
+import { mustRun, setUp } from '../driver';
+import { checkSchedules } from '../schedules';
 
-/** `RUNS=500 SEED=7 npx vitest run snapshots.properties` tries more. */
-const RUNS = Number(process.env.RUNS ?? 25);
-const SEED = Number(process.env.SEED ?? 1);
-const TIMEOUT = { timeout: 60_000 + 2000 * RUNS };
-const NODES = 'node1.example.com node2.example.com node3.example.com';
+const SCHEDULES_PER_ROUND = 3;
+export const NODES = 'node1.example.com node2.example.com node3.example.com';
 
-async function must(simulation: Simulation, machine: string, command: string): Promise<string> {
-  const { status, stdout, stderr } = await simulation.command(machine, `set -e; ${command}`, { limit: 600_000 });
-  expect(status, `${command}: ${stderr}`).toBe(0);
-  return stdout;
-}
-
-/** node1 is in a cluster, has a disk of its own (vdb), and shares one by the hypervisor (vdc) and one over iSCSI (sdb). */
-let start: World;
-beforeAll(async () => {
-  const simulation = Simulation.ofFork(await startWorld('san', 1));
-  await must(
-    simulation,
-    'host',
-    `qemu-img create -f qcow2 /srv/own 1G; qemu-img create /srv/shared 1G
+const SETUP = [
+  {
+    node: 'host',
+    cmd: `qemu-img create -f qcow2 /srv/own 1G; qemu-img create /srv/shared 1G
     virsh attach-disk node1 /srv/own vdb --subdriver qcow2 --persistent
     for n in 1 2; do virsh attach-disk node$n /srv/shared vdc --mode shareable --persistent; done`,
-  );
-  await must(
-    simulation,
-    'node1',
-    `pcs host auth -u hacluster -p centos ${NODES}; pcs cluster setup demo ${NODES} --enable --start --wait=120
+  },
+  {
+    node: 'node1',
+    cmd: `pcs host auth -u hacluster -p centos ${NODES}; pcs cluster setup demo ${NODES} --enable --start --wait=120
     pcs property set stonith-enabled=false; mkfs.xfs /dev/vdb; mount /dev/vdb /mnt`,
-  );
-  start = simulation.world;
-}, 120_000);
+  },
+];
+
+let cluster: Promise<World> | undefined;
+
+/** node1 is in a cluster, has a disk of its own (vdb), and shares one through the hypervisor (vdc) and one over iSCSI (sdb). */
+export async function forkOfCluster(): Promise<Simulation> {
+  cluster ??= setUp('san', SETUP);
+  return Simulation.ofFork(await cluster);
+}
 
 type Step = { readonly on: string; readonly type: string } | Fault;
 
@@ -90,13 +84,13 @@ async function play(simulation: Simulation, steps: readonly Step[]): Promise<voi
   }
 }
 
-/** All of node1, its own disk and what is about to happen in it, at the moment when a command of the host takes effect. */
+/** The state of node1, its own disk and its pending events at the moment when a command on the host takes effect. */
 async function atEffect(simulation: Simulation, command: string, kind: string): Promise<unknown> {
   let seen: string | undefined;
   const known = simulation.world.history.at(-1);
   const stop = simulation.runtime.kernel.subscribe(({ history, machines, queue, now }) => {
     if (seen || history.at(-1) === known || history.at(-1)?.kind !== kind) return;
-    // These are the hypervisor's notes about it.
+    // These fields belong to the hypervisor, not to the guest.
     const { snapshots, saved, domainId, offReason, ...guest } = machines.node1 as Machine;
     const events = queue
       .filter((event) => event.machine === machine)
@@ -105,47 +99,33 @@ async function atEffect(simulation: Simulation, command: string, kind: string): 
       key === 'tap' ? undefined : value,
     );
   });
-  await must(simulation, 'host', command);
+  await mustRun(simulation, 'host', command);
   stop();
   return JSON.parse(seen ?? '');
 }
 
-test('a revert gives back the machine as it was, and shared disks keep what others wrote', TIMEOUT, async () => {
-  const steps = (maxLength: number) => fc.array(fc.constantFrom(...STEPS), { maxLength });
-  const property = fc.asyncProperty(steps(4), fc.boolean(), steps(8), async (before, isOff, after) => {
-    const simulation = Simulation.ofFork(start);
-    await play(simulation, isOff ? [...before, { kind: 'power', machine, action: 'off' }] : before);
-    const taken = await atEffect(simulation, 'virsh snapshot-create-as node1 then', 'machine.snapshot');
-    const note = await must(simulation, 'host', 'virt-cat -d node1 /etc/hostname /etc/passwd');
-    await must(simulation, 'node2', 'for disk in vdc sdb; do mkfs.xfs -L later /dev/$disk; done');
-    // Twice: going on from a snapshot must not change it.
-    for (const each of [after, after.toReversed()]) {
-      await play(simulation, each);
-      expect(await atEffect(simulation, 'virsh snapshot-revert node1 then', 'machine.reverted')).toEqual(taken);
-    }
-    expect(await must(simulation, 'host', 'virt-cat -d node1 /etc/hostname /etc/passwd')).toBe(note);
-    expect(await must(simulation, 'node2', 'for disk in vdc sdb; do blkid -p -s LABEL -o value /dev/$disk; done')).toBe(
-      'later\nlater\n',
-    );
-  });
-  await fc.assert(property, { numRuns: RUNS, seed: SEED, endOnFailure: true });
-});
+const steps = (maxLength: number) => fc.array(fc.constantFrom(...STEPS), { maxLength });
+const schedules = fc.record({ before: steps(4), isOff: fc.boolean(), after: steps(8) });
 
-test.each(['1', '2', '3', '1 2 3 4'])(
-  'a cluster and its SAN go on after nodes %s have gone back in time',
-  TIMEOUT,
-  async (nodes) => {
-    const simulation = Simulation.ofFork(start);
-    await must(simulation, 'host', `for n in ${nodes}; do virsh snapshot-create-as node$n then; done`);
-    await must(simulation, 'node2', 'pcs resource create later ocf:pacemaker:Dummy --wait');
-    await must(simulation, 'host', `for n in ${nodes}; do virsh snapshot-revert node$n then; done; sleep 180`);
-    await must(simulation, 'node1', 'pcs resource create last ocf:pacemaker:Dummy clone --wait=120; mkfs.xfs /dev/sdb');
-    const views = [];
-    for (const node of ['node1', 'node2', 'node3'])
-      views.push(await must(simulation, node, "pcs status | grep -E 'DC|Online|Started|Stopped'"));
-    expect(new Set(views).size).toBe(1);
-    expect(views[0]).toContain(`Started: [ ${NODES} ]`);
-    const copies = Object.values(simulation.world.machines).filter((each) => exists(each, '/run/Dummy-later.state'));
-    expect(copies.length).toBe(views[0]?.includes('later') ? 1 : 0);
-  },
-);
+async function revert({ before, isOff, after }: { before: Step[]; isOff: boolean; after: Step[] }): Promise<string[]> {
+  const simulation = await forkOfCluster();
+  const readFiles = () => mustRun(simulation, 'host', 'virt-cat -d node1 /etc/hostname /etc/passwd');
+  await play(simulation, isOff ? [...before, { kind: 'power', machine, action: 'off' }] : before);
+  const taken = await atEffect(simulation, 'virsh snapshot-create-as node1 then', 'machine.snapshot');
+  const files = await readFiles();
+  await mustRun(simulation, 'node2', 'for disk in vdc sdb; do mkfs.xfs -L later /dev/$disk; done');
+  // Twice, because running on from a snapshot must not change it.
+  for (const each of [after, after.toReversed()]) {
+    await play(simulation, each);
+    deepStrictEqual(await atEffect(simulation, 'virsh snapshot-revert node1 then', 'machine.reverted'), taken);
+  }
+  strictEqual(await readFiles(), files);
+  const labels = await mustRun(
+    simulation,
+    'node2',
+    'for disk in vdc sdb; do blkid -p -s LABEL -o value /dev/$disk; done',
+  );
+  return labels === 'later\nlater\n' ? [] : [`the shared disks lost their labels: ${labels}`];
+}
+
+export const searchSnapshots = (seed: number) => checkSchedules(schedules, revert, seed, SCHEDULES_PER_ROUND);

@@ -1,13 +1,15 @@
 /**
- * Random work and faults on random stacks of LUN, paths, partition, LVM and file system. Whoever mounts it next finds the files as they
- * were at some moment since the last sync: nothing synced is missing, and nothing appears that wasn't so.
- * `SCHEDULES=500 SEED=2 npx vitest run src/lab/honesty` tries more.
+ * Random work and faults on random stacks of LUN, multipath, partition, LVM and file system. The next node to mount it must find the
+ * files as they were at some moment since the last sync.
  */
+import { deepStrictEqual, ok } from 'node:assert';
+import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { parseWorld } from '../../../src/simulation/saved-world';
 import { Simulation } from '../../../src/simulation/simulation';
+import { mustRun } from '../driver';
+import { checkSchedules } from '../schedules';
 
 const NODES = ['node1', 'node2', 'node3'] as const;
 const PORTALS = ['192.168.90.140', '192.168.90.141'] as const;
@@ -23,7 +25,7 @@ type Stack = typeof stacks extends fc.Arbitrary<infer Value> ? Value : never;
 /** One node at a time has the file system, as under a cluster that works. */
 class Site {
   owner: string = NODES[0];
-  /** What the files have been since the last sync, the present last. */
+  /** Every state of the files since the last sync, oldest first. */
   moments: Record<string, string>[] = [{}];
   snapshot: Record<string, string> | null = null;
   count = 0;
@@ -40,10 +42,8 @@ class Site {
     this.device = stack.lvm ? '/dev/vg/lv' : this.part;
   }
 
-  async run(command: string, machine = this.owner): Promise<string> {
-    const { status, stdout, stderr } = await this.simulation.command(machine, `set -e; ${command}`, { limit: 900_000 });
-    expect(status, `${machine}# ${command}\n${stderr}`).toBe(0);
-    return stdout;
+  run(command: string, machine = this.owner): Promise<string> {
+    return mustRun(this.simulation, machine, command);
   }
 
   async build(): Promise<void> {
@@ -86,19 +86,22 @@ class Site {
     if (this.stack.lvm) await this.run(`lvmdevices -y --adddev ${this.part}; vgchange -ay vg`);
     await this.run(`mount ${this.device} /mnt`);
     const found = await this.files('/mnt');
-    expect(this.moments).toContainEqual(found);
+    ok(
+      this.moments.some((moment) => isDeepStrictEqual(moment, found)),
+      `${node} finds ${JSON.stringify(found)}, expected one of ${JSON.stringify(this.moments)}`,
+    );
     this.moments = [found];
     if (!this.snapshot) return;
     await this.run(`mount -o ro${this.stack.type === 'xfs' ? ',nouuid' : ''} /dev/vg/snap /srv`);
-    expect(await this.files('/srv')).toEqual(this.snapshot);
+    deepStrictEqual(await this.files('/srv'), this.snapshot);
     await this.run('umount /srv');
   }
 
   cutPower = (node: string) => this.run(`virsh destroy ${node}; virsh start ${node}; sleep 40`, 'host');
 }
 
-/** Each gets a node, and a file of that name. */
-const ACTIONS = {
+/** Each takes a node name, which `write` and `remove` use as the file name. */
+export const ACTIONS = {
   async write(site, name) {
     site.moments.push({ ...site.present, [name]: `${++site.count}` });
     await site.run(`echo ${site.count} > /mnt/${name}`);
@@ -133,7 +136,7 @@ const ACTIONS = {
     await site.run(`${persist} -C -K 1`, node);
     await site.takeOver(node);
   },
-  /** With a second path the sync comes back while the first is gone; without, once that is back. */
+  /** With multipath the sync returns while the first path is down; without it, when the path is back. */
   async losePath(site) {
     const rule = `rich-rule='rule family=ipv4 destination address=${PORTALS[0]} drop'`;
     await site.run(`firewall-cmd --add-${rule} --timeout=50`, 'node4');
@@ -157,32 +160,20 @@ const actions = fc.tuple(
   fc.constantFrom(...NODES),
 );
 
-async function built(stack: Stack): Promise<Site> {
+export async function buildSite(stack: Stack): Promise<Site> {
   const site = new Site(new Simulation(await startWorld('san', 1)), stack);
   await site.build();
   return site;
 }
 
-const numRuns = Number(process.env.SCHEDULES ?? 16);
-
-it('what was synced is there from every side, and nothing else appears', { timeout: numRuns * 20_000 }, async () => {
-  const honest = fc.asyncProperty(
-    stacks,
-    fc.array(actions, { minLength: 4, maxLength: 14 }),
-    async (stack, schedule) => {
-      const site = await built(stack);
-      for (const [action, node] of schedule) await ACTIONS[action](site, node);
-      for (const node of NODES) await ACTIONS.move(site, node);
-    },
-  );
-  await fc.assert(honest, { numRuns, seed: Number(process.env.SEED ?? 1) });
-});
-
-it('what was not synced goes with the power', { timeout: 60_000 }, async () => {
-  const site = await built({ multipath: false, partition: true, lvm: true, type: 'xfs' });
-  await ACTIONS.write(site, 'kept');
-  await ACTIONS.sync(site);
-  await ACTIONS.write(site, 'lost');
-  await ACTIONS.powerCut(site, 'node2');
-  expect(await site.files('/mnt')).toEqual({ kept: '1' });
-});
+export function searchStorage(seed: number): Promise<void> {
+  const schedules = fc.record({ stack: stacks, steps: fc.array(actions, { minLength: 4, maxLength: 14 }) });
+  const play = async ({ stack, steps }: { stack: Stack; steps: [keyof typeof ACTIONS, string][] }) => {
+    const site = await buildSite(stack);
+    for (const [action, node] of steps) await ACTIONS[action](site, node);
+    for (const node of NODES) await ACTIONS.move(site, node);
+    // A site asserts its rules at each takeover.
+    return [];
+  };
+  return checkSchedules(schedules, play, seed, 1);
+}
