@@ -21,7 +21,7 @@ export function profileMs(folder: string, rounds: number): number {
   return (1000 * seconds.reduce((sum, each) => sum + each, 0)) / rounds;
 }
 
-/** What whole processes need, one a CIB, in milliseconds of the wall. */
+/** Wall-clock milliseconds for running one process per CIB. */
 export function processesMs(files: readonly string[]): number {
   const begin = performance.now();
   for (const file of files)

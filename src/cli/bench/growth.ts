@@ -4,11 +4,11 @@ import { manyNodes } from '../../lab/worlds/worlds';
 import { powerOff } from '../../machine/power';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
-import type { Figure } from './figure';
+import { type Figure, median } from './figure';
 
 /**
- * What the exponents may be: beyond these something looks through the whole world again at each event. Runs have given up to
- * 2.2, 2.3, 2.3 and 1.2. With nodes the work itself is their square: each keeps a link to every other, and logs it.
+ * Limits of the exponents. A higher one means that something scans the whole world at each event. The work itself is quadratic in
+ * the nodes, because each keeps and logs a link to every other.
  */
 const EXPONENT_MAX = { start: 2.8, loss: 2.4, partition: 2.8, resources: 1.6 } as const;
 const NODES = [4, 16, 32] as const;
@@ -26,7 +26,7 @@ interface Point {
 /** How much more a live cluster costs as it has more nodes, and more resources. */
 export async function growthBench(): Promise<Figure[]> {
   const few = (await timed(await configured(FEW_NODES), started)).world;
-  // The first run of all has the engine compile what is hot.
+  // Warms up the JIT compiler.
   await timed(few, (simulation) => filled(simulation, 50));
   const resources: Point[] = [];
   for (const size of RESOURCES) {
@@ -36,10 +36,10 @@ export async function growthBench(): Promise<Figure[]> {
   const losses: Point[] = [];
   const partitions: Point[] = [];
   for (const size of NODES) {
-    const running = await fastest(await configured(size), started);
+    const running = await medianRun(await configured(size), started);
     starts.push({ size, ms: running.ms });
-    losses.push({ size, ms: (await fastest(running.world, lostOne)).ms });
-    partitions.push({ size, ms: (await fastest(running.world, splitAndHealed)).ms });
+    losses.push({ size, ms: (await medianRun(running.world, lostOne)).ms });
+    partitions.push({ size, ms: (await medianRun(running.world, splitAndHealed)).ms });
   }
   return [
     ...figures('start of a cluster', 'nodes', starts, EXPONENT_MAX.start),
@@ -58,7 +58,7 @@ function figures(name: string, what: string, points: readonly Point[], limit: nu
   ];
 }
 
-/** Processor time: on a busy machine the wall tells nothing. */
+/** Measures processor time, because wall-clock time means little on a busy machine. */
 export async function timed(world: World, act: (simulation: Simulation) => Promise<void>) {
   const simulation = Simulation.ofFork(world);
   const begin = process.cpuUsage();
@@ -67,11 +67,12 @@ export async function timed(world: World, act: (simulation: Simulation) => Promi
   return { ms: (user + system) / 1000, world: simulation.world };
 }
 
-/** Short runs differ by half from one to the next: the best of three, and of up to twelve that fit into five seconds. */
-async function fastest(world: World, act: (simulation: Simulation) => Promise<void>) {
-  const runs = [await timed(world, act), await timed(world, act), await timed(world, act)];
+/** Short runs vary by half, so this takes the median of three runs, or of up to twelve if they fit into five seconds. */
+async function medianRun(world: World, act: (simulation: Simulation) => Promise<void>) {
+  const first = await timed(world, act);
+  const runs = [first, await timed(world, act), await timed(world, act)];
   while (runs.length < 12 && runs.reduce((sum, { ms }) => sum + ms, 0) < 5000) runs.push(await timed(world, act));
-  return runs.reduce((best, each) => (each.ms < best.ms ? each : best));
+  return { ms: median(runs.map(({ ms }) => ms)), world: first.world };
 }
 
 async function run(simulation: Simulation, command: string, stdin = ''): Promise<void> {
@@ -79,7 +80,7 @@ async function run(simulation: Simulation, command: string, stdin = ''): Promise
   if (status !== 0) throw new Error(`${command.slice(0, 80)}: ${stderr}`);
 }
 
-const rest = (simulation: Simulation, seconds: number) => simulation.runtime.run(simulation.world.now + seconds * 1000);
+const wait = (simulation: Simulation, seconds: number) => simulation.runtime.run(simulation.world.now + seconds * 1000);
 
 /** Nodes that are set up as one cluster, which isn't started. */
 async function configured(count: number): Promise<World> {
@@ -94,29 +95,29 @@ async function configured(count: number): Promise<World> {
 
 async function started(simulation: Simulation): Promise<void> {
   await run(simulation, 'pcs cluster start --all --wait=120');
-  await rest(simulation, 30);
+  await wait(simulation, 30);
 }
 
 async function lostOne(simulation: Simulation): Promise<void> {
   simulation.runtime.transact((world) => powerOff(world, 'node2'));
-  await rest(simulation, 120);
+  await wait(simulation, 120);
 }
 
-/** In two, the larger part with quorum, and together again. */
+/** Splits the cluster so that the larger part keeps quorum, then heals it. */
 async function splitAndHealed(simulation: Simulation): Promise<void> {
   const nodes = Object.keys(simulation.world.machines);
   const inject = (fault: Fault) => simulation.runtime.transact((world) => injectFault(world, fault));
   const members = () => nodes.map((name) => simulation.world.machines[name]?.corosync?.quorum.members.length);
   const half = Math.floor(nodes.length / 2) - 1;
   inject({ kind: 'split', island: nodes.slice(0, half) });
-  await rest(simulation, 120);
-  if (members().some((count) => count === nodes.length)) throw new Error('the cluster did not fall apart');
+  await wait(simulation, 120);
+  if (members().some((count) => count === nodes.length)) throw new Error('the cluster did not split');
   inject({ kind: 'heal' });
-  await rest(simulation, 120);
-  if (members().some((count) => count !== nodes.length)) throw new Error('the cluster did not come together');
+  await wait(simulation, 120);
+  if (members().some((count) => count !== nodes.length)) throw new Error('the cluster did not merge again');
 }
 
-/** So many resources, added at once, until all of them run. */
+/** Adds this many resources at once and waits until all of them run. */
 async function filled(simulation: Simulation, count: number): Promise<void> {
   const ids = Array.from({ length: count }, (_, index) => `r${index}`);
   const primitive = (id: string) =>
@@ -129,6 +130,6 @@ async function filled(simulation: Simulation, count: number): Promise<void> {
       0,
     );
   const begin = simulation.world.now;
-  while (running() < count && simulation.world.now < begin + 3_600_000) await rest(simulation, 1);
+  while (running() < count && simulation.world.now < begin + 3_600_000) await wait(simulation, 1);
   if (running() < count) throw new Error(`only ${running()} of ${count} resources run after an hour`);
 }

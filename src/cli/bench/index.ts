@@ -13,7 +13,7 @@ import { sanBench } from './san';
 import { schedulerBench } from './scheduler';
 import { scrubBench } from './scrub';
 
-/** Where the recordings lie unless `--data` says otherwise; benches that need them say so when they don't. */
+/** Default of `--data`. A benchmark that needs recordings says so if they are missing. */
 const RECORDINGS = fileURLToPath(new URL('../../../../shared/conformance', import.meta.url));
 
 /** The world of a running cluster of four nodes without resources, made once. */
@@ -49,7 +49,7 @@ async function timed(times: number, action: () => unknown): Promise<number> {
 }
 
 const benches: Record<string, Bench> = {
-  // First: what others leave behind in memory would be collected in its time.
+  // Runs first, so that collecting the other benchmarks' garbage does not count against it.
   scheduler: schedulerBench,
   idle: async () => {
     const simulation = Simulation.ofFork(await runningCluster());
@@ -95,7 +95,7 @@ const benches: Record<string, Bench> = {
   },
 };
 
-/** A node loses power; the copy is watched for ten simulated minutes, as what is awaited never comes. */
+/** A node loses power; the fork runs for ten simulated minutes because the awaited condition never holds. */
 function examTrial(machine: string): Trial {
   const text = { ko: '', en: '' };
   return {

@@ -9,7 +9,7 @@ import { timed } from './growth';
 const LUNS = 64;
 const INITIATORS = 16;
 const NODES = Array.from({ length: INITIATORS }, (_, index) => `node${index + 1}`);
-/** The smaller SANs have this part of the LUNs, or of the initiators. */
+/** The smaller SANs have this fraction of the LUNs, or of the initiators. */
 const PART = 4;
 const EXPONENT_MAX = 1.5;
 const HOUR_MS = 3_600_000;
@@ -33,7 +33,7 @@ function loggedIn(world: World, luns: number, initiators: number) {
 
 const saved = (world: World) => Simulation.ofFork(world).save().length / 1e6;
 
-/** `san` with as many LUNs, and a file system on each. */
+/** `san` with this many LUNs, and a file system on each. */
 async function courseWorld(): Promise<World> {
   const simulation = Simulation.ofFork(await startWorld('san', 1));
   const create =
@@ -44,11 +44,11 @@ async function courseWorld(): Promise<World> {
   return simulation.world;
 }
 
-/** What logins cost as there are more LUNs and more initiators, and what such a world weighs. */
+/** How the cost of logins grows with LUNs and initiators, and the size of such a world. */
 export async function sanBench(): Promise<Figure[]> {
   const empty = await manyNodes(INITIATORS, ['targetcli', 'iscsi-initiator-utils']);
   const [small, large] = [await exporting(empty, LUNS / PART), await exporting(empty, LUNS)];
-  // The first run has the engine compile what is hot.
+  // Warms up the JIT compiler.
   await loggedIn(large, LUNS, 2);
   const fewLuns = await loggedIn(small, LUNS / PART, INITIATORS);
   const fewInitiators = await loggedIn(large, LUNS, INITIATORS / PART);

@@ -15,11 +15,11 @@ import { madeUpCib } from './made-up-cib';
 
 /** Any moment will do; the same one each time. */
 const NOW = Date.UTC(2024, 2, 1, 12);
-/** Rounds before measuring, so that the engine has compiled what is hot, and rounds measured. */
+/** Warm-up rounds for the JIT compiler, and measured rounds. */
 const WARM_UP = 2;
 const ROUNDS = 5;
 const LARGE = { nodes: 32, resources: 1000, settled: true } as const;
-/** The old generation that the measured process gets, in MB: it must do with this, and its peak is then its need. */
+/** Heap limit of the measured process in MB, so that its peak reflects what it needs rather than lazy garbage collection. */
 const HEAP_MB = 200;
 const PEAK_MB_MAX = 300;
 
@@ -124,7 +124,7 @@ export function measureMadeUp(size: { nodes: number; resources: number; settled:
 
 const wallMs = (): number => performance.now();
 
-/** What crm_simulate tells of itself too. Of this process the threads that compile and collect garbage are in it. */
+/** Processor time, which crm_simulate reports too. It includes this process's compiler and garbage collector threads. */
 function processorMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;

@@ -14,7 +14,7 @@ const COMMANDS = [
   ...['a', 'b', 'c', 'd'].map((name) => `pcs resource create ${name} Dummy`),
 ];
 
-/** Looks at instants all over an hour in which a node fails and returns every five minutes. */
+/** Reconstructs instants across an hour in which a node fails and returns every five minutes. */
 export async function scrubBench(cluster: World): Promise<Figure[]> {
   const simulation = Simulation.ofFork(cluster);
   const { runtime } = simulation;
@@ -30,7 +30,7 @@ export async function scrubBench(cluster: World): Promise<Figure[]> {
   }
   const times: number[] = [];
   for (let look = 0; look < LOOKS; look++) {
-    // Steps of the golden ratio fall everywhere.
+    // Steps of the golden ratio spread evenly over the hour.
     const time = begin + Math.round(HOUR * ((look * 0.618034) % 1));
     const start = performance.now();
     await branch.at(time, runtime);
