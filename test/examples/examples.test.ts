@@ -2,19 +2,24 @@ import { writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { exampleFiles } from './files';
 import { play } from './play';
-import { record } from './record';
+import { isRecordable, record } from './record';
 import { startOf } from './starts';
 import { formatExample, formatTranscript } from './transcript';
 
-/** The root of a Debian system with the real tools (`/`: this one): where it is set, examples are written anew. */
+/** The root of a Debian system with the real tools (`/` for this one). If it is set, the recorded files are recorded again. */
 const { QUORATE_REAL: real } = process.env;
 const MINUTE = 60_000;
 
 describe.each(exampleFiles())('$name', { timeout: MINUTE }, ({ path, text, transcript }) => {
   if (real !== undefined) {
-    const examples = transcript.examples.map((example) => record(example, real));
-    writeFileSync(path, formatTranscript({ ...transcript, examples }));
-    it.skip('is written anew');
+    it.runIf(transcript.source === 'recorded')(
+      'is recorded again',
+      () => {
+        const examples = transcript.examples.map((example) => record(example, real));
+        writeFileSync(path, formatTranscript({ ...transcript, examples }));
+      },
+      10 * MINUTE,
+    );
     return;
   }
 
@@ -25,6 +30,12 @@ describe.each(exampleFiles())('$name', { timeout: MINUTE }, ({ path, text, trans
   it('is written as the recorder writes it', () => {
     expect(formatTranscript(transcript)).toBe(text);
   });
+
+  if (transcript.source === 'recorded') {
+    it('can be recorded again, as its first line claims', () => {
+      expect(transcript.examples.filter((example) => !isRecordable(example))).toEqual([]);
+    });
+  }
 
   for (const example of transcript.examples) {
     it(example.title, async () => {

@@ -4,7 +4,7 @@ import { sameText, synopsis } from '../conformance/pcs';
 import { startOf } from './starts';
 import type { Example, Output } from './transcript';
 
-/** As the recorders set it for each command. */
+/** The environment that the recorders gave each command. */
 export const ENVIRONMENT = { LANG: 'C.UTF-8', COLUMNS: '80', TERM: 'dumb' };
 const LIMIT_MS = 600_000;
 
@@ -23,14 +23,14 @@ export async function play(example: Example): Promise<Example> {
   return { ...example, steps };
 }
 
-/** What was got, with the wanted text where both say the same. */
+/** The actual output, with the expected text in place of each stream that differs only in what is masked. */
 export function unlessSame(wanted: Output, got: Output): Output {
   const text = (stream: 'stdout' | 'stderr') =>
     sameText(normalise(wanted[stream]), normalise(got[stream])) ? wanted[stream] : withoutProse(got[stream]);
   return { stdout: text('stdout'), stderr: text('stderr'), status: got.status };
 }
 
-/** Of a usage screen only the synopsis lines are an interface. */
+/** Cuts a usage screen down to its synopsis lines; the explanations are in our own words. */
 export function withoutProse(text: string): string {
   const short = synopsis(text);
   return short === text ? text : `${short}\n`;

@@ -5,12 +5,12 @@ import { ENVIRONMENT, unlessSame } from './play';
 import { starts } from './starts';
 import type { Example, Output } from './transcript';
 
-/**
- * Types an example in a Debian system (`/`, or the folder of one: its root) that has the real tools. Only examples that
- * begin with a file can be recorded so; others need a cluster.
- */
+/** Only examples that start from a file can be recorded; the others need machines or a cluster. */
+export const isRecordable = ({ start }: Example) => start === 'file';
+
+/** Runs an example with the real tools of the Debian system whose root directory is `root`. */
 export function record(example: Example, root: string): Example {
-  if (example.start !== 'file') return example;
+  if (!isRecordable(example)) throw new Error(`"${example.title}" does not start from a file and cannot be recorded`);
   const folder = mkdtempSync(join(root, 'tmp', 'example-'));
   const type = (command: string): Output => {
     const line = `cd /tmp/${basename(folder)} && ${command}`;

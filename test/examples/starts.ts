@@ -9,7 +9,7 @@ interface Start {
   readonly after?: string;
   readonly on?: readonly string[];
   readonly typed?: readonly [machine: string, command: string][];
-  /** Simulated seconds that pass then. */
+  /** Simulated seconds to wait afterwards. */
   readonly settles?: number;
 }
 
@@ -58,7 +58,7 @@ export const starts: Readonly<Record<string, Start>> = {
   // The machines of the recorded clusters.
   alone: { world: 'recording', on: ['node1'], settles: 30 },
   nodes: { world: 'recording', on: ['node1', 'node2', 'node3'], settles: 30 },
-  // What pcs does to a file needs no cluster: it can be recorded wherever pcs is installed.
+  // Commands on a CIB file need no cluster, so they can be recorded wherever pcs is installed.
   file: { after: 'alone', typed: [['node1', 'cibadmin --empty > cib.xml']] },
   cluster: {
     after: 'nodes',
@@ -69,7 +69,7 @@ export const starts: Readonly<Record<string, Start>> = {
     ],
     settles: 60,
   },
-  // A machine beside it whose qnetd may read the certificates that are made: Debian's may not.
+  // A further machine for qnetd. Debian's package leaves it unable to read its certificates, hence the chown.
   device: {
     after: 'cluster',
     on: ['node5'],
@@ -83,7 +83,7 @@ export const starts: Readonly<Record<string, Start>> = {
 
 const made = new Map<string, Promise<World>>();
 
-/** The world of a start, made once: whoever changes it forks it. */
+/** The world of a start, built once and shared by forking. */
 export function startOf(name: string): Promise<World> {
   let world = made.get(name);
   if (!world) {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { formatTranscript, parseTranscript } from './transcript';
 
-const TEXT = `A note to the reader.
+const TEXT = `Source: snapshot of the simulator
+A note to the reader.
 
 === file: what is typed over several lines, and an output that ends in an empty line
 node1# cat <<END; echo
@@ -24,7 +25,7 @@ x
 
 describe('transcript', () => {
   it('keeps every byte of the outputs', () => {
-    const { note, examples } = parseTranscript(TEXT);
+    const { source, note, examples } = parseTranscript(TEXT);
     expect(note).toBe('A note to the reader.\n');
     expect(examples.map(({ start, steps }) => [start, steps.length])).toEqual([
       ['file', 1],
@@ -32,14 +33,18 @@ describe('transcript', () => {
     ]);
     expect(examples[0]?.steps[0]).toMatchObject({ stdout: '한국어  \n=== not a heading\n\n', stderr: '', status: 0 });
     expect(examples[1]?.steps[0]).toMatchObject({ user: 'student', stdout: 'x', stderr: 'y\n\n', status: 3 });
-    expect(formatTranscript({ note, examples })).toBe(TEXT);
+    expect(formatTranscript({ source, note, examples })).toBe(TEXT);
+  });
+
+  it('refuses a file that does not say where its outputs come from', () => {
+    expect(() => parseTranscript(TEXT.replace(/^.*\n/, ''))).toThrow('line 1 must be');
   });
 
   it('refuses an output that would be read as something else', () => {
-    const [example] = parseTranscript('=== file: a prompt\nnode1# true\n').examples;
+    const [example] = parseTranscript(TEXT).examples;
     const steps = example?.steps.map((step) => ({ ...step, stdout: 'node1# false\n' })) ?? [];
-    expect(() => formatTranscript({ note: '', examples: [{ start: 'file', title: 'a prompt', steps }] })).toThrow(
-      'would be misread: node1# false',
-    );
+    expect(() =>
+      formatTranscript({ source: 'snapshot', note: '', examples: [{ start: 'file', title: 'a prompt', steps }] }),
+    ).toThrow('would be misread: node1# false');
   });
 });

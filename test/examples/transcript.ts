@@ -8,7 +8,7 @@ export interface Output {
 }
 
 export interface ExampleStep extends ScriptStep, Output {
-  /** The prompt and what is typed, as it stands in the file. */
+  /** The prompt and the command, as written in the file. */
   readonly typed: string;
 }
 
@@ -19,24 +19,37 @@ export interface Example {
   readonly steps: readonly ExampleStep[];
 }
 
-/** A file of examples: what stands before the first of them is a note to the reader. */
+/** The first line of a file, which says where its outputs come from. */
+const SOURCE_LINES = {
+  /** `record.ts` reproduces every output with the real tools. */
+  recorded: "Source: recorded from Debian 12's tools",
+  /** The outputs guard against changes, and are no evidence of what the real tools print. */
+  snapshot: 'Source: snapshot of the simulator',
+};
+
+type Source = keyof typeof SOURCE_LINES;
+
+/** A file of examples. The text between the source line and the first example is a note to the reader. */
 export interface Transcript {
+  readonly source: Source;
   readonly note: string;
   readonly examples: readonly Example[];
 }
 
-/** A file that can't be read, or an output that the format has no form for. */
+/** A file that can't be read, or an output that the format cannot represent. */
 export class TranscriptError extends Error {}
 
 const HEADING = /^=== (\S+): (.+)$/;
 const STATUS = /^\[(\d+)\]$/;
 /** The mark of a line on stderr. An empty one is the mark alone. */
 const ERROR_MARK = '2>';
-/** As `diff` has it. */
+/** The same marker as in `diff`. */
 const UNENDED = '\\ No newline at end of output';
 
 /**
  * Reads transcripts:
+ *
+ *     Source: snapshot of the simulator
  *
  *     === START: what the example shows
  *     node1# command
@@ -48,6 +61,8 @@ const UNENDED = '\\ No newline at end of output';
  */
 export function parseTranscript(text: string): Transcript {
   const lines = text.replace(/\n$/, '').split('\n');
+  const source = (Object.keys(SOURCE_LINES) as Source[]).find((each) => SOURCE_LINES[each] === lines[0]);
+  if (!source) throw new TranscriptError(`line 1 must be "${SOURCE_LINES.recorded}" or "${SOURCE_LINES.snapshot}"`);
   const headings = lines.flatMap((line, at) => (HEADING.test(line) ? [at] : []));
   const examples = headings.map((at, index): Example => {
     const next = headings[index + 1];
@@ -56,7 +71,7 @@ export function parseTranscript(text: string): Transcript {
     const [, start = '', title = ''] = HEADING.exec(lines[at] as string) ?? [];
     return { start, title, steps: readSteps(lines, at + 1, end) };
   });
-  return { note: lines.slice(0, headings[0]).join('\n'), examples };
+  return { source, note: lines.slice(1, headings[0]).join('\n'), examples };
 }
 
 function readSteps(lines: readonly string[], from: number, end: number): ExampleStep[] {
@@ -108,6 +123,6 @@ function formatStep({ typed, stdout, stderr, status }: ExampleStep): string[] {
   return [typed, ...out, ...errors, ...(status === 0 ? [] : [`[${status}]`])];
 }
 
-export function formatTranscript({ note, examples }: Transcript): string {
-  return [...(note === '' ? [] : [note]), ...examples.map(formatExample)].join('\n');
+export function formatTranscript({ source, note, examples }: Transcript): string {
+  return [`${SOURCE_LINES[source]}\n${note}`, ...examples.map(formatExample)].join('\n');
 }
