@@ -21,6 +21,7 @@ c015: |
 c019: Complete!
 c026: Name MAC address Protocol Address
 c032: Name Creation Time State
+c033: Domain snapshot node1-pcs-setup reverted
 c049: |
   driftfile /var/lib/chrony/drift
   makestep 1.0 3
@@ -28,6 +29,7 @@ c049: |
   logdir /var/log/chrony
 c053: Complete!
 c055: Complete!
+c056: "Warning: Permanently added 'node1.example.com'"
 c057: Complete!
 c061: |
   64 bytes from node1.example.com (192.168.90.110): icmp_seq=3
@@ -38,7 +40,8 @@ c062: |
 c063: |
   64 bytes from node3.example.com (192.168.90.130): icmp_seq=3
   3 packets transmitted, 3 received
-c072: udp UNCONN … 192.168.90.140:5405 … users:(("corosync",pid=
+# node4 is no member of the first cluster.
+c072: {status: 1, output: ''}
 c083: 'Online: [ …node3.example.com'
 c084: |
   Nodeid Votes Name
@@ -244,6 +247,7 @@ c271: |
   * <id> (ocf:heartbeat:Filesystem): Started node
 c283: vg_nfs 1 1 0 wz--n- … 0 node2.example.com
 c285: meta-data=/dev/vg_nfs/lv_nfs isize=512
+c288: pvscan[<pid>] PV /dev/sdc1 online, VG vg_nfs is complete.
 c293: '* Resource Group:'
 c294: /dev/mapper/vg_nfs-lv_nfs on /nfs-share type xfs (
 c308: |

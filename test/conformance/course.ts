@@ -11,7 +11,7 @@ import { type CourseCommand, originOf } from './course-expectations';
 import type { ConformanceOptions, ConformanceResult, Failure } from './recording';
 
 /** After these commands a reader waits until the cluster shows the result. */
-const AWAITED = /^reboot$|fence_scsi|^pcs (stonith fence|cluster start node|resource create)/;
+const AWAITED = /^reboot$|fence_scsi|^pcs (stonith fence|cluster (start node|start --all|node add)|resource create)/;
 
 /**
  * Types every command of the course in its place and checks exit status and output. Later commands see the correct form of every
