@@ -30,3 +30,7 @@ test.each([
 ])('%s is no world', (text, message) => {
   expect(() => parseWorld(text)).toThrow(message);
 });
+
+test('a machine of an unknown distribution is refused', () => {
+  expect(() => parseWorld(text.replaceAll('"centos-stream-9"', '"plan-9"'))).toThrow('has an unknown distribution');
+});
