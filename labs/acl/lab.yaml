@@ -1,5 +1,6 @@
 # Access control lists: an account that sees everything of the cluster and changes nothing.
 id: acl
+format: 2
 exercise: ex05
 title:
   ko: ACL, 읽기만 하는 사용자

@@ -1,5 +1,6 @@
 # The cluster tells root by mail what happens to it.
 id: alert-smtp
+format: 2
 exercise: ex06
 title:
   ko: "ALERT: 메일로 알리기"

@@ -1,5 +1,6 @@
 # A second web service, with its page on a shared volume, beside one that must go on.
 id: apache
+format: 2
 exercise: ex12
 title:
   ko: 아파치 서비스

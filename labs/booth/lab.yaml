@@ -1,5 +1,6 @@
 # Two clusters and an arbitrator agree which site may run the service.
 id: booth
+format: 2
 exercise: ex07
 title:
   ko: "BOOTH: 두 사이트와 티켓 하나"

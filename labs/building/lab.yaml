@@ -1,5 +1,6 @@
 # The lab's set-up: four machines from nothing.
 id: building
+format: 2
 exercise: ex00
 title:
   ko: 랩 구성

@@ -1,5 +1,6 @@
 # The first exercise of the course: four fresh machines, three of which become a cluster.
 id: cluster-lab
+format: 2
 exercise: ex01
 title:
   ko: 클러스터 만들기

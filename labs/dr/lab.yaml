@@ -1,5 +1,6 @@
 # Two clusters that know of each other, and what that does not do.
 id: dr
+format: 2
 exercise: ex09
 title:
   ko: "DR: 복구 사이트"

@@ -1,5 +1,6 @@
 # A newcomer's first minute: prepared machines become a cluster, and it survives a pulled plug.
 id: first-cluster
+format: 2
 title:
   ko: 1분 만에 첫 클러스터
   en: Your first cluster in a minute

@@ -1,5 +1,6 @@
 # One file system that three nodes write to at once.
 id: gfs2
+format: 2
 exercise: san1
 title:
   ko: 모든 노드가 함께 쓰는 GFS2

@@ -1,5 +1,6 @@
 # One target, and its three disks on four nodes: built so that it comes back by itself.
 id: iscsi
+format: 2
 exercise: ex03
 title: {ko: 'iSCSI로 디스크 함께 쓰기', en: 'Share disks over iSCSI'}
 world: ready

@@ -1,5 +1,6 @@
 # Nodes are lost one after the other, and the last one still serves.
 id: last-man
+format: 2
 exercise: quorum4
 title:
   ko: 마지막 노드까지

@@ -1,5 +1,6 @@
 # A database that listens on a virtual address: colocation and order, without a shared disk.
 id: mysql
+format: 2
 exercise: ex13
 title:
   ko: MySQL 서비스

@@ -1,5 +1,6 @@
 # An NFS server that moves with its disk and its address, and a client that only waits.
 id: nfs-vdo
+format: 2
 exercise: ex11
 title:
   ko: 동영상 NFS 서비스

@@ -1,5 +1,6 @@
 # The second exercise: node4 joins, node3 leaves and comes back.
 id: node-add-remove
+format: 2
 exercise: ex02
 title:
   ko: 노드 추가와 제거

@@ -1,5 +1,6 @@
 # A cluster of three, and the fourth machine as its storage: built so that it comes back by itself.
 id: pcs-lab
+format: 2
 exercise: ex04
 title: {ko: 'pcs-lab: 스토리지가 있는 클러스터', en: 'pcs-lab: a cluster with its storage'}
 world: ready

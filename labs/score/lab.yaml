@@ -1,5 +1,6 @@
 # Scores: where two resources go when their preferences disagree and they must stay together.
 id: score
+format: 2
 exercise: ex08
 title:
   ko: INFINITY와 점수

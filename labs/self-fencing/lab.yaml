@@ -1,5 +1,6 @@
 # No power switch anywhere: a node that is cut off has to reset itself.
 id: self-fencing
+format: 2
 exercise: quorum6
 title:
   ko: 스스로를 펜싱하는 노드

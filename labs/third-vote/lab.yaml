@@ -1,5 +1,6 @@
 # Two nodes can't tell a dead partner from a cut cable. A third machine, which runs no resources, decides for them.
 id: third-vote
+format: 2
 exercise: quorum2
 title:
   ko: 세 번째 표

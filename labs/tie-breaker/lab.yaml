@@ -1,5 +1,6 @@
 # Half against half: nobody has a majority, unless one node breaks the tie.
 id: tie-breaker
+format: 2
 exercise: quorum3
 title:
   ko: 동률을 가르는 노드

@@ -1,5 +1,6 @@
 # What fencing is there to prevent has happened.
 id: torn-disk
+format: 2
 exercise: san2
 title:
   ko: 찢어진 디스크

@@ -26,7 +26,7 @@ function onlyFolder(verb: string, [folder, extra]: readonly string[]): string {
   return folder;
 }
 
-/** Its dot keeps it out of what is packed. */
+/** The leading dot keeps it out of a packed lab. */
 const SCHEMA = '.lab.schema.json';
 
 export function newLab(args: readonly string[]): number {
@@ -57,7 +57,7 @@ export function newLab(args: readonly string[]): number {
   return 0;
 }
 
-/** Messengers cut longer addresses. */
+/** Messengers truncate longer URLs. */
 const LINK_MAX = 60_000;
 
 export async function packLab(args: readonly string[]): Promise<number> {
@@ -72,7 +72,7 @@ export async function packLab(args: readonly string[]): Promise<number> {
     throw new CliError(`--link takes the address of the students' page, not "${link}"`);
   try {
     const files = readLabFiles(folder);
-    // The page that opens it has the course's labs, and no others.
+    // The page that opens the lab only has the course's labs.
     const problems = await reviewLab(files, { find: (id) => labCatalogue().lab(id) });
     if (problems.length > 0) throw new LabError(problems);
     if (link === undefined || output !== undefined) {
@@ -93,7 +93,7 @@ export async function packLab(args: readonly string[]): Promise<number> {
   }
 }
 
-/** The folder is packed anew for each request: a reload shows what was saved, or what is wrong with it. */
+/** Packs the folder again for each request, so that a reload shows the saved files or their errors. */
 export function serveLab(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, { ...LISTENING, ...LANGUAGE });
   const [folder, language] = [onlyFolder('serve', positionals), languageOf(values.language)];

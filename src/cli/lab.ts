@@ -21,7 +21,7 @@ export async function labCommand(args: readonly string[]): Promise<number> {
     if (verb === 'serve') return await serveLab(rest);
     return await listOrCheck(args);
   } catch (error) {
-    // The system's word on a path that the user has named.
+    // A system error about a path that the user gave.
     if (error instanceof Error && 'syscall' in error) throw new CliError(error.message);
     throw error;
   }
@@ -30,6 +30,7 @@ export async function labCommand(args: readonly string[]): Promise<number> {
 async function listOrCheck(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     json: { type: 'boolean', default: false },
+    strict: { type: 'boolean', default: false },
     labs: { type: 'string' },
     student: { type: 'string' },
     ...LANGUAGE,
@@ -54,8 +55,16 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     throw new CliError(`no folder in ${values.labs} has a lab.yaml; one lab is checked by: quorate lab check FOLDER`);
   let good = true;
   for (const { name, id, read, find } of wanted) {
-    const report = values.json ? undefined : (finding: Finding) => process.stdout.write(findingText(finding, language));
-    const proof = await checkLab(read(), { id, seed, find, report });
+    const printer = (label: string) =>
+      values.json ? undefined : (finding: Finding) => process.stdout.write(findingText(finding, label, language));
+    const proof = await checkLab(read(), {
+      id,
+      seed,
+      find,
+      strict: values.strict,
+      report: printer('FAIL'),
+      warn: printer('warn'),
+    });
     good = proof.holds && good;
     const verdict = {
       en: proof.holds ? 'proved' : 'NOT proved',
@@ -68,9 +77,9 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
   return good ? 0 : 1;
 }
 
-function findingText({ holds, title, detail, problems }: Finding, language: 'ko' | 'en'): string {
+function findingText({ holds, title, detail, problems }: Finding, label: string, language: 'ko' | 'en'): string {
   if (holds) return `  ok   ${title[language]}${detail && language === 'en' ? `: ${detail}` : ''}\n`;
-  return problems.map((problem) => `  FAIL ${title[language]}: ${problemText(problem, language)}\n`).join('');
+  return problems.map((problem) => `  ${label} ${title[language]}: ${problemText(problem, language)}\n`).join('');
 }
 
 interface Located {
@@ -83,7 +92,7 @@ interface Located {
 
 const has = ({ labs }: Catalogue, id: string) => labs.some((lab) => lab.id === id);
 
-/** A lab follows one beside it, or one of the course. */
+/** Looks for the lab named by `after` in the same directory first, then in the course. */
 const among =
   (neighbours: () => Catalogue): FindLab =>
   (id) => {

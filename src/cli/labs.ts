@@ -8,10 +8,10 @@ import { LabError } from '../lab/format/problem';
 import { Source } from '../lab/format/reading/source';
 import type { LabFile } from '../lab/format/schema';
 
-/** The labs beside the sources. */
+/** The course's labs. */
 const FOLDER = fileURLToPath(new URL('../../labs/', import.meta.url));
 
-/** Sorts behind every exercise of the course: a letter, since languages sort marks before letters. */
+/** Sorts after every exercise of the course. It is a letter because locales sort punctuation before letters. */
 const UNNUMBERED = 'z';
 
 /** The catalogue of a folder of labs. A folder's name is the lab's id. In the order of the exercises. */
@@ -30,7 +30,7 @@ function summary(folder: string, id: string) {
   try {
     file = new Source(contentOf('lab.yaml', readFileSync(join(folder, id, 'lab.yaml')))).value as Partial<LabFile>;
   } catch (error) {
-    // What is wrong with it is said when the lab is read.
+    // The error is reported when the lab is read.
     if (!(error instanceof LabError)) throw error;
   }
   return {

@@ -2,10 +2,10 @@ import { RELEASE } from '../kernel/release';
 import { CliError } from './cli-error';
 
 interface Command {
-  /** What stands behind `quorate`. */
+  /** The usage lines, without the leading `quorate`. */
   readonly synopsis: readonly string[];
   readonly does: string;
-  /** What its options and words mean. */
+  /** Explains the options and arguments. */
   readonly help: string;
   readonly run: (args: readonly string[]) => Promise<number>;
 }
@@ -18,14 +18,14 @@ const COMMANDS: Readonly<Record<string, Command>> = {
 {"fault":{"kind":"power","machine":"node2","action":"off"}}. Prints a JSON line a step.
 
   --world NAME  begins in this world: bare (machines just installed), ready (prepared for a cluster), ...
-  --seed N      whole number that chance is made of`,
+  --seed N      seed of the random generator, a whole number`,
     run: async (args) => (await import('./run')).runCommand(args),
   },
   lab: {
     synopsis: [
       'lab list [--labs DIR] [--json]',
       'lab new FOLDER [--template NAME]',
-      'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--json]',
+      'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--strict] [--json]',
       'lab pack FOLDER [--output FILE] [--link PAGE]',
       'lab serve FOLDER [--host ADDRESS] [--port N]',
     ],
@@ -35,11 +35,12 @@ serve shows a folder's lab in the page, as it is at each reload.
 
   --labs DIR       looks for labs in this folder instead of the course's
   --json           prints a JSON line for each lab
+  --strict         fails on warnings: demands that are newer than the lab's format
   --template NAME  small (default), failover, repair or test
   --student NAME   proves the lab with that student's values of its variables
   --output FILE    the zip; default ID.zip
   --link PAGE      prints a link to the page at that address, with the lab in it
-  --language ko    tells of mistakes, and explains fields to editors, in Korean`,
+  --language ko    prints errors, and field descriptions for editors, in Korean`,
     run: async (args) => (await import('./lab')).labCommand(args),
   },
   package: {
@@ -89,7 +90,7 @@ function usage(): string {
 
 const isHelp = (word: string | undefined) => word === '-h' || word === '--help';
 
-/** The `quorate` command. Gives its exit status: 0 good, 1 something failed, 2 a wrong call. */
+/** Runs the `quorate` command. Returns the exit status: 0 for success, 1 for failure, 2 for a usage error. */
 export async function main(argv: readonly string[]): Promise<number> {
   const [name, ...rest] = argv;
   if (name === undefined || isHelp(name)) {

@@ -1,4 +1,5 @@
 id: failover
+format: 2
 title:
   ko: 장애를 견디는 주소
   en: An address that survives a failure

@@ -1,4 +1,5 @@
 id: small
+format: 2
 title:
   ko: 머신에 이름 붙이기
   en: Name a machine

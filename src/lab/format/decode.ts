@@ -1,9 +1,9 @@
-/** A file in no encoding that we know. The message is for the reader. */
+/** A file is in no supported encoding. The message is shown to the user. */
 export class EncodingError extends Error {
   override readonly name = 'EncodingError';
 }
 
-/** Byte-order marks, and what they stand for. */
+/** Byte order marks and their encodings. */
 const MARKS: readonly (readonly [encoding: string, mark: readonly number[]])[] = [
   ['utf-8', [0xef, 0xbb, 0xbf]],
   ['utf-16le', [0xff, 0xfe]],

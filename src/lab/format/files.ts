@@ -5,7 +5,7 @@ import { LIMITS } from './limits';
 import { FILES } from './mistakes';
 import { LabError, lineAt, problemIn } from './problem';
 
-/** Contents of a lab's folder by path (`lab.yaml`, `wrong/forgot-hosts.sh`). What isn't text is a `data:` address. */
+/** The files of a lab by path (`lab.yaml`, `wrong/forgot-hosts.sh`). Binary files are `data:` URLs. */
 export type LabFiles = Readonly<Record<string, string>>;
 
 const BINARY_TYPES = new Map([
@@ -27,10 +27,10 @@ export function isBinary(content: string): boolean {
   return !/[^A-Za-z0-9+/]/.test(content.slice(head.length).replace(/==?$/, ''));
 }
 
-/** What is read as a part of the lab, and not only carried along. */
+/** Whether a file is parsed as part of the lab, unlike pictures and handouts. */
 export const isSource = (path: string): boolean => /^(wrong\/.*\.sh|[^/]*\.(yaml|md|sh))$/.test(path);
 
-/** What file managers, editors and git leave in a folder. */
+/** Whether a file was left by a file manager, an editor or git. */
 export const isLitter = (path: string): boolean => /(^|\/)(\.[^./]|__MACOSX|Thumbs\.db$|desktop\.ini$)|~$/.test(path);
 
 export function toBase64(bytes: Uint8Array): string {
@@ -44,17 +44,17 @@ export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
   return new Uint8Array(raw.length).map((_, at) => raw.charCodeAt(at));
 }
 
-/** A file as it is saved. */
+/** Encodes a file for saving. */
 export function bytesOf(content: string): Uint8Array<ArrayBuffer> {
   return isBinary(content) ? fromBase64(content.replace(DATA, '')) : new TextEncoder().encode(content);
 }
 
-/** A file as people save it. Throws LabError. */
+/** Decodes a file in any supported encoding. Throws LabError. */
 export function contentOf(path: string, bytes: Uint8Array): string {
   const type = BINARY_TYPES.get(path.slice(path.lastIndexOf('.') + 1).toLowerCase());
   try {
     const text = type === undefined ? decodeText(bytes) : null;
-    // Some systems take Hangul apart into its letters.
+    // Some systems store Hangul decomposed (NFD).
     if (text !== null && !text.includes('\0')) return isSource(path) ? text.normalize('NFC') : text;
     if (text !== null && isSource(path))
       throw new LabError([problemIn(path, FILES.nul(), lineAt(text, text.indexOf('\0')))]);
@@ -65,7 +65,7 @@ export function contentOf(path: string, bytes: Uint8Array): string {
   return `data:${type ?? 'application/octet-stream'};base64,${toBase64(bytes)}`;
 }
 
-/** Counts files before they are read. Throws LabError at the one that is too much. */
+/** Returns a counter to call before reading each file. It throws LabError when a limit is exceeded. */
 export function tally(): (path: string, size: number) => void {
   let [count, bytes] = [0, 0];
   return (path, size) => {
@@ -75,7 +75,7 @@ export function tally(): (path: string, size: number) => void {
   };
 }
 
-/** The files of a folder or a zip, without the folders around them all. Throws LabError. */
+/** Decodes the files of a folder or zip, and strips the directories that enclose all of them. Throws LabError. */
 export function filesOf(entries: readonly (readonly [path: string, bytes: Uint8Array])[]): LabFiles {
   const count = tally();
   const found = entries
@@ -92,7 +92,7 @@ export function filesOf(entries: readonly (readonly [path: string, bytes: Uint8A
   }
   return Object.fromEntries(
     found.map(({ path, bytes }) => {
-      // To Windows, SOLUTION.SH is the same name.
+      // Windows file names are case-insensitive.
       const inner = path
         .slice(outer.length)
         .replace(/^(lab\.yaml|(ko|en)\.md|(before|solution[^/]*)\.sh)$/i, (name) => name.toLowerCase());
@@ -101,7 +101,7 @@ export function filesOf(entries: readonly (readonly [path: string, bytes: Uint8A
   );
 }
 
-/** Tells one version of a lab from every other, however its files were saved and packed. */
+/** A hash of all files that does not depend on line ends or packing. For grading, see `labRevision`. */
 export function labPrint(files: LabFiles): string {
   const sorted = Object.keys(files)
     .sort()
@@ -109,6 +109,6 @@ export function labPrint(files: LabFiles): string {
   return bytesToHex(sha256(utf8ToBytes(JSON.stringify(sorted)))).slice(0, 16);
 }
 
-/** About as many bytes as a file has, and never more. */
+/** A lower bound on a file's size in bytes. */
 export const sizeOf = (content: string): number =>
   isBinary(content) ? Math.max(content.length * 0.75 - 32, 0) : content.length;

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { labSchema, meanings, type Translated } from './schema';
 
-/** The shape of `lab.yaml` for editors, with what each field means. */
+/** The JSON Schema of `lab.yaml` for editors, with a description of each field. */
 export function labJsonSchema(language: keyof Translated): z.core.JSONSchema.BaseSchema {
   return z.toJSONSchema(labSchema, {
     target: 'draft-7',

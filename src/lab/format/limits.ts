@@ -1,4 +1,4 @@
-/** What a lab may ask of the page that opens it. docs/labs.md lists them for authors. */
+/** Resource limits of a lab. docs/labs.md lists them for authors. */
 export const LIMITS = {
   files: 200,
   /** Bytes of all files together; of their zip too. */

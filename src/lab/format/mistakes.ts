@@ -2,11 +2,11 @@ import type { Mistake } from './problem';
 import { nearest } from './reading/nearest';
 import type { Translated } from './schema';
 
-/** All that authors are told of their mistakes: each a message and its cure, in Korean and in English. */
+/** Every error message for lab authors, each with a remedy, in Korean and English. */
 
 type Said = readonly [message: string, cure: string];
 
-/** What is quoted from a lab may be as long as the lab. */
+/** Text quoted from a lab is shortened, because it can be arbitrarily long. */
 const short = (text: string) => (text.length > 600 ? `${text.slice(0, 600)}…` : text).replace(/\s*\n\s*/g, ' ');
 
 const say = (ko: Said, en: Said): Mistake => ({
@@ -14,7 +14,7 @@ const say = (ko: Said, en: Said): Mistake => ({
   cure: { ko: short(ko[1]), en: short(en[1]) },
 });
 
-/** The same mistake, with the field that it was made in. */
+/** Prefixes a mistake with the field that contains it. */
 export const within = (field: string, { message, cure }: Mistake): Mistake =>
   field === '' ? { message, cure } : say([`${field}: ${message.ko}`, cure.ko], [`${field}: ${message.en}`, cure.en]);
 
@@ -32,7 +32,7 @@ const THINGS = {
   picture: '그림',
 } as const;
 
-/** A name that nothing has. */
+/** An unknown name, with a suggestion. */
 export function unknown(
   thing: keyof typeof THINGS,
   name: string,

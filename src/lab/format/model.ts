@@ -22,7 +22,7 @@ export interface Goal {
   readonly weight: number;
   readonly partial: boolean;
   readonly hidden: boolean;
-  /** Null where no answer is asked for. Without choices, it is typed. */
+  /** Null if the goal is not a question. Without choices, the answer is free text. */
   readonly question: { readonly choices: readonly string[] } | null;
 }
 
@@ -34,7 +34,7 @@ export interface HintLadder {
   readonly command: { readonly machine: string; readonly type: string };
 }
 
-/** One part of the exam: faults, and what must be seen after them. */
+/** One part of the exam: faults, and the conditions that must hold after them. */
 export interface Trial {
   readonly id: string;
   readonly title: Translated;
@@ -51,11 +51,13 @@ export interface Script {
 /** A lab, read and compiled for one student's seed. */
 export interface Lab {
   readonly id: string;
+  /** The lab format that it declares. */
+  readonly format: number;
   readonly exercise: string | null;
   readonly title: Translated;
   readonly world: string;
   readonly after: string | null;
-  /** What was typed before the lab begins (`before.sh`). */
+  /** `before.sh`, which runs before the lab begins. */
   readonly before: Script | null;
   readonly machines: readonly string[];
   readonly goals: readonly Goal[];
@@ -75,7 +77,7 @@ export interface Lab {
   readonly files: LabFiles;
   readonly source: Source;
   readonly variables: VariablesFile;
-  /** What stands for the variables in all of the above. */
+  /** The values that were substituted for the variables in all fields above. */
   readonly values: Values;
   /** The same lab with another student's values. Throws LabError. */
   variant(seed: number): Lab;

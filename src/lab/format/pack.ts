@@ -6,11 +6,11 @@ import { LIMITS } from './limits';
 import { FILES } from './mistakes';
 import { LabError, type Mistake, problemIn } from './problem';
 
-/** A lab as one file, or as the end of an address. */
+/** Packs a lab as a zip or as the fragment of a URL. */
 
 const LINK = 'labzip';
-const SIP = 4096;
-/** No entry of a zip's list is shorter. */
+const CHUNK_BYTES = 4096;
+/** Minimum size of an entry in a zip's central directory. */
 const ENTRY_BYTES = 46;
 
 /** The same files give the same bytes. */
@@ -21,7 +21,7 @@ export function packZip(files: LabFiles): Uint8Array<ArrayBuffer> {
   return new Uint8Array(zipSync(Object.fromEntries(entries), { level: 9, mtime: '2023-04-01T00:00' }));
 }
 
-/** `name`: what the zip is called in problems. Throws LabError. */
+/** `name` identifies the zip in error messages. Throws LabError. */
 export function unpackZip(bytes: Uint8Array, name = 'zip'): LabFiles {
   tally()(name, bytes.length);
   const damaged = new LabError([problemIn(name, FILES.damaged())]);
@@ -29,7 +29,7 @@ export function unpackZip(bytes: Uint8Array, name = 'zip'): LabFiles {
   const entries = new Map<string, { readonly size: number; readonly parts: Uint8Array[] }>();
   let listed = 0;
   unpacking(name, FILES.damaged(), () => {
-    // First only the zip's own list of what it holds.
+    // The first pass reads only the central directory.
     unzipSync(bytes, {
       filter: ({ name: path, originalSize: size }) => {
         if (++listed > bytes.length / ENTRY_BYTES) throw damaged;
@@ -39,7 +39,7 @@ export function unpackZip(bytes: Uint8Array, name = 'zip'): LabFiles {
         return false;
       },
     });
-    // The list may lie: what really comes out is counted too.
+    // The directory may understate sizes, so the unpacked bytes are counted too.
     const take = bounded(name, LIMITS.bytes);
     const stream = new Unzip((file) => {
       const entry = entries.get(file.name);
@@ -51,7 +51,7 @@ export function unpackZip(bytes: Uint8Array, name = 'zip'): LabFiles {
       file.start();
     });
     stream.register(UnzipInflate);
-    sip(bytes, stream);
+    feed(bytes, stream);
   });
   return filesOf(
     [...entries].map(([path, { size, parts }]) => {
@@ -62,7 +62,7 @@ export function unpackZip(bytes: Uint8Array, name = 'zip'): LabFiles {
   );
 }
 
-/** Windows and macOS don't say in a zip how names are encoded; the library then gives a character a byte. */
+/** Zips from Windows and macOS do not declare the encoding of names; fflate then returns one character per byte. */
 export function pathOf(name: string): string {
   try {
     return /[^\x00-\xff]/.test(name) ? name : decodeText(strToU8(name, true));
@@ -72,16 +72,16 @@ export function pathOf(name: string): string {
   }
 }
 
-/** What stands behind the `#` of the page's address. One stream for all files: they have many words in common. */
+/** The URL fragment for a lab. All files share one gzip stream, because they have many words in common. */
 export function packLink(files: LabFiles): string {
   const packed = toBase64(gzipSync(strToU8(JSON.stringify(files)), { level: 9, mtime: 0 }));
   return `${LINK}=${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}&release=${RELEASE}`;
 }
 
-/** Takes a whole address too. Throws LabError. */
+/** Accepts a fragment or a whole URL. Throws LabError. */
 export function unpackLink(address: string): LabFiles {
   const name = `#${LINK}`;
-  // Mail breaks long lines, and a sentence may end behind a link.
+  // Mail wraps long lines, and punctuation may follow a link.
   const text = new URLSearchParams(address.slice(address.indexOf('#') + 1)).get(LINK)?.replace(/[^\w-]/g, '') ?? '';
   const files: unknown = unpacking(name, FILES.cutLink(), () =>
     JSON.parse(
@@ -100,7 +100,7 @@ export function unpackLink(address: string): LabFiles {
 export function gunzip(bytes: Uint8Array, name: string, most: number, damaged: Mistake): Uint8Array {
   const parts: Uint8Array[] = [];
   const take = bounded(name, most);
-  unpacking(name, damaged, () => sip(bytes, new Gunzip((part) => parts.push(take(part)))));
+  unpacking(name, damaged, () => feed(bytes, new Gunzip((part) => parts.push(take(part)))));
   const whole = joined(parts);
   // The library writes gzip's checksum, but doesn't read it.
   if (gzipSync(whole, { level: 0 }).subarray(-8).join() !== bytes.subarray(-8).join())
@@ -108,12 +108,13 @@ export function gunzip(bytes: Uint8Array, name: string, most: number, damaged: M
   return whole;
 }
 
-/** A little at a time: it may unpack to a thousand times as much. */
-function sip(bytes: Uint8Array, stream: Gunzip | Unzip): void {
-  for (let at = 0; at < bytes.length; at += SIP) stream.push(bytes.subarray(at, at + SIP), at + SIP >= bytes.length);
+/** Feeds small chunks, because data may expand a thousandfold. */
+function feed(bytes: Uint8Array, stream: Gunzip | Unzip): void {
+  for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
+    stream.push(bytes.subarray(at, at + CHUNK_BYTES), at + CHUNK_BYTES >= bytes.length);
 }
 
-/** Passes parts on until they are more than `most` bytes. */
+/** Passes chunks through, and throws once they exceed `most` bytes. */
 function bounded(name: string, most: number): (part: Uint8Array) => Uint8Array {
   let size = 0;
   return (part) => {

@@ -1,7 +1,7 @@
 import { bytesOf, isBinary, type LabFiles, toBase64 } from './files';
 import { LIMITS } from './limits';
 
-/** Code, in which nothing is a picture, or `![words](path`. */
+/** Matches `![words](path`, or code, in which pictures are ignored. */
 const PICTURE = /^```[\s\S]*?^```|`[^`\n]{1,500}`|(!\[[^\]\n]{0,300}\]\( ?)(<[^>\n]{1,300}>|[^\s)]{1,2000})/gm;
 
 const pathOf = (written: string) => written.replace(/^<|>$/g, '').replace(/^\.\//, '').replaceAll('%20', ' ');
@@ -16,7 +16,7 @@ export function picturesIn(markdown: string): { readonly path: string; readonly 
 export const picturesOf = (files: LabFiles): string[] =>
   Object.keys(files).filter((path) => /\.(png|jpe?g|gif|webp|svg)$/i.test(path));
 
-/** A text that holds the pictures of its folder: the page shows no others. In an `img`, SVG runs and loads nothing. */
+/** Inlines the pictures of the lab's folder; the page shows no others. SVG in an `img` cannot run scripts or load anything. */
 export function withPictures(markdown: string, files: LabFiles): string {
   const pictures = picturesOf(files);
   let room = LIMITS.bytes * 1.5;

@@ -1,13 +1,13 @@
 import type { Translated } from './schema';
 
-/** Where in a lab's folder; lines and columns count from 1. What concerns a whole file stands at its first line. */
+/** A position in a lab's files. Lines and columns count from 1; line 1 also stands for a whole file. */
 export interface Place {
   readonly file: string;
   readonly line: number;
   readonly column?: number;
 }
 
-/** What is wrong, and what to do about it. */
+/** An error message and its remedy. */
 export interface Mistake {
   readonly message: Translated;
   readonly cure: Translated;
@@ -20,7 +20,7 @@ export const problemIn = (file: string, mistake: Mistake, line = 1): Problem => 
 
 export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
-/** One line, in the form that editors jump to. */
+/** Formats a problem as `file:line: message`, which editors can jump to. */
 export function problemText({ file, line, message, cure }: Problem, language: keyof Translated): string {
   return `${file}:${line}: ${message[language]} → ${cure[language]}`;
 }
@@ -34,17 +34,17 @@ export class LabError extends Error {
   }
 }
 
-/** A mistake that was found by somebody who doesn't know its place. */
+/** A mistake whose position is not known where it is found. `placed` adds the position. */
 export class MistakeError extends Error {
   constructor(readonly mistake: Mistake) {
     super(`${mistake.message.en} → ${mistake.cure.en}`);
   }
 }
 
-/** Does something that may find a mistake, and gives that its place. Throws LabError. */
-export async function placed<R>(place: Place, deed: () => Promise<R>): Promise<R> {
+/** Runs an operation and turns its MistakeError into a LabError at `place`. */
+export async function placed<R>(place: Place, operation: () => Promise<R>): Promise<R> {
   try {
-    return await deed();
+    return await operation();
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     throw new LabError([{ ...place, ...error.mistake }]);

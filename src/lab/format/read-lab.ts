@@ -17,10 +17,10 @@ export type { Lab, LabFiles };
 
 const SOLUTION = /^solution[a-z0-9-]*\.sh$/;
 
-/** The name of a lab that isn't built in: no other lab, and no other version of it, has the same. Throws LabError. */
+/** The key under which an imported lab and its work are stored. Any edit changes it. Throws LabError. */
 export const labKey = (files: LabFiles): string => `${readLab(null, files).id}@${labPrint(files)}`;
 
-/** All that can be said against a lab without running anything. */
+/** Finds all problems that do not require running the lab. */
 export function problemsOf(files: LabFiles): Problem[] {
   try {
     return doubtsOf(readLab(null, files));
@@ -67,7 +67,7 @@ function absent(path: string, files: LabFiles): Problem {
 
 function assemble(name: string | null, files: LabFiles, seed: number, problems: Problem[]): Lab {
   const source = new Source(files['lab.yaml'] ?? '');
-  // What is wrong with them is said below, with all the rest.
+  // Errors in the variables are reported below, with the rest of the file.
   const variables = z.safeParse(variablesSchema, source.valueAt(['variables'])).data ?? {};
   const values = valuesOf(variables, seed);
   const scripts = (pattern: RegExp) => readScripts(files, pattern, values, problems);
@@ -85,6 +85,7 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
   let other: { readonly seed: number; readonly lab: Lab } | undefined;
   return {
     id: name ?? file.id,
+    format: file.format ?? 1,
     exercise: file.exercise ?? null,
     title: file.title,
     world: file.world,
@@ -110,7 +111,7 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
   };
 }
 
-/** In the order of their names without `.sh`, so that solution.sh is the first of the solutions. */
+/** Sorted by name without `.sh`, so that solution.sh comes first. */
 function readScripts(files: LabFiles, pattern: RegExp, values: Values, problems: Problem[]): Script[] {
   return Object.keys(files)
     .filter((path) => pattern.test(path))

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
 import { LIMITS } from './limits';
 
-/** The shape of `lab.yaml`. What a field means is said here once; editors and messages take it from here. */
+/** The schema of `lab.yaml`. Editors and error messages take each field's description from here. */
 
 export interface Translated {
   readonly ko: string;
@@ -28,7 +28,7 @@ const translated = z.strictObject({
   en: field(z.string(), 'The text in English.', '영어 글입니다.'),
 });
 
-/** Editors see it before variables have their values. */
+/** Allows placeholders, because editors validate before variables are substituted. */
 const machineName = z.string().check(z.regex(/^([a-z]|\{\{ ?\w+ ?\}\})([a-z0-9-]|\{\{ ?\w+ ?\}\})*$/));
 const machine = field(
   machineName,
@@ -273,11 +273,19 @@ const handout = z.strictObject({
   ),
 });
 
+/** The newest lab format. Raise it when the prover gets a new demand or a field changes its meaning. */
+export const LAB_FORMAT = 2;
+
 export const labSchema = z.strictObject({
   id: field(
     z.string().check(z.regex(/^[a-z0-9-]+$/), z.maxLength(100)),
     "The folder's name: lower-case letters, digits and hyphens.",
     '폴더 이름입니다. 영문 소문자, 숫자, 하이픈을 씁니다.',
+  ),
+  format: optional(
+    z.int().check(z.minimum(1), z.maximum(LAB_FORMAT)),
+    `The lab format that it was written for; default 1, newest ${LAB_FORMAT}. Prover demands of newer formats are only warnings.`,
+    `실습이 따르는 형식의 번호입니다. 기본값은 1, 최신은 ${LAB_FORMAT}입니다. 더 새로운 형식의 검증 조건은 경고로만 표시됩니다.`,
   ),
   exercise: optional(
     z.string(),

@@ -1,7 +1,7 @@
 import { SCRIPTS } from './mistakes';
 import type { Mistake } from './problem';
 
-/** One thing that is typed on a machine: a command line, with the lines of its heredocs. */
+/** A command line for one machine, including its heredocs. */
 export interface ScriptStep {
   readonly machine: string;
   readonly user: string;
@@ -10,7 +10,7 @@ export interface ScriptStep {
   readonly line: number;
 }
 
-/** A script that can't be read; says where. */
+/** A syntax error in a script, with its line. */
 export class ScriptError extends Error {
   constructor(
     readonly line: number,
@@ -22,7 +22,7 @@ export class ScriptError extends Error {
 
 const NO_BREAK_SPACE = '\u00a0';
 
-/** A machine's prompt and what is typed behind it. */
+/** Matches a machine's prompt and the command after it. */
 export const promptLine = /^(?:([a-z_][a-z0-9_-]*)@)?([a-z][a-z0-9-]*)([#$]) (.*)$/;
 
 /**
@@ -42,7 +42,7 @@ export function parseScript(text: string): ScriptStep[] {
   return steps;
 }
 
-/** The step whose prompt stands in that line, with the lines that belong to its command. */
+/** Parses the step that begins at a line, including its continuation lines. */
 export function stepAt(lines: readonly string[], at: number): ScriptStep {
   const line = (lines[at] as string).trimEnd();
   if (line.includes(NO_BREAK_SPACE)) throw new ScriptError(at + 1, SCRIPTS.space());

@@ -2,7 +2,7 @@ import { parse, stringify } from 'yaml';
 import type { LabFiles } from './files';
 import type { LabFile, Translated } from './schema';
 
-/** A lab to begin one's own from; each is proved as it is. */
+/** A starting point for a new lab. Every template passes the prover unchanged. */
 export interface Template {
   readonly name: string;
   readonly title: Translated;

@@ -15,7 +15,7 @@ function hash(text: string): number {
 /** The seed of a name or a student number, however it is spaced or capitalised. */
 export const studentSeed = (name: string): number => hash(name.normalize('NFKC').replace(/\s/g, '').toLowerCase());
 
-/** Each follows from the seed and its own name: a variable that is added later changes no other. */
+/** Each value depends only on the seed and its own name, so adding a variable changes no other. */
 export function valuesOf(variables: VariablesFile, seed: number): Values {
   return new Map(
     Object.entries(variables).map(([name, variable]) => {
@@ -26,12 +26,12 @@ export function valuesOf(variables: VariablesFile, seed: number): Values {
   );
 }
 
-/** Braces around anything else than a variable's name stay as they are. */
+/** Substitutes variables. Braces around any other text are left alone. */
 export function filled(text: string, values: Values): string {
   return values.size === 0 ? text : text.replace(PLACEHOLDER, (whole, name: string) => values.get(name) ?? whole);
 }
 
-/** Further seeds worth proving a lab with: each brings a listed value, or an end of a range, that none before it had. */
+/** More seeds to prove a lab with. Each covers a listed value or an end of a range that the earlier ones did not. */
 export function otherSeeds(variables: VariablesFile, first: number): number[] {
   const wanted = new Set(
     Object.entries(variables).flatMap(([name, variable]) =>

@@ -2,9 +2,9 @@ import type { LabFiles } from '../format/files';
 import { LabError, type Problem } from '../format/problem';
 import { readLab } from '../format/read-lab';
 import { labWorld } from '../worlds/lab-world';
-import { type Finding, findingOf, type Proof } from './finding';
+import { findingOf, type Proof, ProofLog } from './finding';
 import { type ProverOptions, prove } from './prover';
-import { review } from './review';
+import { excesses, review } from './review';
 
 export interface CheckOptions extends ProverOptions {
   /** The name of the lab's folder, where it has one. */
@@ -23,7 +23,7 @@ async function begin(files: LabFiles, { id, seed = 1, find }: CheckOptions) {
   return { lab, start, problems: await review(lab, start, find) };
 }
 
-/** What is wrong with a lab's files and its start: quick, as no solution is played. */
+/** Finds problems in a lab's files and start world. Fast, because it plays no solution. */
 export async function reviewLab(files: LabFiles, options: CheckOptions): Promise<Problem[]> {
   try {
     return (await begin(files, options)).problems;
@@ -33,24 +33,23 @@ export async function reviewLab(files: LabFiles, options: CheckOptions): Promise
   }
 }
 
-/** Reads, reviews and proves a lab. Whatever is wrong with it is a finding. */
+/** Reads, reviews and proves a lab. Everything that is wrong with it becomes a finding or a warning. */
 export async function checkLab(files: LabFiles | Promise<LabFiles>, options: CheckOptions): Promise<Proof> {
-  const findings: Finding[] = [];
-  const report = (finding: Finding) => {
-    findings.push(finding);
-    options.report?.(finding);
-  };
+  const log = new ProofLog(options);
   let stage: keyof typeof TITLES = 'read';
   try {
     const { lab, start, problems } = await begin(await files, options);
     stage = 'review';
-    // What it can't mean can't be proved either.
-    if (problems.length > 0) throw new LabError(problems);
+    log.format = lab.format;
+    // The review came with format 2, but no page opens a lab whose checks are too expensive.
+    const errors = log.binds(2) ? problems : await excesses(lab, start);
+    if (errors.length > 0) throw new LabError(errors);
+    for (const problem of problems) log.add(findingOf(stage, TITLES[stage], [problem]), 2);
     stage = 'solution';
-    return await prove(lab, { ...options, report }, start);
+    return await prove(lab, options, start, log);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
-    for (const problem of error.problems) report(findingOf(stage, TITLES[stage], [problem]));
-    return { lab: options.id ?? '', holds: false, findings };
+    for (const problem of error.problems) log.add(findingOf(stage, TITLES[stage], [problem]));
+    return log.proofOf(options.id ?? '');
   }
 }

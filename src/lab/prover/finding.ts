@@ -19,9 +19,9 @@ export interface Finding {
   /** The title in English. */
   readonly demand: string;
   readonly holds: boolean;
-  /** Why it doesn't, or what was seen, in English. */
+  /** The reason for a failure, or what was observed, in English. */
   readonly detail: string;
-  /** None where it holds. */
+  /** Empty if the demand holds. */
   readonly problems: readonly Problem[];
   /** The step that was left out. */
   readonly step?: { readonly file: string; readonly line: number; readonly command: string };
@@ -33,6 +33,45 @@ export interface Proof {
   readonly lab: string;
   readonly holds: boolean;
   readonly findings: readonly Finding[];
+  /** Unmet demands that are newer than the lab's format. They do not affect `holds`. */
+  readonly warnings: readonly Finding[];
+}
+
+export interface ProofOptions {
+  /** Applies every demand, whatever format the lab declares. */
+  readonly strict?: boolean;
+  readonly report?: (finding: Finding) => void;
+  readonly warn?: (finding: Finding) => void;
+}
+
+/** Collects the findings of one proof, and sorts out those that are only warnings for the lab's format. */
+export class ProofLog {
+  /** The lab's format, once it has been read. */
+  format = 1;
+  readonly #findings: Finding[] = [];
+  readonly #warnings: Finding[] = [];
+
+  constructor(readonly options: ProofOptions) {}
+
+  get holds(): boolean {
+    return this.#findings.every(({ holds }) => holds);
+  }
+
+  /** Whether the demands that came with a lab format are binding for this lab. */
+  binds(since: number): boolean {
+    return this.options.strict === true || this.format >= since;
+  }
+
+  /** `since`: the first lab format that has to meet the demand. */
+  add(finding: Finding, since = 1): void {
+    const isWarning = !finding.holds && !this.binds(since);
+    (isWarning ? this.#warnings : this.#findings).push(finding);
+    (isWarning ? this.options.warn : this.options.report)?.(finding);
+  }
+
+  proofOf(lab: string): Proof {
+    return { lab, holds: this.holds, findings: this.#findings, warnings: this.#warnings };
+  }
 }
 
 export type Observed = Partial<Pick<Finding, 'detail' | 'step' | 'goals'>>;

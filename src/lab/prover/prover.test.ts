@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { readLab } from '../format/read-lab';
+import { checkLab } from './check';
 import type { Proof } from './finding';
 import { prove } from './prover';
 
 const text = '{ko: 가, en: a}';
 const yaml = `
 id: tiny
+format: 2
 title: ${text}
 world: bare
 machines: [node1]
@@ -46,6 +48,30 @@ async function proof(changed: Record<string, string> = {}): Promise<Proof> {
 }
 
 const failures = (found: Proof) => found.findings.filter((finding) => !finding.holds).map((finding) => finding.demand);
+
+describe('a demand that came with format 2', () => {
+  const hint = `[{goal: name, nudge: ${text}, diagnosis: ${text}, command: {machine: node1, type: 'true'}}]`;
+  const check = (format: string, strict = false, script = solution) => {
+    const source = yaml.replace('format: 2', format).replace('hints: []', `hints: ${hint}`);
+    const files = { 'lab.yaml': source, 'ko.md': '가', 'en.md': 'a', 'solution.sh': script };
+    return checkLab(files, { strict, find: () => Promise.reject() });
+  };
+
+  it('is a warning for an older lab', async () => {
+    const found = await check('');
+    expect([found.holds, failures(found)]).toEqual([true, []]);
+    expect(new Set(found.warnings.map(({ kind }) => kind))).toEqual(new Set(['review', 'hints']));
+  });
+
+  it('is an error for a lab that declares that format, or with strict', async () => {
+    for (const found of [await check('format: 2'), await check('', true)])
+      expect(found).toMatchObject({ holds: false, warnings: [] });
+  });
+
+  it('does not weaken the demands that an older lab always had to meet', async () => {
+    expect(failures(await check('', false, 'node1# true\n'))).toEqual(['solution.sh meets every goal']);
+  });
+});
 
 describe('prover', () => {
   it('proves a lab whose solution passes, whose every step counts, and whose exam is survived', async () => {

@@ -5,7 +5,7 @@ import { plainValue } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
 import { HINTS, PROOFS, SCRIPTS, unknown } from '../format/mistakes';
 import type { Goal, Lab, Script } from '../format/model';
-import { type Problem, placed, problemIn } from '../format/problem';
+import { LabError, type Problem, placed, problemIn } from '../format/problem';
 import type { Translated } from '../format/schema';
 import type { ScriptStep } from '../format/script';
 import { otherSeeds } from '../format/variables';
@@ -15,18 +15,17 @@ import { hintFor, LAST_HINT_STEP, unmetVisibleGoals } from '../grading/hints';
 import { firstOutputLine, Sandbox } from '../grading/sandbox';
 import { latchGoals, settle } from '../grading/settle';
 import { type FindLab, labWorld } from '../worlds/lab-world';
-import { type Finding, findingOf, type Observed, type Proof } from './finding';
+import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
 import { failures } from './review';
 
-export interface ProverOptions {
+export interface ProverOptions extends ProofOptions {
   readonly seed?: number;
   readonly find: FindLab;
-  readonly report?: (finding: Finding) => void;
-  /** Told after each part of the proof, and waited for; what it throws ends the proof. */
+  /** Awaited after each part of the proof. What it throws ends the proof. */
   readonly progress?: (done: number, of: number) => void | Promise<void>;
 }
 
-/** Nobody follows more hints than that. */
+/** A path of more hints than this counts as a loop. */
 const HINTS_MAX = 60;
 
 /**
@@ -34,26 +33,27 @@ const HINTS_MAX = 60;
  * leaving out any one step is noticed; near misses don't pass; from each of these, the hints lead to every goal; the exam
  * is survived; promised symptoms are seen; other students' values can be solved too. Throws LabError for what can't be played.
  */
-export async function prove(general: Lab, options: ProverOptions, begun?: World): Promise<Proof> {
-  const { seed = 1, find, report, progress } = options;
+export async function prove(
+  general: Lab,
+  options: ProverOptions,
+  begun?: World,
+  log = new ProofLog(options),
+): Promise<Proof> {
+  const { seed = 1, find, progress } = options;
   const lab = general.variant(seed);
-  const findings: Finding[] = [];
-  const note = (finding: Finding) => {
-    findings.push(finding);
-    report?.(finding);
-  };
-  const prover = new Prover(lab, begun ?? (await labWorld(lab, seed, find)), note);
+  log.format = lab.format;
+  const prover = new Prover(lab, begun ?? (await labWorld(lab, seed, find)), log);
   const parts = [
     () => prover.nothing(),
     () => prover.hints(prover.start, { ko: '시작 상태', en: 'the start' }),
     ...lab.solutions.flatMap((solution) => prover.partsOf(solution)),
     ...lab.nearMisses.map((script) => () => prover.nearMiss(script)),
     ...otherSeeds(lab.variables, seed).map((other) => async () => {
-      // What fails for one student would only be said again for the next.
-      if (findings.some(({ holds }) => !holds)) return;
+      // A failure would only be repeated for every other student.
+      if (!log.holds) return;
       const variant = lab.variant(other);
       const values = [...variant.values].map(([name, value]) => `${name}=${value}`).join(', ');
-      const theirs = new Prover(variant, await labWorld(variant, other, find), note, ` (${values})`);
+      const theirs = new Prover(variant, await labWorld(variant, other, find), log, ` (${values})`);
       await theirs.nothing();
       for (const solution of variant.solutions) await theirs.solution(solution);
       await theirs.hints(theirs.start, { ko: '시작 상태', en: 'the start' });
@@ -63,24 +63,31 @@ export async function prove(general: Lab, options: ProverOptions, begun?: World)
     await placed(lab.source.place(['goals']), part);
     await progress?.(at + 1, parts.length);
   }
-  return { lab: lab.id, holds: findings.every((finding) => finding.holds), findings };
+  return log.proofOf(lab.id);
 }
 
-/** The demands on a lab with one student's values; `whose` says which. */
+/** Checks the demands on a lab with one student's values. `whose` names those values in titles. */
 class Prover {
-  /** Of each solution that passes: the worlds before each step, and the settled one after the last. */
+  /** For each solution that passes: the worlds before each step, and the settled one after the last. */
   readonly #played = new Map<Script, World[]>();
   readonly #missed = new Map<Script, Problem[]>();
 
   constructor(
     readonly lab: Lab,
     readonly start: World,
-    readonly note: (finding: Finding) => void,
+    readonly log: ProofLog,
     readonly whose = '',
   ) {}
 
-  #find(kind: Finding['kind'], en: string, ko: string, problems: readonly Problem[], observed?: Observed): void {
-    this.note(findingOf(kind, { ko: ko + this.whose, en: en + this.whose }, problems, observed));
+  /** `since`: the first lab format that has to meet the demand. Give every new demand the newest format. */
+  #find(
+    kind: Finding['kind'],
+    en: string,
+    ko: string,
+    problems: readonly Problem[],
+    { since, ...observed }: Observed & { since?: number } = {},
+  ): void {
+    this.log.add(findingOf(kind, { ko: ko + this.whose, en: en + this.whose }, problems, observed), since);
   }
 
   async nothing(): Promise<void> {
@@ -90,15 +97,17 @@ class Prover {
       verdict === 'met' ? { ...lab.source.place(['goals', at, 'checks']), ...PROOFS.metAtStart(goal) } : [],
     );
     this.#find('nothing', 'doing nothing meets no goal', '아무것도 하지 않으면 어떤 목표도 이루어지지 않습니다', met);
-    // Such a goal would never tell anybody that something is missing.
+    // A goal that stays unsettled would never tell the student what is missing.
     const restless = verdicts.flatMap(({ goal, verdict }, at) =>
       verdict === 'unsettled' ? { ...lab.source.place(['goals', at, 'settling']), ...PROOFS.restless(goal) } : [],
     );
     if (restless.length > 0)
-      this.#find('nothing', 'goals settle when nothing is done', '가만히 두면 목표의 대기 상태가 끝납니다', restless);
+      this.#find('nothing', 'goals settle when nothing is done', '가만히 두면 목표의 대기 상태가 끝납니다', restless, {
+        since: 2,
+      });
   }
 
-  /** The solution itself, and all that is demanded once it passes. */
+  /** The check of a solution, and the checks that need it to pass. */
   partsOf(solution: Script): (() => Promise<void>)[] {
     const isFirst = solution === this.lab.solutions[0];
     const passed = (part: (end: World, states: World[]) => void | Promise<void>) => async () => {
@@ -119,7 +128,7 @@ class Prover {
     this.#find('solution', `${file} meets every goal`, `${file}: 모든 목표를 이룹니다`, await this.#solve(script));
   }
 
-  /** Plays a solution, once; gives why it doesn't pass. */
+  /** Plays a solution once and returns why it does not pass. */
   async #solve(script: Script): Promise<Problem[]> {
     const known = this.#missed.get(script);
     if (known) return known;
@@ -142,7 +151,7 @@ class Prover {
     return problems;
   }
 
-  /** Where everything asked for is there, everything that is spoken of is, too. */
+  /** In the solved world, every machine and fact that the lab mentions must exist. */
   #expressions(solved: World): void {
     const { lab } = this;
     const there = Object.keys({ ...this.start.machines, ...solved.machines });
@@ -154,6 +163,7 @@ class Prover {
       'every expression has an answer at the end',
       '풀이가 끝나면 모든 식을 계산할 수 있습니다',
       [...absent, ...failures(lab, solved)],
+      { since: 2 },
     );
   }
 
@@ -173,18 +183,18 @@ class Prover {
 
   async nearMiss(script: Script): Promise<void> {
     const { file } = script;
-    // It must miss for the reason that its author means.
-    const slips: Problem[] = [];
+    // It must fail for the intended reason, not because of a typo.
+    const typos: Problem[] = [];
     const end = await this.#after(this.start, script, async (step, result) => {
-      if (await isSlip(result)) slips.push(failure(file, step, result));
+      if (await isTypo(result)) typos.push(failure(file, step, result));
     });
     const goals = ids(unmetRequiredGoals(this.lab, await grade(this.lab, end)));
     this.#find(
       'near-miss',
       `${file} doesn't pass`,
       `${file}: 통과하지 못합니다`,
-      goals.length > 0 ? slips : [problemIn(file, PROOFS.passes(), script.steps[0]?.line)],
-      { detail: `fails ${goals.join(', ')}`, goals },
+      goals.length > 0 ? typos : [problemIn(file, PROOFS.passes(), script.steps[0]?.line)],
+      { detail: `fails ${goals.join(', ')}`, goals, since: goals.length > 0 ? 2 : 1 },
     );
     await this.hints(end, { ko: `${file} 뒤의 상태`, en: file });
   }
@@ -199,15 +209,21 @@ class Prover {
    */
   async hints(world: World, from: Translated): Promise<void> {
     if (this.lab.hints.length === 0) return;
-    // Where not even the solution gets through, the hints would be blamed for a wrong check.
+    // If even the solution fails, the fault lies with a check and not with the hints.
     if ((await this.#solve(this.lab.solutions[0] as Script)).length > 0) return;
-    const ways = [await follow(this.lab, world, 0), await follow(this.lab, world, -1)];
+    const way = (ask: 0 | -1) =>
+      follow(this.lab, world, ask).catch((error: unknown): Way => {
+        // A hint whose command cannot be run must not end the proof of a lab that predates this demand.
+        if (!(error instanceof LabError) || this.log.binds(2)) throw error;
+        return { typed: 0, stuck: error.problems[0] ?? null };
+      });
+    const ways = [await way(0), await way(-1)];
     this.#find(
       'hints',
       `hints lead from ${from.en} to every goal`,
       `${from.ko}에서 힌트를 따르면 모든 목표를 이룹니다`,
       ways.flatMap(({ stuck }) => stuck ?? []).slice(0, 1),
-      { detail: `${Math.max(...ways.map((way) => way.typed))} typed` },
+      { detail: `${Math.max(...ways.map(({ typed }) => typed))} typed`, since: 2 },
     );
   }
 
@@ -216,17 +232,19 @@ class Prover {
     for (const [at, trial] of exam.entries()) {
       const problems: Problem[] = [];
       const { id, verdict, detail } = await placed(source.place(['exam', at, 'do']), () =>
-        runTrial(trial, solved, async (action, deed) => {
+        runTrial(trial, solved, async (action, run) => {
           const place = source.place(['exam', at, 'do', trial.actions.indexOf(action)]);
-          const result = await placed(place, deed);
+          const result = await placed(place, run);
           // A fault that never happened is always survived.
-          if (result && 'run' in action && (await isSlip(result)))
+          if (result && 'run' in action && (await isTypo(result)))
             problems.push(failure(place.file, { ...action.run, ...place }, result));
         }),
       );
       if (verdict === 'failed') problems.push({ ...source.place(['exam', at, 'expect']), ...PROOFS.trial(id, detail) });
       this.#find('exam', `the exam's ${id} is survived${by}`, `${id} 시험을 통과합니다${by}`, problems, {
         detail: detail.en,
+        // Format 1 only demands that the first solution survives.
+        since: verdict === 'failed' && by === '' ? 1 : 2,
       });
     }
   }
@@ -248,7 +266,7 @@ class Prover {
   }
 }
 
-/** The check of a goal that a solution fails, and what that sees. */
+/** Finds the check of a goal that a solution fails, and what the check saw. */
 async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promise<Problem[]> {
   const { id, checks } = lab.goals[goal] as Goal;
   for (const [at, check] of checks.entries()) {
@@ -282,13 +300,13 @@ function unoffered({ goals, source }: Lab, at: number, end: World): Problem[] {
 interface Way {
   /** How many hints were followed. */
   readonly typed: number;
-  /** Why they lead no further; null at the goal. */
+  /** Why the hints lead no further; null if every goal is met. */
   readonly stuck: Problem | null;
 }
 
 /** `ask`: which of the open goals is asked about. */
 async function follow(lab: Lab, start: World, ask: 0 | -1): Promise<Way> {
-  // That hints lead on has nothing to do with the time that a detour has cost.
+  // Ignore the time limit: the detour before the hints may have used it up.
   let world: World =
     start.lab?.deadline === undefined
       ? start
@@ -322,13 +340,13 @@ type Failed = (step: ScriptStep, result: CommandResult) => unknown;
 const failure = (file: string, { command, line }: Pick<ScriptStep, 'command' | 'line'>, result: CommandResult) =>
   problemIn(file, SCRIPTS.failed(command, result.status, firstOutputLine(result)), line);
 
-/** A command that no package has was misspelt; one that isn't installed may be the very point. */
-async function isSlip({ stderr }: CommandResult): Promise<boolean> {
+/** A command that no package provides is a typo. One that is merely not installed may be intended. */
+async function isTypo({ stderr }: CommandResult): Promise<boolean> {
   const name = /: (\S+): command not found/.exec(stderr)?.[1];
   return name !== undefined && !Object.hasOwn((await allCommands()).programs, name);
 }
 
-/** Types steps of a file one after the other; gives the world before each and after the last. Notes commands that fail. */
+/** Runs a script's steps and returns the world before each and after the last. `failed` is called for failing commands. */
 export async function play(
   lab: Lab,
   start: World,

@@ -11,18 +11,18 @@ import { machinesOf } from '../grading/actions';
 import { probeBudget, runProbe } from '../grading/goals';
 import type { FindLab } from '../worlds/lab-world';
 
-/** What an author most probably didn't mean, though the lab can be read and begun. */
+/** Finds probable mistakes in a lab that can be read and started. */
 export async function review(lab: Lab, start: World, find: FindLab): Promise<Problem[]> {
   const names = [...unknownMachines(lab, start), ...unknownFacts(lab, start)];
   const found = [...names, ...doubtsOf(lab), ...(await deadLinks(lab, find)), ...(await excesses(lab, start))];
-  // Hints are asked for from the first moment on.
+  // Students can ask for hints at once, so their conditions must work in the start world.
   if (names.length === 0) found.push(...failures(lab, start, ([list]) => list === 'hints'));
   return [
     ...new Map(found.map((problem) => [`${problem.file}:${problem.line}:${problem.message.en}`, problem])).values(),
   ];
 }
 
-/** The first expression or probe that is too much work already where the lab begins. No page opens such a lab. */
+/** The first expression or probe that exceeds its limit already in the start world. No page opens such a lab. */
 export async function excesses(lab: Lab, start: World): Promise<Problem[]> {
   for (const { path, predicate } of lab.expressions) {
     const error = errorOf(() => predicate(worldFacts(start), start));
@@ -40,7 +40,7 @@ export async function excesses(lab: Lab, start: World): Promise<Problem[]> {
   return [];
 }
 
-/** The expressions that have no answer in a world. */
+/** The expressions that cannot be evaluated in a world. */
 export function failures(lab: Lab, world: World, counts: (path: Path) => boolean = () => true): Problem[] {
   return lab.expressions.flatMap(({ path, predicate }) => {
     const error = counts(path) ? errorOf(() => predicate(worldFacts(world), world)) : null;
@@ -64,7 +64,7 @@ const probesOf = ({ goals }: Lab) =>
   );
 
 function unknownMachines(lab: Lab, start: World): Problem[] {
-  // A lab lists also those that students make.
+  // A lab may list machines that students create.
   const known = [...new Set([...Object.keys(start.machines), ...lab.machines])];
   const named = (name: string, place: () => Place): Problem[] =>
     name === ANY || known.includes(name) ? [] : [{ ...place(), ...unknown('machine', name, known) }];
@@ -99,7 +99,7 @@ async function deadLinks({ files }: Lab, find: FindLab): Promise<Problem[]> {
       try {
         await find(id);
       } catch (error) {
-        // What is wrong within another lab is that one's affair.
+        // Errors inside the linked lab are not this lab's.
         if (error instanceof MistakeError) problems.push(problemIn(file, error.mistake, lineAt(text, index)));
         else if (!(error instanceof LabError)) throw error;
       }
@@ -108,10 +108,10 @@ async function deadLinks({ files }: Lab, find: FindLab): Promise<Problem[]> {
   return problems;
 }
 
-/** The parts of a machine's facts that have the same fields in every world; in the others, keys come and go. */
+/** The parts of a machine's facts whose fields are the same in every world. */
 const FIXED = /^(cluster|firewall|target|initiator|units|units\.[^.]+)?$/;
 
-/** Misspelt facts, also where evaluation never gets to: behind `&&`, or in a loop over nothing. */
+/** Finds misspelt facts, even where evaluation never reaches them: after `&&`, or in a loop over an empty list. */
 function unknownFacts({ expressions, source }: Lab, start: World): Problem[] {
   const [sample = {}] = Object.values(worldFacts(start).machines);
   return expressions.flatMap(({ path, formula }) =>

@@ -16,6 +16,8 @@ export const checker = {
   prove(files: LabFiles, watcher: MessagePort) {
     const tell = (progress: Progress) => watcher.postMessage(progress);
     return checkLab(files, {
+      // The studio shows every demand as one to meet, also for a lab of an earlier format.
+      strict: true,
       find: findBuiltInLab,
       report: (finding) => tell({ finding }),
       progress: (done, of) => tell({ done, of }),

@@ -7,7 +7,7 @@ import { type Mistake, MistakeError, type Problem } from '../problem';
 import type { CheckFile, GoalFile, LabFile, TrialFile } from '../schema';
 import type { Path, Source } from './source';
 
-/** Makes what `lab.yaml` says ready to be asked, and notes what can't be. */
+/** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
   readonly #expressions: Lab['expressions'][number][] = [];
 
@@ -44,7 +44,7 @@ export class Compiler {
       id: goal.id,
       level: goal.level ?? 'required',
       text: goal.text,
-      // What was the right answer stays so when the cluster moves on.
+      // A correct answer stays correct when the cluster changes later.
       latched: goal.latched ?? isQuestion,
       weight: goal.weight ?? 1,
       partial: goal.partial ?? false,

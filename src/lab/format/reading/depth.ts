@@ -2,7 +2,7 @@ import { Lexer, Parser } from 'yaml';
 
 const OPEN_MAX = 64;
 
-/** Asked before parsing: the library goes on working at the very end of the stack, where V8 may end the process instead of throwing. */
+/** Checked before parsing: the YAML library keeps working near a stack overflow, where V8 may abort instead of throwing. */
 export function isTooDeep(yaml: string): boolean {
   const parser = new Parser();
   for (const lexeme of new Lexer().lex(yaml)) {

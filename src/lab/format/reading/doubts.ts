@@ -7,7 +7,7 @@ import { filled, PLACEHOLDER } from '../variables';
 
 export const TEXTS = ['ko.md', 'en.md'] as const;
 
-/** What an author most probably didn't mean, though the lab runs; as far as its files alone tell. */
+/** Finds probable mistakes in the files of a lab that can be read. */
 export function doubtsOf(lab: Lab): Problem[] {
   return [...ofFields(lab), ...ofHints(lab), ...ofScripts(lab), ...ofPictures(lab), ...ofPlaceholders(lab)];
 }
@@ -76,7 +76,7 @@ function ofPictures({ files }: Lab): Problem[] {
   });
 }
 
-/** In a lab without variables, braces are only braces. */
+/** In a lab without variables, braces have no special meaning. */
 function ofPlaceholders({ files, values }: Lab): Problem[] {
   if (values.size === 0) return [];
   return Object.entries(files)

@@ -8,7 +8,7 @@ export function nearest(word: string, names: readonly string[]): string | undefi
     .sort((a, b) => a.edits - b.edits)[0]?.name;
 }
 
-/** Levenshtein's. */
+/** Levenshtein distance. */
 function distance(from: string, to: string): number {
   let row = Array.from({ length: to.length + 1 }, (_, at) => at);
   for (const [down, letter] of [...from].entries()) {

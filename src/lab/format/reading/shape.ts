@@ -5,12 +5,12 @@ import { type LabFile, labSchema, meanings, type Translated } from '../schema';
 import { nearest } from './nearest';
 import type { Path, Source } from './source';
 
-/** What the schema refuses, in an author's words. */
+/** Translates schema violations into messages for authors. */
 
 type Schema = z.core.$ZodType;
 type Issue = z.core.$ZodIssue;
 
-/** What other tools call our fields. */
+/** Names that other tools use for these fields. */
 const ELSEWHERE = new Map(
   Object.entries({
     weight: 'points score marks',
@@ -46,7 +46,7 @@ function forms(schema: Schema, value: unknown): Schema[] {
   return [schema, ...(ofKind.length > 0 ? ofKind : options)];
 }
 
-/** What the schema wants at a path: the fields there, and what the nearest explained field means. */
+/** The fields that the schema expects at a path, and the description of the nearest documented field. */
 function wanted(path: Path, source: Source): { fields: string[]; meaning: Translated } {
   let schemas: Schema[] = [labSchema];
   let meaning = { ko: '', en: '' };
@@ -64,7 +64,7 @@ function wanted(path: Path, source: Source): { fields: string[]; meaning: Transl
   return { fields: [...new Set(fields)], meaning };
 }
 
-/** The keys at a path that the schema hasn't, each with the absent field that it probably stands for. */
+/** The unknown keys at a path, each with the missing field that was probably meant. */
 function strangers(path: Path, source: Source): { key: string; meant: string | undefined }[] {
   const { fields } = wanted(path, source);
   const keys = keysOf(source.valueAt(path));
@@ -95,7 +95,7 @@ function problemsOf(issue: Issue, path: Path, source: Source): Problem[] {
   if (strange.length > 0 || issue.code === 'unrecognized_keys') {
     return strange.length > 0 ? strange : [source.problem(path, FIELDS.oneOf(keysOf(value)))];
   }
-  // The form that was meant is the one that knows all the keys.
+  // The intended variant is the one that has all the given keys.
   const meant = issue.errors.find((issues) => issues.every((inner) => inner.path.length > 0));
   if (!meant && keysOf(value).length > 1) return [source.problem(path, FIELDS.oneOf(keysOf(value)))];
   if (!meant || keysOf(value).length === 0)

@@ -22,7 +22,7 @@ export type Path = readonly PropertyKey[];
 const FILE = 'lab.yaml';
 const DEPTH_MAX = 16;
 
-/** `lab.yaml` as it was written: its value, and the line of each part. */
+/** The parsed `lab.yaml`, with the position of each value. */
 export class Source {
   readonly value: unknown;
   readonly #text: string;
@@ -31,7 +31,7 @@ export class Source {
 
   /** Throws LabError. */
   constructor(text: string) {
-    // YAML knows no no-break spaces, which word processors write.
+    // Word processors insert no-break spaces, which are not white space in YAML.
     this.#text = text.replaceAll('\u00a0', ' ');
     if (isTooDeep(this.#text)) throw this.#endless();
     try {
@@ -44,7 +44,7 @@ export class Source {
       this.#checkSyntax();
       this.value = this.#document.toJS();
     } catch (error) {
-      // The library's way to refuse aliases that multiply.
+      // The library throws this when aliases expand too far.
       if (!(error instanceof ReferenceError)) throw error;
       throw this.#endless();
     }
@@ -52,7 +52,7 @@ export class Source {
   }
 
   #checkSyntax(): void {
-    // Where YAML goes wrong once, everything behind it does: only the first is news. An unquoted `!idle` is only a warning to it.
+    // Report only the first syntax error, since the others follow from it. To the library an unquoted `!idle` is only a warning.
     const error = this.#document.errors[0] ?? this.#document.warnings.find(({ code }) => code === 'TAG_RESOLVE_FAILED');
     if (error) {
       const place = this.#at(this.#cause(error));
@@ -67,7 +67,7 @@ export class Source {
       Node: (_, node) => {
         anchors.add(node.anchor);
         if (isAlias(node) && !anchors.has(node.source)) throw refusal(node, YAML.quote);
-        // The library would compare each key with each.
+        // The library's own duplicate-key check is quadratic.
         const keys = new Set<unknown>();
         for (const { key } of isMap(node) ? node.items : []) {
           // `{{name}}` without quotes is a map whose key is a map.
@@ -79,7 +79,7 @@ export class Source {
     });
   }
 
-  /** A quote or bracket that isn't closed is noticed far behind where it was opened. */
+  /** An unclosed quote or bracket is reported far after the place where it was opened. */
   #cause({ pos: [noticed], message }: YAMLError): number {
     let opened = noticed;
     if (!/closing|end with a/.test(message)) return opened;
@@ -93,7 +93,7 @@ export class Source {
     return opened;
   }
 
-  /** The value with each text changed. Aliases are written out here, so here they are bounded. Throws LabError. */
+  /** Maps every string of the value. Aliases are expanded here, so their size is limited here. Throws LabError. */
   mapTexts(change: (text: string, path: Path) => string): unknown {
     let room = LIMITS.text * 4;
     const map = (part: unknown, path: Path): unknown => {
@@ -114,7 +114,7 @@ export class Source {
     );
   }
 
-  /** Of a part, or of the nearest one around it that is there; of `word`, where that stands in it. */
+  /** The position of a value or of its nearest existing ancestor, or of `word` inside it. */
   place(path: Path, word?: string): Place {
     let node: unknown = this.#document.contents;
     let offset = 0;
@@ -131,7 +131,7 @@ export class Source {
     return this.#at(offset + Math.max(found, 0));
   }
 
-  /** Names the field as its author sees it: entries of a list that have an id go by it. */
+  /** Names a field for the author. List entries that have an id are named by it. */
   problem(path: Path, mistake: Mistake, word?: string): Problem {
     const names = path.map((key, at) => {
       const id = typeof key === 'number' ? this.valueAt([...path.slice(0, at + 1), 'id']) : undefined;

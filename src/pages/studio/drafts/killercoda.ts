@@ -3,6 +3,7 @@ import { isBinary, type LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import { FILES } from '../../../lab/format/mistakes';
 import { LabError, problemIn } from '../../../lab/format/problem';
+import { LAB_FORMAT } from '../../../lab/format/schema';
 import { fnmatch } from '../../../shell/fnmatch';
 import { uniqueId, yamlText } from '../lab-yaml';
 import { stepText, withInput } from '../script-text';
@@ -108,6 +109,7 @@ export function fromKillercoda(files: LabFiles): LabFiles {
   );
   const head = {
     id: uniqueId(title, []),
+    format: LAB_FORMAT,
     title: inBothLanguages(title),
     world: 'ready',
     machines: [MACHINE],
