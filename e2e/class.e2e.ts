@@ -1,5 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { sealed } from '../src/engine/class/result';
 import { checkResults, downloaded, handIn, openFromMenu, rowOf, tamper } from './class';
 import { Student } from './student';
 
@@ -55,7 +56,7 @@ test('results are played again by the class page, which tells the good from the 
   await page.getByLabel('Time for each replay').selectOption('10');
   await page
     .locator('input[name="results"]')
-    .setInputFiles({ name: 'endless.json', mimeType: '', buffer: Buffer.from(JSON.stringify(endless)) });
+    .setInputFiles({ name: 'endless.json', mimeType: '', buffer: Buffer.from(JSON.stringify(sealed(endless))) });
   await expect(rowOf(page, 'endless.json').locator('.spinner')).toBeVisible();
   await page.getByLabel('Time for each replay').selectOption('60');
   await page.getByLabel('Or codes').fill(`mine: ${half.code} thanks`);

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { sealed } from '../src/engine/class/result';
 
 /** Helpers for handing in and checking results. They work in both languages. */
 
@@ -30,7 +31,7 @@ export async function handIn(page: Page, name: string): Promise<{ file: string; 
 export function tamper(file: string): string {
   const result = JSON.parse(file);
   for (const leg of result.run.legs) Object.assign(leg, { log: [], steps: undefined });
-  return JSON.stringify(result);
+  return JSON.stringify(sealed(result));
 }
 
 export const rowOf = (page: Page, fileName: string): Locator => page.locator(`tr[data-source="${fileName}"]`);

@@ -30,6 +30,8 @@ export interface TerminalPort {
   pauseOutput(paused: boolean): void;
   /** The foreground command line, or '' at a prompt. */
   readonly command: string;
+  /** The program that the shell started for the foreground job, and when. */
+  readonly job?: { readonly program: string; readonly startedAt: Millis };
   close(): void;
 }
 

@@ -43,7 +43,7 @@ export interface Requests {
   /** Encodes the input log of the current world, for a link. */
   share: { params: null; answer: SharedRun };
   /** Replays a shared input log and installs the resulting world. */
-  replay: { params: { run: string }; answer: { error: string | null; print: string } };
+  replay: { params: { run: string }; answer: OpenedRun };
   /** Results and lectures: the name of a request in class/requests.ts, followed by its parameters. */
   class: { params: readonly unknown[]; answer: unknown };
   /** Restores the start world of the open lab, or the default world. */
@@ -125,6 +125,20 @@ export interface SharedRun {
   readonly run: string;
   /** Fingerprint of the world that the replay must produce. */
   readonly print: string;
+}
+
+/** A link's run ends in another world than the recorded one. */
+export interface ReplayDifference {
+  /** The release that made the link. */
+  readonly release: string;
+  /** Goals that are known to have another verdict now. */
+  readonly goals: readonly string[];
+}
+
+export interface OpenedRun {
+  readonly error: string | null;
+  readonly print: string;
+  readonly difference?: ReplayDifference;
 }
 
 export interface StartAnswer {

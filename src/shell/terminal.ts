@@ -1,4 +1,5 @@
 import type { Machine } from '../world/machine';
+import type { Millis } from '../world/time';
 import { bash } from './bash/main';
 import { accountCredentials, findAccount, loginEnvironment } from './login';
 import type { RunningProcess } from './running';
@@ -98,6 +99,13 @@ export class TerminalSession {
     if (this.state === 'prompt' || this.state === 'closed') return '';
     const processes = this.#foreground();
     return processes.map((process) => process.argv.join(' ')).join(' | ');
+  }
+
+  /** The program that the shell started for the foreground job, and when. Undefined while only builtins run. */
+  get job(): { program: string; startedAt: Millis } | undefined {
+    const [leader] = this.#foreground();
+    const record = leader?.machine?.processes[leader.pid];
+    return record && { program: (leader.argv[0] ?? '').replace(/^.*\//, ''), startedAt: record.startedAt };
   }
 
   #foreground(): RunningProcess[] {

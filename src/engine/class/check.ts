@@ -1,81 +1,138 @@
-import { type LabFiles, labPrint } from '../../lab/format/files';
-import { labKey } from '../../lab/format/read-lab';
+import { RELEASE } from '../../kernel/release';
+import type { LabFiles } from '../../lab/format/files';
+import { LabError } from '../../lab/format/problem';
+import { readLab } from '../../lab/format/read-lab';
 import { studentSeed } from '../../lab/format/variables';
 import { type Score, scoreOf } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
-import type { World } from '../../world/world';
 import type { ExamResult, LabPort, Verdict } from '../ports';
-import type { Stage } from '../replay/replay';
-import { auditPatches, Witness } from './audit';
-import { play, type Spectator } from './play';
+import { courseLabFiles, labIdOf, stageWithLab } from '../replay/lab-stage';
+import { capped } from '../replay/outcome';
+import type { ReplayObserver } from '../replay/player';
+import type { Reproduction } from '../replay/reproduce';
+import type { Stage } from '../replay/stage';
+import { gradingBasisOf, releasesOf } from './grading-basis';
 import { RefusalError } from './refusal';
-import { claimsOf, labIdOf, printOf, type Result, sealed } from './result';
-import { birthmarkOf } from './run';
+import { reproduceRun } from './reproduce-run';
+import { type Result, sealed } from './result';
+import { type Run, runIdOf } from './run';
 import { type Step, Transcript } from './transcript';
 
+/** Which goals a grade refers to, if the result was not made for the instructor's revision of the lab. */
+export type GradedBy =
+  /** The goals that the course lab had in that release. */
+  | { readonly kind: 'released'; readonly release: string }
+  /** The instructor's goals, which the replay meets as far as the result says. */
+  | { readonly kind: 'equivalent' }
+  /** The instructor's goals, on request. `lost`: goals that earn less than the result says. */
+  | { readonly kind: 'regraded'; readonly lost: readonly string[] };
+
 /** What the replay of a result has shown. */
-export interface Confirmed {
+export interface VerifiedResult {
   readonly verdicts: readonly Verdict[];
   readonly score: Score;
-  /** Null: the lab has none, or a required goal is open. */
+  /** Null if the lab has none, or a required goal is open. */
   readonly exam: ExamResult | null;
   readonly elapsed: Millis;
   readonly steps: readonly Step[];
   /** The same in copies of one run. */
-  readonly birthmark: string | null;
-  /** The lab has values for each student, and these aren't the ones of the result's name. */
+  readonly runId: string | null;
+  /** The lab has values for each student, and these are not the ones of the result's name. */
   readonly otherValues: boolean;
+  readonly gradedBy?: GradedBy;
 }
 
-/** Plays a result again with the instructor's copy of the lab, and judges what comes of it. Throws RefusalError. */
-export async function checkResult(result: Result, files: LabFiles, stage: Stage): Promise<Confirmed> {
-  const { labs } = stage;
-  const key = labKey(files);
-  await labs.add?.(files);
-  if (result.lab !== labIdOf(key)) throw new RefusalError('other-lab', result.lab);
-  if (result.labPrint !== labPrint(files)) throw new RefusalError('altered-lab', result.labPrint);
-  // A lab of the course has two names: its own, and the one that it gets when it is handed out.
-  const isCourse =
-    labs.labs.some(({ id }) => id === result.lab) &&
-    labPrint((await labs.files?.(result.lab)) ?? {}) === result.labPrint;
-  const keys = isCourse ? [key, result.lab] : [key];
-  const { lab, world, confirmed } = await confirm(result, keys, stage);
-  const exam = confirmed.score.passed ? await lab.exam(world, async () => {}) : null;
-  return { ...confirmed, exam: exam?.passed && exam.faults.length === 0 ? null : exam };
+export interface CheckOptions {
+  /** Grades a result that was made for another revision by the goals in `files`. */
+  readonly regrade?: boolean;
 }
 
-/** Whether a result's run leads to what it says. Throws RefusalError. */
-export async function confirm(
+/** Replays a result from the start of the instructor's lab and judges the goals. Throws RefusalError. */
+export async function checkResult(
   result: Result,
-  keys: readonly string[],
+  files: LabFiles,
   stage: Stage,
-  ...others: Spectator[]
-): Promise<{ lab: LabPort; world: World; confirmed: Omit<Confirmed, 'exam'> }> {
-  const { run } = result;
-  if (!run?.start.lab || !keys.includes(run.start.lab)) throw new RefusalError('start');
-  auditPatches(run);
-  const start = await stage.start(run.start);
-  const lab = await stage.lab(start);
-  if (!lab) throw new RefusalError('start');
-  const witness = new Witness(lab);
-  const transcript = new Transcript(start);
-  const simulation = await play(run, { ...stage, start: async () => start }, [witness, transcript, ...others]);
-  const { world } = simulation.runtime;
-  const verdicts = await lab.grade(world);
-  const found = claimsOf(verdicts);
-  const differing = Object.keys({ ...found, ...result.verdicts }).filter(
-    (goal) => found[goal] !== result.verdicts[goal],
-  );
-  if (differing.length > 0) throw new RefusalError('verdicts', differing.join(', '));
-  if (printOf(simulation.closed()) !== result.worldPrint) throw new RefusalError('world');
+  { regrade = false }: CheckOptions = {},
+): Promise<VerifiedResult> {
+  if (result.lab !== readLab(null, files).id) throw new RefusalError('other-lab', result.lab);
   if (sealed(result).seal !== result.seal) throw new RefusalError('edited');
-  const confirmed = {
+  const basis = gradingBasisOf(result, files, await courseLabFiles(stage, result.lab));
+  if (basis.kind === 'current') return grade(result, await verify(result, files, stage));
+  if (basis.kind === 'released') {
+    // Also before regrading: a run that no longer reproduces would get a wrong grade under any goals.
+    const verified = await verify(result, basis.files, stage);
+    if (!regrade) return grade(result, verified, { kind: 'released', release: basis.release });
+  } else if (!regrade) {
+    return grade(result, await verify(result, files, stage, { isOtherRevision: true }), { kind: 'equivalent' });
+  }
+  const replayed = await replayResult(result, files, stage, { latchAll: true });
+  return grade(result, replayed, { kind: 'regraded', lost: replayed.missing });
+}
+
+interface ReplayedResult extends Reproduction<Transcript> {
+  readonly run: Run;
+  readonly lab: LabPort;
+}
+
+interface VerifyOptions {
+  /** The result was made for other goals than those in `files`. */
+  readonly isOtherRevision?: boolean;
+  readonly watchdog?: ReplayObserver;
+}
+
+/** Checks that a result's input earns what the result says, in the lab that `files` define. Throws RefusalError. */
+export async function verify(
+  result: Result,
+  files: LabFiles,
+  stage: Stage,
+  { isOtherRevision, watchdog }: VerifyOptions = {},
+): Promise<ReplayedResult> {
+  const otherRelease = releasesOf(result).find((release) => release !== RELEASE);
+  const unverified = otherRelease === undefined ? null : new RefusalError('unverified', otherRelease);
+  const replayed = await replayResult(result, files, stage, { watchdog }).catch((error: unknown) => {
+    // The start of an older revision may use a command that fails now.
+    throw error instanceof LabError && unverified ? unverified : error;
+  });
+  const { verdicts, missing } = replayed;
+  const absent = Object.keys(result.verdicts).filter(
+    (goal) => result.verdicts[goal] === 'met' && !verdicts.some((judged) => judged.goal === goal),
+  );
+  const unearned = [...missing, ...absent];
+  if (unearned.length === 0) return { ...replayed, verdicts: capped(result, verdicts) };
+  throw unverified ?? new RefusalError(isOtherRevision ? 'altered-lab' : 'verdicts', unearned.join(', '));
+}
+
+async function replayResult(
+  result: Result,
+  files: LabFiles,
+  general: Stage,
+  options: { readonly latchAll?: boolean; readonly watchdog?: ReplayObserver },
+): Promise<ReplayedResult> {
+  const { run } = result;
+  if (!run?.start.lab || labIdOf(run.start.lab) !== result.lab) throw new RefusalError('start');
+  const stage = await stageWithLab(general, run.start.lab, files);
+  const made = await reproduceRun(run, result.worldPrint, {
+    ...options,
+    stage,
+    recorded: result,
+    settle: true,
+    observe: (start) => new Transcript(start),
+  });
+  return { ...made, run, lab: stage.onlyLab };
+}
+
+async function grade(result: Result, replayed: ReplayedResult, gradedBy?: GradedBy): Promise<VerifiedResult> {
+  const { run, lab, world, verdicts, observer } = replayed;
+  const score = scoreOf(lab.goals, verdicts);
+  const exam = score.passed ? await lab.exam(world, async () => {}) : null;
+  return {
     verdicts,
-    score: scoreOf(lab.goals, verdicts),
-    elapsed: world.now - start.now,
-    steps: transcript.steps,
-    birthmark: birthmarkOf(run),
-    otherValues: start.lab?.seed !== undefined && run.start.seed !== studentSeed(result.name),
+    score,
+    exam: exam?.passed && exam.faults.length === 0 ? null : exam,
+    elapsed: world.now - observer.startedAt,
+    steps: observer.steps,
+    runId: runIdOf(run),
+    otherValues: world.lab?.seed !== undefined && run.start.seed !== studentSeed(result.name),
+    gradedBy,
   };
-  return { lab, world, confirmed };
 }

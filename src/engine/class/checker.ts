@@ -1,19 +1,22 @@
 import { labs, read } from 'virtual:labs';
-import { type LabFiles, labPrint } from '../../lab/format/files';
+import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
+import { labRevision } from '../../lab/format/revision';
 import { labCatalogue } from '../labs/catalogue';
-import { stageOf } from '../replay/shared-run';
+import { releaseOf } from '../replay/input-log';
+import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
 import { FIRST_WORLD } from '../worlds/prebuilt-worlds';
 import { StartWorlds } from '../worlds/start-worlds';
-import { checkResult } from './check';
+import { type CheckOptions, checkResult } from './check';
 import { readAs } from './code';
 import { orRefused } from './refusal';
 import { resultSchema } from './result';
 import { sheetOf } from './sheet';
+import { typedSteps } from './transcript';
 
-/** A worker of the class page: the simulation without an engine around it. It reads and writes nothing that is saved. */
+/** A worker of the class page: the simulation without an engine. It never touches the browser's saved work. */
 
 const catalogue = labCatalogue(labs, read);
 const load = (lab: string) => catalogue.load(lab);
@@ -22,7 +25,7 @@ const stage = stageOf({ startWorlds, labSession: { catalogue, load } }, simulati
 
 const answers = {
   labs: async () => labs,
-  /** One of the course by its name, or the instructor's own. */
+  /** Reads a course lab by its id, or the instructor's own from its files. */
   async open(lab: string | LabFiles) {
     const files = typeof lab === 'string' ? await read(lab) : lab;
     try {
@@ -33,7 +36,7 @@ const answers = {
           title,
           files,
           isCourse: typeof lab === 'string',
-          print: labPrint(files),
+          revision: labRevision(files),
           goals: goals.map(({ id, level, text }) => ({ id, level, text })),
         },
       };
@@ -42,14 +45,21 @@ const answers = {
       return { problems: error.problems };
     }
   },
-  /** Whose a result says it is. */
+  /** What a result says about itself. */
   label: (text: string) =>
     orRefused(async () => {
-      const { name, date, lab } = readAs(resultSchema, text);
-      return { label: { name, date, lab } };
+      const result = readAs(resultSchema, text);
+      const { name, date, lab } = result;
+      return { label: { name, date, lab, release: releaseOf(result) } };
     }),
-  check: (files: LabFiles, text: string) =>
-    orRefused(async () => ({ confirmed: await checkResult(readAs(resultSchema, text), files, stage) })),
+  async check(files: LabFiles, text: string, options: CheckOptions) {
+    const outcome = await orRefused(async () => ({
+      verified: await checkResult(readAs(resultSchema, text), files, stage, options),
+    }));
+    if (!('refused' in outcome) || outcome.refused.reason !== 'unverified') return outcome;
+    const { verdicts, run } = readAs(resultSchema, text);
+    return { ...outcome, recorded: { verdicts, steps: run ? typedSteps(run) : [] } };
+  },
   sheets: async (files: LabFiles, names: readonly string[]) => {
     const lab = readLab(null, files);
     return names.map((name) => sheetOf(lab, name));

@@ -1,12 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { labPrint } from '../../lab/format/files';
+import { labRevision } from '../../lab/format/revision';
 import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
 import type { WorldStore } from '../persistence/world-store';
-import { stageOf } from '../replay/shared-run';
+import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
 import { checkResult } from './check';
 import { readAs } from './code';
@@ -132,8 +133,8 @@ describe('a result', PATIENT, () => {
       await check(handed.code),
       await check((await handIn(student, stage(student), '학생 2', false)).code),
     ];
-    expect(own).toMatchObject({ birthmark: expect.any(String) });
-    expect(copy).toMatchObject({ birthmark: 'birthmark' in own && own.birthmark, otherValues: true });
+    expect(own).toMatchObject({ runId: expect.any(String) });
+    expect(copy).toMatchObject({ runId: 'runId' in own && own.runId, otherValues: true });
   });
 
   const last = (run: Run) => run.legs.at(-1) as Run['legs'][number];
@@ -141,9 +142,14 @@ describe('a result', PATIENT, () => {
   test.each<[string, (result: Result, run: Run) => unknown]>([
     ['verdicts', (result) => Object.assign(result.verdicts, { never: 'met' })],
     [
-      'unwitnessed',
-      (_, run) => last(run).log.push([0, { kind: 'reached', lab: run.start.lab ?? '', goals: ['never'] }]),
+      'verdicts',
+      (result, run) => {
+        result.verdicts.never = 'met';
+        last(run).log.push([0, { kind: 'reached', lab: run.start.lab ?? '', goals: ['never'] }]);
+      },
     ],
+    ['unverified', (result) => Object.assign(result, { release: '0.1.0', verdicts: { never: 'met' } })],
+    ['altered-lab', (result) => Object.assign(result, { revision: 'other', verdicts: { invented: 'met' } })],
     [
       'patch',
       (_, run) => Object.assign(last(run), { patches: [{ op: 'add', path: ['lab', 'reached', 'never'], value: 1 }] }),
@@ -154,7 +160,6 @@ describe('a result', PATIENT, () => {
         Object.assign(last(run), { patches: [{ op: 'replace', path: [...home, 'note', 'content'], value: '' }] }),
     ],
     ['start', (_, run) => Object.assign(run.start, { lab: null, world: 'ready' })],
-    ['world', (_, run) => run.start.seed++],
     ['log', (_, run) => last(run).log.push([0, { kind: 'close', terminal: 9 }])],
     ['other-lab', (result) => Object.assign(result, { lab: 'acl' })],
     ['release', (result) => Object.assign(result, { format: 2 })],
@@ -177,9 +182,24 @@ describe('a result', PATIENT, () => {
     const { file, score } = await handIn(engine, stage(engine), 'x', false);
     expect(score.passed).toBe(true);
     expect(await check(file)).toMatchObject({ refused: { reason: 'altered-lab' } });
-    expect(await check(file.replaceAll(labPrint(easier), labPrint(FILES)))).toMatchObject({
-      refused: { reason: expect.stringMatching(/verdicts|unwitnessed/) },
-    });
+    const disguised = sealed({ ...JSON.parse(file), labPrint: labPrint(FILES), revision: labRevision(FILES) });
+    expect(await check(JSON.stringify(disguised))).toMatchObject({ refused: { reason: 'verdicts' } });
+  });
+
+  test('earns nothing for a goal that the log merely notes as reached', async () => {
+    const result: Result = JSON.parse(handed.file);
+    const run = result.run as Run;
+    last(run).log.push([0, { kind: 'reached', lab: run.start.lab ?? '', goals: ['never'] }]);
+    delete result.verdicts.never;
+    expect(await check(JSON.stringify(sealed(result)))).toMatchObject({ score: { points: 3, of: 4 } });
+  });
+
+  test('is regraded on request after the instructor has corrected a check', async () => {
+    const corrected = { ...FILES, 'lab.yaml': FILES['lab.yaml'].replace('/root/{{number}}', '/root/once') };
+    const grade = (regrade: boolean) => checkResult(JSON.parse(handed.file), corrected, stage(instructor), { regrade });
+    expect(await grade(false)).toMatchObject({ score: { points: 3 }, gradedBy: { kind: 'equivalent' } });
+    // The file existed only for a while, and the log does not mention the goal.
+    expect(await grade(true)).toMatchObject({ score: { points: 4 }, gradedBy: { kind: 'regraded', lost: [] } });
   });
 
   test('of an imported world is refused, and the student is told', async () => {

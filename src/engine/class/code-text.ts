@@ -1,9 +1,9 @@
 export const CODE_MARK = 'QR1.';
 
-/** Bytes of a result, unpacked. */
+/** Largest unpacked size of a result, in bytes. */
 export const TEXT_MAX = 16_000_000;
 
-/** SCORM 1.2 has no room for a long code but in answers of 255 characters. */
+/** SCORM 1.2 can only store a long code as answers of up to 255 characters. */
 const PIECE = 240;
 
 /** A code in numbered pieces, which `codesIn` finds again among the other columns of a report. */
@@ -12,7 +12,7 @@ export function piecesOf(code: string): string[] {
   return Array.from({ length: count }, (_, at) => `QP${at + 1}/${count}:${code.slice(at * PIECE, (at + 1) * PIECE)}`);
 }
 
-/** The codes in a mail, a chat or a table, each once. Mail wraps and quotes lines; a code that was cut off is given as it is. */
+/** Finds each code in a mail, chat or table, even across wrapped and quoted lines. A truncated code is returned as it is. */
 export function codesIn(text: string): string[] {
   const joined: string[] = [];
   const rest = text.replace(/QP(\d+)\/\d+:([\w.-]+)/g, (_, number: string, piece: string) => {

@@ -7,17 +7,17 @@ import { LabError } from '../../lab/format/problem';
 import { CODE_MARK, TEXT_MAX } from './code-text';
 import { RefusalError } from './refusal';
 
-/** Data as one word for a chat, a form or an address. */
+/** Packs data into a single word for a chat, a form or an address. */
 export function codeOf(value: unknown): string {
   const packed = toBase64(gzipSync(strToU8(JSON.stringify(value)), { level: 9, mtime: 0 }));
   return `${CODE_MARK}${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}.Q`;
 }
 
-/** What a code or a JSON text holds. Throws RefusalError. */
+/** Parses and validates a code or a JSON text. Throws RefusalError. */
 export function readAs<Value>(schema: z.ZodMiniType<Value>, text: string): Value {
   const value = parse(text.trim());
   const { error } = z.safeParse(schema, value);
-  // As it was written: the order of a fault's fields may reach the world.
+  // Not the parsed copy: the seal covers unknown fields, and the order of a fault's fields can reach the world.
   if (!error) return value as Value;
   const place = error.issues[0]?.path.join('.');
   throw place === 'format'

@@ -1,13 +1,18 @@
-import { labPrint } from '../../lab/format/files';
+import { RELEASE } from '../../kernel/release';
+import { type LabFiles, labPrint } from '../../lab/format/files';
+import { labRevision } from '../../lab/format/revision';
 import { type Score, scoreOf } from '../../lab/grading/score';
 import type { Engine } from '../engine';
-import type { Stage } from '../replay/replay';
-import { confirm } from './check';
+import { labIdOf, originalLabFiles, stageWithLab, stageWithOriginalStart } from '../replay/lab-stage';
+import { recordOutcome } from '../replay/outcome';
+import type { ReplayObserver } from '../replay/player';
+import type { Stage } from '../replay/stage';
+import { verify } from './check';
 import { codeOf, readAs } from './code';
-import { play, timekeeper } from './play';
 import { orRefused, type Refusal } from './refusal';
-import { claimsOf, labIdOf, NAME_MAX, printOf, type Result, resultSchema, sealed } from './result';
-import { birthmarkOf, hurried, momentOf, runOf } from './run';
+import { reproduceRun, watchdog } from './reproduce-run';
+import { NAME_MAX, printOf, type Result, resultSchema, sealed } from './result';
+import { compacted, momentOf, runIdOf, runOf } from './run';
 
 export interface HandedIn {
   readonly lab: string;
@@ -18,50 +23,108 @@ export interface HandedIn {
   readonly refused: Refusal | null;
 }
 
-/** The present work as a result. `rehearsed`: it is played again here first, which also makes it shorter. */
+/** The work as a result for one revision of its lab. */
+interface Candidate {
+  readonly result: Result;
+  readonly files: LabFiles;
+  readonly score: Score;
+}
+
+/** The present work as a result. With `rehearsed` it is replayed here first, which also makes it shorter. */
 export async function handIn(engine: Engine, stage: Stage, name: string, rehearsed: boolean): Promise<HandedIn> {
+  const candidates = await candidatesOf(engine, stage, name);
+  const [best] = candidates as [Candidate];
+  const { run, lab } = best.result;
+  if (!run?.start.lab || labIdOf(run.start.lab) !== lab) return handed(best, { reason: 'start', about: '' });
+  if (!rehearsed) return handed(best, null);
+  const limit = watchdog();
+  const failed: HandedIn[] = [];
+  for (const candidate of candidates) {
+    const outcome = await rehearse(candidate, stage, limit);
+    if (!outcome.refused || outcome.refused.reason === 'time') return outcome;
+    failed.push(outcome);
+  }
+  return failed[0] as HandedIn;
+}
+
+const handed = ({ result, score }: Candidate, refused: Refusal | null): HandedIn => ({
+  lab: result.lab,
+  file: `${JSON.stringify(result)}\n`,
+  code: codeOf(result),
+  score,
+  refused,
+});
+
+/**
+ * Work that began before an update changed its lab was done for two revisions, so it may be handed in for either. The one with
+ * the better grade comes first.
+ */
+async function candidatesOf(engine: Engine, stage: Stage, name: string): Promise<Candidate[]> {
   const { world, closed, run } = await engine.act(() => ({
     world: engine.world,
     closed: engine.simulation.closed(),
     run: runOf(engine.timeline.log.moment),
   }));
-  const lab = await stage.lab(world);
-  if (!lab) throw new Error('no lab is open');
-  const verdicts = await lab.grade(world);
-  const whole = sealed({
-    quorate: 'result',
-    format: 1,
-    name: name.trim().normalize('NFC').slice(0, NAME_MAX),
-    date: new Date().toISOString(),
-    lab: labIdOf(lab.id),
-    labPrint: labPrint((await stage.labs.files?.(lab.id)) ?? {}),
-    verdicts: claimsOf(verdicts),
-    worldPrint: printOf(closed),
-    run,
-  });
-  const handed = (result: Result, refused: Refusal | null): HandedIn => ({
-    lab: result.lab,
-    file: `${JSON.stringify(result)}\n`,
-    code: codeOf(result),
-    score: scoreOf(lab.goals, verdicts),
-    refused,
-  });
-  if (run?.start.lab !== lab.id) return handed(whole, { reason: 'start', about: '' });
-  if (!rehearsed) return handed(whole, null);
-  const clock = timekeeper();
-  const rehearse = async (result: Result) => {
-    const outcome = await orRefused(() => confirm(result, [lab.id], stage, clock));
-    return handed(result, 'refused' in outcome ? outcome.refused : null);
-  };
-  const short = await rehearse(sealed({ ...whole, run: hurried(run) }));
-  return short.refused ? rehearse(whole) : short;
+  const current = await stage.lab(world);
+  if (!current) throw new Error('no lab is open');
+  const currentFiles = (await stage.labs.files?.(current.id)) ?? {};
+  const revisions = [{ lab: current, files: currentFiles }];
+  const original = run && (await originalLabFiles(momentOf(run)));
+  if (original && labRevision(original) !== labRevision(currentFiles))
+    revisions.push({ lab: (await stageWithLab(stage, current.id, original)).onlyLab, files: original });
+  const candidates: Candidate[] = [];
+  for (const { lab, files } of revisions) {
+    const verdicts = await lab.grade(world);
+    const result = sealed({
+      quorate: 'result',
+      format: 1,
+      release: RELEASE,
+      name: name.trim().normalize('NFC').slice(0, NAME_MAX),
+      date: new Date().toISOString(),
+      lab: labIdOf(lab.id),
+      labPrint: labPrint(files),
+      revision: labRevision(files),
+      ...recordOutcome(verdicts),
+      worldPrint: printOf(closed),
+      run,
+    });
+    candidates.push({ result, files, score: scoreOf(lab.goals, verdicts) });
+  }
+  const rank = ({ score: { passed, points, of } }: Candidate) => Number(passed) + points / (of || 1);
+  return candidates.sort((a, b) => rank(b) - rank(a));
 }
 
-/** Goes on with a result of the open lab that was made elsewhere, unless something was typed here. Throws RefusalError. */
+/** Prefers the compacted log, unless only the complete one replays exactly. */
+async function rehearse(whole: Candidate, stage: Stage, limit: ReplayObserver): Promise<HandedIn> {
+  const { result, files } = whole;
+  const short = { ...whole, result: sealed({ ...result, run: result.run && compacted(result.run) }) };
+  const attempt = (candidate: Candidate) =>
+    orRefused(() => verify(candidate.result, files, stage, { watchdog: limit }));
+  const first = await attempt(short);
+  const isVerified = !('refused' in first);
+  // Work from an earlier release cannot be expected to replay exactly.
+  if (isVerified && (first.isExact || result.run?.legs.some(({ release }) => release !== RELEASE)))
+    return handed(short, null);
+  const second = await attempt(whole);
+  if (!('refused' in second)) return handed(second.isExact || !isVerified ? whole : short, null);
+  return isVerified ? handed(short, null) : handed(whole, second.refused);
+}
+
+/** Continues a result of the open lab that was made elsewhere, unless something was typed here. Throws RefusalError. */
 export async function resume(engine: Engine, stage: Stage, code: string): Promise<void> {
-  const { run } = readAs(resultSchema, code);
+  const result = readAs(resultSchema, code);
   const here = await engine.act(() => runOf(engine.timeline.log.moment));
-  if (!run || run.start.lab !== engine.lab || !here || birthmarkOf(here) !== null) return;
-  const simulation = await play(run, stage, [timekeeper()]);
-  await engine.replace(simulation.closed(), 'shared run', { from: momentOf(run) });
+  const lab = engine.lab;
+  if (!result.run?.start.lab || lab === null || !here || runIdOf(here) !== null) return;
+  const isSameLab =
+    result.run.start.lab === lab || result.revision === labRevision((await stage.labs.files?.(lab)) ?? {});
+  if (!isSameLab) return;
+  const run = { ...result.run, start: { ...result.run.start, lab } };
+  const { closed, moment } = await reproduceRun(run, result.worldPrint, {
+    stage: stageWithOriginalStart(stage, momentOf(run)),
+    recorded: result,
+    observe: () => ({}),
+    watchdog: watchdog(),
+  });
+  await engine.replace(closed, 'shared run', { from: moment });
 }

@@ -1,27 +1,34 @@
 import * as z from 'zod/mini';
+import { RELEASE } from '../../kernel/release';
 import { bytesOf, filesOf, type LabFiles } from '../../lab/format/files';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
-import type { InputAction } from '../replay/input-log';
-import type { Stage } from '../replay/replay';
-import { auditPatches } from './audit';
+import type { ReplayDifference } from '../protocol';
+import { type InputAction, releaseOf } from '../replay/input-log';
+import { labIdOf, stageWithOriginalStart } from '../replay/lab-stage';
+import { recordOutcome } from '../replay/outcome';
+import type { ReplayObserver } from '../replay/player';
+import { differenceOf } from '../replay/reproduce';
+import type { Stage } from '../replay/stage';
 import { codeOf, readAs } from './code';
-import { play, type Spectator, timekeeper } from './play';
 import { RefusalError } from './refusal';
-import { labIdOf, printOf } from './result';
-import { runOf, runSchema } from './run';
+import { reproduceRun, watchdog } from './reproduce-run';
+import { outcomeSchema, printOf } from './result';
+import { momentOf, releaseSchema, runOf, runSchema } from './run';
 import { type Step, Transcript } from './transcript';
 
 const lectureSchema = z.object({
   quorate: z.literal('lecture'),
   format: z.literal(1),
-  /** Of a lab that isn't the course's. */
+  release: z.optional(releaseSchema),
+  /** The files of an imported lab. */
   files: z.optional(z.record(z.string(), z.string())),
+  outcome: z.optional(outcomeSchema),
   worldPrint: z.string(),
   run: runSchema,
 });
 
-/** A step of a lecturer's run, with what its terminal got. */
+/** A step of a lecturer's run, with its terminal's output. */
 export interface Scene extends Step {
   readonly columns: number;
   readonly rows: number;
@@ -33,9 +40,10 @@ export interface Lecture {
   readonly scenes: readonly Scene[];
   /** The start, then what each scene had led to when the next one began. */
   readonly worlds: readonly World[];
+  readonly difference?: ReplayDifference;
 }
 
-/** The run up to now as a code for others to follow. Throws RefusalError. */
+/** The run so far as a code for others to follow. Throws RefusalError. */
 export async function recordLecture(engine: Engine, stage: Stage): Promise<string> {
   const { run, world } = await engine.act(() => ({
     run: runOf(engine.timeline.log.moment),
@@ -43,29 +51,44 @@ export async function recordLecture(engine: Engine, stage: Stage): Promise<strin
   }));
   if (!run) throw new RefusalError('start');
   const { lab } = run.start;
-  const files = lab !== null && lab !== labIdOf(lab) ? await stage.labs.files?.(lab) : undefined;
-  return codeOf({ quorate: 'lecture', format: 1, files, worldPrint: printOf(world), run } satisfies z.infer<
-    typeof lectureSchema
-  >);
+  const verdicts = await (await stage.lab(world))?.grade(world);
+  const lecture: z.infer<typeof lectureSchema> = {
+    quorate: 'lecture',
+    format: 1,
+    release: RELEASE,
+    files: lab !== null && lab !== labIdOf(lab) ? await stage.labs.files?.(lab) : undefined,
+    outcome: verdicts && recordOutcome(verdicts),
+    worldPrint: printOf(world),
+    run,
+  };
+  return codeOf(lecture);
 }
 
-/** Plays a lecturer's run beside the student's own. Throws RefusalError. */
+/** Replays a lecturer's run, leaving the student's own world alone. Throws RefusalError. */
 export async function readLecture(
   code: string,
   stage: Stage,
   addLab: (files: LabFiles) => Promise<void>,
 ): Promise<Lecture> {
-  const { files, worldPrint, run } = readAs(lectureSchema, code);
-  auditPatches(run);
+  const lecture = readAs(lectureSchema, code);
+  const { files, worldPrint, outcome, run } = lecture;
   if (files) await addLab(filesOf(Object.entries(files).map(([path, content]) => [path, bytesOf(content)])));
-  const start = await stage.start(run.start);
-  const camera = new Camera(start);
-  const end = (await play(run, { ...stage, start: async () => start }, [camera, timekeeper()])).closed();
-  if (printOf(end) !== worldPrint) throw new RefusalError('world');
-  return { lab: run.start.lab, scenes: camera.scenes, worlds: [...camera.worlds, end] };
+  const made = await reproduceRun(run, worldPrint, {
+    stage: stageWithOriginalStart(stage, momentOf(run)),
+    recorded: outcome,
+    observe: (start) => new SceneRecorder(start),
+    watchdog: watchdog(),
+  });
+  const { scenes, worlds } = made.observer;
+  return {
+    lab: run.start.lab,
+    scenes,
+    worlds: [...worlds, made.closed],
+    ...differenceOf(made, releaseOf(lecture), outcome),
+  };
 }
 
-/** Characters that are kept of a command's output: its end. */
+/** Characters that are kept from the end of a command's output. */
 const OUTPUT_MAX = 32_000;
 
 interface Screen {
@@ -75,12 +98,12 @@ interface Screen {
 }
 
 /** Cuts a replay into scenes. */
-class Camera implements Spectator {
+class SceneRecorder implements ReplayObserver {
   readonly scenes: Scene[] = [];
   readonly worlds: World[] = [];
   readonly #transcript: Transcript;
   readonly #screens = new Map<number, Screen>();
-  /** The one that was written to last: a shell ends the line before it runs it. */
+  /** The screen written to last. A shell echoes the Enter before it runs a line, so this is the command's screen. */
   #active: Screen = { columns: 80, rows: 24 };
   #before: World;
 
@@ -95,21 +118,21 @@ class Camera implements Spectator {
     });
   }
 
-  see(world: World): void {
-    this.#transcript.see(world);
+  onWorld(world: World): void {
+    this.#transcript.onWorld(world);
     this.#before = world;
   }
 
-  hear(deed: InputAction, world: World): void {
-    this.see(world);
-    this.#transcript.hear(deed, world);
-    if (deed.kind !== 'open' && deed.kind !== 'size') return;
-    const scene = deed.kind === 'size' ? this.#screens.get(deed.terminal)?.scene : undefined;
-    this.#screens.set(deed.terminal, { columns: deed.columns, rows: deed.rows, scene });
+  onAction(action: InputAction, world: World): void {
+    this.onWorld(world);
+    this.#transcript.onAction(action, world);
+    if (action.kind !== 'open' && action.kind !== 'size') return;
+    const scene = action.kind === 'size' ? this.#screens.get(action.terminal)?.scene : undefined;
+    this.#screens.set(action.terminal, { columns: action.columns, rows: action.rows, scene });
   }
 
-  read(terminal: number, data: string, world: World): void {
-    this.#transcript.see(world);
+  onOutput(terminal: number, data: string, world: World): void {
+    this.#transcript.onWorld(world);
     this.#active = this.#screens.get(terminal) ?? this.#active;
     const { scene } = this.#active;
     if (!scene) return;

@@ -6,14 +6,14 @@ export type RefusalReason =
   | 'start'
   | 'patch'
   | 'log'
-  | 'unwitnessed'
   | 'verdicts'
-  | 'world'
   | 'edited'
+  /** Made with another release and not reproduced by this one. This is no accusation; `about` is that release. */
+  | 'unverified'
   | 'time'
   | 'crash';
 
-/** Why a result doesn't count. Pages have the words for each reason; `about` names goals, a lab or a place. */
+/** Why a result earns no points. The pages translate `reason`; `about` names goals, a lab or a place. */
 export interface Refusal {
   readonly reason: RefusalReason;
   readonly about: string;
@@ -30,7 +30,7 @@ export class RefusalError extends Error {
   }
 }
 
-/** Gives a refusal as data, which can be posted. */
+/** Turns a RefusalError into data that a worker can post. */
 export async function orRefused<R>(attempt: () => Promise<R>): Promise<R | { refused: Refusal }> {
   try {
     return await attempt();

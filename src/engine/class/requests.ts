@@ -3,7 +3,7 @@ import type { World } from '../../world/world';
 import type { Engine } from '../engine';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { SimulationFactory } from '../ports';
-import { stageOf } from '../replay/shared-run';
+import { stageOf } from '../replay/stage';
 import { handIn, resume } from './hand-in';
 import { type Lecture, readLecture, recordLecture } from './lecture';
 import { orRefused } from './refusal';
@@ -31,21 +31,21 @@ function answersOf(importedLabs: ImportedLabs, factory: SimulationFactory) {
         });
         followed.set(engine, lecture);
         if (lecture.lab !== null) await engine.openLab(lecture.lab);
-        return { scenes: lecture.scenes };
+        return { scenes: lecture.scenes, difference: lecture.difference };
       }),
-    /** Has the picture show the lecturer's cluster; the student's own goes on behind it. */
+    /** Shows the lecturer's cluster in the picture. The student's own keeps running. */
     async show(scenes: number) {
       const world = worldAfter(scenes);
       await engine.look('present', null);
       engine.labSession.show({ world, view: { trial: '', elapsed: world.now - worldAfter(0).now, over: true } });
       engine.wake();
     },
-    /** Without the way there: the lecturer's work is nobody's result. */
+    /** Takes the world without its log, so the lecturer's work cannot be handed in. */
     takeOver: (scenes: number) => engine.replace(factory.without(worldAfter(scenes)), 'shared run'),
   };
 }
 
-/** What the page may ask by the one request `class`: the first prompt waits for none of their names. */
+/** The requests behind the protocol's single `class` request. This module is loaded on demand. */
 export type ClassRequests = ReturnType<typeof answersOf>;
 
 export function answerClass(

@@ -1,43 +1,41 @@
 import * as z from 'zod/mini';
-import type { Verdict } from '../ports';
+import { canonical } from '../../lab/format/revision';
 import { fingerprint } from '../replay/fingerprint';
-import { runSchema } from './run';
+import { releaseSchema, runSchema } from './run';
 
 export const NAME_MAX = 255;
 const short = z.string().check(z.maxLength(NAME_MAX));
 
-/** What a student hands in. Nothing in it is believed: the run is its signature. */
+/** The goals as the user saw them. */
+export const outcomeSchema = z.object({
+  verdicts: z.record(z.string(), z.enum(['met', 'unmet', 'unsettled'])),
+  credits: z.optional(z.record(z.string(), z.number().check(z.minimum(0), z.maximum(1)))),
+});
+
+/** What a student hands in. Nothing in it is trusted: points come from replaying `run`. Optional fields were added in 0.2.0. */
 export const resultSchema = z.object({
   quorate: z.literal('result'),
   format: z.literal(1),
+  release: z.optional(releaseSchema),
   name: short,
   /** By the student's clock. */
   date: short,
   lab: short,
+  /** Fingerprint of the lab's whole folder. */
   labPrint: short,
-  verdicts: z.record(z.string(), z.enum(['met', 'unmet', 'unsettled'])),
+  /** The revision of the lab that the verdicts refer to. */
+  revision: z.optional(short),
+  ...outcomeSchema.shape,
   worldPrint: short,
-  /** Of all the rest: shows an edit, though not one by somebody who computes it anew. */
+  /** Checksum of everything else. It shows a careless edit, but anybody can compute it again. */
   seal: short,
-  /** Null: the work began in a world from a file. */
+  /** Null if the work began in a world from a file. */
   run: z.nullable(runSchema),
 });
 
 export type Result = z.infer<typeof resultSchema>;
 
+/** Independent of the order of fields, which may change when a world is saved and read again. */
+export const printOf = (data: unknown): string => fingerprint(canonical(data));
+
 export const sealed = (result: Omit<Result, 'seal'>): Result => ({ ...result, seal: printOf({ ...result, seal: '' }) });
-
-export const claimsOf = (verdicts: readonly Verdict[]): Result['verdicts'] =>
-  Object.fromEntries(verdicts.map(({ goal, verdict }) => [goal, verdict]));
-
-/** The name that its author gave a lab, without the fingerprint of one that was handed out. */
-export const labIdOf = (key: string): string => key.replace(/@.*/s, '');
-
-/** Whatever the order of fields: a world that was saved and read again may get them in another one. */
-export function printOf(data: unknown): string {
-  const sorted = (_key: string, value: unknown) =>
-    typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : value;
-  return fingerprint(JSON.stringify(data, sorted));
-}

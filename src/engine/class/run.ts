@@ -1,15 +1,16 @@
 import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
 import type { Entry, InputAction, Moment, Origin } from '../replay/input-log';
+import { startTimeOf } from '../replay/player';
 
-/** The way from a start to a moment, flat and short: a log as it travels, and as it may come from anybody. */
+/** The compact form of a log in results and lectures. It may come from anybody, so it has a schema. */
 
 const count = z.int().check(z.minimum(0));
 const terminal = z.int().check(z.minimum(0), z.maximum(10_000));
 const cells = z.int().check(z.minimum(1), z.maximum(2_000));
 const kind = z.literal;
 
-const deed = z.discriminatedUnion('kind', [
+const action = z.discriminatedUnion('kind', [
   z.object({ kind: kind('open'), terminal, machine: z.string(), columns: cells, rows: cells }),
   z.object({ kind: kind('close'), terminal }),
   z.object({ kind: kind('keys'), terminal, data: z.string() }),
@@ -28,8 +29,10 @@ const deed = z.discriminatedUnion('kind', [
   z.object({ kind: kind('language'), language: z.enum(['ko', 'en']) }),
 ]);
 
-/** Simulated ms since the line before; a deed, or more keys for the terminal that had the last; the turns, where they count. */
-const line = z.tuple([count, z.union([z.string(), deed]), z.optional(count)]);
+/** Simulated ms since the previous line; an action, or more keys for the terminal that had the last; the turns, if they matter. */
+const line = z.tuple([count, z.union([z.string(), action]), z.optional(count)]);
+
+const cue = z.readonly(z.tuple([terminal, z.nullable(z.string()), count]));
 
 const patch = z.object({
   op: z.enum(['add', 'replace', 'remove']),
@@ -37,10 +40,15 @@ const patch = z.object({
   value: z.optional(z.unknown()),
 });
 
-/** From one jump (undo, fork, reload) to the next. */
+export const releaseSchema = z.string().check(z.regex(/^[\w.+-]{1,40}$/));
+
+/** One branch: from one jump (undo, fork, reload) to the next. */
 const leg = z.object({
+  release: z.optional(releaseSchema),
   patches: z.optional(z.array(patch)),
   log: z.array(line),
+  /** By the index of their line; the index after the last line is the leg's end. Kept apart so that 0.1.0 can read the lines. */
+  cues: z.optional(z.record(z.string(), z.readonly(z.array(cue)))),
   time: count,
   steps: z.optional(count),
 });
@@ -55,10 +63,10 @@ export const runSchema = z.object({
 export type Run = z.infer<typeof runSchema>;
 type Leg = z.infer<typeof leg>;
 
-/** Null where the way begins in a world from a file. */
-export function runOf({ branch: { origin, entries }, entries: done, time, steps }: Moment): Run | null {
+/** Null if the log begins in a world from a file. */
+export function runOf({ branch: { origin, entries, release }, entries: done, time, steps, cues }: Moment): Run | null {
   if ('world' in origin) return null;
-  const last: Leg = { log: linesOf(entries.slice(0, done)), time, steps };
+  const last: Leg = { release, ...encoded(entries.slice(0, done), cues), time, steps };
   if ('start' in origin) return { start: origin.start, legs: [last] };
   const before = runOf(origin.from);
   return before && { ...before, legs: [...before.legs, { patches: origin.patches as Leg['patches'], ...last }] };
@@ -66,60 +74,72 @@ export function runOf({ branch: { origin, entries }, entries: done, time, steps 
 
 export function momentOf({ start, legs }: Run): Moment {
   let from: Moment | undefined;
-  for (const { patches, log, time, steps } of legs) {
+  for (const leg of legs) {
+    const { release, patches, log, cues, time, steps } = leg;
     const origin: Origin = from ? { from, patches } : { start };
-    from = { branch: { origin, entries: entriesOf(log) }, entries: log.length, time, steps };
+    const branch = { origin, entries: entriesOf(leg), release };
+    from = { branch, entries: log.length, time, steps, cues: cues?.[log.length] };
   }
   return from as Moment;
 }
 
-function linesOf(entries: readonly Entry[]): Leg['log'] {
+function encoded(entries: readonly Entry[], cuesAtEnd: Entry['cues']): Pick<Leg, 'log' | 'cues'> {
   let [now, typedIn] = [0, 0];
-  return entries.map(({ time, steps, deed }) => {
+  const log: Leg['log'] = entries.map(({ time, steps, deed }) => {
     const [wait, short] = [time - now, deed.kind === 'keys' && deed.terminal === typedIn ? deed.data : deed];
     now = time;
     if (deed.kind === 'keys') typedIn = deed.terminal;
     return steps === undefined ? [wait, short] : [wait, short, steps];
   });
+  const cues = [...entries.map(({ cues }) => cues), cuesAtEnd].flatMap((each, at) => (each ? [[at, each]] : []));
+  return { log, cues: cues.length > 0 ? Object.fromEntries(cues) : undefined };
 }
 
-export function entriesOf(log: Leg['log']): Entry[] {
+export function entriesOf({ log, cues }: Leg): Entry[] {
   let [time, terminal] = [0, 0];
-  return log.map(([wait, short, steps]) => {
+  return log.map(([wait, short, steps], at) => {
     const deed: InputAction = typeof short === 'string' ? { kind: 'keys', terminal, data: short } : short;
     time += wait;
     if (deed.kind === 'keys') terminal = deed.terminal;
-    return { time, steps, deed };
+    return { time, steps, cues: cues?.[at], deed };
   });
 }
 
 /**
- * The run with each row of letters typed at once: the times of single keys are most of a log. A program may have cared
- * for them, so only a replay tells whether it is the same run.
+ * The run with each sequence of letters typed at once, since the times of single keys make up most of a log. A program may
+ * depend on those times, so only a replay tells whether it is still the same run.
  */
-export function hurried(run: Run): Run {
+export function compacted(run: Run): Run {
   const letters = (entry?: Entry) =>
     entry?.deed.kind === 'keys' && entry.steps === undefined && !/[\x00-\x1f]/.test(entry.deed.data)
       ? entry.deed
       : null;
   const legs = run.legs.map((leg) => {
-    const entries = entriesOf(leg.log);
+    const entries = entriesOf(leg);
     const joined: Entry[] = [];
     for (const [at, entry] of entries.entries()) {
-      const [before, now] = [letters(joined.at(-1)), letters(entry)];
+      const last = joined.at(-1);
+      const [before, now] = [letters(last), letters(entry)];
       const countsTurns = (entries[at + 1] ?? leg).steps !== undefined;
-      if (!before || before.terminal !== now?.terminal || countsTurns) joined.push(entry);
-      else joined[joined.length - 1] = { time: entry.time, deed: { ...now, data: before.data + now.data } };
+      if (!before || before.terminal !== now?.terminal || countsTurns || entry.cues) joined.push(entry);
+      else joined[joined.length - 1] = { ...last, time: entry.time, deed: { ...now, data: before.data + now.data } };
     }
-    return { ...leg, log: linesOf(joined) };
+    return { ...leg, ...encoded(joined, leg.cues?.[entries.length]) };
   });
   return { ...run, legs };
 }
 
-/** The seed and the millisecond of the first Enter or answer, which no two people have in common; null before there was one. */
-export function birthmarkOf({ start, legs }: Run): string | null {
-  const first = legs
-    .flatMap(({ log }) => entriesOf(log))
-    .find(({ deed }) => deed.kind === 'answer' || (deed.kind === 'keys' && deed.data.includes('\r')));
-  return first ? `${start.seed}/${first.time}` : null;
+/** All entries of a run, with times counted from its start. */
+export function timelineOf({ legs }: Run): Entry[] {
+  const entries = legs.flatMap(entriesOf);
+  const start = startTimeOf({ entries }) ?? 0;
+  return entries.map((entry) => ({ ...entry, time: entry.time - start }));
+}
+
+/** The seed and the millisecond of the first Enter or answer. Copies of a run share it and other runs do not. */
+export function runIdOf(run: Run): string | null {
+  const first = timelineOf(run).find(
+    ({ deed }) => deed.kind === 'answer' || (deed.kind === 'keys' && deed.data.includes('\r')),
+  );
+  return first ? `${run.start.seed}/${first.time}` : null;
 }

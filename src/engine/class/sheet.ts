@@ -2,14 +2,14 @@ import type { Lab } from '../../lab/format/model';
 import { withPictures } from '../../lab/format/pictures';
 import { studentSeed } from '../../lab/format/variables';
 
-/** What is printed of a lab, with one student's values. */
+/** The content of a lab's printed sheet, with one student's values. */
 export function sheetOf(general: Lab, name: string) {
   const { title, text, files, goals, minutes, solutions, hints, values } = general.variant(studentSeed(name));
   return {
     name,
     title,
     minutes,
-    /** Its values are some student's, and the sheet has no name. */
+    /** The sheet has no name, so its values are only an example. */
     isExample: name === '' && values.size > 0,
     text: { ko: withPictures(text.ko, files), en: withPictures(text.en, files) },
     goals: goals.map(({ id, text, level, weight, hidden, question }) => ({

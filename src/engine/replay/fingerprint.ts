@@ -1,4 +1,4 @@
-/** 64 bits of a text: two that differ anywhere have different ones. */
+/** A fast 64-bit hash of a text. It detects accidental differences and is not cryptographic. */
 export function fingerprint(text: string): string {
   let a = 0x811c9dc5;
   let b = 0x9747b28c;

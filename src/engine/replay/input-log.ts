@@ -1,14 +1,16 @@
 import type { Patches } from 'mutative';
+import { RELEASE, UNVERSIONED_RELEASE } from '../../kernel/release';
 import type { Runtime } from '../../kernel/runtime';
 import type { Visit } from '../../programs/network/browser/page';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Language, SimulationPort, TerminalEvents, TerminalPort } from '../ports';
 import type { FaultRequest } from '../protocol';
+import { type Cue, TerminalMonitor } from './cues';
 
 /**
- * All that reaches a simulation from outside. With the world it began in, the present world follows from these to the
- * byte (replay.ts). Terminals are numbered in the order in which they were opened.
+ * Everything that reaches a simulation from outside. Within one release, the start world and these actions determine the
+ * present world exactly. Terminals are numbered in the order in which they were opened.
  */
 export type InputAction =
   | {
@@ -21,30 +23,34 @@ export type InputAction =
   | { readonly kind: 'close'; readonly terminal: number }
   | { readonly kind: 'keys'; readonly terminal: number; readonly data: string }
   | { readonly kind: 'size'; readonly terminal: number; readonly columns: number; readonly rows: number }
-  /** The screen couldn't keep up when so many characters had been written: programs wait from there on ... */
+  /** Flow control: output was paused after this many characters, because the screen could not keep up. */
   | { readonly kind: 'hold'; readonly terminal: number; readonly characters: number }
-  /** ... until here. */
+  /** Flow control: output was resumed. */
   | { readonly kind: 'release'; readonly terminal: number }
-  /** Of the browser panel; null stops what it is loading. */
+  /** A page load in the browser panel; null stops the current one. */
   | { readonly kind: 'visit'; readonly visit: Visit | null }
   | { readonly kind: 'fault'; readonly request: FaultRequest }
+  /** Latched goals that the engine saw met. This is a claim, not input: a replay checks it. */
   | { readonly kind: 'reached'; readonly lab: string; readonly goals: readonly string[] }
   | { readonly kind: 'answer'; readonly goal: string; readonly text: string }
-  /** Of the page: what the `lab` command answers in. */
+  /** The page's language, which the `lab` command answers in. It is the first action of every branch. */
   | { readonly kind: 'language'; readonly language: Language };
 
-/** Between two turns of a simulation. */
-interface Instant {
+/** A point between two turns of a simulation. */
+export interface Instant {
   readonly time: Millis;
-  /** Turns since the deed before; absent: all that belongs to this time has happened. */
+  /** Turns since the previous action. If omitted, everything due at `time` has happened. */
   readonly steps?: number;
+  /** Terminals whose activity has changed since the previous action. */
+  readonly cues?: readonly Cue[];
 }
 
 export interface Entry extends Instant {
+  /** Stored under this name in links and in the browser. */
   readonly deed: InputAction;
 }
 
-/** How to make a start world anew. */
+/** Identifies a start world, so that it can be built again. */
 export interface Start {
   readonly lab: string | null;
   readonly world: string;
@@ -54,37 +60,45 @@ export interface Start {
 /** The world that a branch begins in. */
 export type Origin =
   | { readonly start: Start }
-  /** From a file, or saved by a release that kept no log. */
+  /** Imported from a file, or saved without its log. */
   | { readonly world: World }
-  /**
-   * Where another branch was, without its terminals: as they left it, or, where somebody went back in time, as `patches`
-   * say.
-   */
+  /** A moment of another branch with its terminals closed. After an undo, `patches` restore the shell history. */
   | { readonly from: Moment; readonly patches?: Patches };
 
-/** What was done from one jump (undo, fork, reload) to the next. */
+/** The actions between two jumps (undo, fork, reload). */
 export interface Branch {
   origin: Origin;
   readonly entries: Entry[];
+  /** The release that the work was done in. Logs from before 0.2.0 have neither this nor cues. */
+  readonly release?: string;
 }
 
-/** A moment that can be reached again by a replay. */
+/** A point that a replay can reach again. */
 export interface Moment extends Instant {
   readonly branch: Branch;
-  /** How many deeds had been done. */
+  /** The number of the branch's entries that lie before it. */
   readonly entries: number;
 }
 
-/** Writes down what is done to a simulation. */
+/** The branches that lead to a moment, oldest first. */
+export function branchesOf({ branch }: Moment): [Branch, ...Branch[]] {
+  return 'from' in branch.origin ? [...branchesOf(branch.origin.from), branch] : [branch];
+}
+
+export const releaseOf = ({ release }: { readonly release?: string }): string => release ?? UNVERSIONED_RELEASE;
+
+/** Records the input of one simulation. */
 export class InputLog {
   readonly branch: Branch;
+  readonly monitor = new TerminalMonitor();
   readonly #simulation: SimulationPort;
   #terminals = 0;
-  #steps = 0;
+  #lastSteps = 0;
+  #lastTime = 0;
 
-  constructor(simulation: SimulationPort, origin: Origin) {
+  constructor(simulation: SimulationPort, origin: Origin, release = RELEASE) {
     this.#simulation = simulation;
-    this.branch = { origin, entries: [] };
+    this.branch = { origin, entries: [], release };
   }
 
   get #runtime(): Runtime {
@@ -93,22 +107,31 @@ export class InputLog {
 
   get #instant(): Instant {
     const { settled, world, steps } = this.#runtime;
-    return settled ? { time: world.now } : { time: world.now, steps: steps - this.#steps };
+    const cues = this.monitor.changes(this.#lastTime, world.now);
+    return { time: world.now, ...(!settled && { steps: steps - this.#lastSteps }), ...(cues.length > 0 && { cues }) };
   }
 
-  /** Now; asked between two turns. */
+  /** The present. Only valid between two turns. */
   get moment(): Moment {
     return { branch: this.branch, entries: this.branch.entries.length, ...this.#instant };
   }
 
-  /** Notes what is about to be done, between two turns. */
-  write(deed: InputAction): void {
-    this.branch.entries.push({ ...this.#instant, deed });
-    this.#steps = this.#runtime.steps;
+  /** Logs an action that is about to be performed. Only valid between two turns. */
+  write(action: InputAction): void {
+    const instant = this.#instant;
+    this.branch.entries.push({ ...instant, deed: action });
+    this.monitor.markLogged(instant.cues ?? []);
+    this.#lastSteps = this.#runtime.steps;
+    this.#lastTime = instant.time;
   }
 
-  /** Opens a terminal of which all is written down that comes from outside. */
-  openTerminal(machine: string, columns: number, rows: number, events: TerminalEvents): TerminalPort {
+  /** Opens a terminal whose input is logged. */
+  openTerminal(
+    machine: string,
+    columns: number,
+    rows: number,
+    events: TerminalEvents,
+  ): TerminalPort & { readonly number: number } {
     const terminal = this.#terminals++;
     this.write({ kind: 'open', terminal, machine, columns, rows });
     let characters = 0;
@@ -116,11 +139,14 @@ export class InputLog {
       ...events,
       output: (data) => {
         characters += data.length;
+        this.monitor.noteOutput(terminal, this.#runtime.world.now);
         events.output(data);
       },
     });
+    this.monitor.add(terminal, port);
     const write = this.write.bind(this);
     return {
+      number: terminal,
       machine,
       get state() {
         return port.state;
@@ -137,7 +163,7 @@ export class InputLog {
         port.resize(columns, rows);
       },
       pauseOutput: (paused) => {
-        // Programs are stopped while they write: the middle of a turn is named by what they had written.
+        // Output is paused in the middle of a turn, where only the character count identifies the point.
         if (paused)
           this.branch.entries.push({ time: this.#runtime.world.now, deed: { kind: 'hold', terminal, characters } });
         else write({ kind: 'release', terminal });

@@ -1,69 +1,99 @@
 import { gzipSync, strToU8 } from 'fflate';
+import { RELEASE } from '../../kernel/release';
+import type { World } from '../../world/world';
 import type { Engine } from '../engine';
-import type { LabSession } from '../labs/lab-session';
 import { unpackWorld } from '../persistence/world-file';
 import type { SimulationFactory } from '../ports';
-import type { SharedRun } from '../protocol';
+import type { OpenedRun, SharedRun } from '../protocol';
 import { TimelineBranch } from '../timeline/branch';
-import type { StartWorlds } from '../worlds/start-worlds';
 import { fingerprint } from './fingerprint';
-import type { Branch, Moment } from './input-log';
-import { replay, type Stage } from './replay';
+import { type Branch, type Moment, type Origin, releaseOf } from './input-log';
+import { labIdOf, stageWithOriginalStart } from './lab-stage';
+import { type RecordedOutcome, recordOutcome } from './outcome';
+import type { ReplayObserver } from './player';
+import { differenceOf, reproduce } from './reproduce';
+import { stageOf } from './stage';
 
-interface Letter {
+/** The content of a `#run=` link. */
+interface RunLink {
   readonly format: 1;
   readonly moment: Moment;
-  /** Of the world that it leads to. */
+  /** Fingerprint of the world that the run leads to. */
   readonly print: string;
+  /** These two are written since 0.2.0; the outcome only in a lab. */
+  readonly release?: string;
+  readonly outcome?: RecordedOutcome;
 }
 
-/** The way to the present world as text that fits into an address. */
-export function shareRun(engine: Engine): Promise<SharedRun> {
-  return engine.act(() => {
-    const print = fingerprint(JSON.stringify(engine.simulation.closed()));
-    const letter: Letter = { format: 1, moment: cut(engine.timeline.log.moment), print };
-    return { run: toText(gzipSync(strToU8(JSON.stringify(letter)), { level: 9 })), print };
-  });
+const printOf = (world: World) => fingerprint(JSON.stringify(world));
+
+/** The run that led to the present world, as text that fits into an address. */
+export async function shareRun(engine: Engine): Promise<SharedRun> {
+  const { world, print, moment } = await engine.act(() => ({
+    world: engine.world,
+    print: printOf(engine.simulation.closed()),
+    moment: truncated(engine.timeline.log.moment),
+  }));
+  const verdicts = await engine.labSession.lab?.grade(world);
+  const link: RunLink = { format: 1, moment, print, release: RELEASE, outcome: verdicts && recordOutcome(verdicts) };
+  return { run: toText(gzipSync(strToU8(JSON.stringify(link)), { level: 9 })), print };
 }
 
-/** Plays a run again and puts its world in place; a run that ends in another world changes nothing. */
-export async function openRun(
-  engine: Engine,
-  run: string,
-  factory: SimulationFactory,
-): Promise<{ error: string | null; print: string }> {
+/** Replays a run and makes its world the present one. A run that cannot be replayed changes nothing. */
+export async function openRun(engine: Engine, run: string, factory: SimulationFactory): Promise<OpenedRun> {
   try {
-    const { moment, print } = await read(run);
-    const branch = new TimelineBranch();
-    const simulation = await replay(moment, {
-      ...stageOf(engine, factory),
-      follow: ({ runtime }) => branch.continueWith(runtime),
+    const link = await read(run);
+    const moment = inKnownLab(link.moment, engine);
+    const made = await reproduce(moment, {
+      stage: stageWithOriginalStart(stageOf(engine, factory), moment),
+      recorded: link.outcome,
+      isRecordedWorld: (world) => printOf(world) === link.print,
+      observe: timelineObserver,
     });
-    const world = simulation.closed();
-    if (fingerprint(JSON.stringify(world)) !== print)
-      throw new Error('this release of Quorate plays the run differently');
-    await engine.replace(world, 'shared run', { from: moment }, branch);
-    return { error: null, print };
+    await engine.replace(made.closed, 'shared run', { from: made.moment }, made.observer.branch);
+    return { error: null, print: printOf(made.closed), ...differenceOf(made, releaseOf(link), link.outcome) };
   } catch (error) {
     return { error: error instanceof Error ? error.message : String(error), print: '' };
   }
 }
 
-/** Without what was done after it. */
-function cut(moment: Moment): Moment {
+function timelineObserver(): ReplayObserver & { readonly branch: TimelineBranch } {
+  const branch = new TimelineBranch();
+  return { branch, onSimulation: ({ runtime }) => branch.continueWith(runtime) };
+}
+
+/** The same run in a lab that this engine has. An imported lab gets a new key with every edit, even of its text. */
+function inKnownLab(moment: Moment, engine: Engine): Moment {
+  const known = (key: string) => {
+    const keys = engine.labSession.catalogue.labs.map(({ id }) => id).filter((id) => labIdOf(id) === labIdOf(key));
+    const found = [key, engine.lab].find((id) => id !== null && keys.includes(id)) ?? keys.at(-1);
+    if (!found) throw new Error(`the lab ${labIdOf(key)} has to be opened first`);
+    return found;
+  };
+  const moved = (origin: Origin): Origin => {
+    if ('from' in origin) return { ...origin, from: inKnownLab(origin.from, engine) };
+    if ('world' in origin || origin.start.lab === null) return origin;
+    return { start: { ...origin.start, lab: known(origin.start.lab) } };
+  };
+  return { ...moment, branch: { ...moment.branch, origin: moved(moment.branch.origin) } };
+}
+
+/** A moment without the entries that came after it. */
+function truncated(moment: Moment): Moment {
   const { branch, entries } = moment;
   const { origin } = branch;
   const short: Branch = {
-    origin: 'from' in origin ? { ...origin, from: cut(origin.from) } : origin,
+    ...branch,
+    origin: 'from' in origin ? { ...origin, from: truncated(origin.from) } : origin,
     entries: branch.entries.slice(0, entries),
   };
   return { ...moment, branch: short };
 }
 
-async function read(run: string): Promise<Letter> {
-  const letter = JSON.parse(await unpackWorld(toBytes(run))) as Letter;
-  if (letter.format !== 1) throw new Error('it comes from another release of Quorate');
-  return letter;
+async function read(run: string): Promise<RunLink> {
+  const link = JSON.parse(await unpackWorld(toBytes(run))) as RunLink;
+  if (link.format !== 1) throw new Error('it needs a newer release of Quorate');
+  return link;
 }
 
 function toText(bytes: Uint8Array): string {
@@ -74,18 +104,4 @@ function toText(bytes: Uint8Array): string {
 
 function toBytes(text: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) => character.charCodeAt(0));
-}
-
-/** An engine's own worlds and labs, for a replay beside its present. */
-export function stageOf(
-  { startWorlds, labSession }: { startWorlds: StartWorlds; labSession: Pick<LabSession, 'catalogue' | 'load'> },
-  factory: SimulationFactory,
-): Stage {
-  return {
-    factory,
-    labs: labSession.catalogue,
-    start: (start) => startWorlds.make(start),
-    lab: async ({ lab }) =>
-      lab && labSession.catalogue.labs.some(({ id }) => id === lab.id) ? labSession.load(lab.id) : null,
-  };
 }

@@ -11,11 +11,11 @@ import { type Printout, Sheets } from './Sheets';
 import { showFailure, useClass } from './state';
 import { refusalText } from './student/refusal-messages';
 
-/** The instructor's page: what comes in and goes out on the left, where the class stands on the right. */
+/** The instructor's page: inputs and handouts on the left, the class's results on the right. */
 export function ClassPage() {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
-  const { lab, papers, problems, failure, opening } = useClass();
+  const { lab, submissions, problems, failure, opening } = useClass();
   const [printout, setPrintout] = useState<Printout | null>(null);
   return (
     <>
@@ -70,14 +70,14 @@ export function ClassPage() {
             <div className="class-lab">
               <h2>{lab.title[language]}</h2>
               <span>
-                {words.print} <code>{lab.print}</code>
+                {words.revision} <code>{lab.revision}</code>
               </span>
             </div>
           )}
-          {lab && papers.length > 0 ? (
+          {lab && submissions.length > 0 ? (
             <Overview lab={lab} />
           ) : (
-            <p className="class-empty">{papers.length > 0 ? words.needsLab(papers.length) : words.empty}</p>
+            <p className="class-empty">{submissions.length > 0 ? words.needsLab(submissions.length) : words.empty}</p>
           )}
         </main>
       </div>

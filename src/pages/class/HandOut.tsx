@@ -2,12 +2,12 @@ import { useState } from 'react';
 import { lmsPackage, STANDARDS, type Standard } from '../../lab/format/lms-package';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
-import { errand } from './checkers';
+import { askOnce } from './checkers';
 import { classMessages } from './messages';
 import type { Printout } from './Sheets';
 import { type ClassLab, showFailure } from './state';
 
-/** The lab for an LMS, and on paper. */
+/** Exports the lab as an LMS package or as printed sheets. */
 export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Printout) => void }) {
   const words = useMessages(classMessages);
   const [names, setNames] = useState('');
@@ -29,7 +29,7 @@ export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Print
   };
   const show = (withKey: boolean) => {
     const listed = [...new Set(names.split('\n').map((name) => name.trim()))].filter(Boolean);
-    errand('sheets', lab.files, listed.length > 0 ? listed : ['']).then(
+    askOnce('sheets', lab.files, listed.length > 0 ? listed : ['']).then(
       (sheets) => print({ sheets, withKey }),
       showFailure,
     );

@@ -5,8 +5,8 @@ import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
 import { labAt } from './lab-address';
 import { classMessages } from './messages';
-import { papersInFile, papersInText } from './papers';
-import { addPapers, allow, openLab, showFailure, useClass } from './state';
+import { addSubmissions, openLab, setRegrade, setTimeLimit, showFailure, useClass } from './state';
+import { submissionsInFile, submissionsInText } from './submissions';
 import './student/class.css';
 
 const LIMITS_SECONDS = [10, 60, 300, 1800];
@@ -52,7 +52,7 @@ export function LabChoice() {
 export function ResultChoice() {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
-  const { seconds } = useClass();
+  const { seconds, regrade } = useClass();
   const take = (files: File[]) =>
     void takeFiles(files.map((file) => [file.webkitRelativePath || file.name, file])).catch(showFailure);
   return (
@@ -62,7 +62,10 @@ export function ResultChoice() {
         <FileButton name="results" label={words.files} take={take} />
         <FileButton name="results-folder" label={words.folder} take={take} folder />
       </div>
-      <form className="class-codes" action={(form) => addPapers(papersInText(words.pasted, String(form.get('codes'))))}>
+      <form
+        className="class-codes"
+        action={(form) => addSubmissions(submissionsInText(words.pasted, String(form.get('codes'))))}
+      >
         <label>
           {words.codes}
           <textarea name="codes" required rows={2} placeholder="QR1.…" />
@@ -73,7 +76,7 @@ export function ResultChoice() {
       </form>
       <label>
         {words.limit}
-        <select value={seconds} onChange={({ target }) => allow(Number(target.value))}>
+        <select value={seconds} onChange={({ target }) => setTimeLimit(Number(target.value))}>
           {LIMITS_SECONDS.map((limit) => (
             <option key={limit} value={limit}>
               {durationText(limit * 1000, language)}
@@ -81,15 +84,19 @@ export function ResultChoice() {
           ))}
         </select>
       </label>
+      <label className="class-option">
+        <input type="checkbox" name="regrade" checked={regrade} onChange={({ target }) => setRegrade(target.checked)} />
+        {words.regrade}
+      </label>
     </>
   );
 }
 
 async function takeFiles(files: readonly (readonly [path: string, file: File])[]): Promise<void> {
-  for (const [path, file] of files) addPapers(await papersInFile(path, file));
+  for (const [path, file] of files) addSubmissions(await submissionsInFile(path, file));
 }
 
-/** Always results: the lab that grades them must not come out of a student's folder. */
+/** Dropped files are always results: the lab that grades them must never come from a student's folder. */
 export const takeDropped = async (dropped: DataTransfer): Promise<void> =>
   takeFiles(await listDroppedFiles([...dropped.items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile())));
 

@@ -4,50 +4,50 @@ import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
-import { csvOf, hurdlesOf, rollOf } from './roll';
+import { csvOf, goalSummaryOf, rosterOf } from './roster';
 import { StandingMark, StudentRow } from './StudentRow';
-import { type ClassLab, isChecked, setPapers, stop, useClass } from './state';
+import { type ClassLab, isChecked, setSubmissions, stop, useClass } from './state';
 
-/** Which goal holds people up, and who stands where. */
+/** The class's totals, a summary for each goal, and the table of results. */
 export function Overview({ lab }: { lab: ClassLab }) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
-  const { papers, stopped } = useClass();
-  const roll = useMemo(() => rollOf(papers), [papers]);
-  const checked = papers.filter(isChecked).length;
+  const { submissions, stopped } = useClass();
+  const roster = useMemo(() => rosterOf(submissions), [submissions]);
+  const checked = submissions.filter(isChecked).length;
   const { columns } = words;
   return (
     <>
       <div className="class-summary">
         <p role="status">
-          {(['passed', 'open', 'refused'] as const).map((standing) => (
+          {(['passed', 'open', 'unverified', 'refused'] as const).map((standing) => (
             <span key={standing}>
               <StandingMark standing={standing} />{' '}
-              <b>{roll.filter((row) => row.standing === standing && !row.superseded).length}</b>
+              <b>{roster.filter((row) => row.standing === standing && !row.superseded).length}</b>
             </span>
           ))}
         </p>
-        {checked < papers.length && (
+        {checked < submissions.length && (
           <>
-            <progress aria-label={words.checking} value={checked} max={papers.length} />
-            <button type="button" className="button" onClick={stopped ? () => setPapers(papers) : stop}>
+            <progress aria-label={words.checking} value={checked} max={submissions.length} />
+            <button type="button" className="button" onClick={stopped ? () => setSubmissions(submissions) : stop}>
               {stopped ? words.goOn : words.stop}
             </button>
           </>
         )}
-        <button type="button" className="button" onClick={() => setPapers([])}>
+        <button type="button" className="button" onClick={() => setSubmissions([])}>
           {words.clear}
         </button>
         <button
           type="button"
           className="button primary"
-          onClick={() => download(`${lab.id}.csv`, csvOf(lab.goals, roll, language), 'text/csv')}
+          onClick={() => download(`${lab.id}.csv`, csvOf(lab.goals, roster, language), 'text/csv')}
         >
           {words.csv}
         </button>
       </div>
       <ol className="class-card hurdles" aria-label={words.goals}>
-        {hurdlesOf(lab.goals, roll).map(({ goal, met, of, held, reason }, at) => (
+        {goalSummaryOf(lab.goals, roster).map(({ goal, met, of, held, reason }, at) => (
           <li key={goal.id} data-goal={goal.id}>
             <b>{at + 1}</b>
             <div>
@@ -81,8 +81,8 @@ export function Overview({ lab }: { lab: ClassLab }) {
             </tr>
           </thead>
           <tbody>
-            {roll.map((row) => (
-              <StudentRow key={`${row.number} ${row.paper.source}`} row={row} goals={lab.goals} />
+            {roster.map((row) => (
+              <StudentRow key={`${row.number} ${row.submission.source}`} row={row} goals={lab.goals} />
             ))}
           </tbody>
         </table>

@@ -1,16 +1,18 @@
 import { useState } from 'react';
-import type { Confirmed } from '../../engine/class/check';
+import type { VerifiedResult } from '../../engine/class/check';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
-import { notesOf, type Row, type Standing, verdictOf } from './roll';
-import { type ClassLab, setPapers, useClass } from './state';
+import { notesOf, type Row, type Standing, verdictOf } from './roster';
+import { type ClassLab, setSubmissions, useClass } from './state';
+import type { Recorded } from './submissions';
 
 const STANDINGS = {
   passed: ['✓', 'is-good'],
   open: ['○', 'is-warn'],
+  unverified: ['?', 'is-warn'],
   refused: ['✗', 'is-bad'],
   waiting: ['', ''],
 } as const;
@@ -25,14 +27,14 @@ export function StandingMark({ standing }: { standing: Standing }) {
   );
 }
 
-/** One result; its name opens what the replay has shown. */
+/** One result. Clicking its name shows the details of the replay. */
 export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] }) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
-  const { busy, papers, stopped } = useClass();
+  const { busy, submissions, stopped } = useClass();
   const [open, setOpen] = useState(false);
-  const { paper, name, standing } = row;
-  const { confirmed, source, label } = paper;
+  const { submission, name, standing } = row;
+  const { verified, recorded, source, label } = submission;
   return (
     <>
       <tr data-source={source} data-standing={standing}>
@@ -43,13 +45,14 @@ export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] 
         </th>
         <td>
           <span className="status-wait">
-            {busy.has(paper) && <span className="spinner" />}
+            {busy.has(submission) && <span className="spinner" />}
             <StandingMark standing={standing} />
           </span>
         </td>
-        <td>{confirmed && `${confirmed.score.points} / ${confirmed.score.of}`}</td>
+        <td>{verified && `${verified.score.points} / ${verified.score.of}`}</td>
         {goals.map(({ id }) => {
           const judged = verdictOf(row, id);
+          const claimed = recorded && Object.hasOwn(recorded.verdicts, id) ? recorded.verdicts[id] : undefined;
           return (
             <td key={id} className="roll-goal" data-verdict={judged?.verdict} title={judged?.reason[language]}>
               {judged && (
@@ -57,13 +60,18 @@ export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] 
                   {VERDICTS[judged.verdict]}
                 </span>
               )}
+              {claimed && (
+                <span role="img" aria-label={words.unverifiedVerdict(words.verdicts[claimed])}>
+                  ({VERDICTS[claimed]})
+                </span>
+              )}
             </td>
           );
         })}
-        <td className={confirmed?.exam?.passed ? 'is-good' : 'is-bad'}>
-          {confirmed?.exam && words.exam(confirmed.exam.passed)}
+        <td className={verified?.exam?.passed ? 'is-good' : 'is-bad'}>
+          {verified?.exam && words.exam(verified.exam.passed)}
         </td>
-        <td className={`roll-notes ${row.twins.length > 0 || row.otherValues ? 'is-warn' : ''}`}>
+        <td className={`roll-notes ${row.copies.length > 0 || row.otherValues ? 'is-warn' : ''}`}>
           {notesOf(row, language)}
         </td>
       </tr>
@@ -73,14 +81,16 @@ export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] 
             <p>
               {words.columns.source}: {source}
               {label && ` · ${words.columns.date}: ${new Date(label.date).toLocaleString(language)}`}
+              {label && ` · Quorate ${label.release}`}
             </p>
-            {confirmed && <Replayed {...confirmed} />}
+            {verified && <Replayed {...verified} goals={goals} />}
+            {recorded && <AsRecorded {...recorded} />}
             <button
               type="button"
               className="button"
               onClick={() =>
-                setPapers(
-                  papers.filter((each) => each !== paper),
+                setSubmissions(
+                  submissions.filter((each) => each !== submission),
                   stopped,
                 )
               }
@@ -94,16 +104,15 @@ export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] 
   );
 }
 
-function Replayed({ verdicts, exam, steps }: Confirmed) {
-  const words = useMessages(classMessages);
+function Replayed({ verdicts, exam, steps, goals }: VerifiedResult & { goals: ClassLab['goals'] }) {
   const language = useSettings((settings) => settings.language);
   return (
     <>
       {verdicts.map(
-        ({ goal, verdict, reason }, at) =>
+        ({ goal, verdict, reason }) =>
           verdict !== 'met' && (
             <p key={goal}>
-              <b>{at + 1}</b> <GoalText text={reason[language]} />
+              <b>{goals.findIndex(({ id }) => id === goal) + 1 || goal}</b> <GoalText text={reason[language]} />
             </p>
           ),
       )}
@@ -115,13 +124,34 @@ function Replayed({ verdicts, exam, steps }: Confirmed) {
             </p>
           ),
       )}
-      <ol aria-label={words.steps}>
-        {[...steps.entries()].map(([at, { time, machine, text }]) => (
-          <li key={at}>
-            <time>{durationText(time, language)}</time> <b>{machine ?? words.fault}</b> <span>{text}</span>
-          </li>
-        ))}
-      </ol>
+      <Steps steps={steps} />
     </>
+  );
+}
+
+function AsRecorded({ verdicts, steps }: Recorded) {
+  const words = useMessages(classMessages);
+  const claims = Object.entries(verdicts).map(([goal, verdict]) => `${goal}: ${words.verdicts[verdict]}`);
+  return (
+    <>
+      <p>
+        <b>{words.columns.recorded}</b> {claims.join(' · ')}
+      </p>
+      <Steps steps={steps} />
+    </>
+  );
+}
+
+function Steps({ steps }: Pick<Recorded, 'steps'>) {
+  const words = useMessages(classMessages);
+  const language = useSettings((settings) => settings.language);
+  return (
+    <ol aria-label={words.steps}>
+      {[...steps.entries()].map(([at, { time, machine, text }]) => (
+        <li key={at}>
+          <time>{durationText(time, language)}</time> <b>{machine ?? words.fault}</b> <span>{text}</span>
+        </li>
+      ))}
+    </ol>
   );
 }

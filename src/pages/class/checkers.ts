@@ -2,7 +2,7 @@ import type { CheckerRequests } from '../../engine/class/checker';
 import { RefusalError } from '../../engine/class/refusal';
 import { startWorker } from '../shared/state/worker';
 
-/** A worker that does one thing at a time, and is replaced by a new one when it takes too long or fails. */
+/** A worker that handles one request at a time. It is replaced when it times out or fails. */
 export class Checker {
   #worker: Worker | null = null;
   #reject: (refusal: RefusalError) => void = () => {};
@@ -28,10 +28,12 @@ export class Checker {
   }
 }
 
-const ERRAND_SECONDS = 60;
+const ASK_ONCE_SECONDS = 60;
 
-/** One question, in a worker of its own. Rejects with RefusalError. */
-export function errand<Name extends keyof CheckerRequests>(name: Name, ...params: Parameters<CheckerRequests[Name]>) {
+/** Sends one request to a temporary worker. Rejects with RefusalError. */
+export function askOnce<Name extends keyof CheckerRequests>(name: Name, ...params: Parameters<CheckerRequests[Name]>) {
   const checker = new Checker();
-  return checker.ask(ERRAND_SECONDS, name, ...params).finally(() => checker.end()) as ReturnType<CheckerRequests[Name]>;
+  return checker.ask(ASK_ONCE_SECONDS, name, ...params).finally(() => checker.end()) as ReturnType<
+    CheckerRequests[Name]
+  >;
 }

@@ -2,7 +2,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { applySettings } from '../shared/state/settings';
 import { ClassPage } from './ClassPage';
-import { errand } from './checkers';
+import { askOnce } from './checkers';
 import { labAt } from './lab-address';
 import { openLab, showFailure, useClass } from './state';
 import '../shared/styles/fonts.css';
@@ -13,7 +13,7 @@ import './page.css';
 
 applySettings();
 void import('../shared/styles/interface-font');
-errand('labs').then((course) => useClass.setState({ course }), showFailure);
+askOnce('labs').then((course) => useClass.setState({ course }), showFailure);
 
 function followAddress(): void {
   if (location.hash.length > 1) void openLab(() => labAt(location.href));

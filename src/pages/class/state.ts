@@ -4,8 +4,8 @@ import { orRefused, type Refusal, RefusalError } from '../../engine/class/refusa
 import type { LabSummary } from '../../engine/ports';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError, type Problem } from '../../lab/format/problem';
-import { Checker, errand } from './checkers';
-import type { Paper } from './papers';
+import { askOnce, Checker } from './checkers';
+import type { Submission } from './submissions';
 
 export type ClassLab = NonNullable<Awaited<ReturnType<CheckerRequests['open']>>['lab']>;
 
@@ -13,15 +13,17 @@ interface ClassState {
   readonly course: readonly LabSummary[];
   readonly lab: ClassLab | null;
   readonly opening: boolean;
-  /** Of the lab that couldn't be opened. */
+  /** Why the last lab could not be opened. */
   readonly problems: readonly Problem[];
   readonly failure: Refusal | null;
-  readonly papers: readonly Paper[];
-  /** Papers in work, and who has them. */
-  readonly busy: ReadonlyMap<Paper, Checker>;
+  readonly submissions: readonly Submission[];
+  /** The submissions being checked, and their workers. */
+  readonly busy: ReadonlyMap<Submission, Checker>;
   readonly stopped: boolean;
-  /** For each paper. */
+  /** Time limit for each submission. */
   readonly seconds: number;
+  /** Results made for another revision of the lab are graded by the open one. */
+  readonly regrade: boolean;
 }
 
 export const useClass = create<ClassState>()(() => ({
@@ -30,15 +32,16 @@ export const useClass = create<ClassState>()(() => ({
   opening: false,
   problems: [],
   failure: null,
-  papers: [],
+  submissions: [],
   busy: new Map(),
   stopped: false,
   seconds: 60,
+  regrade: false,
 }));
 
 const { getState: get, setState: set } = useClass;
 
-/** Each holds worlds of its own. */
+/** Limited because each worker keeps its own worlds in memory. */
 const WORKERS_MAX = 4;
 const idle = Array.from({ length: Math.min(WORKERS_MAX, navigator.hardwareConcurrency || 1) }, () => new Checker());
 
@@ -47,63 +50,73 @@ export function showFailure(error: Error): void {
   else set({ failure: error instanceof RefusalError ? error.refused : { reason: 'crash', about: error.message } });
 }
 
-export const isChecked = ({ confirmed, refused }: Paper): boolean => Boolean(confirmed ?? refused);
-const unchecked = ({ source, text, label }: Paper): Paper => ({ source, text, label });
+export const isChecked = ({ verified, refused }: Submission): boolean => Boolean(verified ?? refused);
+const unchecked = ({ source, text, label }: Submission): Submission => ({ source, text, label });
 
 let openings = 0;
 
-/** Another lab: all papers are checked anew. One that can't be read changes nothing. */
+/** Opens a lab and checks all submissions again. A lab that cannot be read changes nothing. */
 export async function openLab(find: () => string | LabFiles | Promise<LabFiles>): Promise<void> {
   const mine = ++openings;
   set({ opening: true, problems: [], failure: null });
-  const answer = await (async () => errand('open', await find()))().catch(showFailure);
+  const answer = await (async () => askOnce('open', await find()))().catch(showFailure);
   if (mine !== openings) return;
   set({ opening: false, ...answer });
-  if (answer?.lab) setPapers(get().papers.map(unchecked));
+  if (answer?.lab) setSubmissions(get().submissions.map(unchecked));
 }
 
-export function addPapers(more: readonly Paper[]): void {
-  const { papers } = get();
-  const isNew = ({ source, text }: Paper) => !papers.some((known) => known.source === source && known.text === text);
-  setPapers([...papers, ...more.filter(isNew)]);
+export function addSubmissions(more: readonly Submission[]): void {
+  const { submissions } = get();
+  const isNew = ({ source, text }: Submission) =>
+    !submissions.some((known) => known.source === source && known.text === text);
+  setSubmissions([...submissions, ...more.filter(isNew)]);
 }
 
-/** Those that ran out of time get the new limit. */
-export function allow(seconds: number): void {
+/** Submissions that ran out of time are tried again with the new limit. */
+export function setTimeLimit(seconds: number): void {
   set({ seconds });
-  setPapers(get().papers.map((paper) => (paper.refused?.reason === 'time' ? unchecked(paper) : paper)));
+  setSubmissions(
+    get().submissions.map((submission) => (submission.refused?.reason === 'time' ? unchecked(submission) : submission)),
+  );
+}
+
+export function setRegrade(regrade: boolean): void {
+  set({ regrade });
+  setSubmissions(get().submissions.map(unchecked));
 }
 
 export function stop(): void {
-  setPapers(
-    get().papers.map((paper) => (isChecked(paper) ? paper : unchecked(paper))),
+  setSubmissions(
+    get().submissions.map((submission) => (isChecked(submission) ? submission : unchecked(submission))),
     true,
   );
 }
 
-/** Work on papers that aren't among these ends, and the others get their turns. */
-export function setPapers(papers: readonly Paper[], stopped = false): void {
-  set({ papers, stopped });
-  for (const [paper, checker] of get().busy) if (!papers.includes(paper)) checker.end();
+/** Cancels the checks of removed submissions and starts those that are waiting. */
+export function setSubmissions(submissions: readonly Submission[], stopped = false): void {
+  set({ submissions, stopped });
+  for (const [submission, checker] of get().busy) if (!submissions.includes(submission)) checker.end();
   const { lab } = get();
   if (stopped || !lab) return;
-  for (const paper of papers) {
-    const checker = isChecked(paper) || get().busy.has(paper) ? undefined : idle.pop();
-    if (checker) void check(paper, lab, checker);
+  for (const submission of submissions) {
+    const checker = isChecked(submission) || get().busy.has(submission) ? undefined : idle.pop();
+    if (checker) void check(submission, lab, checker);
   }
 }
 
-async function check(paper: Paper, lab: ClassLab, checker: Checker): Promise<void> {
-  const { seconds, busy } = get();
-  set({ busy: new Map(busy).set(paper, checker) });
-  // The name first: a run that never ends is somebody's too.
-  const labelled = await orRefused(() => checker.ask(seconds, 'label', paper.text));
+async function check(submission: Submission, lab: ClassLab, checker: Checker): Promise<void> {
+  const { seconds, regrade, busy } = get();
+  set({ busy: new Map(busy).set(submission, checker) });
+  // Read the name first, so that a run that times out still shows whose it is.
+  const labelled = await orRefused(() => checker.ask(seconds, 'label', submission.text));
   const checked =
-    'refused' in labelled ? {} : await orRefused(() => checker.ask(seconds, 'check', lab.files, paper.text));
+    'refused' in labelled
+      ? {}
+      : await orRefused(() => checker.ask(seconds, 'check', lab.files, submission.text, { regrade }));
   idle.push(checker);
-  set({ busy: new Map([...get().busy].filter(([each]) => each !== paper)) });
-  setPapers(
-    get().papers.map((each) => (each === paper ? { ...paper, ...labelled, ...checked } : each)),
+  set({ busy: new Map([...get().busy].filter(([each]) => each !== submission)) });
+  setSubmissions(
+    get().submissions.map((each) => (each === submission ? { ...submission, ...labelled, ...checked } : each)),
     get().stopped,
   );
 }

@@ -13,14 +13,14 @@ interface LaunchData {
   readonly returnURL?: string;
 }
 
-/** Kept by the LMS for a registration, in which "completed" and "passed" may be said once. */
+/** Stored by the LMS per registration, in which "completed" and "passed" may each be sent only once. */
 interface State {
   code?: string;
   best?: Grade;
   said: Verb[];
 }
 
-/** Kept by the tab: a token is given once, and a page that couldn't begin may be loaded again. */
+/** Stored in the tab, because the token can be fetched only once and a page that failed to start may be reloaded. */
 interface Session {
   readonly token: string;
   readonly begun: number;
@@ -32,7 +32,7 @@ type Verb = 'initialized' | 'progressed' | 'completed' | 'passed' | 'failed' | '
 export const isCmi5 = (launch: URLSearchParams): boolean =>
   ['endpoint', 'fetch', 'actor', 'registration', 'activityId'].every((name) => launch.has(name));
 
-/** An assignable unit's side of cmi5, by the parameters of its launch. Rejects with LmsError. */
+/** Starts a cmi5 session as an assignable unit, from the launch parameters. Rejects with LmsError. */
 export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
   const {
     endpoint = '',
@@ -64,12 +64,12 @@ export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
 
   const data = await stateOf<LaunchData>('LMS.LaunchData');
   if (!data) throw new LmsError('there is no LMS.LaunchData');
-  // The standard demands the question; the page has a language switch of its own, and no sound.
+  // The standard requires this request. The answer is unused: the page has its own language switch and no sound.
   await xapi('agents/profile', { profileId: 'cmi5LearnerPreferences', agent });
   const state: State = { said: [], ...(await stateOf<State>(STATE)) };
 
   const say = (verb: Verb, result?: object) => {
-    // The window may have been left in the middle of a report.
+    // The window may have been closed in the middle of a report.
     if (verb !== 'terminated' && session.said.includes('terminated')) throw new LmsError('the session has ended');
     const id = uuid();
     const statement = {
@@ -113,7 +113,7 @@ export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
       await say('progressed', { score, extensions: { [RESULT]: code } });
       if (!best.passed) return;
       await sayOnce('completed', { completion: true });
-      // It fixes the score for good: not while the learner may still be on the way to more.
+      // "passed" makes the score final, so it is not sent while the learner may still improve.
       const isLast = final || score.scaled === 1;
       if (!isLast || state.said.includes('passed') || session.said.includes('failed')) return;
       const result = { success: score.scaled >= (data.masteryScore ?? 0), score, extensions: { [RESULT]: code } };
@@ -131,7 +131,7 @@ export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
   };
 }
 
-/** "progressed" is allowed by cmi5, not defined by it: it has none of its categories. */
+/** "progressed" is allowed but not defined by cmi5, so it carries no cmi5 category. */
 function contextOf(verb: Verb, { contextTemplate: template, masteryScore }: LaunchData): object {
   if (verb === 'progressed') return template;
   const judges = verb === 'passed' || verb === 'failed';
@@ -154,7 +154,7 @@ async function tokenFrom(url: string): Promise<string> {
   return answer['auth-token'];
 }
 
-/** Null for a document that isn't there, and for what is put. */
+/** Returns null for a missing document and for a PUT. */
 async function request<Answer>(url: string, init: RequestInit): Promise<Answer | null> {
   const response = await fetch(url, { ...init, cache: 'no-store', signal: AbortSignal.timeout(PATIENCE_MS) }).catch(
     (error: Error) => {

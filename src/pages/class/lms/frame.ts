@@ -9,7 +9,7 @@ import '../../shared/styles/tokens.css';
 import '../../shared/styles/page.css';
 import './frame.css';
 
-/** lms.html, which an LMS launches: it holds the session, and the student's page in a frame. */
+/** lms.html, which an LMS launches. It owns the LMS session and shows the student's page in a frame. */
 
 applySettings();
 const { language } = useSettings.getState();
@@ -37,10 +37,10 @@ async function connect(): Promise<Lms | undefined> {
 function frameFor(lms: Lms): LmsFrame {
   let handIn: Parameters<LmsFrame['ready']>[0] = async () => null;
   let { best, code } = lms;
-  /** The LMS hasn't taken these yet. */
+  /** Not yet accepted by the LMS. */
   let isOwed = false;
   let ended = false;
-  /** Statements have an order. */
+  /** Reports are sent one at a time, in order. */
   let queue = Promise.resolve();
   const inTurn = (deed: () => Promise<void>) => {
     queue = queue.then(() => (ended ? undefined : deed())).catch(fail);
@@ -49,7 +49,8 @@ function frameFor(lms: Lms): LmsFrame {
   const report = async (final: boolean) => {
     if (!lms.counts) return say(words.review);
     const handed = await handIn(final);
-    const refused = handed?.refused?.reason === 'time' ? null : handed?.refused;
+    // In these two cases the work is the student's own, and only its replay is in doubt.
+    const refused = ['time', 'unverified'].includes(handed?.refused?.reason ?? '') ? null : handed?.refused;
     const isNews = handed && !refused && !isWorse(gradeOf(handed.score), best);
     if (isNews) [best, code, isOwed] = [gradeOf(handed.score), handed.code, true];
     if (best && code && (isOwed || final) && !ended) await lms.report({ grade: best, code }, final);

@@ -10,14 +10,14 @@ export interface Lms {
   readonly learner: string;
   /** The result of an earlier session, where the LMS can give it back. */
   readonly code: string | null;
-  /** The best that it has been told before. */
+  /** The best grade reported so far. */
   readonly best: Grade | null;
   /** False when the learner only browses or reviews. */
   readonly counts: boolean;
   readonly returnTo: string | null;
   /** `final`: the learner hands in. */
   report(report: Report, final: boolean): Promise<void>;
-  /** Does what matters before it waits for anything: the window may be closing. */
+  /** Does the essential work before its first `await`, because the window may be closing. */
   end(): Promise<void>;
 }
 
@@ -34,6 +34,6 @@ export const gradeOf = ({ points, of, passed }: Score): Grade => ({
   passed,
 });
 
-/** Who pulls a plug after the last goal loses no points by it. */
+/** The best grade is kept, so injecting a fault after the last goal costs no points. */
 export const isWorse = (grade: Grade, than: Grade | null): boolean =>
   than !== null && (grade.passed === than.passed ? grade.percent < than.percent : than.passed);

@@ -13,7 +13,7 @@ export interface ScormApi {
 
 const SUSPEND_DATA_MAX = 4096;
 
-/** In the frames around this one, then around the window that opened them. */
+/** Searches the enclosing frames, then those around the window that opened them. */
 export function findScormApi(): ScormApi | null {
   for (const first of [window, window.top?.opener as Window | null]) {
     for (let frame: Window | null = first; frame; frame = frame.parent === frame ? null : frame.parent) {
@@ -43,10 +43,10 @@ export function scormSession(api: ScormApi): Lms {
   const [status, raw] = [get('core.lesson_status'), get('core.score.raw')];
   const counts = get('core.credit') !== 'no-credit' && !['browse', 'review'].includes(get('core.lesson_mode'));
   if (counts && status === 'not attempted') set('core.lesson_status', 'incomplete');
-  // Now, since browsers let a closing window say little.
+  // Set now, because browsers restrict what a closing window can send.
   set('core.exit', 'suspend');
 
-  /** This session's interactions, which each long code writes over. */
+  /** This session's interactions. Each long code overwrites them. */
   let first: number | undefined;
   let used = 0;
   const carry = (code: string) => {

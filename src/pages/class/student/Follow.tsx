@@ -7,6 +7,7 @@ import { CommandLine } from '../../shared/markdown/CommandLine';
 import { act, showError } from '../../shared/state/actions';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
+import { differenceText } from '../../student/timeline/difference-messages';
 import { RUN_MAX } from '../../student/timeline/share';
 import { askClass } from './ask';
 import { follow, goToStep, stopFollowing, useFollowing } from './following';
@@ -101,10 +102,13 @@ function Recording() {
 function Steps({ scenes }: { scenes: readonly Scene[] }) {
   const words = useMessages(classroomMessages).follow;
   const at = useFollowing((following) => following.at);
+  const difference = useFollowing((following) => following.difference);
+  const language = useSettings((settings) => settings.language);
   const scene = scenes[at - 1];
   const takeOver = () => askClass('takeOver', at).then(() => act.watchTrial(null), showError);
   return (
     <>
+      {difference && <p className="is-warn">{differenceText(difference, language)}</p>}
       <div className="class-buttons follow-place">
         <button type="button" className="button" aria-disabled={at === 0} onClick={() => goToStep(at - 1)}>
           {words.back}

@@ -81,6 +81,13 @@ function Standing({ made: { score, refused, actions } }: { made: Made }) {
   const words = useMessages(classroomMessages).handIn;
   const language = useSettings((settings) => settings.language);
   const isStale = useSession((session) => session.actions > actions);
+  if (refused?.reason === 'unverified') {
+    return (
+      <p>
+        <span className="is-warn">{words.score(score.points, score.of)}</span> {words.unverified(refused.about)}
+      </p>
+    );
+  }
   if (refused && refused.reason !== 'time') {
     return (
       <p>

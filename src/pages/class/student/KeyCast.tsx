@@ -5,10 +5,10 @@ import { terminalOf } from '../../shared/terminals/pool';
 import { keyName, withoutSecrets } from './key-cast';
 
 const KEY_SHOWN_MS = 2_000;
-/** The mode that readline has on while a line is typed. */
+/** The terminal mode that readline enables while a line is typed. */
 const BRACKETED_PASTE = 2004;
 
-/** The line that is being typed, or was last, and the last key that isn't a letter, for the back row. */
+/** Shows the audience the current or last command line and the last special key. */
 export function KeyCast() {
   const machine = useSession((session) => session.activeMachine);
   const [line, setLine] = useState('');
@@ -63,7 +63,7 @@ export function KeyCast() {
   );
 }
 
-/** The whole line that has a row so far above the cursor. */
+/** The whole wrapped line that contains a row above the cursor. */
 function lineAbove(buffer: IBuffer, rows: number): string {
   let row = buffer.baseY + buffer.cursorY - rows;
   while (row > 0 && buffer.getLine(row)?.isWrapped) row--;

@@ -10,10 +10,10 @@ import { usePresenting } from './presenting';
 import { useRemote } from './remote';
 import './presenter.css';
 
-/** Pixels more than the lecturer has at the desk. The setting itself stays as it is. */
+/** Pixels added to the lecturer's font size. The stored setting does not change. */
 const LARGER = 6;
 
-/** The page for a projector: large type, no hints, and below it a strip with the key-cast and the remote's place. */
+/** The page for a projector: large type, no hints, and a strip with the key-cast and the remote's position. */
 export default function Presenter() {
   const { presenter: words, follow } = useMessages(classroomMessages);
   const [casting, setCasting] = useState(true);
@@ -24,7 +24,7 @@ export default function Presenter() {
     const pressed = (event: KeyboardEvent) => {
       const step = { PageDown: remote.next, PageUp: remote.back }[event.key];
       if (!step || event.shiftKey || event.ctrlKey || document.querySelector('dialog[open]')) return;
-      // An editor or a pager keeps its keys.
+      // In an editor or a pager the keys go to that program.
       if (terminalOf(useSession.getState().activeMachine).xterm.buffer.active.type === 'alternate') return;
       event.preventDefault();
       event.stopPropagation();

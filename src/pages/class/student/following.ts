@@ -2,18 +2,20 @@ import { create } from 'zustand';
 import { codesIn } from '../../../engine/class/code-text';
 import type { Scene } from '../../../engine/class/lecture';
 import type { Refusal } from '../../../engine/class/refusal';
+import type { ReplayDifference } from '../../../engine/protocol';
 import { act, showError } from '../../shared/state/actions';
 import { askClass } from './ask';
 
 interface Following {
   readonly scenes: readonly Scene[] | null;
-  /** How many of them have been seen. */
+  /** How many scenes have been shown. */
   readonly at: number;
   readonly playing: boolean;
   readonly refused: Refusal | null;
+  readonly difference?: ReplayDifference;
 }
 
-const NOBODY: Following = { scenes: null, at: 0, playing: false, refused: null };
+const NOBODY: Following = { scenes: null, at: 0, playing: false, refused: null, difference: undefined };
 
 export const useFollowing = create<Following>()(() => NOBODY);
 

@@ -30,7 +30,7 @@ export function keyName({ key, code, ctrlKey, altKey, metaKey, shiftKey }: Key):
 
 const WORD = String.raw`(?:'[^']*'?|"[^"]*"?|[^\s;|'"])+`;
 
-/** What stands before a password on a command line. */
+/** Matches the text before a password on a command line. */
 const BEFORE_SECRET = [
   '(?:pass(?:w(?:or)?d)?|secret|_pwd)=',
   String.raw`(?:--|\s)password\s+(?!for\b)`,

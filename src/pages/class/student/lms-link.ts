@@ -7,27 +7,27 @@ import { useSession } from '../../shared/state/session';
 import { useImportState } from '../../student/lab/import-state';
 import { askClass } from './ask';
 
-/** What the frame of a SCORM or cmi5 package offers the page inside it, as `quorateLms`. */
+/** The interface that the frame of a SCORM or cmi5 package offers the page inside it, as `quorateLms`. */
 export interface LmsFrame {
   readonly learner: string;
   /** The result that the LMS has. */
   readonly code: string | null;
-  /** Gets the means to ask for a result at any time. */
+  /** Receives a function that makes a result at any time. */
   ready(handIn: (rehearsed: boolean) => Promise<HandedIn | null>): void;
-  /** Told whenever the verdicts are others. */
+  /** Called whenever a verdict changes. */
   changed(): void;
 }
 
 /** Who worked last in each lab, in this browser. */
 const useLearners = create<Record<string, string>>()(persist(() => ({}), { name: 'quorate.learners' }));
 
-/** Has the work in the lab that has just been opened reported to the LMS. */
+/** Starts reporting the open lab to the LMS. */
 export async function joinLms(): Promise<void> {
   const frame = (parent as { quorateLms?: LmsFrame }).quorateLms;
   if (!frame || useImportState.getState().problems.length > 0) return;
   const lab = await askClass('lab');
   if (!lab?.includes('@')) return;
-  // In a classroom somebody else may have sat here.
+  // Another learner may have used this computer.
   const before = useLearners.getState()[lab] ?? frame.learner;
   if (before !== frame.learner) await engine().ask('reset', null);
   useLearners.setState({ [lab]: frame.learner });

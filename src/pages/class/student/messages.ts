@@ -15,6 +15,8 @@ const en = {
     replays: 'The run replays.',
     refused: 'This result would not count.',
     cure: 'Undo back to your own work, or start the lab over.',
+    unverified: (release: string) =>
+      `This work began in release ${release}, and its replay in this release ends differently. Your instructor will see your goals and commands, marked as not verified. For verified points, start the lab over.`,
     slow: 'The run is long and wasn’t tried to its end here. Your instructor may have to allow more time.',
     stale: 'You have worked on since. Make the result again to include that.',
     save: 'Save as a file',
@@ -72,6 +74,8 @@ const ko: typeof en = {
     replays: '재실행을 확인했습니다.',
     refused: '이 결과는 인정되지 않습니다.',
     cure: '직접 작업한 상태까지 실행 취소하거나 랩을 처음부터 다시 하십시오.',
+    unverified: (release) =>
+      `${release} 버전에서 시작한 작업이어서 이 버전에서 재실행하면 결과가 달라집니다. 강사에게는 목표와 명령이 ‘검증 안 됨’으로 표시됩니다. 검증된 점수가 필요하면 실습을 처음부터 다시 하십시오.`,
     slow: '기록이 길어 여기서는 끝까지 확인하지 못했습니다. 강사가 제한 시간을 늘려야 할 수 있습니다.',
     stale: '그 뒤에 작업한 내용이 있습니다. 포함하려면 결과를 다시 만드십시오.',
     save: '파일로 저장',

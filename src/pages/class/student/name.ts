@@ -1,5 +1,5 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 
-/** Whose results are made here: as it was typed last, or as a link has said. */
+/** The student's name for results, as last typed or as given in a link. */
 export const useName = create<{ name: string }>()(persist(() => ({ name: '' }), { name: 'quorate.hand-in' }));

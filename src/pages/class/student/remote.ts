@@ -12,10 +12,10 @@ interface Command {
   readonly text: string;
 }
 
-/** To the end of the line, and away with all before it. */
+/** Keys that move to the end of the line and delete it. */
 const CLEAR_LINE = '\x05\x15';
 
-/** What a remote's two keys step through: a lecture that is followed, else the commands of the lab's text, typed and then run. */
+/** The steps for a remote's two keys: the lecture being followed, or else the lab text's commands, each typed and then run. */
 export function useRemote() {
   const lab = useSession((session) => session.view.lab?.id);
   const { scenes, at: scene } = useFollowing();

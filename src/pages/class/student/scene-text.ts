@@ -7,7 +7,7 @@ const PROMPT = '\x1b[?2004h';
 const ENTER_FULL_SCREEN = '\x1b[?1049h';
 const LEAVE_FULL_SCREEN = '\x1b[?1049l';
 
-/** What a command left on the screen; of an editor, the last that it showed. */
+/** The text that a command left on the screen. For an editor, its last screen. */
 export async function sceneText({ output, columns, rows }: Scene): Promise<string> {
   const end = output.includes(ENTER_FULL_SCREEN) ? output.lastIndexOf(LEAVE_FULL_SCREEN) : output.lastIndexOf(PROMPT);
   const terminal = new Terminal({ cols: columns, rows });

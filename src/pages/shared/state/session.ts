@@ -38,6 +38,8 @@ export interface Session {
   readonly selection: Selection;
   /** True while a world is being built after a lab was opened or reset. */
   readonly preparing: boolean;
+  /** Shown in the status line until it is clicked. */
+  readonly notice: string | null;
   /** Number of changes sent to the engine. The view reports how many of them have been saved. */
   readonly actions: number;
   /** The browser may evict saved data when disk space is low. */
@@ -56,6 +58,7 @@ export const useSession = create<Session>()(() => ({
   trouble: null,
   selection: null,
   preparing: true,
+  notice: null,
   actions: 0,
   mayPurge: false,
   activeMachine: 'node1',

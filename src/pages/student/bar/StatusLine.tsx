@@ -6,6 +6,7 @@ import { summarizeResources } from '../../shared/state/resource-summary';
 import { isSaved, useSession } from '../../shared/state/session';
 import { exportWorld } from '../../shared/state/world-files';
 
+const dismissNotice = () => useSession.setState({ notice: null });
 const exportCopy = () => void exportWorld();
 
 /** Shows the DC, quorum, votes, the running command and the save state. */
@@ -13,6 +14,7 @@ export function StatusLine() {
   const t = useMessages();
   const view = useSession((session) => session.view);
   const preparing = useSession((session) => session.preparing);
+  const notice = useSession((session) => session.notice);
   const mayPurge = useSession((session) => session.mayPurge);
   const { partitions } = groupByPartition(view);
   const main = partitions[0];
@@ -57,6 +59,11 @@ export function StatusLine() {
           <span className="status-name">{t.status.waiting}</span>
           <code>{view.clock.waitingFor}</code>
         </span>
+      )}
+      {notice && (
+        <button type="button" className="status-button status-notice is-warn" title={notice} onClick={dismissNotice}>
+          <span role="status">{notice}</span> <span aria-hidden="true">×</span>
+        </button>
       )}
       <span className="bar-space" />
       <span className="status-name wide-only">Quorate {RELEASE}</span>

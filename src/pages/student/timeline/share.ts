@@ -1,13 +1,15 @@
 import { create } from 'zustand';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
+import { differenceText } from './difference-messages';
 
 /** Browsers and chat applications truncate longer URLs. */
 export const RUN_MAX = 60_000;
 
 interface ShareStatus {
-  readonly message: 'sharedPrint' | 'tooLong' | 'opened' | 'notOpened' | 'playing';
+  readonly message: 'sharedPrint' | 'tooLong' | 'opened' | 'differs' | 'notOpened' | 'playing';
   readonly detail: string;
 }
 
@@ -34,10 +36,12 @@ export async function shareRun(): Promise<void> {
 export async function openSharedRun(run: string): Promise<void> {
   setStatus('playing');
   useSession.setState({ preparing: true });
-  const { error, print } = await engine().ask('replay', { run });
-  useSession.setState({ preparing: false });
+  const { error, print, difference } = await engine().ask('replay', { run });
+  const notice = difference ? differenceText(difference, useSettings.getState().language) : null;
+  useSession.setState({ preparing: false, notice });
   // Drop the link from the URL, so that a reload resumes the work instead of replaying.
   if (error === null) history.replaceState(null, '', location.pathname + location.search);
-  if (error === null) setStatus('opened', print);
-  else setStatus('notOpened', error);
+  if (error !== null) setStatus('notOpened', error);
+  else if (notice) setStatus('differs', notice);
+  else setStatus('opened', print);
 }

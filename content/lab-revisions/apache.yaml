@@ -1,0 +1,127 @@
+# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+- revision: c377b32636937132
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: 409e75be6a053050
+  lab:
+    id: apache
+    title:
+      ko: 아파치 서비스
+      en: Apache service
+    world: san
+    machines:
+      - node1
+      - node4
+      - node2
+      - node3
+    goals:
+      - id: prepared
+        level: required
+        text:
+          ko: node1에 httpd, 상태 페이지, 방화벽이 준비되고 시작은 클러스터에 맡깁니다.
+          en: node1 has httpd, its status page and an open firewall, and leaves the start to the cluster.
+        checks:
+          - holds: "'httpd' in machines.node1.packages"
+            otherwise:
+              ko: node1에 httpd가 없습니다.
+              en: node1 has no httpd.
+          - holds: file('node1', '/etc/httpd/conf.d/server-status.conf').contains('SetHandler')
+            otherwise:
+              ko: node1의 conf.d/server-status.conf에 상태 페이지가 없습니다.
+              en: node1 has no status page in conf.d/server-status.conf.
+          - holds: "['node1', 'node2', 'node3'].all(n, 'http' in machines[n].firewall.permanent && 'http' in machines[n].firewall.runtime)"
+            otherwise:
+              ko: 방화벽이 지금 또는 재부팅 뒤에 http를 막습니다.
+              en: A firewall bars http, now or after a reboot.
+          - holds: "['node1', 'node2', 'node3'].all(n, !machines[n].units.httpd.enabled && !machines[n].units.httpd.active)"
+            otherwise:
+              ko: systemd가 httpd를 시작하는 노드가 있습니다.
+              en: On some node systemd starts httpd.
+      - id: service
+        level: required
+        text:
+          ko: web_group이 ha_httpd와 떨어져 node1에서 실행되고 http://192.168.90.254/ 주소가 "Hello ApACHE"로 응답합니다.
+          en: web_group runs on node1, apart from ha_httpd, and http://192.168.90.254/ answers "Hello ApACHE".
+        settling: "!idle"
+        checks:
+          - holds: "['node1', 'node2', 'node3'].all(n, has(lvm(n).vgs.vg_web))"
+            otherwise:
+              ko: vg_web이 보이지 않는 노드가 있습니다.
+              en: Not every node finds vg_web.
+          - holds: cib('node1', "//group[@id='web_group']/primitive[@id='web_lvm']/following-sibling::primitive[@id='web_fs']/following-sibling::primitive[@id='web_vip']/following-sibling::primitive[@id='web_srv']")
+            otherwise:
+              ko: web_group에 web_lvm, web_fs, web_vip, web_srv가 이 순서로 있어야 합니다.
+              en: web_group hasn't web_lvm, web_fs, web_vip, web_srv in this order.
+          - holds: cib('node1', "//rsc_colocation[@score='-INFINITY' and (@rsc='web_group' and @with-rsc='ha_httpd' or @rsc='ha_httpd' and @with-rsc='web_group')]")
+            otherwise:
+              ko: 두 웹 그룹이 한 노드에 모일 수 있습니다.
+              en: The two web groups may meet on one node.
+          - holds: cib('node1', "//rsc_location[@rsc='web_group' and @node='node1.example.com']") && has(machines.node1.cluster.resources.web_srv) && machines.node1.cluster.resources.web_srv.running == ['node1.example.com']
+            otherwise:
+              ko: 그룹 전체가 node1을 선호하여 그곳에서 실행되어야 합니다.
+              en: The whole group has to prefer node1, and run there.
+          - holds: size(machines.node1.cluster.resources.website.running) == 1
+            otherwise:
+              ko: 기존 website가 실행 중이 아닙니다.
+              en: The earlier website doesn't run.
+          - holds: "!cib('node1', \"//lrm_rsc_op[@rc-code='5']\") && !cib('node1', \"//nvpair[starts-with(@name, 'fail-count-') and @value='INFINITY']\")"
+            otherwise:
+              ko: 실패 기록 때문에 넘겨받지 못하는 노드가 있습니다.
+              en: An earlier failure keeps a node from taking over.
+          - probe:
+              machine: node4
+              run: curl -s http://192.168.90.254/
+              shows: Hello ApACHE
+            otherwise:
+              ko: node4가 "Hello ApACHE"를 받지 못합니다.
+              en: node4 doesn't get "Hello ApACHE".
+    exam:
+      - id: power
+        title:
+          ko: node1의 전원이 나갑니다.
+          en: node1 loses its power.
+        do:
+          - run:
+              machine: node1
+              command: pcs cluster disable; sync
+          - powerOff: node1
+        expect:
+          - within: 60
+            holds: "['node2', 'node3'].exists(n, machines.node2.cluster.resources.web_srv.running == [machines[n].hostname] && '192.168.90.254' in machines[n].addresses.eth1 && file(n, '/var/www/html/index.html').contains('Hello ApACHE'))"
+            text:
+              ko: 다른 노드가 같은 주소로 같은 페이지를 제공합니다.
+              en: Another node serves the same page at the same address.
+          - within: 60
+            holds: size(machines.node2.cluster.resources.website.running) == 1
+            text:
+              ko: 기존 website도 실행 중입니다.
+              en: The earlier website runs too.
+      - id: crash
+        title:
+          ko: node1의 httpd가 모두 죽습니다.
+          en: Every httpd of node1 is killed.
+        do:
+          - run:
+              machine: node1
+              command: pkill -9 httpd
+        expect:
+          - within: 30
+            holds: has(machines.node1.cluster.resources.web_srv) && machines.node1.cluster.resources.web_srv.running == ['node1.example.com'] && !machines.node1.cluster.resources.web_srv.failed && cib('node1', "//nvpair[starts-with(@name, 'fail-count-web_srv')]")
+            text:
+              ko: 모니터가 알아채고 같은 노드에서 다시 시작합니다.
+              en: The monitor notices, and it is started again on the same node.
+  files:
+    before.sh: |
+      # Three nodes with fencing and LVM's system IDs. node4 has the disks, and is the client.
+      node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node1 node2 node3; do ssh-keyscan $n >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+      node1# for n in node1 node2 node3; do ssh $n 'dnf install -y fence-agents-virsh; sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+      # The web service that is there already.
+      node2# dnf install -y httpd; printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf; firewall-cmd --permanent --add-service=http; firewall-cmd --reload; echo Hello Pacemaker > /var/www/html/index.html
+      node3# dnf install -y httpd; printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf; firewall-cmd --permanent --add-service=http; firewall-cmd --reload; echo Hello Pacemaker > /var/www/html/index.html
+      node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
+      node1# pcs constraint location ha_httpd avoids node1.example.com
+      node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60

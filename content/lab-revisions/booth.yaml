@@ -1,0 +1,161 @@
+# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+- revision: 3fe8ca59dd7b3925
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: ddc4c0e5f310ecfe
+  lab:
+    id: booth
+    title:
+      ko: "BOOTH: 두 사이트와 티켓 하나"
+      en: "Booth: two sites, one ticket"
+    world: sites
+    machines:
+      - node1
+      - node3
+      - arbitrator
+      - node2
+      - node4
+      - host
+    goals:
+      - id: clusters
+        level: required
+        text:
+          ko: node1과 node2, node3과 node4가 각각 하나의 클러스터로 동작합니다.
+          en: node1 and node2 run as one cluster, node3 and node4 as another.
+        settling: "!idle"
+        checks:
+          - holds: machines.node1.cluster.nodes == ['node1.example.com', 'node2.example.com'] && size(machines.node1.cluster.online) == 2
+            otherwise:
+              ko: node1과 node2만으로 이루어진 클러스터가 동작하지 않습니다.
+              en: No cluster of just node1 and node2 is online.
+          - holds: machines.node3.cluster.nodes == ['node3.example.com', 'node4.example.com'] && size(machines.node3.cluster.online) == 2
+            otherwise:
+              ko: node3과 node4만으로 이루어진 클러스터가 동작하지 않습니다.
+              en: No cluster of just node3 and node4 is online.
+      - id: fencing
+        level: extended
+        text:
+          ko: 사이트마다 펜스 장치가 있습니다.
+          en: Each site has a fence device.
+        checks:
+          - holds: machines.node1.cluster.resources.exists(id, machines.node1.cluster.resources[id].agent.startsWith('stonith:')) && machines.node3.cluster.resources.exists(id, machines.node3.cluster.resources[id].agent.startsWith('stonith:'))
+            otherwise:
+              ko: 펜스 장치가 없는 사이트가 있습니다.
+              en: A site has no fence device.
+      - id: config
+        level: required
+        text:
+          ko: 다섯 머신의 booth 구성이 같습니다. 사이트 둘, 중재자 하나, 티켓 webticket입니다.
+          en: "All five machines have one booth configuration: two sites, an arbitrator, the ticket webticket."
+        checks:
+          - holds: "['site = 192.168.90.221', 'site = 192.168.90.222', 'arbitrator = 192.168.90.150', 'webticket'].all(line, machines.node1.site.boothConf.contains(line))"
+            otherwise:
+              ko: node1의 구성에 사이트 .221과 .222, 중재자 .150, webticket 가운데 빠진 것이 있습니다.
+              en: node1's configuration lacks one of the sites .221 and .222, the arbitrator .150, or webticket.
+          - holds: "['node1', 'node2', 'node3', 'node4', 'arbitrator'].all(n, machines[n].site.boothFiles == machines.node1.site.boothFiles)"
+            otherwise:
+              ko: 구성이나 키가 node1과 다른 머신이 있습니다.
+              en: A machine's configuration or key differs from node1's.
+      - id: daemons
+        level: required
+        text:
+          ko: booth가 각 사이트의 한 노드와 중재자에서 실행됩니다.
+          en: booth runs on one node of each site, and on the arbitrator.
+        settling: "!idle"
+        checks:
+          - holds: "'192.168.90.221' in [machines.node1.site.booth, machines.node2.site.booth]"
+            otherwise:
+              ko: node1의 사이트에서 booth가 192.168.90.221 주소로 실행되지 않습니다.
+              en: On the site of node1 no booth runs at 192.168.90.221.
+          - holds: "'192.168.90.222' in [machines.node3.site.booth, machines.node4.site.booth]"
+            otherwise:
+              ko: node3의 사이트에서 booth가 192.168.90.222 주소로 실행되지 않습니다.
+              en: On the site of node3 no booth runs at 192.168.90.222.
+          - holds: machines.arbitrator.site.booth != ''
+            otherwise:
+              ko: 중재자에서 booth가 실행되지 않습니다.
+              en: booth doesn't run on the arbitrator.
+      - id: ticket
+        level: required
+        text:
+          ko: 한 사이트만 티켓을 가지고, app은 그곳에서만 실행됩니다.
+          en: One site has the ticket, and app runs only there.
+        settling: "!idle"
+        checks:
+          - holds: "['node1', 'node3'].all(n, 'app' in machines[n].site.needs && machines[n].site.needs.app == 'webticket')"
+            otherwise:
+              ko: app이 webticket에 묶이지 않은 사이트가 있습니다.
+              en: On some site app doesn't depend on webticket.
+          - probe:
+              machine: arbitrator
+              run: booth list
+              shows: "webticket, leader: 192"
+            otherwise:
+              ko: booth가 아직 어느 사이트에도 티켓을 주지 않았습니다.
+              en: booth has granted the ticket to no site yet.
+          - holds: ('app' in machines.node1.cluster.resources && size(machines.node1.cluster.resources.app.running) > 0) != ('app' in machines.node3.cluster.resources && size(machines.node3.cluster.resources.app.running) > 0)
+            otherwise:
+              ko: app이 정확히 한 사이트에서 실행되고 있지 않습니다.
+              en: app doesn't run on exactly one site.
+    exam:
+      - id: site-lost
+        title:
+          ko: siteA의 전원이 모두 꺼집니다.
+          en: siteA loses its power.
+        do:
+          - powerOff: node1
+          - powerOff: node2
+        expect:
+          - within: 300
+            holds: ('app' in machines.node3.cluster.resources && size(machines.node3.cluster.resources.app.running) > 0)
+            text:
+              ko: app이 siteB에서 실행됩니다.
+              en: app runs on siteB.
+      - id: site-cut-off
+        title:
+          ko: siteA가 나머지와 끊깁니다.
+          en: siteA is cut off from the others.
+        do:
+          - fault:
+              kind: split
+              island:
+                - node1
+                - node2
+        expect:
+          - within: 300
+            holds: ('app' in machines.node3.cluster.resources && size(machines.node3.cluster.resources.app.running) > 0)
+            text:
+              ko: app이 siteB에서 실행됩니다.
+              en: app runs on siteB.
+        always:
+          holds: "!(('app' in machines.node1.cluster.resources && size(machines.node1.cluster.resources.app.running) > 0) && ('app' in machines.node3.cluster.resources && size(machines.node3.cluster.resources.app.running) > 0))"
+          text:
+            ko: app이 두 사이트에서 함께 실행되는 일이 없습니다.
+            en: app never runs on both sites.
+      - id: arbitrator-lost
+        title:
+          ko: 중재자의 전원이 뽑힙니다.
+          en: The arbitrator's plug is pulled.
+        do:
+          - powerOff: arbitrator
+          - wait: 300
+        expect:
+          - within: 10
+            holds: "'webticket' in machines.node1.site.tickets + machines.node3.site.tickets"
+            text:
+              ko: 두 사이트만으로 티켓을 갱신합니다.
+              en: The two sites renew the ticket by themselves.
+        always:
+          holds: ('app' in machines.node1.cluster.resources && size(machines.node1.cluster.resources.app.running) > 0) != ('app' in machines.node3.cluster.resources && size(machines.node3.cluster.resources.app.running) > 0)
+          text:
+            ko: app이 멈추지 않습니다.
+            en: app never stops.
+  files:
+    before.sh: |
+      # The packages are there.
+      node1# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
+      node2# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
+      node3# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
+      node4# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
+      arbitrator# dnf -y --enablerepo=highavailability install booth-arbitrator

@@ -1,0 +1,135 @@
+# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+- revision: 5cfcd4456dd534cf
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: e4d0f4d2023cdb9d
+  lab:
+    id: gfs2
+    title:
+      ko: 모든 노드가 함께 쓰는 GFS2
+      en: GFS2 on all nodes at once
+    world: san
+    machines:
+      - node1
+      - node2
+      - node3
+    goals:
+      - id: freeze
+        level: required
+        text:
+          ko: 쿼럼을 잃은 노드는 리소스를 그대로 둡니다.
+          en: A node without quorum leaves its resources as they are.
+        checks:
+          - holds: cib('node1', "//nvpair[@name='no-quorum-policy' and @value='freeze']")
+            otherwise:
+              ko: no-quorum-policy가 freeze가 아닙니다.
+              en: no-quorum-policy isn't freeze.
+      - id: locking
+        level: required
+        text:
+          ko: 리소스 dlm과 lvmlockd가 세 노드에서 실행됩니다.
+          en: The resources dlm and lvmlockd run on all three nodes.
+        settling: "!idle"
+        checks:
+          - holds: has(machines.node1.cluster.resources.dlm) && size(machines.node1.cluster.resources.dlm.running) == 3
+            otherwise:
+              ko: dlm 리소스가 실행되지 않는 노드가 있습니다.
+              en: dlm doesn't run on every node.
+          - holds: has(machines.node1.cluster.resources.lvmlockd) && size(machines.node1.cluster.resources.lvmlockd.running) == 3
+            otherwise:
+              ko: lvmlockd 리소스가 실행되지 않는 노드가 있습니다.
+              en: lvmlockd doesn't run on every node.
+      - id: filesystem
+        level: required
+        text:
+          ko: 공유 볼륨 vg_gfs2/lv_gfs2에 이 클러스터의 GFS2가 있습니다.
+          en: The shared volume vg_gfs2/lv_gfs2 has a GFS2 for this cluster.
+        checks:
+          - holds: has(lvm('node1').vgs.vg_gfs2) && lvm('node1').vgs.vg_gfs2.shared
+            otherwise:
+              ko: 공유 VG가 없습니다.
+              en: There is no shared VG.
+          - holds: has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2) && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem == 'gfs2'
+            otherwise:
+              ko: GFS2가 있는 lv_gfs2가 없습니다.
+              en: There is no lv_gfs2 with a GFS2.
+          - holds: lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.lockproto == 'lock_dlm' && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.locktable.startsWith('ha_cluster_lab:')
+            otherwise:
+              ko: 이 클러스터의 잠금을 쓰지 않습니다.
+              en: It doesn't take this cluster's locks.
+          - holds: lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals >= 3
+            otherwise:
+              ko: 저널이 노드 수보다 적습니다.
+              en: It has fewer journals than there are nodes.
+      - id: mounted
+        level: required
+        text:
+          ko: 클러스터가 잠금을 시작한 뒤 세 노드의 /gfs2-share에 마운트합니다.
+          en: The cluster mounts it on /gfs2-share of all three nodes, after the locking.
+        settling: "!idle"
+        checks:
+          - holds: has(machines.node1.cluster.resources.gfs2_lv) && size(machines.node1.cluster.resources.gfs2_lv.running) == 3
+            otherwise:
+              ko: gfs2_lv가 실행되지 않는 노드가 있습니다.
+              en: gfs2_lv doesn't run on every node.
+          - holds: cib('node1', "//rsc_order[@first='gfs2_locking-clone' and @then='gfs2_vg-clone']")
+            otherwise:
+              ko: 부팅할 때 볼륨이 잠금 관리자를 기다리지 않습니다.
+              en: At boot the volume wouldn't wait for the lock manager.
+          - holds: cib('node1', "//rsc_colocation[@rsc='gfs2_vg-clone' and @with-rsc='gfs2_locking-clone']")
+            otherwise:
+              ko: 잠금 관리자가 없는 노드에도 볼륨이 배치될 수 있습니다.
+              en: The volume could be placed on a node without a lock manager.
+          - holds: has(machines.node1.cluster.resources.gfs2_fs) && size(machines.node1.cluster.resources.gfs2_fs.running) == 3 && ['node1', 'node2', 'node3'].all(n, file(n, '/proc/mounts').contains(' /gfs2-share gfs2 '))
+            otherwise:
+              ko: gfs2_fs가 마운트하지 않은 노드가 있습니다.
+              en: gfs2_fs hasn't mounted it on every node.
+    exam:
+      - id: split
+        title:
+          ko: node3이 고립된 동안 node1이 파일을 씁니다.
+          en: node1 writes while node3 is cut off.
+        do:
+          - run:
+              machine: node3
+              command: echo three > /gfs2-share/exam
+          - unplug: node3 eth1
+          - wait: 10
+          - run:
+              machine: node1
+              command: echo one >> /gfs2-share/exam
+        expect:
+          - within: 60
+            holds: file('node2', '/gfs2-share/exam') == 'three\none\n'
+            text:
+              ko: 펜싱이 끝나면 node2가 두 노드가 쓴 내용을 읽습니다.
+              en: After the fencing node2 reads what both have written.
+      - id: frozen
+        title:
+          ko: node2의 커널이 멈춥니다.
+          en: node2's kernel stands still.
+        do:
+          - fault:
+              kind: power
+              machine: node2
+              action: freeze
+          - wait: 10
+          - run:
+              machine: node1
+              command: echo meanwhile > /gfs2-share/exam
+        expect:
+          - within: 240
+            holds: file('node2', '/gfs2-share/exam') == 'meanwhile\n'
+            text:
+              ko: node2는 펜싱된 뒤 스스로 다시 마운트합니다.
+              en: node2 is fenced and mounts it again by itself.
+  files:
+    before.sh: |
+      # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.
+      node1# dnf install -y --enablerepo=resilientstorage fence-agents-virsh dlm lvm2-lockd gfs2-utils
+      node2# dnf install -y --enablerepo=resilientstorage fence-agents-virsh dlm lvm2-lockd gfs2-utils
+      node3# dnf install -y --enablerepo=resilientstorage fence-agents-virsh dlm lvm2-lockd gfs2-utils
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30

@@ -1,0 +1,100 @@
+# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+- revision: f0afbe15e226d7b6
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: 63e4060fe9b1b25a
+  lab:
+    id: last-man
+    title:
+      ko: 마지막 노드까지
+      en: Last man standing
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+    goals:
+      - id: follow
+        level: required
+        text:
+          ko: 노드를 하나씩 잃을 때마다 기대 표가 줄어듭니다.
+          en: The expected votes follow, as one node after the other is lost.
+        checks:
+          - probe:
+              machine: node1
+              run: pcs quorum config
+              shows: "last_man_standing: 1"
+            otherwise:
+              ko: corosync.conf에 last_man_standing이 없습니다. 클러스터가 멈춰 있을 때만 바꿀 수 있습니다.
+              en: corosync.conf lacks last_man_standing. It can be changed only while the cluster is stopped.
+      - id: last
+        level: required
+        text:
+          ko: 두 대가 남은 뒤에도 node1 혼자 계속할 수 있습니다.
+          en: From two nodes it can go down to one, node1.
+        checks:
+          - probe:
+              machine: node1
+              run: pcs quorum config
+              shows: "auto_tie_breaker: 1"
+            otherwise:
+              ko: 두 대 중 한 대는 동률입니다. 동률을 가르는 옵션이 없습니다.
+              en: One of two is a tie, and no option breaks it.
+      - id: running
+        level: required
+        text:
+          ko: 네 노드가 그 설정으로 실행됩니다.
+          en: All four nodes run with it.
+        settling: "!idle || ['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].cluster.running && size(machines[n].cluster.online) < 4)"
+        checks:
+          - holds: size(machines.node1.cluster.online) == 4
+            otherwise:
+              ko: 네 노드가 모두 온라인이 아닙니다.
+              en: Not all four nodes are online.
+          - probe:
+              machine: node1
+              run: corosync-quorumtool
+              shows: Flags:.*LastManStanding
+            otherwise:
+              ko: 실행 중인 corosync가 아직 이 옵션을 모릅니다.
+              en: The running corosync doesn't know the option yet.
+    exam:
+      - id: one-by-one
+        title:
+          ko: node4, node3, node2의 전원이 차례로 끊깁니다.
+          en: node4, node3 and node2 lose their power, one after the other.
+        do:
+          - powerOff: node4
+          - wait: 30
+          - powerOff: node3
+          - wait: 30
+          - powerOff: node2
+        expect:
+          - within: 60
+            holds: machines.node1.cluster.quorate && machines.node1.cluster.resources.web.running == ['node1.example.com']
+            text:
+              ko: node1 혼자 서비스를 계속합니다.
+              en: node1 alone goes on with the service.
+      - id: at-once
+        title:
+          ko: 세 대의 전원이 한꺼번에 끊깁니다.
+          en: Three lose their power at once.
+        do:
+          - powerOff: node4
+          - powerOff: node3
+          - powerOff: node2
+        expect:
+          - within: 60
+            holds: "!machines.node1.cluster.quorate"
+            text:
+              ko: 4표 중 1표이므로 node1은 멈춥니다.
+              en: "One vote of four: node1 stops."
+  files:
+    before.sh: |
+      # Four nodes and a service. This lab fences nothing.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30

@@ -1,0 +1,138 @@
+# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+- revision: 816ee057ad055114
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: 8f75ff4f12ba1dfd
+  lab:
+    id: node-add-remove
+    title:
+      ko: 노드 추가와 제거
+      en: Add and remove a node
+    world: bare
+    after: cluster-lab
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+      - host
+    goals:
+      - id: node4-ready
+        level: required
+        text:
+          ko: node4에 internal 주소와 이름이 있고, pcsd가 실행됩니다.
+          en: node4 has its internal address and its name, and pcsd runs there.
+        checks:
+          - holds: "'192.168.90.140' in machines.node4.addresses.eth1"
+            otherwise:
+              ko: node4의 eth1에 192.168.90.140이 없습니다.
+              en: eth1 of node4 doesn't have 192.168.90.140.
+          - holds: machines.node4.hostname == 'node4.example.com'
+            otherwise:
+              ko: node4의 호스트 이름이 node4.example.com이 아닙니다.
+              en: node4's host name isn't node4.example.com.
+          - holds: machines.node4.units.pcsd.active && machines.node4.units.pcsd.enabled
+            otherwise:
+              ko: node4에서 pcsd가 실행되지 않거나 부팅할 때 시작하지 않습니다.
+              en: pcsd doesn't run on node4, or doesn't start at boot.
+          - holds: machines.node4.units.firewalld.enabled && 'high-availability' in machines.node4.firewall.permanent
+            otherwise:
+              ko: node4의 영구 방화벽 규칙에 high-availability가 없습니다.
+              en: The permanent firewall rules of node4 lack high-availability.
+      - id: node4-member
+        level: required
+        text:
+          ko: node4가 클러스터의 노드이고, node4에서 클러스터가 조회됩니다.
+          en: node4 is a member, and the cluster can be seen from node4.
+        settling: machines.node4.cluster.running && machines.node4.units.pacemaker.active
+        checks:
+          - holds: machines.node4.cluster.configured && 'node4.example.com' in machines.node4.cluster.nodes
+            otherwise:
+              ko: node4에 클러스터 설정이 없습니다. 노드를 더하는 명령은 클러스터의 노드에서 입력합니다.
+              en: node4 has no cluster configuration. The command that adds a node is typed on a member.
+          - holds: "'node4.example.com' in machines.node1.cluster.nodes"
+            otherwise:
+              ko: node4는 다른 클러스터의 노드입니다. node1의 클러스터는 node4를 모릅니다.
+              en: node4 is in another cluster; that of node1 doesn't know it.
+          - holds: "'node4.example.com' in machines.node4.cluster.online"
+            otherwise:
+              ko: node4가 아직 Online이 아닙니다.
+              en: node4 isn't Online yet.
+      - id: node3-removed
+        level: required
+        text:
+          ko: node3이 클러스터에서 제거된 때가 있었습니다.
+          en: There was a moment when node3 had been removed.
+        latched: true
+        checks:
+          - holds: machines.node1.cluster.configured && !('node3.example.com' in machines.node1.cluster.nodes)
+            otherwise:
+              ko: node3이 아직 corosync.conf에 있습니다. 멈추는 것은 제거하는 것이 아닙니다.
+              en: node3 is still in corosync.conf. Stopping isn't removing.
+          - holds: "!machines.node3.cluster.configured"
+            otherwise:
+              ko: node3에 클러스터 파일이 남아 있습니다.
+              en: Cluster files are left on node3.
+      - id: four-nodes
+        level: required
+        text:
+          ko: 네 노드가 모두 Online이고 부팅할 때 시작합니다.
+          en: All four nodes are Online and start at boot.
+        settling: machines.node3.cluster.running && machines.node3.units.pacemaker.active && machines.node4.cluster.running
+        checks:
+          - holds: size(machines.node1.cluster.nodes) == 4
+            otherwise:
+              ko: 클러스터의 노드가 네 개가 아닙니다.
+              en: The cluster doesn't have four nodes.
+          - holds: size(machines.node1.cluster.online) == 4
+            otherwise:
+              ko: Online이 아닌 노드가 있습니다.
+              en: Some node isn't Online.
+          - holds: machines.node3.units.corosync.enabled && machines.node3.units.pacemaker.enabled && machines.node4.units.corosync.enabled && machines.node4.units.pacemaker.enabled
+            otherwise:
+              ko: node3이나 node4에서 클러스터가 부팅할 때 시작하지 않습니다.
+              en: On node3 or node4 the cluster doesn't start at boot.
+      - id: votes
+        level: required
+        text:
+          ko: 정족수가 네 표를 셉니다.
+          en: Quorum counts four votes.
+        settling: machines.node3.cluster.running && machines.node4.cluster.running
+        checks:
+          - holds: machines.node1.cluster.expectedVotes == 4 && machines.node1.cluster.votes == 4
+            otherwise:
+              ko: 기대하는 표나 모인 표가 4가 아닙니다.
+              en: Expected or total votes aren't 4.
+    exam:
+      - id: node3-off
+        title:
+          ko: 다시 들어온 node3의 전원이 꺼집니다.
+          en: node3, back again, loses its power.
+        do:
+          - powerOff: node3
+        always:
+          holds: machines.node1.cluster.quorate && machines.node2.cluster.quorate && machines.node4.cluster.quorate
+          text:
+            ko: 나머지 셋이 정족수를 지킵니다(4표 중 3표).
+            en: The other three keep quorum with 3 of 4 votes.
+        expect:
+          - within: 30
+            holds: size(machines.node1.cluster.members) == 3 && !('node3.example.com' in machines.node1.cluster.online)
+            text:
+              ko: node3이 빠진 멤버십이 이루어집니다.
+              en: A membership without node3 is formed.
+      - id: node4-reboot
+        title:
+          ko: node4가 재부팅합니다.
+          en: node4 reboots.
+        do:
+          - reboot: node4
+          - wait: 10
+        expect:
+          - within: 120
+            holds: machines.node4.running && 'node4.example.com' in machines.node1.cluster.online && size(machines.node1.cluster.online) == 4
+            text:
+              ko: 명령 없이 node4가 다시 Online이 됩니다.
+              en: Without a command, node4 is Online again.
+  files: {}

@@ -1,0 +1,136 @@
+# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+- revision: 8a5481547ea3b86a
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: 3e8ad130460620b6
+  lab:
+    id: pcs-lab
+    title:
+      ko: "pcs-lab: 스토리지가 있는 클러스터"
+      en: "pcs-lab: a cluster with its storage"
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+    goals:
+      - id: luns
+        level: required
+        text:
+          ko: node2가 2 GiB 파일 file-block.raw, nfs-block.raw, gfs2-block.raw를 LUN으로 내보냅니다.
+          en: node2 exports the files file-block.raw, nfs-block.raw and gfs2-block.raw of 2 GiB as LUNs.
+        checks:
+          - holds: "['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw'].all(f, machines.node2.target.backstores.exists(b, b.file == f && b.gib == 2.0))"
+            otherwise:
+              ko: 백스토어가 없거나, 파일 이름이나 크기가 다릅니다.
+              en: A backstore is missing, or its file has another name or size.
+          - holds: "['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw'].all(f, machines.node2.target.backstores.exists(b, b.file == f && b.gib == 2.0 && b.exported))"
+            otherwise:
+              ko: LUN이 되지 않은 백스토어가 있습니다.
+              en: Some backstore isn't a LUN.
+      - id: acls
+        level: required
+        text:
+          ko: 노드마다 자기만의 이니시에이터 이름과 그 이름의 ACL이 있습니다.
+          en: Every node has an initiator name of its own, and an ACL of that name.
+        checks:
+          - holds: "['node1', 'node3', 'node4'].all(n, 'iscsi-initiator-utils' in machines[n].packages)"
+            otherwise:
+              ko: iscsi-initiator-utils가 없는 노드가 있습니다.
+              en: Some node lacks iscsi-initiator-utils.
+          - holds: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.name != '' && ['node1', 'node3', 'node4'].all(m, m == n || machines[m].initiator.name != machines[n].initiator.name))"
+            otherwise:
+              ko: 이름이 없거나 다른 노드와 같은 노드가 있습니다.
+              en: Some node has no name, or another node's.
+          - holds: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node2.target.acls)"
+            otherwise:
+              ko: 타깃의 ACL에 이름이 없는 노드가 있습니다.
+              en: Some node's name is in no ACL of the target.
+          - holds: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node2.target.acls && machines.node2.target.acls[machines[n].initiator.name] >= 3)"
+            otherwise:
+              ko: LUN이 세 개가 안 되는 ACL이 있습니다.
+              en: Some ACL has fewer than three LUNs.
+      - id: disks
+        level: required
+        text:
+          ko: node1, node3, node4가 같은 디스크 세 개를 봅니다.
+          en: node1, node3 and node4 see the same three disks.
+        checks:
+          - holds: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines[n].initiator.sessions)"
+            otherwise:
+              ko: 자기 이름으로 로그인하지 않은 노드가 있습니다.
+              en: Some node isn't logged in under its own name.
+          - holds: "['node1', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3 && machines[n].initiator.disks == machines.node1.initiator.disks)"
+            otherwise:
+              ko: 디스크가 모자라거나 다른 노드가 있습니다.
+              en: Some node has fewer disks, or other ones.
+      - id: cluster
+        level: required
+        text:
+          ko: node1, node3, node4가 클러스터 pcs-lab에서 Online입니다.
+          en: node1, node3 and node4 are Online in the cluster pcs-lab.
+        settling: machines.node1.cluster.name == 'pcs-lab' && machines.node1.cluster.nodes == ['node1.example.com', 'node3.example.com', 'node4.example.com'] && ['node1', 'node3', 'node4'].all(n, machines[n].units.pacemaker.active)
+        checks:
+          - holds: machines.node1.cluster.name == 'pcs-lab' && machines.node1.cluster.nodes == ['node1.example.com', 'node3.example.com', 'node4.example.com']
+            otherwise:
+              ko: 바로 이 세 노드로 된 pcs-lab이 없습니다.
+              en: There is no pcs-lab of exactly these three nodes.
+          - holds: size(machines.node1.cluster.online) == 3
+            otherwise:
+              ko: 아직 Online이 아닌 노드가 있습니다.
+              en: Some node isn't Online yet.
+      - id: boot
+        level: required
+        text:
+          ko: 재부팅한 뒤에도 모두 저절로 돌아옵니다.
+          en: After a reboot everything comes back by itself.
+        checks:
+          - holds: machines.node2.target.saved
+            otherwise:
+              ko: 지금의 타깃 설정이 저장되어 있지 않습니다.
+              en: The target's present configuration isn't saved.
+          - holds: machines.node2.units.target.enabled
+            otherwise:
+              ko: target.service가 부팅할 때 시작하지 않습니다.
+              en: target.service doesn't start at boot.
+          - holds: "'iscsi-target' in machines.node2.firewall.permanent || file('node2', '/etc/firewalld/zones/public.xml').contains('3260')"
+            otherwise:
+              ko: 영구 방화벽 규칙에 iscsi-target이 없습니다.
+              en: The permanent firewall rules lack iscsi-target.
+          - holds: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.automatic && machines[n].units.iscsi.enabled)"
+            otherwise:
+              ko: 부팅할 때 로그인하지 않는 노드가 있습니다.
+              en: Some node doesn't log in at boot.
+          - holds: "['node1', 'node3', 'node4'].all(n, machines[n].units.corosync.enabled && machines[n].units.pacemaker.enabled)"
+            otherwise:
+              ko: 클러스터가 부팅할 때 시작하지 않는 노드가 있습니다.
+              en: On some node the cluster doesn't start at boot.
+    exam:
+      - id: storage-reboot
+        title:
+          ko: 스토리지 서버 node2가 재부팅합니다.
+          en: The storage server node2 reboots.
+        do:
+          - reboot: node2
+          - wait: 5
+        expect:
+          - within: 180
+            holds: "['node1', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3 && machines[n].initiator.disks == machines.node1.initiator.disks)"
+            text:
+              ko: 명령 없이 모든 노드에 세션과 디스크가 돌아옵니다.
+              en: Without a command, every node has its session and its disks back.
+      - id: node3-power
+        title:
+          ko: node3의 전원이 꺼집니다.
+          en: node3 loses its power.
+        do:
+          - powerOff: node3
+        expect:
+          - within: 30
+            holds: "['node1', 'node4'].all(n, machines[n].cluster.quorate && size(machines[n].cluster.members) == 2 && size(machines[n].initiator.disks) >= 3)"
+            text:
+              ko: node1과 node4가 정족수와 디스크를 지킵니다.
+              en: node1 and node4 keep quorum and their disks.
+  files: {}

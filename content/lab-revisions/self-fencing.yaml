@@ -1,0 +1,105 @@
+# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+- revision: c7a2c92104602503
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: fef9e3d911a9930c
+  lab:
+    id: self-fencing
+    title:
+      ko: 스스로를 펜싱하는 노드
+      en: The node that must shoot itself
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+    goals:
+      - id: sbd
+        level: required
+        text:
+          ko: 세 노드에서 sbd가 워치독과 함께 실행됩니다.
+          en: sbd runs on all three nodes, with their watchdogs.
+        checks:
+          - probe:
+              machine: node1
+              run: pcs stonith sbd status | grep -c "YES | YES | YES"
+              shows: ^3$
+            otherwise:
+              ko: sbd가 모든 노드에서 실행되고 있지 않습니다(pcs stonith sbd status). sbd는 클러스터와 함께 시작합니다.
+              en: sbd doesn't run on all nodes (pcs stonith sbd status). It starts together with the cluster.
+      - id: trust
+        level: required
+        text:
+          ko: 클러스터는 사라진 노드가 10초 안에 스스로 리셋한다고 믿습니다.
+          en: The cluster relies on it that a lost node has reset itself after 10 seconds.
+        checks:
+          - holds: cib('node1', "//nvpair[@name='stonith-watchdog-timeout' and (@value='10' or @value='10s')]")
+            otherwise:
+              ko: stonith-watchdog-timeout이 10이 아닙니다. sbd가 실행된 뒤에만 설정할 수 있습니다.
+              en: stonith-watchdog-timeout isn't 10. It can be set only once sbd runs.
+          - holds: "!cib('node1', \"//nvpair[@name='stonith-enabled' and @value='false']\")"
+            otherwise:
+              ko: stonith-enabled가 false입니다.
+              en: stonith-enabled is false.
+      - id: service
+        level: required
+        text:
+          ko: 그렇게 구성된 클러스터에서 web이 실행됩니다.
+          en: web runs, in a cluster that is set up so.
+        settling: "!idle"
+        checks:
+          - holds: cib('node1', "//nvpair[@name='have-watchdog' and @value='true']")
+            otherwise:
+              ko: 클러스터에 아직 워치독이 없습니다.
+              en: The cluster has no watchdog yet.
+          - holds: size(machines.node1.cluster.online) == 3 && size(machines.node1.cluster.resources.web.running) == 1
+            otherwise:
+              ko: web이 실행되지 않거나 세 노드가 모두 온라인이 아닙니다.
+              en: web doesn't run, or not all three nodes are online.
+    exam:
+      - id: isolated
+        title:
+          ko: node3이 고립됩니다.
+          en: node3 is cut off.
+        do:
+          - fault:
+              kind: split
+              network: internal
+              island:
+                - node3
+        expect:
+          - within: 60
+            holds: "'node1.example.com' in machines.node1.cluster.resources.web.running || 'node2.example.com' in machines.node1.cluster.resources.web.running"
+            text:
+              ko: 서비스는 다른 노드로 옮겨집니다.
+              en: The service moves to another node.
+        always:
+          holds: "!('web' in machines.node3.cluster.resources) || !('node3.example.com' in machines.node3.cluster.resources.web.running) || size(machines.node1.cluster.resources.web.running) == 0 || 'node3.example.com' in machines.node1.cluster.resources.web.running"
+          text:
+            ko: web은 한 번도 두 곳에서 실행되지 않습니다.
+            en: web never runs in two places.
+      - id: power
+        title:
+          ko: node3의 전원이 끊깁니다.
+          en: node3 loses its power.
+        do:
+          - powerOff: node3
+        expect:
+          - within: 60
+            holds: size(machines.node1.cluster.resources.web.running) == 1 && !('node3.example.com' in machines.node1.cluster.resources.web.running)
+            text:
+              ko: 스스로 리셋했다고 보고, 서비스가 옮겨집니다.
+              en: It counts as reset, and the service moves.
+  files:
+    before.sh: |
+      # Three nodes whose power nobody can switch, with the service on node3.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# dnf install -y --enablerepo=highavailability sbd
+      node2# dnf install -y --enablerepo=highavailability sbd
+      node3# dnf install -y --enablerepo=highavailability sbd
+      node1# pcs cluster setup trio node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+      node1# pcs constraint location web prefers node3.example.com=100
+      node1# pcs property set stonith-enabled=true

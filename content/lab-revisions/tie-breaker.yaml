@@ -1,0 +1,92 @@
+# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+- revision: 9da2d74736e2c8aa
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: e5ab807458b69424
+  lab:
+    id: tie-breaker
+    title:
+      ko: 동률을 가르는 노드
+      en: The tie breaker
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+    goals:
+      - id: option
+        level: required
+        text:
+          ko: 표가 절반씩 갈리면 가장 낮은 노드가 있는 쪽이 이깁니다.
+          en: When the votes are split in half, the side with the lowest node wins.
+        checks:
+          - probe:
+              machine: node1
+              run: pcs quorum config
+              shows: "auto_tie_breaker: 1"
+            otherwise:
+              ko: corosync.conf에 auto_tie_breaker가 없습니다. 클러스터가 멈춰 있을 때만 바꿀 수 있습니다.
+              en: corosync.conf lacks auto_tie_breaker. It can be changed only while the cluster is stopped.
+      - id: running
+        level: required
+        text:
+          ko: 네 노드가 그 설정으로 실행됩니다.
+          en: All four nodes run with it.
+        settling: "!idle || ['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].cluster.running && size(machines[n].cluster.online) < 4)"
+        checks:
+          - holds: size(machines.node1.cluster.online) == 4
+            otherwise:
+              ko: 네 노드가 모두 온라인이 아닙니다.
+              en: Not all four nodes are online.
+          - probe:
+              machine: node1
+              run: corosync-quorumtool
+              shows: Flags:.*AutoTieBreaker
+            otherwise:
+              ko: 실행 중인 corosync가 아직 이 옵션을 모릅니다.
+              en: The running corosync doesn't know the option yet.
+    exam:
+      - id: halves
+        title:
+          ko: 네트워크가 반으로 나뉩니다.
+          en: The network falls into halves.
+        do:
+          - fault:
+              kind: split
+              network: internal
+              island:
+                - node1
+                - node2
+        expect:
+          - within: 60
+            holds: machines.node1.cluster.quorate && machines.node1.cluster.resources.web.running != []
+            text:
+              ko: node1과 node2가 서비스를 계속합니다.
+              en: node1 and node2 go on with the service.
+          - within: 60
+            holds: "!machines.node3.cluster.quorate && !machines.node4.cluster.quorate"
+            text:
+              ko: node3과 node4는 정족수가 없습니다.
+              en: node3 and node4 have no quorum.
+      - id: wrong-half
+        title:
+          ko: node1과 node2가 꺼집니다.
+          en: node1 and node2 lose their power.
+        do:
+          - powerOff: node1
+          - powerOff: node2
+        expect:
+          - within: 60
+            holds: "!machines.node3.cluster.quorate"
+            text:
+              ko: 남은 절반은 node1이 없어 멈춥니다. 이것이 이 옵션의 값입니다.
+              en: The half that is left lacks node1 and stops. That is the price of this option.
+  files:
+    before.sh: |
+      # Four nodes and a service. This lab fences nothing.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30

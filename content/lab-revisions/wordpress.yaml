@@ -1,0 +1,323 @@
+# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+- revision: ebac83fa357280cb
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: 21971c33afb7486e
+  lab:
+    id: wordpress
+    title:
+      ko: "종합문제: WordPress와 MariaDB"
+      en: "Final exercise: WordPress and MariaDB"
+    world: san
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+      - host
+    goals:
+      - id: cluster
+        level: required
+        text:
+          ko: node1~3이 부팅할 때 시작하는 클러스터 wordpress-srv이고 펜싱이 됩니다.
+          en: node1 to node3 are the cluster wordpress-srv, which starts at boot and can fence.
+        settling: "!idle"
+        checks:
+          - holds: "['node1', 'node2', 'node3'].all(n, machines[n].running || machines[n].booting)"
+            otherwise:
+              ko: 꺼져 있는 노드가 있습니다.
+              en: A node is switched off.
+          - holds: machines.node1.cluster.name in ['', 'wordpress-srv']
+            otherwise:
+              ko: 클러스터 이름이 wordpress-srv가 아닙니다.
+              en: The cluster's name isn't wordpress-srv.
+          - holds: machines.node1.cluster.configured
+            otherwise:
+              ko: 클러스터가 없습니다.
+              en: There is no cluster.
+          - holds: "['node1', 'node2', 'node3'].all(n, machines[n].hostname in machines.node1.cluster.online && machines[n].units.pacemaker.enabled)"
+            otherwise:
+              ko: 온라인이 아니거나 부팅할 때 시작하지 않는 노드가 있습니다.
+              en: A node isn't online, or wouldn't be after a boot.
+          - holds: "['node1', 'node2', 'node3'].exists(n, cib(n, \"//primitive[@class='stonith']\"))"
+            otherwise:
+              ko: 펜스 장치가 없습니다.
+              en: There is no fence device.
+          - holds: "!cib('node1', \"//nvpair[@name='stonith-enabled' and @value='false']\") && machines.node1.cluster.resources.exists(r, machines.node1.cluster.resources[r].agent.startsWith('stonith') && machines.node1.cluster.resources[r].running != [])"
+            otherwise:
+              ko: 펜싱이 꺼져 있거나 장치가 실행 중이 아닙니다.
+              en: Fencing is off, or its device doesn't run.
+      - id: operator
+        level: required
+        text:
+          ko: operator가 ACL에 따라 클러스터를 관리할 수 있습니다.
+          en: operator may manage the cluster, by an ACL.
+        checks:
+          - holds: "['node1', 'node2', 'node3'].all(n, file(n, '/etc/group').matches('haclient:.*operator') && file(n, '/etc/shadow').contains('operator:$'))"
+            otherwise:
+              ko: operator가 haclient 그룹이 아니거나 암호가 없는 노드가 있습니다.
+              en: On some node operator isn't in haclient, or has no password.
+          - holds: "['node1', 'node2', 'node3'].exists(n, cib(n, \"//acl_role[@id=//acl_target[@id='operator']/role/@id]/acl_permission[@kind='write']\"))"
+            otherwise:
+              ko: operator에게 쓰기 권한이 있는 역할이 없습니다.
+              en: operator has no role that may write.
+          - holds: "['node1', 'node2', 'node3'].exists(n, cib(n, \"//nvpair[@name='enable-acl' and @value='true']\"))"
+            otherwise:
+              ko: ACL이 꺼져 있습니다.
+              en: ACLs are disabled.
+      - id: alert
+        level: required
+        text:
+          ko: pcs-alert가 모든 노드에서 /var/log/pcs-alert.log에 이벤트를 기록합니다.
+          en: pcs-alert writes events to /var/log/pcs-alert.log on every node.
+        checks:
+          - holds: "['node1', 'node2', 'node3'].exists(n, cib(n, \"//alert[@id='pcs-alert' and @path='/var/lib/pacemaker/alert_file.sh']/recipient[@value='/var/log/pcs-alert.log']\"))"
+            otherwise:
+              ko: 그 스크립트와 수신자를 가진 pcs-alert가 없습니다.
+              en: There is no pcs-alert with that script and that recipient.
+          - probe:
+              machine: node1
+              run: test -x /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log
+              user: hacluster
+            otherwise:
+              ko: node1에서 hacluster가 스크립트를 실행하거나 로그에 쓰지 못합니다.
+              en: On node1, hacluster can't run the script or write the log.
+          - probe:
+              machine: node2
+              run: test -x /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log
+              user: hacluster
+            otherwise:
+              ko: node2에서 hacluster가 스크립트를 실행하거나 로그에 쓰지 못합니다.
+              en: On node2, hacluster can't run the script or write the log.
+          - probe:
+              machine: node3
+              run: test -x /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log
+              user: hacluster
+            otherwise:
+              ko: node3에서 hacluster가 스크립트를 실행하거나 로그에 쓰지 못합니다.
+              en: On node3, hacluster can't run the script or write the log.
+      - id: servers
+        level: required
+        text:
+          ko: 어느 노드든 /wp에 있는 웹 사이트와 데이터베이스를 실행할 수 있습니다.
+          en: Any node can run a web site and a database that lie in /wp.
+        checks:
+          - holds: "['node1', 'node2', 'node3'].all(n, ['httpd', 'php-fpm', 'php-mysqlnd', 'mariadb-server'].all(p, p in machines[n].packages))"
+            otherwise:
+              ko: httpd, php-fpm, php-mysqlnd, mariadb-server 중 빠진 것이 있는 노드가 있습니다.
+              en: A node lacks httpd, php-fpm, php-mysqlnd or mariadb-server.
+          - holds: "['node1', 'node2', 'node3'].all(n, machines[n].units['php-fpm'].enabled && machines[n].units['php-fpm'].active)"
+            otherwise:
+              ko: php-fpm이 지금 또는 재부팅 뒤에 실행되지 않는 노드가 있습니다.
+              en: On some node php-fpm doesn't run, now or after a boot.
+          - holds: "['node1', 'node2', 'node3'].all(n, !machines[n].units.httpd.enabled && !machines[n].units.mariadb.enabled)"
+            otherwise:
+              ko: httpd나 mariadb가 부팅할 때 스스로 시작하는 노드가 있습니다.
+              en: A node starts httpd or mariadb by itself at boot.
+          - holds: "['node1', 'node2', 'node3'].all(n, 'http' in machines[n].firewall.permanent && 'http' in machines[n].firewall.runtime)"
+            otherwise:
+              ko: 방화벽이 HTTP를 막는 노드가 있습니다.
+              en: A node's firewall bars HTTP.
+          - holds: "['node1', 'node2', 'node3'].all(n, file(n, '/etc/httpd/conf/httpd.conf').matches('(?m)^DocumentRoot \"?/wp/html') && file(n, '/etc/httpd/conf.d/server-status.conf').contains('SetHandler'))"
+            otherwise:
+              ko: DocumentRoot가 /wp/html이 아니거나 server-status.conf가 없는 노드가 있습니다.
+              en: A node's DocumentRoot isn't /wp/html, or it has no server-status.conf.
+          - holds: "['node1', 'node2', 'node3'].all(n, ['mariadb-server', 'wordpress'].exists(f, file(n, '/etc/my.cnf.d/' + f + '.cnf').matches('(?m)^datadir *= */wp/mysql')))"
+            otherwise:
+              ko: MariaDB의 datadir이 /wp/mysql이 아닌 노드가 있습니다.
+              en: On some node MariaDB's datadir isn't /wp/mysql.
+      - id: volume
+        level: required
+        text:
+          ko: 공유 디스크의 wp-vg/wp-lv를 어느 노드든 넘겨받아 /wp에 마운트할 수 있습니다.
+          en: Any node can take over wp-vg/wp-lv on the shared disk, and mount it on /wp.
+        settling: "!idle"
+        checks:
+          - holds: "['node1', 'node2', 'node3'].all(n, lvm(n).systemId != '')"
+            otherwise:
+              ko: LVM system ID가 없는 노드가 있습니다.
+              en: A node has no LVM system ID.
+          - holds: "['node1', 'node2', 'node3'].all(n, 'wp-vg' in lvm(n).vgs)"
+            otherwise:
+              ko: wp-vg가 보이지 않는 노드가 있습니다.
+              en: Not every node finds wp-vg.
+          - holds: lvm('node1').vgs['wp-vg'].systemId != ''
+            otherwise:
+              ko: wp-vg에 system ID가 없습니다.
+              en: wp-vg has no system ID.
+          - holds: "['node1', 'node2', 'node3'].exists(n, 'wp-lv' in lvm(n).vgs['wp-vg'].lvs && lvm(n).vgs['wp-vg'].lvs['wp-lv'].filesystem != '')"
+            otherwise:
+              ko: 파일 시스템이 있는 wp-lv가 없습니다.
+              en: There is no wp-lv with a file system.
+          - holds: "['node1', 'node2', 'node3'].exists(n, has(machines[n].cluster.resources.wp_lvm)) && ['node1', 'node2', 'node3'].exists(n, has(machines[n].cluster.resources.wp_fs))"
+            otherwise:
+              ko: wp_lvm과 wp_fs 리소스가 필요합니다.
+              en: The resources wp_lvm and wp_fs are needed.
+          - holds: "['node1', 'node2', 'node3'].exists(n, has(machines[n].cluster.resources.wp_fs) && machines[n].hostname in machines[n].cluster.resources.wp_fs.running)"
+            otherwise:
+              ko: wp_fs가 실행 중이 아닙니다.
+              en: wp_fs doesn't run.
+      - id: group
+        level: required
+        text:
+          ko: 볼륨, 주소, 데이터베이스, 웹 서버가 wp_group으로 함께 실행되고 제자리에 머뭅니다.
+          en: Volume, address, database and web server run together as wp_group, and stay where they are.
+        settling: "!idle"
+        checks:
+          - holds: "['node1', 'node2', 'node3'].exists(n, file(n, '/wp/html/wp-load.php') != '')"
+            otherwise:
+              ko: /wp/html에 WordPress가 없습니다.
+              en: WordPress isn't in /wp/html.
+          - holds: "['node1', 'node2', 'node3'].exists(n, ['wp_vip', 'wp_db', 'wp_web'].all(r, r in machines[n].cluster.resources))"
+            otherwise:
+              ko: wp_vip, wp_db, wp_web 리소스가 필요합니다.
+              en: The resources wp_vip, wp_db and wp_web are needed.
+          - holds: "['node1', 'node2', 'node3'].exists(n, cib(n, \"//group[@id='wp_group'][*/@id='wp_vip']/*[@id='wp_lvm']/following-sibling::*[@id='wp_fs']/following-sibling::*[@id='wp_db']/following-sibling::*[@id='wp_web']\"))"
+            otherwise:
+              ko: wp_group에 wp_vip가 있고 wp_lvm, wp_fs, wp_db, wp_web이 이 순서여야 합니다.
+              en: wp_group needs wp_vip, and wp_lvm, wp_fs, wp_db, wp_web in this order.
+          - holds: "['node1', 'node2', 'node3'].exists(n, has(machines[n].cluster.resources.wp_web) && machines[n].hostname in machines[n].cluster.resources.wp_web.running) && !cib('node1', \"//nvpair[starts-with(@name, 'fail-count-') and @value='INFINITY']\")"
+            otherwise:
+              ko: 그룹 전체가 실행 중이 아니거나 실패 기록이 노드를 막고 있습니다.
+              en: Not all of the group runs, or a failure bars a node.
+          - holds: "['node1', 'node2', 'node3'].exists(n, cib(n, \"//nvpair[@name='resource-stickiness' and (@value > 1 or @value='INFINITY')]\"))"
+            otherwise:
+              ko: resource-stickiness를 정하지 않았습니다.
+              en: No resource-stickiness was set.
+      - id: site
+        level: required
+        text:
+          ko: 설치된 WordPress가 http://192.168.90.250/에서 응답합니다.
+          en: WordPress is installed, and answers at http://192.168.90.250/.
+        settling: "!idle"
+        checks:
+          - holds: "['node1', 'node2', 'node3'].exists(n, has(machines[n].cluster.resources.wp_web) && machines[n].hostname in machines[n].cluster.resources.wp_web.running) && ['node1', 'node2', 'node3'].exists(n, file(n, '/wp/html/wp-config.php') != '')"
+            otherwise:
+              ko: 웹 서버가 실행 중이 아니거나 wp-config.php가 없습니다.
+              en: The web server doesn't run, or there is no wp-config.php.
+          - probe:
+              machine: node4
+              run: curl -fsm 3 http://192.168.90.250/
+            otherwise:
+              ko: node4가 오류를 받습니다. 브라우저에서 확인합니다.
+              en: node4 gets an error. Look at it in the browser.
+          - probe:
+              machine: node4
+              run: curl -fsm 3 http://192.168.90.250/
+              shows: wp-login
+            otherwise:
+              ko: 설치를 아직 마치지 않았습니다.
+              en: The installation isn't done yet.
+      - id: post
+        level: extended
+        text:
+          ko: 직접 쓴 글이 첫 페이지에 있고 링크가 VIP를 가리킵니다.
+          en: A post of your own is on the first page, linked by the VIP.
+        settling: "!idle"
+        checks:
+          - holds: "['node1', 'node2', 'node3'].exists(n, has(machines[n].cluster.resources.wp_web) && machines[n].hostname in machines[n].cluster.resources.wp_web.running)"
+            otherwise:
+              ko: 웹 서버가 실행 중이 아닙니다.
+              en: The web server doesn't run.
+          - probe:
+              machine: node4
+              run: curl -fsm 3 http://192.168.90.250/
+              shows: 90\.250/\?p=([2-9]|1[0-9])
+            otherwise:
+              ko: VIP로 연결되는 새 글이 없습니다.
+              en: No new post is linked by the VIP.
+    exam:
+      - id: power
+        title:
+          ko: 그룹이 있는 노드의 전원이 나갑니다.
+          en: The node with the group loses its power.
+        do:
+          - run:
+              machine: node1
+              command: pcs resource move-with-constraint wp_group node1.example.com --wait=120; pcs resource clear wp_group; sync
+          - run:
+              machine: node4
+              command: curl -fs http://192.168.90.250/ > /tmp/before
+          - powerOff: node1
+          - run:
+              machine: node4
+              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
+        expect:
+          - within: 90
+            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
+            text:
+              ko: 같은 글을 다시 읽을 수 있습니다.
+              en: The same posts can be read again.
+      - id: return
+        title:
+          ko: 전원이 나갔던 노드가 다시 켜집니다.
+          en: The node that lost its power comes back.
+        do:
+          - run:
+              machine: node1
+              command: pcs resource move-with-constraint wp_group node1.example.com --wait=120; pcs resource clear wp_group; sync
+          - powerOff: node1
+          - wait: 60
+          - run:
+              machine: host
+              command: virsh start node1
+        expect:
+          - within: 90
+            holds: "'node1.example.com' in machines.node2.cluster.online && machines.node2.cluster.resources.wp_web.running.exists(n, n != 'node1.example.com')"
+            text:
+              ko: 노드는 합류하고 그룹은 그대로 있습니다.
+              en: It joins, and the group stays where it is.
+      - id: cable
+        title:
+          ko: 그룹이 있는 노드의 eth1이 끊깁니다.
+          en: The node with the group loses eth1.
+        do:
+          - run:
+              machine: node1
+              command: pcs resource move-with-constraint wp_group node1.example.com --wait=120; pcs resource clear wp_group; sync
+          - run:
+              machine: node4
+              command: curl -fs http://192.168.90.250/ > /tmp/before
+          - unplug: node1 eth1
+          - run:
+              machine: node4
+              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
+        expect:
+          - within: 90
+            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
+            text:
+              ko: 같은 글을 다시 읽을 수 있습니다.
+              en: The same posts can be read again.
+      - id: database
+        title:
+          ko: MariaDB 프로세스가 죽습니다.
+          en: MariaDB is killed.
+        do:
+          - run:
+              machine: node1
+              command: pcs resource move-with-constraint wp_group node1.example.com --wait=120; pcs resource clear wp_group; sync
+          - run:
+              machine: node4
+              command: curl -fs http://192.168.90.250/ > /tmp/before
+          - run:
+              machine: node1
+              command: true > /var/log/pcs-alert.log; pkill -9 'mariadbd|mysqld'
+          - run:
+              machine: node4
+              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
+        expect:
+          - within: 90
+            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
+            text:
+              ko: 같은 글을 다시 읽을 수 있습니다.
+              en: The same posts can be read again.
+          - within: 90
+            holds: file('node1', '/var/log/pcs-alert.log').contains('wp_db')
+            text:
+              ko: pcs-alert.log에 기록됩니다.
+              en: pcs-alert.log tells of it.
+  files:
+    before.sh: |
+      # node1 gets into all three nodes without a password.
+      node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node{1..3}; do ssh-keyscan $n $n.example.com >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done

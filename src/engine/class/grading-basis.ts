@@ -1,0 +1,33 @@
+import { type LabFiles, labPrint } from '../../lab/format/files';
+import { releasedRevisions } from '../../lab/format/released-revisions';
+import { labRevision } from '../../lab/format/revision';
+import { releaseOf } from '../replay/input-log';
+import type { Result } from './result';
+
+/** How the revision that a result names relates to the instructor's lab. */
+export type GradingBasis =
+  | { readonly kind: 'current' }
+  /** Another revision of a course lab, whose definition is kept. `release` is one that had it. */
+  | { readonly kind: 'released'; readonly release: string; readonly files: LabFiles }
+  /** The definition is not known. A result from before 0.2.0 also lands here when only the lab's text was edited. */
+  | { readonly kind: 'unknown' };
+
+/** Every release that a result says it was worked on in, the earliest first. */
+export const releasesOf = (result: Result): string[] => [...(result.run?.legs ?? []), result].map(releaseOf);
+
+/** A result cannot bring its own goals: it can only name a definition that the instructor or the course has. */
+export function gradingBasisOf(result: Result, files: LabFiles, courseFiles: LabFiles | null): GradingBasis {
+  const names = (revision: string, print?: string) =>
+    result.revision === undefined ? result.labPrint === print : result.revision === revision;
+  const current = labRevision(files);
+  if (names(current, labPrint(files))) return { kind: 'current' };
+  const released = releasedRevisions(result.lab);
+  const named = released.find(({ revision, print }) => names(revision, print));
+  if (named?.revision === current) return { kind: 'current' };
+  // An instructor who changed a course lab has made a lab of their own, and the course's goals do not apply to it.
+  const isCourseLab =
+    (courseFiles !== null && labRevision(courseFiles) === current) ||
+    released.some(({ revision }) => revision === current);
+  const release = releasesOf(result).find((claimed) => named?.releases.includes(claimed));
+  return named && isCourseLab && release ? { kind: 'released', release, files: named.files } : { kind: 'unknown' };
+}

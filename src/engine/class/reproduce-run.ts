@@ -1,0 +1,32 @@
+import { ReplayError, type ReplayObserver } from '../replay/player';
+import { type ReproduceOptions, type Reproduction, reproduce } from '../replay/reproduce';
+import { auditPatches } from './audit';
+import { RefusalError } from './refusal';
+import { printOf } from './result';
+import { momentOf, type Run } from './run';
+
+/** Reproduces the run of a result or a lecture. Throws RefusalError. */
+export async function reproduceRun<Observer extends ReplayObserver>(
+  run: Run,
+  worldPrint: string,
+  options: Omit<ReproduceOptions<Observer>, 'isRecordedWorld'>,
+): Promise<Reproduction<Observer>> {
+  auditPatches(run);
+  try {
+    return await reproduce(momentOf(run), { ...options, isRecordedWorld: (world) => printOf(world) === worldPrint });
+  } catch (error) {
+    throw error instanceof ReplayError ? new RefusalError('log', error.message) : error;
+  }
+}
+
+const TIME_LIMIT_MS = 60_000;
+
+/** Ends a replay that takes too long in the student's own worker, which cannot be terminated from outside. */
+export function watchdog(): ReplayObserver {
+  const end = performance.now() + TIME_LIMIT_MS;
+  return {
+    onWorld() {
+      if (performance.now() > end) throw new RefusalError('time');
+    },
+  };
+}

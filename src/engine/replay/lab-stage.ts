@@ -1,0 +1,61 @@
+import { seedRandom } from '../../kernel/random';
+import { type Catalogue, LoadedLab } from '../../lab/catalogue';
+import type { LabFiles } from '../../lab/format/files';
+import { readLab } from '../../lab/format/read-lab';
+import { hasSameStart } from '../../lab/format/revision';
+import { portOf } from '../labs/lab-registry';
+import type { LabPort } from '../ports';
+import { branchesOf, type Moment, releaseOf } from './input-log';
+import type { Stage } from './stage';
+
+/** The id that its author gave a lab, without the fingerprint that an imported lab has after the `@`. */
+export const labIdOf = (key: string): string => key.replace(/@.*/s, '');
+
+/** The current files of a course lab; null for any other name. */
+export async function courseLabFiles({ labs }: Stage, name: string): Promise<LabFiles | null> {
+  const isCourseLab = name === labIdOf(name) && labs.labs.some(({ id }) => id === name);
+  return isCourseLab ? ((await labs.files?.(name)) ?? null) : null;
+}
+
+/** A stage on which the lab that a log calls `name` is the one in `files`. Throws LabError. */
+export async function stageWithLab(
+  stage: Stage,
+  name: string,
+  files: LabFiles,
+): Promise<Stage & { readonly onlyLab: LabPort }> {
+  const catalogue = (await stage.labs.registry?.())?.catalogue as Catalogue;
+  const loaded = new LoadedLab(readLab(name, files), catalogue);
+  const lab = portOf(loaded);
+  const course = await courseLabFiles(stage, name);
+  return {
+    ...stage,
+    onlyLab: lab,
+    lab: async () => lab,
+    async start(start) {
+      if (course && hasSameStart(course, files)) return stage.start(start);
+      if (!course || loaded.lab.values.size > 0) return lab.start(start.seed);
+      // The build makes the start world of a course lab with seed 1, and the page reseeds it.
+      return { ...(await lab.start(1)), random: seedRandom(start.seed) };
+    },
+  };
+}
+
+/** The course lab that a run began in, as its release defined it; null if no such definition is kept. */
+export async function originalLabFiles(moment: Moment): Promise<LabFiles | null> {
+  const [first] = branchesOf(moment);
+  const lab = 'start' in first.origin ? first.origin.start.lab : null;
+  if (lab === null || lab !== labIdOf(lab)) return null;
+  const { releasedRevisions } = await import('../../lab/format/released-revisions');
+  return releasedRevisions(lab).findLast(({ releases }) => releases.includes(releaseOf(first)))?.files ?? null;
+}
+
+/** A stage that starts a run where its release started it, and judges it by the current goals. */
+export function stageWithOriginalStart(stage: Stage, moment: Moment): Stage {
+  return {
+    ...stage,
+    async start(start) {
+      const files = await originalLabFiles(moment);
+      return (files && start.lab !== null ? await stageWithLab(stage, start.lab, files) : stage).start(start);
+    },
+  };
+}

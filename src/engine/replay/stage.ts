@@ -1,0 +1,29 @@
+import type { World } from '../../world/world';
+import type { LabSession } from '../labs/lab-session';
+import type { LabCatalogue, LabPort, SimulationFactory } from '../ports';
+import type { StartWorlds } from '../worlds/start-worlds';
+import type { Start } from './input-log';
+
+/** What a replay needs from its surroundings. */
+export interface Stage {
+  readonly labs: LabCatalogue;
+  readonly factory: SimulationFactory;
+  /** Builds a start world. */
+  readonly start: (start: Start) => Promise<World>;
+  /** The lab that a world belongs to. */
+  readonly lab: (world: World) => Promise<LabPort | null>;
+}
+
+/** A stage with an engine's own start worlds and labs. Replays on it leave the engine's present world alone. */
+export function stageOf(
+  { startWorlds, labSession }: { startWorlds: StartWorlds; labSession: Pick<LabSession, 'catalogue' | 'load'> },
+  factory: SimulationFactory,
+): Stage {
+  return {
+    factory,
+    labs: labSession.catalogue,
+    start: (start) => startWorlds.make(start),
+    lab: async ({ lab }) =>
+      lab && labSession.catalogue.labs.some(({ id }) => id === lab.id) ? labSession.load(lab.id) : null,
+  };
+}

@@ -1,0 +1,78 @@
+import { type LabFiles, labPrint } from './files';
+import { Source } from './reading/source';
+import type { LabFile } from './schema';
+
+/**
+ * A revision of a lab is its start, goals and exam. Prose, hints and solutions are no part of it, so an author can edit them
+ * after results were handed in. Results store the hash: what goes into it must stay the same for existing labs.
+ */
+
+/** The part of a lab that decides a grade, with the texts that name its goals. */
+export interface GradingDefinition {
+  /** `lab.yaml` without the fields that only help students or the prover. */
+  readonly lab: Partial<LabFile>;
+  /** `before.sh`, an exported start world, and the files that are put on machines. */
+  readonly files: LabFiles;
+}
+
+const PROSE = ['title', 'text', 'otherwise'];
+
+/** Throws LabError. */
+export function gradingDefinition(all: LabFiles): GradingDefinition {
+  const { exercise, hints, unaided, symptoms, files, ...rest } = new Source(all['lab.yaml'] ?? '').value as LabFile;
+  const handouts = files?.filter(({ machine }) => machine !== undefined) ?? [];
+  const paths = ['before.sh', rest.world, ...handouts.map(({ from }) => from)];
+  return {
+    lab: { ...rest, ...(handouts.length > 0 && { files: handouts }) },
+    // A path may contain a variable, and then stands for several files.
+    files: Object.fromEntries(Object.entries(all).filter(([path]) => paths.some((named) => mayName(named, path)))),
+  };
+}
+
+function mayName(named: string, path: string): boolean {
+  const [head = '', ...others] = named.split(/\{\{.*\}\}/);
+  return others.length === 0 ? named === path : path.startsWith(head) && path.endsWith(others.join(''));
+}
+
+/** The hash that identifies a lab's revision. Throws LabError. */
+export function labRevision(files: LabFiles): string {
+  const { start, grading } = partsOf(files);
+  return labPrint({ ...start, 'grading:': canonical(grading) });
+}
+
+/** Whether two labs begin in the same world. Throws LabError. */
+export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
+  return labPrint(partsOf(a).start) === labPrint(partsOf(b).start);
+}
+
+function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
+  const { lab, files } = gradingDefinition(all);
+  // Formats 1 and 2 differ only in what the prover demands.
+  const { title, machines, format, goals, exam, ...start } = lab;
+  const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
+  return {
+    start: {
+      ...files,
+      'before.sh': script?.join('\n') ?? '',
+      'start:': canonical(start),
+    },
+    grading: withoutProse({ goals, exam: exam ?? [] }),
+  };
+}
+
+function withoutProse(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutProse);
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([key, inner]) => (PROSE.includes(key) ? [] : [[key, withoutProse(inner)]])),
+  );
+}
+
+/** JSON with sorted keys. */
+export function canonical(data: unknown): string {
+  return JSON.stringify(data, (_key, value: unknown) =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : value,
+  );
+}

@@ -1,0 +1,86 @@
+import { strToU8, zipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { csvOf, goalSummaryOf, rosterOf } from './roster';
+import { type Submission, submissionsInFile } from './submissions';
+
+const text = { ko: '', en: '' };
+const goals = ['a', 'b'].map((id) => ({ id, level: 'required' as const, text }));
+
+function submission(name: string, points: number, runId = name, date = ''): Submission {
+  const verdicts = goals.map(
+    ({ id }, at) => ({ goal: id, verdict: at < points ? 'met' : 'unmet', reason: text }) as const,
+  );
+  const score = { points, of: 2, passed: points === 2 };
+  return {
+    source: 'file',
+    text: '',
+    label: { name, date, lab: '', release: '0.2.0' },
+    verified: { verdicts, score, exam: null, elapsed: 0, steps: [], runId, otherValues: false },
+  };
+}
+
+test('each student counts once, at the first goal that is open; copies name each other', () => {
+  const roster = rosterOf([
+    submission('A', 1, 'x', '2'),
+    submission('A', 0, 'x', '1'),
+    submission('B', 1, 'x'),
+    submission('C', 2),
+    submission('D', 0),
+  ]);
+  expect(roster.map(({ copies }) => copies.join())).toEqual(['B', 'B', 'A', '', '']);
+  expect(goalSummaryOf(goals, roster)).toMatchObject([
+    { met: 3, of: 4, held: ['D'] },
+    { met: 1, held: ['A', 'B'] },
+  ]);
+});
+
+test.each([
+  ['학생, "가"', '"학생, ""가"""'],
+  ['=1+1', `"'=1+1"`],
+  [' @A1', `"' @A1"`],
+  ['007', `"'007"`],
+  ['3-12', `"'3-12"`],
+  ['20231234', '"20231234"'],
+])('the name %s stays what it is in a spreadsheet', (name, cell) => {
+  const [head, line] = csvOf(goals, rosterOf([submission(name, 1)]), 'ko').split('\r\n');
+  expect(head).toMatch(/^\ufeff"이름"/);
+  expect(line).toBe(`${cell},"미완료",1,2,1,0,,0,,"file",,"Quorate 0.2.0",`);
+});
+
+test('a zip gives a submission for each code and each file, but none for litter', async () => {
+  const zip = zipSync({
+    '반/chat.txt': strToU8('a: QR1.abc.Q b: QR1.def.Q'),
+    'essay.txt': strToU8('no'),
+    '.DS_Store': strToU8('x'),
+  });
+  const submissions = await submissionsInFile('all.zip', new Blob([new Uint8Array(zip)]));
+  expect(submissions.map(({ source }) => source)).toEqual(['반/chat.txt (1)', '반/chat.txt (2)', 'essay.txt']);
+  expect(await submissionsInFile('cut.zip', new Blob([zip.slice(0, 50)]))).toEqual([{ source: 'cut.zip', text: '' }]);
+});
+
+test('other values are noted only where labs were handed out by name', () => {
+  const other = submission('A', 1);
+  Object.assign(other.verified ?? {}, { otherValues: true });
+  expect(rosterOf([other])[0]?.otherValues).toBe(false);
+  expect(rosterOf([other, submission('B', 1)]).map(({ otherValues }) => otherValues)).toEqual([true, false]);
+});
+
+test('an unverified result shows what it records, and adds nothing to points or totals', () => {
+  const { label, source, text } = submission('A', 2, 'x', '2');
+  const unverified: Submission = {
+    label,
+    source,
+    text,
+    refused: { reason: 'unverified', about: '0.1.0' },
+    recorded: { verdicts: { a: 'met', b: 'met' }, steps: [] },
+  };
+  const roster = rosterOf([unverified, submission('A', 1, 'x', '1')]);
+  expect(roster).toMatchObject([{ standing: 'open', superseded: false }, { standing: 'unverified' }]);
+  expect(goalSummaryOf(goals, roster)).toMatchObject([
+    { met: 1, of: 1 },
+    { met: 0, of: 1 },
+  ]);
+  expect(csvOf(goals, roster, 'en').split('\r\n')[2]).toMatch(
+    /^"A","Not verified",,,,,,,.*"Made with release 0\.1\.0, not verified.*"a: met; b: met"$/,
+  );
+});

@@ -1,0 +1,156 @@
+# Scores: where two resources go when their preferences disagree and they must stay together.
+id: score
+exercise: ex08
+title:
+  ko: INFINITY와 점수
+  en: INFINITY and scores
+world: ready
+machines: [node4, node1, node2, node3]
+
+goals:
+  - id: priorities
+    level: required
+    text:
+      ko: 리소스 A의 priority는 5, B의 priority는 50입니다.
+      en: Resource A has priority 5, B has priority 50.
+    checks:
+      - holds: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
+        otherwise:
+          ko: 리소스 A와 B가 아직 없습니다.
+          en: Resources A and B aren't there yet.
+      - holds: >-
+          'priority' in machines.node4.cluster.resources.A.meta && machines.node4.cluster.resources.A.meta.priority == '5'
+          && 'priority' in machines.node4.cluster.resources.B.meta && machines.node4.cluster.resources.B.meta.priority == '50'
+        otherwise:
+          ko: priority는 메타 속성입니다. meta 뒤에 적습니다.
+          en: The priority is a meta attribute; it stands behind meta.
+
+  - id: locations
+    level: required
+    text:
+      ko: A는 node1을 100, node2를 10만큼, B는 node2를 1000만큼 선호합니다.
+      en: A prefers node1 by 100 and node2 by 10; B prefers node2 by 1000.
+    checks:
+      - probe:
+          machine: node4
+          run: cibadmin -Q -A "//rsc_location[@rsc='A' and @node='node1.example.com' and @score='100']" >/dev/null && cibadmin -Q -A "//rsc_location[@rsc='A' and @node='node2.example.com' and @score='10']" >/dev/null
+        otherwise:
+          ko: A의 위치 제약이 node1=100, node2=10이 아닙니다. 노드는 클러스터가 아는 이름으로 부릅니다.
+          en: "A's location constraints aren't node1=100 and node2=10. Call the nodes by the names that the cluster knows."
+      - probe:
+          machine: node4
+          run: cibadmin -Q -A "//rsc_location[@rsc='B' and @node='node2.example.com' and @score='1000']" >/dev/null
+        otherwise:
+          ko: B의 위치 제약이 node2=1000이 아닙니다.
+          en: B's location constraint isn't node2=1000.
+
+  - id: together
+    level: required
+    text:
+      ko: B는 언제나 A와 함께 있습니다.
+      en: B is always where A is.
+    checks:
+      - probe:
+          machine: node4
+          run: cibadmin -Q -A "//rsc_colocation[@rsc='B' and @with-rsc='A' and @score='INFINITY']" >/dev/null
+        otherwise:
+          ko: B가 A를 따르는 INFINITY 제약이 없습니다. "B with A"와 "A with B"는 다릅니다.
+          en: No constraint makes B follow A with INFINITY. "B with A" and "A with B" differ.
+
+  - id: scores
+    level: required
+    text:
+      ko: 둘 다 node2에서 실행되고, node2에서 A의 점수는 1010입니다(stickiness가 있으면 2010).
+      en: Both run on node2, where A scores 1010 (2010 with stickiness).
+    settling: '!idle'
+    checks:
+      - probe: {machine: node4, run: crm_simulate -sL, shows: '^pcmk__primitive_assign: A allocation score on node2\.example\.com: (1010|2010)$'}
+        otherwise:
+          ko: node2에서 A의 점수가 1010도 2010도 아닙니다(crm_simulate -sL). 함께 있어야 하는 B의 점수가 A에 더해집니다.
+          en: A's score on node2 is neither 1010 nor 2010 (crm_simulate -sL). What B, which must be with it, scores is added to A's.
+      - holds: >-
+          'A' in machines.node4.cluster.resources && machines.node4.cluster.resources.A.running == ['node2.example.com']
+          && 'B' in machines.node4.cluster.resources && machines.node4.cluster.resources.B.running == ['node2.example.com']
+        otherwise:
+          ko: A와 B가 아직 node2에서 실행되지 않습니다.
+          en: A and B don't run on node2 yet.
+
+  - id: stickiness
+    level: extended
+    text:
+      ko: 모든 리소스가 지금 있는 곳에 500만큼 머무르려 합니다.
+      en: Every resource wants to stay where it is by 500.
+    checks:
+      - probe: {machine: node4, run: pcs resource defaults config, shows: 'resource-stickiness=500'}
+        otherwise:
+          ko: 리소스의 기본값에 resource-stickiness=500이 없습니다.
+          en: The resource defaults lack resource-stickiness=500.
+
+hints:
+  - goal: priorities
+    when: "!('A' in machines.node4.cluster.resources)"
+    nudge: {ko: 먼저 리소스가 있어야 합니다., en: There must be resources first.}
+    diagnosis: {ko: ocf:pacemaker:Dummy는 아무 일도 하지 않는 연습용 리소스입니다., en: 'ocf:pacemaker:Dummy is a resource for practice that does nothing.'}
+    command: {machine: node4, type: pcs resource create A ocf:pacemaker:Dummy meta priority=5}
+  - goal: priorities
+    when: "!('B' in machines.node4.cluster.resources)"
+    nudge: {ko: B가 아직 없습니다., en: B isn't there yet.}
+    diagnosis: {ko: A와 같은 종류로 만들고 priority만 다르게 합니다., en: The same kind as A with another priority.}
+    command: {machine: node4, type: pcs resource create B ocf:pacemaker:Dummy meta priority=50}
+  - goal: priorities
+    nudge: {ko: pcs resource config A B를 봅니다., en: Look at pcs resource config A B.}
+    diagnosis: {ko: 있는 리소스의 메타 속성은 pcs resource meta로 바꿉니다., en: pcs resource meta changes the meta attributes of a resource that is there.}
+    command: {machine: node4, type: pcs resource meta A priority=5 && pcs resource meta B priority=50}
+  - goal: locations
+    nudge: {ko: pcs constraint location을 봅니다., en: Look at pcs constraint location.}
+    diagnosis: {ko: 노드의 이름은 node1이 아니라 node1.example.com입니다., en: 'The node is called node1.example.com, not node1.'}
+    command: {machine: node4, type: pcs constraint location A prefers node1.example.com=100 node2.example.com=10 && pcs constraint location B prefers node2.example.com=1000}
+  - goal: together
+    nudge: {ko: 누가 누구를 따릅니까?, en: Who follows whom?}
+    diagnosis: {ko: "colocate(B, A)는 B가 A를 따른다는 뜻입니다. 점수를 적지 않으면 INFINITY입니다.", en: 'colocate(B, A) says that B follows A. Without a score it is INFINITY.'}
+    command: {machine: node4, type: pcs constraint colocation add B with A}
+  - goal: scores
+    nudge: {ko: 점수는 crm_simulate -sL이 보여 줍니다., en: crm_simulate -sL shows the scores.}
+    diagnosis: {ko: "B가 A를 따르면 B의 선호도 A의 자리를 정하는 데 더해집니다: 10 + 1000 = 1010.", en: "When B follows A, what B prefers counts in placing A: 10 + 1000 = 1010."}
+    command: {machine: node4, type: crm_simulate -sL}
+  - goal: stickiness
+    nudge: {ko: '노드가 돌아오면 리소스도 돌아가야 합니까?', en: 'When a node comes back, should the resources move back?'}
+    diagnosis: {ko: 옮기는 것도 중단입니다. 머무르려는 점수를 기본값으로 둡니다., en: Moving is an interruption too. Make staying a default.}
+    command: {machine: node4, type: pcs resource defaults update resource-stickiness=500}
+
+exam:
+  - id: standby
+    title: {ko: node2가 standby가 됩니다., en: node2 goes into standby.}
+    do: [{run: {machine: node4, command: pcs node standby node2.example.com}}]
+    expect:
+      - within: 30
+        holds: >-
+          machines.node4.cluster.resources.A.running == ['node1.example.com']
+          && machines.node4.cluster.resources.B.running == ['node1.example.com']
+        text: {ko: A와 B가 함께 node1로 옮겨집니다., en: A and B move to node1 together.}
+  - id: back
+    title: {ko: node2가 standby였다가 돌아옵니다., en: node2 was in standby and comes back.}
+    do:
+      - run: {machine: node4, command: pcs node standby node2.example.com --wait=60}
+      - run: {machine: node4, command: pcs node unstandby node2.example.com --wait=60}
+    expect:
+      - within: 60
+        holds: >-
+          !('node2.example.com' in machines.node4.cluster.standby)
+          && machines.node4.cluster.resources.A.running == ['node1.example.com']
+          && machines.node4.cluster.resources.B.running == ['node1.example.com']
+        text: {ko: 500의 stickiness로 둘 다 node1에 머무릅니다(1100 대 1010)., en: 'With a stickiness of 500 both stay on node1 (1100 against 1010).'}
+  - id: failure
+    title: {ko: node2에서 A가 사라집니다., en: A dies on node2.}
+    do: [{run: {machine: node2, command: rm -f /run/Dummy-A.state}}, {wait: 15}]
+    expect:
+      - within: 30
+        holds: machines.node4.cluster.resources.A.running == ['node2.example.com'] && !machines.node4.cluster.resources.A.failed
+        text: {ko: 모니터가 알아채고 다시 시작합니다., en: The monitor notices and starts it again.}
+
+symptoms:
+  - {at: start, machine: node4, run: pcs resource status, shows: 'NO resources configured'}
+  - {at: start, machine: node4, run: pcs resource create A ocf:pacemaker:Dummy priority=5, shows: 'invalid resource option'}
+  - {at: start, machine: node4, run: 'pcs resource create A ocf:pacemaker:Dummy; pcs constraint location A prefers node1=100', shows: 'does not appear to exist in configuration'}
+  - {at: end, machine: node4, run: crm_simulate -sL, shows: 'A allocation score on node1\.example\.com: 100'}
+  - {at: end, machine: node4, run: crm_simulate -sL, shows: 'B allocation score on node1\.example\.com: -INFINITY'}

@@ -1,0 +1,59 @@
+import { describe, expect, test } from 'vitest';
+import { labCatalogue, readLabFiles } from '../../src/cli/labs';
+import { RELEASE } from '../../src/kernel/release';
+import { readLab } from '../../src/lab/format/read-lab';
+import { releasedRevisions } from '../../src/lab/format/released-revisions';
+import { labRevision } from '../../src/lab/format/revision';
+import { LAB_FORMAT } from '../../src/lab/format/schema';
+import { checkLab } from '../../src/lab/prover/check';
+import published from './course-revisions.json';
+import { MONDAY, pathOf, reworded } from './specimens';
+
+const course = labCatalogue();
+
+test.each(course.labs.map(({ id }) => id))('the current revision of %s is kept', async (id) => {
+  const files = await course.files(id);
+  const kept = releasedRevisions(id).find(({ revision }) => revision === labRevision(files));
+  expect(kept?.releases ?? [], 'run: node tools/run.mjs tools/keep-lab-revisions.ts').toContain(RELEASE);
+  expect(readLab(id, files).format).toBe(LAB_FORMAT);
+});
+
+test.each(Object.entries(published))('every course lab of %s can still be read as it was', (release, labs) => {
+  for (const [id, revision] of Object.entries(labs)) {
+    const kept = releasedRevisions(id).find((each) => each.revision === revision);
+    expect(kept?.releases, id).toContain(release);
+    expect(labRevision(kept!.files), id).toBe(revision);
+    expect(readLab(id, kept!.files).goals.length).toBeGreaterThan(0);
+  }
+});
+
+describe('a lab’s revision', () => {
+  const edited = (path: string, from: string | RegExp, to: string) => {
+    const files = { ...MONDAY, [path]: MONDAY[path]!.replace(from, to) };
+    expect(files).not.toEqual(MONDAY);
+    return labRevision(files);
+  };
+
+  test('ignores prose, hints, solutions and comments', () => {
+    expect(labRevision(reworded(MONDAY))).toBe(labRevision(MONDAY));
+    expect(edited('lab.yaml', /^hints:\n( .*\n|\n)*/m, '')).toBe(labRevision(MONDAY));
+    expect(edited('solution.sh', /$/, 'node1# true\n')).toBe(labRevision(MONDAY));
+    expect(edited('before.sh', /^/, '# A comment.\n')).toBe(labRevision(MONDAY));
+  });
+
+  test('changes with a check, a weight or the start', () => {
+    const revisions = [
+      labRevision(MONDAY),
+      edited('lab.yaml', /(holds:.*)node1/, '$1node2'),
+      edited('lab.yaml', /weight: \d+/, 'weight: 9'),
+      edited('before.sh', /$/, 'node1# true\n'),
+    ];
+    expect(new Set(revisions).size).toBe(4);
+  });
+});
+
+test('a lab from before the prover checked hints is still proved, with warnings', async () => {
+  const proof = await checkLab(readLabFiles(pathOf('score')), { id: 'score', find: (id) => course.lab(id) });
+  expect(proof.findings.filter(({ holds }) => !holds)).toEqual([]);
+  expect(proof.warnings.length).toBeGreaterThan(0);
+});

@@ -1,0 +1,149 @@
+import { describe, expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { checkResult, verify } from '../../src/engine/class/check';
+import { orRefused } from '../../src/engine/class/refusal';
+import { type Result, sealed } from '../../src/engine/class/result';
+import { type Run, runOf } from '../../src/engine/class/run';
+import { typedSteps } from '../../src/engine/class/transcript';
+import { stageOf } from '../../src/engine/replay/stage';
+import { simulations } from '../../src/engine/simulations';
+import { RELEASE } from '../../src/kernel/release';
+import type { LabFiles } from '../../src/lab/format/files';
+import { labRevision } from '../../src/lab/format/revision';
+import type { LabFile } from '../../src/lab/format/schema';
+import { scoreOf } from '../../src/lab/grading/score';
+import { changedSimulator } from './changed-simulator';
+import { DRILL, engineWith, FIRST_CLUSTER, MONDAY, resultOf, reworded } from './specimens';
+
+const stageWith = (factory = simulations, course = FIRST_CLUSTER) => stageOf(engineWith(factory, course), factory);
+
+const SPECIMENS: [name: string, lab: LabFiles, points: number][] = [
+  ['first-full', FIRST_CLUSTER, 3],
+  ['cluster', FIRST_CLUSTER, 3],
+  ['monday-full', MONDAY, 5],
+  ['monday-namesake', MONDAY, 1],
+  ['programs', DRILL, 3],
+  ['interrupts', DRILL, 2],
+  ['faults', DRILL, 3],
+];
+
+describe.each(SPECIMENS)('the result %s of 0.1.0', (name, files, points) => {
+  const result = resultOf(name);
+
+  test('earns its points', async () => {
+    const verified = await checkResult(result, files, stageWith());
+    expect(verified.score.points).toBe(points);
+    expect(verified.gradedBy?.kind).not.toBe('equivalent');
+  });
+
+  test.each([0.4, 2.5])('earns them with other prose and log lines, and durations × %d', async (factor) => {
+    const stage = stageWith(changedSimulator(factor), reworded(FIRST_CLUSTER));
+    const { score } = await checkResult(result, reworded(files), stage);
+    expect(score.points).toBe(points);
+  });
+});
+
+// A replay logs its input again, with the cues that the page now writes.
+describe.each(SPECIMENS.filter(([, files]) => files === DRILL))('the run %s with cues', (name, files, points) => {
+  test.each([0.4, 8])('earns its points with durations × %d', async (factor) => {
+    const untimed = { ...files, 'lab.yaml': files['lab.yaml']!.replace(/^minutes.*\n/m, '') };
+    const run = runOf((await verify(resultOf(name), untimed, stageWith())).moment);
+    expect(run?.legs[0]?.cues).toBeDefined();
+    const { lab, verdicts } = await verify({ ...resultOf(name), run }, files, stageWith(changedSimulator(factor)));
+    expect(scoreOf(lab.goals, verdicts).points).toBe(points);
+  });
+});
+
+test('waiting for slower commands does not use up a time limit', async () => {
+  const result = resultOf('programs');
+  const { elapsed } = await checkResult(result, DRILL, stageWith());
+  const tight = { ...DRILL, 'lab.yaml': DRILL['lab.yaml']!.replace('600', String((elapsed + 1_000) / 60_000)) };
+  const slow = await checkResult(result, tight, stageWith(changedSimulator(2.5)));
+  expect(slow.elapsed).toBeGreaterThan(elapsed + 1_000);
+  expect(slow.score.points).toBe(3);
+});
+
+describe('a result that does not reproduce', () => {
+  const check = (result: Result) => orRefused(() => checkResult(result, DRILL, stageWith()));
+  const inflated = (): Result => {
+    const result = resultOf('interrupts');
+    return { ...result, verdicts: { ...result.verdicts, editor: 'met' } };
+  };
+  const madeWith = (result: Result, release: string): Result => {
+    const run = result.run as Run;
+    return { ...result, release, run: { ...run, legs: run.legs.map((leg) => ({ ...leg, release })) } };
+  };
+
+  test('is not verified if an earlier release made it, and its commands can still be read', async () => {
+    const withoutNode2: typeof simulations = {
+      ...simulations,
+      run: (world, lab) =>
+        simulations.run(
+          { ...world, machines: { ...world.machines, node2: { ...world.machines.node2!, power: 'off' } } },
+          lab,
+        ),
+    };
+    const result = resultOf('programs');
+    expect(await orRefused(() => checkResult(result, DRILL, stageWith(withoutNode2)))).toEqual({
+      refused: { reason: 'unverified', about: '0.1.0' },
+    });
+    expect(typedSteps(result.run as Run).slice(1, 4)).toMatchObject([
+      { machine: 'node1', text: 'i한글 note⎋:wq' },
+      { machine: 'node2', text: 'ssh node1 cat installed > copied' },
+      { machine: 'node2', text: 'yes' },
+    ]);
+  });
+
+  test('earns nothing, whichever release it names', async () => {
+    expect(await check(inflated())).toMatchObject({ refused: { reason: 'edited' } });
+    expect(await check(sealed(inflated()))).toMatchObject({ refused: { reason: 'unverified' } });
+    expect(await check(sealed(madeWith(inflated(), '9.0.0')))).toMatchObject({ refused: { reason: 'unverified' } });
+    expect(await check(sealed(madeWith(inflated(), RELEASE)))).toMatchObject({ refused: { reason: 'verdicts' } });
+  });
+
+  test('never earns more than it records', async () => {
+    const result = resultOf('interrupts');
+    const modest = sealed({ ...result, verdicts: { ...result.verdicts, ahead: 'unsettled' } });
+    expect(await check(modest)).toMatchObject({ score: { points: 1 } });
+  });
+});
+
+describe('when a course lab has other goals and another start', () => {
+  const file: LabFile = parse(FIRST_CLUSTER['lab.yaml']!);
+  const text = { ko: '새 목표', en: 'New goal' };
+  const added = { id: 'added', text, checks: [{ holds: "machines.node1.hostname == 'other'", otherwise: text }] };
+  const next = {
+    ...FIRST_CLUSTER,
+    'lab.yaml': stringify({ ...file, goals: [...file.goals, added] }),
+    'before.sh': `${FIRST_CLUSTER['before.sh']}node1# touch /root/new\n`,
+  };
+  const check = (result: Result, regrade = false) =>
+    checkResult(result, next, stageWith(simulations, next), { regrade });
+
+  test('a result is graded by the revision that it was made for', async () => {
+    expect(await check(resultOf('first-full'))).toMatchObject({
+      score: { points: 3, of: 3, passed: true },
+      gradedBy: { kind: 'released', release: '0.1.0' },
+    });
+  });
+
+  test('the instructor can regrade it', async () => {
+    expect(await check(resultOf('first-full'), true)).toMatchObject({
+      score: { points: 3, of: 4, passed: false },
+      gradedBy: { kind: 'regraded', lost: [] },
+    });
+  });
+
+  test('a result cannot claim a revision that its release did not have', async () => {
+    const result = resultOf('first-full');
+    const run = result.run as Run;
+    const legs = run.legs.map((leg) => ({ ...leg, release: '9.0.0' }));
+    const lying = sealed({ ...result, release: '9.0.0', revision: labRevision(FIRST_CLUSTER), run: { ...run, legs } });
+    expect(await check(lying)).toMatchObject({ score: { of: 4, passed: false } });
+  });
+
+  test('the course’s goals do not apply to an instructor’s own variant of the lab', async () => {
+    const { score } = await checkResult(resultOf('first-full'), next, stageWith());
+    expect(score).toMatchObject({ of: 4, passed: false });
+  });
+});
