@@ -13,7 +13,7 @@ import { labRevision } from '../../src/lab/format/revision';
 import type { LabFile } from '../../src/lab/format/schema';
 import { scoreOf } from '../../src/lab/grading/score';
 import { changedSimulator } from './changed-simulator';
-import { DRILL, engineWith, FIRST_CLUSTER, MONDAY, resultOf, reworded } from './specimens';
+import { DRILL, engineWith, FIRST_CLUSTER, MONDAY, resultOf, reworded, textOf } from './specimens';
 
 const stageWith = (factory = simulations, course = FIRST_CLUSTER) => stageOf(engineWith(factory, course), factory);
 
@@ -43,15 +43,24 @@ describe.each(SPECIMENS)('the result %s of 0.1.0', (name, files, points) => {
   });
 });
 
-// A replay logs its input again, with the cues that the page now writes.
+// A replay logs its input again, with the cues that the page now writes. It does so only in a lab without a time limit.
+const UNTIMED = { ...DRILL, 'lab.yaml': DRILL['lab.yaml']!.replace(/^minutes.*\n/m, '') };
+
 describe.each(SPECIMENS.filter(([, files]) => files === DRILL))('the run %s with cues', (name, files, points) => {
   test.each([0.4, 8])('earns its points with durations × %d', async (factor) => {
-    const untimed = { ...files, 'lab.yaml': files['lab.yaml']!.replace(/^minutes.*\n/m, '') };
-    const run = runOf((await verify(resultOf(name), untimed, stageWith())).moment);
+    const run = runOf((await verify(resultOf(name), UNTIMED, stageWith())).moment);
     expect(run?.legs[0]?.cues).toBeDefined();
     const { lab, verdicts } = await verify({ ...resultOf(name), run }, files, stageWith(changedSimulator(factor)));
     expect(scoreOf(lab.goals, verdicts).points).toBe(points);
   });
+});
+
+test('with cues, Ctrl-C reaches a program that now starts earlier before it finishes', async () => {
+  const text = textOf('interrupts.result.json').replace('ping node2', 'sleep 4 && touch never');
+  const result: Result = JSON.parse(text);
+  const run = runOf((await verify(result, UNTIMED, stageWith())).moment);
+  const { verdicts } = await verify({ ...result, run }, DRILL, stageWith(changedSimulator(0.2)));
+  expect(verdicts.find(({ goal }) => goal === 'interrupt')?.verdict).toBe('met');
 });
 
 test('waiting for slower commands does not use up a time limit', async () => {

@@ -5,7 +5,7 @@ import type { Branch, InputAction, Instant } from './input-log';
 import type { ReplayClock } from './replay-clock';
 
 /**
- * When a replay delivers each action. In every mode at least the recorded time passes between two actions.
+ * When a replay delivers each action. In every mode the recorded time passes between two actions, except before an early interrupt.
  *
  * - `recorded`: nothing more. This is exact in the release that wrote the log.
  * - `paced`: an action also waits until the terminals are where they were, and then for the user's pause.
@@ -75,6 +75,22 @@ export class InputPacer {
   /** Whether the log says that a terminal's shell had not ended. A log without cues is taken to say so. */
   wasOpen(terminal: number): boolean {
     return this.#branch.release === undefined || this.#reading.has(terminal);
+  }
+
+  /**
+   * When an action that was recorded for `due` has to come instead. An interrupt comes sooner if its program has started sooner,
+   * or that program might finish first. Runs the simulation until that is known.
+   */
+  async earliest(action: InputAction | null, { cues = [] }: Instant, due: Millis): Promise<Millis> {
+    if (this.#pacing !== 'paced' || action?.kind !== 'keys' || !isInterrupt(action)) return due;
+    const [, program, age = 0] = cues.find(([terminal]) => terminal === action.terminal) ?? [];
+    if (!program) return due;
+    const startedAt = () => {
+      const { activity, since } = this.#activityOf(action.terminal);
+      return activity === program ? since : undefined;
+    };
+    await this.#clock.run(due, () => startedAt() !== undefined);
+    return Math.max(Math.min((startedAt() ?? due) + age, due), this.#clock.now);
   }
 
   /**

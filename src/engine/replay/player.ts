@@ -114,8 +114,10 @@ export class Player {
     const { runtime } = this.simulation;
     const { time, steps } = instant;
     if (!(time >= this.#recordedTime)) throw new ReplayError(`time goes back from ${this.#recordedTime} to ${time} ms`);
-    const due = this.clock.now + time - this.#recordedTime;
-    this.#recordedTime = time;
+    const recordedDue = this.clock.now + time - this.#recordedTime;
+    const due = await this.#pacer.earliest(action, instant, recordedDue);
+    // Time that is left out here passes before the next action.
+    this.#recordedTime = time - (recordedDue - due);
     await this.clock.run(
       due,
       () => steps !== undefined && this.clock.now >= due && runtime.steps - this.#lastSteps >= steps,

@@ -211,12 +211,15 @@ class Prover {
     if (this.lab.hints.length === 0) return;
     // If even the solution fails, the fault lies with a check and not with the hints.
     if ((await this.#solve(this.lab.solutions[0] as Script)).length > 0) return;
-    const way = (ask: 0 | -1) =>
-      follow(this.lab, world, ask).catch((error: unknown): Way => {
+    const way = async (ask: 0 | -1): Promise<Way> => {
+      try {
+        return await follow(this.lab, world, ask);
+      } catch (error) {
         // A hint whose command cannot be run must not end the proof of a lab that predates this demand.
         if (!(error instanceof LabError) || this.log.binds(2)) throw error;
         return { typed: 0, stuck: error.problems[0] ?? null };
-      });
+      }
+    };
     const ways = [await way(0), await way(-1)];
     this.#find(
       'hints',
