@@ -18,10 +18,10 @@ export function PlaybackBar() {
   return (
     <div className="playback-bar">
       <span>
-        <b>{title && translate(title)}</b> {trial !== '' && t.screening(durationText(elapsed, language), over)}
+        <b>{title && translate(title)}</b> {trial !== '' && t.playback(durationText(elapsed, language), over)}
       </span>
       <button type="button" className="button" onClick={() => act.watchTrial(null)}>
-        {t.endScreening}
+        {t.endPlayback}
       </button>
     </div>
   );
