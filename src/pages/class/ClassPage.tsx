@@ -3,6 +3,7 @@ import { RELEASE } from '../../kernel/release';
 import { problemText } from '../../lab/format/problem';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
+import { LicensesButton } from '../shared/ui/LicensesButton';
 import { HandOut } from './HandOut';
 import { LabChoice, ResultChoice, takeDropped } from './Inputs';
 import { classMessages } from './messages';
@@ -47,6 +48,7 @@ export function ClassPage() {
           >
             {words.otherLanguage}
           </button>
+          <LicensesButton />
         </header>
         <aside className="class-panel">
           <LabChoice />

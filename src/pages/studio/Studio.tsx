@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useMessages } from '../messages';
+import { LicensesButton } from '../shared/ui/LicensesButton';
 import { MenuButton } from '../shared/ui/MenuButton';
 import { Clock } from '../student/bar/Clock';
 import { FaultMenu } from '../student/bar/FaultMenu';
@@ -28,6 +29,7 @@ export function Studio() {
         </h1>
         {opening > 0 ? <DraftTools /> : <span className="bar-space" />}
         <div className="bar-group">
+          {opening === 0 && <LicensesButton />}
           <LanguageMenu />
           <ThemeMenu />
         </div>

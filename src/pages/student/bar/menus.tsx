@@ -1,4 +1,5 @@
-import { useMessages } from '../../messages';
+import { getMessages, useMessages } from '../../messages';
+import { licenseMessages, openLicenses } from '../../shared/licenses';
 import { confirmReset } from '../../shared/state/confirmation';
 import {
   FONT_SIZE_MAX,
@@ -108,6 +109,7 @@ export function MoreMenu({ openKeys }: { openKeys: () => void }) {
         },
         { label: t.settings.fullScreen, note: 'F11', run: () => void document.documentElement.requestFullscreen() },
         { label: t.keys.title, note: '?', run: openKeys },
+        { label: getMessages(licenseMessages).title, run: openLicenses },
       ]}
     >
       <MoreIcon />

@@ -1,0 +1,10 @@
+import { useMessages } from '../../messages';
+import { licenseMessages, openLicenses } from '../licenses';
+
+export function LicensesButton() {
+  return (
+    <button type="button" className="bar-button" onClick={openLicenses}>
+      {useMessages(licenseMessages).title}
+    </button>
+  );
+}

@@ -1,0 +1,78 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Plugin } from 'vite';
+import { ROOT } from '../graph.ts';
+import derivedFiles from './derived-files.json' with { type: 'json' };
+import { type Notice, packageFolders, packageNotice } from './packages.ts';
+
+export const NOTICES_FILE = 'THIRD-PARTY-NOTICES.txt';
+
+/** An entry of derived-files.json: sources of Quorate that follow another project's code or text. */
+interface Derived {
+  readonly paths: readonly string[];
+  readonly origin: string;
+  readonly extent: string;
+  readonly copyright: string;
+  readonly license: string;
+  readonly texts: readonly string[];
+}
+
+export const DERIVED: readonly Derived[] = derivedFiles;
+
+const read = (path: string) => readFileSync(join(ROOT, path), 'utf8').trim();
+
+/** Adds the notices for everything in the bundle. `moreModules`: ids of modules that were bundled separately. */
+export function notices(moreModules: () => Promise<Iterable<string>> = async () => []): Plugin {
+  return {
+    name: 'quorate-notices',
+    apply: 'build',
+    async generateBundle(_options, bundle) {
+      const modules = Object.values(bundle).flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
+      // Without a byte order mark, browsers guess the encoding of a text file that a server sends without one.
+      const source = `\ufeff${noticesText([...modules, ...(await moreModules())])}`;
+      this.emitFile({ type: 'asset', fileName: NOTICES_FILE, source });
+    },
+  };
+}
+
+export function noticesText(moduleIds: readonly string[]): string {
+  const hasTerminalFont = moduleIds.some((id) => id.includes('/src/pages/shared/styles/'));
+  const entries: Notice[] = [
+    { title: 'Quorate (MIT, except for the parts listed below)', body: read('LICENSE'), texts: [] },
+    ...DERIVED.map(derivedNotice),
+    ...(hasTerminalFont ? [terminalFontNotice()] : []),
+    bundlerNotice(),
+    ...packageFolders(moduleIds)
+      .map(packageNotice)
+      .sort((a, b) => (a.title < b.title ? -1 : 1)),
+  ];
+  const texts = [...new Set(entries.flatMap(({ texts }) => texts))].sort();
+  const sections = [
+    ...entries.map(({ title, body, texts }) =>
+      section(title, texts.length > 0 ? `${body}\n\nLicense text at the end of this file: ${texts.join(', ')}` : body),
+    ),
+    ...texts.map((name) => section(`License text: ${name}`, read(`tools/build/notices/licenses/${name}.txt`))),
+  ];
+  return `Licenses and third-party notices\n\nThe build generates this file from the code and fonts that it contains.\n\n${sections.join('\n')}`;
+}
+
+const section = (title: string, body: string) => `${'='.repeat(80)}\n${title}\n${'='.repeat(80)}\n\n${body}\n`;
+
+const derivedNotice = ({ paths, origin, extent, copyright, license, texts }: Derived): Notice => ({
+  title: `Derived from: ${origin}`,
+  body: `${paths.join('\n')}\n\n${extent}\n${copyright}\nLicense of the original: ${license}`,
+  texts,
+});
+
+const terminalFontNotice = (): Notice => ({
+  title: 'Quorate Mono, a renamed subset of D2Coding 1.3.2 (OFL-1.1)',
+  body: read('src/pages/shared/fonts/OFL.txt'),
+  texts: [],
+});
+
+/** Vite's license file goes on with its own dependencies, none of which reach the output. */
+const bundlerNotice = (): Notice => ({
+  title: 'Runtime helpers of Vite and Rolldown (MIT)',
+  body: `${read('node_modules/vite/LICENSE.md').split('\n# Licenses of bundled')[0]}\n${read('node_modules/rolldown/LICENSE')}`,
+  texts: [],
+});
