@@ -1,18 +1,22 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { chunkGroups, type Group } from './tools/build/chunks.ts';
+import { fontSubsets } from './tools/build/fonts.ts';
 import { labs } from './tools/build/labs.ts';
 import { lmsFiles } from './tools/build/lms-files.ts';
+import { notices } from './tools/build/notices/notices.ts';
 import { offline } from './tools/build/offline.ts';
 import { preloads } from './tools/build/preloads.ts';
+import { preview } from './tools/build/preview.ts';
+import { progress } from './tools/build/progress.ts';
 import { CHECKS, sharedWorkers } from './tools/build/workers.ts';
 import { startWorlds, worldFiles } from './tools/build/worlds.ts';
 
 const PAGES = ['index.html', 'class.html', 'lms.html', ...(process.env.WITHOUT_STUDIO ? [] : ['studio.html'])];
 
 const PAGE_GROUPS: readonly Group[] = [
-  ['terminal', 'src/pages/student/boot.ts'],
-  ['page', 'src/pages/student/main.tsx'],
+  ['launch', 'src/pages/student/launch.ts'],
+  ['page', 'src/pages/student/boot.ts'],
 ];
 
 const workers = sharedWorkers();
@@ -25,15 +29,20 @@ export default defineConfig({
     workers.plugin,
     react(),
     labs(),
+    fontSubsets(),
+    notices(async () => (await workers.bundle()).graph.chunks.flatMap(({ moduleIds }) => moduleIds)),
     preloads(workers.bundle),
     offline(workers.bundle),
     lmsFiles(workers.bundle),
+    progress(workers.bundle),
+    preview(),
     // The development server passes the workers' modules through the pages' plugins.
     { ...startWorlds(), apply: 'serve' },
   ],
   worker: { format: 'es' },
   build: {
     target: 'es2023',
+    modulePreload: { polyfill: false },
     reportCompressedSize: false,
     // Monaco, which only the studio loads.
     chunkSizeWarningLimit: 4000,

@@ -1,13 +1,8 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+// `npm run build:zip`: packs the built site as quorate.zip, to be unpacked on any web server.
+import { readFileSync, writeFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
+import { filesBelow, sourcePath } from './build/graph';
 
-/** `npm run build:zip`: the built page as quorate.zip, to be unpacked on any web server. */
-const files = readdirSync('dist', { recursive: true, withFileTypes: true })
-  .filter((entry) => entry.isFile() && !entry.parentPath.includes('.vite'))
-  .map((entry) => join(entry.parentPath, entry.name));
-writeFileSync(
-  'quorate.zip',
-  zipSync(Object.fromEntries(files.map((path) => [join('quorate', relative('dist', path)), readFileSync(path)]))),
-);
-console.log(`quorate.zip: ${files.length} files`);
+const entries = filesBelow(['dist']).map((path) => [sourcePath(path).replace('dist', 'quorate'), readFileSync(path)]);
+writeFileSync('quorate.zip', zipSync(Object.fromEntries(entries)));
+console.log(`quorate.zip: ${entries.length} files`);

@@ -318,7 +318,6 @@ export class Engine implements EngineContext {
   async #loadLab(id: string): Promise<void> {
     this.#labToLoad = null;
     try {
-      await this.labSession.catalogue.listAll?.();
       await this.labSession.open(id);
     } catch (error) {
       this.reportFailure(error);

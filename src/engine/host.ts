@@ -8,8 +8,6 @@ export class EngineHost {
   readonly #engine: Engine;
   readonly #answers: Answers;
   readonly #send: (message: FromEngine) => void;
-  #listed = false;
-  #listing: Promise<void> | undefined;
 
   constructor(engine: Engine, options: Pick<EngineOptions, 'factory' | 'store'>, send: (message: FromEngine) => void) {
     this.#engine = engine;
@@ -17,21 +15,7 @@ export class EngineHost {
     this.#answers = answersOf(engine, options);
   }
 
-  /** What the page asks behind the first prompt may name any lab. If the list can't be had, the next message tries again. */
-  #listLabs(): void {
-    const end = (listed: boolean) => () => {
-      this.#listed = listed;
-      this.#listing = undefined;
-      this.#engine.wake();
-    };
-    this.#listing ??= this.#engine.labSession.catalogue.listAll?.().then(end(true), end(false));
-  }
-
   async receive(message: ToEngine): Promise<void> {
-    if (!this.#listed && !BEFORE_PROMPT.includes('notice' in message ? message.notice.kind : message.request))
-      this.#listLabs();
-    // All wait, so that none overtakes another.
-    if (this.#listing) await this.#listing;
     if (isUserAction(message)) {
       this.#engine.persistence.noteAction();
       // Who does something wants to see what comes of it.
@@ -50,8 +34,6 @@ export class EngineHost {
     }
   }
 }
-
-const BEFORE_PROMPT = ['start', 'terminal.open', 'terminal.resize', 'terminal.ack'];
 
 function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'factory' | 'store'>): Answers {
   /** For requests whose answer is only that it is done. */

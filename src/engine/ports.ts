@@ -154,9 +154,6 @@ export interface LabCatalogue {
   /** Adds an imported lab and returns its id. Rejects with LabError. */
   add?(files: LabFiles): Promise<string>;
   registry?(): Promise<LabRegistryPort>;
-  /** If `labs` starts out incomplete: adds one lab to it. `listAll` adds them all. */
-  loadSummary?(id: string): Promise<void>;
-  listAll?(): Promise<void>;
 }
 
 /** Catalogue operations that need the lab reader to be loaded. */

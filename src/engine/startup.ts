@@ -34,7 +34,6 @@ export async function installFirstWorld(
   }
   // A first visit opens the first lab that has machines. The lab that builds them is opened only on request.
   const wanted = lab ?? (world ? world.lab?.id : labs.labs.find((each) => each.world !== 'empty')?.id);
-  for (const id of [wanted, world?.lab?.id]) if (id) await labs.loadSummary?.(id);
   const known = labs.labs.find(({ id }) => id === wanted)?.id ?? null;
   if (world) {
     engine.install(world, { world });

@@ -1,7 +1,7 @@
 import { indexedDbStore } from './persistence/stores';
 import { requestWriteLock } from './persistence/write-lock';
 import type { FromEngine, ToEngine } from './protocol';
-import { expectWorld, FIRST_WORLD } from './worlds/prebuilt-worlds';
+import { expectWorldOf } from './worlds/prebuilt-worlds';
 
 /** What a dedicated worker's global scope is, as far as it is used here. */
 interface WorkerScope {
@@ -19,11 +19,13 @@ if (self.name === 'checker') {
   self.onmessage = async (order) => (await import('./labs/explainer-frames').catch(reportError))?.serveExplainer(order);
 } else {
   // The worlds, saved and new, and the engine come side by side; what the page says meanwhile waits.
-  expectWorld(FIRST_WORLD);
   const store = indexedDbStore();
   const writeLock = requestWriteLock();
   const serving = import('./serve').then(({ serve }) =>
     serve((message) => scope.postMessage(message), { store, writeLock }),
   );
-  scope.onmessage = async ({ data }) => void (await serving).receive(data);
+  scope.onmessage = async ({ data }) => {
+    if ('request' in data && data.request === 'start') expectWorldOf(data.params.lab);
+    void (await serving).receive(data);
+  };
 }

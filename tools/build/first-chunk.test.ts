@@ -1,6 +1,3 @@
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { expect, test } from 'vitest';
 import { chunkGroups } from './chunks';
@@ -17,7 +14,8 @@ const withExample: Plugin = {
 const noWorlds: Plugin = {
   name: 'no-worlds',
   resolveId: (id) => (id === 'virtual:start-worlds' ? `\0${id}` : undefined),
-  load: (id) => (id === '\0virtual:start-worlds' ? 'export const prebuilt = () => {};' : undefined),
+  load: (id) =>
+    id === '\0virtual:start-worlds' ? 'export const prebuilt = () => {}, labWorlds = new Map();' : undefined,
 };
 
 async function engineChunks(...plugins: Plugin[]): Promise<Rolldown.OutputChunk[]> {
@@ -58,13 +56,4 @@ test('the engine needs no byte more at first when a family of programs is added'
   const has = (chunks: readonly Rolldown.OutputChunk[]) => chunks.some(({ code }) => code.includes('greeting'));
   expect([has(without), has(added)]).toEqual([false, true]);
   expect(first(added)).toBe(first(without));
-}, 120_000);
-
-test('nor for all the labs than for one', async ({ onTestFinished }) => {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-labs-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  cpSync('labs/cluster-lab', join(folder, 'cluster-lab'), { recursive: true });
-  const [one, all] = [await engineChunks(labs(folder)), await engineChunks()];
-  expect(all.length).toBeGreaterThan(one.length);
-  expect(first(all)).toBe(first(one));
 }, 120_000);

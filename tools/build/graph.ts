@@ -1,12 +1,21 @@
-import { relative, resolve } from 'node:path';
+import { readdirSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import type { Rolldown } from 'vite';
 
-export const ROOT = resolve(import.meta.dirname, '../..');
+export const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
 
 export type Chunk = Rolldown.OutputChunk;
 
 /** A module's path from the project root, with forward slashes. */
 export const sourcePath = (id: string): string => relative(ROOT, id).replaceAll('\\', '/');
+
+/** The absolute path of every file below some folders of the project. */
+export const filesBelow = (folders: readonly string[]): string[] =>
+  folders
+    .flatMap((folder) => readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true }))
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name));
 
 /** The chunks of a bundle and the imports between them. */
 export class ChunkGraph {

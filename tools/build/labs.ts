@@ -4,7 +4,6 @@ import type { Plugin } from 'vite';
 import { parse } from 'yaml';
 
 const INDEX = 'virtual:labs';
-const FIRST = 'virtual:first-lab';
 const ONE = 'virtual:lab/';
 
 interface Summary {
@@ -16,22 +15,15 @@ interface Summary {
   prepared: boolean;
 }
 
-/**
- * The labs' folders as modules: `virtual:labs` lists them and reads one, each from a chunk of its own. The page's first
- * load has only `virtual:first-lab`, the name and title of a newcomer's lab.
- */
+/** The labs' folders as modules: `virtual:labs` lists them, and reads each from a chunk of its own. */
 export function labs(folder = 'labs'): Plugin {
   return {
     name: 'quorate-labs',
-    resolveId: { filter: { id: new RegExp(`^(${INDEX}$|${FIRST}$|${ONE})`) }, handler: (id) => `\0${id}` },
+    resolveId: { filter: { id: new RegExp(`^(${INDEX}$|${ONE})`) }, handler: (id) => `\0${id}` },
     load: {
       filter: { id: /^\0virtual:/ },
       handler(id) {
         if (id === `\0${INDEX}`) return indexModule(cards(folder));
-        if (id === `\0${FIRST}`) {
-          const withMachines = cards(folder).filter(({ world }) => world !== 'empty');
-          return `export const first = ${JSON.stringify(withMachines.slice(0, 1))};`;
-        }
         if (!id.startsWith(`\0${ONE}`)) return undefined;
         const files = readFolder(join(folder, id.slice(ONE.length + 1)));
         for (const name of Object.keys(files))
@@ -70,6 +62,9 @@ export function summaries(folder: string): Summary[] {
 /** What the engine knows of each lab before it reads it. */
 export const cards = (folder: string): Summary[] =>
   summaries(folder).map(({ id, title, world, prepared }) => ({ id, title, world, prepared }));
+
+/** The name of the prebuilt world that a lab starts in. */
+export const worldNameOf = ({ id, world, prepared }: Summary): string => (prepared ? `lab/${id}` : world);
 
 function indexModule(found: readonly Summary[]): string {
   const loaders = found.map(({ id }) => `${JSON.stringify(id)}: () => import(${JSON.stringify(ONE + id)})`);

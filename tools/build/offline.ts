@@ -2,10 +2,14 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
+import { type Chunk, ChunkGraph, filesOf, sourcePath } from './graph.ts';
 import { siteFiles } from './site-files.ts';
 import type { WorkerBundle } from './workers.ts';
+import { type LabNeeds, makeWorlds, worldFile } from './worlds.ts';
 
-/** Makes the built page installable, and run without a network once it has been loaded. */
+const STUDENT_PAGE = 'src/pages/student/boot.ts';
+
+/** Writes the service worker, with the list of files that make the student's page work offline. */
 export function offline(workers: () => Promise<WorkerBundle>): Plugin {
   return {
     name: 'quorate-offline',
@@ -13,13 +17,39 @@ export function offline(workers: () => Promise<WorkerBundle>): Plugin {
     generateBundle: {
       order: 'post',
       async handler(_options, bundle) {
-        const files = ['./', ...(await siteFiles(['src/pages/student/boot.ts'], bundle, await workers()))];
+        const engine = await workers();
+        const files = await siteFiles([STUDENT_PAGE], bundle, engine);
+        const pages = new ChunkGraph(Object.values(bundle));
+        const page = filesOf(pages.reach([pages.chunkOf(STUDENT_PAGE)], () => true));
+        // Fonts can wait: without them the page uses the system's.
+        const code = page.filter((file) => !file.endsWith('.woff2'));
+        const labs = Object.entries((await makeWorlds()).needs).map(([id, needs]) => {
+          const needed = new Set([...code, ...labFiles(engine, id, needs)]);
+          return [id, files.map((file) => Number(needed.has(file))).join('')];
+        });
+
         const hash = createHash('sha1').update(files.join('\n'));
-        for (const one of Object.values(bundle)) hash.update(one.type === 'chunk' ? one.code : one.source);
-        const constants = `const FILES = ${JSON.stringify(files)};\nconst VERSION = '${hash.digest('hex').slice(0, 12)}';\n`;
+        for (const file of Object.values(bundle))
+          if (file.type === 'asset' && !file.fileName.startsWith('assets/')) hash.update(file.source);
+        const build = { version: hash.digest('hex').slice(0, 12), files, labs: Object.fromEntries(labs) };
         const source = readFileSync(join(import.meta.dirname, 'service-worker.js'), 'utf8');
-        this.emitFile({ type: 'asset', fileName: 'service-worker.js', source: constants + source });
+        this.emitFile({
+          type: 'asset',
+          fileName: 'service-worker.js',
+          source: `const BUILD = ${JSON.stringify(build)};\n${source}`,
+        });
       },
     },
   };
+}
+
+/** The engine, a lab's own files and start world, and the families of programs that the lab uses. */
+function labFiles({ graph, entry }: WorkerBundle, lab: string, { world, families }: LabNeeds): string[] {
+  const isNeeded = ({ facadeModuleId, moduleIds }: Chunk) => {
+    const id = facadeModuleId ?? moduleIds.at(-1) ?? '';
+    if (id.startsWith('\0virtual:lab/')) return id === `\0virtual:lab/${lab}`;
+    const family = /^src\/programs\/[^/]+\/([^/]+)\//.exec(sourcePath(id))?.[1];
+    return family ? families.includes(family) : !sourcePath(id).startsWith('content/');
+  };
+  return [...filesOf(graph.reach([entry('worker')], isNeeded)), worldFile('common'), worldFile(world)];
 }

@@ -3,46 +3,74 @@ import { join, resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
+import { ROOT } from './graph.ts';
 import { labs } from './labs.ts';
+import { noticesText } from './notices/notices.ts';
 import { startWorlds } from './worlds.ts';
 
-const root = resolve(import.meta.dirname, '../..');
 const FOLDER = 'dist-file';
 
-/** What the page asks other files for otherwise. */
-const inside: Plugin = {
-  name: 'quorate-inside',
+/** Replaces what the site loads from other files. */
+const inlineFiles: Plugin = {
+  name: 'quorate-inline-files',
   enforce: 'pre',
   resolveId(id, importer) {
-    if (importer && resolve(importer, '..', id) === join(root, 'src/pages/shared/state/worker'))
-      return join(root, 'src/pages/shared/state/worker-inside.ts');
-    // Five megabytes of Hangul for headings: the system's own face does.
+    if (importer && resolve(importer, '..', id) === join(ROOT, 'src/pages/shared/state/worker'))
+      return join(ROOT, 'src/pages/shared/state/worker-inside.ts');
+    // The interface font would add megabytes, so the system's is used.
     return id.endsWith('/styles/interface-font') ? '\0nothing' : undefined;
   },
   load: (id) => (id === '\0nothing' ? '' : undefined),
   transformIndexHtml: (html) => {
-    const icon = readFileSync(join(root, 'public/favicon.svg')).toString('base64');
+    const icon = readFileSync(join(ROOT, 'public/favicon.svg')).toString('base64');
     return html
       .replace(/<link rel="manifest"[^>]*>\s*/, '')
       .replace(/href="[^"]*favicon\.svg"/, `href="data:image/svg+xml;base64,${icon}"`);
   },
   closeBundle() {
-    const outside = readdirSync(join(root, FOLDER)).filter((name) => name !== 'index.html');
+    const outside = readdirSync(join(ROOT, FOLDER)).filter((name) => name !== 'index.html');
     if (outside.length > 0) throw new Error(`not inside the page: ${outside.join(', ')}`);
-    renameSync(join(root, FOLDER, 'index.html'), join(root, FOLDER, 'quorate.html'));
+    renameSync(join(ROOT, FOLDER, 'index.html'), join(ROOT, FOLDER, 'quorate.html'));
   },
 };
 
-/** `npm run build:file`: the whole page as dist-file/quorate.html, which opens from a disk or a stick. */
+const modules: string[] = [];
+
+/** Runs in the worker's build and in the page's. */
+const collectModules = (): Plugin => ({
+  name: 'quorate-collect-modules',
+  renderChunk: (_code, chunk) => void modules.push(...chunk.moduleIds),
+});
+
+/** For src/pages/shared/licenses.ts. */
+const embedNotices: Plugin = {
+  name: 'quorate-embed-notices',
+  transformIndexHtml: {
+    order: 'post',
+    handler: () => [
+      {
+        tag: 'script',
+        attrs: { type: 'application/json', id: 'notices' },
+        children: JSON.stringify(noticesText(modules)).replace(
+          /[<$]/g,
+          (mark) => `\\u00${mark.charCodeAt(0).toString(16)}`,
+        ),
+        injectTo: 'body',
+      },
+    ],
+  },
+};
+
+/** `npm run build:file`: the student's page as dist-file/quorate.html, which opens without a server. */
 export default defineConfig({
-  root,
+  root: ROOT,
   base: './',
   publicDir: false,
-  plugins: [inside, react(), labs(), viteSingleFile()],
+  plugins: [inlineFiles, react(), labs(), collectModules(), embedNotices, viteSingleFile()],
   worker: {
-    // Browsers take no modules from a page without a server.
+    // Browsers don't load module workers on a file: page.
     format: 'iife',
-    plugins: () => [labs(), startWorlds({ inline: true })],
+    plugins: () => [labs(), startWorlds({ inline: true }), collectModules()],
     rolldownOptions: { output: { codeSplitting: false } },
   },
   build: { target: 'es2023', outDir: FOLDER, emptyOutDir: true, rolldownOptions: { output: { codeSplitting: false } } },

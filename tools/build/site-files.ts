@@ -2,10 +2,11 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Rolldown } from 'vite';
 import { ChunkGraph, filesOf, ROOT } from './graph.ts';
+import { NOTICES_FILE } from './notices/notices.ts';
 import type { WorkerBundle } from './workers.ts';
 import { makeWorlds, worldFile } from './worlds.ts';
 
-/** Every file that the given entry modules can load, with the engine, the start worlds and `public/`. */
+/** Every file that the given entry modules can load, with the engine, the start worlds, the notices and `public/`. */
 export async function siteFiles(
   modules: readonly string[],
   bundle: Rolldown.OutputBundle,
@@ -17,7 +18,8 @@ export async function siteFiles(
     ...new Set([
       ...filesOf(graph.reach(entries, () => true)),
       ...filesOf(workers.graph.reach([workers.entry('worker')], () => true)),
-      ...[...(await makeWorlds()).keys()].map(worldFile),
+      ...Object.keys((await makeWorlds()).files).map(worldFile),
+      NOTICES_FILE,
       ...readdirSync(join(ROOT, 'public')),
     ]),
   ].filter((file) => file in bundle || !file.startsWith('assets/'));

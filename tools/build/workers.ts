@@ -13,9 +13,11 @@ const URL_QUERY = '?worker&url';
 const URL_MODULE = '\0worker-url:';
 const ENTRY_MODULE = '\0worker-entry:';
 
-export const ENGINE_GROUPS: readonly Group[] = [
-  ['dispatch', 'src/engine/worker.ts'],
+const GROUPS: readonly Group[] = [
+  ['dispatch', WORKERS.worker],
   ['engine', 'src/engine/serve.ts'],
+  ['studio', WORKERS['studio-worker']],
+  ['lab-registry', 'src/engine/labs/lab-registry.ts'],
 ];
 
 /** For both bundles. Lazy imports of modules that other code imports statically are intended. */
@@ -100,7 +102,7 @@ async function bundleWorkers(): Promise<WorkerBundle> {
           comments: false,
           entryFileNames: 'assets/[name]-[hash].js',
           chunkFileNames: 'assets/[name]-[hash].js',
-          codeSplitting: { groups: [chunkGroups([...ENGINE_GROUPS, ['studio', WORKERS['studio-worker']]])] },
+          codeSplitting: { groups: [chunkGroups(GROUPS)] },
         },
       },
     },

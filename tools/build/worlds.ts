@@ -1,16 +1,29 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
-import { ROOT, sourcePath } from './graph.ts';
+import { filesBelow, ROOT, sourcePath } from './graph.ts';
+import { cards, worldNameOf } from './labs.ts';
 
 const ID = 'virtual:start-worlds';
 const CACHE = join(ROOT, 'node_modules/.cache/quorate-worlds');
-/** Everything that a start world can depend on. */
-const INPUTS = ['src', 'content', 'labs', 'tools/build', 'package-lock.json'];
+/** With package-lock.json, everything that a start world can depend on. */
+const INPUTS = ['src', 'content', 'labs', 'tools/build'];
 const NOT_INPUTS = /^src\/(pages|cli)\/|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs)/;
+
+/** What a lab loads besides the engine. */
+export interface LabNeeds {
+  readonly world: string;
+  readonly families: readonly string[];
+}
+
+export interface PrebuiltWorlds {
+  /** The JSON of each file, by its name. */
+  readonly files: Record<string, string>;
+  readonly needs: Record<string, LabNeeds>;
+}
 
 /**
  * `virtual:start-worlds` gives the URL of a file that make-worlds.ts has written. The simulation is deterministic, so a
@@ -28,11 +41,17 @@ export function startWorlds({ inline = false } = {}): Plugin {
     load: {
       filter: { id: new RegExp(`^\0${ID}$`) },
       async handler() {
-        if (!building) return urlTable([]);
-        if (inline) return urlTable([...(await makeWorlds())]);
-        // The files lie beside the worker's chunks, and their names follow from a rule: the engine doesn't grow with the labs.
-        return `export const prebuilt = (name) =>
-          /^(common|bare|(lab|card)\\/[a-z0-9-]+)$/.test(name) ? 'world-' + name.replace('/', '-') + '-${stamp()}.json' : undefined;`;
+        const labWorlds = cards('labs').map((lab) => [lab.id, worldNameOf(lab)] as const);
+        const names = new Set(building ? ['common', 'bare', ...labWorlds.map(([, name]) => name)] : []);
+        const files = inline ? (await makeWorlds()).files : null;
+        // The files lie beside the worker's chunks.
+        const urls = [...names].map((name) => [
+          name,
+          files ? dataUrl(files[name] as string) : basename(worldFile(name)),
+        ]);
+        return `const urls = new Map(${JSON.stringify(urls)});
+          export const prebuilt = (name) => urls.get(name);
+          export const labWorlds = new Map(${JSON.stringify(labWorlds)});`;
       },
     },
   };
@@ -48,7 +67,7 @@ export function worldFiles(): Plugin {
       makeWorlds().catch(() => {});
     },
     async generateBundle() {
-      for (const [name, source] of await makeWorlds())
+      for (const [name, source] of Object.entries((await makeWorlds()).files))
         this.emitFile({ type: 'asset', fileName: worldFile(name), source });
     },
   };
@@ -56,13 +75,7 @@ export function worldFiles(): Plugin {
 
 export const worldFile = (name: string): string => `assets/world-${name.replace('/', '-')}-${stamp()}.json`;
 
-function urlTable(files: readonly (readonly [name: string, json: string])[]): string {
-  const urls = files.map(([name, json]) => [
-    name,
-    `data:application/json;base64,${Buffer.from(json).toString('base64')}`,
-  ]);
-  return `const urls = new Map(${JSON.stringify(urls)});\nexport const prebuilt = (name) => urls.get(name);`;
-}
+const dataUrl = (json: string) => `data:application/json;base64,${Buffer.from(json).toString('base64')}`;
 
 let knownStamp: string | undefined;
 
@@ -70,27 +83,19 @@ let knownStamp: string | undefined;
 function stamp(): string {
   if (knownStamp) return knownStamp;
   const hash = createHash('sha1');
-  const paths = INPUTS.map((input) => join(ROOT, input)).flatMap((input) =>
-    statSync(input).isFile()
-      ? input
-      : readdirSync(input, { recursive: true, withFileTypes: true })
-          .filter((entry) => entry.isFile())
-          .map((entry) => join(entry.parentPath, entry.name)),
-  );
-  for (const path of paths.map(sourcePath).sort())
+  for (const path of [...filesBelow(INPUTS).map(sourcePath).sort(), 'package-lock.json'])
     if (!NOT_INPUTS.test(path)) hash.update(`${path}\0`).update(readFileSync(join(ROOT, path)));
   knownStamp = hash.digest('hex').slice(0, 8);
   return knownStamp;
 }
 
-let making: Promise<Map<string, string>> | undefined;
+let making: Promise<PrebuiltWorlds> | undefined;
 
-/** The JSON of each prebuilt file by its name. */
-export function makeWorlds(): Promise<Map<string, string>> {
+export function makeWorlds(): Promise<PrebuiltWorlds> {
   making ??= (async () => {
     const file = join(CACHE, `${stamp()}.json`);
     if (!existsSync(file)) await fillCache(file);
-    return new Map(JSON.parse(readFileSync(file, 'utf8')));
+    return JSON.parse(readFileSync(file, 'utf8'));
   })();
   return making;
 }

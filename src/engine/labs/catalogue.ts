@@ -1,7 +1,7 @@
 import type { LabFiles } from '../../lab/format/files';
 import type { LabCatalogue, LabRegistryPort, LabSummary } from '../ports';
 
-export type WholeCatalogue = Required<Omit<LabCatalogue, 'loadSummary' | 'listAll'>>;
+export type WholeCatalogue = Required<LabCatalogue>;
 
 /**
  * A catalogue that loads the lab reader on first use. Reading a lab needs a YAML parser, a schema and CEL, which the

@@ -2,7 +2,3 @@ declare module 'virtual:labs' {
   export const labs: readonly { id: string; title: { ko: string; en: string }; world: string; prepared: boolean }[];
   export function read(id: string): Promise<Record<string, string>>;
 }
-
-declare module 'virtual:first-lab' {
-  export const first: typeof import('virtual:labs').labs;
-}

@@ -5,7 +5,10 @@ import type { World } from '../../world/world';
  * that most worlds use are in one common file. Worlds are immutable, so the parts stay shared in memory too.
  */
 
-/** The key of a reference to a part. No world has such a key. */
+/**
+ * The key of a reference to a part, which no world has. Its value is the part's number minus that of the reference before it in
+ * the same array or object: neighbours mostly have consecutive numbers, and a run of ones compresses to almost nothing.
+ */
 const PART = '\u00a7';
 /** A reference to a shorter string saves nothing. */
 const SHORTEST_STRING = 40;
@@ -104,20 +107,21 @@ class PartWriter {
   /** Stores a node, if it is to be a part and isn't stored yet. */
   add(node: ValueNode): void {
     if (this.numbers.has(node) || !this.#isPart(node)) return;
-    this.parts.push(this.#content(node));
+    this.parts.push(this.fold(node));
     this.numbers.set(node, this.numbers.size);
   }
 
-  fold(node: ValueNode): unknown {
-    this.add(node);
-    const number = this.numbers.get(node);
-    return number === undefined ? this.#content(node) : { [PART]: number };
-  }
-
-  #content({ value, children }: ValueNode): unknown {
+  /** A node's value, with references in place of the parts inside it. */
+  fold({ value, children }: ValueNode): unknown {
     if (children.size === 0) return value;
     const copy = (Array.isArray(value) ? [...value] : { ...(value as object) }) as Record<string, unknown>;
-    for (const [key, child] of children) copy[key] = this.fold(child);
+    let previous = 0;
+    for (const [key, child] of children) {
+      this.add(child);
+      const number = this.numbers.get(child);
+      copy[key] = number === undefined ? this.fold(child) : { [PART]: number - previous };
+      previous = number ?? previous;
+    }
     return copy;
   }
 }
@@ -136,7 +140,14 @@ export const unfoldWorld = ({ parts, world }: FoldedWorld, common: Parts): World
 function unfold(value: unknown, parts: Parts): unknown {
   if (typeof value !== 'object' || value === null) return value;
   const fields = value as Record<string, unknown>;
-  if (fields[PART] !== undefined) return parts[fields[PART] as number];
-  for (const key in fields) fields[key] = unfold(fields[key], parts);
+  let previous = 0;
+  for (const key in fields) {
+    const step = (fields[key] as { [PART]?: number } | null)?.[PART];
+    if (step === undefined) unfold(fields[key], parts);
+    else {
+      previous += step;
+      fields[key] = parts[previous];
+    }
+  }
   return value;
 }

@@ -1,4 +1,4 @@
-import { prebuilt } from 'virtual:start-worlds';
+import { labWorlds, prebuilt } from 'virtual:start-worlds';
 import type { World } from '../../world/world';
 import { type FoldedWorld, type Parts, unfoldParts, unfoldWorld } from './folded-world';
 
@@ -10,8 +10,9 @@ const early = new Map<string, Promise<unknown>>();
 
 let common: Promise<Parts | undefined> | undefined;
 
-/** Starts to download a world that will probably be wanted, while the engine is still loading. */
-export function expectWorld(name: string): void {
+/** Starts to download a lab's start world while the engine is still loading. */
+export function expectWorldOf(lab: string | null): void {
+  const name = labWorlds.get(lab ?? '') ?? FIRST_WORLD;
   early.set(name, fetchPrebuilt(name));
   void commonParts();
 }
@@ -32,7 +33,7 @@ function commonParts(): Promise<Parts | undefined> {
   return common;
 }
 
-export async function fetchPrebuilt<Content>(name: string): Promise<Content | undefined> {
+async function fetchPrebuilt<Content>(name: string): Promise<Content | undefined> {
   const started = early.get(name);
   early.delete(name);
   if (started) return started as Promise<Content | undefined>;

@@ -1,14 +1,14 @@
 import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
 import { useMessages } from '../messages';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
+import { ResetDialog } from './bar/ResetDialog';
+import { StatusLine } from './bar/StatusLine';
 import { TopBar } from './bar/TopBar';
+import { Trouble } from './bar/Trouble';
 import { Dock } from './dock/Dock';
 import { installShortcuts } from './palette/shortcuts';
 
 const NarrowLayout = lazy(async () => ({ default: (await import('./dock/NarrowLayout')).NarrowLayout }));
-const StatusLine = lazy(async () => ({ default: (await import('./bar/StatusLine')).StatusLine }));
-const ResetDialog = lazy(async () => ({ default: (await import('./bar/ResetDialog')).ResetDialog }));
-const Trouble = lazy(async () => ({ default: (await import('./bar/Trouble')).Trouble }));
 const Palette = lazy(() => import('./palette/Palette'));
 const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
@@ -40,17 +40,13 @@ export function App() {
           <Suspense>{isNarrow ? <NarrowLayout /> : <Dock />}</Suspense>
         </PanelBoundary>
       </main>
-      <Suspense fallback={<footer className="status-line" />}>
-        <StatusLine />
-      </Suspense>
+      <StatusLine />
       <Suspense>
         {palette && <Palette close={() => setPalette(false)} />}
         {keys && <ShortcutList close={() => setKeys(false)} />}
       </Suspense>
-      <Suspense>
-        <ResetDialog />
-        <Trouble />
-      </Suspense>
+      <ResetDialog />
+      <Trouble />
     </div>
   );
 }

@@ -1,4 +1,3 @@
-// Evaluated before everything else of the page, so that the engine begins at once.
 import { launchEngine } from '../shared/state/engine';
 
 launchEngine();

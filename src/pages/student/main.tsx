@@ -1,43 +1,46 @@
+import '../shared/styles/workspace.css';
+import '../shared/styles/interface-font';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { engineStarted } from '../shared/state/engine';
-import { afterFirstPrompt, afterPaint } from '../shared/state/first-prompt';
+import { engine, engineStarted } from '../shared/state/engine';
 import { askForPersistence } from '../shared/state/persistence';
-import { isSaved, useSession } from '../shared/state/session';
+import { connectSession, isSaved, useSession } from '../shared/state/session';
+import { applySettings } from '../shared/state/settings';
+import { screenText, syncTerminals, waitForLatinFont } from '../shared/terminals/pool';
 import { App } from './App';
+import { followAddress } from './address';
+import { keepOfflineCopy } from './offline/offline-copy';
 
-const OFFLINE_AFTER_MS = 5_000;
+declare global {
+  interface Window {
+    /** For tests and for instructors' scripts. */
+    quorate?: { screen(machine: string): string };
+  }
+}
+window.quorate = { screen: screenText };
 
-// Ctrl+W is a key of the shell; and what was typed a moment ago may not be stored yet.
+applySettings();
+syncTerminals();
+connectSession();
+askForPersistence();
+keepOfflineCopy();
+
+// Ctrl+W is also a shell key, and what was typed a moment ago may not be saved yet.
 window.addEventListener('beforeunload', (event) => {
   const session = useSession.getState();
   if (session.actions > 0 && !isSaved(session)) event.preventDefault();
 });
 
-askForPersistence();
+// Every listener is in place, so the engine's notices so far can be delivered.
+engine().begin();
 
-const root = document.getElementById('root');
-if (root) {
-  createRoot(root).render(
-    <StrictMode>
-      <App />
-    </StrictMode>,
-  );
-}
+await waitForLatinFont();
+createRoot(document.getElementById('root') as HTMLElement).render(
+  <StrictMode>
+    <App />
+  </StrictMode>,
+);
 
-function followAddress(): void {
-  if (location.hash) void import('./address').then((address) => address.followAddress());
-}
-afterFirstPrompt(() => void engineStarted().then(followAddress, () => {}));
-window.addEventListener('hashchange', followAddress);
-
-// Gone already when the dock has adopted its terminal; a layout may show other panels first.
-afterPaint(() => document.querySelector('.first-terminal')?.remove());
-
-// The interface's font comes in many small files; nothing waits for it.
-void import('../shared/styles/interface-font');
-
-// Kept for the time without a network, once nobody waits for anything.
-if (import.meta.env.PROD && 'serviceWorker' in navigator && location.protocol !== 'file:') {
-  setTimeout(() => void import('./offline').then(({ keepPage }) => keepPage()).catch(() => {}), OFFLINE_AFTER_MS);
-}
+// A failed start is shown by the session.
+void engineStarted().then(followAddress, () => {});
+window.addEventListener('hashchange', () => void followAddress());

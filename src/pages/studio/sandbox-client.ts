@@ -3,7 +3,6 @@ import type { Mistake } from '../../lab/format/problem';
 import { getMessages } from '../messages';
 import { act } from '../shared/state/actions';
 import { engine, launchEngine } from '../shared/state/engine';
-import { firstPromptIsPast } from '../shared/state/first-prompt';
 import { usePredictions } from '../shared/state/predictions';
 import { connectSession, useSession } from '../shared/state/session';
 import { useSettings } from '../shared/state/settings';
@@ -119,7 +118,6 @@ export function launchSandbox(): void {
   syncTerminals();
   connectSession();
   engine().begin();
-  firstPromptIsPast();
   onDraftChange(DEBOUNCE_MS, (files, isNewDraft) => {
     if (isNewDraft) {
       useSandbox.setState(INITIAL_STATE);

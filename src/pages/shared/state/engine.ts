@@ -4,7 +4,7 @@ import { startWorker } from './worker';
 
 declare global {
   interface Window {
-    /** The engine worker, if index.html has already started it (see tools/vite-preloads.ts). */
+    /** The engine worker, if index.html has already started it (see tools/build/preloads.ts). */
     quorateWorker?: Worker;
   }
 }
@@ -40,11 +40,6 @@ async function openFirstTerminal(): Promise<boolean> {
   const { id, machine, columns, rows } = FIRST_TERMINAL;
   await engine().ask('terminal.open', { terminal: id, machine, columns, rows });
   return true;
-}
-
-/** Resolves to whether the first terminal's shell was opened. */
-export function firstTerminalOpened(): Promise<boolean> {
-  return firstTerminal ?? Promise.resolve(false);
 }
 
 /** Claims the shell that was opened at launch. Later calls return null, and the terminal must open its own shell. */

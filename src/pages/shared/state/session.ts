@@ -3,8 +3,8 @@ import type { ExamResult } from '../../../engine/ports';
 import type { EngineNotice, StartAnswer } from '../../../engine/protocol';
 import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
+import { afterPaint } from './after-paint';
 import { engine, engineStarted, onEngineDeath } from './engine';
-import { afterFirstPrompt, afterPaint } from './first-prompt';
 
 /** Maximum number of history entries held in the page. */
 const HISTORY_MAX = 2_000;
@@ -111,7 +111,7 @@ function receive(notice: EngineNotice): void {
   switch (notice.kind) {
     case 'view':
       pendingDiffs.push(notice.diff);
-      if (pendingDiffs.length === 1) afterFirstPrompt(() => afterPaint(applyPendingDiffs));
+      if (pendingDiffs.length === 1) afterPaint(applyPendingDiffs);
       break;
     case 'exam.progress':
       useSession.setState({ exam: { state: 'running', done: notice.done, of: notice.of } });

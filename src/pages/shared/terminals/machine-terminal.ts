@@ -5,7 +5,6 @@ import type { EngineNotice } from '../../../engine/protocol';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
-import { afterFirstPrompt, afterPaint, firstPromptIsPast } from '../state/first-prompt';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { installCursorBlink, mayBlink } from './blink';
@@ -78,7 +77,7 @@ export class MachineTerminal {
       rightClickSelectsWord: false,
     });
     this.xterm.loadAddon(this.#fit);
-    afterFirstPrompt(() => void this.#loadUnicodeWidths());
+    void this.#loadUnicodeWidths();
     this.xterm.onData((data) => this.#handleInput(data));
     this.xterm.onResize(() => {
       if (this.#connection === 'open') this.#sendSize();
@@ -107,10 +106,7 @@ export class MachineTerminal {
   /** Moves the terminal into `panel` and resizes it to fit. */
   attach(panel: HTMLElement): void {
     const focused = this.element.contains(document.activeElement);
-    const previous = this.element.parentElement;
-    if (previous !== panel) panel.append(this.element);
-    // Remove the placeholder that held the terminal before React mounted.
-    if (previous !== panel && previous?.className === 'first-terminal') previous.remove();
+    if (this.element.parentElement !== panel) panel.append(this.element);
     if (!this.#opened) {
       this.xterm.open(this.element);
       this.xterm.textarea?.setAttribute('aria-label', getMessages().terminal.title(this.#machine));
@@ -300,7 +296,6 @@ export class MachineTerminal {
       engine().tell({ kind: 'terminal.ack', terminal: this.#id, characters: data.length });
       if (this.#awaitingOutput && !this.#webgl) renderEarly(this.xterm);
       this.#awaitingOutput = false;
-      if (this.#id === FIRST_TERMINAL.id) afterPaint(firstPromptIsPast);
       this.#detectPrompt();
     });
     if (!this.#visible) {

@@ -1,6 +1,5 @@
 import type { IBuffer } from '@xterm/xterm';
 import { FIRST_TERMINAL } from '../state/engine';
-import { afterFirstPrompt } from '../state/first-prompt';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { MachineTerminal } from './machine-terminal';
@@ -54,13 +53,11 @@ export function syncTerminals(): void {
   });
   // Create the first terminal now, so that it receives its shell's output while the page is still rendering.
   terminalOf(FIRST_TERMINAL.machine);
-  // The Hangul font is 16 times the size of the Latin one.
-  afterFirstPrompt(() => void loadFont('가').then(remeasure));
-}
-
-/** Loads the terminal font for the characters of `text`. On failure the fallback font stays in use. */
-async function loadFont(text: string): Promise<void> {
-  await document.fonts.load('14px "Quorate Mono"', text).catch(() => []);
+  // The Hangul font is 16 times the size of the Latin one, so the browser loads it only when a syllable is first drawn.
+  document.fonts.addEventListener('loadingdone', ({ fontfaces }) => {
+    if (fontfaces.some(({ family, unicodeRange }) => family.includes('Quorate Mono') && /U\+AC00/i.test(unicodeRange)))
+      remeasure();
+  });
 }
 
 function remeasure(): void {
@@ -73,9 +70,13 @@ function remeasure(): void {
  */
 export async function waitForLatinFont(): Promise<void> {
   let late = false;
-  const font = loadFont('A').then(() => {
-    if (late) remeasure();
-  });
+  // On failure the fallback font stays in use.
+  const font = document.fonts
+    .load('14px "Quorate Mono"', 'A')
+    .catch(() => [])
+    .then(() => {
+      if (late) remeasure();
+    });
   const timeout = new Promise<void>((resolve) => setTimeout(resolve, FONT_TIMEOUT_MS));
   await Promise.race([font, timeout]);
   late = true;

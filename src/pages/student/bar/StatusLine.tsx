@@ -5,6 +5,7 @@ import { groupByPartition, partitionCount } from '../../shared/state/cluster';
 import { summarizeResources } from '../../shared/state/resource-summary';
 import { isSaved, useSession } from '../../shared/state/session';
 import { exportWorld } from '../../shared/state/world-files';
+import { OfflineIndicator } from '../offline/OfflineIndicator';
 
 const dismissNotice = () => useSession.setState({ notice: null });
 const exportCopy = () => void exportWorld();
@@ -67,6 +68,7 @@ export function StatusLine() {
       )}
       <span className="bar-space" />
       <span className="status-name wide-only">Quorate {RELEASE}</span>
+      <OfflineIndicator />
       {(mayPurge || saving.state === 'off' || saving.state === 'failed') && (
         <button type="button" className="status-item status-button" title={t.status.mayPurge} onClick={exportCopy}>
           {t.status.export}

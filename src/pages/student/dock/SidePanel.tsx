@@ -1,20 +1,24 @@
-import { type ComponentType, lazy, Suspense } from 'react';
-import { useFirstPromptPast } from '../../shared/state/first-prompt';
+import { type ComponentType, Suspense } from 'react';
+import { LabPanel } from '../lab/LabPanel';
+import { TimelinePanel } from '../timeline/TimelinePanel';
+import { TopologyPanel } from '../topology/TopologyPanel';
+import { ExtraPanel } from './ExtraPanel';
 
 export type SideKind = 'lab' | 'picture' | 'timeline' | 'extra';
 
-const sidePanels = () => import('./side-panels');
-
 const PANELS: Record<SideKind, ComponentType<{ name: string }>> = {
-  extra: lazy(async () => ({ default: (await sidePanels()).ExtraPanel })),
-  lab: lazy(async () => ({ default: (await sidePanels()).LabPanel })),
-  picture: lazy(async () => ({ default: (await sidePanels()).TopologyPanel })),
-  timeline: lazy(async () => ({ default: (await sidePanels()).TimelinePanel })),
+  extra: ExtraPanel,
+  lab: LabPanel,
+  picture: TopologyPanel,
+  timeline: TimelinePanel,
 };
 
-/** A panel beside the terminals. Its code is loaded after the first prompt. */
+/** A panel beside the terminals. */
 export function SidePanel({ kind, name }: { kind: SideKind; name: string }) {
-  const ready = useFirstPromptPast();
   const Content = PANELS[kind];
-  return <Suspense>{ready && <Content name={name} />}</Suspense>;
+  return (
+    <Suspense>
+      <Content name={name} />
+    </Suspense>
+  );
 }

@@ -1,22 +1,16 @@
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { Language } from '../../../engine/ports';
 import { useMessages } from '../../messages';
+import Markdown from '../../shared/markdown/Markdown';
 import { engine } from '../../shared/state/engine';
 import { useSettings } from '../../shared/state/settings';
-
-/** Loaded lazily to keep markdown-it out of the initial download. */
-const Markdown = lazy(() => import('../../shared/markdown/Markdown'));
 
 export function LabText({ lab }: { lab: string }) {
   const t = useMessages().lab;
   const language = useSettings((settings) => settings.language);
   const text = useLabText(lab, language);
   if (text === null) return <p className="empty">{t.loading}</p>;
-  return (
-    <Suspense fallback={<p className="empty">{t.loading}</p>}>
-      <Markdown text={text} />
-    </Suspense>
-  );
+  return <Markdown text={text} />;
 }
 
 function useLabText(lab: string, language: Language): string | null {
