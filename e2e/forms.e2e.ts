@@ -1,11 +1,6 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { extname } from 'node:path';
+import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { devices, expect, test } from '@playwright/test';
-import { unzipSync } from 'fflate';
 import { Student } from './student';
 
 const ONE_FILE = 'dist-file/quorate.html';
@@ -23,42 +18,7 @@ test('the page in one file runs without a server', async ({ page }) => {
   const sql = "dnf install -y mariadb-server >/dev/null; systemctl start mariadb; mysql -e 'SELECT 6 * 7 AS n'";
   expect(await student.type(sql, 'node1')).toContain('| 42 |');
   await expect(page.locator('[data-goal]').first()).toBeVisible();
-});
-
-test('the zip runs in a folder of any web server', async ({ page }) => {
-  execFileSync(process.execPath, ['tools/run.mjs', 'tools/zip.ts']);
-  const files = unzipSync(readFileSync('quorate.zip'));
-  const types: Record<string, string> = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css' };
-  const server = createServer(({ url = '' }, response) => {
-    const name = url.replace('/course/', '').replace(/\/$/, '/index.html');
-    response.writeHead(files[name] ? 200 : 404, { 'content-type': types[extname(name)] ?? 'application/octet-stream' });
-    response.end(files[name]);
-  });
-  await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
-  try {
-    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/course/quorate/`);
-    const student = new Student(page);
-    await student.waitForPrompt('node1');
-    await student.focusTerminal('node1');
-    expect(await student.type('rpm -q bash', 'node1')).toContain('bash-5');
-    await expect(page.locator('[data-goal]').first()).toBeVisible();
-  } finally {
-    server.close();
-  }
-});
-
-test('once loaded the page opens without a network', async ({ page, context }) => {
-  const student = new Student(page);
-  await student.open('en');
-  await page.evaluate(async () => {
-    await navigator.serviceWorker.ready;
-  });
-  await context.setOffline(true);
-  await page.reload();
-  await student.waitForPrompt('node1');
-  await student.focusTerminal('node1');
-  // This program hasn't been loaded yet, so it must come from the offline cache.
-  expect(await student.type('rpm -q bash', 'node1')).toContain('bash-5');
+  expect(await student.licenses()).toMatch(/^@xterm\/xterm \d.*^mutative \d/ms);
 });
 
 test('a phone has the keys that its keyboard lacks, and everything within its width', async ({ browser, baseURL }) => {

@@ -93,6 +93,14 @@ export class Student {
     return other;
   }
 
+  /** The license notices, opened from the menu of the English page. */
+  async licenses(): Promise<string> {
+    const opened = this.page.context().waitForEvent('page');
+    await this.page.getByRole('button', { name: 'Menu', exact: true }).click();
+    await this.page.getByRole('menuitem', { name: 'Licenses' }).click();
+    return (await opened).locator('pre').innerText();
+  }
+
   verdict(goal: string): Promise<string | null> {
     return this.page.locator(`[data-goal="${goal}"]`).getAttribute('data-verdict');
   }

@@ -1,21 +1,26 @@
-// Installs the project in an empty folder, from a tarball and from a git URL, and uses the command there as somebody would.
+// Installs the package in an empty folder, from a tarball and from a git URL, and uses its command there.
+// `--reuse-build`: both take the site from dist/ instead of building it again.
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const root = resolve(import.meta.dirname, '..');
+const PACKAGE_BYTES_MAX = 9_000_000;
+if (process.argv.includes('--reuse-build')) process.env.QUORATE_DIST = join(root, 'dist');
+
 const folder = mkdtempSync(join(tmpdir(), 'quorate-installed-'));
 const run = (command, args, options = {}) => execFileSync(command, args, { cwd: folder, encoding: 'utf8', ...options });
 
 function demand(what, good) {
-  if (!good) throw new Error(`the installed command doesn't ${what}`);
+  if (!good) throw new Error(`the package doesn't ${what}`);
   console.log(`ok   ${what}`);
 }
 
 function tarball() {
-  const [{ filename }] = JSON.parse(run('npm', ['pack', '--json', '--pack-destination', folder], { cwd: root }));
+  const [{ filename, size }] = JSON.parse(run('npm', ['pack', '--json', '--pack-destination', folder], { cwd: root }));
+  demand(`fit in ${PACKAGE_BYTES_MAX / 1e6} MB (${(size / 1e6).toFixed(2)} MB)`, size <= PACKAGE_BYTES_MAX);
   return join(folder, filename);
 }
 
@@ -41,6 +46,10 @@ async function tryOut(name, source) {
   writeFileSync(join(cwd, 'try.txt'), 'node1# echo installed\n');
   demand('run a transcript', quorate('run', 'try.txt').includes('"stdout":"installed\\n"'));
   demand('prove a lab', quorate('lab', 'check', 'tie-breaker').includes('tie-breaker: proved'));
+  for (const part of ['dist', 'dist-command']) {
+    const notices = readFileSync(join(cwd, 'node_modules/quorate', part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
+    demand(`carry the license notices of ${part}`, /^mutative \d/m.test(notices));
+  }
   const server = spawn(process.execPath, ['node_modules/quorate/bin/quorate.mjs', 'serve', '--port', '0'], { cwd });
   try {
     const address = await new Promise((found) => server.stdout.once('data', (data) => found(String(data).trim())));

@@ -1,20 +1,26 @@
-// Run by npm before it packs: what the package holds instead of the sources, the built page and the command in one file.
+// Run by npm before it packs: builds what the package contains instead of the sources, dist/ and dist-command/.
+// If QUORATE_DIST names the folder of a site that is already built, that is used instead of building another.
 import { spawnSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 
 const root = resolve(import.meta.dirname, '..');
-const command = join(root, 'dist-command');
+const dist = join(root, 'dist');
 
-// Of a git URL npm runs `prepare` alone. It also does so after each `npm ci` in a checkout, where nothing needs packing.
+// For a git URL npm runs only `prepare`. It also runs that after each `npm ci` in a checkout, where nothing needs packing.
 const calledHere = !relative(root, process.env.INIT_CWD ?? root).startsWith('..');
 if (process.argv.includes('--for-others') && calledHere) process.exit(0);
 
-function run(file, ...words) {
-  const { status } = spawnSync(process.execPath, [file, ...words], { cwd: root, stdio: ['ignore', 2, 2] });
+function build(...args) {
+  const vite = join(root, 'node_modules/vite/bin/vite.js');
+  const { status } = spawnSync(process.execPath, [vite, 'build', ...args], { cwd: root, stdio: ['ignore', 2, 2] });
   if (status !== 0) process.exit(status ?? 1);
 }
 
-run(join(root, 'node_modules', 'vite', 'bin', 'vite.js'), 'build', '--logLevel', 'warn');
-rmSync(command, { recursive: true, force: true });
-run(join(import.meta.dirname, 'vite-bundle.mjs'), 'src/cli/main.ts', command, '--whole');
+const built = process.env.QUORATE_DIST && resolve(process.env.QUORATE_DIST);
+if (!built) build();
+else if (built !== dist) {
+  rmSync(dist, { recursive: true, force: true });
+  cpSync(built, dist, { recursive: true });
+}
+build('--config', 'tools/build/command.config.ts');

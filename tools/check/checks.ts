@@ -37,8 +37,7 @@ export function allChecks(reports: string): Check[] {
     vitest('unit'),
     { name: 'build', command: ['npx', 'vite', 'build', '--logLevel', 'warn'] },
     { name: 'page in one file', command: ['npm', 'run', '-s', 'build:file', '--', '--logLevel', 'error'] },
-    { name: 'installation', command: ['node', 'tools/installation.mjs'] },
-    { name: 'size budget', command: ['node', 'tools/run.mjs', 'tools/budget.ts'] },
+    { name: 'installation', command: ['node', 'tools/installation.mjs', '--reuse-build'] },
     vitest('integration'),
     {
       name: 'browser tests',
