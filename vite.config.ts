@@ -1,7 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { chunkGroups, type Group } from './tools/build/chunks.ts';
-import { fontSubsets } from './tools/build/fonts.ts';
 import { labs } from './tools/build/labs.ts';
 import { lmsFiles } from './tools/build/lms-files.ts';
 import { notices } from './tools/build/notices/notices.ts';
@@ -29,7 +28,6 @@ export default defineConfig({
     workers.plugin,
     react(),
     labs(),
-    fontSubsets(),
     notices(async () => (await workers.bundle()).graph.chunks.flatMap(({ moduleIds }) => moduleIds)),
     preloads(workers.bundle),
     offline(workers.bundle),

@@ -119,5 +119,5 @@ test('the zip runs in a folder of any web server, and reloads after the server h
   expect(await student.type('pcs status', 'node1')).toContain('Cluster name: duo');
   await expect(page.locator('.goal-reason').first()).toBeVisible();
   await offlineState(page, 'ready');
-  expect(await student.licenses()).toMatch(/^pretendard \d.*^react \d/ms);
+  expect(await student.licenses()).toMatch(/subset of Pretendard.*^react \d/ms);
 });

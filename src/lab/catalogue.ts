@@ -9,7 +9,6 @@ import type { Translated } from './format/schema';
 import { type ExamResult, runExam } from './grading/exam';
 import { grade, type Verdict } from './grading/goals';
 import { type Hint, hintFor } from './grading/hints';
-import { labWorld } from './worlds/lab-world';
 
 /** A source of labs: a folder, or the chunks of the built page. */
 export interface LabSource {
@@ -39,7 +38,9 @@ export class LoadedLab {
   text(language: 'ko' | 'en', world?: World): string {
     return withPictures(this.variantFor(world).text[language], this.lab.files);
   }
-  start(seed: number): Promise<World> {
+  async start(seed: number): Promise<World> {
+    // The page has prebuilt start worlds, and rarely needs the code that makes them.
+    const { labWorld } = await import('./worlds/lab-world');
     return labWorld(this.lab, seed, (id) => this.catalogue.lab(id));
   }
   grade(world: World): Promise<Verdict[]> {

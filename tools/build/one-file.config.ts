@@ -17,8 +17,8 @@ const inlineFiles: Plugin = {
   resolveId(id, importer) {
     if (importer && resolve(importer, '..', id) === join(ROOT, 'src/pages/shared/state/worker'))
       return join(ROOT, 'src/pages/shared/state/worker-inside.ts');
-    // The interface font would add megabytes, so the system's is used.
-    return id.endsWith('/styles/interface-font') ? '\0nothing' : undefined;
+    // The system's font serves for the interface.
+    return id.endsWith('/styles/interface-font.generated.css') ? '\0nothing' : undefined;
   },
   load: (id) => (id === '\0nothing' ? '' : undefined),
   transformIndexHtml: (html) => {

@@ -13,11 +13,34 @@ const URL_QUERY = '?worker&url';
 const URL_MODULE = '\0worker-url:';
 const ENTRY_MODULE = '\0worker-entry:';
 
+/** What runs by itself on a machine with the cluster's packages, which nearly every lab has. */
+const CLUSTER_SERVICES = [
+  'cluster/agents/services',
+  'cluster/corosync/services',
+  'cluster/crm/services',
+  'cluster/dlm/agent',
+  'cluster/pcs/services',
+  'network/firewall/services',
+  'services/httpd/agent',
+  'services/tomcat/agent',
+  'storage/lvm/agents/services',
+  'storage/nfs/agents/services',
+  'storage/target/services',
+];
+
+/** Code that is loaded together. A request costs a slow computer more than a few unused kilobytes do. */
 const GROUPS: readonly Group[] = [
   ['dispatch', WORKERS.worker],
   ['engine', 'src/engine/serve.ts'],
   ['studio', WORKERS['studio-worker']],
+  [
+    'families',
+    'src/programs/families.ts',
+    'src/simulation/drivers.ts',
+    'src/programs/storage/storage-utils/services.ts',
+  ],
   ['lab-registry', 'src/engine/labs/lab-registry.ts'],
+  ['cluster', ...CLUSTER_SERVICES.map((path) => `src/programs/${path}.ts`)],
 ];
 
 /** For both bundles. Lazy imports of modules that other code imports statically are intended. */

@@ -6,13 +6,13 @@ import { askOnce } from './checkers';
 import { labAt } from './lab-address';
 import { openLab, showFailure, useClass } from './state';
 import '../shared/styles/fonts.css';
+import '../shared/styles/interface-font.generated.css';
 import '../shared/styles/tokens.css';
 import '../shared/styles/page.css';
 import '../shared/styles/panels.css';
 import './page.css';
 
 applySettings();
-void import('../shared/styles/interface-font');
 askOnce('labs').then((course) => useClass.setState({ course }), showFailure);
 
 function followAddress(): void {

@@ -1,5 +1,5 @@
 import '../shared/styles/workspace.css';
-import '../shared/styles/interface-font';
+import '../shared/styles/interface-font.generated.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { engine, engineStarted } from '../shared/state/engine';

@@ -1,5 +1,5 @@
 import '../shared/styles/workspace.css';
-import '../shared/styles/interface-font';
+import '../shared/styles/interface-font.generated.css';
 import './studio.css';
 import { createRoot } from 'react-dom/client';
 import { droppedFiles } from '../shared/files/dropped-files';

@@ -19,6 +19,11 @@ interface Derived {
 
 export const DERIVED: readonly Derived[] = derivedFiles;
 
+const FONTS = [
+  { family: 'Quorate Mono', original: 'D2Coding', version: '1.3.2' },
+  { family: 'Quorate Sans', original: 'Pretendard', version: '1.3.9' },
+];
+
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8').trim();
 
 /** Adds the notices for everything in the bundle. `moreModules`: ids of modules that were bundled separately. */
@@ -36,11 +41,11 @@ export function notices(moreModules: () => Promise<Iterable<string>> = async () 
 }
 
 export function noticesText(moduleIds: readonly string[]): string {
-  const hasTerminalFont = moduleIds.some((id) => id.includes('/src/pages/shared/styles/'));
+  const hasFonts = moduleIds.some((id) => id.includes('/src/pages/shared/styles/'));
   const entries: Notice[] = [
     { title: 'Quorate (MIT, except for the parts listed below)', body: read('LICENSE'), texts: [] },
     ...DERIVED.map(derivedNotice),
-    ...(hasTerminalFont ? [terminalFontNotice()] : []),
+    ...(hasFonts ? FONTS.map(fontNotice) : []),
     bundlerNotice(),
     ...packageFolders(moduleIds)
       .map(packageNotice)
@@ -64,9 +69,9 @@ const derivedNotice = ({ paths, origin, extent, copyright, license, texts }: Der
   texts,
 });
 
-const terminalFontNotice = (): Notice => ({
-  title: 'Quorate Mono, a renamed subset of D2Coding 1.3.2 (OFL-1.1)',
-  body: read('src/pages/shared/fonts/OFL.txt'),
+const fontNotice = ({ family, original, version }: (typeof FONTS)[number]): Notice => ({
+  title: `${family}, a renamed subset of ${original} ${version} (OFL-1.1)`,
+  body: read(`src/pages/shared/fonts/OFL-${original}.txt`),
   texts: [],
 });
 

@@ -37,7 +37,7 @@ export function packageFolders(moduleIds: Iterable<string>): string[] {
 export function packageNotice(folder: string): Notice {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const title = `${name} ${version} (${license})`;
-  const body = licenseTexts(folder) || (name === 'pretendard' ? licenseTexts(join(folder, 'dist')) : '');
+  const body = licenseTexts(folder);
   const notice = body ? { body, texts: [] } : WITHOUT_LICENSE_FILE[name];
   if (!notice) throw new Error(`${name} has no license file: add it to tools/build/notices/packages.ts`);
   return { title, ...notice };

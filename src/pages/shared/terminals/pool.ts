@@ -53,9 +53,9 @@ export function syncTerminals(): void {
   });
   // Create the first terminal now, so that it receives its shell's output while the page is still rendering.
   terminalOf(FIRST_TERMINAL.machine);
-  // The Hangul font is 16 times the size of the Latin one, so the browser loads it only when a syllable is first drawn.
+  // The Hangul font is large, so the browser loads it only when a syllable is first drawn.
   document.fonts.addEventListener('loadingdone', ({ fontfaces }) => {
-    if (fontfaces.some(({ family, unicodeRange }) => family.includes('Quorate Mono') && /U\+AC00/i.test(unicodeRange)))
+    if (fontfaces.some(({ family, unicodeRange }) => family.includes('Quorate Mono') && /U\+AC/i.test(unicodeRange)))
       remeasure();
   });
 }
