@@ -65,7 +65,7 @@ export interface SimulationFactory {
   run(world: World, lab: LabHost): SimulationPort;
   /** The world with all terminal sessions removed. */
   without(world: World): World;
-  /** Runs a copy of a world briefly, and rejects if it crashes. */
+  /** Validates a world in full and runs a copy of it briefly. Rejects if it is damaged or crashes. */
   tryOut(world: World): Promise<void>;
   /** Throws an error with a readable message if the text isn't a saved world. */
   parse(saved: string): World;

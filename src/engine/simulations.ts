@@ -42,6 +42,7 @@ export const simulations: SimulationFactory = {
     ),
   without: withoutSessions,
   async tryOut(world) {
+    (await import('../simulation/validation/validate-world')).validateWorld(world);
     const copy = Simulation.ofFork(world);
     await copy.runtime.run(copy.world.now + TRIAL_MS);
     for (const [name, { power }] of Object.entries(copy.world.machines)) {

@@ -1,12 +1,23 @@
 import { isKnownDistribution } from '../machine/distribution/profile';
 import type { World } from '../world/world';
 import { fromFormat2 } from './format-2';
+import { isRecord } from './validation/shape';
 
 /** Version of the world's shape that this program reads and writes. */
 const FORMAT = 3;
 
-/** Saved text that isn't a world of this program. The message is for the reader. */
-export class SavedWorldError extends Error {}
+/** Why a world is refused; the page has a sentence for each. */
+export type WorldDefect = 'unreadable' | 'size' | 'format' | 'shape' | 'time' | 'lab' | 'run';
+
+/** Saved text that is not a usable world. The message names the place. */
+export class SavedWorldError extends Error {
+  constructor(
+    readonly defect: WorldDefect,
+    message: string,
+  ) {
+    super(message);
+  }
+}
 
 type Kind = 'number' | 'text' | 'list' | 'record';
 
@@ -33,18 +44,18 @@ const EVENT = { number: 'time sequence', text: 'type' };
 const DEVICE = { text: 'name type', number: 'major minor size', list: 'below links', record: 'backing' };
 const PACKAGE = { text: 'name version architecture repository' };
 
-/** Reads a saved world. Throws SavedWorldError. */
+/** Reads a saved world and checks its main parts; `validateWorld` checks the rest. Throws SavedWorldError. */
 export function parseWorld(text: string): World {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch (error) {
-    if (error instanceof SyntaxError) throw new SavedWorldError(`it isn't JSON: ${error.message}`);
+    if (error instanceof SyntaxError) throw new SavedWorldError('unreadable', `it isn't JSON: ${error.message}`);
     throw error;
   }
-  if (!isRecord(value)) throw new SavedWorldError('it holds no world');
+  if (!isRecord(value)) throw new SavedWorldError('unreadable', 'it holds no world');
   if (value.format !== FORMAT && value.format !== 2)
-    throw new SavedWorldError(`its format is ${String(value.format)}, this program reads 2 and ${FORMAT}`);
+    throw new SavedWorldError('format', `its format is ${String(value.format)}, this program reads 2 and ${FORMAT}`);
   check(value, WORLD, 'the world');
   for (const [at, event] of (value.queue as unknown[]).entries()) check(event, EVENT, `pending event ${at}`);
   for (const [name, network] of entries(value.networks)) check(network, NETWORK, `network ${name}`);
@@ -57,14 +68,14 @@ export function parseWorld(text: string): World {
 function checkMachine(machine: unknown, name: string): void {
   check(machine, MACHINE, name);
   if (!isKnownDistribution((machine as Record<string, unknown>).distribution))
-    throw new SavedWorldError(`${name} has an unknown distribution`);
+    throw new SavedWorldError('shape', `${name} has an unknown distribution`);
   const { root, network, packages } = machine as Record<'root' | 'network' | 'packages', Record<string, unknown>>;
   check(network, MACHINE_NETWORK, `the network of ${name}`);
   for (const nic of network.nics as unknown[]) check(nic, NIC, `a NIC of ${name}`);
   for (const [key, installed] of entries(packages)) check(installed, PACKAGE, `package ${key} of ${name}`);
   checkTree(root, name, '/');
   const { volumes = {}, devices = {} } = machine as Record<string, unknown>;
-  if (!isRecord(volumes) || !isRecord(devices)) throw new SavedWorldError(`the disks of ${name} are damaged`);
+  if (!isRecord(volumes) || !isRecord(devices)) throw new SavedWorldError('shape', `the disks of ${name} are damaged`);
   for (const [key, device] of entries(devices)) check(device, DEVICE, `device ${key} of ${name}`);
   for (const [key, volume] of entries(volumes)) checkTree(isRecord(volume) && volume.root, `${key} of ${name}`, '/');
 }
@@ -72,16 +83,16 @@ function checkMachine(machine: unknown, name: string): void {
 function checkTree(inode: unknown, machine: string, path: string): void {
   const { kind, entries: inside } = isRecord(inode) ? inode : {};
   if (typeof kind !== 'string' || (kind === 'directory') !== isRecord(inside)) {
-    throw new SavedWorldError(`${path} of ${machine} is damaged`);
+    throw new SavedWorldError('shape', `${path} of ${machine} is damaged`);
   }
   if (kind === 'directory') for (const [name, each] of entries(inside)) checkTree(each, machine, `${path}${name}/`);
 }
 
 function check(value: unknown, shape: Partial<Record<Kind, string>>, whose: string): void {
-  if (!isRecord(value)) throw new SavedWorldError(`${whose} is damaged`);
+  if (!isRecord(value)) throw new SavedWorldError('shape', `${whose} is damaged`);
   for (const [kind, names] of Object.entries(shape)) {
     for (const name of names.split(' ')) {
-      if (kindOf(value[name]) !== kind) throw new SavedWorldError(`${whose} has no "${name}"`);
+      if (kindOf(value[name]) !== kind) throw new SavedWorldError('shape', `${whose} has no "${name}"`);
     }
   }
 }
@@ -94,7 +105,3 @@ function kindOf(value: unknown): Kind | null {
 }
 
 const entries = (value: unknown): [string, unknown][] => Object.entries(value as Record<string, unknown>);
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}

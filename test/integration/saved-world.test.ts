@@ -1,6 +1,10 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { parseWorld } from '../../src/simulation/saved-world';
+import { validateWorld } from '../../src/simulation/validation/validate-world';
 
 const text = JSON.stringify(await startWorld('bare', 1));
 
@@ -33,4 +37,50 @@ test.each([
 
 test('a machine of an unknown distribution is refused', () => {
   expect(() => parseWorld(text.replaceAll('"centos-stream-9"', '"plan-9"'))).toThrow('has an unknown distribution');
+});
+
+const unpack = (file: string) => parseWorld(gunzipSync(readFileSync(file)).toString());
+const cluster = JSON.stringify(unpack(join(import.meta.dirname, 'format-2.json.gz')));
+
+test('a running cluster of the first release passes the full validation', () => {
+  expect(() => validateWorld(parseWorld(cluster))).not.toThrow();
+});
+
+const event = { time: 1e9, sequence: 1, key: null, machine: null, cause: null };
+
+test.each([
+  ['machines node1 corosync', {}, 'shape', 'machines.node1.corosync.phase is missing'],
+  ['machines node1 power', 'dozing', 'shape', 'machines.node1.power should be one of'],
+  ['machines node1 name', 'node2', 'shape', 'machines.node1.name should be "node1"'],
+  ['machines node1 root entries etc entries passwd content', 5, 'shape', 'passwd.content should be a string'],
+  ['machines node1 network nics 0 addresses', [null], 'shape', 'nics.0.addresses.0 should be an object'],
+  ['machines', {}, 'shape', 'machines is empty'],
+  ['random', [], 'shape', 'random should be a list of 4 items'],
+  ['random', [0, 0, 0, 0], 'shape', 'random is not a state'],
+  ['lab', 7, 'shape', 'lab should be an object'],
+  ['queue', [{ ...event, type: 'party' }], 'shape', 'queue.0.type is the unknown event "party"'],
+  ['queue', [{ ...event, type: 'lab.deadline', payload: 1 }], 'shape', 'queue.0.payload should be null'],
+  ['queue', [{ ...event, time: 0, type: 'lab.deadline' }], 'time', 'queue.0.time is 0, which is before'],
+  ['now', -5, 'time', 'now is -5'],
+  ['now', 0.5, 'time', 'not a whole number'],
+  ['now', 1e15, 'time', 'which is after'],
+  ['epoch', 1e16, 'time', 'epoch is'],
+])('a world with %s = %j is refused', (path, value, defect, message) => {
+  const world = JSON.parse(cluster) as Record<string, unknown>;
+  const keys = path.split(' ');
+  const last = keys.pop() as string;
+  keys.reduce((part, key) => part[key] as Record<string, unknown>, world)[last] = value;
+  expect(() => validateWorld(parseWorld(JSON.stringify(world)))).toThrow(
+    expect.objectContaining({ defect, message: expect.stringContaining(message) }),
+  );
+});
+
+const released = join(import.meta.dirname, '../../../shared/released');
+
+test.skipIf(!existsSync(released))('worlds exported by earlier releases are valid (needs ../shared)', () => {
+  const files = readdirSync(released, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    /(?<!indexeddb)\.json\.gz$/.test(file),
+  );
+  expect(files).not.toEqual([]);
+  for (const file of files) expect(() => validateWorld(unpack(join(released, file))), file).not.toThrow();
 });

@@ -1,5 +1,6 @@
 import { gzipSync, strToU8 } from 'fflate';
 import { decodeText } from '../../lab/format/decode';
+import { SavedWorldError } from '../../simulation/saved-world';
 import type { World } from '../../world/world';
 import { serializeWorld, WORLD_BYTES_MAX } from './world-size';
 
@@ -26,7 +27,7 @@ async function gunzip(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
     size += value.length;
     if (size <= WORLD_BYTES_MAX) continue;
     await unpacked.cancel();
-    throw new Error('the file unpacks to more than a world can have');
+    throw new SavedWorldError('size', 'the file unpacks to more than a world can have');
   }
   return new Uint8Array(await new Blob(parts).arrayBuffer());
 }

@@ -52,6 +52,7 @@ async function namedWorld({ world: name, files }: Lab, seed: number): Promise<Wo
     const { gunzip } = await import('../format/pack');
     const text = bytes[0] === 0x1f ? gunzip(bytes, name, LIMITS.world, FILES.world('gzip')) : bytes;
     const world = { ...parseWorld(new TextDecoder().decode(text)), random: seedRandom(seed) };
+    (await import('../../simulation/validation/validate-world')).validateWorld(world);
     // Run a supplied world briefly, to check that it works.
     await new Sandbox(world).wait(SETTLE_MS);
     return new Sandbox(world).world;
