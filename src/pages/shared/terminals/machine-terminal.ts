@@ -48,6 +48,9 @@ export class MachineTerminal {
   #serializer: SerializeAddon | null = null;
   /** Whether the screen from the previous visit has been restored. */
   #restored: boolean;
+  /** Keys typed while the shell is being opened, which the engine would drop. */
+  #typedAhead: string[] = [];
+  /** Whether the user has typed here since the current lab was opened. */
   hasUserInput = false;
   /** Set by the panel: asks the user to confirm a multi-line paste. */
   confirmPaste: (text: string) => void = (text) => this.xterm.paste(text);
@@ -157,9 +160,11 @@ export class MachineTerminal {
         this.#detectPrompt();
         void this.#saveScreenOnExit();
         if (this.xterm.cols !== opened.columns || this.xterm.rows !== opened.rows) this.#sendSize();
+        for (const data of this.#typedAhead.splice(0)) this.#sendInput(data);
       },
       () => {
         this.#connection = 'none';
+        this.#typedAhead = [];
       },
     );
   }
@@ -273,6 +278,11 @@ export class MachineTerminal {
       if (data === '\r') this.#reconnect();
       return;
     }
+    if (this.#connection === 'opening') this.#typedAhead.push(data);
+    else this.#sendInput(data);
+  }
+
+  #sendInput(data: string): void {
     this.#awaitingOutput = data === '\r';
     engine().tell({ kind: 'terminal.input', terminal: this.#id, data });
   }
@@ -309,6 +319,7 @@ export class MachineTerminal {
     this.offer(null);
     screens.save(this.#machine, this.#screen, from);
     this.xterm.reset();
+    this.hasUserInput = false;
     const t = getMessages().terminal;
     if (why === 'lab') this.#restoreScreen(screens.load(this.#machine, to), t.returned);
     else this.xterm.write(`\x1b[90m${t.replaced}\x1b[0m\r\n`);

@@ -3,7 +3,6 @@ import { useEffect, useRef, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import type { Messages } from '../../messages/en';
 import { act, onShowTerminal, onShowTopology } from '../../shared/state/actions';
-import { FIRST_TERMINAL } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
@@ -147,8 +146,8 @@ export function Dock() {
   useEffect(() => {
     if (labMachine === undefined) return;
     // A new lab starts on its first machine. Don't switch terminals in a resumed session, or if the user has already
-    // picked one or started typing.
-    const stays = chosen.current !== null && (chosen.current || terminalOf(FIRST_TERMINAL.machine).hasUserInput);
+    // picked one or started typing: the lab loads some time after its machines show a prompt.
+    const stays = chosen.current === true || terminalOf(useSession.getState().activeMachine).hasUserInput;
     if (startedFresh && !stays) act.showTerminal(labMachine);
     else if (chosen.current === false && document.activeElement === document.body) focusVisibleTerminal();
     chosen.current = null;
