@@ -1,6 +1,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { chunkGroups, type Group } from './tools/build/chunks.ts';
+import { retriedDownloads } from './tools/build/downloads.ts';
 import { labs } from './tools/build/labs.ts';
 import { lmsFiles } from './tools/build/lms-files.ts';
 import { notices } from './tools/build/notices/notices.ts';
@@ -28,6 +29,7 @@ export default defineConfig({
     workers.plugin,
     react(),
     labs(),
+    retriedDownloads(),
     notices(async () => (await workers.bundle()).graph.chunks.flatMap(({ moduleIds }) => moduleIds)),
     preloads(workers.bundle),
     offline(workers.bundle),

@@ -7,6 +7,7 @@ import { labHostOf } from './labs/lab-host';
 import { LabSession } from './labs/lab-session';
 import { replaceWorld, resetLab, switchLab } from './labs/lab-switching';
 import { Persistence } from './persistence/persistence';
+import { SavePoint } from './persistence/save-point';
 import type { WorldStore } from './persistence/world-store';
 import type { WriteLock } from './persistence/write-lock';
 import type { ExamResult, LabCatalogue, Language, SimulationFactory, SimulationPort } from './ports';
@@ -48,6 +49,11 @@ export class Engine implements EngineContext {
   readonly projector = new Projector(() => this.wake());
   readonly #options: EngineOptions;
   readonly #publisher: Publisher;
+  readonly #savePoint = new SavePoint({
+    capture: () => ({ world: this.world, closedWorld: this.simulation.closed(), moment: this.timeline.log.moment }),
+    isInTurn: () => this.loop.isInTurn,
+    betweenTurns: (action) => this.loop.betweenTurns(action),
+  });
   #simulation: SimulationPort | null = null;
   #language: Language = 'en';
   /** A lab to load once the loop is idle. Grading needs a lot of code, and the first prompt must not wait for it. */
@@ -71,6 +77,7 @@ export class Engine implements EngineContext {
       simulation: () => this.simulation,
       isFrozen: () => this.timeline.shown !== null,
       hasPendingView: () => this.#publisher.pending,
+      beforeRun: () => this.#savePoint.mark(),
       afterSlice: () => this.#afterSlice(),
       onIdle: () => this.#onIdle(),
       housekeeping: () => this.#housekeeping(),
@@ -81,7 +88,7 @@ export class Engine implements EngineContext {
       wallClock,
       closedWorld: () => this.simulation.closed(),
       moment: () => this.timeline.log.moment,
-      betweenTurns: (action) => this.loop.betweenTurns(action),
+      savePoint: this.#savePoint,
       onUndoRestored: (undo) => this.timeline.restoreCheckpoints(undo, this.world),
       parse: (text) => parseSaved(factory, text).world,
       adopt: ({ world, moment }) => this.install(world, moment ? { from: moment } : { world }),
@@ -205,9 +212,25 @@ export class Engine implements EngineContext {
       case 'terminal.ack':
         void this.act(() => this.terminals.ack(notice.terminal, notice.characters));
         break;
+      case 'network':
+        this.loop.hold(notice.down);
+        this.#savePoint.setStalled(notice.down);
+        // The user may reload the page instead of waiting.
+        if (notice.down) void this.save();
+        break;
       case 'visibility':
         if (!notice.visible) void this.persistence.flush(this.lab);
     }
+  }
+
+  /** Writes unsaved work now, and returns whether everything is stored. It does not depend on the run loop. */
+  async save(): Promise<boolean> {
+    if (!this.#simulation) return true;
+    await this.#savePoint.use(({ world }) => this.persistence.watch(world, this.lab));
+    await this.persistence.flush(this.lab);
+    this.#publisher.skipThrottle();
+    this.#publish();
+    return this.persistence.view.state === 'saved';
   }
 
   setSpeed(speed: Speed): void {
@@ -340,6 +363,10 @@ export class Engine implements EngineContext {
     this.labSession.watch(this.world);
     this.persistence.watch(this.world, this.lab);
     this.persistence.mark(this.labSession.view);
+    this.#publish();
+  }
+
+  #publish(): void {
     this.#publisher.publish(this.world.history, () => publicViewOf(this));
   }
 }

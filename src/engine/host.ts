@@ -3,7 +3,7 @@ import { type FromEngine, isUserAction, type RequestName, type Requests, type To
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 
-/** Speaks the protocol for an engine: a worker's messages in, its answers and notices out. */
+/** Implements the protocol for an engine: passes the page's messages to it, and sends back the answers. */
 export class EngineHost {
   readonly #engine: Engine;
   readonly #answers: Answers;
@@ -18,7 +18,7 @@ export class EngineHost {
   async receive(message: ToEngine): Promise<void> {
     if (isUserAction(message)) {
       this.#engine.persistence.noteAction();
-      // Who does something wants to see what comes of it.
+      // The user expects to see the effect, which exam playback would hide.
       this.#engine.labSession.endPlayback();
     }
     if ('notice' in message) {
@@ -36,7 +36,7 @@ export class EngineHost {
 }
 
 function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'factory' | 'store'>): Answers {
-  /** For requests whose answer is only that it is done. */
+  /** For requests that have no result. */
   const done = (act: () => void | Promise<void>) => async () => {
     await act();
     return null;
@@ -53,7 +53,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       started = starting;
       return starting;
     },
-    // The page asks for its first terminal before the world is there.
+    // The page requests its first terminal before the world has loaded.
     'terminal.open': ({ terminal, machine, columns, rows }) =>
       done(async () => {
         await started;
@@ -78,7 +78,11 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       await engine.replace(world, 'reset', { start });
       return null;
     },
-    'lab.open': ({ lab }) => done(() => engine.openLab(lab))(),
+    'lab.open': ({ lab }) =>
+      done(async () => {
+        // A link may name any lab. An unknown one is ignored, as it is when the page loads.
+        if (engine.labSession.catalogue.labs.some(({ id }) => id === lab)) await engine.openLab(lab);
+      })(),
     'lab.add': async (params) => (await importedLabs()).add(params),
     'lab.recall': async () => (await importedLabs()).restore(),
     'lab.remove': async ({ lab }) => (await importedLabs()).remove(lab),
@@ -86,6 +90,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.handout': async ({ path }) => engine.labSession.lab?.handout?.(engine.world, path) ?? null,
     'lab.answer': async ({ goal, text }) => (await import('./labs/answer')).answer(engine, goal, text),
     pulse: async () => null,
+    save: () => engine.save(),
     'lab.text': async ({ language }) => {
       engine.language = language;
       return engine.labSession.text(language, engine.world);
@@ -103,17 +108,8 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       (await import('./persistence/world-file')).packWorld(
         await (await importedLabs()).embedLab(engine.simulation.closed()),
       ),
-    import: async ({ bytes }) => {
-      try {
-        const { unpackWorld } = await import('./persistence/world-file');
-        const world = factory.parse(await unpackWorld(bytes));
-        await factory.tryOut(world);
-        await engine.replace(await (await importedLabs()).extractLab(world), 'import');
-        return { error: null };
-      } catch (error) {
-        return { error: error instanceof Error ? error.message : String(error) };
-      }
-    },
+    import: async ({ bytes }) =>
+      (await import('./persistence/import-world')).importWorld(bytes, factory, await importedLabs()),
     'broken.export': () => store.read('current'),
     'broken.discard': done(() => engine.discardBroken()),
   };

@@ -5,6 +5,7 @@ import type { Problem } from '../lab/format/problem';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
 import type { Offer } from '../shell/tty';
+import type { WorldDefect } from '../simulation/saved-world';
 import type { HistoryEntry } from '../world/history';
 import type { Millis } from '../world/time';
 import type { ExamResult, Hint, Language } from './ports';
@@ -65,6 +66,8 @@ export interface Requests {
   'lab.answer': { params: { goal: string; text: string }; answer: null };
   /** Liveness check: answered immediately unless the engine is stuck. */
   pulse: { params: null; answer: null };
+  /** Writes unsaved work now, even during a network outage. The answer is whether everything is stored. */
+  save: { params: null; answer: boolean };
   'lab.text': { params: { language: Language }; answer: string };
   'lab.hint': { params: { goal: string | null; step: number }; answer: Hint | null };
   'lab.exam': { params: null; answer: ExamResult };
@@ -76,7 +79,7 @@ export interface Requests {
   quorum: { params: { options: Readonly<Record<string, string | null>> }; answer: readonly QuorumAnswer[] };
   /** A gzipped world. */
   export: { params: null; answer: Uint8Array };
-  import: { params: { bytes: Uint8Array<ArrayBuffer> }; answer: { error: string | null } };
+  import: { params: { bytes: Uint8Array<ArrayBuffer> }; answer: ImportAnswer };
   /** The saved text that could not be read. */
   'broken.export': { params: null; answer: string | null };
   /** Deletes the unreadable saved world, so that saving can resume. */
@@ -84,6 +87,8 @@ export interface Requests {
 }
 
 export type RequestName = keyof Requests;
+
+export type ImportAnswer = { readonly error: null } | { readonly error: string; readonly defect: WorldDefect };
 
 /** A history entry about a resource. */
 export interface Decision {
@@ -156,6 +161,8 @@ export type PageNotice =
   | { readonly kind: 'terminal.resize'; readonly terminal: number; readonly columns: number; readonly rows: number }
   /** Flow control: this many characters have been painted. */
   | { readonly kind: 'terminal.ack'; readonly terminal: number; readonly characters: number }
+  /** Whether a download of the page or of any of its workers has failed and is being retried. */
+  | { readonly kind: 'network'; readonly down: boolean }
   | { readonly kind: 'visibility'; readonly visible: boolean };
 
 export type EngineNotice =
@@ -192,6 +199,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'lab.files',
   'lab.handout',
   'pulse',
+  'save',
   'lab.hint',
   'lab.watch',
   'explain',

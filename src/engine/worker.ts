@@ -1,9 +1,10 @@
+import './downloads/worker-setup';
 import { indexedDbStore } from './persistence/stores';
 import { requestWriteLock } from './persistence/write-lock';
 import type { FromEngine, ToEngine } from './protocol';
 import { expectWorldOf } from './worlds/prebuilt-worlds';
 
-/** What a dedicated worker's global scope is, as far as it is used here. */
+/** The part of a dedicated worker's global scope that is used here. */
 interface WorkerScope {
   postMessage(message: FromEngine): void;
   onmessage: ((event: MessageEvent<ToEngine>) => void) | null;
@@ -11,14 +12,15 @@ interface WorkerScope {
 
 const scope = self as unknown as WorkerScope;
 
+// The studio's worker shares this module's chunk. It has no name, so no branch applies to it.
 if (self.name === 'checker') {
-  // The class page plays results again by the same files, without the store.
+  // Replays results for the class page, without the store.
   self.onmessage = async ({ data }) => (await import('./class/checker').catch(reportError))?.answerChecker(data);
 } else if (self.name === 'films') {
-  // The course's explainers are simulated by the same files, in a worker that has no store.
+  // Simulates the course's explainers, without the store.
   self.onmessage = async (order) => (await import('./labs/explainer-frames').catch(reportError))?.serveExplainer(order);
-} else {
-  // The worlds, saved and new, and the engine come side by side; what the page says meanwhile waits.
+} else if (self.name === 'quorate') {
+  // The store opens while the engine downloads. Messages from the page wait for both.
   const store = indexedDbStore();
   const writeLock = requestWriteLock();
   const serving = import('./serve').then(({ serve }) =>

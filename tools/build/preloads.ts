@@ -29,6 +29,7 @@ function tags(bundle: Rolldown.OutputBundle, workers: WorkerBundle): string {
   const fonts = Object.keys(bundle).filter((name) => FIRST_FONTS.test(name));
   return `<script>
       window.quorateWorker = new Worker('./${workers.entry('worker').fileName}', { type: 'module', name: 'quorate' });
+      window.quorateWorker.onerror = () => delete window.quorateWorker;
       document.head.append(Object.assign(document.createElement('link'), {
         rel: 'modulepreload',
         crossOrigin: '',

@@ -1,6 +1,7 @@
 import { basename, join, resolve } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { chunkGroups, type Group } from './chunks.ts';
+import { retriedDownloads } from './downloads.ts';
 import { ChunkGraph, ROOT, sourcePath } from './graph.ts';
 import { labs } from './labs.ts';
 import { startWorlds } from './worlds.ts';
@@ -108,7 +109,7 @@ async function bundleWorkers(): Promise<WorkerBundle> {
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [entryModules, labs(), startWorlds()],
+    plugins: [entryModules, labs(), startWorlds(), retriedDownloads()],
     define: { 'process.env.NODE_ENV': '"production"' },
     build: {
       target: 'es2023',

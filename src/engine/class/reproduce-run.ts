@@ -1,3 +1,4 @@
+import { downloads } from '../downloads/status';
 import { ReplayError, type ReplayObserver } from '../replay/player';
 import { type ReproduceOptions, type Reproduction, reproduce } from '../replay/reproduce';
 import { auditPatches } from './audit';
@@ -23,10 +24,10 @@ const TIME_LIMIT_MS = 60_000;
 
 /** Ends a replay that takes too long in the student's own worker, which cannot be terminated from outside. */
 export function watchdog(): ReplayObserver {
-  const end = performance.now() + TIME_LIMIT_MS;
+  const end = downloads.workingTime() + TIME_LIMIT_MS;
   return {
     onWorld() {
-      if (performance.now() > end) throw new RefusalError('time');
+      if (downloads.workingTime() > end) throw new RefusalError('time');
     },
   };
 }

@@ -9,9 +9,17 @@ export class InputGate {
   #running: Promise<RunEnd> | null = null;
   readonly #waiting: (() => void)[] = [];
 
+  /** `beforeRun` is called at the last point between two turns before each run. */
+  constructor(readonly beforeRun: () => void) {}
+
+  get isRunning(): boolean {
+    return this.#running !== null;
+  }
+
   /** Runs a simulation, after any run in progress has ended. */
   async run(runtime: Runtime, until: Millis, stop: () => boolean): Promise<RunEnd> {
     while (this.#running) await this.#running;
+    this.beforeRun();
     this.#running = runtime.run(until, stop);
     try {
       return await this.#running;

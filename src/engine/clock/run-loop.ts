@@ -28,6 +28,8 @@ export interface RunLoopOptions {
   readonly isFrozen: () => boolean;
   /** Whether a view update was throttled and still has to be sent. */
   readonly hasPendingView: () => boolean;
+  /** Called between two turns, just before the simulation runs. */
+  readonly beforeRun: () => void;
   readonly afterSlice: () => void;
   /** Called after a slice that left nothing to do. */
   readonly onIdle: () => void;
@@ -43,13 +45,14 @@ export interface RunLoopOptions {
  */
 export class RunLoop {
   readonly #options: RunLoopOptions;
-  readonly #gate = new InputGate();
+  readonly #gate: InputGate;
   readonly #pacer: Pacer;
   #running: Promise<void> | null = null;
   #stopped = false;
   #woken = false;
   #cancelSleep: (() => void) | null = null;
   #fastForwarding = false;
+  #held = false;
   /** Simulated time at which the current command began to fast-forward. */
   #fastForwardStart: number | null = null;
   /** Wall-clock deadline of deferred housekeeping; null while none is deferred. */
@@ -59,6 +62,7 @@ export class RunLoop {
 
   constructor(options: RunLoopOptions) {
     this.#options = options;
+    this.#gate = new InputGate(options.beforeRun);
     this.#pacer = new Pacer(options.wallClock.now(), 0);
   }
 
@@ -69,6 +73,11 @@ export class RunLoop {
       fastForwarding: this.#fastForwarding,
       waitingFor: working ? `${working.machine}: ${working.command}` : null,
     };
+  }
+
+  /** Whether the simulation is running, or is blocked in a turn that loads code. */
+  get isInTurn(): boolean {
+    return this.#gate.isRunning;
   }
 
   start(): void {
@@ -94,6 +103,12 @@ export class RunLoop {
 
   setSpeed(speed: Speed): void {
     this.#pacer.setSpeed(speed, this.#options.wallClock.now(), this.#now);
+    this.wake();
+  }
+
+  /** Stops or releases the clock without changing the speed that the user chose. Terminals still respond. */
+  hold(held: boolean): void {
+    this.#held = held;
     this.wake();
   }
 
@@ -166,7 +181,9 @@ export class RunLoop {
     const mayFastForward = () => this.#mayFastForward(runtime.world.now);
     this.#fastForwarding = mayFastForward();
     if (!this.#fastForwarding) {
-      const outcome = await this.#gate.run(runtime, this.#pacer.due(wallClock.now(), runtime.world.now), isOver);
+      if (this.#held) this.#pacer.rebase(wallClock.now(), runtime.world.now);
+      const due = this.#held ? runtime.world.now : this.#pacer.due(wallClock.now(), runtime.world.now);
+      const outcome = await this.#gate.run(runtime, due, isOver);
       if (outcome === 'stopped') return true;
       // A command that has just started runs in this slice, so that its output is sent with the echo of Enter.
       if (!mayFastForward()) return false;
@@ -181,7 +198,7 @@ export class RunLoop {
   #mayFastForward(now: number): boolean {
     const { terminals } = this.#options;
     const { states } = terminals;
-    if (this.#pacer.speed === 0 || !states.includes('work') || states.includes('realtime')) {
+    if (this.#held || this.#pacer.speed === 0 || !states.includes('work') || states.includes('realtime')) {
       this.#fastForwardStart = null;
       return false;
     }
@@ -193,7 +210,7 @@ export class RunLoop {
   /** Sleeps until the next event is due, the view needs an update, or `wake` is called. */
   async #sleep(): Promise<void> {
     const { wallClock, simulation, isFrozen, hasPendingView } = this.#options;
-    const next = isFrozen() ? undefined : simulation().runtime.nextTime;
+    const next = isFrozen() || this.#held ? undefined : simulation().runtime.nextTime;
     const wait = next === undefined ? IDLE_MS_MAX : this.#pacer.wait(next, this.#now);
     const longest = hasPendingView() || this.#housekeepingDue !== null || this.#pacer.speed > 1 ? VIEW_MS : IDLE_MS_MAX;
     const { done, wake } = wallClock.sleep(Math.min(Math.max(wait, 1), longest));

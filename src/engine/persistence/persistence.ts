@@ -6,6 +6,7 @@ import { type Checkpoint, Checkpoints } from '../timeline/checkpoints';
 import type { LabView, SavingView } from '../views/view';
 import { Autosave } from './autosave';
 import { LabProgress } from './lab-progress';
+import type { SavePoint } from './save-point';
 import { serializeWorld } from './world-size';
 import type { LabState, WorldStore } from './world-store';
 import type { WriteLock } from './write-lock';
@@ -21,7 +22,7 @@ export interface PersistenceOptions {
   readonly closedWorld: () => World;
   /** The current position in the input log. Only valid between two turns. */
   readonly moment: () => Moment;
-  readonly betweenTurns: <R>(act: () => R) => Promise<R>;
+  readonly savePoint: SavePoint;
   /** Called with the undo steps of an earlier visit, once they are read. */
   readonly onUndoRestored: (undo: readonly Checkpoint[]) => void;
   /** Parses a saved world; null if it is unreadable. */
@@ -53,11 +54,11 @@ export class Persistence {
 
   constructor(options: PersistenceOptions) {
     this.#options = options;
-    const { store, wallClock, closedWorld, moment, betweenTurns, changed } = options;
+    const { store, wallClock, savePoint, changed } = options;
     const serialize = () =>
-      betweenTurns(() => {
-        const current = serializeWorld(closedWorld());
-        return { ...this.progress.unwritten, current, way: { moment: moment(), length: current.length } };
+      savePoint.use(({ closedWorld, moment }) => {
+        const current = serializeWorld(closedWorld);
+        return { ...this.progress.unwritten, current, way: { moment, length: current.length } };
       });
     this.autosave = new Autosave({
       store,

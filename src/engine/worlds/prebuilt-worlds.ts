@@ -1,5 +1,6 @@
 import { labWorlds, prebuilt } from 'virtual:start-worlds';
 import type { World } from '../../world/world';
+import { fetchFile } from '../downloads/download';
 import { type FoldedWorld, type Parts, unfoldParts, unfoldWorld } from './folded-world';
 
 /** The start world when no lab is open, and the first lab's. */
@@ -17,7 +18,7 @@ export function expectWorldOf(lab: string | null): void {
   void commonParts();
 }
 
-/** A start world made at build time; undefined when there is none, or when it can't be fetched. */
+/** A start world made at build time; undefined when there is none. */
 export async function fetchWorld(name: string): Promise<World | undefined> {
   if (prebuilt(name) === undefined) return undefined;
   const [folded, parts] = await Promise.all([fetchPrebuilt<FoldedWorld>(name), commonParts()]);
@@ -25,11 +26,7 @@ export async function fetchWorld(name: string): Promise<World | undefined> {
 }
 
 function commonParts(): Promise<Parts | undefined> {
-  common ??= fetchPrebuilt<Parts>('common').then((parts) => {
-    // A failed download is tried again for the next world.
-    if (!parts) common = undefined;
-    return parts && unfoldParts(parts);
-  });
+  common ??= fetchPrebuilt<Parts>('common').then((parts) => parts && unfoldParts(parts));
   return common;
 }
 
@@ -38,11 +35,5 @@ async function fetchPrebuilt<Content>(name: string): Promise<Content | undefined
   early.delete(name);
   if (started) return started as Promise<Content | undefined>;
   const url = prebuilt(name);
-  if (url === undefined) return undefined;
-  try {
-    const response = await fetch(url);
-    return response.ok ? await response.json() : undefined;
-  } catch {
-    return undefined;
-  }
+  return url === undefined ? undefined : fetchFile(url, async (body) => JSON.parse(await body.text()) as Content);
 }

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { fetchFile } from '../../engine/downloads/download';
 import { lmsPackage, STANDARDS, type Standard } from '../../lab/format/lms-package';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
@@ -16,11 +17,8 @@ export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Print
   const pack = async (standard: Standard) => {
     if (packing) return;
     const abort = new AbortController();
-    const read = async (path: string) => {
-      const response = await fetch(path, { signal: abort.signal });
-      if (!response.ok) throw new Error(`${path}: HTTP ${response.status}`);
-      return new Uint8Array(await response.arrayBuffer());
-    };
+    const read = (path: string) =>
+      fetchFile(path, async (body) => new Uint8Array(await body.arrayBuffer()), abort.signal);
     await lmsPackage(standard, lab, read, (done, of) => setPacking({ share: done / of, abort })).then(
       (zip) => download(`${lab.id}-${standard}.zip`, zip, 'application/zip'),
       (error: Error) => abort.signal.aborted || showFailure(new Error(words.notPacked(error.message))),

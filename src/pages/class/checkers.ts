@@ -1,24 +1,28 @@
 import type { CheckerRequests } from '../../engine/class/checker';
 import { RefusalError } from '../../engine/class/refusal';
+import type { RetryingWorker } from '../shared/downloads/retrying-worker';
+import { setTimeLimit } from '../shared/downloads/time-limit';
 import { startWorker } from '../shared/state/worker';
 
 /** A worker that handles one request at a time. It is replaced when it times out or fails. */
 export class Checker {
-  #worker: Worker | null = null;
+  #worker: RetryingWorker | null = null;
   #reject: (refusal: RefusalError) => void = () => {};
 
   /** Rejects with RefusalError. */
   ask<Name extends keyof CheckerRequests>(seconds: number, name: Name, ...params: Parameters<CheckerRequests[Name]>) {
-    this.#worker ??= startWorker('checker');
+    if (!this.#worker) {
+      this.#worker = startWorker('checker');
+      this.#worker.onCrash((message) => this.end(new RefusalError('crash', message)));
+    }
     const worker = this.#worker;
-    const timer = setTimeout(() => this.end(new RefusalError('time', `${seconds} s`)), seconds * 1000);
+    const cancelLimit = setTimeLimit(() => this.end(new RefusalError('time', `${seconds} s`)), seconds * 1000);
     return new Promise((resolve, reject) => {
       this.#reject = reject;
-      worker.onerror = ({ message }) => this.end(new RefusalError('crash', message));
       worker.onmessage = ({ data }) =>
         'error' in data ? this.end(new RefusalError('crash', data.error)) : resolve(data.answer);
       worker.postMessage([name, ...params]);
-    }).finally(() => clearTimeout(timer)) as ReturnType<CheckerRequests[Name]>;
+    }).finally(cancelLimit) as ReturnType<CheckerRequests[Name]>;
   }
 
   end(why = new RefusalError('time')): void {

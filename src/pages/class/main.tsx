@@ -1,5 +1,7 @@
+import '../shared/downloads/page-setup';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { messagesLoaded } from '../messages';
 import { applySettings } from '../shared/state/settings';
 import { ClassPage } from './ClassPage';
 import { askOnce } from './checkers';
@@ -21,8 +23,10 @@ function followAddress(): void {
 followAddress();
 addEventListener('hashchange', followAddress);
 
-createRoot(document.getElementById('root') as HTMLElement).render(
-  <StrictMode>
-    <ClassPage />
-  </StrictMode>,
+void messagesLoaded.then(() =>
+  createRoot(document.getElementById('root') as HTMLElement).render(
+    <StrictMode>
+      <ClassPage />
+    </StrictMode>,
+  ),
 );

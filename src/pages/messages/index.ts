@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Translated } from '../../engine/ports';
+import type { Language, Translated } from '../../engine/ports';
 import { useSettings } from '../shared/state/settings';
 import type { Catalog } from './catalog';
 import type { Messages } from './en';
@@ -10,13 +10,21 @@ const loadCore: Catalog<() => Promise<Messages>> = {
   en: async () => (await import('./en')).en,
 };
 
-const initial = await loadCore[useSettings.getState().language]();
-const useCore = create<{ messages: Messages }>()(() => ({ messages: initial }));
+const useCore = create<{ messages?: Messages }>()(() => ({}));
 
-useSettings.subscribe(async ({ language }, previous) => {
-  if (language === previous.language) return;
+async function load(language: Language): Promise<void> {
   const messages = await loadCore[language]();
-  if (useSettings.getState().language === language) useCore.setState({ messages });
+  if (useSettings.getState().language === language || !useCore.getState().messages) useCore.setState({ messages });
+}
+
+/**
+ * A page waits for this before it uses any message. It is not a top-level `await`, because WebKit runs a second
+ * importer of such a module before the module has finished.
+ */
+export const messagesLoaded = load(useSettings.getState().language);
+
+useSettings.subscribe(({ language }, previous) => {
+  if (language !== previous.language) void load(language);
 });
 
 /** The messages of `catalog` in the selected language. Without an argument, those of the core catalog. */

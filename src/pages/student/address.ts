@@ -1,6 +1,15 @@
+import { act } from '../shared/state/actions';
+import { useSession } from '../shared/state/session';
 import { EXTRAS, openExtra } from './dock/extras';
 
-/** Does what the address asks for behind its `#`: a panel by its name, or a run that is to be played again (`#run=…`). */
+/** Follows a URL fragment that was changed in an open tab. When the page loads, the engine opens `#lab=ID` itself. */
+export async function followChangedAddress(): Promise<void> {
+  const lab = new URLSearchParams(location.hash.slice(1)).get('lab');
+  if (lab && lab !== useSession.getState().view.lab?.id) act.openLab(lab);
+  await followAddress();
+}
+
+/** Opens what the URL fragment names: a panel, an imported lab, an LMS session, a lecture or a shared run. */
 export async function followAddress(): Promise<void> {
   const address = new URLSearchParams(location.hash.slice(1));
   for (const name of Object.keys(EXTRAS)) if (address.has(name)) openExtra(name);

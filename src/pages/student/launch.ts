@@ -1,3 +1,4 @@
+import '../shared/downloads/page-setup';
 import { launchEngine } from '../shared/state/engine';
 
 launchEngine();

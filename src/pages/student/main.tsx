@@ -2,13 +2,15 @@ import '../shared/styles/workspace.css';
 import '../shared/styles/interface-font.generated.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { messagesLoaded } from '../messages';
+import { beforeReload } from '../shared/downloads/banner';
 import { engine, engineStarted } from '../shared/state/engine';
 import { askForPersistence } from '../shared/state/persistence';
 import { connectSession, isSaved, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
 import { screenText, syncTerminals, waitForLatinFont } from '../shared/terminals/pool';
 import { App } from './App';
-import { followAddress } from './address';
+import { followAddress, followChangedAddress } from './address';
 import { keepOfflineCopy } from './offline/offline-copy';
 
 declare global {
@@ -20,7 +22,6 @@ declare global {
 window.quorate = { screen: screenText };
 
 applySettings();
-syncTerminals();
 connectSession();
 askForPersistence();
 keepOfflineCopy();
@@ -31,16 +32,27 @@ window.addEventListener('beforeunload', (event) => {
   if (session.actions > 0 && !isSaved(session)) event.preventDefault();
 });
 
-// Every listener is in place, so the engine's notices so far can be delivered.
-engine().begin();
+beforeReload(async () => {
+  // Keys typed during the outage were never run, so they are no reason to ask before leaving.
+  if (await engine().ask('save', null)) useSession.setState({ actions: 0 });
+});
 
-await waitForLatinFont();
-createRoot(document.getElementById('root') as HTMLElement).render(
-  <StrictMode>
-    <App />
-  </StrictMode>,
-);
+async function start(): Promise<void> {
+  await messagesLoaded;
+  syncTerminals();
+  // Every listener is in place, so the engine's notices so far can be delivered.
+  engine().begin();
 
-// A failed start is shown by the session.
-void engineStarted().then(followAddress, () => {});
-window.addEventListener('hashchange', () => void followAddress());
+  await waitForLatinFont();
+  createRoot(document.getElementById('root') as HTMLElement).render(
+    <StrictMode>
+      <App />
+    </StrictMode>,
+  );
+
+  // A failed start is shown by the session.
+  void engineStarted().then(followAddress, () => {});
+  window.addEventListener('hashchange', () => void followChangedAddress());
+}
+
+void start();

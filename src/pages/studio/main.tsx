@@ -1,7 +1,9 @@
+import '../shared/downloads/page-setup';
 import '../shared/styles/workspace.css';
 import '../shared/styles/interface-font.generated.css';
 import './studio.css';
 import { createRoot } from 'react-dom/client';
+import { messagesLoaded } from '../messages';
 import { droppedFiles } from '../shared/files/dropped-files';
 import { applySettings } from '../shared/state/settings';
 import { waitForLatinFont } from '../shared/terminals/pool';
@@ -12,8 +14,6 @@ import { Studio } from './Studio';
 import { launchSandbox, useSandbox } from './sandbox-client';
 
 applySettings();
-launchSandbox();
-checkOnEdit();
 
 addEventListener('beforeunload', (event) => {
   if (useDraft.getState().saving !== 'saved' || useSandbox.getState().recording !== null) event.preventDefault();
@@ -29,6 +29,12 @@ for (const kind of ['dragover', 'drop'] as const) {
   addEventListener(kind, hear, { capture: true });
 }
 
-void Promise.all([openFromUrl(), waitForLatinFont()]).then(() =>
-  createRoot(document.getElementById('root') as HTMLElement).render(<Studio />),
-);
+async function start(): Promise<void> {
+  await messagesLoaded;
+  launchSandbox();
+  checkOnEdit();
+  await Promise.all([openFromUrl(), waitForLatinFont()]);
+  createRoot(document.getElementById('root') as HTMLElement).render(<Studio />);
+}
+
+void start();

@@ -1,5 +1,7 @@
 /** A minimal RPC layer for calling the methods of an object in a worker. */
 
+import type { RetryingWorker } from '../shared/downloads/retrying-worker';
+
 export type Remote<T> = {
   readonly [K in keyof T]: T[K] extends (...args: infer A) => infer R ? (...args: A) => Promise<Awaited<R>> : never;
 };
@@ -15,10 +17,8 @@ type Answer = { readonly value: unknown } | { readonly error: string };
  * Returns a proxy for the worker's object. Each call has its own reply channel, which leaves the worker's main channel
  * to the engine protocol. MessagePort arguments are transferred.
  */
-export function remote<T>(worker: Worker): Remote<T> {
-  const died = new Promise<never>((_resolve, reject) =>
-    worker.addEventListener('error', ({ message }) => reject(new Error(message || 'the worker could not be loaded'))),
-  );
+export function remote<T>(worker: RetryingWorker): Remote<T> {
+  const died = new Promise<never>((_resolve, reject) => worker.onCrash((message) => reject(new Error(message))));
   const call = async (method: string, args: unknown[]) => {
     const { port1, port2 } = new MessageChannel();
     worker.postMessage({ method, args } satisfies Call, [port2, ...args.filter((each) => each instanceof MessagePort)]);

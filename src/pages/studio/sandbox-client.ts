@@ -112,9 +112,8 @@ export function launchSandbox(): void {
   Object.assign(screens, { save() {}, load: () => null } satisfies typeof screens);
   usePredictions.persist.setOptions({ name: 'quorate.studio.predictions' });
   usePredictions.setState({ asking: false, marks: [] });
-  window.quorateWorker = worker;
   window.quorate = { screen: screenText };
-  launchEngine();
+  launchEngine(worker);
   syncTerminals();
   connectSession();
   engine().begin();

@@ -1,3 +1,4 @@
+import '../../engine/downloads/worker-setup';
 import type { ToEngine } from '../../engine/protocol';
 import { answer } from './rpc';
 import type { Sandbox } from './sandbox/sandbox';

@@ -1,4 +1,5 @@
+import { RetryingWorker } from '../shared/downloads/retrying-worker';
 import workerUrl from './worker.ts?worker&url';
 
 /** One script serves as the world beside the editor, as its reviewer and as the prover: worker.ts. */
-export const startWorker = (): Worker => new Worker(workerUrl, { type: 'module' });
+export const startWorker = () => new RetryingWorker(workerUrl, () => new Worker(workerUrl, { type: 'module' }));

@@ -1,3 +1,4 @@
+import '../../shared/downloads/page-setup';
 import { applySettings, useSettings } from '../../shared/state/settings';
 import type { LmsFrame } from '../student/lms-link';
 import { refusalText } from '../student/refusal-messages';

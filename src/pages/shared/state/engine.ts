@@ -1,3 +1,4 @@
+import { downloads, hasFailed } from '../../../engine/downloads/status';
 import type { StartAnswer } from '../../../engine/protocol';
 import { EngineLink } from './link';
 import { startWorker } from './worker';
@@ -16,12 +17,11 @@ const fatal = new Set<(message: string) => void>();
 let fatalMessage: string | null = null;
 
 /** Starts the worker and asks it to load the saved world, or the lab named in the URL (`#lab=…`). */
-export function launchEngine(): void {
-  const worker = window.quorateWorker ?? startWorker();
-  worker.onerror = (event) => {
-    fatalMessage = event.message || 'the engine could not be loaded';
-    for (const listener of fatal) listener(fatalMessage);
-  };
+export function launchEngine(worker = startWorker('quorate', window.quorateWorker)): void {
+  worker.onCrash((message) => {
+    fatalMessage = message;
+    for (const listener of fatal) listener(message);
+  });
   link = new EngineLink(worker);
   const address = new URLSearchParams(location.hash.slice(1));
   started = link.ask('start', {
@@ -29,6 +29,7 @@ export function launchEngine(): void {
     lab: address.get('lab'),
     fresh: address.has('fresh'),
   });
+  downloads.subscribe((state) => engine().tell({ kind: 'network', down: hasFailed(state) }));
   // Sent right away, so that the shell logs in while the page is still loading.
   firstTerminal = openFirstTerminal().catch(() => false);
 }

@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { ExamResult } from '../../../engine/ports';
 import type { EngineNotice, StartAnswer } from '../../../engine/protocol';
 import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/views/view';
+import type { WorldDefect } from '../../../simulation/saved-world';
 import type { HistoryEntry } from '../../../world/history';
 import { afterPaint } from './after-paint';
 import { engine, engineStarted, onEngineDeath } from './engine';
@@ -18,6 +19,8 @@ export interface Trouble {
   readonly kind: 'broken-world' | 'engine' | 'failure' | 'import';
   readonly message: string;
   readonly detail: string;
+  /** Why a file was refused. */
+  readonly defect?: WorldDefect;
 }
 
 /** The item selected in the topology or in a list. */

@@ -1,7 +1,9 @@
 import EngineWorker from '../../../engine/worker.ts?worker&inline';
+import { RetryingWorker } from '../downloads/retrying-worker';
 
 /**
  * Starts the engine worker from inlined code. The single-file build uses this instead of worker.ts (see
  * tools/build/one-file.config.ts).
  */
-export const startWorker = (name: 'quorate' | 'films' = 'quorate'): Worker => new EngineWorker({ name });
+export const startWorker = (name: 'quorate' | 'films' = 'quorate') =>
+  new RetryingWorker(null, () => new EngineWorker({ name }));

@@ -24,8 +24,12 @@ export function importWorld(): void {
   input.onchange = async () => {
     const file = input.files?.[0];
     if (!file) return;
-    const { error } = await engine().ask('import', { bytes: new Uint8Array(await file.arrayBuffer()) });
-    if (error !== null) useSession.setState({ trouble: { kind: 'import', message: error, detail: file.name } });
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const answer = await engine().ask('import', { bytes }).catch(showError);
+    if (!answer || answer.error === null) return;
+    useSession.setState({
+      trouble: { kind: 'import', defect: answer.defect, message: answer.error, detail: file.name },
+    });
   };
   input.click();
 }

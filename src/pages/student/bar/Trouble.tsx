@@ -6,7 +6,7 @@ import { Dialog } from '../../shared/ui/Dialog';
 
 const close = () => useSession.setState({ trouble: null });
 
-/** Says what happened, what was kept, and what can be done. */
+/** The error dialog: what happened, whether the work is safe, and what the user can do. */
 export function Trouble() {
   const trouble = useSession((session) => session.trouble);
   return trouble && <TroubleDialog trouble={trouble} />;
@@ -18,12 +18,15 @@ function TroubleDialog({ trouble }: { trouble: TroubleState }) {
     'broken-world': { title: t.trouble.brokenTitle, text: t.trouble.broken },
     engine: { title: t.trouble.engineTitle, text: t.trouble.engine },
     failure: { title: t.trouble.failureTitle, text: t.trouble.failure },
-    import: { title: t.trouble.importTitle, text: t.trouble.import },
+    import: {
+      title: t.trouble.importTitle,
+      text: `${t.trouble.defects[trouble.defect ?? 'shape']} ${t.trouble.import}`,
+    },
   }[trouble.kind];
   return (
     <Dialog title={title} close={close} className="trouble">
       <p>{text}</p>
-      <details>
+      <details open={trouble.kind === 'import'}>
         <summary>{t.trouble.details}</summary>
         <pre>{[trouble.message, trouble.detail].filter(Boolean).join('\n')}</pre>
       </details>

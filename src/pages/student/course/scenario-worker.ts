@@ -1,8 +1,9 @@
 import type { ExplainerFrames, ExplainerRequest, ExplainerResponse } from '../../../engine/labs/explainer-frames';
+import type { RetryingWorker } from '../../shared/downloads/retrying-worker';
 import { startWorker } from '../../shared/state/worker';
 
 /** Scenarios run in a second worker, so they cannot affect the student's world or block the terminals. */
-let worker: Worker | null = null;
+let worker: RetryingWorker | null = null;
 const pending = new Set<(answer: ExplainerResponse | null) => void>();
 
 function stopWorker(answer: ExplainerResponse | null): void {
@@ -25,11 +26,12 @@ export function runScenario(order: ExplainerRequest): Promise<ExplainerFrames | 
       else resolve(answer?.film ?? null);
     };
     pending.add(settle);
-    // A worker caches failed imports, so a retry needs a new worker.
     port1.onmessage = ({ data }: MessageEvent<ExplainerResponse>) =>
       'error' in data ? stopWorker(data) : settle(data);
-    worker ??= startWorker('films');
-    worker.onerror = ({ message }) => stopWorker({ error: message ?? '' });
+    if (!worker) {
+      worker = startWorker('films');
+      worker.onCrash((error) => stopWorker({ error }));
+    }
     worker.postMessage(order, [port2]);
   });
 }

@@ -1,0 +1,18 @@
+/** Both languages are in the first bundle, because a message catalog may be the download that failed. */
+const en = {
+  slow: 'The network is slow. Quorate is waiting for a download.',
+  offline:
+    'The network is down, or the server cannot be reached. Quorate has paused and keeps retrying. It continues by itself, and your work is not affected.',
+  outdated: 'Quorate was updated on the server. Reload the page to continue. Your work is kept.',
+  reload: 'Reload the page',
+};
+
+const ko: typeof en = {
+  slow: '네트워크가 느립니다. 다운로드가 끝나기를 기다리고 있습니다.',
+  offline:
+    '네트워크가 끊겼거나 서버에 연결할 수 없습니다. 일시 정지한 채 다시 시도하고 있습니다. 연결되면 자동으로 이어지며, 작업 내용에는 영향이 없습니다.',
+  outdated: '서버의 Quorate가 업데이트되었습니다. 계속하려면 페이지를 새로 고치십시오. 작업 내용은 유지됩니다.',
+  reload: '페이지 새로 고침',
+};
+
+export const downloadMessages = () => (document.documentElement.lang === 'ko' ? ko : en);
