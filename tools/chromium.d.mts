@@ -1,2 +1,4 @@
 export function findChromium(): string | undefined;
 export function ensureChromium(): string | undefined;
+export function ensureFirefox(): string | undefined;
+export function ensureWebKit(): string | undefined;

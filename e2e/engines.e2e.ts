@@ -1,0 +1,112 @@
+import { writeFile } from 'node:fs/promises';
+import { test as base, expect } from '@playwright/test';
+import { ensureFirefox, ensureWebKit } from '../tools/chromium.mjs';
+import { playwrightDriver } from './engines/chromium';
+import { launchFirefox } from './engines/firefox';
+import { User } from './engines/user';
+import { launchWebKit } from './engines/webkit';
+import { Site } from './site';
+
+/** Playwright cannot drive stock builds of these two. */
+const OTHER_ENGINES = {
+  Firefox: { ensure: ensureFirefox, launch: launchFirefox },
+  WebKit: { ensure: ensureWebKit, launch: launchWebKit },
+};
+
+const site = new Site();
+base.beforeAll(() => site.start());
+base.afterAll(() => site.stop());
+base.describe.configure({ timeout: 300_000 });
+
+for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
+  const test = base.extend<{ user: User }>({
+    user: async ({ page }, use, info) => {
+      const other = engine === 'Chromium' ? null : OTHER_ENGINES[engine];
+      const executable = other?.ensure() ?? '';
+      const reason = `${engine} is not installed, and could not be installed`;
+      if (other && !executable) console.warn(`Skipped: ${reason}`);
+      info.skip(other !== null && !executable, reason);
+      const driver = other ? await other.launch(executable) : playwrightDriver(page);
+      try {
+        site.fault = () => null;
+        await driver.goto(site.url('favicon.svg'));
+        await driver.evaluate(() =>
+          localStorage.setItem('quorate.settings', JSON.stringify({ state: { language: 'en' }, version: 1 })),
+        );
+        await use(new User(driver));
+        await writeFile(info.outputPath('screen.png'), await driver.screenshot());
+      } finally {
+        await driver.close();
+      }
+    },
+  });
+
+  test(`${engine}: the first lab is solved on a bad network, examined, reloaded, handed in and graded`, async ({
+    user,
+  }) => {
+    const { driver } = user;
+    await driver.goto(site.url('#lab=first-cluster'));
+    await user.see('[data-goal]');
+    await user.focusTerminal('node1');
+    const faults = site.failFirstRequests(/\.js$/);
+    await driver.type('pcs cluster setup hello node1.example.com node2.example.com node3.example.com');
+    await driver.type(' --enable --start --wait=90\n');
+    await user.see('.download-banner', 'The network is down');
+    await expect.poll(() => faults.size, { timeout: 60_000 }).toBe(5);
+    site.fault = () => null;
+    await user.read('node1', /Cluster started\n.*#$/);
+    await user.run('node1', 'pcs property set stonith-enabled=false');
+    await user.run('node1', 'pcs resource create address IPaddr2 ip=192.168.90.200 --wait=30');
+    await user.click('.terminal-tab[data-machine="host"]');
+    await user.focusTerminal('host');
+    await user.run('host', 'virsh destroy node1; sleep 30');
+    await user.see('[data-goal="survived"][data-verdict="met"]');
+    await user.run('host', 'virsh start node1; sleep 90');
+    await user.see('[data-goal="together"][data-verdict="met"]');
+    await user.click('button', 'Take the exam');
+    await user.see('.exam-result[data-exam="passed"]');
+    await user.see('.status-line', 'Saved');
+
+    await driver.reload();
+    await user.see('.exam-result[data-exam="passed"]');
+    await user.see('[data-goal="together"][data-verdict="met"]');
+    await user.click('.top-bar button', 'Open');
+    await user.click('[role="menuitem"]', 'Hand in');
+    await user.click('.hand-in input');
+    await driver.type('kim\n');
+    await user.see('.hand-in-save');
+    const code = await driver.evaluate(() => document.querySelector<HTMLTextAreaElement>('.hand-in textarea')?.value);
+
+    await driver.goto(site.url('class.html#lab=first-cluster'));
+    await user.see('.class-codes');
+    await driver.evaluate((text) => {
+      const files = new DataTransfer();
+      files.items.add(new File([text], 'kim.txt'));
+      const input = document.querySelector('input[name="results"]') as HTMLInputElement;
+      input.files = files.files;
+      input.dispatchEvent(new Event('change', { bubbles: true }));
+    }, code ?? '');
+    await user.see('tr[data-standing="passed"]', 'kim');
+  });
+
+  test(`${engine}: a draft is edited, tried and proved in the studio`, async ({ user }) => {
+    await user.driver.goto(site.url('studio.html'));
+    await user.click('button', 'An empty lab');
+    await user.see('.editor .view-lines', 'id:');
+    await user.click('nav button', 'en.md');
+    await user.click('.editor');
+    await user.driver.type('\nwelcome');
+    await user.see('.prose', 'welcome');
+    await user.click('button:enabled', 'Record');
+    await user.see('button:enabled', 'Stop');
+    await user.focusTerminal('node1');
+    await user.run('node1', 'hostnamectl set-hostname web1');
+    await user.click('button:enabled', 'Stop');
+    await user.see('.editor .view-lines', 'web1');
+    await user.click('button:enabled', 'Propose goals');
+    await user.click('button:enabled', 'to lab.yaml');
+    await user.see('[data-verdict="met"]');
+    await user.click('button:enabled', 'Prove');
+    await user.see('[data-proof="holds"]');
+  });
+}
