@@ -1,7 +1,7 @@
-import { version } from '../../package.json';
+import manifest from '../../package.json' with { type: 'json' };
 
 /** This release of Quorate. It is written into results, links and saved worlds. */
-export const RELEASE: string = version;
+export const RELEASE: string = manifest.version;
 
 /** The release of whatever was stored without a version: releases before 0.2.0 wrote none. */
 export const UNVERSIONED_RELEASE = '0.1.0';
