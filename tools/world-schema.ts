@@ -93,9 +93,10 @@ class ShapeConverter {
     const required: Record<string, Shape> = {};
     const optional: Record<string, Shape> = {};
     // Tags come first, so that the alternatives of a union are told apart before their contents are walked.
+    // The checker's own order varies from run to run.
     const fields = this.checker
       .getPropertiesOfType(type)
-      .toSorted((a, b) => Number(TAGS.has(b.name)) - Number(TAGS.has(a.name)));
+      .toSorted((a, b) => Number(TAGS.has(b.name)) - Number(TAGS.has(a.name)) || (a.name < b.name ? -1 : 1));
     for (const field of fields) {
       const fieldType = this.checker.getTypeOfSymbol(field) as Type;
       if (fieldType.flags & (TypeFlags.Undefined | TypeFlags.Never)) continue;
