@@ -6,18 +6,18 @@ import type { FromEngine } from './protocol';
 import { simulations } from './simulations';
 import { FIRST_WORLD } from './worlds/prebuilt-worlds';
 
-/** Runs the engine for the page behind a worker. */
+/** Creates the engine that the student page's worker runs. */
 export function serve(
   send: (message: FromEngine) => void,
-  kept: Pick<EngineOptions, 'store' | 'writeLock'>,
+  storage: Pick<EngineOptions, 'store' | 'writeLock'>,
 ): EngineHost {
   const options: EngineOptions = {
     factory: simulations,
     labs: builtLabs(),
-    ...kept,
+    ...storage,
     wallClock: realWallClock(),
     world: FIRST_WORLD,
-    // The seed of a world is the one thing that comes from outside: it is saved with it.
+    // The only real randomness in a world. It is recorded, so that a replay can repeat it.
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 1,
     emit: (notice) => send({ notice }),
   };
