@@ -189,7 +189,7 @@ hints:
       en: Look at virsh net-dumpxml internal.
     diagnosis:
       ko: internal의 주소가 다릅니다. 지우고 다시 만듭니다.
-      en: internal has another address. Remove it and make it anew.
+      en: internal has another address. Remove it and make it again.
     command:
       machine: host
       type: >-

@@ -287,7 +287,7 @@ hints:
     when: >-
       ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, password(n, 'hacluster', 'centos')) && machines.node1.cluster.configured
     nudge: {ko: 'pcs cluster config가 어느 노드들을 보여 줍니까?', en: 'Which nodes does pcs cluster config show?'}
-    diagnosis: {ko: '있는 클러스터의 노드가 다릅니다. 지우고 새로 만듭니다.', en: 'The cluster that is there has other nodes. Destroy it and make it anew.'}
+    diagnosis: {ko: '있는 클러스터의 노드가 다릅니다. 지우고 새로 만듭니다.', en: 'The cluster that is there has other nodes. Destroy it and make it again.'}
     command: &destroy {machine: node1, type: 'pcs cluster destroy --all'}
   - goal: cluster
     when: >-

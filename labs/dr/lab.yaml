@@ -87,7 +87,7 @@ hints:
   - goal: roles
     when: "machines.node1.site.role != ''"
     nudge: {ko: "pcs dr config가 무엇이라고 합니까?", en: "What does pcs dr config say?"}
-    diagnosis: {ko: "역할은 고칠 수 없습니다. 구성을 지우고 다시 만듭니다.", en: "Roles can't be edited. Remove the configuration and make it anew."}
+    diagnosis: {ko: "역할은 고칠 수 없습니다. 구성을 지우고 다시 만듭니다.", en: "Roles can't be edited. Remove the configuration and make it again."}
     command: {machine: node1, type: "pcs dr destroy"}
   - goal: roles
     nudge: {ko: "pcs dr config가 무엇이라고 합니까?", en: "What does pcs dr config say?"}

@@ -112,7 +112,7 @@ hints:
   - goal: acls
     when: 'size(machines.node4.target.backstores.filter(b, b.gib == 2.0 && b.exported)) >= 3'
     nudge: {ko: '각 ACL의 Mapped LUNs를 봅니다.', en: 'Look at "Mapped LUNs" of each ACL.'}
-    diagnosis: {ko: '새로 만든 ACL은 모든 LUN을 받습니다.', en: 'An ACL that is made anew gets all LUNs.'}
+    diagnosis: {ko: '새로 만든 ACL은 모든 LUN을 받습니다.', en: 'An ACL that is made again gets all LUNs.'}
     command: {machine: node4, type: "t=$(targetcli ls iscsi 1 | awk 'NR == 2 {print $2}'); for a in $(targetcli ls iscsi/$t/tpg1/acls 1 | awk 'NR > 1 {print $2}'); do targetcli iscsi/$t/tpg1/acls delete $a; targetcli iscsi/$t/tpg1/acls create $a true; done"}
   - goal: disks
     when: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node4.target.acls && machines.node4.target.acls[machines[n].initiator.name] >= 3) && !['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines[n].initiator.sessions) && machines.node4.firewall.running && !('iscsi-target' in machines.node4.firewall.runtime)"

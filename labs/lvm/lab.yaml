@@ -213,7 +213,7 @@ hints:
       en: "Look at pvs on node3."
     diagnosis:
       ko: "VG를 다른 디스크에 만들었습니다. 지우고 /dev/sdc에 다시 만듭니다."
-      en: "The VG was made on another disk. Remove it, and make it anew on /dev/sdc."
+      en: "The VG was made on another disk. Remove it, and make it again on /dev/sdc."
     command:
       machine: node3
       type: >-

@@ -117,7 +117,7 @@ hints:
   - goal: acls
     when: "['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw'].all(f, machines.node2.target.backstores.exists(b, b.file == f && b.gib == 2.0 && b.exported))"
     nudge: {ko: '각 ACL의 Mapped LUNs를 봅니다.', en: 'Look at "Mapped LUNs" of each ACL.'}
-    diagnosis: {ko: '새로 만든 ACL은 모든 LUN을 받습니다.', en: 'An ACL that is made anew gets all LUNs.'}
+    diagnosis: {ko: '새로 만든 ACL은 모든 LUN을 받습니다.', en: 'An ACL that is made again gets all LUNs.'}
     command: {machine: node2, type: "t=$(targetcli ls iscsi 1 | awk 'NR == 2 {print $2}'); for a in $(targetcli ls iscsi/$t/tpg1/acls 1 | awk 'NR > 1 {print $2}'); do targetcli iscsi/$t/tpg1/acls delete $a; targetcli iscsi/$t/tpg1/acls create $a true; done"}
   - goal: disks
     when: "['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node2.target.acls && machines.node2.target.acls[machines[n].initiator.name] >= 3) && !['node1', 'node3', 'node4'].all(n, machines[n].initiator.name in machines[n].initiator.sessions) && machines.node2.firewall.running && !('iscsi-target' in machines.node2.firewall.runtime)"

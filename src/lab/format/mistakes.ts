@@ -87,12 +87,12 @@ export const FILES = {
   outside: () =>
     say(
       ['경로가 실습 폴더를 벗어납니다.', '실습 폴더를 다시 압축합니다.'],
-      ["the path leads out of the lab's folder", "zip the lab's folder anew"],
+      ["the path leads out of the lab's folder", "zip the lab's folder again"],
     ),
   damaged: () =>
     say(
       ['zip 파일이 아니거나 손상되었습니다.', '파일을 다시 받거나 암호 없이 다시 압축합니다.'],
-      ['this is no zip file, or a damaged one', 'get the file again, or zip it anew without a password'],
+      ['this is no zip file, or a damaged one', 'get the file again, or zip it again without a password'],
     ),
   cutLink: () =>
     say(
@@ -342,7 +342,7 @@ export const SCRIPTS = {
   failed: (command: string, status: number, said: string) =>
     say(
       [`${command}: 종료 코드 ${status}: ${said}`, '터미널에서 입력해 보고 명령을 고칩니다.'],
-      [`${command}: exit status ${status}: ${said}`, 'try the command in a terminal, and mend it'],
+      [`${command}: exit status ${status}: ${said}`, 'try the command in a terminal, and fix it'],
     ),
   endless: () =>
     say(
@@ -396,7 +396,7 @@ export const HINTS = {
       ],
       [
         `${command} doesn't help with ${goal}: ${reason.en}`,
-        "mend the hint's command, or put a hint for this state before it",
+        "fix the hint's command, or put a hint for this state before it",
       ],
     ),
 };
@@ -420,7 +420,7 @@ export const PROOFS = {
       ],
       [
         `${script} doesn't meet goal ${goal}: ${reason.en} (${seen})`,
-        'mend the check or the solution; give the goal settling if it takes time',
+        'fix the check or the solution; give the goal settling if it takes time',
       ],
     ),
   late: (script: string) =>
@@ -447,10 +447,7 @@ export const PROOFS = {
   trial: (id: string, detail: Translated) =>
     say(
       [`풀이가 ${id} 시험을 통과하지 못합니다. ${detail.ko}`, 'within을 늘리거나 조건 또는 풀이를 고칩니다.'],
-      [
-        `the solution fails trial ${id}. ${detail.en}`,
-        'give it longer (within), or mend the condition or the solution',
-      ],
+      [`the solution fails trial ${id}. ${detail.en}`, 'give it longer (within), or fix the condition or the solution'],
     ),
   symptom: (shows: string, shown: string) =>
     say(

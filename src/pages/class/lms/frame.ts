@@ -43,8 +43,8 @@ function frameFor(lms: Lms): LmsFrame {
   let ended = false;
   /** Reports are sent one at a time, in order. */
   let queue = Promise.resolve();
-  const inTurn = (deed: () => Promise<void>) => {
-    queue = queue.then(() => (ended ? undefined : deed())).catch(fail);
+  const inTurn = (send: () => Promise<void>) => {
+    queue = queue.then(() => (ended ? undefined : send())).catch(fail);
   };
 
   const report = async (final: boolean) => {
