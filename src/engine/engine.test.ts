@@ -87,6 +87,16 @@ test('the lab is loaded after the first prompt', async () => {
   await fresh.engine.close();
 });
 
+test('a request that arrives while the world is loading is answered once it has loaded', async () => {
+  const { host, engine, answers } = new Page();
+  await Promise.all([
+    host.receive({ id: 1, request: 'start', params: { language: 'en', lab: null, fresh: false } }),
+    host.receive({ id: 2, request: 'courses', params: null }),
+  ]);
+  await engine.close();
+  expect(answers).toMatchObject([{ answerTo: 1 }, { answerTo: 2, answer: { other: null } }]);
+});
+
 describe('the clock', () => {
   test('follows the wall clock at a prompt', async () => {
     const before = page.engine.world.now;

@@ -3,11 +3,15 @@ import { type FromEngine, isUserAction, type RequestName, type Requests, type To
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 
+const ANSWERED_DURING_START: readonly RequestName[] = ['pulse', 'save'];
+
 /** Implements the protocol for an engine: passes the page's messages to it, and sends back the answers. */
 export class EngineHost {
   readonly #engine: Engine;
   readonly #answers: Answers;
   readonly #send: (message: FromEngine) => void;
+  /** The `start` request, while it is in progress. */
+  #starting: Promise<unknown> | null = null;
 
   constructor(engine: Engine, options: Pick<EngineOptions, 'factory' | 'store'>, send: (message: FromEngine) => void) {
     this.#engine = engine;
@@ -27,10 +31,15 @@ export class EngineHost {
     }
     const { id, request, params } = message;
     try {
-      const answer = await (this.#answers[request] as (params: unknown) => Promise<unknown>)(params);
-      this.#send({ answerTo: id, answer });
+      // The page is drawn before the world has been downloaded, and its panels ask at once.
+      if (this.#starting && !ANSWERED_DURING_START.includes(request)) await this.#starting;
+      const answer = (this.#answers[request] as (params: unknown) => Promise<unknown>)(params);
+      if (request === 'start') this.#starting = answer;
+      this.#send({ answerTo: id, answer: await answer });
     } catch (error) {
       this.#send({ answerTo: id, error: error instanceof Error ? error.message : String(error) });
+    } finally {
+      if (request === 'start') this.#starting = null;
     }
   }
 }
@@ -41,24 +50,14 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     await act();
     return null;
   };
-  const importedLabs = async () => {
-    await started;
-    return new (await import('./persistence/imported-labs')).ImportedLabs(engine, store);
-  };
-  let started: Promise<unknown> | null = null;
+  const importedLabs = async () => new (await import('./persistence/imported-labs')).ImportedLabs(engine, store);
   return {
     start: ({ language, lab, fresh }) => {
       engine.language = language;
-      const starting = engine.start(lab, fresh);
-      started = starting;
-      return starting;
+      return engine.start(lab, fresh);
     },
-    // The page requests its first terminal before the world has loaded.
     'terminal.open': ({ terminal, machine, columns, rows }) =>
-      done(async () => {
-        await started;
-        await engine.openTerminal(terminal, machine, columns, rows);
-      })(),
+      done(() => engine.openTerminal(terminal, machine, columns, rows))(),
     'terminal.close': ({ terminal }) => done(() => engine.act(() => engine.terminals.close(terminal)))(),
     speed: ({ speed }) => done(() => engine.setSpeed(speed))(),
     step: done(() => engine.step()),
