@@ -65,7 +65,6 @@ test.describe('without the offline copy', () => {
       await student.focusTerminal(machine);
       await student.type(command, machine);
     }
-    await page.getByRole('button', { name: '10×' }).click();
     await student.waitForGoals();
     await page.getByRole('button', { name: '시험 보기' }).click();
     await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
