@@ -86,7 +86,7 @@ async function worldFor(name: string, seedText: string) {
   if (!Number.isInteger(seed)) throw new CliError(`--seed takes a whole number, not "${seedText}"`);
   try {
     // Besides the start worlds, this knows the Debian systems of the recordings.
-    const { namedWorld } = await import('../../test/conformance/worlds');
+    const { namedWorld } = await import('../lab/worlds/debian');
     return await namedWorld(name, seed);
   } catch (error) {
     if (error instanceof UnknownWorldError) throw new CliError(error.message);

@@ -1,6 +1,6 @@
+import { namedWorld } from '../../src/lab/worlds/debian';
 import type { ConformanceOptions, ConformanceResult } from './recording';
 import { recordedFiles, replaySessions } from './steps';
-import { namedWorld } from './worlds';
 
 /** Replays the recordings of resource agents: all were made on one machine, one after the other. */
 export function runAgentsConformance(data: string, options: ConformanceOptions = {}): Promise<ConformanceResult> {

@@ -1,4 +1,6 @@
 import { injectFault } from '../../src/faults/inject';
+import { namedWorld } from '../../src/lab/worlds/debian';
+import { failSwitching } from '../../src/lab/worlds/debian/power-controller';
 import { powerOff, powerOn } from '../../src/machine/power';
 import { addFault, cutBetween, removeFaults } from '../../src/network/faults';
 import { setCable } from '../../src/network/links';
@@ -10,8 +12,6 @@ import type { JournalLine, RecordedLine, StepOutput } from './recording';
 import type { ScenarioLine } from './scenario';
 import type { Setup } from './setups';
 import { RecordedTiming } from './timing';
-import { namedWorld } from './worlds';
-import { failSwitching } from './worlds/power-controller';
 
 /** The result of playing a scenario. */
 export interface Replay {

@@ -1,6 +1,6 @@
+import { namedWorld } from '../../src/lab/worlds/debian';
 import type { ConformanceOptions, ConformanceResult } from './recording';
 import { recordedFiles, replaySessions } from './steps';
-import { namedWorld } from './worlds';
 
 /** These recordings were made concurrently on one SAN, so each sees what the others left on the disks. */
 const ON_THE_SAN = /^(iscsi_|reservations_|lvm_|dlm_|filesystems|gfs2_|drbd)/;

@@ -1,7 +1,7 @@
+import { namedWorld } from '../../src/lab/worlds/debian';
 import { powerOn } from '../../src/machine/power';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { namedWorld } from '../conformance/worlds';
 
 /** Where examples begin: a start world, or another start, with machines switched on and commands typed. */
 interface Start {

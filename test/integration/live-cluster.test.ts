@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { namedWorld } from '../../src/lab/worlds/debian';
 import { powerOn } from '../../src/machine/power';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-import { namedWorld } from '../conformance/worlds';
 
 const NODES = ['node1', 'node2', 'node3'];
 const FULL = NODES.map((name) => `${name}.example.com`).join(' ');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { namedWorld } from '../../src/lab/worlds/debian';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
-import { namedWorld } from '../conformance/worlds';
 
 /** Types at a terminal of a machine with an empty disk vdc. Gives what was shown, and the partitions that the kernel has then. */
 async function typing(...inputs: string[]) {

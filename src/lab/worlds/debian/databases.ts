@@ -1,11 +1,11 @@
-import { credentialsFor } from '../../../src/machine/accounts';
-import { type Actor, parentPath, removeFile, rename } from '../../../src/machine/files';
-import { initialise as initialiseMysql } from '../../../src/servers/mysql/server';
-import { initialise } from '../../../src/servers/postgresql/initdb';
-import { DEBIAN_CLUSTER } from '../../../src/servers/postgresql/paths';
-import { storeOf } from '../../../src/servers/postgresql/server';
-import type { Machine } from '../../../src/world/machine';
-import type { World } from '../../../src/world/world';
+import { credentialsFor } from '../../../machine/accounts';
+import { type Actor, parentPath, removeFile, rename } from '../../../machine/files';
+import { initialise as initialiseMysql } from '../../../servers/mysql/server';
+import { initialise } from '../../../servers/postgresql/initdb';
+import { DEBIAN_CLUSTER } from '../../../servers/postgresql/paths';
+import { storeOf } from '../../../servers/postgresql/server';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
 
 /** Fills the data directories, as Debian's packages do on installation. Changes a world that has not been booted yet. */
 export function withDatabases(world: World, name: string): World {

@@ -1,9 +1,9 @@
-import { makeDirectory, writeFile } from '../../../src/machine/files';
-import { makeMachine } from '../../../src/machine/image';
-import { powerOn } from '../../../src/machine/power';
-import { formatPrivate, formatPublic, generateKey } from '../../../src/programs/network/ssh/keys';
-import { makeKernel } from '../../../src/simulation/kernel';
-import type { World } from '../../../src/world/world';
+import { makeDirectory, writeFile } from '../../../machine/files';
+import { makeMachine } from '../../../machine/image';
+import { powerOn } from '../../../machine/power';
+import { formatPrivate, formatPublic, generateKey } from '../../../programs/network/ssh/keys';
+import { makeKernel } from '../../../simulation/kernel';
+import type { World } from '../../../world/world';
 import fenceLab from './fence_lab.sh?raw';
 import power from './power.sh?raw';
 

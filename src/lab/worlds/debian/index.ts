@@ -1,9 +1,9 @@
 /** The Debian systems on which the recordings were made. Replays, tests and `quorate run` start from them; the page does not. */
-import { seedRandom } from '../../../src/kernel/random';
-import { booted } from '../../../src/lab/worlds/assemble';
-import { startWorld } from '../../../src/lab/worlds/worlds';
-import { offerPackages } from '../../../src/programs/families';
-import type { World } from '../../../src/world/world';
+import { seedRandom } from '../../../kernel/random';
+import { offerPackages } from '../../../programs/families';
+import type { World } from '../../../world/world';
+import { booted } from '../assemble';
+import { startWorld } from '../worlds';
 import { clusterWorld } from './cluster';
 import { withDatabases } from './databases';
 import { agentsWorld, hostsWorld, hypervisorWorld } from './guests';

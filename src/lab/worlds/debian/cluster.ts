@@ -1,7 +1,7 @@
-import { assemble, IMAGE_TIME, network } from '../../../src/lab/worlds/assemble';
-import { makeDirectory, writeFile } from '../../../src/machine/files';
-import { makeMachine } from '../../../src/machine/image';
-import type { World } from '../../../src/world/world';
+import { makeDirectory, writeFile } from '../../../machine/files';
+import { makeMachine } from '../../../machine/image';
+import type { World } from '../../../world/world';
+import { assemble, IMAGE_TIME, network } from '../assemble';
 import { withPowerController } from './power-controller';
 
 /**

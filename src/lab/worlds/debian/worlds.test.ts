@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkPassword, credentialsFor } from '../../../src/machine/accounts';
-import { enablementOf } from '../../../src/machine/enablement';
-import { exists, readFileIfThere } from '../../../src/machine/files';
-import type { Machine } from '../../../src/world/machine';
+import { checkPassword, credentialsFor } from '../../../machine/accounts';
+import { enablementOf } from '../../../machine/enablement';
+import { exists, readFileIfThere } from '../../../machine/files';
+import type { Machine } from '../../../world/machine';
 import { namedWorld } from '.';
 
 describe('recording worlds', () => {

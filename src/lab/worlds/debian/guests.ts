@@ -1,8 +1,8 @@
-import { assemble, IMAGE_TIME, network } from '../../../src/lab/worlds/assemble';
-import { writeFile } from '../../../src/machine/files';
-import { makeMachine } from '../../../src/machine/image';
-import type { Machine } from '../../../src/world/machine';
-import type { World } from '../../../src/world/world';
+import { writeFile } from '../../../machine/files';
+import { makeMachine } from '../../../machine/image';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { assemble, IMAGE_TIME, network } from '../assemble';
 
 const DATABASES = ['mariadb-server', 'postgresql', 'postgresql-15'];
 const NFS = ['rpcbind', 'nfs-kernel-server'];
