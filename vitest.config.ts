@@ -14,7 +14,6 @@ export default defineConfig({
     // Worlds are immutable, so test files can share the loaded simulator and the start worlds that it has built.
     isolate: false,
     maxWorkers: '100%',
-    experimental: { fsModuleCache: true },
     projects: [
       {
         extends: true,
