@@ -5,7 +5,7 @@ import { injectFault } from '../faults/inject';
 import { causesOf } from '../kernel/history';
 import { decodeText } from '../lab/format/decode';
 import { parseScript, ScriptError } from '../lab/format/script';
-import { UnknownWorldError } from '../lab/worlds/worlds';
+import { startWorld, UnknownWorldError } from '../lab/worlds/worlds';
 import { Simulation } from '../simulation/simulation';
 import type { HistoryEntry } from '../world/history';
 import type { World } from '../world/world';
@@ -85,9 +85,7 @@ async function worldFor(name: string, seedText: string) {
   const seed = Number(seedText);
   if (!Number.isInteger(seed)) throw new CliError(`--seed takes a whole number, not "${seedText}"`);
   try {
-    // Besides the start worlds, this knows the Debian systems of the recordings.
-    const { namedWorld } = await import('../lab/worlds/debian');
-    return await namedWorld(name, seed);
+    return await startWorld(name, seed);
   } catch (error) {
     if (error instanceof UnknownWorldError) throw new CliError(error.message);
     throw error;

@@ -1,4 +1,4 @@
-import { namedWorld } from '../../src/lab/worlds/debian';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import type { ConformanceOptions, ConformanceResult } from './recording';
 import { recordedFiles, replaySessions } from './steps';
 
@@ -6,7 +6,7 @@ import { recordedFiles, replaySessions } from './steps';
 export function runAgentsConformance(data: string, options: ConformanceOptions = {}): Promise<ConformanceResult> {
   const session = {
     files: recordedFiles(data),
-    world: () => namedWorld('agents', 1),
+    world: () => startWorld('agents', 1),
     isTimed: true,
     env: { LANG: 'C.UTF-8' },
   };

@@ -1,6 +1,6 @@
 import { injectFault } from '../../src/faults/inject';
-import { namedWorld } from '../../src/lab/worlds/debian';
 import { failSwitching } from '../../src/lab/worlds/debian/power-controller';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { powerOff, powerOn } from '../../src/machine/power';
 import { addFault, cutBetween, removeFaults } from '../../src/network/faults';
 import { setCable } from '../../src/network/links';
@@ -43,7 +43,7 @@ export async function replayScenario(
   lines: readonly ScenarioLine[],
   aids: boolean,
 ): Promise<Replay> {
-  const player = new Player(recording, await namedWorld('recording', 1), aids);
+  const player = new Player(recording, await startWorld('recording', 1), aids);
   for (const line of lines) {
     if (line.kind === 'step') await player.step(line);
     else await player.directive(line);

@@ -1,4 +1,4 @@
-import { namedWorld } from '../../src/lab/worlds/debian';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import type { ConformanceOptions, ConformanceResult } from './recording';
 import { recordedFiles, replaySessions } from './steps';
 
@@ -7,14 +7,14 @@ const ON_THE_SAN = /^(iscsi_|reservations_|lvm_|dlm_|filesystems|gfs2_|drbd)/;
 
 /** Replays the recordings of storage and host tools: those of the SAN in one world, each of the others in a world of its own. */
 export function runHostConformance(data: string, options: ConformanceOptions = {}): Promise<ConformanceResult> {
-  const world = () => namedWorld('hosts', 1);
+  const world = () => startWorld('hosts', 1);
   const files = recordedFiles(data);
   const san = { files: files.filter((file) => ON_THE_SAN.test(file)), world, isTimed: true };
   const others = files
     .filter((file) => !ON_THE_SAN.test(file))
     .map((file) => ({
       files: [file],
-      world: file.startsWith('virsh') ? () => namedWorld('kvmhost', 1) : world,
+      world: file.startsWith('virsh') ? () => startWorld('kvmhost', 1) : world,
       isTimed: false,
     }));
   return replaySessions('host', data, [san, ...others], options);

@@ -1,4 +1,4 @@
-import { namedWorld } from '../../src/lab/worlds/debian';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { powerOn } from '../../src/machine/power';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
@@ -97,7 +97,7 @@ async function make(name: string): Promise<World> {
   const start = Object.hasOwn(starts, name) ? starts[name] : undefined;
   if (!start) throw new Error(`no start "${name}"; there are: ${Object.keys(starts).join(', ')}`);
   const simulation = Simulation.ofFork(
-    start.after === undefined ? await namedWorld(start.world ?? name, 1) : await startOf(start.after),
+    start.after === undefined ? await startWorld(start.world ?? name, 1) : await startOf(start.after),
   );
   const { runtime } = simulation;
   runtime.transact((world) => {

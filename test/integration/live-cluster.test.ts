@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { namedWorld } from '../../src/lab/worlds/debian';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { powerOn } from '../../src/machine/power';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
@@ -10,7 +10,7 @@ let ready: World;
 
 /** Three nodes with a cluster that does without fencing, as a lab would have them. */
 beforeAll(async () => {
-  const simulation = new Simulation(await namedWorld('recording', 1));
+  const simulation = new Simulation(await startWorld('recording', 1));
   simulation.runtime.transact((world) => {
     for (const name of NODES) powerOn(world, name);
   });

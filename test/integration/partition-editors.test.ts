@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { namedWorld } from '../../src/lab/worlds/debian';
+import { startWorld } from '../../src/lab/worlds/worlds';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
 
 /** Types at a terminal of a machine with an empty disk vdc. Gives what was shown, and the partitions that the kernel has then. */
 async function typing(...inputs: string[]) {
-  const simulation = Simulation.ofFork(await namedWorld('hosts', 1));
+  const simulation = Simulation.ofFork(await startWorld('hosts', 1));
   const { runtime, processes } = simulation;
   let shown = '';
   const output = (text: string) => {

@@ -1,7 +1,7 @@
 import { layerOf, mayImport } from './layers';
 import type { Rule } from './source';
 
-/** `quorate conformance` and `quorate run` load the replay harness and its worlds on demand. */
+/** `quorate conformance` loads the replay harness on demand. */
 const CONFORMANCE = 'test/conformance';
 
 /** A layer imports only from lower layers. Outside src/, it may import only content/ and package.json. */

@@ -164,6 +164,12 @@ const builders: Record<string, () => World | Promise<World>> = {
       async () => (await import('./chapter-ends')).chapterEndWorld(chapter, startWorld),
     ]),
   ),
+  ...Object.fromEntries(
+    (['recording', 'agents', 'kvmhost', 'hosts'] as const).map((name) => [
+      name,
+      async () => (await import('./debian')).debianWorlds[name](),
+    ]),
+  ),
 };
 
 /** Names of the start worlds. */

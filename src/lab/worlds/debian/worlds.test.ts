@@ -3,11 +3,11 @@ import { checkPassword, credentialsFor } from '../../../machine/accounts';
 import { enablementOf } from '../../../machine/enablement';
 import { exists, readFileIfThere } from '../../../machine/files';
 import type { Machine } from '../../../world/machine';
-import { namedWorld } from '.';
+import { startWorld } from '../worlds';
 
 describe('recording worlds', () => {
   it('give the recorded Debian machine its cluster packages, users and enabled pcsd', async () => {
-    const machine = (await namedWorld('recording', 1)).machines.node1 as Machine;
+    const machine = (await startWorld('recording', 1)).machines.node1 as Machine;
     expect(machine.packages.pcs?.version).toBe('0.11.5-1+deb12u1');
     expect(exists(machine, '/lib/systemd/system/pcsd.service')).toBe(true);
     expect(enablementOf(machine, 'pcsd.service')).toBe('enabled');
