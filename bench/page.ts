@@ -8,6 +8,7 @@ import { chromium } from '@playwright/test';
 import { findChromium } from '../tools/chromium.mjs';
 import { enterToPaint } from './page/enter-to-paint';
 import { loadTime } from './page/load-time';
+import { bootToPrompt, duringEndlessCommands } from './page/responsiveness';
 
 const LOAD_RATIO_MAX = 0.4;
 const ENTER_TO_PAINT_MS_MAX = 25;
@@ -62,15 +63,17 @@ try {
   const load = summary(loads);
   const baseline = baselineUrl ? summary(baselineLoads) : null;
   const ratio = baseline && load.ms.all / baseline.ms.all;
-  const figures = {
-    load,
-    baseline,
+  const endless = await duringEndlessCommands(browser, url);
+  const limited = {
     loadRatio: { value: ratio && Number(ratio.toFixed(3)), limit: LOAD_RATIO_MAX },
     enterToPaintMs: { value: Number(enter.toFixed(1)), limit: ENTER_TO_PAINT_MS_MAX },
+    endlessFrameGapMs: { value: Math.round(endless.frame), limit: 1000 },
+    endlessClickMs: { value: Math.round(endless.click), limit: 2000 },
+    bootToPromptMs: { value: Math.round(await bootToPrompt(browser, url)), limit: 1000 },
   };
-  console.log(JSON.stringify(figures, null, 2));
+  console.log(JSON.stringify({ load, baseline, ...limited }, null, 2));
   if (ratio === null) console.error('The load time was not checked against its limit: that needs --baseline.');
-  process.exitCode = (ratio ?? 0) > LOAD_RATIO_MAX || enter > ENTER_TO_PAINT_MS_MAX ? 1 : 0;
+  process.exitCode = Object.values(limited).some(({ value, limit }) => (value ?? 0) > limit) ? 1 : 0;
 } finally {
   await browser.close();
   for (const server of servers) server.kill();
