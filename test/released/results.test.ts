@@ -103,6 +103,13 @@ describe('a result that does not reproduce', () => {
     ]);
   });
 
+  test('is said to be for another revision if the instructor changed a goal', async () => {
+    const changed = { ...DRILL, 'lab.yaml': DRILL['lab.yaml']!.replace('id: editor', 'id: renamed') };
+    expect(await orRefused(() => checkResult(resultOf('programs'), changed, stageWith(simulations)))).toEqual({
+      refused: { reason: 'unverified', about: '0.1.0', isOtherRevision: true },
+    });
+  });
+
   test('earns nothing, whichever release it names', async () => {
     expect(await check(inflated())).toMatchObject({ refused: { reason: 'edited' } });
     expect(await check(sealed(inflated()))).toMatchObject({ refused: { reason: 'unverified' } });

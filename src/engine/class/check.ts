@@ -88,7 +88,7 @@ export async function verify(
   { isOtherRevision, watchdog }: VerifyOptions = {},
 ): Promise<ReplayedResult> {
   const otherRelease = releasesOf(result).find((release) => release !== RELEASE);
-  const unverified = otherRelease === undefined ? null : new RefusalError('unverified', otherRelease);
+  const unverified = otherRelease === undefined ? null : new RefusalError('unverified', otherRelease, isOtherRevision);
   const replayed = await replayResult(result, files, stage, { watchdog }).catch((error: unknown) => {
     // The start of an older revision may use a command that fails now.
     throw error instanceof LabError && unverified ? unverified : error;

@@ -17,6 +17,8 @@ export type RefusalReason =
 export interface Refusal {
   readonly reason: RefusalReason;
   readonly about: string;
+  /** Set for an unverified result that was made for other lab files than the instructor's, which may be the cause. */
+  readonly isOtherRevision?: boolean;
 }
 
 const ABOUT_MAX = 200;
@@ -24,9 +26,9 @@ const ABOUT_MAX = 200;
 export class RefusalError extends Error {
   readonly refused: Refusal;
 
-  constructor(reason: RefusalReason, about = '') {
+  constructor(reason: RefusalReason, about = '', isOtherRevision = false) {
     super(`${reason}: ${about}`);
-    this.refused = { reason, about: about.slice(0, ABOUT_MAX) };
+    this.refused = { reason, about: about.slice(0, ABOUT_MAX), ...(isOtherRevision && { isOtherRevision }) };
   }
 }
 

@@ -39,7 +39,13 @@ const unverified: Catalog<(release: string) => string> = {
     `${release} 버전에서 만든 결과이며 검증되지 않았습니다. 이 버전에서 재실행하면 기록된 판정이 나오지 않습니다.`,
 };
 
-export function refusalText({ reason, about }: Refusal, language: Language): string {
-  if (reason === 'unverified') return unverified[language](about);
+const otherRevision: Catalog<string> = {
+  en: 'It was also made for another version of this lab. If you changed the goals, choose Regrade.',
+  ko: '실습도 다른 버전입니다. 목표를 수정했다면 다시 채점하십시오.',
+};
+
+export function refusalText({ reason, about, isOtherRevision }: Refusal, language: Language): string {
+  if (reason === 'unverified')
+    return [unverified[language](about), ...(isOtherRevision ? [otherRevision[language]] : [])].join(' ');
   return `${refusalMessages[language][reason]}${about && ` (${about})`}.`;
 }
