@@ -131,6 +131,9 @@ test('#lab= opens a lab in an open tab, once its start world can be downloaded',
   site.fault = () => null;
   await expect(page.locator('[data-goal="together"]')).toHaveCount(0);
   await expect(page.locator('.status-line')).toContainText('DC');
+  await page.locator('.lab-title').click();
+  await page.getByRole('menuitemradio', { name: 'Your first cluster' }).click();
+  await expect(page).not.toHaveURL(/#lab=/);
 });
 
 test('damaged world files are refused with their cause, and change nothing', async ({ page }) => {

@@ -22,3 +22,12 @@ export async function followAddress(): Promise<void> {
   const run = address.get('run');
   if (run) await (await import('./timeline/share')).openSharedRun(run);
 }
+
+/** Removes `#lab=ID` once the user leaves that lab. Otherwise a reload would return to it, and its link would do nothing. */
+export function dropStaleLabAddress(): void {
+  useSession.subscribe(({ view }, previous) => {
+    const left = previous.view.lab?.id;
+    if (left !== view.lab?.id && location.hash === `#lab=${left}`)
+      history.replaceState(null, '', location.pathname + location.search);
+  });
+}

@@ -10,7 +10,7 @@ import { connectSession, isSaved, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
 import { screenText, syncTerminals, waitForLatinFont } from '../shared/terminals/pool';
 import { App } from './App';
-import { followAddress, followChangedAddress } from './address';
+import { dropStaleLabAddress, followAddress, followChangedAddress } from './address';
 import { keepOfflineCopy } from './offline/offline-copy';
 
 declare global {
@@ -53,6 +53,7 @@ async function start(): Promise<void> {
   // A failed start is shown by the session.
   void engineStarted().then(followAddress, () => {});
   window.addEventListener('hashchange', () => void followChangedAddress());
+  dropStaleLabAddress();
 }
 
 void start();
