@@ -22,9 +22,10 @@ export function explainPlacement(
   for (const cib of leadingCibs(world, machines, cluster)) {
     const explanation = explainResource(cib, world.epoch + world.now, id);
     if (!explanation) continue;
-    const isOwn = ({ entry }: Decision) =>
+    // A site is "NAME SUFFIX", and `cluster` is either the name or the whole site.
+    const isInCluster = ({ entry }: Decision) =>
       cluster === undefined || `${machines[entry.machine ?? '']?.cluster?.site ?? cluster} `.startsWith(`${cluster} `);
-    return { explanation, decisions: decisionsAbout(world, explanation).filter(isOwn) };
+    return { explanation, decisions: decisionsAbout(world, explanation).filter(isInCluster) };
   }
   return null;
 }

@@ -14,8 +14,8 @@ export type Step =
 
 /**
  * Parses a lab script with extra prompts: `node1-4#` runs on each of those nodes, `wait# SECONDS` waits, `panic#
- * MACHINE` crashes a machine, and `split# MACHINE…` isolates machines on the cluster network. Lines left empty by the
- * knob are skipped.
+ * MACHINE` crashes a machine, and `split# MACHINE…` isolates machines on the cluster network. `knob` is the setting that the
+ * learner chose in an explainer. It replaces `{{knob}}`, and lines that it leaves empty are skipped.
  */
 export function stepsOf(script: string, knob = ''): Step[] {
   const text = script.replaceAll('{{knob}}', () => knob).replace(/^\S+# $/gm, '');

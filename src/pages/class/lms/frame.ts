@@ -16,60 +16,60 @@ applySettings();
 const { language } = useSettings.getState();
 const words = lmsMessages[language];
 const page = document.querySelector('iframe') as HTMLIFrameElement;
-const said = document.querySelector('output') as HTMLOutputElement;
-const finish = document.querySelector('button') as HTMLButtonElement;
-finish.textContent = words.finish;
+const statusLine = document.querySelector('output') as HTMLOutputElement;
+const finishButton = document.querySelector('button') as HTMLButtonElement;
+finishButton.textContent = words.finish;
 
-function say(text: string, isBad = false): void {
-  said.textContent = text;
-  said.classList.toggle('is-bad', isBad);
+function showStatus(text: string, isError = false): void {
+  statusLine.textContent = text;
+  statusLine.classList.toggle('is-bad', isError);
 }
 
-const fail = (error: Error) => say(words.failed(error.message), true);
+const fail = (error: Error) => showStatus(words.failed(error.message), true);
 
 async function connect(): Promise<Lms | undefined> {
   const launch = new URLSearchParams(location.search);
   if (isCmi5(launch)) return cmi5Session(launch);
   const api = findScormApi();
   if (api) return scormSession(api);
-  say(words.none, true);
+  showStatus(words.none, true);
 }
 
 function frameFor(lms: Lms): LmsFrame {
   let handIn: Parameters<LmsFrame['ready']>[0] = async () => null;
   let { best, code } = lms;
   /** Not yet accepted by the LMS. */
-  let isOwed = false;
+  let isUnreported = false;
   let ended = false;
   /** Reports are sent one at a time, in order. */
   let queue = Promise.resolve();
-  const inTurn = (send: () => Promise<void>) => {
+  const enqueue = (send: () => Promise<void>) => {
     queue = queue.then(() => (ended ? undefined : send())).catch(fail);
   };
 
   const report = async (final: boolean) => {
-    if (!lms.counts) return say(words.review);
-    const handed = await handIn(final);
+    if (!lms.counts) return showStatus(words.review);
+    const submission = await handIn(final);
     // In these two cases the work is the student's own, and only its replay is in doubt.
-    const refused = ['time', 'unverified'].includes(handed?.refused?.reason ?? '') ? null : handed?.refused;
-    const isNews = handed && !refused && !isWorse(gradeOf(handed.score), best);
-    if (isNews) [best, code, isOwed] = [gradeOf(handed.score), handed.code, true];
-    if (best && code && (isOwed || final) && !ended) await lms.report({ grade: best, code }, final);
-    isOwed = false;
-    if (refused) say(`${words.refused} ${refusalText(refused, language)}`, true);
-    else say(words.reported(best?.percent ?? 0, best?.passed ?? false));
+    const refused = ['time', 'unverified'].includes(submission?.refused?.reason ?? '') ? null : submission?.refused;
+    const improves = submission && !refused && !isWorse(gradeOf(submission.score), best);
+    if (improves) [best, code, isUnreported] = [gradeOf(submission.score), submission.code, true];
+    if (best && code && (isUnreported || final) && !ended) await lms.report({ grade: best, code }, final);
+    isUnreported = false;
+    if (refused) showStatus(`${words.refused} ${refusalText(refused, language)}`, true);
+    else showStatus(words.reported(best?.percent ?? 0, best?.passed ?? false));
   };
   const leave = async () => {
-    say(words.working);
+    showStatus(words.working);
     await report(true);
     await lms.end();
     ended = true;
-    page.hidden = finish.hidden = true;
-    said.append(` ${words.ended}`);
+    page.hidden = finishButton.hidden = true;
+    statusLine.append(` ${words.ended}`);
     if (lms.returnTo && /^(https?:|\/)/i.test(lms.returnTo)) location.assign(lms.returnTo);
   };
 
-  finish.onclick = () => inTurn(leave);
+  finishButton.onclick = () => enqueue(leave);
   addEventListener('pagehide', () => {
     if (!ended) lms.end().catch(fail);
     ended = true;
@@ -79,9 +79,9 @@ function frameFor(lms: Lms): LmsFrame {
     code,
     ready(ask) {
       handIn = ask;
-      finish.hidden = false;
+      finishButton.hidden = false;
     },
-    changed: () => inTurn(() => report(false)),
+    changed: () => enqueue(() => report(false)),
   };
 }
 

@@ -16,6 +16,7 @@ const INFINITY = 1_000_000;
 export interface Remedy {
   readonly text: string;
   readonly command: string | null;
+  /** The id of the resource to inspect. */
   readonly look: string | null;
 }
 
@@ -41,7 +42,7 @@ export const shortNode = (node: string): string => node.replace(/\..*$/, '');
 export function describePlacement(explanation: ResourceExplanation, t: WhyMessages): PlacementSummary {
   const { outcome } = explanation;
   const isRecovering =
-    outcome.failed && SETTLED.includes(outcome.why.is) && outcome.running.includes(outcome.next ?? '');
+    outcome.failed && PLACED_NORMALLY.includes(outcome.why.is) && outcome.running.includes(outcome.next ?? '');
   const clause = isRecovering ? failureClause(explanation, t) : reasonClause(explanation, outcome.why, t);
   const where = locationText(explanation, t);
   const more = otherExclusions(explanation, outcome.why, t);
@@ -55,13 +56,13 @@ function failureClause({ failures }: ResourceExplanation, t: WhyMessages): strin
   return newest ? t.clause.failed(newest.operation, failureText(newest, t)) : null;
 }
 
-const SETTLED: readonly Why['is'][] = ['placed', 'member', 'clone'];
-const HELD: readonly Why['is'][] = ['unmanaged', 'no-fencing', 'blocked'];
+const PLACED_NORMALLY: readonly Why['is'][] = ['placed', 'member', 'clone'];
+const LEFT_IN_PLACE: readonly Why['is'][] = ['unmanaged', 'no-fencing', 'blocked'];
 
 function locationText({ id, outcome }: ResourceExplanation, t: WhyMessages): string {
   const { where } = t;
   const { running, next, why, promoted, pending, failed } = outcome;
-  const settled = SETTLED.includes(why.is);
+  const settled = PLACED_NORMALLY.includes(why.is);
   const subject = settled ? id : outcome.about;
   const nodes = t.list(running.map(shortNode));
   if (why.is === 'clone') return cloneLocationText(outcome, why, subject, t);
@@ -69,7 +70,7 @@ function locationText({ id, outcome }: ResourceExplanation, t: WhyMessages): str
     if (!settled || next === null) return where.stopped(subject);
     return (pending === 'start' ? where.starting : where.toStart)(subject, shortNode(next));
   }
-  if (HELD.includes(why.is)) return where.left(subject, nodes);
+  if (LEFT_IN_PLACE.includes(why.is)) return where.left(subject, nodes);
   if (next === null || !settled) return where.stopping(subject, nodes);
   if (!running.includes(next)) return where.moving(subject, nodes, shortNode(next));
   if (failed) return where.recovering(subject, nodes);
