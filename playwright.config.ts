@@ -1,35 +1,28 @@
-import { existsSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
-
-/** An installed Chromium: nothing is downloaded. */
-const chromium = [
-  process.env.CHROMIUM_PATH ?? '',
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-  '/usr/bin/google-chrome-stable',
-].find((path) => path !== '' && existsSync(path));
+import { findChromium, findHeadlessShell } from './tools/browsers.mjs';
 
 const port = Number(process.env.PORT ?? 4173);
 
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '*.e2e.ts',
-  // Two cores: browsers that wait for each other's slices measure nothing.
-  workers: 1,
+  // Much of a test is waiting for simulated time, so two keep two cores busy.
+  workers: 2,
   // A busy machine may lose a race that no user could run; the report still says that it was flaky.
   retries: process.env.CI ? 1 : 0,
-  timeout: 120_000,
-  expect: { timeout: 15_000 },
+  timeout: 240_000,
+  expect: { timeout: 30_000 },
   reporter: process.env.PLAYWRIGHT_JSON_OUTPUT_NAME ? [['list'], ['json']] : [['list']],
   outputDir: 'node_modules/.cache/e2e',
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
     viewport: { width: 1440, height: 900 },
     colorScheme: 'light',
+    // Otherwise every test would download the offline copy. The tests of that copy allow it.
+    serviceWorkers: 'block',
     permissions: ['clipboard-read', 'clipboard-write'],
     launchOptions: {
-      executablePath: chromium,
+      executablePath: findHeadlessShell() ?? findChromium(),
       args: [
         '--no-sandbox',
         '--disable-background-networking',

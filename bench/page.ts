@@ -5,7 +5,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
-import { findChromium } from '../tools/chromium.mjs';
+import { findChromium } from '../tools/browsers.mjs';
 import { enterToPaint } from './page/enter-to-paint';
 import { loadTime } from './page/load-time';
 import { bootToPrompt, duringEndlessCommands } from './page/responsiveness';

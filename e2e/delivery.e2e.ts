@@ -53,6 +53,8 @@ function expectAtMost(what: string, bytes: number, limit: number): void {
   expect(bytes).toBeLessThanOrEqual(limit);
 }
 
+test.use({ serviceWorkers: 'allow' });
+
 test.describe('without the offline copy', () => {
   test.use({ serviceWorkers: 'block' });
 

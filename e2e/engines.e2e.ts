@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { test as base, expect } from '@playwright/test';
-import { ensureFirefox, ensureWebKit } from '../tools/chromium.mjs';
+import { ensureFirefox, ensureWebKit } from '../tools/browsers.mjs';
 import { playwrightDriver } from './engines/chromium';
 import { launchFirefox } from './engines/firefox';
 import { User } from './engines/user';

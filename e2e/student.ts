@@ -2,6 +2,8 @@ import { type Browser, expect, type Page } from '@playwright/test';
 
 export type Language = 'ko' | 'en';
 
+const KEYS_MAX = 24;
+
 /** Page object for the student page. */
 export class Student {
   constructor(readonly page: Page) {}
@@ -49,7 +51,8 @@ export class Student {
   /** Types a line and Enter, waits for the next prompt and returns the new output. */
   async type(line: string, machine: string): Promise<string> {
     const before = await this.screen(machine);
-    await this.page.keyboard.type(line);
+    // Every key costs a round trip and a frame, so a long line is inserted at once.
+    await (line.length > KEYS_MAX ? this.page.keyboard.insertText(line) : this.page.keyboard.type(line));
     await this.page.keyboard.press('Enter');
     const prompts = countPrompts(before);
     await expect

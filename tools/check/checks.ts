@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ensureChromium } from '../chromium.mjs';
+import { ensureChromium } from '../browsers.mjs';
 import { playwrightCounts, vitestCounts } from './reports';
 import type { Check } from './runner';
 

@@ -1,4 +1,5 @@
 export function findChromium(): string | undefined;
+export function findHeadlessShell(): string | undefined;
 export function ensureChromium(): string | undefined;
 export function ensureFirefox(): string | undefined;
 export function ensureWebKit(): string | undefined;

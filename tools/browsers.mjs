@@ -15,6 +15,9 @@ export const findChromium = () =>
     '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
   );
 
+/** The same engine without a window and toolbars, which cost seconds for each new profile. */
+export const findHeadlessShell = () => firstExisting(process.env.CHROMIUM_PATH, '/usr/bin/chromium-headless-shell');
+
 const findFirefox = () =>
   firstExisting(
     process.env.FIREFOX_PATH,
@@ -27,7 +30,8 @@ const findWebKit = () =>
   firstExisting('/usr/bin/xvfb-run') && firstExisting(process.env.WEBKIT_DRIVER_PATH, '/usr/bin/WebKitWebDriver');
 
 /** Each returns the path of the program, or undefined if it is missing and cannot be installed. */
-export const ensureChromium = () => ensure(findChromium, ['chromium']);
+export const ensureChromium = () =>
+  ensure(findHeadlessShell, ['chromium-headless-shell']) ?? ensure(findChromium, ['chromium']);
 export const ensureFirefox = () => ensure(findFirefox, ['firefox-esr']);
 export const ensureWebKit = () => ensure(findWebKit, ['webkit2gtk-driver', 'xvfb', 'xauth']);
 
