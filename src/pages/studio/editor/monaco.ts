@@ -93,7 +93,11 @@ function applyTheme(): void {
     base: page.dataset.theme === 'dark' ? 'vs-dark' : 'vs',
     inherit: true,
     rules: Object.entries(COLOURS).map(([token, name]) => ({ token, foreground: colour(name) })),
-    colors: { 'editor.background': colour('panel'), 'editorLineNumber.foreground': colour('ink-soft') },
+    colors: {
+      'editor.background': colour('panel'),
+      'editorLineNumber.foreground': colour('ink-soft'),
+      'editorLineNumber.dimmedForeground': colour('ink-soft'),
+    },
   });
   editor.setTheme('quorate');
 }
