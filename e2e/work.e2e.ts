@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, expect, type Page, test } from '@playwright/test';
+import { findChromium } from '../tools/browsers.mjs';
 import { Student } from './student';
 
 const saved = (page: Page) => page.locator('.status-line').getByText('Saved', { exact: true });
@@ -55,7 +56,8 @@ test('closing the tab loses nothing: the last command, undo steps, history and s
 test('a second tab says that it saves nothing, and goes on where the first one was when that is closed', async () => {
   // Over http, a host other than localhost is not a secure context, so it has no Web Locks and no clipboard API.
   const intranet = await chromium.launch({
-    executablePath: test.info().project.use.launchOptions?.executablePath,
+    // The headless shell ignores a profile's preferences.
+    executablePath: findChromium(),
     args: ['--no-sandbox', '--disable-background-networking', '--host-resolver-rules=MAP lab.example 127.0.0.1'],
   });
   const port = test.info().project.use.baseURL?.match(/:(\d+)/)?.[1];

@@ -16,7 +16,8 @@ export const findChromium = () =>
   );
 
 /** The same engine without a window and toolbars, which cost seconds for each new profile. */
-export const findHeadlessShell = () => firstExisting(process.env.CHROMIUM_PATH, '/usr/bin/chromium-headless-shell');
+export const findHeadlessShell = () =>
+  process.env.CHROMIUM_PATH ? undefined : firstExisting('/usr/bin/chromium-headless-shell');
 
 const findFirefox = () =>
   firstExisting(
@@ -30,8 +31,8 @@ const findWebKit = () =>
   firstExisting('/usr/bin/xvfb-run') && firstExisting(process.env.WEBKIT_DRIVER_PATH, '/usr/bin/WebKitWebDriver');
 
 /** Each returns the path of the program, or undefined if it is missing and cannot be installed. */
-export const ensureChromium = () =>
-  ensure(findHeadlessShell, ['chromium-headless-shell']) ?? ensure(findChromium, ['chromium']);
+export const ensureChromium = () => ensure(findChromium, ['chromium']);
+export const ensureHeadlessShell = () => ensure(findHeadlessShell, ['chromium-headless-shell']);
 export const ensureFirefox = () => ensure(findFirefox, ['firefox-esr']);
 export const ensureWebKit = () => ensure(findWebKit, ['webkit2gtk-driver', 'xvfb', 'xauth']);
 

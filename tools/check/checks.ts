@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ensureChromium } from '../browsers.mjs';
+import { ensureChromium, ensureHeadlessShell } from '../browsers.mjs';
 import { playwrightCounts, vitestCounts } from './reports';
 import type { Check } from './runner';
 
@@ -42,11 +42,11 @@ export function allChecks(reports: string): Check[] {
     {
       name: 'browser tests',
       command: ['npx', 'playwright', 'test'],
-      setUp: async () => ({
-        PORT: await freePort(),
-        CHROMIUM_PATH: ensureChromium() ?? '',
-        PLAYWRIGHT_JSON_OUTPUT_NAME: browserReport,
-      }),
+      setUp: async () => {
+        ensureChromium();
+        ensureHeadlessShell();
+        return { PORT: await freePort(), PLAYWRIGHT_JSON_OUTPUT_NAME: browserReport };
+      },
       count: () => playwrightCounts(browserReport),
     },
     { name: 'labs', command: ['node', 'bin/quorate.mjs', 'lab', 'check'], background: true },
