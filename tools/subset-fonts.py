@@ -1,6 +1,5 @@
 """`python3 tools/subset-fonts.py PretendardVariable.ttf`: remakes the subsets that src/pages/shared/fonts/README.md describes."""
 
-import re
 import sys
 from pathlib import Path
 
@@ -62,10 +61,6 @@ parts = {"sans-latin": latin, "sans-hangul-common": common - latin, "sans-hangul
 faces = [face("Quorate Sans", "400 700", *save(sans(codes), name)) for name, codes in parts.items()]
 (STYLES / "interface-font.generated.css").write_text(HEADER + "".join(faces))
 
-# In most labs the only Hangul in a terminal is a notice of the page's own.
-core = Path("src/pages/messages/ko.ts").read_text("utf-8")
-notices = hangul & {ord(character) for character in re.search(r"^  terminal: \{.*?^  \}", core, re.S | re.M)[0]}
-parts = {"mono-hangul-notices": notices, "mono-hangul-common": common - notices}
-faces = [face("Quorate Mono", 400, *save(cut(FONTS / "mono-hangul-regular.woff2", codes), name)) for name, codes in parts.items()]
-faces.append(face("Quorate Mono", 400, "mono-hangul-regular", rare))
+mono = save(cut(FONTS / "mono-hangul-regular.woff2", common), "mono-hangul-common")
+faces = [face("Quorate Mono", 400, *mono), face("Quorate Mono", 400, "mono-hangul-regular", rare)]
 (STYLES / "terminal-hangul.generated.css").write_text(HEADER + "".join(faces))

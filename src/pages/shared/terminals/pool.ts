@@ -55,11 +55,7 @@ export function syncTerminals(): void {
   terminalOf(FIRST_TERMINAL.machine);
   // The Hangul font is large, so the browser loads it only when a syllable is first drawn.
   document.fonts.addEventListener('loadingdone', ({ fontfaces }) => {
-    if (
-      fontfaces.some(
-        ({ family, unicodeRange }) => family.includes('Quorate Mono') && /U\+[A-D]\w{3}/i.test(unicodeRange),
-      )
-    )
+    if (fontfaces.some(({ family, unicodeRange }) => family.includes('Quorate Mono') && /U\+AC/i.test(unicodeRange)))
       remeasure();
   });
 }
