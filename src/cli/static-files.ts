@@ -19,7 +19,7 @@ const BINARY_TYPES: Readonly<Record<string, string>> = { '.ttf': 'font/ttf', '.w
 /** In order of preference. Brotli's highest level would save another tenth, and take thirty times as long. */
 const ENCODERS = {
   br: (bytes: Buffer) => promisify(brotliCompress)(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } }),
-  gzip: (bytes: Buffer) => promisify(gzip)(bytes),
+  gzip: (bytes: Buffer) => promisify(gzip)(bytes, { level: 9 }),
 };
 type Encoding = keyof typeof ENCODERS;
 const ENCODINGS = Object.keys(ENCODERS) as Encoding[];

@@ -2,7 +2,7 @@ import { basename, join, resolve } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { chunkGroups, type Group } from './chunks.ts';
 import { retriedDownloads } from './downloads.ts';
-import { ChunkGraph, ROOT, sourcePath } from './graph.ts';
+import { ChunkGraph, filesBelow, ROOT, sourcePath } from './graph.ts';
 import { labs } from './labs.ts';
 import { startWorlds } from './worlds.ts';
 
@@ -29,6 +29,11 @@ const CLUSTER_SERVICES = [
   'storage/target/services',
 ];
 
+/** `offerPackages` loads those of all families at once. */
+const PACKAGE_LISTS = filesBelow(['src/programs'])
+  .map(sourcePath)
+  .filter((path) => /^src\/programs\/(?!kit\/)[^/]+\/[^/]+\/packages\.ts$/.test(path));
+
 /** Code that is loaded together. A request costs a slow computer more than a few unused kilobytes do. */
 const GROUPS: readonly Group[] = [
   ['dispatch', WORKERS.worker],
@@ -40,8 +45,11 @@ const GROUPS: readonly Group[] = [
     'src/simulation/drivers.ts',
     'src/programs/storage/storage-utils/services.ts',
   ],
+  ['packages', ...PACKAGE_LISTS],
   ['lab-registry', 'src/engine/labs/lab-registry.ts'],
   ['cluster', ...CLUSTER_SERVICES.map((path) => `src/programs/${path}.ts`)],
+  ['crm', 'src/programs/cluster/crm/programs.ts'],
+  ['pcs', 'src/programs/cluster/pcs/load.ts'],
 ];
 
 /** For both bundles. Lazy imports of modules that other code imports statically are intended. */
