@@ -49,7 +49,8 @@ function labFiles({ graph, entry }: WorkerBundle, lab: string, { world, families
     const id = facadeModuleId ?? moduleIds.at(-1) ?? '';
     if (id.startsWith('\0virtual:lab/')) return id === `\0virtual:lab/${lab}`;
     const family = /^src\/programs\/[^/]+\/([^/]+)\//.exec(sourcePath(id))?.[1];
-    return family ? families.includes(family) : !sourcePath(id).startsWith('content/');
+    // Manual pages, course chapters and large libraries such as SQLite can wait.
+    return family ? families.includes(family) : !/^(content|node_modules)\//.test(sourcePath(id));
   };
   return [...filesOf(graph.reach([entry('worker')], isNeeded)), worldFile('common'), worldFile(world)];
 }
