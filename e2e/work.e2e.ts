@@ -56,8 +56,7 @@ test('closing the tab loses nothing: the last command, undo steps, history and s
 test('a second tab says that it saves nothing, and goes on where the first one was when that is closed', async () => {
   // Over http, a host other than localhost is not a secure context, so it has no Web Locks and no clipboard API.
   const intranet = await chromium.launch({
-    // The headless shell ignores a profile's preferences.
-    executablePath: findChromium(),
+    executablePath: test.info().project.use.launchOptions?.executablePath,
     args: ['--no-sandbox', '--disable-background-networking', '--host-resolver-rules=MAP lab.example 127.0.0.1'],
   });
   const port = test.info().project.use.baseURL?.match(/:(\d+)/)?.[1];
@@ -86,7 +85,8 @@ test('with site data blocked the page runs, and says that nothing is kept', asyn
   const blocked = { profile: { default_content_setting_values: { cookies: 2 } } };
   writeFileSync(join(profile, 'Default', 'Preferences'), JSON.stringify(blocked));
   const context = await chromium.launchPersistentContext(profile, {
-    executablePath: test.info().project.use.launchOptions?.executablePath,
+    // The headless shell ignores a profile's preferences.
+    executablePath: findChromium(),
     args: ['--no-sandbox', '--disable-background-networking'],
     viewport: { width: 1440, height: 900 },
     locale: 'en-US',
