@@ -42,7 +42,7 @@ class Power {
     return {
       begin: () => 200,
       finish: ({ action, machine, parameters, resource: { id }, world }) => {
-        const plug = parameters.plug ?? '';
+        const plug = parameters.plug ?? parameters.port ?? '';
         if (!['off', 'reboot', 'on'].includes(action)) return { rc: 0 };
         this.strikes.push({ at: world.now, by: machine.name, device: id, action, plug });
         if (this.broken.has(id)) return { rc: 1, output: 'Failed: Timed out waiting to power OFF\n' };
@@ -112,6 +112,23 @@ const strikes = ({ strikes: all }: Power): string[] =>
   all.map(({ action, device: id, plug }) => `${action} ${id} ${plug}`);
 const ended = (cluster: PacemakerCluster, name = 'node1') =>
   cluster.pacemaker(name).fencing.map(({ target, state }) => `${target.split('.')[0]} ${state}`);
+
+describe("a device's plug", () => {
+  const mapped = { pcmk_host_map: 'node2.example.com:plug-node2' };
+
+  it.each([
+    ['port', { port: 'node2', pcmk_host_list: ALL }, 'node2'],
+    ['plug', { plug: 'node2', pcmk_host_list: ALL }, 'node2'],
+    ['port, in spite of a map', { port: 'node2', ...mapped }, 'node2'],
+    ['the map, if port is dynamic', { port: 'dynamic', ...mapped }, 'plug-node2'],
+  ])('is taken from %s', (_, options, plug) => {
+    const power = new Power();
+    const cluster = prepared(power, device('fl', options));
+    cluster.powerOff('node2');
+    cluster.run(20_000);
+    expect(strikes(power)).toEqual([`reboot fl ${plug}`]);
+  });
+});
 
 describe('a node that loses its power', () => {
   it('is fenced by a survivor, and what it ran runs elsewhere after that', () => {

@@ -88,7 +88,8 @@ function beginLater(world: World, machine: PacemakerMachine, run: number, delay:
 /** What the agent is told beside its action: the device's own options, and whom it is about. */
 function agentParameters(device: FenceDevice, target: string | null): Record<string, string> {
   if (target === null) return { ...device.parameters };
-  const argument = device.parameters.pcmk_host_argument ?? 'plug';
+  // `port` is the older name of `plug`. A second value under the other name would replace the configured one.
+  const argument = device.parameters.pcmk_host_argument ?? (device.parameters.port === undefined ? 'plug' : 'port');
   const fixed = device.parameters[argument];
   const plug = fixed === undefined || fixed === 'dynamic' ? plugOf(device, target) : fixed;
   return { ...device.parameters, nodename: target, ...(argument === 'none' ? {} : { [argument]: plug }) };
