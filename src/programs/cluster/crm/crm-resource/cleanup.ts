@@ -12,12 +12,16 @@ import { type Context, configuredId } from './context';
 /** From a request to the controller's answer. */
 const ANSWER_TIME = 40;
 
+/** Every instance of a clone counts: each has its history on nodes of its own. */
 function primitives(context: Context): Resource[] {
   const { resource, ws, tool } = context;
   const tops = resource ? [tool.args.has('force') ? resource : resource.top] : ws.resources;
-  const found = new Map<string, Resource>();
-  for (const top of tops) for (const primitive of primitivesOf(top)) found.set(configuredId(primitive), primitive);
-  return [...found.values()];
+  return tops.flatMap((top) => [...primitivesOf(top)]);
+}
+
+/** The name in histories and fail counts. Only instances of a unique clone have their number in it. */
+function recordedName(primitive: Resource): string {
+  return primitive.unique ? primitive.historyName : configuredId(primitive);
 }
 
 /** Nodes on which a resource is cleaned up: the named one, else those that know it, else all. */
@@ -93,10 +97,10 @@ async function cleanUpResource(context: Context, refresh: boolean): Promise<void
   const { tool } = context;
   const requests = new Requests(tool);
   for (const primitive of primitives(context)) {
-    const id = configuredId(primitive);
+    const id = recordedName(primitive);
     for (const node of nodesOf(context, primitive)) {
       if (forget(context, node, id, refresh || hasFailed(context, id, node))) await requests.addAndLook();
-      tool.print(`Cleaned up ${id} on ${node}\n`);
+      tool.print(`Cleaned up ${primitive.id} on ${node}\n`);
     }
   }
   for (const line of checkLines(context.resource as Resource, context.id)) tool.print(`${line}\n`);
@@ -108,8 +112,7 @@ async function cleanUpAll(context: Context): Promise<void> {
   const { tool } = context;
   const requests = new Requests(tool);
   const wanted = tool.args.value('node');
-  for (const primitive of primitives(context)) {
-    const id = configuredId(primitive);
+  for (const id of new Set(primitives(context).map(recordedName))) {
     for (const node of context.ws.nodes) {
       if (node.isRemote || (wanted !== undefined && node.name !== wanted)) continue;
       if (forget(context, node.name, id, hasFailed(context, id, node.name))) requests.add();
