@@ -42,6 +42,8 @@ export interface Router {
   readonly otherwise?: string;
   /** Command that takes all words when the first of them is an assignment. */
   readonly assignment?: Command;
+  /** The command that this one is another name for. A wrong call shows that one's usage. */
+  readonly aliasOf?: readonly string[];
 }
 
 /** A command with its options, separated by spaces. */
@@ -74,7 +76,7 @@ export async function route(pcs: Pcs, router: Router, prefix: readonly string[],
   if (router.assignment && word.includes('=')) return runCommand(pcs, router.assignment, prefix, words);
   const next = Object.hasOwn(router.commands, word) ? router.commands[word] : undefined;
   if (next === undefined) throw new UsageScreenError([...prefix, '']);
-  if (isRouter(next)) return route(pcs, next, [...prefix, word], rest);
+  if (isRouter(next)) return route(pcs, next, next.aliasOf ?? [...prefix, word], rest);
   return runCommand(pcs, next, [...prefix, word], rest);
 }
 

@@ -1,4 +1,5 @@
 import type { Pcs } from '../context';
+import { defaults } from '../defaults/defaults';
 import { oldShow } from '../replaced';
 import { describeAgent, listFence } from '../resource/agents';
 import { deleteCommand } from '../resource/delete';
@@ -52,8 +53,10 @@ export const stonith: Router = {
     enable: command('--wait -f', switchRole(true, true)),
     disable: command('--wait -f', switchRole(false, true)),
     meta: command('--force --wait -f', metaCommand(true)),
+    defaults: { ...defaults('rsc'), aliasOf: ['resource', 'defaults'] },
     op: {
       commands: {
+        defaults: { ...defaults('op'), aliasOf: ['resource', 'op', 'defaults'] },
         add: command('--force -f', opAdd(true)),
         delete: command('-f', opDelete(true)),
         remove: command('-f', opDelete(true)),
