@@ -7,7 +7,7 @@ import type { WorkingSet } from '../scheduler/model/working-set';
 import { maskedProbeStatus } from '../scheduler/unpack/history-failure';
 import { agentName } from './agent-name';
 import { briefLines } from './brief-text';
-import { compareNames } from './natural-order';
+import { cloneLayout } from './clone-layout';
 
 /** How much of the resources is shown. */
 export interface ResourceTextOptions {
@@ -170,101 +170,17 @@ function groupLines(ws: WorkingSet, group: Resource, options: ResourceTextOption
   return lines;
 }
 
-function anyBelow(resource: Resource, test: (primitive: Resource) => boolean): boolean {
-  for (const primitive of primitivesOf(resource)) if (test(primitive)) return true;
-  return false;
-}
-
-/** Where all of an instance is active; several entries when it is spread. */
-function locations(instance: Resource): Node[] {
-  const nodes: Node[] = [];
-  for (const primitive of primitivesOf(instance))
-    for (const node of primitive.running) if (!nodes.includes(node)) nodes.push(node);
-  return nodes;
-}
-
-function stateOf(instance: Resource): Role {
-  let role: Role = Role.Unknown;
-  for (const primitive of primitivesOf(instance)) if (primitive.role > role) role = primitive.role;
-  return role;
-}
-
-/** Instances with nothing peculiar are only listed by node; others get lines of their own. */
 function cloneLines(ws: WorkingSet, clone: Resource, options: ResourceTextOptions, depth: number): [number, string][] {
-  const first = clone.children[0];
-  const childName = clone.clone?.childXml.attributes.id ?? first?.id ?? '';
-  const flags: string[] = [];
-  if (clone.promotable) flags.push('promotable');
-  if (clone.unique) flags.push('unique');
-  const lines: [number, string][] = [[depth, `Clone Set: ${clone.id} [${childName}]${collectiveFlags(clone, flags)}:`]];
-  const promoted: Node[] = [];
-  const started: Node[] = [];
-  let activeInstances = 0;
+  const kinds = [...(clone.promotable ? ['promotable'] : []), ...(clone.unique ? ['unique'] : [])];
+  const title = `Clone Set: ${clone.id} [${clone.clone?.childXml.attributes.id}]${collectiveFlags(clone, kinds)}:`;
   const below = belowNamed(clone, options);
-  for (const child of clone.children) {
-    if (!isWanted(child, below) || runsElsewhere(child, options.only)) continue;
-    const partial = isActive(child, false);
-    let full = options.cloneDetail ?? false;
-    if (full) {
-      // With details each instance has its line, active or not.
-    } else if (clone.unique) {
-      if (partial || !anyBelow(child, (each) => each.orphan)) full = true;
-    } else if (child.pendingTask !== null) {
-      // Something is still going on with it, be it up or down; of a group's members that isn't asked.
-      full = true;
-    } else if (!partial) {
-      continue;
-    } else if (anyBelow(child, (each) => each.orphan || !each.managed || each.failed)) {
-      full = true;
-    } else if (isActive(child, true)) {
-      const [node, more] = locations(child);
-      if (!node || more || (!node.online && node.unclean)) {
-        full = true;
-      } else {
-        if (stateOf(child) > Role.Unpromoted) promoted.push(node);
-        else started.push(node);
-        activeInstances++;
-      }
-    } else {
-      full = true;
-    }
-    // A stopped group says nothing, a stopped primitive says so.
-    if (full && (options.inactive || partial || child.variant === 'primitive'))
-      lines.push(...resourceLines(ws, child, below, depth + 1));
-  }
-  const list = (title: string, nodes: Node[]): void => {
-    if (nodes.length === 0) return;
-    nodes.sort((a, b) => compareNames(a.name, b.name));
-    lines.push([depth + 1, `${title}: [ ${nodes.map((node) => node.name).join(' ')} ]`]);
-  };
-  list('Promoted', promoted);
-  list(
-    clone.promotable
-      ? configuredRole(clone) === Role.Unpromoted
-        ? 'Unpromoted (target-role)'
-        : 'Unpromoted'
-      : 'Started',
-    started,
-  );
-  if (options.inactive && !options.cloneDetail && !clone.unique && (clone.clone?.max ?? 0) > activeInstances) {
-    // Nodes that left don't count, though an unmanaged instance is taken to be there still.
-    const active = new Set(clone.running);
-    const byState = new Map<string, Node[]>();
-    // An opt-in cluster allows nodes only when it decides: until then it is those that the clone is known to.
-    const optIn = clone.allowed.every((candidate) => candidate === undefined);
-    for (const node of ws.sortedNodes) {
-      const listed = optIn ? clone.known.has(node) : clone.allowed[node.index] !== undefined;
-      if (!listed || active.has(node) || (options.only && !options.only(node))) continue;
-      let state = configuredRole(clone) === Role.Stopped ? 'Stopped (disabled)' : 'Stopped';
-      const probe = maskedProbeStatus(ws, clone, node);
-      if (probe !== null) state = `Stopped (${rcText(probe)})`;
-      const nodes = byState.get(state);
-      if (nodes) nodes.push(node);
-      else byState.set(state, [node]);
-    }
-    for (const state of [...byState.keys()].sort()) list(state, byState.get(state) ?? []);
-  }
-  return lines;
+  const instances = clone.children.filter((each) => isWanted(each, below) && !runsElsewhere(each, options.only));
+  const { spelledOut, nodeLists } = cloneLayout(ws, clone, instances, { ...options, target: configuredRole(clone) });
+  return [
+    [depth, title],
+    ...spelledOut.flatMap((instance) => resourceLines(ws, instance, { ...options, named: undefined }, depth + 1)),
+    ...nodeLists.map((text): [number, string] => [depth + 1, text]),
+  ];
 }
 
 /** An implied resource is found by its own name, an instance by its clone's too. */
