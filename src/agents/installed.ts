@@ -1,4 +1,5 @@
 import { look } from '../machine/files';
+import { md5 } from '../machine/md5';
 import { descriptionOf } from '../machine/systemd/state';
 import { unitFileNames } from '../machine/unitload';
 import type { Inode } from '../world/file';
@@ -53,11 +54,21 @@ export function unitPurpose(machine: Machine, type: string): string | undefined 
     : undefined;
 }
 
+/** MD5 of the scripts that release 0.1.0 installed, which the worlds it saved still hold. */
+const FORMER_SCRIPTS: Readonly<Record<string, string>> = {
+  'heartbeat/Dummy': 'f0e13704e820a97e82d0e7c99acfac14',
+  'pacemaker/Dummy': 'c39e8594c4ebcb6e6be36b614d48b4f8',
+};
+
+function isPackagedText(agent: string, text: string): boolean {
+  return text === agentScripts[agent] || (agent in FORMER_SCRIPTS && md5(text) === FORMER_SCRIPTS[agent]);
+}
+
 /** An agent whose file isn't the packaged one: only it can say what it is. */
 export function isOwnScript(machine: Machine, provider: string, type: string): boolean {
   const file = look(machine, scriptPath(provider, type));
   if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return false;
-  return file.program !== AGENT_PROGRAM && file.content !== agentScripts[`${provider}/${type}`];
+  return file.program !== AGENT_PROGRAM && !isPackagedText(`${provider}/${type}`, file.content);
 }
 
 /** A fence agent of the administrator's own. */

@@ -190,6 +190,17 @@ describe('an OCF script of a student', () => {
     const node = await whereIs(simulation, 'copy');
     expect((await simulation.command(node, 'ls /tmp/was-here /run/resource-agents/Dummy-copy.state')).status).toBe(0);
   });
+
+  it.each(['heartbeat', 'pacemaker'])('may start from the Dummy of %s, which follows the OCF API', async (provider) => {
+    const agent = `OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=x sh /usr/lib/ocf/resource.d/${provider}/Dummy`;
+    const actions =
+      'validate-all meta-data monitor start start monitor migrate_to monitor migrate_from stop stop promote';
+    const { stdout, stderr } = await Simulation.ofFork(cluster).command(
+      'node1',
+      `for action in ${actions}; do ${agent} $action > /dev/null; printf '%s ' $?; done`,
+    );
+    expect(stdout + stderr).toBe('0 0 7 0 0 0 0 7 0 0 0 3 ');
+  });
 });
 
 describe('a web server in the cluster', () => {

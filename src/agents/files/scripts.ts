@@ -72,74 +72,65 @@ END
 `;
 }
 
-const DUMMY: Template = {
-  name: 'Dummy',
-  state: '${HA_RSCTMP}/Dummy-${OCF_RESOURCE_INSTANCE}.state',
-  prefix: 'dummy',
-  promotable: false,
-};
+/** What the two Dummy agents differ in, as shell text. */
+interface DummyVariant {
+  readonly state: string;
+  /** The functions `dummy_start`, `dummy_monitor` and `dummy_validate`. */
+  readonly functions: string;
+  /** Runs before the action. */
+  readonly preamble?: string;
+}
+
+function dummyScript({ state, functions, preamble = '' }: DummyVariant): string {
+  return `${HEAD}
+# The cluster passes each parameter NAME in the variable OCF_RESKEY_NAME.
+state_file="\${OCF_RESKEY_state:-${state}}"
+
+${metadata({ name: 'Dummy', state, prefix: 'dummy', promotable: false })}
+# Starting what already runs must succeed, and so must stopping what is already stopped.
+# Monitor must tell "cleanly stopped" (OCF_NOT_RUNNING) from "failed" (OCF_ERR_GENERIC).
+${functions}
+dummy_stop() {
+    rm -f "$state_file" || return $OCF_ERR_GENERIC
+}
+${preamble}
+# The action is the first argument. The agent exits with the status of the line that handles it.
+case "$1" in
+    start|migrate_from|reload-agent) dummy_start;;
+    stop|migrate_to)                 dummy_stop;;
+    monitor|status)                  dummy_monitor;;
+    validate-all)                    dummy_validate;;
+    meta-data)                       dummy_meta_data;;
+    reload)                          true;;
+    *)
+        echo "usage: $0 {start|stop|monitor|migrate_to|migrate_from|validate-all|meta-data}"
+        [ "$1" = usage ] || [ "$1" = help ] || exit $OCF_ERR_UNIMPLEMENTED;;
+esac
+`;
+}
 
 /** ocf:heartbeat:Dummy */
-const dummy = `${HEAD}
-OCF_RESKEY_state_default="\${HA_RSCTMP}/Dummy-\${OCF_RESOURCE_INSTANCE}.state"
-: \${OCF_RESKEY_state=\${OCF_RESKEY_state_default}}
-
-${metadata(DUMMY)}
-dummy_usage() {
-    cat <<END
-usage: $0 {start|stop|monitor|reload|migrate_to|migrate_from|validate-all|meta-data}
-
-Expects to have a fully populated OCF RA-compliant environment set.
-END
-}
-
-dummy_start() {
-    dummy_monitor
-    [ $? = $OCF_SUCCESS ] && return $OCF_SUCCESS
-    touch "\${OCF_RESKEY_state}"
-}
-
-dummy_stop() {
-    dummy_monitor
-    if [ $? = $OCF_SUCCESS ]; then
-        rm "\${OCF_RESKEY_state}"
-    fi
-    return $OCF_SUCCESS
+const dummy = dummyScript({
+  state: '${HA_RSCTMP}/Dummy-${OCF_RESOURCE_INSTANCE}.state',
+  functions: `dummy_start() {
+    touch "$state_file" || return $OCF_ERR_GENERIC
 }
 
 dummy_monitor() {
-    [ -f "\${OCF_RESKEY_state}" ] && return $OCF_SUCCESS
-    # A probe, and a start or stop that asks, take it as a matter of course.
-    if [ "$__OCF_ACTION" = monitor ] && ! ocf_is_probe; then
-        ocf_exit_reason "No process state file found"
-    fi
+    [ -f "$state_file" ] && return $OCF_SUCCESS
+    # A probe expects to find nothing, so only a recurring monitor explains itself.
+    [ "\${OCF_RESKEY_CRM_meta_interval:-0}" = 0 ] || ocf_exit_reason "No process state file found"
     return $OCF_NOT_RUNNING
 }
 
 dummy_validate() {
-    local directory
-    directory=$(dirname "\${OCF_RESKEY_state}")
-    touch "$directory/$$" 2>/dev/null || return $OCF_ERR_ARGS
-    rm -f "$directory/$$"
-    return $OCF_SUCCESS
+    folder=$(dirname "$state_file")
+    [ -d "$folder" ] && [ -w "$folder" ] && return $OCF_SUCCESS
+    ocf_exit_reason 'State file "%s" is not writable' "$state_file"
+    return $OCF_ERR_ARGS
 }
-
-case $__OCF_ACTION in
-    meta-data)      dummy_meta_data; exit $OCF_SUCCESS;;
-    start)          dummy_start;;
-    stop)           dummy_stop;;
-    monitor|status) dummy_monitor;;
-    migrate_to)     dummy_stop;;
-    migrate_from)   dummy_start;;
-    reload)         ocf_log info "Reloading \${OCF_RESOURCE_INSTANCE} ...";;
-    validate-all)   dummy_validate;;
-    usage|help)     dummy_usage; exit $OCF_SUCCESS;;
-    *)              dummy_usage; exit $OCF_ERR_UNIMPLEMENTED;;
-esac
-rc=$?
-ocf_log debug "\${OCF_RESOURCE_INSTANCE} $__OCF_ACTION : $rc"
-exit $rc
-`;
+`,
+});
 
 const STATEFUL: Template = {
   name: 'Stateful',
@@ -198,27 +189,29 @@ esac
 `;
 
 /** ocf:pacemaker:Dummy keeps its state elsewhere, and can be made to take time. */
-const pacemakerDummy = dummy
-  .replaceAll('${HA_RSCTMP}/Dummy-', '${HA_VARRUN}/Dummy-')
-  .replace(
-    '\n</parameters>',
-    `
-<parameter name="op_sleep" reloadable="1">
-<longdesc lang="en">
-Seconds that a start, a monitor, a promotion or a demotion takes longer.
-</longdesc>
-<shortdesc lang="en">Operation sleep duration in seconds.</shortdesc>
-<content type="string" default="0" />
-</parameter>
+const pacemakerDummy = dummyScript({
+  state: '${HA_VARRUN}/Dummy-${OCF_RESOURCE_INSTANCE}.state',
+  functions: `dummy_start() {
+    [ "$OCF_RESKEY_fail_start_on" = "$(uname -n)" ] && return $OCF_ERR_GENERIC
+    touch "$state_file" || return $OCF_ERR_GENERIC
+}
 
-</parameters>`,
-  )
-  .replace(
-    'case $__OCF_ACTION in\n    meta-data)',
-    () =>
-      'case $__OCF_ACTION in\n    start|monitor|promote|demote) sleep "${OCF_RESKEY_op_sleep:-0}";;\nesac\n\ncase $__OCF_ACTION in\n    meta-data)',
-  )
-  .replace('        ocf_exit_reason "No process state file found"\n', () => '        ocf_log info "no state file"\n');
+dummy_monitor() {
+    [ -f "$state_file" ] || return $OCF_NOT_RUNNING
+}
+
+# Check the parameters here. Any value will do for those of this agent.
+dummy_validate() {
+    return $OCF_SUCCESS
+}
+`,
+  preamble: `
+# The parameter op_sleep delays an action by that many seconds, to try out timeouts.
+case "$1" in
+    start|stop|monitor|migrate_to|migrate_from|reload-agent) sleep "\${OCF_RESKEY_op_sleep:-0}";;
+esac
+`,
+});
 
 /** Texts by provider and type. Behaviours in code stand for these, as long as the text is the packaged one. */
 export const agentScripts: Readonly<Record<string, string>> = {

@@ -1,0 +1,23 @@
+import { readFileSync } from 'node:fs';
+import { brotliDecompressSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { agentScripts } from '../../src/agents/files/scripts';
+import { isOwnScript } from '../../src/agents/installed';
+import { parseWorld } from '../../src/simulation/saved-world';
+import { Simulation } from '../../src/simulation/simulation';
+import { pathOf } from './specimens';
+
+const { current } = JSON.parse(brotliDecompressSync(readFileSync(pathOf('first-half.storage.json.br'))).toString());
+
+test.each(['heartbeat', 'pacemaker'])(
+  'ocf:%s:Dummy of 0.1.0 is the packaged agent until it is edited',
+  async (provider) => {
+    const simulation = new Simulation(parseWorld(current));
+    const path = `/usr/lib/ocf/resource.d/${provider}/Dummy`;
+    const isOwn = () => isOwnScript(simulation.world.machines.node1!, provider, 'Dummy');
+    const { status, stdout } = await simulation.command('node1', `cat ${path}`);
+    expect([status, stdout === agentScripts[`${provider}/Dummy`], isOwn()]).toEqual([0, false, false]);
+    await simulation.command('node1', `echo '# mine' >> ${path}`);
+    expect(isOwn()).toBe(true);
+  },
+);
