@@ -45,7 +45,6 @@ export class Machine {
 
   constructor(
     readonly natives: ReadonlyMap<string, Native>,
-    readonly prelude: ReadonlyMap<string, Definition>,
     /** Variables that are there from the beginning. */
     readonly globals: ReadonlyMap<string, Json>,
     /** The next value of the input, for `input`. */
@@ -308,7 +307,7 @@ export class Machine {
       yield* this.run(found.closure.body, input, found.closure.scope);
       return;
     }
-    const definition = found?.definition ?? this.prelude.get(key);
+    const definition = found?.definition;
     if (!definition) {
       const native = this.natives.get(key);
       if (!native) throw new JqError(`${key} is not defined`);
@@ -435,7 +434,7 @@ function child(item: Item, key: Json): Item {
   return { value: part(item.value, key), path };
 }
 
-function* children(item: Item): Results {
+export function* children(item: Item): Results {
   const { value } = item;
   if (isArray(value)) for (const i of value.keys()) yield child(item, i);
   else if (value instanceof Map) for (const key of value.keys()) yield child(item, key);

@@ -7,7 +7,6 @@ import { type Item, JqEndlessError, Machine } from './evaluate';
 import { isArray, type Json, JsonError, JsonReader, type JsonStyle, jsonText } from './json';
 import { JqHalt, nativesWith } from './natives';
 import { type Ast, JqSyntaxError, parseJq } from './parse';
-import { prelude } from './prelude';
 import { usage } from './usage';
 import { isTruthy, JqError } from './values';
 
@@ -199,12 +198,7 @@ export const jq: Program = async (process) => {
     await process.stderr.write(`${lines.join('\n')}\njq: ${count}\n`);
     return 3;
   }
-  const known = new Set([
-    ...natives.keys(),
-    ...prelude().keys(),
-    ...[...variables.keys()].map((name) => `$${name}`),
-    '$__loc__',
-  ]);
+  const known = new Set([...natives.keys(), ...[...variables.keys()].map((name) => `$${name}`), '$__loc__']);
   const missing = undefinedNames(program, known);
   if (missing.length > 0) {
     const lines = missing.map(
@@ -247,7 +241,7 @@ class Run {
       ascii: flags.has('a'),
       colour: flags.has('C') || (process.stdout.isTerminal && !flags.has('M')),
     };
-    this.#machine = new Machine(natives, prelude(), variables, () => this.#next());
+    this.#machine = new Machine(natives, variables, () => this.#next());
   }
 
   /** The next value of all inputs. Throws JsonError. */

@@ -1,9 +1,12 @@
 import { strftime } from '../../../machine/strftime';
-import type { Item, Machine, Native, Scope } from './evaluate';
+import { collectionNatives } from './collections';
+import type { Native } from './evaluate';
 import { compareJson, isArray, type Json, JsonError, JsonReader, jsonText, kindOf } from './json';
+import { arrayOf, combinations, lost, need, plain } from './native';
 import type { Ast } from './parse';
-import { deletePaths, describe, getPath, indicesOf, isTruthy, JqError, setPath } from './values';
-import { bearable } from './weight';
+import { regexNatives } from './regex';
+import { streamNatives } from './streams';
+import { deletePaths, describe, getPath, isTruthy, JqError, setPath } from './values';
 
 /** The program ends here, with a status and perhaps a last word. */
 export class JqHalt extends Error {
@@ -15,49 +18,6 @@ export class JqHalt extends Error {
   }
 }
 
-const lost = (input: Item, value: Json): Item => ({
-  value: bearable(value),
-  path: input.path === null ? null : 'lost',
-});
-
-/** A function of the input and of each combination of its arguments' values. */
-function plain(use: (value: Json, ...args: Json[]) => Json): Native {
-  return function* (machine, input, args, scope) {
-    for (const values of combinations(machine, input, args, scope, args.length - 1))
-      yield lost(input, use(input.value, ...values));
-  };
-}
-
-function* combinations(
-  machine: Machine,
-  input: Item,
-  args: readonly Ast[],
-  scope: Scope | null,
-  at: number,
-): Generator<Json[], void, undefined> {
-  const arg = args[at];
-  if (!arg) {
-    yield [];
-    return;
-  }
-  for (const value of machine.values(arg, input, scope))
-    for (const others of combinations(machine, input, args, scope, at - 1)) yield [...others, value];
-}
-
-function need<K extends 'string' | 'number'>(
-  value: Json,
-  kind: K,
-  message: string,
-): K extends 'string' ? string : number {
-  if (kindOf(value) !== kind) throw new JqError(`${describe(value)} ${message}`);
-  return value as K extends 'string' ? string : number;
-}
-
-function arrayOf(value: Json, message: string): readonly Json[] {
-  if (!isArray(value)) throw new JqError(`${describe(value)} ${message}`);
-  return value;
-}
-
 const math = (use: (value: number) => number) => plain((value) => use(need(value, 'number', 'number required')));
 
 function keysOf(value: Json, sorted: boolean): Json {
@@ -65,6 +25,12 @@ function keysOf(value: Json, sorted: boolean): Json {
   if (!(value instanceof Map)) throw new JqError(`${describe(value)} has no keys`);
   const keys = [...value.keys()];
   return sorted ? keys.sort() : keys;
+}
+
+function has(value: Json, key: Json): boolean {
+  if (value instanceof Map && typeof key === 'string') return value.has(key);
+  if (isArray(value) && typeof key === 'number') return key >= 0 && key < value.length;
+  throw new JqError(`Cannot check whether ${kindOf(value)} has a ${kindOf(key)} key`);
 }
 
 function contains(a: Json, b: Json): boolean {
@@ -86,73 +52,6 @@ function length(value: Json): Json {
     : isArray(value)
       ? value.length
       : (value as ReadonlyMap<string, Json>).size;
-}
-
-/** Items with what they are ordered by, in that order. */
-function ranked(value: Json, keys: Json): { item: Json; key: Json }[] {
-  const items = arrayOf(value, 'cannot be sorted, as it is not an array');
-  return items
-    .map((item, i) => ({ item, key: (keys as readonly Json[])[i] as Json }))
-    .sort((a, b) => compareJson(a.key, b.key));
-}
-
-function groups(value: Json, keys: Json): Json {
-  const out: Json[][] = [];
-  let last: Json | undefined;
-  for (const { item, key } of ranked(value, keys)) {
-    if (last !== undefined && compareJson(last, key) === 0) out.at(-1)?.push(item);
-    else out.push([item]);
-    last = key;
-  }
-  return out;
-}
-
-function matches(value: Json, pattern: Json, flags: Json): RegExpExecArray[] {
-  const text = need(value, 'string', 'cannot be matched, as it is not a string');
-  const [source, letters] = isArray(pattern) ? [pattern[0], pattern[1] ?? null] : [pattern, flags];
-  const given = typeof letters === 'string' ? letters : '';
-  let regex: RegExp;
-  try {
-    const expanded = given.includes('x') ? String(source).replace(/\s+|#.*$/gm, '') : String(source);
-    regex = new RegExp(
-      expanded.replace(/\(\?<(\w+)>/g, '(?<$1>'),
-      `dgu${given.includes('i') ? 'i' : ''}${given.includes('s') ? 's' : ''}`,
-    );
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    throw new JqError(`${source} (at offset 0) is not a valid regex: ${error.message.replace(/^.*: /, '')}`);
-  }
-  const found = [...text.matchAll(regex)] as RegExpExecArray[];
-  return given.includes('g') ? found : found.slice(0, 1);
-}
-
-function matchObject(match: RegExpExecArray): Json {
-  const text = match.input;
-  const place = (at: number) => [...text.slice(0, at)].length;
-  const names = Object.keys(match.groups ?? {});
-  const spans = match.indices;
-  // Named groups stand in their order among all groups.
-  const named = new Map(names.map((name) => [JSON.stringify(spans?.groups?.[name] ?? null) + name, name]));
-  const unused = [...named.values()];
-  const captures = match.slice(1).map((group, i): Json => {
-    const span = spans?.[i + 1];
-    const name = unused.find(
-      (each) => match.groups?.[each] === group && JSON.stringify(spans?.groups?.[each]) === JSON.stringify(span),
-    );
-    if (name !== undefined) unused.splice(unused.indexOf(name), 1);
-    return new Map<string, Json>([
-      ['offset', span ? place(span[0]) : -1],
-      ['length', group === undefined ? 0 : [...group].length],
-      ['string', group ?? null],
-      ['name', name ?? null],
-    ]);
-  });
-  return new Map<string, Json>([
-    ['offset', place(match.index)],
-    ['length', [...match[0]].length],
-    ['string', match[0]],
-    ['captures', captures],
-  ]);
 }
 
 function brokenDown(seconds: number): Json {
@@ -201,10 +100,17 @@ function parseTime(text: string, pattern: string): Json {
   );
 }
 
-/** Functions that need more than other functions. `now`: Unix time in ms. */
+const ISO_8601 = '%Y-%m-%dT%H:%M:%SZ';
+const toDate = plain((value) => strftime(ISO_8601, secondsOf(value) * 1000));
+const fromDate = plain((value) => secondsOf(parseTime(need(value, 'string', 'cannot be parsed as a date'), ISO_8601)));
+
+/** The built-in functions, by name and number of arguments. `now`: Unix time in ms. */
 export function nativesWith(now: () => number): ReadonlyMap<string, Native> {
   const text = (value: Json) => (typeof value === 'string' ? value : jsonText(value));
   const table: Record<string, Native> = {
+    ...collectionNatives,
+    ...regexNatives,
+    ...streamNatives,
     'empty/0': function* () {},
     'error/0': plain((value) => {
       throw new JqError(value);
@@ -219,12 +125,10 @@ export function nativesWith(now: () => number): ReadonlyMap<string, Native> {
     ),
     'keys/0': plain((value) => keysOf(value, true)),
     'keys_unsorted/0': plain((value) => keysOf(value, false)),
-    'has/1': plain((value, key = null) => {
-      if (value instanceof Map && typeof key === 'string') return value.has(key);
-      if (isArray(value) && typeof key === 'number') return key >= 0 && key < value.length;
-      throw new JqError(`Cannot check whether ${kindOf(value)} has a ${kindOf(key)} key`);
-    }),
+    'has/1': plain((value, key = null) => has(value, key)),
+    'in/1': plain((key, value = null) => has(value, key)),
     'contains/1': plain((value, other = null) => contains(value, other)),
+    'inside/1': plain((value, other = null) => contains(other, value)),
     'type/0': plain((value) => kindOf(value)),
     'tostring/0': plain(text),
     'tojson/0': plain((value) => jsonText(value)),
@@ -267,6 +171,13 @@ export function nativesWith(now: () => number): ReadonlyMap<string, Native> {
     'delpaths/1': plain((value, paths = null) =>
       deletePaths(value, arrayOf(paths, 'Paths must be specified as an array') as readonly (readonly Json[])[]),
     ),
+    'del/1': function* (machine, input, args, scope) {
+      yield lost(input, deletePaths(input.value, [...machine.paths(args[0] as Ast, input.value, scope)]));
+    },
+    'range/1': function* (machine, input, args, scope) {
+      for (const end of machine.values(args[0] as Ast, input, scope))
+        for (let at = 0; at < need(end, 'number', 'Range bounds must be numeric'); at++) yield lost(input, at);
+    },
     'range/2': function* (machine, input, args, scope) {
       for (const [from, to] of combinations(machine, input, args, scope, 1))
         for (let at = need(from as Json, 'number', 'Range bounds must be numeric'); at < (to as number); at++)
@@ -278,11 +189,6 @@ export function nativesWith(now: () => number): ReadonlyMap<string, Native> {
         for (let at = from; by > 0 ? at < to : by < 0 && at > to; at += by) yield lost(input, at);
       }
     },
-    '_indices/1': plain((value, wanted = null) => indicesOf(value, wanted)),
-    '_sort_by/1': plain((value, keys = null) => ranked(value, keys).map(({ item }) => item)),
-    '_group_by/1': plain((value, keys = null) => groups(value, keys)),
-    '_min_by/1': plain((value, keys = null) => ranked(value, keys)[0]?.item ?? null),
-    '_max_by/1': plain((value, keys = null) => ranked(value, keys).at(-1)?.item ?? null),
     'reverse/0': plain((value) =>
       typeof value === 'string'
         ? [...value].reverse().join('')
@@ -324,19 +230,12 @@ export function nativesWith(now: () => number): ReadonlyMap<string, Native> {
         throw new JqError('split input and separator must be strings');
       return value === '' ? [] : between === '' ? [...value] : value.split(between);
     }),
-    'split/2': plain((value, pattern = null, flags = null) => {
-      const parts: Json[] = [];
-      let at = 0;
-      for (const match of matches(value, pattern, `g${flags ?? ''}`)) {
-        parts.push((value as string).slice(at, match.index));
-        at = match.index + match[0].length;
-      }
-      return [...parts, (value as string).slice(at)];
-    }),
-    'test/2': plain((value, pattern = null, flags = null) => matches(value, pattern, flags).length > 0),
-    'match/2': function* (machine, input, args, scope) {
-      for (const [pattern = null, flags = null] of combinations(machine, input, args, scope, 1))
-        for (const match of matches(input.value, pattern, flags)) yield lost(input, matchObject(match));
+    'inputs/0': function* (machine, input) {
+      for (let value = machine.nextInput(); value !== undefined; value = machine.nextInput()) yield lost(input, value);
+    },
+    'input_line_number/0': plain(() => 0),
+    'env/0': function* (machine, input) {
+      yield lost(input, machine.globals.get('ENV') ?? null);
     },
     'input/0': function* (machine, input) {
       const value = machine.nextInput();
@@ -355,6 +254,14 @@ export function nativesWith(now: () => number): ReadonlyMap<string, Native> {
     'strptime/1': plain((value, pattern = null) =>
       parseTime(need(value, 'string', 'cannot be parsed as a date'), String(pattern)),
     ),
+    'todate/0': toDate,
+    'todateiso8601/0': toDate,
+    'date/0': toDate,
+    'fromdate/0': fromDate,
+    'fromdateiso8601/0': fromDate,
+    'halt_error/0': plain((value) => {
+      throw new JqHalt(5, value);
+    }),
     'halt/0': plain(() => {
       throw new JqHalt(0, undefined);
     }),

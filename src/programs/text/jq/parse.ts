@@ -238,13 +238,6 @@ class Parser {
   }
 
   /** Definitions alone, each behind the other. */
-  definitions(): Definition[] {
-    const found: Definition[] = [];
-    while (this.#is('def')) found.push(this.#definition());
-    if (!this.#isKind('end')) this.#fail();
-    return found;
-  }
-
   #definition(): Definition {
     this.#expect('def');
     const name = this.#next('name');
@@ -513,9 +506,4 @@ class Parser {
   #value(): Ast {
     return this.#level(2);
   }
-}
-
-/** Definitions of a prelude. */
-export function parseDefinitions(source: string): Definition[] {
-  return new Parser(tokensOf(source)).definitions();
 }
