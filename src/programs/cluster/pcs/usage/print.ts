@@ -4,40 +4,41 @@ import { screens, type UsageEntry, type UsageScreen } from './screens';
 /** The screen of `pcs` itself. */
 const MAIN = `
 Usage: pcs [-f file] [-h] [commands]...
-Configure pacemaker and corosync.
+Set up and run a Pacemaker and Corosync cluster.
 
 Options:
-    -h, --help         Display usage and exit.
-    -f file            Perform actions on file instead of active CIB.
-                       Commands that change the CIB change the file; some only
-                       read it.
-    --debug            Print all network traffic and external commands run.
-    --version          Print pcs version information. With --full, list what
-                       this version can do.
-    --request-timeout  Timeout for each outgoing request to another node in
-                       seconds. Default is 60s.
-    --force            Override checks and errors, the exact behavior depends on
-                       the command. Be sure of what you do.
+    -h, --help         Show how a command is used.
+    -f file            Work on a CIB saved in file and leave the live cluster
+                       alone. Commands that change the CIB change the file; some
+                       only read it.
+    --debug            Trace the programs that pcs runs and its requests to
+                       other nodes.
+    --version          Show the version of pcs. With --full, list what this
+                       version can do.
+    --request-timeout  How many seconds to wait for another node to answer (60
+                       unless given).
+    --force            Go ahead where pcs would refuse. What that skips differs
+                       from command to command, so be sure of what you do.
 
 Commands:
-    cluster     Configure cluster options and nodes.
-    resource    Manage cluster resources.
-    stonith     Manage fence devices.
-    constraint  Manage resource constraints.
-    property    Manage pacemaker properties.
-    acl         Manage pacemaker access control lists.
-    qdevice     Manage quorum device provider on the local host.
-    quorum      Manage cluster quorum settings.
-    booth       Manage booth (cluster ticket manager).
-    status      View cluster status.
-    config      View and manage cluster configuration.
-    pcsd        Manage pcs daemon.
-    host        Manage hosts known to pcs/pcsd.
-    node        Manage cluster nodes.
-    alert       Manage pacemaker alerts.
-    client      Manage pcsd client configuration.
-    dr          Manage disaster recovery configuration.
-    tag         Manage pacemaker tags.
+    cluster     Create, start and stop the cluster; add and remove nodes.
+    resource    The services that the cluster runs.
+    stonith     Fence devices and fencing levels.
+    constraint  Where resources run, with what, and in which order.
+    property    Settings that apply to the whole cluster.
+    acl         Who may read or change which parts of the CIB.
+    qdevice     The quorum device server on this host.
+    quorum      Votes, quorum options and the cluster's quorum device.
+    booth       Tickets shared between the clusters of several sites.
+    status      What the cluster is doing now.
+    config      Show, back up and restore the whole configuration.
+    pcsd        The daemon through which pcs reaches other nodes.
+    host        Authenticate to hosts, or forget them.
+    node        Standby, maintenance and attributes of nodes.
+    alert       Scripts that are run when something happens in the cluster.
+    client      Authenticate this user to the local pcsd.
+    dr          A second cluster as a recovery site.
+    tag         Names for sets of resources.
 
 `;
 
