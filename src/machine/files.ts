@@ -19,10 +19,16 @@ import {
 export { errorText, FileError, type FileErrorCode } from './errno';
 export { type Actor, OPENER, permitted } from './walk';
 
-/** An absolute path without `.`, `..`, or doubled slashes; relative ones start at `cwd`. Symlinks aren't looked at. */
+/** A relative path put below `cwd`, otherwise as typed. The empty path names no file, so it stays empty. */
+export function pathFrom(cwd: string, path: string): string {
+  return path === '' || path.startsWith('/') ? path : `${cwd}/${path}`;
+}
+
+/** As `pathFrom`, without `.`, `..`, or doubled slashes. Symlinks aren't looked at. */
 export function normalizePath(path: string, cwd = '/'): string {
+  if (path === '') return path;
   const parts: string[] = [];
-  for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
+  for (const part of pathFrom(cwd, path).split('/')) {
     if (part === '..') parts.pop();
     else if (part !== '' && part !== '.') parts.push(part);
   }
@@ -294,6 +300,7 @@ export function makeDirectory(machine: Machine, path: string, options: MakeDirec
 
 /** Creates a symlink on a draft. Throws FileError. */
 export function makeSymlink(machine: Machine, target: string, path: string, options: ChangeOptions): void {
+  if (target === '') throw new FileError('ENOENT', target);
   const at = resolve(machine, path, { as: options.as ?? null, follow: false });
   if (at.inode) throw new FileError('EEXIST', path);
   const link: Symlink = {

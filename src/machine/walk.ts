@@ -78,6 +78,7 @@ const namesOf = (path: string) => path.split('/').filter((name) => name !== '' &
  * look-ups just ask whether something is there.
  */
 export function walk(machine: Machine, path: string, options: WalkOptions): Resolved | FileErrorCode {
+  if (path === '') return 'ENOENT';
   const part = options.look ? peek : get;
   const actor = options.as ?? null;
   const grafts = plain(peek(machine, 'mounts'));

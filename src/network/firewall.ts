@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { FirewallPolicy, FirewallService, FirewallState, FirewallZone } from '../world/network';
 import { inPrefix, parseCidr } from './addresses';
@@ -25,7 +26,7 @@ export interface Packet {
 
 /** A service's definition: the administrator's own before the packaged one. */
 export function findService(state: FirewallState | null, name: string): FirewallService | undefined {
-  return state?.services?.[name] ?? PACKAGED_SERVICES.get(name);
+  return entryOf(state?.services, name) ?? PACKAGED_SERVICES.get(name);
 }
 
 /** Whether a port lies in `2224/tcp` or `5405-5412/udp`. */
@@ -63,7 +64,9 @@ function sourceMatches(state: FirewallState, source: string, range: string): boo
 }
 
 function setHolds(state: FirewallState, name: string, address: string): boolean {
-  return state.ipsets?.[name]?.entries.some((entry) => addressMatches(address, entry.split(',')[0] ?? '')) ?? false;
+  return (
+    entryOf(state.ipsets, name)?.entries.some((entry) => addressMatches(address, entry.split(',')[0] ?? '')) ?? false
+  );
 }
 
 /** The zone that handles what comes from a source by an interface: sources first, then the interface, then default. */

@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { healed, rawByte } from '../machine/bytes';
 import { holdingItems } from '../shell/memory';
 
@@ -255,7 +256,7 @@ class Translator {
       if (character === ']' && this.#at > start) break;
       const named = /^\[:([^:\]]*):\]/.exec(pattern.slice(this.#at));
       if (named) {
-        const found = classes[named[1] as string];
+        const found = entryOf(classes, named[1] as string);
         if (found === undefined) throw new RegexError('Invalid character class name');
         members.push(found);
         this.#at += named[0].length;

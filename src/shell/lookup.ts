@@ -1,4 +1,13 @@
-import { type Actor, FileError, type FileErrorCode, look, normalizePath, permitted, stat } from '../machine/files';
+import {
+  type Actor,
+  FileError,
+  type FileErrorCode,
+  look,
+  normalizePath,
+  pathFrom,
+  permitted,
+  stat,
+} from '../machine/files';
 import type { RegularFile } from '../world/file';
 import type { Machine } from '../world/machine';
 
@@ -70,7 +79,7 @@ function statIfThere(machine: Machine, path: string, context: LookupContext) {
 
 function executableAt(machine: Machine, path: string, context: LookupContext): Executable {
   try {
-    const full = path.startsWith('/') ? path : `${context.cwd}/${path}`;
+    const full = pathFrom(context.cwd, path);
     const inode = stat(machine, full, { as: context.as });
     if (inode.kind === 'directory') return { kind: 'error', code: 'EISDIR', path };
     if (inode.kind !== 'file' || !permitted(inode, context.as, 1)) return { kind: 'error', code: 'EACCES', path };

@@ -57,7 +57,8 @@ export function streamFailure(error: unknown): string | undefined {
   if (!(error instanceof FileError)) return undefined;
   if (error instanceof WriteError || ['ENOSPC', 'EBADF', 'EROFS'].includes(error.code))
     return `write error: ${error.text}`;
-  return ['EIO', 'ESTALE'].includes(error.code) ? error.message : undefined;
+  // An unset variable can put the empty path wherever a program takes a path.
+  return ['EIO', 'ESTALE'].includes(error.code) || error.path === '' ? error.message : undefined;
 }
 
 /** How much of `text` one read may take. */

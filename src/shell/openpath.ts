@@ -1,6 +1,6 @@
 import { randomWord } from '../kernel/random';
 import { textOf } from '../machine/bytes';
-import { actorAt, FileError, normalizePath, permitted, realPath, stat } from '../machine/files';
+import { actorAt, FileError, normalizePath, pathFrom, permitted, realPath, stat } from '../machine/files';
 import type { Inode } from '../world/file';
 import { BoundInput, BoundOutput, type BoundProcess, boundProcess } from './bound';
 import { EndlessFile, NullFile, type OpenFile } from './openfile';
@@ -29,11 +29,10 @@ class DirectoryFile extends NullFile {}
 
 /** Opens a path of the caller's machine, devices and FIFOs included. Throws FileError. Not retained yet. */
 export async function openPath(caller: BoundProcess, path: string, mode: OpenMode): Promise<OpenFile> {
-  const full = path.startsWith('/') ? path : `${caller.cwd}/${path}`;
+  const full = pathFrom(caller.cwd, path);
   const normal = normalizePath(full);
   const special = openSpecial(caller, normal);
   if (special) return special;
-  if (path === '') throw new FileError('ENOENT', path);
   if (caller.machine.volumes) await (await import('./devicefile')).whileCutOff(caller, full);
   const { machine, credentials: as } = caller;
   const inode = existing(caller, full);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { UnitState } from '../../world/unit';
 import type { ServiceEnd } from '../service';
 import type { UnitDefinition } from '../unitfile';
@@ -5,7 +6,7 @@ import { SIGNAL_NUMBERS, statusInJournal } from './exits';
 
 /** An end as the journal words it. */
 export function endText(how: ServiceEnd): string {
-  if (how.kind === 'signal') return `code=killed, status=${SIGNAL_NUMBERS[how.signal] ?? 0}/${how.signal}`;
+  if (how.kind === 'signal') return `code=killed, status=${entryOf(SIGNAL_NUMBERS, how.signal) ?? 0}/${how.signal}`;
   return `code=exited, status=${statusInJournal(how.kind === 'exited' ? how.status : 0)}`;
 }
 

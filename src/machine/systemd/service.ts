@@ -1,5 +1,6 @@
 import { cancelEvent, schedule } from '../../kernel/events';
 import { record } from '../../kernel/history';
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { JobResult, ServiceEnd, UnitState } from '../../world/unit';
 import type { World } from '../../world/world';
@@ -466,7 +467,8 @@ export function mainEnded(world: World, machine: Machine, unit: string, how: Ser
   const oneshot = serviceType(definition) === 'oneshot';
   const { active, sub, phase } = state;
   noteEnd(state, state.mainPid, how);
-  state.exitStatus = how.kind === 'signal' ? (SIGNAL_NUMBERS[how.signal] ?? 0) : how.kind === 'exited' ? how.status : 0;
+  state.exitStatus =
+    how.kind === 'signal' ? (entryOf(SIGNAL_NUMBERS, how.signal) ?? 0) : how.kind === 'exited' ? how.status : 0;
   const index = phase?.setting === 'ExecStart' ? phase.index : 0;
   const command = execCommands(machine, unit, definition, 'ExecStart')[index];
   const clean = isClean(definition, how, oneshot) || command?.ignoreFailure === true;

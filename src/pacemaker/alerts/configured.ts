@@ -33,7 +33,7 @@ function pairs(element: Element, set: string): Record<string, string> {
     if (child.name !== set) continue;
     for (const { attributes } of child.children) {
       const { name, value } = attributes;
-      if (name !== undefined && value !== undefined && !(name in found)) found[name] = value;
+      if (name !== undefined && value !== undefined && !Object.hasOwn(found, name)) found[name] = value;
     }
   }
   return found;

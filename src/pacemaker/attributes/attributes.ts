@@ -1,5 +1,6 @@
 import { schedule } from '../../kernel/events';
 import { peek } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { byId } from '../../xml/walk';
@@ -51,7 +52,7 @@ export function learnAttribute(
   let changed = false;
   for (const member of partition(world, machineName)) {
     const table = member.pacemaker.attributes;
-    const present = table[nodeName]?.[name];
+    const present = entryOf(entryOf(table, nodeName), name);
     if ((present?.value ?? null) === value) continue;
     changed = true;
     const before = present?.value ?? '(unset)';
@@ -149,7 +150,7 @@ function copyOwn(from: PacemakerMachine, to: PacemakerMachine): void {
 
 /** A manager forgets a node that left. */
 export function forgetNode(world: World, machine: PacemakerMachine, nodeName: string): void {
-  if (!(nodeName in machine.pacemaker.attributes)) return;
+  if (!Object.hasOwn(machine.pacemaker.attributes, nodeName)) return;
   say(world, machine, 'attrd', 'notice', `Node ${nodeName} state is now lost`);
   say(world, machine, 'attrd', 'notice', `Removing all ${nodeName} attributes for peer loss`);
   delete machine.pacemaker.attributes[nodeName];

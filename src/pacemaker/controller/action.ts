@@ -1,4 +1,5 @@
 import { schedule } from '../../kernel/events';
+import { entryOf } from '../../kernel/records';
 import type { ActiveAction, ActiveTransition } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { findPath, replaceAt } from '../../xml/tree';
@@ -194,7 +195,7 @@ export function clearFailures(
 }
 
 function forgetOperation(world: World, target: PacemakerMachine, resource: string, key: string): void {
-  const history = target.pacemaker.executor.history[resource];
+  const history = entryOf(target.pacemaker.executor.history, resource);
   if (history) delete history.operations[key];
   const { nodeName } = target.pacemaker;
   editLiveCib(world, target.name, (cib) => {
@@ -227,7 +228,7 @@ function noteRemoval(world: World, machine: PacemakerMachine, resource: string):
 function forgetResource(world: World, target: PacemakerMachine, resource: string): void {
   cancelRecurring(world, target, resource);
   const { executor, nodeName } = target.pacemaker;
-  if (resource in executor.history) executor.nextCall++;
+  if (Object.hasOwn(executor.history, resource)) executor.nextCall++;
   delete executor.history[resource];
   editLiveCib(world, target.name, (cib) => {
     const state = nodeStatePath(cib, nodeName);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { serviceExited, stopUnit } from '../../machine/units';
 import type { FencingRecord } from '../../world/fencing';
 import type { ActiveAction } from '../../world/pacemaker';
@@ -59,7 +60,7 @@ export function hearFencing(world: World, payload: { machine: string; record: Fe
 function countAttempt({ pacemaker }: PacemakerMachine, target: string, ok: boolean): void {
   const { fencingFailures } = pacemaker.controller;
   if (ok) delete fencingFailures[target];
-  else fencingFailures[target] = (fencingFailures[target] ?? 0) + 1;
+  else fencingFailures[target] = (entryOf(fencingFailures, target) ?? 0) + 1;
 }
 
 /** An action of the running transition has its result. */

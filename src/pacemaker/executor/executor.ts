@@ -56,7 +56,7 @@ export function enqueue(
   find: AgentFinder,
 ): void {
   const { executor } = machine.pacemaker;
-  if (!(order.resource in executor.history)) executor.nextCall += REGISTRATION_CALLS;
+  if (!Object.hasOwn(executor.history, order.resource)) executor.nextCall += REGISTRATION_CALLS;
   // What changes a resource's state ends its recurring operations first.
   if (order.intervalMs === 0 && order.operation !== 'monitor' && order.operation !== 'notify')
     cancelRecurring(world, machine, order.resource);
@@ -96,7 +96,7 @@ function historyOf(
   order: { resource: string; primitive: { class: string; provider: string | null; type: string } },
 ): ResourceHistory {
   const { history } = machine.pacemaker.executor;
-  history[order.resource] ??= { ...order.primitive, operations: {} };
+  if (!Object.hasOwn(history, order.resource)) history[order.resource] = { ...order.primitive, operations: {} };
   return history[order.resource] as ResourceHistory;
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { RunningOperation } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { rcText } from '../exit-status';
@@ -19,7 +20,7 @@ export function reportFailure(
   primitive: RunningOperation['primitive'],
 ): void {
   const { executor, nodeName } = machine.pacemaker;
-  const history = executor.history[resource];
+  const history = entryOf(executor.history, resource);
   if (!history) return;
   const operation: RunningOperation = {
     callId: executor.nextCall++,

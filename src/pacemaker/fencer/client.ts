@@ -27,7 +27,7 @@ export function askDevice(
 ): string | null {
   refreshDevices(world, machine);
   const fencer = fencerOf(machine);
-  if (!(device in fencer.devices)) return null;
+  if (!Object.hasOwn(fencer.devices, device)) return null;
   addRun(world, machine, { device, action, target: null, timeoutMs, task: { kind: 'client' } }, agents);
   return String(fencer.lastRun);
 }

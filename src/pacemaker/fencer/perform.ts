@@ -71,7 +71,7 @@ export function hearRun(
   const what = `Operation '${action}' [${run.scratch.pid ?? '0'}] targeting ${target} using ${id}`;
   say(world, machine, 'fenced', result.ok ? 'notice' : 'error', `${what} returned ${result.rc}`);
   const needed = (other: string) => action === 'on' && devices[other]?.unfencing === true;
-  const left = task.others.filter((other) => other in devices);
+  const left = task.others.filter((other) => Object.hasOwn(devices, other));
   // After a success only those that can't be left out; after the failure of one of these, none.
   const candidates = result.ok ? left.filter(needed) : needed(id) ? [] : left;
   const [next, ...others] = candidates;

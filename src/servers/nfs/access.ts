@@ -52,7 +52,9 @@ export function handleOf(server: Machine, exports: readonly Export[], asked: str
   const path = isThere ? realPath(server, asked) : asked;
   const [entry] = exports.filter((each) => isUnder(path, each.path)).sort((a, b) => b.path.length - a.path.length);
   if (!entry) return 'EACCES';
-  return isThere ? { fsid: fsidOf(server, entry), path: normalizePath(path.slice(entry.path.length)) } : 'ENOENT';
+  return isThere
+    ? { fsid: fsidOf(server, entry), path: normalizePath(path.slice(entry.path.length) || '/') }
+    : 'ENOENT';
 }
 
 /** Version 4 counts paths from the export with `fsid=0`; without one it shows the directories that lead to the exports. */

@@ -94,7 +94,7 @@ export function mountShare(world: World, machine: Machine, request: MountRequest
   if (!/^([234](\.\d)?)?$/.test(asked)) return { text: "parsing error on 'vers=' option" };
   const [address] = resolveHost(world, machine.name, host);
   if (address === undefined) return { text: `Failed to resolve server ${host}: Name or service not known` };
-  const path = normalizePath(directory);
+  const path = normalizePath(directory || '/');
   const source = `${host}:${path}`;
   if (mountTable(machine).some((mount) => mount.source === source && mount.target === request.target)) return undefined;
   const number = (name: string, usual: number) => Number(optionValue(options, name)) || usual;

@@ -1,5 +1,5 @@
 import type { TestExpression } from 'unbash';
-import { FileError, fileSize, permitted, stat } from '../../machine/files';
+import { FileError, fileSize, pathFrom, permitted, stat } from '../../machine/files';
 import type { Inode } from '../../world/file';
 import { ExpansionError } from './errors';
 import { expandPattern, expandRegExp, expandText } from './expand';
@@ -200,7 +200,7 @@ function statOf(shell: Shell, path: string, follow = true): Inode | undefined {
   if (path === '') return undefined;
   const stream = /^\/dev\/(?:fd\/(\d+)|std(in|out|err))$/.exec(path);
   try {
-    const full = path.startsWith('/') ? path : `${shell.process.cwd}/${path}`;
+    const full = pathFrom(shell.process.cwd, path);
     return stat(shell.process.machine, full, { as: shell.process.credentials, follow });
   } catch (error) {
     if (!(error instanceof FileError)) throw error;

@@ -1,4 +1,4 @@
-import { FileError, readFile, readFileIfThere } from '../../machine/files';
+import { FileError, pathFrom, readFile, readFileIfThere } from '../../machine/files';
 import { BoundInput, type BoundProcess, boundProcess } from '../bound';
 import { DEFAULT_PATH } from '../lookup';
 import type { Process } from '../process';
@@ -260,7 +260,7 @@ async function runScript(shell: Shell, path: string): Promise<void> {
 
 /** A script's name: in the present directory, else along PATH. */
 function scriptPath(shell: Shell, path: string): string {
-  const here = path.startsWith('/') ? path : `${shell.process.cwd}/${path}`;
+  const here = pathFrom(shell.process.cwd, path);
   if (path.includes('/') || readFileIfThere(shell.process.machine, here) !== undefined) return here;
   for (const directory of (shell.vars.get('PATH') ?? DEFAULT_PATH).split(':')) {
     const candidate = `${directory}/${path}`;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { setAttribute } from '../../../pacemaker/attributes/attributes';
 import { mayUseCluster } from '../../../pacemaker/cib/live';
 import { hasPacemaker, partition } from '../../../pacemaker/peers';
@@ -17,7 +18,7 @@ function query(tool: Tool, name: string, node: string | null): number {
   const { machine } = tool.process;
   if (!hasPacemaker(machine)) return EX.disconnected;
   const rows = Object.entries(machine.pacemaker.attributes).flatMap(([host, table]) => {
-    const value = table[name]?.value;
+    const value = entryOf(table, name)?.value;
     return value === undefined || (node !== null && host !== node) ? [] : [{ host, value }];
   });
   if (rows.length === 0) throw new ToolError(`Could not query value of ${name}: attribute does not exist`, EX.noSuch);
@@ -62,7 +63,10 @@ export const attrdUpdater: Program = defineTool({
     const given = args.value('update') ?? args.value('update-both');
     const value = args.has('delete') ? null : (given ?? '');
     process.transact((world) => {
-      const present = partition(world, process.machineName)[0]?.pacemaker.attributes[node]?.[name]?.value;
+      const present = entryOf(
+        entryOf(partition(world, process.machineName)[0]?.pacemaker.attributes, node),
+        name,
+      )?.value;
       const next = value === null ? null : expand(value, present);
       setAttribute(world, process.machineName, node, name, next, { isPrivate: args.has('private') });
     });

@@ -1,4 +1,4 @@
-import { lookup } from '../../../machine/files';
+import { lookup, pathFrom } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { type Dialect, readOptions, UsageError } from '../../kit/options';
 import type { FenceFacts, FenceOption } from './facts';
@@ -112,7 +112,7 @@ export function needsPlug(facts: FenceFacts): boolean {
 }
 
 function absolute(process: Process, path: string): string {
-  return path.startsWith('/') ? path : `${process.cwd}/${path}`;
+  return pathFrom(process.cwd, path);
 }
 
 function valueProblem({ key, type, values }: FenceOption, value: string): string | null {

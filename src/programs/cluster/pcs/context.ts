@@ -1,4 +1,4 @@
-import { FileError, readFile, writeFile } from '../../../machine/files';
+import { FileError, pathFrom, readFile, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import type { AgentSource } from './agents';
@@ -121,7 +121,7 @@ export class Pcs {
   }
 
   absolute(path: string): string {
-    return path.startsWith('/') ? path : `${this.process.cwd}/${path}`;
+    return pathFrom(this.process.cwd, path);
   }
 
   /** The CIB to work on: a private copy. */

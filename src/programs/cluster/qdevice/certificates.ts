@@ -1,4 +1,4 @@
-import { exists, FileError, lookup, makeDirectory, readFile, writeFile } from '../../../machine/files';
+import { exists, FileError, lookup, makeDirectory, pathFrom, readFile, writeFile } from '../../../machine/files';
 import { encodeStore, type Store } from '../../../servers/qnetd/store';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
@@ -60,7 +60,7 @@ export async function read(script: Script, operations: string, values: string): 
 /** A file's text, or null where it isn't one that can be read. */
 export function certificateText(process: Process, path: string): string | null {
   if (path === '') return null;
-  const absolute = path.startsWith('/') ? path : `${process.cwd}/${path}`;
+  const absolute = pathFrom(process.cwd, path);
   try {
     return readFile(process.machine, absolute, process.credentials);
   } catch (error) {

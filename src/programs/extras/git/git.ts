@@ -79,7 +79,7 @@ async function perform<R>(
   edited: string | null,
   act: (call: Call) => R,
 ): Promise<R> {
-  const cwd = given.values('C').reduce((from, path) => normalizePath(path, from), process.cwd);
+  const cwd = given.values('C').reduce((from, path) => normalizePath(path || '.', from), process.cwd);
   if (look(process.machine, cwd)?.kind !== 'directory')
     fatal(`cannot change to '${given.value('C') ?? cwd}': No such file or directory`);
   const said: [Output, string][] = [];

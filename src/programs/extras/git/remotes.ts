@@ -58,6 +58,7 @@ export const clone = command(
     const other = reach(call, url, call.cwd) ?? fatal(`repository '${url}' does not exist`);
     const source = other.top ?? other.folder;
     const name = folder ?? baseName(source.replace(/\/?\.git$/, ''));
+    if (name === '') fatal("could not create work tree dir '': No such file or directory");
     const path = normalizePath(name, call.cwd);
     if (exists(call.machine, path) && listDirectory(call.machine, path).length > 0)
       fatal(`destination path '${name}' already exists and is not an empty directory.`);

@@ -22,6 +22,7 @@ export function createRepository(call: Call, path: string, bare: boolean, branch
 export const init = command(
   optionList('--bare', '-b, --initial-branch=NAME', '-q, --quiet'),
   (call, { has, value, operands }) => {
+    if (operands[0] === '') fatal('cannot mkdir : No such file or directory');
     const path = normalizePath(operands[0] ?? '.', call.cwd);
     const existing = repositoryAt(call, path);
     const { folder } = existing ?? createRepository(call, path, has('bare'), value('initial-branch'));

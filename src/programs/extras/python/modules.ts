@@ -106,7 +106,7 @@ function path(process: Process): Module {
       dirname: ([name]) => cut(name)[0],
       split: ([name]) => new Tuple(cut(name)),
       splitext: ([name]) => new Tuple(extension(name)),
-      abspath: ([name]) => normalizePath(nameOf(name), process.cwd),
+      abspath: ([name]) => normalizePath(nameOf(name) || '.', process.cwd),
       normpath: ([name]) =>
         nameOf(name).startsWith('/') ? normalizePath(nameOf(name)) : normalizePath(`/${name}`).slice(1) || '.',
       realpath: ([name]) => {

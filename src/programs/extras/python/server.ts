@@ -146,7 +146,7 @@ export async function serveFiles(process: Process, argv: readonly string[]): Pro
   registerResponders({ [NAME]: { respond } });
   const address = given.value('bind') ?? '0.0.0.0';
   const port = Number(text);
-  const problemText = open(process, address, port, absolute(process, given.value('directory') ?? '.'));
+  const problemText = open(process, address, port, absolute(process, given.value('directory') || '.'));
   if (problemText !== null) {
     await process.stderr.write(
       `Traceback (most recent call last):\n  File "/usr/lib64/python3.9/http/server.py", line 1306, in <module>\n    test(\nOSError: ${problemText}\n`,

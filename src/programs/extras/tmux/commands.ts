@@ -24,7 +24,7 @@ type Command = (call: Call) => string[] | void;
 const directionOf = ({ has }: Call) => (['L', 'R', 'U', 'D'] as const).find(has);
 
 function openPane({ server, process, operands, value }: Call): Pane {
-  return server.open({ words: operands, cwd: normalizePath(value('c') ?? '.', process.cwd) });
+  return server.open({ words: operands, cwd: normalizePath(value('c') || '.', process.cwd) });
 }
 
 function demandTerminal({ process }: Call): void {

@@ -45,7 +45,7 @@ export function checkForwardPort(text: string): string {
   let last: keyof typeof parts | null = null;
   for (const word of text.split(':')) {
     const [, name = '', value = ''] = /^([^=]*)=(.*)$/.exec(word) ?? [];
-    if (name in parts) {
+    if (Object.hasOwn(parts, name)) {
       last = name as keyof typeof parts;
       parts[last] = value;
     } else if (last === 'toaddr') parts.toaddr += `:${word}`;

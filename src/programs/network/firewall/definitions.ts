@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { look, removeFile } from '../../../machine/files';
 import { findService } from '../../../network/firewall';
 import { emptyService } from '../../../network/firewall-services';
@@ -14,14 +15,14 @@ export async function create(process: Process, args: ParsedArgs, option: string,
   if (!/^[A-Za-z0-9_-]+$/.test(name)) throw new FirewallError('INVALID_NAME', name);
   const { machine } = process;
   if (option === 'new-zone') {
-    if (permanentZones(machine)[name]) throw new FirewallError('NAME_CONFLICT', `new_zone(): '${name}'`);
+    if (entryOf(permanentZones(machine), name)) throw new FirewallError('NAME_CONFLICT', `new_zone(): '${name}'`);
     if (name.length > 17)
       throw new FirewallError('INVALID_NAME', `Zone of '${name}' has ${name.length} chars, max is 17`);
     process.transact((world, draft) =>
       writeZone(world, draft, name, { zone: emptyZone(), short: '', description: '' }),
     );
   } else {
-    const taken = ownServices(machine)[name] ?? findService(null, name);
+    const taken = entryOf(ownServices(machine), name) ?? findService(null, name);
     if (taken) throw new FirewallError('NAME_CONFLICT', `new_service(): '${name}'`);
     process.transact((world, draft) => writeService(world, draft, name, emptyService()));
   }
@@ -53,10 +54,11 @@ export async function fileOption(process: Process, args: ParsedArgs, option: str
 export async function serviceOptions(process: Process, args: ParsedArgs): Promise<number> {
   needsPermanent(args);
   const name = args.value('service') ?? '';
-  const own = ownServices(process.machine)[name];
+  const own = entryOf(ownServices(process.machine), name);
   const packaged = findService(null, name);
-  const service = structuredCopy(own ?? packaged);
-  if (!service) throw new FirewallError('INVALID_SERVICE', name);
+  const found = own ?? packaged;
+  if (!found) throw new FirewallError('INVALID_SERVICE', name);
+  const service = structuredCopy(found);
   const warnings: FirewallError[] = [];
   const errors: FirewallError[] = [];
   let changes = 0;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { bindInterface, findService, unbindInterface } from '../../../network/firewall';
 import type { ZoneFile } from '../../../network/firewall-files';
 import { emptyZone } from '../../../network/firewall-zones';
@@ -241,7 +242,7 @@ async function general(process: Process, args: ParsedArgs): Promise<number | nul
       return 0;
     }
     case 'info-policy': {
-      const policy = policiesOf(machine, permanent)[first.value ?? ''];
+      const policy = entryOf(policiesOf(machine, permanent), first.value ?? '');
       if (!policy) throw new FirewallError('INVALID_POLICY', first.value ?? '');
       await process.stdout.write(describePolicy(first.value ?? '', policy));
       return 0;
@@ -268,7 +269,7 @@ async function general(process: Process, args: ParsedArgs): Promise<number | nul
       return 0;
     case 'info-zone': {
       const name = first.value ?? '';
-      if (!zones[name]) throw new FirewallError('INVALID_ZONE', name);
+      if (!entryOf(zones, name)) throw new FirewallError('INVALID_ZONE', name);
       await process.stdout.write(zoneText(machine, name, zones, permanent));
       return 0;
     }
@@ -328,7 +329,7 @@ function zoneText(machine: Machine, name: string, zones: Record<string, Firewall
 
 async function setDefaultZone(process: Process, args: ParsedArgs, name: string): Promise<number> {
   const state = process.machine.network.firewall;
-  if (!state?.zones[name]) throw new FirewallError('INVALID_ZONE', name);
+  if (!state || !entryOf(state.zones, name)) throw new FirewallError('INVALID_ZONE', name);
   if (state.defaultZone === name) {
     await process.stderr.write(`Warning: ZONE_ALREADY_SET: ${name}\n`);
     return success(process, args);
@@ -406,7 +407,7 @@ async function zoneOptions(process: Process, args: ParsedArgs): Promise<number> 
     (permanent ? permanentDefaultZone(process.machine) : (process.machine.network.firewall?.defaultZone ?? 'public'));
   const lookUp = (machine: Machine): { file: ZoneFile | null; zone: FirewallZone } => {
     const file = permanent ? (permanentZones(machine)[zoneName] ?? null) : null;
-    const zone = permanent ? file?.zone : machine.network.firewall?.zones[zoneName];
+    const zone = permanent ? file?.zone : entryOf(machine.network.firewall?.zones, zoneName);
     if (!zone) throw new FirewallError('INVALID_ZONE', zoneName);
     return { file, zone };
   };

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { emptyPolicy } from '../../../network/firewall-zones';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
@@ -32,7 +33,7 @@ export function policiesOf(machine: Machine, permanent: boolean): Record<string,
 }
 
 function find(policies: Record<string, FirewallPolicy>, name: string): FirewallPolicy {
-  const policy = policies[name];
+  const policy = entryOf(policies, name);
   if (!policy) throw new FirewallError('INVALID_POLICY', name);
   return policy;
 }
@@ -45,7 +46,7 @@ function asZone(policy: FirewallPolicy): FirewallZone {
 }
 
 const SIDES = { 'ingress-zone': 'ingressZones', 'egress-zone': 'egressZones' } as const;
-const isSide = (word: string): word is keyof typeof SIDES => word in SIDES;
+const isSide = (word: string): word is keyof typeof SIDES => Object.hasOwn(SIDES, word);
 
 function addZone(machine: Machine, policy: FirewallPolicy, name: string, side: keyof typeof SIDES, zone: string): void {
   const list = policy[SIDES[side]];
@@ -120,7 +121,8 @@ function change(
 /** `--new-policy`: a policy comes into force with the next reload. */
 export function newPolicy(process: Process, name: string): void {
   if (!/^[A-Za-z0-9_-]+$/.test(name)) throw new FirewallError('INVALID_NAME', name);
-  if (permanentPolicies(process.machine)[name]) throw new FirewallError('NAME_CONFLICT', `new_policy(): '${name}'`);
+  if (entryOf(permanentPolicies(process.machine), name))
+    throw new FirewallError('NAME_CONFLICT', `new_policy(): '${name}'`);
   process.transact((world, machine) =>
     writePolicy(world, machine, name, { policy: emptyPolicy(), short: '', description: '' }),
   );

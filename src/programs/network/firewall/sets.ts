@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { readFileIfThere, removeFile, writeFile } from '../../../machine/files';
 import { parseCidr } from '../../../network/addresses';
 import { documentText } from '../../../network/firewall-files';
@@ -71,7 +72,7 @@ export function setOptions(
   const { machine } = process;
   const sets = permanent ? permanentSets(machine) : (machine.network.firewall?.ipsets ?? {});
   const find = (name: string): FirewallSet => {
-    const set = sets[name];
+    const set = entryOf(sets, name);
     if (!set) throw new FirewallError('INVALID_IPSET', name);
     return set;
   };
@@ -87,7 +88,7 @@ export function setOptions(
     const type = args.value('type');
     if (type === undefined) throw new UsageError(`${usage}No type specified.`);
     if (!SET_TYPES.includes(type)) throw new FirewallError('INVALID_TYPE', type);
-    if (sets[made]) throw new FirewallError('NAME_CONFLICT', `new_ipset(): '${made}'`);
+    if (entryOf(sets, made)) throw new FirewallError('NAME_CONFLICT', `new_ipset(): '${made}'`);
     const options = Object.fromEntries(
       args.values('option').map((option) => [option.split('=')[0] ?? '', option.split('=').slice(1).join('=')]),
     );

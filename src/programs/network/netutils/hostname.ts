@@ -1,4 +1,4 @@
-import { FileError, readFile } from '../../../machine/files';
+import { FileError, pathFrom, readFile } from '../../../machine/files';
 import { isIpv4, isIpv6 } from '../../../network/addresses';
 import { interfacesOf } from '../../../network/interfaces';
 import { fullName, lookup } from '../../../network/resolve';
@@ -65,7 +65,7 @@ export const hostname: Program = async (process) => {
 
 function nameInFile(process: Process, path: string): string | FileError {
   try {
-    const full = path.startsWith('/') ? path : `${process.cwd}/${path}`;
+    const full = pathFrom(process.cwd, path);
     return (readFile(process.machine, full, process.credentials).split('\n')[0] ?? '').trim();
   } catch (error) {
     if (error instanceof FileError) return error;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { lookup } from '../../../machine/files';
 import { reverseLookup } from '../../../network/resolve';
 import type { Process, Program } from '../../../shell/process';
@@ -148,7 +149,7 @@ function parseFilter(words: readonly string[]): ((entry: Entry) => boolean) | nu
         established: ['ESTAB'],
         unconnected: ['UNCONN'],
       };
-      const wanted = names[state] ?? [state.toUpperCase()];
+      const wanted = entryOf(names, state) ?? [state.toUpperCase()];
       tests.push((entry) => wanted.includes(entry.state) || state === 'all' || state === 'connected');
       continue;
     }

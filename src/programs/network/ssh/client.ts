@@ -1,6 +1,6 @@
 import { checkPassword, findUser } from '../../../machine/accounts';
 import { profileOf } from '../../../machine/distribution/profile';
-import { lookup, readFileIfThere } from '../../../machine/files';
+import { lookup, pathFrom, readFileIfThere } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import { reach } from '../../../network/reach';
 import type { Process } from '../../../shell/process';
@@ -289,7 +289,7 @@ async function identities(process: Process, settings: ConnectSettings): Promise<
   const list: Identity[] = [];
   for (const text of given) {
     const expanded = text.replace(/^~(?=\/)/, home);
-    const path = expanded.startsWith('/') ? expanded : `${process.cwd}/${expanded}`;
+    const path = pathFrom(process.cwd, expanded);
     if (lookup(process.machine, path)) list.push({ path, explicit: true });
     else {
       await process.stderr.write(`Warning: Identity file ${text} not accessible: No such file or directory.\n`);

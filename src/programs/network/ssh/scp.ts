@@ -186,7 +186,7 @@ function machineOf(process: Process, end: End): Machine {
 
 export function resolvePath(end: End, path: string): string {
   const expanded = path.replace(/^~(?=\/|$)/, end.home);
-  return normalizePath(expanded, end.home);
+  return normalizePath(expanded || '.', end.home);
 }
 
 /** Text of a file error as the side says it: SFTP has shorter words. */

@@ -1,4 +1,4 @@
-import { lookup, readFileIfThere } from '../../../machine/files';
+import { lookup, pathFrom, readFileIfThere } from '../../../machine/files';
 import { textInput } from '../../../shell/bound';
 import type { Process, Program } from '../../../shell/process';
 import { parsePublic } from './keys';
@@ -56,7 +56,7 @@ async function chooseKey(process: Process, request: Request): Promise<string | n
   const { home } = process.credentials;
   if (request.identity !== null) {
     const typed = request.identity.endsWith('.pub') ? request.identity : `${request.identity}.pub`;
-    const path = typed.startsWith('/') ? typed : `${process.cwd}/${typed}`;
+    const path = pathFrom(process.cwd, typed);
     if (readFileIfThere(process.machine, path) !== undefined) return path;
     await process.stdout.write(`\n${SELF}: ERROR: failed to open ID file '${typed}': No such file\n`);
     return null;

@@ -1,4 +1,12 @@
-import { FileError, lookup, makeDirectory, readFile, readFileIfThere, writeFile } from '../../../machine/files';
+import {
+  FileError,
+  lookup,
+  makeDirectory,
+  pathFrom,
+  readFile,
+  readFileIfThere,
+  writeFile,
+} from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
 import { letters, readOptions, UsageError } from '../../kit/options';
@@ -103,7 +111,7 @@ function dispatch(process: Process, options: Options): Promise<number> {
 }
 
 function absolute(process: Process, path: string): string {
-  return path.startsWith('/') ? path : `${process.cwd}/${path}`;
+  return pathFrom(process.cwd, path);
 }
 
 /** Asks on the terminal, or reads a line of standard input where there is none. */

@@ -1,4 +1,4 @@
-import { FileError, readFile } from '../../../machine/files';
+import { FileError, pathFrom, readFile } from '../../../machine/files';
 import { boundProcess } from '../../../shell/bound';
 import type { ProcessGroup } from '../../../shell/group';
 import { type Caller, OpenFile, Waiters } from '../../../shell/openfile';
@@ -172,7 +172,7 @@ async function readPassword(process: Process, request: Request): Promise<string 
     await process.stderr.write('SSHPASS: -e option given but "SSHPASS" environment variable not set\n');
     return null;
   }
-  const path = request.value.startsWith('/') ? request.value : `${process.cwd}/${request.value}`;
+  const path = pathFrom(process.cwd, request.value);
   try {
     return readFile(process.machine, path, process.credentials).split('\n')[0] ?? '';
   } catch (error) {

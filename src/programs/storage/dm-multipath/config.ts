@@ -61,7 +61,7 @@ export class Config {
         this.problems.push(
           `${CONFIG} line ${index + 1}, invalid keyword${name && ` in the ${name} section`}: ${keyword}`,
         );
-      else if (keyword in KEYWORDS) {
+      else if (Object.hasOwn(KEYWORDS, keyword)) {
         const inner = { path: name ? `${name}/${keyword}` : keyword, lines: [] };
         this.#sections.push(inner);
         if (!/\{\s*\}/.test(line)) open.push(inner);

@@ -10,6 +10,21 @@ import { type Data, type Outcome, put, take } from './dd-ends';
 
 const OPERANDS = ['bs', 'cbs', 'conv', 'count', 'ibs', 'if', 'iflag', 'obs', 'of', 'oflag', 'seek', 'skip', 'status'];
 const CONVERSIONS = ['ucase', 'lcase', 'notrunc', 'sync', 'fsync', 'fdatasync', 'noerror', 'excl', 'nocreat', 'swab'];
+const FLAGS = (
+  'append binary count_bytes direct directory dsync fullblock noatime nocache noctty nofollow nonblock seek_bytes ' +
+  'skip_bytes sync text'
+).split(' ');
+/** The operands that take words: what dd calls such a word, and the ones it knows. */
+const WORD_LISTS: readonly (readonly [key: string, kind: string, known: readonly string[]])[] = [
+  ['conv', 'conversion', CONVERSIONS],
+  ['iflag', 'input flag', FLAGS],
+  ['oflag', 'output flag', FLAGS.filter((flag) => flag !== 'fullblock')],
+  ['status', 'status level', ['none', 'noxfer', 'progress']],
+];
+const OPPOSITES = [
+  ['lcase', 'ucase'],
+  ['excl', 'nocreat'],
+];
 
 /** dd: blocks from here to there. */
 export const dd: Program = async (process) => {
@@ -20,9 +35,16 @@ export const dd: Program = async (process) => {
     if (!OPERANDS.includes(key)) return wrongCall(process, `unrecognized operand ${quoted(word)}`);
     given[key] = value;
   }
-  const conversions = (given.conv ?? '').split(',').filter((name) => name !== '');
-  const unknown = conversions.find((name) => !CONVERSIONS.includes(name));
-  if (unknown !== undefined) return wrongCall(process, `invalid conversion: ${quoted(unknown)}`);
+  for (const [key, kind, known] of WORD_LISTS) {
+    const unknown = given[key]?.split(',').find((word) => !known.includes(word));
+    if (unknown !== undefined) return wrongCall(process, `invalid ${kind}: ${quoted(unknown)}`);
+  }
+  const conversions = given.conv?.split(',') ?? [];
+  const clash = OPPOSITES.find((pair) => pair.every((name) => conversions.includes(name)));
+  if (clash) {
+    await complain(process, `cannot combine ${clash.join(' and ')}`);
+    return 1;
+  }
   const sizes: Record<string, number> = {};
   for (const key of ['bs', 'ibs', 'obs', 'count', 'skip', 'seek']) {
     const text = given[key];

@@ -8,6 +8,7 @@ import { formatSize, gnuBinary, gnuDecimal } from '../../kit/size';
 import { type Column, table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { withOptions } from '../../options';
+import { shownName } from '../../system/coreutils/common';
 
 interface Line {
   readonly mount: Mount;
@@ -67,7 +68,7 @@ async function chosen(process: Process, options: ParsedArgs): Promise<{ lines: L
       if (mount) lines.push(line(mount));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      await process.stderr.write(`df: ${operand}: ${error.text}\n`);
+      await process.stderr.write(`df: ${shownName(operand)}: ${error.text}\n`);
       status = 1;
     }
   }

@@ -10,7 +10,7 @@ import {
   writeGroup,
 } from '../../../machine/accounts';
 import { profileOf } from '../../../machine/distribution/profile';
-import { lookup, writeFile } from '../../../machine/files';
+import { FileError, lookup, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import type { Process } from '../../../shell/process';
 import { CommandError } from '../../kit/errors';
@@ -48,6 +48,7 @@ export const useradd = tool(userOptions, USER_USAGE, async (process, options, na
   const defaults = profileOf(machine).accounts.useradd;
   const shell = options.value('shell') ?? defaults.shell;
   const home = options.value('home') ?? `${options.value('base') ?? '/home'}/${name}`;
+  if (!home.startsWith('/')) throw new CommandError(`invalid home directory '${home}'`, 3);
   const user: User = { name, uid, gid, comment: options.value('comment') ?? '', home, shell };
   const wantsHome = options.has('create') || (defaults.createHome && !system && !options.has('nocreate'));
   const homeExists = lookup(machine, home) !== undefined;
@@ -61,7 +62,11 @@ export const useradd = tool(userOptions, USER_USAGE, async (process, options, na
       ...(options.value('password') ? { hash: options.value('password') ?? '' } : {}),
     });
     for (const group of extra) writeGroup(draft, { ...group, members: [...group.members, name] }, time);
-    if (wantsHome) makeHome(draft, user, time, defaults.homeMode);
+    try {
+      if (wantsHome) makeHome(draft, user, time, defaults.homeMode);
+    } catch (error) {
+      throw error instanceof FileError ? new CommandError(`cannot create directory ${home}`, 12) : error;
+    }
     if (wantsHome && defaults.createMailSpool) {
       writeFile(draft, `/var/spool/mail/${name}`, '', {
         time,

@@ -53,13 +53,18 @@ export function shellQuoted(name: string): string {
   return `'${name.replaceAll("'", "'\\''")}'`;
 }
 
+/** A file's name at the start of a message, where GNU leaves ordinary names bare. */
+export function shownName(name: string): string {
+  return name === '' ? shellQuoted(name) : name;
+}
+
 /** What can be read at an operand; `-` is standard input. Throws FileError, also for a directory. */
 export async function openOperand(process: Process, path: string): Promise<Input & { close?(): void }> {
   if (path === '-') return process.stdin;
   const full = absolute(process, path);
   if (lookup(process.machine, full, { as: process.credentials })?.kind === 'directory')
     throw new FileError('EISDIR', path);
-  return openInput(process, path === '' ? '' : full);
+  return openInput(process, full);
 }
 
 /**
@@ -70,7 +75,7 @@ export async function eachOperand(
   process: Process,
   operands: readonly string[],
   use: (input: Input, name: string) => Promise<boolean | void>,
-  complaint: (error: FileError, name: string) => string = (error, name) => `${name}: ${error.text}`,
+  complaint: (error: FileError, name: string) => string = (error, name) => `${shownName(name)}: ${error.text}`,
 ): Promise<number> {
   let status = 0;
   for (const operand of operands.length === 0 ? ['-'] : operands) {

@@ -63,7 +63,9 @@ export async function linkOne(process: Process, from: string, to: string, option
     if (!(error instanceof FileError)) throw error;
     const source = error.code !== 'EEXIST' && error.path === absolute(process, from) && !symbolic;
     if (source) await complain(process, `failed to access ${shellQuoted(from)}: ${error.text}`);
-    else if (error.path === from) await complain(process, `${from}: hard link not allowed for directory`);
+    else if (symbolic && from === '')
+      await complain(process, `failed to create ${kind} ${shellQuoted(to)} -> '': ${error.text}`);
+    else if (!symbolic && error.path === from) await complain(process, `${from}: hard link not allowed for directory`);
     else
       await complain(
         process,

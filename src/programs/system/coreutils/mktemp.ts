@@ -26,7 +26,7 @@ export const mktemp: Program = (process) =>
       }
       const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
       const inTemporary = options.operands.length === 0 || options.has('inTemporary') || options.has('parent');
-      const parent = inTemporary ? `${options.value('parent') ?? process.env.TMPDIR ?? '/tmp'}/` : '';
+      const parent = inTemporary ? `${options.value('parent') || process.env.TMPDIR || '/tmp'}/` : '';
       let path = '';
       const made = await attempt(
         process,

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Program } from '../../../shell/process';
 
 export const printenv: Program = async (process) => {
@@ -8,7 +9,7 @@ export const printenv: Program = async (process) => {
   }
   let status = 0;
   for (const name of names) {
-    const value = process.env[name];
+    const value = entryOf(process.env, name);
     if (value === undefined) status = 1;
     else await process.stdout.write(`${value}\n`);
   }

@@ -3,7 +3,7 @@ import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { canonicalPath } from './canonical-path';
-import { absolute, complain, missingOperand } from './common';
+import { absolute, complain, missingOperand, shownName } from './common';
 import { relativePath } from './ln';
 
 export const realpath: Program = (process) =>
@@ -29,7 +29,7 @@ export const realpath: Program = (process) =>
           : canonicalPath(process, path, options.has('existing'), options.has('missing'));
         if (answer === undefined) {
           status = 1;
-          if (!options.has('quiet')) await complain(process, `${operand}: No such file or directory`);
+          if (!options.has('quiet')) await complain(process, `${shownName(operand)}: No such file or directory`);
         } else {
           const shown = from === null ? answer : relativePath(`${from}/.`, answer);
           await process.stdout.write(`${shown}${options.has('zero') ? '\0' : '\n'}`);

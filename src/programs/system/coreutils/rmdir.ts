@@ -16,7 +16,7 @@ export const rmdir: Program = (process) =>
         if (options.has('parents'))
           for (let at = operand.lastIndexOf('/'); at > 0; at = operand.lastIndexOf('/', at - 1))
             chain.push(operand.slice(0, at));
-        for (const path of chain.filter((part) => part !== '')) {
+        for (const path of chain) {
           try {
             process.transact((_, machine) => removeDirectory(machine, absolute(process, path), changing(process)));
           } catch (error) {

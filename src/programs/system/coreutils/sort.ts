@@ -1,10 +1,11 @@
 import { randomWord } from '../../../kernel/random';
+import { entryOf } from '../../../kernel/records';
 import { indexOfName, SHORT_MONTHS } from '../../../machine/date-names';
 import { FileError, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
-import { absolute, changing, complain, eachInput, quoted, wrongCall } from './common';
+import { absolute, changing, complain, eachInput, quoted, shownName, wrongCall } from './common';
 import { collationKey, sortsByCode } from './file-listing';
 import { compareVersions } from './versions';
 
@@ -86,7 +87,7 @@ export const sort: Program = (process) =>
 
 async function sorted(process: Process, options: ParsedArgs): Promise<number> {
   const how = options.value('how');
-  if (how !== undefined && !kinds[how]) {
+  if (how !== undefined && !entryOf(kinds, how)) {
     const known = Object.keys(kinds).map((kind) => `\n  - ${quoted(kind)}`);
     return wrongCall(process, `invalid argument ${quoted(how)} for ‘--sort’\nValid arguments are:${known.join('')}`, 1);
   }
@@ -114,7 +115,9 @@ async function sorted(process: Process, options: ParsedArgs): Promise<number> {
       lines = lines.length === 0 ? read : lines.concat(read);
     },
     (error, name) =>
-      error.code === 'EISDIR' ? `read failed: ${name}: ${error.text}` : `cannot read: ${name}: ${error.text}`,
+      error.code === 'EISDIR'
+        ? `read failed: ${name}: ${error.text}`
+        : `cannot read: ${shownName(name)}: ${error.text}`,
   );
   if (status !== 0) return 2;
   let rows = lines.map((line) => order.row(line));

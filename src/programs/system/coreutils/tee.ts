@@ -3,7 +3,7 @@ import { openOutput } from '../../../shell/openpath';
 import { BrokenPipeError, type Output, type Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
-import { absolute, attempt, complain } from './common';
+import { absolute, attempt, complain, shownName } from './common';
 
 /** tee: what comes goes on, and into files. */
 export const tee: Program = (process) =>
@@ -15,7 +15,7 @@ export const tee: Program = (process) =>
       let status = 0;
       const outputs: { name: string; output: Output }[] = [{ name: 'standard output', output: process.stdout }];
       for (const name of options.operands) {
-        const opened = await attempt(process, name, async () => {
+        const opened = await attempt(process, shownName(name), async () => {
           const output = await openOutput(process, absolute(process, name), { append: options.has('append') });
           outputs.push({ name, output });
         });

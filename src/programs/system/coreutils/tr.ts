@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { bytesOf, textOf } from '../../../machine/bytes';
 import { holdingItems } from '../../../shell/memory';
 import type { Program } from '../../../shell/process';
@@ -68,7 +69,7 @@ function itemsOf(text: string): Item[] {
     const named = /^\[:([a-z]*):\]/.exec(rest);
     if (named) {
       const [whole, name = ''] = named;
-      const members = classes[name];
+      const members = entryOf(classes, name);
       if (!members) throw new SetError(`invalid character class ${quoted(name)}`);
       items.push({ bytes: members, name });
       i += whole.length;

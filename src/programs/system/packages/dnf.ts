@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Package } from '../../../machine/packages/package';
 import type { Program } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
@@ -132,7 +133,7 @@ export const dnf: Program = async (process) => {
     );
     return options.has('help') ? 0 : 1;
   }
-  const command = aliases[typed] ?? typed;
+  const command = entryOf(aliases, typed) ?? typed;
   const verb = Object.hasOwn(commands, command) ? commands[command] : undefined;
   if (!verb) {
     await process.stderr.write(
@@ -209,7 +210,7 @@ async function install(call: Call): Promise<number> {
   for (const argument of names) {
     const found = matchOffered(call, argument);
     const present =
-      process.machine.packages[argument.replace(/\.(x86_64|noarch)$/, '')] ??
+      entryOf(process.machine.packages, argument.replace(/\.(x86_64|noarch)$/, '')) ??
       found.map((entry) => process.machine.packages[entry.name]).find((entry) => entry !== undefined);
     if (found.length === 0 && !present) {
       await process.stdout.write(`No match for argument: ${argument}\n`);
@@ -291,7 +292,7 @@ async function reinstall(call: Call): Promise<number> {
   const { process } = call;
   const plan = emptyTransaction();
   for (const argument of call.operands) {
-    const entry = process.machine.packages[argument] ? matchOffered(call, argument)[0] : undefined;
+    const entry = entryOf(process.machine.packages, argument) ? matchOffered(call, argument)[0] : undefined;
     if (entry) plan.reinstall.push(entry);
     else {
       await complainOfMissing(call, argument);

@@ -1,3 +1,5 @@
+import { entryOf } from '../../../kernel/records';
+
 /** Members of the groups that can be asked for, by their names and ids. */
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'virtualization host': ['libvirt', 'libvirt-client', 'qemu-kvm', 'virt-install'],
@@ -12,5 +14,5 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
 
 /** Package names of a group; undefined when there is no such group. */
 export function groupPackages(name: string): readonly string[] | undefined {
-  return GROUPS[name.toLowerCase()];
+  return entryOf(GROUPS, name.toLowerCase());
 }

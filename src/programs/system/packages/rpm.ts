@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { lookup, realPath } from '../../../machine/files';
 import { filesOf, knownPackage, ownerOf, takePackage } from '../../../machine/packages/install';
 import { placedFile } from '../../../machine/packages/placement';
@@ -68,7 +69,7 @@ export const rpm: Program = async (process) => {
 function installed(process: Process, name: string): InstalledPackage | undefined {
   const { packages } = process.machine;
   return (
-    packages[name] ??
+    entryOf(packages, name) ??
     Object.values(packages).find((entry) => {
       const full = nvra(entry);
       return (
@@ -195,7 +196,7 @@ function formatQuery(process: Process, entry: InstalledPackage, format: string):
   const values = tags(process, entry);
   return format
     .replace(/%(-?\d*)\{(\w+)(?::\w+)?\}/g, (_, width: string, tag: string) => {
-      const value = values[tag.toLowerCase()] ?? '(none)';
+      const value = entryOf(values, tag.toLowerCase()) ?? '(none)';
       const count = Math.abs(Number(width || 0));
       return width.startsWith('-') ? value.padEnd(count) : value.padStart(count);
     })

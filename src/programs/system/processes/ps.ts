@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { findGroup, findUser } from '../../../machine/accounts';
 import { strftime } from '../../../machine/strftime';
 import { processName } from '../../../machine/systemd/processes';
@@ -20,7 +21,7 @@ interface PsCall {
   /** `a`, `x`, `u` without dash. */
   bsd: boolean;
   forest: boolean;
-  sort: string | null;
+  sort: { by: ReturnType<typeof named>; descending: boolean } | null;
 }
 
 const userName = (uid: number, process: Process): string => findUser(process.machine, uid)?.name ?? String(uid);
@@ -117,7 +118,7 @@ const ALIASES: Readonly<Record<string, string>> = {
 
 function named(name: string): Column {
   const key = name.toLowerCase();
-  const found = COLUMNS[ALIASES[key] ?? key];
+  const found = entryOf(COLUMNS, entryOf(ALIASES, key) ?? key);
   if (!found) throw new UsageError(`unknown user-defined format specifier "${name}"`);
   if (key === 'cmd') return { ...found, heading: 'CMD' };
   if (key === 'tty' || key === 'tname') return { ...found, heading: key === 'tty' ? 'TT' : 'TTY' };
@@ -264,7 +265,7 @@ function longOption(
   const value = () => attached ?? next();
   if (name === 'no-headers' || name === 'no-heading') call.headers = false;
   else if (name === 'forest') call.forest = true;
-  else if (name === 'sort') call.sort = value();
+  else if (name === 'sort') call.sort = sortOrder(value());
   else if (name === 'format') call.columns = userColumns(value());
   else if (name === 'pid') selections.push(selection(process, 'p', value()));
   else if (name === 'ppid') {
@@ -338,6 +339,10 @@ export const ps: Program = async (process) => {
   return records.length > 0 ? 0 : 1;
 };
 
+function sortOrder(keys: string): PsCall['sort'] {
+  return { by: named(keys.replace(/^[-+]/, '').split(',')[0] ?? 'pid'), descending: keys.startsWith('-') };
+}
+
 /** Numbers by value, everything else by its characters. */
 function compareCells(a: string, b: string): number {
   const difference = Number(a) - Number(b);
@@ -351,8 +356,7 @@ function order(
   process: Process,
 ): { record: ProcessRecord; depth: number }[] {
   if (call.sort) {
-    const descending = call.sort.startsWith('-');
-    const by = named(call.sort.replace(/^[-+]/, '').split(',')[0] ?? 'pid');
+    const { by, descending } = call.sort;
     const key = (record: ProcessRecord) => by.value(record, process);
     const sorted = [...records].sort((a, b) => compareCells(key(a), key(b)));
     if (descending) sorted.reverse();

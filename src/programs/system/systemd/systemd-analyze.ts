@@ -1,5 +1,5 @@
 import { systemdSpan } from '../../../machine/duration';
-import { readFileIfThere } from '../../../machine/files';
+import { pathFrom, readFileIfThere } from '../../../machine/files';
 import { machineZone } from '../../../machine/localtime';
 import { readQuantity } from '../../../machine/quantity';
 import { nextElapse, parseCalendar } from '../../../machine/systemd/calendar';
@@ -116,7 +116,7 @@ const verify: RunVerb = async ({ process, operands }) => {
     await process.stderr.write(`${text}\n`);
   };
   for (const operand of operands) {
-    const path = operand.startsWith('/') ? operand : `${process.cwd}/${operand}`;
+    const path = pathFrom(process.cwd, operand);
     const unit = mangleUnitName(path.slice(path.lastIndexOf('/') + 1));
     const found = findUnitFile(machine, unit);
     const byName = !operand.includes('/') && found.kind === 'file' ? found.path : path;

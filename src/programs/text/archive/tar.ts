@@ -8,6 +8,7 @@ import {
   lookup,
   makeDirectory,
   makeSymlink,
+  pathFrom,
   removeFile,
   stat,
   writeFile,
@@ -171,7 +172,7 @@ class Tar {
   }
 
   #path(name: string): string {
-    return name.startsWith('/') ? name : `${this.#directory}/${name}`;
+    return pathFrom(this.#directory, name);
   }
 
   async #enter(directory: string): Promise<void> {

@@ -38,7 +38,7 @@ export const unzip = zipTool(
       return answer === 'A' || answer === 'y';
     };
     for (const [name, { bytes, mode, deflated }] of members) {
-      const shown = (value('d')?.replace(/\/?$/, '/') ?? '') + normalizePath(name).slice(1);
+      const shown = (value('d')?.replace(/(?<=[^/])$/, '/') ?? '') + normalizePath(name).slice(1);
       const [path, isFolder] = [absolute(process, shown), name.endsWith('/')];
       if (exists(process.machine, path) && (isFolder || !(await mayReplace(shown)))) continue;
       process.transact((_, machine) => {

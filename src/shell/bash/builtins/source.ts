@@ -1,4 +1,4 @@
-import { FileError, readFile, stat } from '../../../machine/files';
+import { FileError, pathFrom, readFile, stat } from '../../../machine/files';
 import { DEFAULT_PATH } from '../../lookup';
 import { ExpansionError, ReturnJump } from '../errors';
 import { runText, runTrap } from '../execute';
@@ -15,7 +15,7 @@ async function source(shell: Shell, args: readonly string[], name: string): Prom
   const path = locate(shell, file);
   let text: string;
   try {
-    const full = path.startsWith('/') ? path : `${shell.process.cwd}/${path}`;
+    const full = pathFrom(shell.process.cwd, path);
     text = readFile(shell.process.machine, full, shell.process.credentials);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;

@@ -1,7 +1,7 @@
 import { confirmFencing } from '../../../../pacemaker/fencer/client';
 import type { Program } from '../../../../shell/process';
 import { optionList } from '../../../kit/options';
-import { defineTool, EX, type Tool } from '../tool';
+import { defineTool, EX, type Tool, ToolError } from '../tool';
 import * as devices from './devices';
 import { clientName, needFencer, tellFencer } from './fencer';
 import { history, last } from './history';
@@ -42,6 +42,13 @@ const OPTIONS = optionList(
 
 const COMMANDS: readonly string[] = OPTIONS.slice(0, 17).map((option) => option.key);
 
+function checkIntegers({ args }: Tool): void {
+  for (const key of ['index', 'timeout', 'delay']) {
+    const wrong = args.values(key).find((text) => !/^\s*[-+]?(\d+|0x[\da-f]+)$/i.test(text));
+    if (wrong !== undefined) throw new ToolError(`Cannot parse integer value “${wrong}” for --${key}`, EX.usage);
+  }
+}
+
 /** `--confirm` */
 function confirm(tool: Tool): number {
   needFencer(tool);
@@ -59,6 +66,7 @@ export const stonithAdmin: Program = defineTool({
   helpLetter: '?',
   options: OPTIONS,
   run(tool) {
+    checkIntegers(tool);
     const command = tool.args.given.findLast((option) => COMMANDS.includes(option.key))?.key;
     switch (command) {
       case 'register':

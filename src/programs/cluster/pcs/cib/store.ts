@@ -1,4 +1,4 @@
-import { FileError, lookup, readFile, writeFile } from '../../../../machine/files';
+import { FileError, lookup, pathFrom, readFile, writeFile } from '../../../../machine/files';
 import { type CibTarget, parseCib } from '../../../../pacemaker/cib/access';
 import { CibError } from '../../../../pacemaker/cib/errors';
 import type { Process } from '../../../../shell/process';
@@ -43,7 +43,7 @@ export class FileStore implements CibStore {
     readonly process: Process,
     readonly file: string,
   ) {
-    this.#path = file.startsWith('/') ? file : `${process.cwd}/${file}`;
+    this.#path = pathFrom(process.cwd, file);
   }
 
   /** Makes the file where it doesn't exist. Every command with `-f` begins so. */

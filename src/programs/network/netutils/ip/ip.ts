@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Process, Program } from '../../../../shell/process';
 import { findVerb, type Verbs } from '../../../kit/verbs';
 import { address } from './address';
@@ -103,7 +104,7 @@ export const ip: Program = async (process) => {
     const found = findVerb(objects, [object], 'first');
     if (!found) throw new IpError(`Object "${object}" is unknown, try "ip help".`, 1);
     const [word = Object.keys(found.entry)[0] ?? '', ...args] = queue;
-    const command = findVerb(found.entry, [ODD[word] ?? word], 'first');
+    const command = findVerb(found.entry, [entryOf(ODD, word) ?? word], 'first');
     if (!command) {
       throw new IpError(`Command "${word}" is unknown, try "ip ${SHORT[found.name] ?? found.name} help".`, 255);
     }

@@ -35,7 +35,7 @@ export const virtClone = virtinstTool('virt-clone --original [NAME] ...', OPTION
   if (!original) throw new LibvirtError(`Domain '${given.value('original')}' was not found.`);
   if (isOn(original)) throw new LibvirtError('Domain to clone must be shutoff.');
   const name = given.value('name') ?? freeName(`${original.name}-clone`, (each) => each in world.machines, '');
-  if (name in world.machines)
+  if (Object.hasOwn(world.machines, name))
     throw new LibvirtError(`Invalid name for new guest: Guest name '${name}' is already in use.`);
 
   const definition = definitionOf(host, original);
