@@ -86,8 +86,10 @@ export function cloneLayout(ws: WorkingSet, clone: Resource, instances: Resource
       (view.cloneDetail || !instance.orphan) && (view.inactive || instance.variant === 'primitive');
     return { spelledOut: instances.filter((each) => active.includes(each) || showsStopped(each)), nodeLists: [] };
   }
+  // An instance that is being stopped no longer counts as active, but it is listed among the inactive ones.
+  const isStopping = (instance: Resource) => view.inactive && instance.pendingTask === 'stop';
   return {
-    spelledOut: active.filter((instance) => !isUneventful(instance)),
+    spelledOut: instances.filter((each) => (active.includes(each) ? !isUneventful(each) : isStopping(each))),
     nodeLists: listsOf([
       ...runningEntries(clone, active.filter(isUneventful), view.target),
       ...(view.inactive ? vacantEntries(ws, clone, view) : []),
