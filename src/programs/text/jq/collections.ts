@@ -129,9 +129,9 @@ export const collectionNatives: Record<string, Native> = {
   'flatten/0': plain((value) => flattened(value, Number.POSITIVE_INFINITY)),
   'flatten/1': plain((value, depth = null) => flattened(value, need(depth, 'number', 'number required'))),
   'transpose/0': plain((value) => {
-    const rows = elementsOf(value).map((row) => elementsOf(row ?? []));
-    const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
-    return Array.from({ length: width }, (_, column) => rows.map((row) => row[column] ?? null));
+    const rows = elementsOf(value);
+    const width = rows.reduce<number>((widest, row) => Math.max(widest, elementsOf(row ?? []).length), 0);
+    return Array.from({ length: width }, (_, column) => rows.map((row) => part(row, column)));
   }),
   'combinations/0': producing(({ value }) => choices(elementsOf(value))),
   'combinations/1': producing(({ value }, counts) =>
