@@ -72,6 +72,8 @@ export interface Machine {
   /** When sudo last asked for a password, by `user:terminal`. */
   sudoTimestamps?: Record<string, Millis>;
   log: LogEntry[];
+  /** The settings that were reported as not simulated during that boot. */
+  notices?: { boot: number; settings: string[] };
   /** Installed packages by name. */
   packages: Record<string, InstalledPackage>;
   /** Guests only: virtual CPUs and memory in MiB. */

@@ -82,6 +82,8 @@ export const en = {
     votesOf: (have: number, of: number, need: number) => `${have} of ${of}, ${need} needed`,
     waiting: 'Waiting for',
     saved: 'Saved',
+    notSimulated: (what: string, alternative: string) =>
+      `${what} is not simulated and has no effect.${alternative && ` Try: ${alternative}`}`,
     mayPurge: 'This browser may delete it when space is short.',
     export: 'Keep a copy as a file',
     unsaved: 'Saving…',

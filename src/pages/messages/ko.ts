@@ -83,6 +83,8 @@ export const ko: Messages = {
     votesOf: (have, of, need) => `${of}표 중 ${have}표, ${need}표 필요`,
     waiting: '기다리는 중',
     saved: '저장됨',
+    notSimulated: (what: string, alternative: string) =>
+      `${what}: 시뮬레이션되지 않아 효과가 없습니다.${alternative && ` 대안: ${alternative}`}`,
     mayPurge: '공간이 부족하면 브라우저가 지울 수 있습니다.',
     export: '파일로 사본 저장',
     unsaved: '저장 중…',

@@ -1,3 +1,5 @@
+import { notSimulated, type Support } from '../../kernel/support';
+
 /** A command-line option. */
 export interface Option<K extends string = string> {
   /** The key for `ParsedArgs` lookups. `optionList` defaults it to the first long name, or else the first letter. */
@@ -12,6 +14,8 @@ export interface Option<K extends string = string> {
   readonly help?: string;
   /** Options with the same group are mutually exclusive. */
   readonly group?: string;
+  /** Absent for an option that works. */
+  readonly support?: Support;
 }
 
 type Before<Text extends string, Mark extends string> = Text extends `${infer Head}${Mark}${string}` ? Head : Text;
@@ -31,10 +35,14 @@ const LAST_NAME = /^(--?[^\s=[]+)(?:\[=?(.+)\]|[= ](.+))?$/;
  * Declares options in the notation of a usage text: `-a, --all`, `-n, --lines=N`, `--color[=WHEN]`, `-p PORT`. Help
  * text may follow after two spaces. A prefix sets the key: `human: -h, --human-readable`.
  *
- * Throws if a line is not an option.
+ * A plain line declares an option that works, and the linter checks that something reads it. Wrap the others in
+ * `harmless` or `unsimulated`. Throws if a line is not an option.
  */
-export function optionList<const Line extends string>(...lines: readonly Line[]): readonly Option<KeyOf<Line>>[] {
-  return lines.map((line) => {
+export function optionList<const Line extends string>(
+  ...lines: readonly (Line | UnreadOptions)[]
+): readonly Option<KeyOf<Line>>[] {
+  return lines.flatMap((line): Option<KeyOf<Line>> | UnreadOptions => {
+    if (typeof line !== 'string') return line;
     const gap = line.search(/ {2}|\t/);
     const synopsis = gap < 0 ? line : line.slice(0, gap);
     const own = /^([^-\s]\S*): (?=-)/.exec(synopsis);
@@ -53,6 +61,23 @@ export function optionList<const Line extends string>(...lines: readonly Line[])
       ...(gap < 0 ? {} : { help: line.slice(gap).trim() }),
     };
   });
+}
+
+/** Options that no code reads. Their keys are left out of the type, so that a lookup doesn't compile. */
+type UnreadOptions = readonly Option<never>[];
+
+const unread = (option: Option, support: Support): Option<never> => ({ ...option, key: option.key as never, support });
+
+/** Declares options that are accepted and would have no observable effect here, such as `--no-pager`. */
+export function harmless(...lines: readonly string[]): UnreadOptions {
+  return optionList(...lines).map((option) => unread(option, { state: 'harmless' }));
+}
+
+/** Declares real options that are refused as not simulated. Text after two spaces is a command to try instead. */
+export function unsimulated(...lines: readonly string[]): UnreadOptions {
+  return optionList(...lines).map(({ help, ...option }) =>
+    unread(option, { state: 'not-simulated', ...(help === undefined ? {} : { alternative: help }) }),
+  );
 }
 
 /** Extracts the options from a usage text: every indented line that starts with a dash. */
@@ -124,7 +149,12 @@ export interface Dialect {
 
 /** The command line is invalid. The program that catches the error adds its usage text and exit status. */
 export class UsageError extends Error {
-  override readonly name = 'UsageError';
+  override readonly name: string = 'UsageError';
+}
+
+/** The command line is valid, but has an option declared with `unsimulated`. A usage text would not help. */
+export class UnsimulatedOptionError extends UsageError {
+  override readonly name = 'UnsimulatedOptionError';
 }
 
 /**
@@ -160,6 +190,7 @@ class Reader<K extends string> {
   literal = 0;
   readonly #unknown: string[] = [];
   readonly #queue: string[];
+  #unsimulated: string | undefined;
 
   constructor(
     words: readonly string[],
@@ -184,6 +215,8 @@ class Reader<K extends string> {
     }
     const [word] = this.#unknown;
     if (word !== undefined) this.#fail({ kind: 'unknown', option: word, word: this.#unknown.join(' ') });
+    // Reported last, so that a typo elsewhere on the line gets the real tool's error.
+    if (this.#unsimulated !== undefined) throw new UnsimulatedOptionError(this.#unsimulated);
   }
 
   #isOption(word: string): boolean {
@@ -231,6 +264,11 @@ class Reader<K extends string> {
     if (other) {
       const names = allNames(option);
       this.#fail({ kind: 'excluded', option: names.at(-1) ?? '', word, names, value: allNames(other).join('/') });
+    }
+    if (option.support?.state === 'not-simulated') {
+      const names = allNames(option);
+      const name = names.find((each) => each === word.split('=')[0]) ?? names.at(-1);
+      this.#unsimulated ??= notSimulated(`option ${name}`, option.support.alternative);
     }
     this.given.push({ key: option.key, value });
   }

@@ -1,6 +1,14 @@
 import type { Process, Program } from '../../shell/process';
 import { getopt } from './dialects';
-import { type Dialect, type OperandOrder, type Option, type ParsedArgs, readOptions, UsageError } from './options';
+import {
+  type Dialect,
+  type OperandOrder,
+  type Option,
+  type ParsedArgs,
+  readOptions,
+  UnsimulatedOptionError,
+  UsageError,
+} from './options';
 
 /** A program's options, and how it reports usage errors. */
 export interface CommandSpec<K extends string = string> {
@@ -40,7 +48,11 @@ export async function parseCommandLine<K extends string>(
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const name = call.name ?? programName(process);
-    await process.stderr.write(dialect.complaint(name, error.message, call.usage ?? ''));
+    await process.stderr.write(
+      error instanceof UnsimulatedOptionError
+        ? `${name}: ${error.message}\n`
+        : dialect.complaint(name, error.message, call.usage ?? ''),
+    );
     return call.status ?? dialect.status;
   }
   for (const { key } of given.given) {

@@ -4,6 +4,7 @@ import type { EngineNotice, StartAnswer } from '../../../engine/protocol';
 import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/views/view';
 import type { WorldDefect } from '../../../simulation/saved-world';
 import type { HistoryEntry } from '../../../world/history';
+import { getMessages } from '../../messages';
 import { afterPaint } from './after-paint';
 import { engine, engineStarted, onEngineDeath } from './engine';
 
@@ -104,10 +105,21 @@ function applyPendingDiffs(): void {
   for (const diff of pendingDiffs) {
     view = applyDiff(view, diff);
     const added = diff.history;
-    if (added) history = [...(added.restart ? [] : history), ...added.entries].slice(-HISTORY_MAX);
+    if (!added) continue;
+    history = [...(added.restart ? [] : history), ...added.entries].slice(-HISTORY_MAX);
+    if (!added.restart) announceUnsimulated(added.entries);
   }
   pendingDiffs = [];
   useSession.setState({ view, ...(history !== before && { history }) });
+}
+
+/** Shows the latest of the settings that the simulation has just reported as having no effect. */
+function announceUnsimulated(entries: readonly HistoryEntry[]): void {
+  const facts = entries.findLast(({ kind }) => kind === 'setting.not-simulated')?.facts;
+  if (!facts) return;
+  useSession.setState({
+    notice: getMessages().status.notSimulated(String(facts.what), String(facts.alternative ?? '')),
+  });
 }
 
 function receive(notice: EngineNotice): void {

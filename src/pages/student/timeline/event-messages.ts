@@ -4,6 +4,7 @@ const en = {
   /** Templates by kind of history entry. `{name}` is replaced with the entry's fact of that name. */
   kinds: {
     'command.typed': '# {line}',
+    'setting.not-simulated': '{what} is not simulated and has no effect',
     'power.on': 'powered on',
     'power.booted': 'booted',
     'power.off': 'power off ({how})',
@@ -81,6 +82,7 @@ const en = {
 const ko: typeof en = {
   kinds: {
     'command.typed': '# {line}',
+    'setting.not-simulated': '{what}: 시뮬레이션되지 않아 효과가 없습니다',
     'power.on': '전원 켜짐',
     'power.booted': '부팅 완료',
     'power.off': '전원 꺼짐 ({how})',

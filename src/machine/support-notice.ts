@@ -1,0 +1,25 @@
+import { record } from '../kernel/history';
+import { notSimulated } from '../kernel/support';
+import type { World } from '../world/world';
+import { log } from './log';
+
+const IDENTIFIER = 'quorate';
+
+/**
+ * Reports that a stored setting has no effect here, in the machine's journal and in the page. `what` names the setting
+ * and its place: `PCMK_ipc_type in /etc/sysconfig/pacemaker`. Repeats during one boot are dropped, so call it whenever
+ * the setting is read.
+ */
+export function noticeNotSimulated(world: World, machineName: string, what: string, alternative?: string): void {
+  const machine = world.machines[machineName];
+  if (!machine) return;
+  const message = notSimulated(what, alternative);
+  if (machine.notices?.boot !== machine.boot) machine.notices = { boot: machine.boot, settings: [] };
+  if (machine.notices.settings.includes(what)) return;
+  machine.notices.settings.push(what);
+  log(world, machineName, { identifier: IDENTIFIER, priority: 4, message });
+  // The notice is a remark, and must not become the cause of what the caller does next.
+  const { cause } = world;
+  record(world, 'setting.not-simulated', machineName, { what, ...(alternative === undefined ? {} : { alternative }) });
+  world.cause = cause;
+}
