@@ -3,6 +3,7 @@
   releases:
     - 0.1.0
     - 0.2.0
+    - 0.3.0
   print: 8236a1edb9d91a04
   lab:
     id: broken-fence

@@ -3,6 +3,7 @@
   releases:
     - 0.1.0
     - 0.2.0
+    - 0.3.0
   print: 4bfa4e1bd65c661a
   lab:
     id: fence-race

@@ -3,6 +3,7 @@
   releases:
     - 0.1.0
     - 0.2.0
+    - 0.3.0
   print: 0496f3de224f23ca
   lab:
     id: lvm
