@@ -17,6 +17,7 @@ import { daemonKilled, outlivePacemakerd, reconnect, trackDaemons } from './cont
 import { decide, recheck } from './controller/transition';
 import type { Agents } from './executor/agent';
 import { finishOperation, repeatOperation } from './executor/executor';
+import { unlessSteady } from './executor/steady';
 import { configurationChanged, fencerHandlers, fencerMeets } from './fencer/handlers';
 import { hasPacemaker } from './peers';
 
@@ -81,8 +82,8 @@ export function pacemakerHandlers(agents: Agents): EventHandlers {
     'pacemaker.operation': needing(['controld', 'execd'], (world, payload) =>
       finishOperation(world, payload, agents.find),
     ),
-    'pacemaker.recurring': needing(['controld', 'execd'], (world, payload) =>
-      repeatOperation(world, payload, agents.find),
+    'pacemaker.recurring': unlessSteady(
+      needing(['controld', 'execd'], (world, payload) => repeatOperation(world, payload, agents.find)),
     ),
     'pacemaker.result': hearResult,
     'pacemaker.stop': continueShutdown,

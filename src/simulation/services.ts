@@ -10,6 +10,7 @@ import { registerSubsystem } from '../machine/subsystem';
 import { handlers as unitHandlers } from '../machine/units';
 import { handlers as faultHandlers } from '../network/faults';
 import { registerResponders } from '../network/http';
+import { steadyMonitorsReaction } from '../pacemaker/executor/steady';
 import type { Services } from '../programs/kit/family';
 import { approachDeadline } from './deadline';
 
@@ -22,7 +23,7 @@ const merged: Record<string, AnyHandler> = { 'lab.deadline': approachDeadline };
 export const handlers: EventHandlers = merged;
 
 /** The reactions of the families loaded so far. */
-export const reactions: Reaction[] = [connectivityReaction];
+export const reactions: Reaction[] = [connectivityReaction, steadyMonitorsReaction];
 /** The family that each entry of `reactions` belongs to. */
 const reactionFamilies = [''];
 

@@ -219,3 +219,10 @@ export interface RunningOperation {
   /** A repetition of a recurring operation, whose result is reported only if it changes. */
   repeated?: boolean;
 }
+
+/** What a monitor's last run used up. A skipped run uses up the same. */
+export interface SteadyMonitor {
+  /** Its interval plus its duration. */
+  readonly periodMs: Millis;
+  readonly pids: number;
+}

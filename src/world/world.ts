@@ -5,6 +5,7 @@ import type { HistoryEntry } from './history';
 import type { LabProgress } from './lab';
 import type { Machine } from './machine';
 import type { Network } from './network';
+import type { SteadyMonitor } from './pacemaker';
 import type { Millis } from './time';
 
 /**
@@ -36,6 +37,8 @@ export interface World {
   /** Active network faults, in order of injection. */
   faults: LinkFault[];
   watch?: Watch;
+  /** Monitors that have run since anything last changed, by machine and operation. Null until a run has succeeded. */
+  steadyMonitors?: Record<string, SteadyMonitor | null>;
   /** Progress in the open lab, if there is one. */
   lab?: LabProgress<World>;
 }

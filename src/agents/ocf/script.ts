@@ -76,6 +76,8 @@ export const script: AgentBehaviour = {
     return 'asynchronous';
   },
   finish: ({ scratch }) => resultOf(scratch),
+  // A script may read the clock, or look for any process.
+  isVolatile: () => true,
   abandon({ machine, scratch }) {
     const record = machine.processes[scratch.pid ?? ''];
     // Nobody waits for its end any more.

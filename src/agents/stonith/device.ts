@@ -51,5 +51,6 @@ export const fenceDevice: AgentBehaviour = {
     if (action === 'start') register(call, rc === OCF.ok);
     return { ...result, rc };
   },
+  isVolatile: (machine, agent) => fenceAgent(machine, agent.type)?.isVolatile?.(machine, agent) ?? false,
   abandon: (call) => fenceAgent(call.machine, call.resource.type)?.abandon?.(question(call)),
 };

@@ -78,7 +78,9 @@ const fenceProgram: AgentBehaviour = {
 export const fenceAgent: FenceAgentFinder = (machine, type) => {
   const file = type.includes('/') ? undefined : lookup(machine, `/usr/sbin/${type}`);
   if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return undefined;
-  return file.program === undefined ? fenceProgram : { ...fenceProgram, ...fenceActions(type) };
+  return file.program === undefined
+    ? { ...fenceProgram, isVolatile: () => true }
+    : { ...fenceProgram, ...fenceActions(type) };
 };
 
 function takeRun(machine: Machine, scratch: Record<string, string>): FenceRun | undefined {

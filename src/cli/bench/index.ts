@@ -48,17 +48,22 @@ async function timed(times: number, action: () => unknown): Promise<number> {
   return median(values);
 }
 
+async function idleSpeed(name: string, world: World, limit: number): Promise<Figure> {
+  const simulation = Simulation.ofFork(world);
+  const seconds = 100_000;
+  const before = process.cpuUsage();
+  await simulation.runtime.run(simulation.world.now + seconds * 1000);
+  const { user, system } = process.cpuUsage(before);
+  return { name, unit: 'simulated s/CPU s', value: seconds / ((user + system) / 1e6), limit, atLeast: true };
+}
+
 const benches: Record<string, Bench> = {
   // Runs first, so that collecting the other benchmarks' garbage does not count against it.
   scheduler: schedulerBench,
-  idle: async () => {
-    const simulation = Simulation.ofFork(await runningCluster());
-    const seconds = 100_000;
-    const begin = performance.now();
-    await simulation.runtime.run(simulation.world.now + seconds * 1000);
-    const value = seconds / ((performance.now() - begin) / 1000);
-    return [{ name: 'idle 4-node cluster', unit: 'simulated s/s', value, limit: 10_000, atLeast: true }];
-  },
+  idle: async () => [
+    await idleSpeed('idle 4-node cluster', await runningCluster(), 10_000),
+    await idleSpeed('idle after-nfs', await startWorld('after-nfs', 1), 6_500),
+  ],
   fork: async () => {
     const world = await runningCluster();
     const value = await timed(200, () => Simulation.ofFork(world));

@@ -72,6 +72,8 @@ export interface AgentBehaviour {
   finish(call: AgentCall): AgentResult | { again: Millis };
   /** The action's time is up, or nobody wants its result any more. Gives the exit reason that it wrote so far. */
   abandon?(call: AgentCall): string | undefined;
+  /** Whether its monitor may give another result although nothing has changed, so that no run of it may be skipped. */
+  isVolatile?(machine: Machine, agent: { type: string }): boolean;
 }
 
 /** Finds the agent for a class, provider and type; undefined: it isn't installed on that machine. */

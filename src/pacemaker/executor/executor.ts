@@ -12,8 +12,9 @@ import { rcText } from '../exit-status';
 import { say } from '../journal';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
 import { readableDuration, unixSeconds } from '../time';
-import type { AgentCall, AgentFinder, AgentResult } from './agent';
+import { type AgentCall, type AgentFinder, type AgentResult, OCF } from './agent';
 import { historyEntry, type OperationOutcome, remember, STATUS, targetRcOf } from './history';
+import { beginRun, noteSteady } from './steady';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -456,13 +457,15 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
     queuedAt: world.now,
     startedAt: world.now,
     digests: recurring.digests,
-    scratch: {},
+    scratch: { firstPid: String(machine.nextPid) },
     repeated: true,
   };
-  const needs = find(machine, recurring.primitive)?.begin(callFor(world, machine, operation)) ?? 0;
+  const agent = find(machine, recurring.primitive);
+  if (!agent?.isVolatile?.(machine, recurring.primitive)) beginRun(world, recurringKey(machine.name, payload.key));
+  const needs = agent?.begin(callFor(world, machine, operation)) ?? 0;
   const result = needs === 'asynchronous' || needs > SWIFT ? null : ask(world, machine, operation, find);
   if (result !== null && (typeof result === 'string' || 'rc' in result)) {
-    finishRepeat(world, machine, operation, outcomeOf(world, operation, result));
+    finishRepeat(world, machine, operation, { ...outcomeOf(world, operation, result), execMs: Number(needs) });
     // The agent ran for so long: the next interval begins after that.
     if (executor.recurring[payload.key])
       scheduleRecurring(world, machine, payload.key, recurring.intervalMs + Number(needs));
@@ -488,7 +491,12 @@ function finishRepeat(
   if (!recurring) return;
   scheduleRecurring(world, machine, operation.operationKey, operation.intervalMs);
   // The same result again is no news, a failure's neither.
-  if (outcome.rc === recurring.lastRc && outcome.status === (recurring.lastStatus ?? STATUS.done)) return;
+  if (outcome.rc === recurring.lastRc && outcome.status === (recurring.lastStatus ?? STATUS.done)) {
+    const isGood = outcome.rc === OCF.ok || outcome.rc === OCF.promoted;
+    if (isGood && outcome.execMs <= SWIFT)
+      noteSteady(world, machine, recurringKey(machine.name, operation.operationKey), operation, outcome.execMs);
+    return;
+  }
   recurring.lastRc = outcome.rc;
   recurring.lastStatus = outcome.status;
   announce(world, machine, operation, outcome);

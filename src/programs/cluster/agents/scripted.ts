@@ -16,6 +16,7 @@ export function scripted(load: () => Promise<{ readonly actions: Actions }>): Sc
   let loaded: Actions | undefined;
   return {
     ...script,
+    isVolatile: () => false,
     async actions() {
       loaded ??= (await load()).actions;
       return loaded;
