@@ -1,0 +1,154 @@
+import { readFileIfThere } from '../../machine/files';
+import { isAddress } from '../../network/addresses';
+import { firewallVerdict } from '../../network/firewall';
+import { holdsAddress } from '../../network/interfaces';
+import { connect, reach } from '../../network/reach';
+import { parseHosts, resolveHost } from '../../network/resolve';
+import { routeTo } from '../../network/routes';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { type Cause, on } from './cause';
+import { nearName, withNearName } from './near-names';
+
+/** The firewalld services that administrators open instead of single ports. */
+const SERVICES: Readonly<Record<string, string>> = {
+  '22/tcp': 'ssh',
+  '80/tcp': 'http',
+  '443/tcp': 'https',
+  '2049/tcp': 'nfs',
+  '2224/tcp': 'high-availability',
+  '3260/tcp': 'iscsi-target',
+  '3306/tcp': 'mysql',
+  '5403/tcp': 'high-availability',
+  '5405/udp': 'high-availability',
+};
+
+/** Every address that a machine or a hypervisor's bridge has. */
+export const allAddresses = (world: World): string[] => [
+  ...Object.values(world.networks).flatMap(({ address }) => address?.split('/')[0] ?? []),
+  ...Object.values(world.machines).flatMap(({ network }) =>
+    network.nics.flatMap(({ addresses }) => addresses.map(({ address }) => address)),
+  ),
+];
+
+export const hostNamesOf = (machine: Machine): string[] =>
+  parseHosts(readFileIfThere(machine, '/etc/hosts') ?? '').flatMap(({ names }) => names);
+
+/** Why a machine can't reach a host, or a port there: names, addresses, links, the firewall, then the listener. */
+export function connectionCauses(
+  world: World,
+  from: Machine,
+  host: string,
+  port?: number,
+  protocol: 'tcp' | 'udp' = 'tcp',
+): Cause[] {
+  const [address] = isAddress(host) ? [host] : resolveHost(world, from.name, host);
+  if (address === undefined) {
+    const text = {
+      ko: `${from.name}에서 ${host} 이름이 해석되지 않습니다.`,
+      en: `${from.name} can't resolve the name ${host}.`,
+    };
+    return [
+      {
+        kind: 'unresolved',
+        machine: from.name,
+        text: withNearName(text, nearName(host, hostNamesOf(from))),
+        look: on(from, `getent hosts ${host}`),
+      },
+    ];
+  }
+  const way = reach(world, from.name, address);
+  if (way.kind !== 'connected') return [unreachable(world, from, address)];
+  const to = world.machines[way.machine];
+  if (port === undefined || !to || connect(world, from.name, address, port, protocol).kind === 'connected') return [];
+  const packet = { interface: way.arrivesBy, source: way.source, destination: address, protocol, port };
+  const name = `${port}/${protocol}`;
+  if (way.arrivesBy !== 'lo' && firewallVerdict(to, packet) !== 'accept') return [portClosed(to, name)];
+  return [
+    {
+      kind: 'not-listening',
+      machine: to.name,
+      text: {
+        ko: `${to.name}의 ${address} 주소 ${name} 포트에서 응답하는 프로그램이 없습니다.`,
+        en: `Nothing on ${to.name} answers on port ${name} of ${address}.`,
+      },
+      look: on(to, 'ss -tulnp'),
+    },
+  ];
+}
+
+function portClosed(machine: Machine, port: string): Cause {
+  const option = SERVICES[port] ? `--add-service=${SERVICES[port]}` : `--add-port=${port}`;
+  return {
+    kind: 'port-closed',
+    machine: machine.name,
+    text: {
+      ko: `${machine.name}의 방화벽이 ${port} 포트를 막고 있습니다.`,
+      en: `The firewall of ${machine.name} blocks port ${port}.`,
+    },
+    look: on(machine, 'firewall-cmd --list-all'),
+    fix: on(machine, `firewall-cmd ${option} && firewall-cmd --permanent ${option}`),
+  };
+}
+
+function unreachable(world: World, from: Machine, address: string): Cause {
+  const look = on(from, `ping -c 1 ${address}`);
+  const holder = Object.values(world.machines).find((machine) => holdsAddress(world, machine, address));
+  if (!holder) {
+    const text = {
+      ko: `실행 중인 머신 가운데 ${address} 주소를 가진 것이 없습니다.`,
+      en: `No running machine has the address ${address}.`,
+    };
+    return { kind: 'no-such-address', text: withNearName(text, nearName(address, allAddresses(world))), look };
+  }
+  if (holder.power !== 'running') return machineDown(world, holder);
+  const ends = [
+    { machine: from, nic: routeTo(world, from, address)?.nic },
+    {
+      machine: holder,
+      nic: holder.network.nics.find(({ addresses }) => addresses.some((own) => own.address === address)),
+    },
+  ];
+  for (const { machine, nic } of ends) {
+    if (!nic || (nic.up && nic.plugged)) continue;
+    const text = nic.plugged
+      ? {
+          ko: `${machine.name}의 ${nic.name} 인터페이스가 내려가 있습니다.`,
+          en: `The interface ${nic.name} of ${machine.name} is down.`,
+        }
+      : {
+          ko: `${machine.name}의 ${nic.name} 케이블이 빠져 있습니다.`,
+          en: `The cable of ${nic.name} on ${machine.name} is unplugged.`,
+        };
+    return { kind: 'link-down', machine: machine.name, text, look: on(machine, `ip link show ${nic.name}`) };
+  }
+  return {
+    kind: 'link-down',
+    machine: from.name,
+    text: {
+      ko: `${from.name}에서 보낸 패킷이 ${holder.name}의 ${address} 주소에 도달하지 못합니다.`,
+      en: `Packets from ${from.name} don't reach ${address} on ${holder.name}.`,
+    },
+    look,
+  };
+}
+
+const POWER_STATES = {
+  off: { ko: '꺼져 있습니다', en: 'is powered off' },
+  booting: { ko: '부팅 중입니다', en: 'is still booting' },
+  running: { ko: '실행 중입니다', en: 'is running' },
+  stopping: { ko: '종료 중입니다', en: 'is shutting down' },
+  paused: { ko: '멈춰 있습니다', en: 'is frozen' },
+  crashed: { ko: '커널 패닉 상태입니다', en: 'has crashed' },
+};
+
+export function machineDown(world: World, { name, power }: Machine): Cause {
+  const host = Object.values(world.machines).find(({ kind }) => kind === 'hypervisor') ?? { name };
+  return {
+    kind: 'machine-down',
+    machine: name,
+    text: { ko: `${name} 머신이 ${POWER_STATES[power].ko}.`, en: `${name} ${POWER_STATES[power].en}.` },
+    look: on(host, 'virsh list --all'),
+    ...(power === 'off' && { fix: on(host, `virsh start ${name}`) }),
+  };
+}

@@ -1,0 +1,126 @@
+import { hostNames, isListed } from '../../pacemaker/fencer/hosts';
+import { levelsFor } from '../../pacemaker/fencer/topology';
+import type { PacemakerMachine } from '../../pacemaker/peers';
+import type { World } from '../../world/world';
+import { type Cluster, type ClusterNode, findNode, shortName } from '../facts/clusters';
+import { type Primitive, select } from '../facts/primitives';
+import { type Cause, on } from './cause';
+import { firstCure } from './experiment';
+import { asDevice, deviceCauses, hostMapOf, plugCauses, withMapping } from './fence-device';
+import { peersOf, tryFencing } from './fence-trial';
+import { nearName } from './near-names';
+import { update } from './parameters';
+import { placementCauses } from './placement';
+
+/** Why a node can't be fenced. Empty if fencing it works in a copy of the world. */
+export async function fencingCauses(world: World, name: string): Promise<Cause[]> {
+  const found = findNode(world, name);
+  if (!found) return [];
+  const { cluster, node } = found;
+  const outcome = await tryFencing(world, cluster, node);
+  if (outcome.is === 'fenced') return [];
+  const devices = select(cluster.cib, 'stonith');
+  if (devices.length === 0) return [noFenceDevice(cluster)];
+  if (outcome.is === 'disabled') return [fencingDisabled(cluster)];
+  const levels = levelsFor(cluster.machine as PacemakerMachine, node.name)?.flat();
+  const capable = devices.filter((device) => mayCover(device, node) && (levels?.includes(device.id) ?? true));
+  if (capable.length === 0) return [await notCovered(world, cluster, node, devices)];
+  const causes: Cause[] = [];
+  for (const device of capable) causes.push(...(await failureOf(world, cluster, node, device)));
+  return causes;
+}
+
+function mayCover(device: Primitive, { name }: ClusterNode): boolean {
+  const { pcmk_host_list: list, pcmk_host_map: map, pcmk_host_check: check = 'static-list' } = device.parameters;
+  return (list ?? map) === undefined || check !== 'static-list' || isListed(asDevice(device), name);
+}
+
+async function failureOf(world: World, cluster: Cluster, target: ClusterNode, device: Primitive): Promise<Cause[]> {
+  const obstacles = peersOf(cluster, target).map((peer) => ({
+    peer,
+    causes: placementCauses(world, cluster, device.id, peer).filter(
+      ({ kind }) => kind === 'banned' || kind === 'disabled',
+    ),
+  }));
+  const usable = obstacles.filter(({ causes }) => causes.length === 0);
+  if (usable.length === 0) {
+    const text = {
+      ko: `${target.machine.name} 이외의 온라인 노드 가운데 펜스 장치(${device.id})를 사용할 수 있는 노드가 없습니다.`,
+      en: `No online node other than ${target.machine.name} may use the fence device ${device.id}.`,
+    };
+    const look = on(cluster.machine, 'pcs status');
+    return [
+      { kind: 'device-unavailable', resource: device.id, text, look },
+      ...obstacles.flatMap(({ causes }) => causes),
+    ];
+  }
+  for (const { peer } of usable) {
+    const own = await deviceCauses(world, device, peer.machine);
+    const causes = own.length > 0 ? own : await plugCauses(world, cluster, device, peer.machine, target);
+    if (causes.length > 0) return causes;
+  }
+  return [];
+}
+
+export const noFenceDevice = ({ machine }: Cluster): Cause => ({
+  kind: 'no-fence-device',
+  text: { ko: '클러스터에 펜스 장치가 없습니다.', en: 'The cluster has no fence device.' },
+  look: on(machine, 'pcs stonith config'),
+});
+
+const fencingDisabled = ({ machine }: Cluster): Cause => ({
+  kind: 'fencing-disabled',
+  text: {
+    ko: 'stonith-enabled가 false여서 어떤 노드도 펜싱되지 않습니다.',
+    en: 'stonith-enabled is false, so no node is ever fenced.',
+  },
+  look: on(machine, 'pcs property'),
+  fix: on(machine, 'pcs property set stonith-enabled=true'),
+});
+
+/** No device lists the node. An entry that names no node at all was probably meant for it. */
+async function notCovered(world: World, cluster: Cluster, node: ClusterNode, devices: Primitive[]): Promise<Cause> {
+  const cause: Cause = {
+    kind: 'node-not-covered',
+    machine: node.machine.name,
+    text: {
+      ko: `${node.name} 노드를 담당하는 펜스 장치가 없습니다.`,
+      en: `No fence device is responsible for ${node.name}.`,
+    },
+    look: on(cluster.machine, 'pcs stonith config'),
+  };
+  const names = cluster.nodes.map(({ name }) => name);
+  const isMeant = (word: string) => shortName(word) === shortName(node.name) || nearName(word, names) === node.name;
+  const isFenceable = async (after: World) => {
+    const found = findNode(after, node.name);
+    return found !== undefined && (await tryFencing(after, found.cluster, found.node)).is === 'fenced';
+  };
+  for (const device of devices) {
+    const list = hostNames(device.parameters.pcmk_host_list ?? '');
+    const listed = list.find((word) => !names.includes(word) && isMeant(word));
+    const [mapped] =
+      hostMapOf(device).find(([key, plug]) => !names.includes(key) && (isMeant(key) || plug === node.name)) ?? [];
+    const stray = mapped ?? listed;
+    if (stray === undefined) continue;
+    const option = mapped === undefined ? 'pcmk_host_list' : 'pcmk_host_map';
+    const value =
+      mapped === undefined
+        ? list.map((word) => (word === stray ? node.name : word)).join(',')
+        : withMapping(device, node, stray);
+    const form =
+      mapped === undefined ? { ko: '', en: '' } : { ko: ' 형식은 노드:플러그입니다.', en: ' The form is NODE:PLUG.' };
+    return {
+      ...cause,
+      resource: device.id,
+      text: {
+        ko: `${cause.text.ko} ${device.id}의 ${option}에 적힌 이름(${stray})은 클러스터의 노드 이름이 아닙니다.${form.ko}`,
+        en: `${cause.text.en} The ${option} of ${device.id} names ${stray}, which is not a node name in this cluster.${form.en}`,
+      },
+      fix: await firstCure(world, [update(cluster.machine, device, option, value)], isFenceable),
+    };
+  }
+  const [only] = devices;
+  if (!only || devices.length > 1 || only.parameters.pcmk_host_map === undefined) return cause;
+  const extended = update(cluster.machine, only, 'pcmk_host_map', withMapping(only, node));
+  return { ...cause, resource: only.id, fix: await firstCure(world, [extended], isFenceable) };
+}

@@ -1,0 +1,158 @@
+import { fenceTypes, ocfTypes, unitTypes } from '../../agents/installed';
+import { loadAgents } from '../../agents/metadata';
+import { look } from '../../machine/files';
+import { inPrefix, isAddress } from '../../network/addresses';
+import { quoteSingle } from '../../shell/bash/quote';
+import type { Machine } from '../../world/machine';
+import type { Cluster } from '../facts/clusters';
+import { agentOf, type Primitive, select } from '../facts/primitives';
+import type { Translated } from '../format/schema';
+import { type Cause, type CauseKind, type Command, on } from './cause';
+import { nearName, nearPath, withNearName } from './near-names';
+
+const noun = (primitive: Primitive) => (primitive.class === 'stonith' ? 'stonith' : 'resource');
+const assignment = (name: string, value: string) =>
+  `${name}=${/^[\w./:@,-]*$/.test(value) ? value : quoteSingle(value)}`;
+
+/** Sets a parameter, and forgets the failures that the old value caused. */
+export const update = (
+  machine: Machine,
+  primitive: Primitive,
+  name: string,
+  value: string,
+  replaced?: string,
+): Command =>
+  on(
+    machine,
+    `pcs ${noun(primitive)} update ${primitive.id} ${replaced ? `${replaced}= ` : ''}${assignment(name, value)} && pcs ${noun(primitive)} cleanup ${primitive.id}`,
+  );
+
+/** A cause that keeps a resource from starting on a machine. `why` is a sentence. */
+export function cannotStart(
+  kind: CauseKind,
+  primitive: Primitive,
+  machine: Machine,
+  why: Translated,
+  fix?: Command,
+): Cause {
+  const { id } = primitive;
+  return {
+    kind,
+    resource: id,
+    machine: machine.name,
+    text: {
+      ko: `${id} 리소스는 ${machine.name}에서 시작할 수 없습니다. ${why.ko}`,
+      en: `${id} can't start on ${machine.name}. ${why.en}`,
+    },
+    look: on(machine, `pcs ${noun(primitive)} config ${id}`),
+    ...(fix && { fix }),
+  };
+}
+
+/** A parameter names something that doesn't exist. With a near name, that is the fix. */
+export function noSuchThing(
+  kind: CauseKind,
+  primitive: Primitive,
+  machine: Machine,
+  name: string,
+  near?: string,
+): Cause {
+  const given = `${name}=${primitive.parameters[name]}`;
+  const why = withNearName({ ko: `${given}에 해당하는 것이 없습니다.`, en: `${given} doesn't exist.` }, near);
+  return cannotStart(
+    kind,
+    primitive,
+    machine,
+    why,
+    near === undefined ? undefined : update(machine, primitive, name, near),
+  );
+}
+
+function installedTypes({ class: standard, provider }: Primitive, machine: Machine): string[] | undefined {
+  if (standard === 'ocf') return ocfTypes(machine, provider ?? '');
+  if (standard === 'stonith') return fenceTypes(machine);
+  return standard === 'systemd' ? unitTypes(machine) : undefined;
+}
+
+/** What is wrong with a resource by its agent's metadata: the agent is missing, or a parameter is misspelt or missing. */
+export async function definitionCauses(primitive: Primitive, machine: Machine): Promise<Cause[]> {
+  const { type, parameters } = primitive;
+  const metadata = (await loadAgents()).agent(primitive.class, primitive.provider, type);
+  const installed = installedTypes(primitive, machine);
+  if (installed && !installed.includes(type.replace(/\.service$/, '').replace(/@.+/, '@'))) {
+    const agent = agentOf(primitive);
+    const why = { ko: `${agent} 에이전트가 설치되어 있지 않습니다.`, en: `The agent ${agent} is not installed there.` };
+    return [
+      cannotStart(
+        'agent-missing',
+        primitive,
+        machine,
+        withNearName(why, metadata ? undefined : nearName(type, installed)),
+      ),
+    ];
+  }
+  const known = metadata?.parameters ?? [];
+  const unset = known.map(({ name }) => name).filter((name) => !Object.hasOwn(parameters, name));
+  const misspelt = Object.entries(parameters).flatMap(([name, value]) => {
+    const near = known.some((each) => each.name === name) ? undefined : nearName(name, unset);
+    if (near === undefined) return [];
+    const why = withNearName(
+      { ko: `에이전트에 ${name} 매개변수가 없습니다.`, en: `Its agent has no parameter ${name}.` },
+      near,
+    );
+    return cannotStart('unknown-parameter', primitive, machine, why, update(machine, primitive, near, value, name));
+  });
+  // The fencer supplies some required parameters, and others have two spellings.
+  if (misspelt.length > 0 || primitive.class === 'stonith') return misspelt;
+  return known
+    .filter(
+      ({ name, required, deprecated, default: fallback }) =>
+        required && !deprecated && !fallback && unset.includes(name),
+    )
+    .map(({ name }) =>
+      cannotStart('missing-parameter', primitive, machine, {
+        ko: `필수 매개변수 ${name} 값이 없습니다.`,
+        en: `The required parameter ${name} is not set.`,
+      }),
+    );
+}
+
+/** Parameters that name a file which must exist before the start. */
+const INPUT_FILE =
+  /^(config|configfile|config_file|conffile|drbdconf|binary|binfile|httpd|pgctl|psql|pgdata|java_home|catalina_home)$/;
+
+/** Parameters whose values name nothing on this machine. */
+export function valueCauses(cluster: Cluster, primitive: Primitive, machine: Machine): Cause[] {
+  if (/^IPaddr2?$/.test(primitive.type)) return addressCauses(primitive, machine);
+  const mountPoints = select(cluster.cib, 'Filesystem').map(({ parameters }) => `${parameters.directory}/`);
+  return Object.entries(primitive.parameters).flatMap(([name, path]) => {
+    // A file on shared storage is only there while that is mounted.
+    const isShared = mountPoints.some((mountPoint) => `${path}/`.startsWith(mountPoint));
+    const isMissing = INPUT_FILE.test(name) && path.startsWith('/') && !isShared && !look(machine, path);
+    if (!isMissing) return [];
+    const isElsewhere = cluster.nodes.some((node) => look(node.machine, path));
+    return noSuchThing('bad-parameter', primitive, machine, name, isElsewhere ? undefined : nearPath(machine, path));
+  });
+}
+
+function addressCauses(primitive: Primitive, machine: Machine): Cause[] {
+  const { ip = '', nic, cidr_netmask: mask } = primitive.parameters;
+  const { nics } = machine.network;
+  const bad = (ko: string, en: string) => [cannotStart('bad-parameter', primitive, machine, { ko, en })];
+  if (!isAddress(ip)) return bad(`ip=${ip} 값은 IP 주소가 아닙니다.`, `ip=${ip} is not an IP address.`);
+  const fitting = nics.find(
+    ({ up, addresses }) => up && addresses.some((own) => own.address !== ip && inPrefix(ip, own.address, own.prefix)),
+  );
+  if (nic && !nics.some(({ name }) => name === nic.replace(/:.*/, '')))
+    return [noSuchThing('bad-parameter', primitive, machine, 'nic', fitting?.name)];
+  if (fitting || (nic && mask)) return [];
+  const own = nics.flatMap(({ up, addresses }) =>
+    (up ? addresses : []).flatMap(({ address, prefix }) =>
+      address.includes(':') || address.startsWith('127.') ? [] : `${address}/${prefix}`,
+    ),
+  );
+  return bad(
+    `ip=${ip} 주소는 이 노드의 어느 네트워크(${own.join(', ')})에도 속하지 않습니다.`,
+    `ip=${ip} is in none of the node's networks (${own.join(', ')}).`,
+  );
+}

@@ -1,0 +1,125 @@
+import type { Failure, ResourceExplanation } from '../../pacemaker/explain/index';
+import type { World } from '../../world/world';
+import { type Cluster, type ClusterNode, machineOfNode } from '../facts/clusters';
+import { findResources, type Primitive } from '../facts/primitives';
+import { type Cause, on } from './cause';
+import { experiment } from './experiment';
+import { deviceCauses } from './fence-device';
+import { fencingCauses, noFenceDevice } from './fencing';
+import { membershipCauses, quorumCauses } from './membership';
+import { definitionCauses, valueCauses } from './parameters';
+import { explain, placementCauses } from './placement';
+import { storageCauses } from './storage';
+
+/** Long enough for a cleaned-up resource to be probed, started and monitored. */
+const RETRY_SECONDS = 45;
+
+/** Why a resource doesn't run or, given a node, why it couldn't run there. `visited` ends cycles of dependencies. */
+export async function resourceCauses(
+  world: World,
+  id: string,
+  nodeName?: string,
+  visited = new Set<string>(),
+): Promise<Cause[]> {
+  const found = findResources(world, id);
+  if (!found) return [];
+  const { cluster, primitives } = found;
+  const node = cluster.nodes.find(
+    ({ machine }) => nodeName !== undefined && machine === machineOfNode(world, nodeName),
+  );
+  if (node && !node.online) return membershipCauses(world, node.machine);
+  for (const primitive of primitives) {
+    const explanation = visited.has(primitive.id) ? null : explain(world, cluster, primitive.id);
+    visited.add(primitive.id);
+    const causes = explanation ? await primitiveCauses(world, cluster, primitive, explanation, node, visited) : [];
+    // Later members of a group only wait for this one.
+    if (causes.length > 0) return causes;
+  }
+  return [];
+}
+
+async function primitiveCauses(
+  world: World,
+  cluster: Cluster,
+  primitive: Primitive,
+  explanation: ResourceExplanation,
+  node: ClusterNode | undefined,
+  visited: Set<string>,
+): Promise<Cause[]> {
+  const { why, running, failed } = explanation.outcome;
+  const unclean = explanation.scores.find(({ obstacle }) => obstacle === 'unclean')?.node;
+  const isUp = !failed && running.some((name) => name !== unclean && name === (node?.name ?? name));
+  if (why.is === 'no-quorum') return quorumCauses(world, cluster.machine);
+  if (why.is === 'no-fencing') return [noFenceDevice(cluster)];
+  if (isUp && (node || explanation.failCounts.length === 0)) return [];
+  if (unclean !== undefined && !isUp) {
+    const fencing = await fencingCauses(world, unclean);
+    if (fencing.length > 0) return fencing;
+  }
+  const causes = isUp ? [] : placementCauses(world, cluster, primitive.id, node);
+  for (const each of node ? [node] : cluster.nodes.filter(({ online }) => online)) {
+    const failure = explanation.failures.find((one) => one.node === each.name);
+    if (running.includes(each.name) && !failed) continue;
+    if (!failure && !node && isUp) continue;
+    const own = await startCauses(world, cluster, primitive, each);
+    // A mistake in the definition is the same on every node.
+    if (own[0] && causes.some(({ kind, fix }) => kind === own[0]?.kind && fix?.text === own[0].fix?.text)) continue;
+    if (own.length > 0) causes.push(...own);
+    else if (failure && !causes.some(({ kind }) => kind === 'fail-count' || kind === 'agent-failed'))
+      causes.push(...(await failureCauses(world, cluster, primitive, explanation, failure)));
+  }
+  const other = why.is === 'without-primary' || why.is === 'waits-for' ? why.other : undefined;
+  const needed =
+    other === undefined ? [] : await resourceCauses(world, other.replace(/:\d+$/, ''), node?.name, visited);
+  if (needed.length > 0) return needed;
+  if (causes.length > 0 || isUp || node) return causes;
+  return cluster.nodes.flatMap(({ online, machine }) => (online ? [] : membershipCauses(world, machine)));
+}
+
+/** What would make a start on a node fail, whether or not it has been tried. */
+async function startCauses(
+  world: World,
+  cluster: Cluster,
+  primitive: Primitive,
+  { machine }: ClusterNode,
+): Promise<Cause[]> {
+  if (primitive.class === 'stonith') return deviceCauses(world, primitive, machine);
+  const definition = await definitionCauses(primitive, machine);
+  if (definition.length > 0) return definition;
+  return [...valueCauses(cluster, primitive, machine), ...(await storageCauses(world, cluster, primitive, machine))];
+}
+
+/** Cleans up in a copy of the world, to tell a failure whose cause is gone from one that comes back. */
+async function failureCauses(
+  world: World,
+  cluster: Cluster,
+  primitive: Primitive,
+  { failCounts, outcome }: ResourceExplanation,
+  failure: Failure,
+): Promise<Cause[]> {
+  const { id } = primitive;
+  const { name } = machineOfNode(world, failure.node) ?? { name: failure.node };
+  const count = failCounts.find(({ node }) => node === failure.node);
+  const isBarred = count !== undefined && count.threshold > 0 && count.count >= count.threshold;
+  if (!isBarred && outcome.running.length > 0 && !outcome.failed) return [];
+  const cleanup = on(cluster.machine, `pcs ${primitive.class === 'stonith' ? 'stonith' : 'resource'} cleanup ${id}`);
+  const retried = await experiment(world, { ...cleanup, text: `${cleanup.text}; sleep ${RETRY_SECONDS}` });
+  const later = retried && findResources(retried.world, id);
+  const again = later ? explain(retried.world, later.cluster, id)?.failures[0] : failure;
+  const base = { resource: id, machine: name, look: on(cluster.machine, 'pcs status --full') };
+  const { operation, reason, timedOut, rc } = again ?? failure;
+  const said = timedOut ? 'Timed Out' : reason || `exit status ${rc}`;
+  if (!again) {
+    const text = {
+      ko: `${name}에서 ${id} 리소스의 ${operation} 작업이 실패한 기록(${said})이 남아 있어, 클러스터가 그 노드에서 다시 시도하지 않습니다.`,
+      en: `An earlier ${operation} of ${id} failed on ${name} (${said}), and the cluster won't try there again until that is cleaned up.`,
+    };
+    return [{ ...base, kind: 'fail-count', text, fix: cleanup }];
+  }
+  const where = machineOfNode(world, again.node)?.name ?? again.node;
+  const text = {
+    ko: `${where}에서 ${id} 리소스의 ${operation} 작업이 실패합니다: ${said}`,
+    en: `The ${operation} of ${id} fails on ${where}: ${said}`,
+  };
+  return [{ ...base, machine: where, kind: outcome.why.is === 'blocked' ? 'blocked' : 'agent-failed', text }];
+}

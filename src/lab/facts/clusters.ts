@@ -1,0 +1,76 @@
+import { liveCib } from '../../pacemaker/cib/live';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import type { Element } from '../../world/xml';
+import { childNamed, descendant } from '../../xml/walk';
+
+/** A cluster partition, as its best informed member sees it. */
+export interface Cluster {
+  /** That member: the DC, if there is one. */
+  readonly machine: Machine;
+  readonly cib: Element;
+  readonly nodes: readonly ClusterNode[];
+}
+
+export interface ClusterNode {
+  /** Its name in the cluster, such as `node1.example.com`. */
+  readonly name: string;
+  readonly machine: Machine;
+  readonly online: boolean;
+}
+
+export const shortName = (name: string): string => name.replace(/\..*/, '');
+
+/** The machine behind a node name or machine name. */
+export function machineOfNode(world: World, name: string): Machine | undefined {
+  const machines = Object.values(world.machines);
+  return (
+    machines.find(({ pacemaker }) => pacemaker?.nodeName === name) ??
+    machines.find(({ hostname }) => hostname === name) ??
+    machines.find(({ hostname }) => shortName(hostname) === shortName(name)) ??
+    machines.find((machine) => machine.name === shortName(name))
+  );
+}
+
+const isDc = ({ pacemaker }: Machine) => pacemaker !== null && pacemaker.controller.dc === pacemaker.nodeName;
+const rank = (machine: Machine) => 2 * Number(machine.corosync?.quorum.quorate === true) + Number(isDc(machine));
+
+/** Every partition in which Pacemaker runs, those with quorum first. */
+export function clustersOf(world: World): Cluster[] {
+  const running = Object.values(world.machines).filter(({ power }) => power === 'running');
+  const clusters: Cluster[] = [];
+  for (const machine of running.sort((a, b) => rank(b) - rank(a))) {
+    const cib = liveCib(machine);
+    const isCovered = clusters.some(({ nodes }) => nodes.some((node) => node.online && node.machine === machine));
+    if (cib && (isDc(machine) || !isCovered)) clusters.push({ machine, cib, nodes: nodesOf(world, cib) });
+  }
+  return clusters;
+}
+
+function nodesOf(world: World, cib: Element): ClusterNode[] {
+  const states = childNamed(cib, 'status')?.children ?? [];
+  return (descendant(cib, 'configuration', 'nodes')?.children ?? []).flatMap(({ attributes: { uname: name = '' } }) => {
+    const machine = machineOfNode(world, name);
+    const { crmd, join } = states.find(({ attributes }) => attributes.uname === name)?.attributes ?? {};
+    return machine ? { name, machine, online: crmd === 'online' && join === 'member' } : [];
+  });
+}
+
+/** The cluster that has a node, which is given by its node name or machine name. */
+export function findNode(world: World, name: string): { cluster: Cluster; node: ClusterNode } | undefined {
+  const machine = machineOfNode(world, name);
+  for (const cluster of clustersOf(world)) {
+    const node = cluster.nodes.find((each) => each.machine === machine);
+    if (node) return { cluster, node };
+  }
+  return undefined;
+}
+
+/** Pacemaker's spellings of false. */
+export const isFalse = (value = ''): boolean => /^(false|off|no|n|0)$/i.test(value);
+
+/** A cluster property; empty if it isn't set. */
+export function propertyOf(cib: Element, name: string): string {
+  const pairs = descendant(cib, 'configuration', 'crm_config')?.children.flatMap(({ children }) => children);
+  return pairs?.find(({ attributes }) => attributes.name === name)?.attributes.value ?? '';
+}
