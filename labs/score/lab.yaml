@@ -61,14 +61,14 @@ goals:
   - id: scores
     level: required
     text:
-      ko: 둘 다 node2에서 실행되고, node2에서 A의 점수는 1010입니다(stickiness가 있으면 2010).
-      en: Both run on node2, where A scores 1010 (2010 with stickiness).
+      ko: 둘 다 node2에서 실행되고, node2에서 A의 점수는 1010에 두 리소스의 stickiness를 더한 값입니다.
+      en: Both run on node2, where A scores 1010 plus the stickiness of both.
     settling: '!idle'
     checks:
-      - probe: {machine: node4, run: crm_simulate -sL, shows: '^pcmk__primitive_assign: A allocation score on node2\.example\.com: (1010|2010)$'}
+      - probe: {machine: node4, run: crm_simulate -sL, shows: '^pcmk__primitive_assign: A allocation score on node2\.example\.com: (1010|1012|2010)$'}
         otherwise:
-          ko: node2에서 A의 점수가 1010도 2010도 아닙니다(crm_simulate -sL). 함께 있어야 하는 B의 점수가 A에 더해집니다.
-          en: A's score on node2 is neither 1010 nor 2010 (crm_simulate -sL). What B, which must be with it, scores is added to A's.
+          ko: node2에서 A의 점수가 1012(stickiness가 500이면 2010)가 아닙니다(crm_simulate -sL). 함께 있어야 하는 B의 점수가 A에 더해집니다.
+          en: A's score on node2 is not 1012, or 2010 with a stickiness of 500 (crm_simulate -sL). What B, which must be with it, scores is added to A's.
       - holds: >-
           'A' in machines.node4.cluster.resources && machines.node4.cluster.resources.A.running == ['node2.example.com']
           && 'B' in machines.node4.cluster.resources && machines.node4.cluster.resources.B.running == ['node2.example.com']

@@ -41,6 +41,7 @@ export const simulations: SimulationFactory = {
       { lab: { load: async () => (await labCommand()).labCompleter(lab) } },
     ),
   without: withoutSessions,
+  withEarlierDefaults: async (world) => (await import('../simulation/earlier-defaults')).withEarlierDefaults(world),
   async tryOut(world) {
     (await import('../simulation/validation/validate-world')).validateWorld(world);
     const copy = Simulation.ofFork(world);

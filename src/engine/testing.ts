@@ -190,6 +190,7 @@ export const fakeFactory: SimulationFactory = {
   labStart: async () => null,
   run: (world) => new FakeSimulation(world),
   without: (world) => world,
+  withEarlierDefaults: async (world) => world,
   tryOut: async () => {},
   parse: (saved) => {
     const world = JSON.parse(saved) as World;

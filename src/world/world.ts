@@ -36,6 +36,8 @@ export interface World {
   networks: Record<string, Network>;
   /** Active network faults, in order of injection. */
   faults: LinkFault[];
+  /** Pacemaker has the defaults of its distribution's build. Absent in work from before 0.3.0, which was done without them. */
+  buildDefaults?: true;
   watch?: Watch;
   /** Monitors that have run since anything last changed, by machine and operation. Null until a run has succeeded. */
   steadyMonitors?: Record<string, SteadyMonitor | null>;

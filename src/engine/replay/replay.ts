@@ -1,9 +1,10 @@
 import { apply, type Patches } from 'mutative';
 import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
-import type { Moment, Origin } from './input-log';
+import { type Branch, type Moment, type Origin, releaseOf, type Start } from './input-log';
 import { LatchedGoals } from './latched-goals';
 import { Player, type PlayerOptions } from './player';
+import type { Stage } from './stage';
 
 export interface ReplayOptions extends Pick<PlayerOptions, 'stage' | 'pacing' | 'observers'> {
   /** Looks for every latched goal, not only for those that the log claims. Needed when the goals are not the recorded ones. */
@@ -24,7 +25,8 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
   let lab: LabPort | null = null;
   let latched: LatchedGoals | null = null;
 
-  const begin = async (origin: Origin): Promise<[World, Origin]> => {
+  const begin = async (branch: Branch): Promise<[World, Origin]> => {
+    const { origin } = branch;
     if ('from' in origin) {
       const { simulation, log } = await play(origin.from);
       if (!origin.patches) return [simulation.closed(), { from: log.moment }];
@@ -32,7 +34,7 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
       const patches = applicable(origin.patches, world);
       return [apply(world, patches) as World, { from: log.moment, patches }];
     }
-    const world = 'start' in origin ? await stage.start(origin.start) : origin.world;
+    const world = 'start' in origin ? await startWorld(stage, origin.start, releaseOf(branch)) : origin.world;
     lab = await stage.lab(world);
     latched = lab && new LatchedGoals(lab);
     if (latchAll) latched?.want(lab?.goals.map(({ id }) => id) ?? []);
@@ -40,7 +42,7 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
   };
 
   const play = async (moment: Moment): Promise<Player> => {
-    const [world, origin] = await begin(moment.branch.origin);
+    const [world, origin] = await begin(moment.branch);
     const player = new Player(moment, world, origin, { ...options, lab, latched });
     players.push(player);
     await player.play();
@@ -49,6 +51,11 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
 
   const player = await play(to);
   return { player, players, lab };
+}
+
+async function startWorld(stage: Stage, start: Start, release: string): Promise<World> {
+  const world = await stage.start(start);
+  return /^0\.[12]\./.test(release) ? stage.factory.withEarlierDefaults(world) : world;
 }
 
 /** Leaves out the patches whose target is missing: a newer simulator may not have that file or volume. */

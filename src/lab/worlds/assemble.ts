@@ -40,6 +40,7 @@ export function assemble(name: string, machines: Machine[], nets: Record<string,
     machines: Object.fromEntries(machines.map((machine) => [machine.name, machine])),
     networks: nets,
     faults: [],
+    buildDefaults: true,
   };
 }
 

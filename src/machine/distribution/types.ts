@@ -163,6 +163,8 @@ interface ClusterFacts {
     daemonDirectory: string;
     /** Whether the stonith plug-ins of cluster-glue are installed beside the fence agents. */
     gluePlugins: boolean;
+    /** The `resource-stickiness` that the build writes into a new CIB, if any. */
+    stickiness?: number;
   };
   sbd: { config: string };
   /** fence_scsi keeps its key and its devices in this path with `.key` and `.dev` appended. */

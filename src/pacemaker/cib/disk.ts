@@ -23,7 +23,7 @@ export interface StoredCib {
 }
 
 /** Reads the stored configuration, falling back to the archived versions and then to an empty one. */
-export function readStoredCib(machine: Machine): StoredCib {
+export function readStoredCib(machine: Machine, empty: Element = newCib(0)): StoredCib {
   const text = readFileIfThere(machine, CIB_PATH);
   const primary = verified(machine, CIB_PATH);
   if (primary) return { cib: withStatus(primary), found: 'good' };
@@ -32,7 +32,7 @@ export function readStoredCib(machine: Machine): StoredCib {
     const archived = verified(machine, `${DIRECTORY}/cib-${number}.raw`);
     if (archived) return { cib: withStatus(archived), found };
   }
-  return { cib: newCib(0), found };
+  return { cib: empty, found };
 }
 
 /** The CIB in a file if it is well-formed and fits its digest. */

@@ -2,14 +2,17 @@
  * The one way to another live CIB. Whoever changes it, the versions are counted, the last writer of the configuration is
  * noted in it, all members of the partition have it, and their disks follow.
  */
+
 import { isPending, schedule } from '../../kernel/events';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { withAttributes } from '../../xml/tree';
 import { type PacemakerMachine, partition, partitionDc } from '../peers';
 import { ctime, unixMs } from '../time';
+import { withBuildDefaults } from './build-defaults';
 import { configurationChanged, countChange } from './count';
 import { readStoredCib, type StoredCib, storeCib } from './disk';
+import { newCib } from './empty';
 import { CibError } from './errors';
 import { firstChange } from './first-change';
 import { liveCib } from './live';
@@ -63,7 +66,7 @@ function put(world: World, machine: PacemakerMachine, cib: Element, stored: Elem
 
 /** A CIB manager starts with what its disk holds. Says how it found that. */
 export function openCib(world: World, machine: PacemakerMachine): StoredCib['found'] {
-  const { cib, found } = readStoredCib(machine);
+  const { cib, found } = readStoredCib(machine, withBuildDefaults(newCib(0), world, machine));
   if (found === 'good') put(world, machine, cib, cib);
   else put(world, machine, withAttributes(cib, { 'cib-last-written': ctime(unixMs(world)) }), null);
   return found;

@@ -1,6 +1,7 @@
 import { FileError, normalizePath, readFile } from '../../../machine/files';
 import { withoutUtf16 } from '../../../machine/utf16';
 import { changeCib, cibTarget, readCib } from '../../../pacemaker/cib/access';
+import { withBuildDefaults } from '../../../pacemaker/cib/build-defaults';
 import { diskDigest, wireDigest } from '../../../pacemaker/cib/digest';
 import { newCib } from '../../../pacemaker/cib/empty';
 import { CibError } from '../../../pacemaker/cib/errors';
@@ -97,7 +98,8 @@ export const cibadmin: Program = async (process) => {
   }
   if (command === 'empty') {
     const [schema] = options.operands;
-    await process.stdout.write(formatXml(withAttributes(newCib(), schema ? { 'validate-with': schema } : {})));
+    const cib = withBuildDefaults(newCib(), process.world, process.machine);
+    await process.stdout.write(formatXml(withAttributes(cib, schema ? { 'validate-with': schema } : {})));
     return EX.ok;
   }
   const dangerous = command === 'erase' || command === 'upgrade' || command === 'delete-all';

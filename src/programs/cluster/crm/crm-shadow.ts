@@ -1,5 +1,6 @@
 import { FileError, readFile, readFileIfThere, removeFile, writeFile } from '../../../machine/files';
 import { type CibTarget, changeCib, cibTarget, readCib, shadowPath } from '../../../pacemaker/cib/access';
+import { withBuildDefaults } from '../../../pacemaker/cib/build-defaults';
 import { newCib } from '../../../pacemaker/cib/empty';
 import { CibError } from '../../../pacemaker/cib/errors';
 import type { Process, Program } from '../../../shell/process';
@@ -143,7 +144,7 @@ async function create(run: Run, command: 'create' | 'create-empty' | 'reset'): P
   }
   let cib: Element;
   if (command === 'create-empty') {
-    cib = newCib(0);
+    cib = withBuildDefaults(newCib(0), process.world, process.machine);
     const schema = options.value('validate-with');
     if (schema) cib.attributes['validate-with'] = schema;
     await process.stdout.write(`Created new ${cib.attributes['validate-with']} configuration\n`);

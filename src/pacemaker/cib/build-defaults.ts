@@ -1,0 +1,39 @@
+import { profileOf } from '../../machine/distribution/profile';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import type { Element } from '../../world/xml';
+import { element } from '../../xml/new';
+import { ensurePath, updateAt } from '../../xml/tree';
+
+const SET_ID = 'build-resource-defaults';
+
+/** A new CIB with the resource defaults that a machine's build of Pacemaker adds to it. */
+export function withBuildDefaults(cib: Element, world: World, machine: Machine): Element {
+  const { stickiness } = profileOf(machine).pacemaker;
+  if (!world.buildDefaults || stickiness === undefined) return cib;
+  const pair = element('nvpair', {
+    id: 'build-resource-stickiness',
+    name: 'resource-stickiness',
+    value: String(stickiness),
+  });
+  const { root, path } = ensurePath(cib, ['configuration', 'rsc_defaults']);
+  return updateAt(root, path, (section) => ({
+    ...section,
+    children: [element('meta_attributes', { id: SET_ID }, [pair])],
+  }));
+}
+
+/** Removes the build's stickiness, unless an administrator has changed it. */
+export function withoutBuildDefaults(cib: Element): Element {
+  const { root, path } = ensurePath(cib, ['configuration', 'rsc_defaults']);
+  return updateAt(root, path, (section) => ({
+    ...section,
+    children: section.children.flatMap((set) => {
+      if (set.attributes.id !== SET_ID) return [set];
+      const children = set.children.filter(
+        ({ attributes }) => attributes.name !== 'resource-stickiness' || attributes.value !== '1',
+      );
+      return children.length > 0 ? [{ ...set, children }] : [];
+    }),
+  }));
+}
