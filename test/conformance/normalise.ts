@@ -136,9 +136,16 @@ const lunLink = /^lrwx.*\$WWN/;
 /** One host's reload of corosync is enough: which of them is asked first differs from call to call. */
 const reloaded = /^[\w.-]+(: Corosync configuration reloaded)$/gm;
 
+/** The explanations in the help of corosync's tools are ours, so only its synopsis lines and option names are compared. */
+function corosyncSynopsis(text: string): string {
+  if (!/^\s*(usage:\s+)?corosync-(cfgtool \[\[|cmapctl \[|quorumtool <)/.test(text)) return text;
+  const exact = /corosync-(?:cfgtool|cmapctl|quorumtool) .*|^\s+--?\w+(?: <[^>]+>)?/gm;
+  return (text.match(exact) ?? []).join('\n');
+}
+
 /** An output without what differs from run to run; usage screens by their synopsis lines. */
 export function normalise(text: string): string {
   let plain = sortRuns(text.replace(reloaded, 'some.example.com$1'), hostLine);
   for (const [, pattern, replacement] of rules) plain = plain.replace(pattern, replacement);
-  return synopsis(sortRuns(sortRuns(plain, foundLine), lunLink));
+  return synopsis(sortRuns(sortRuns(corosyncSynopsis(plain), foundLine), lunLink));
 }

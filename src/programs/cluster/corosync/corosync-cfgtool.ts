@@ -12,19 +12,19 @@ const OPTIONS = [...letters('snbRLhHi:k:a:'), ...optionList('--force')];
 
 const USAGE = `corosync-cfgtool [[-i <interface ip>] [-b] -s] [-R] [-L] [-k nodeid] [-a nodeid] [-h] [-H]
 
-A tool for displaying and configuring active parameters within corosync.
+Inspects and controls the running corosync daemon.
 options:
-	-i	Finds only information about the specified interface IP address or link id when used with -s..
-	-s	Displays the status of the current links on this node.
-	-n	Displays the status of the connected nodes and their links.
-	-b	Displays the brief status of the current links on this node when used with -s.
-	-R	Tell all instances of corosync in this cluster to reload corosync.conf.
-	-L	Tell corosync to reopen all logging files.
-	-k	Kill a node identified by node id.
-	-a	Display the IP address(es) of a node
-	-h	Print basic usage.
-	-H	Shutdown corosync cleanly on this node.
-		--force will shut down corosync regardless of daemon vetos
+	-i	With -s, only the link that has this IP address or link id.
+	-s	Show this node's links and which peers each one reaches.
+	-n	Show each reachable node with its links.
+	-b	With -s, one character for each peer.
+	-R	Have every node read corosync.conf again.
+	-L	Close the log files and open them again, as after rotation.
+	-k	Make corosync exit on the node with this id.
+	-a	Show the addresses of the node with this id.
+	-h	Show this help.
+	-H	Stop corosync here in an orderly way.
+		--force stops it even if a client objects
 `;
 
 /** CS_ERR_LIBRARY: the daemon can't be connected to. */

@@ -21,51 +21,51 @@ const OPTIONS = letters('hqgsdDtTbm:p:C:');
 const USAGE = `
 usage:  corosync-cmapctl [-b] [-DdghsqTCt] [-p filename] [-m map] [params...]
 
-    -b show binary values
+    -b also print the contents of binary keys
 
-    -m select map to use
+    -m the map to work on
           icmap (the default): configuration and run-time variables of the daemon.
           stats: counters of the network.
-Set key:
+To give a key a value:
     corosync-cmapctl -s key_name type value
 
-    where type is one of ([i|u][8|16|32|64] | flt | dbl | str | bin)
-    for bin, value is file name (or - for stdin)
+    types: ([i|u][8|16|32|64] | flt | dbl | str | bin)
+    A bin value is read from the file named, or from standard input for -.
 
-Clear stats:
+To reset counters:
     corosync-cmapctl -C [knet|ipc|totem|schedmiss|all]
-    The 'stats' map is implied
+    This needs no -m stats.
 
-Load settings from a file:
+To apply the changes listed in a file:
     corosync-cmapctl -p filename
 
-    the format of the file is:
+    Each line reads:
     [^[^]]<key_name>[ <type> <value>]
     One caret deletes the key, two delete all keys with that prefix.
     Any other key is set and needs a type and a value.
 
-Delete key:
+To remove keys:
     corosync-cmapctl -d key_name...
 
-Delete multiple keys with prefix:
+To remove all keys that begin with a prefix:
     corosync-cmapctl -D key_prefix...
 
-Get key:
+To read keys:
     corosync-cmapctl [-b] -g key_name...
 
-Quiet mode:
+To print their values alone:
     corosync-cmapctl [-b] -q -g key_name...
 
-Display all keys:
+To list the whole map:
     corosync-cmapctl [-b]
 
-Display keys with prefix key_name:
+To list the keys that begin with key_name:
     corosync-cmapctl [-b] key_name...
 
-Track changes on keys with key_name:
+To watch a key:
     corosync-cmapctl [-b] -t key_name
 
-Track changes on keys with key prefix:
+To watch all keys that begin with a prefix:
     corosync-cmapctl [-b] -T key_prefix
 
 `;

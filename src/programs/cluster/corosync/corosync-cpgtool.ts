@@ -8,12 +8,12 @@ import { connectDaemon, failWith } from './common';
 
 const CPGTOOL_USAGE = `corosync-cpgtool [-d delimiter] [-e] [-n] [-h]
 
-A tool for displaying cpg groups and members.
+Lists the process groups and who has joined each.
 options:
-	-d	Delimiter between fields.
-	-e	Don't escape unprintable characters in group name.
-	-n	Display only all existing group names.
-	-h	Display this help.
+	-d	Separate columns with this character.
+	-e	Print group names as raw bytes.
+	-n	Leave out the members.
+	-h	Print this help.
 `;
 
 export const cpgtool: Program = async (process) => {

@@ -8,13 +8,13 @@ import { parseCommandLine } from '../../kit/program';
 import { failWith } from './common';
 
 const KEYGEN_USAGE = `Usage: corosync-keygen [-k <keyfile>] [-s size] [-m <randomfile>] [-l] [-h]
-     -k / --key-file=<filename> -  Write to the specified keyfile
+     -k / --key-file=<filename> -  Where the key goes
             (default /etc/corosync/authkey).
      -r / --random-file -  Where randomness comes from
             (default /dev/urandom).
      -l / --less-secure - Does nothing.
-     -s / --size -  Length of key.
-     -h / --help -  Print basic usage.
+     -s / --size -  How many bytes the key has.
+     -h / --help -  Print this help.
 
 `;
 

@@ -21,22 +21,22 @@ corosync-quorumtool <options>
 
   options:
 
-  -s             show quorum status
-  -m             constantly monitor quorum status
-  -l             list nodes
-  -a             show all names or addresses for each node
-  -p             when used with -s or -l, generates machine parsable output
-  -v <votes>     change the number of votes for a node (*)
-  -n <nodeid>    optional nodeid of node for -v
-  -e <expected>  change expected votes for the cluster (*)
-  -H             show nodeids in hexadecimal rather than decimal
-  -i             show node IP addresses instead of the resolved name
-  -o <a|n|i>     order by [a] IP address (default), [n] name, [i] nodeid
-  -f             forcefully unregister a quorum device *DANGEROUS* (*)
-  -h             show this help text
-  -V             show version and exit
+  -s             report votes, members and whether there is quorum
+  -m             report again after every change
+  -l             report the members only
+  -a             give every name or address that a member has
+  -p             with -s or -l, use a format meant for scripts
+  -v <votes>     give a node this many votes (*)
+  -n <nodeid>    the node that -v applies to (default: this one)
+  -e <expected>  set how many votes the cluster expects (*)
+  -H             print node ids in hexadecimal
+  -i             print addresses and look up no names
+  -o <a|n|i>     sort members by address (a, the default), name (n) or id (i)
+  -f             drop the quorum device at once, which can cost quorum (*)
+  -h             print this help
+  -V             print the version
 
-  (*) Starred items only work if votequorum is the quorum provider for corosync
+  (*) needs "provider: corosync_votequorum" in corosync.conf
 
 `;
 

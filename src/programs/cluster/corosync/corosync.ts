@@ -8,10 +8,10 @@ import { parseCommandLine } from '../../kit/program';
 import { failWith } from './common';
 
 const DAEMON_USAGE = `usage:
-        -c     : Corosync config file path.
-        -f     : Start application in foreground.
-        -t     : Test configuration and exit.
-        -v     : Display version, git revision and some useful information about Corosync and exit.
+        -c     : Read this file instead of corosync.conf.
+        -f     : Do not detach from the terminal.
+        -t     : Only check the configuration.
+        -v     : Print the version and how it was built.
 `;
 
 /** The daemon run by hand: its version and the test of a configuration. Starting it is systemd's. */

@@ -25,7 +25,7 @@ Common options:
  -q, --quiet            Print the value only
 
 Commands:
- -G, --query            Query the current value of the resource's fail count
+ -G, --query            Print the fail count
  -D, --delete           Delete resource's recorded failures
 
 Additional Options:

@@ -65,7 +65,7 @@ export const crmNode: Program = defineTool({
   purpose: 'Shows node information of the cluster layer.',
   options: optionList(
     "-i, --cluster-id  This node's id",
-    '-l, --list  All known members, past and present',
+    '-l, --list  Every node that the cluster remembers',
     "-n, --name  This node's name",
     '-p, --partition  Members of this partition',
     '-q, --quorum  1 with quorum, 0 without',

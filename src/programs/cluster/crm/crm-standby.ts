@@ -16,7 +16,7 @@ Common options:
  -q, --quiet            Print the value only
 
 Commands:
- -G, --query            Query the current value of standby mode (on/off)
+ -G, --query            Print on or off
  -v, --update=VALUE     Set it (on/off)
  -D, --delete           Remove it
 
