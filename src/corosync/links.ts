@@ -6,7 +6,7 @@ import { record } from '../kernel/history';
 import { plain } from '../kernel/plain';
 import { randomInteger } from '../kernel/random';
 import { isDropped } from '../network/faults';
-import { connect } from '../network/reach';
+import { connect, isFilteredBackwards } from '../network/reach';
 import { resolveHost } from '../network/resolve';
 import type { InterfaceSettings, LinkState } from '../world/corosync';
 import type { World } from '../world/world';
@@ -185,7 +185,8 @@ function passage(
   link: LinkState,
   settings: InterfaceSettings,
 ): Passage {
-  const there = connect(world, machine.name, link.remoteAddress, settings.port, 'udp');
+  const flow = { sourcePort: settings.port, established: link.connected };
+  const there = connect(world, machine.name, link.remoteAddress, settings.port, 'udp', flow);
   const back = other?.corosync.links[machine.corosync.nodeId]?.[number];
   if (!other || !back || !understand(machine, other)) {
     return { passes: false, sends: false, refused: there.kind === 'refused' };
@@ -194,12 +195,16 @@ function passage(
   if (back.remoteAddress !== link.localAddress || link.remoteAddress !== back.localAddress) {
     return { passes: false, sends: false, refused: false };
   }
-  const answer = connect(world, other.name, back.remoteAddress, settings.port, 'udp');
+  const answer = connect(world, other.name, back.remoteAddress, settings.port, 'udp', flow);
   // Stateful firewalls let answers in: it's enough that one side takes new packets.
   const way = there.kind === 'connected' ? there : answer;
   const right = there.kind === 'connected' ? other.name : machine.name;
   const passes = way.kind === 'connected' && way.machine === right && way.latencyMs < settings.pingTimeout;
-  return { passes, sends: passes || cutBackwardsOnly(world, machine, other, link), refused: false };
+  const sends =
+    passes ||
+    cutBackwardsOnly(world, machine, other, link) ||
+    isFilteredBackwards(world, machine.name, link.remoteAddress, settings.port);
+  return { passes, sends, refused: false };
 }
 
 /** Packets that the other node couldn't decrypt are no packets. */

@@ -1,5 +1,6 @@
 /** What the daemon finds wrong with its configuration before it runs; the words are the daemon's. */
 import { normalizePath, readFileIfThere } from '../machine/files';
+import { interfacesOf } from '../network/interfaces';
 import { resolveHost } from '../network/resolve';
 import type { CorosyncNode, CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
@@ -253,7 +254,7 @@ function shortTimeout({ totem }: CorosyncSettings): string | null {
 /** The node of the nodelist that this machine is: one of its addresses is the machine's own. */
 function findLocalNode(world: World, machine: Machine, settings: CorosyncSettings): CorosyncNode | null {
   const own = new Set(['::1']);
-  for (const nic of machine.network.nics) for (const { address } of nic.addresses) own.add(address);
+  for (const nic of interfacesOf(world, machine)) for (const { address } of nic.addresses) own.add(address);
   return (
     settings.nodes.find((node) =>
       Object.values(node.addresses).some((name) =>

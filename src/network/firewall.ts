@@ -83,7 +83,7 @@ export function zoneOf(state: FirewallState, interfaceName: string, source: stri
 /** Verdict of the machine's firewall, if one runs, on a new connection that comes in from another machine. */
 export function firewallVerdict(machine: Machine, packet: Packet): FirewallVerdict {
   const state = machine.network.firewall;
-  if (!state) return 'accept';
+  if (!state || state.flushed) return 'accept';
   if (state.panic) return 'drop';
   const name = zoneOf(state, packet.interface, packet.source);
   const zone = state.zones[name];
@@ -97,7 +97,7 @@ export function firewallVerdict(machine: Machine, packet: Packet): FirewallVerdi
 /** Verdict on a new connection that the machine itself makes: only policies filter those. */
 export function outgoingVerdict(machine: Machine, packet: Packet): FirewallVerdict {
   const state = machine.network.firewall;
-  if (!state) return 'accept';
+  if (!state || state.flushed) return 'accept';
   if (state.panic) return 'drop';
   const policies = policiesBetween(state, 'HOST', zoneOf(state, packet.interface, packet.destination));
   return policyVerdict(state, policies, packet, -1) ?? policyVerdict(state, policies, packet, 1) ?? 'accept';

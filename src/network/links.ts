@@ -164,6 +164,7 @@ export function resetNetwork(machine: Machine): void {
   network.sockets = [];
   network.firewall = null;
   network.activeConnections = {};
+  delete network.tables;
   delete network.manager;
   delete network.neighbours;
   delete network.connections;

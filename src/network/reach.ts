@@ -1,3 +1,4 @@
+import { readFileIfThere } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
@@ -9,10 +10,12 @@ import {
   masquerades,
   outgoingVerdict,
   type Packet,
+  type Protocol,
   redirectionOf,
 } from './firewall';
 import { bridgeInterface, hasCarrier, holdsAddress } from './interfaces';
 import { OUTSIDE, OUTSIDE_LATENCY_MS, outsideAnswers, outsidePort } from './outside';
+import { type TrackedPacket, tablesVerdict } from './packet-filter';
 import { routeTo } from './routes';
 import { listenerAt } from './sockets';
 
@@ -161,6 +164,13 @@ function beyondUplink(world: World, machine: Machine, nic: Nic, source: string, 
   };
 }
 
+export interface Flow {
+  /** Default: an ephemeral port. */
+  sourcePort?: number;
+  /** Connection tracking knows it already. */
+  established?: boolean;
+}
+
 /** Whether a connection (or a datagram and its answer) to a port of an address gets through. */
 export function connect(
   world: World,
@@ -168,9 +178,12 @@ export function connect(
   address: string,
   port: number,
   protocol: 'tcp' | 'udp',
+  flow: Flow = {},
 ): Connection {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return way;
+  const stop = stopOf(world, from, way, { destination: address, port, protocol }, flow);
+  if (stop) return stop.failure;
   if (way.machine === OUTSIDE) {
     const state = outsidePort(address, port, protocol);
     return state === 'open' ? way : { kind: state === 'closed' ? 'refused' : 'timeout' };
@@ -196,9 +209,12 @@ export function connect(
 /** Whether an ICMP echo gets there and back. */
 export function ping(world: World, from: string, address: string): Reach {
   const way = reach(world, from, address);
-  if (way.kind !== 'connected' || way.machine === OUTSIDE) return way;
+  if (way.kind !== 'connected') return way;
+  const stop = stopOf(world, from, way, { destination: address, port: 0, protocol: 'icmp' }, {});
+  if (stop) return stop.failure;
+  if (way.machine === OUTSIDE) return way;
   const machine = world.machines[way.machine];
-  if (!machine) return { kind: 'timeout' };
+  if (!machine || (!address.includes(':') && ignoresEchoes(machine))) return { kind: 'timeout' };
   const packet: Packet = {
     interface: way.arrivesBy,
     source: way.source,
@@ -207,6 +223,81 @@ export function ping(world: World, from: string, address: string): Reach {
     port: 0,
   };
   return denied(world, from, way, packet) ?? filtered(machine, packet) ?? way;
+}
+
+const ignoresEchoes = (machine: Machine) =>
+  Number(readFileIfThere(machine, '/proc/sys/net/ipv4/icmp_echo_ignore_all') ?? 0) > 0;
+
+/** Whether the packets of an open TCP connection get through, which a closed port or a zone doesn't disturb. */
+export function continues(world: World, from: string, address: string, port: number): Reach {
+  const way = reach(world, from, address);
+  if (way.kind !== 'connected') return way;
+  const stop = stopOf(world, from, way, { destination: address, port, protocol: 'tcp' }, { established: true });
+  return stop?.failure ?? way;
+}
+
+/** Whether datagrams between equal ports arrive, while the packet filter stops those that come back. */
+export function isFilteredBackwards(world: World, from: string, address: string, port: number): boolean {
+  const way = reach(world, from, address);
+  if (way.kind !== 'connected') return false;
+  const flow = { sourcePort: port, established: true };
+  return stopOf(world, from, way, { destination: address, port, protocol: 'udp' }, flow)?.isReply ?? false;
+}
+
+/** The machine whose tables or panic mode stop a flow that would otherwise arrive. */
+export function filteringMachine(
+  world: World,
+  from: string,
+  address: string,
+  port: number,
+  protocol: Protocol,
+  flow: Flow,
+): string | null {
+  const way = reach(world, from, address);
+  if (way.kind !== 'connected') return null;
+  return stopOf(world, from, way, { destination: address, port, protocol }, flow)?.machine ?? null;
+}
+
+const EPHEMERAL_PORT = 49152;
+
+/** Follows a flow through the tables of both ends: its first packet, the later ones, and the answers. */
+function stopOf(
+  world: World,
+  from: string,
+  way: Arrival,
+  target: Pick<Packet, 'destination' | 'port' | 'protocol'>,
+  { sourcePort = EPHEMERAL_PORT, established = false }: Flow,
+): { machine: string; failure: Failure; isReply: boolean } | null {
+  const client = { machine: world.machines[from], device: way.device };
+  const server = { machine: world.machines[way.machine], device: way.arrivesBy };
+  const panics = ({ machine, device }: typeof client) =>
+    device !== 'lo' && machine?.network.firewall?.panic && !machine.network.firewall.flushed;
+  if (![client, server].some((end) => end.machine?.network.tables || panics(end))) return null;
+  const first = { ...target, source: way.source, sourcePort, state: 'new', isReply: false } as const;
+  const later = { ...first, state: 'established' } as const;
+  const turned = { source: target.destination, destination: way.source, sourcePort: target.port, port: sourcePort };
+  const packets: Omit<TrackedPacket, 'interface'>[] = [
+    ...(established ? [] : [first]),
+    ...(established || target.protocol === 'tcp' ? [later] : []),
+    { ...later, ...turned, isReply: true },
+  ];
+  for (const packet of packets) {
+    const [sender, receiver] = packet.isReply ? [server, client] : [client, server];
+    for (const [end, direction] of [
+      [sender, 'out'],
+      [receiver, 'in'],
+    ] as const) {
+      if (!end.machine) continue;
+      const verdict = panics(end)
+        ? 'drop'
+        : tablesVerdict(end.machine, direction, { ...packet, interface: end.device });
+      if (verdict === 'accept') continue;
+      // Only a rejected first packet is an error to the caller; later ones are sent again until it gives up.
+      const kind = packet.state === 'new' ? FAILURES[verdict] : 'timeout';
+      return { machine: end.machine.name, failure: { kind }, isReply: packet.isReply };
+    }
+  }
+  return null;
 }
 
 const FAILURES = { reject: 'prohibited', refuse: 'refused', drop: 'timeout' } as const;

@@ -1,4 +1,5 @@
 import type { Definitions } from './libvirt';
+import type { DirectRule, FilterTable } from './packet-filter';
 import type { Millis } from './time';
 
 /** The settings that a network's definition describes. */
@@ -120,6 +121,8 @@ export interface MachineNetwork {
   sockets: ListeningSocket[];
   /** Runtime firewalld rules; null while firewalld isn't running. */
   firewall: FirewallState | null;
+  /** The packet filter's tables besides firewalld's own. */
+  tables?: FilterTable[];
   /** Active NetworkManager connections by device name: the profile's UUID. */
   activeConnections: Record<string, string>;
   /** NetworkManager's in-memory state; absent while it isn't running. */
@@ -199,6 +202,9 @@ export interface FirewallState {
   logDenied?: string;
   /** The configuration in /etc was unreadable at start, so the packaged defaults apply. */
   failed?: boolean;
+  direct?: DirectRule[];
+  /** nft has deleted firewalld's table, so nothing is filtered by zones until a reload. */
+  flushed?: boolean;
 }
 
 /** A firewalld service definition. */

@@ -1,5 +1,6 @@
 import type { Fault } from '../../faults/fault';
 import { repairsOf } from '../../faults/standing';
+import { type Block, blocksOf } from '../../network/blocks';
 import { familyLoader } from '../../simulation/families';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
@@ -34,6 +35,8 @@ export class Projector {
   readonly #changed: () => void;
   #networks: Record<string, NetworkView> = {};
   #networksFrom: World['networks'] | null = null;
+  #blocks: readonly Block[] = [];
+  #blocksFrom: readonly unknown[] = [];
   #repairs: readonly Fault[] = [];
   #repairsFrom: Pick<World, 'machines' | 'faults'> | null = null;
 
@@ -112,6 +115,18 @@ export class Projector {
 
   faults(world: World): readonly FaultView[] {
     return world.faults;
+  }
+
+  blocks(world: World): readonly Block[] {
+    const from = [
+      world.faults,
+      world.networks,
+      ...Object.values(world.machines).flatMap(({ network, power }) => [network, power]),
+    ];
+    if (from.length !== this.#blocksFrom.length || from.some((part, at) => part !== this.#blocksFrom[at]))
+      this.#blocks = blocksOf(world);
+    this.#blocksFrom = from;
+    return this.#blocks;
   }
 
   repairs(world: World): readonly Fault[] {

@@ -16,6 +16,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     ...projector.resources(world),
     disks: projector.disks(world),
     faults: projector.faults(world),
+    blocks: projector.blocks(world),
     repairs: projector.repairs(world),
     dangers: world.watch?.standing ?? [],
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,

@@ -1,5 +1,6 @@
 import type { Fault } from '../../faults/fault';
 import type { LabDisplay } from '../../lab/grading/display';
+import type { Block } from '../../network/blocks';
 import type { Danger } from '../../world/danger';
 import type { LinkFault } from '../../world/fault';
 import type { HistoryEntry } from '../../world/history';
@@ -182,6 +183,8 @@ export interface PublicView {
   readonly disks: readonly DiskView[];
   /** Active network faults. */
   readonly faults: readonly FaultView[];
+  /** Traffic that the machines' packet filters stop. */
+  readonly blocks: readonly Block[];
   /** For each thing that is broken, including the network, the fault request that repairs it. */
   readonly repairs: readonly Fault[];
   /** Current violations of cluster safety, such as one address on two nodes. They appear in the history too. */
@@ -209,6 +212,7 @@ export interface ViewDiff {
   hold?: ClusterHold;
   disks?: readonly DiskView[];
   faults?: readonly FaultView[];
+  blocks?: readonly Block[];
   repairs?: readonly Fault[];
   dangers?: readonly Danger[];
   undo?: UndoView | null;
@@ -241,6 +245,7 @@ const WHOLE_PARTS = [
   'hold',
   'disks',
   'faults',
+  'blocks',
   'repairs',
   'dangers',
   'undo',
@@ -302,6 +307,7 @@ export const EMPTY_VIEW: PublicView = {
   hold: null,
   disks: [],
   faults: [],
+  blocks: [],
   repairs: [],
   dangers: [],
   undo: null,

@@ -2,7 +2,7 @@ import { cancelEvent, isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import { randomInteger } from '../../kernel/random';
 import { kernelLog } from '../../machine/log';
-import { connect, type Failure, type Reach, reach } from '../../network/reach';
+import { connect, continues, type Failure, type Reach } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import type { Session } from '../../world/iscsi';
 import type { Wire } from '../../world/lio';
@@ -267,8 +267,8 @@ export const timers: Readonly<Record<Timer, (held: Held) => void>> = {
 
 /** The way of an established connection, which a closed port or a rejecting firewall doesn't disturb. */
 function wayOf(world: World, { client, to }: Wire): Reach {
-  const way = connect(world, client, to.address, to.port, 'tcp');
-  return way.kind === 'refused' || way.kind === 'prohibited' ? reach(world, client, to.address) : way;
+  const way = connect(world, client, to.address, to.port, 'tcp', { established: true });
+  return way.kind === 'refused' || way.kind === 'prohibited' ? continues(world, client, to.address, to.port) : way;
 }
 
 function watch(held: Held, view: World): void {

@@ -1,7 +1,7 @@
 /** corosync-qnetd: hears the connected nodes of each cluster and tells them who has the quorum device's votes. */
 import { cancelEvent, isPending, schedule } from '../../kernel/events';
 import { logTo } from '../../machine/log';
-import { reach } from '../../network/reach';
+import { continues, reach } from '../../network/reach';
 import type { RingId } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { HeuristicsResult, HeuristicsResults, QnetdClient, QnetdState } from '../../world/qdevice';
@@ -95,7 +95,10 @@ const silenceKey = (machine: string, client: string) => `qnetd.silent/${machine}
 export function checkClients(world: World, machine: QnetdMachine): void {
   for (const { machine: name, pid, address, heartbeat, since, heardAt } of machine.qnetd.clients) {
     const way = reach(world, machine.name, address);
-    const isHeard = way.kind === 'connected' && way.machine === name && world.machines[name]?.qdevice?.pid === pid;
+    const passes =
+      continues(world, name, way.kind === 'connected' ? way.source : address, machine.qnetd.port).kind === 'connected';
+    const isHeard =
+      passes && way.kind === 'connected' && way.machine === name && world.machines[name]?.qdevice?.pid === pid;
     const key = silenceKey(machine.name, name);
     if (isHeard) cancelEvent(world, key);
     else if (!isPending(world, key)) {

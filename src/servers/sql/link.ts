@@ -1,6 +1,6 @@
 import { look, realPath } from '../../machine/files';
 import { isAddress } from '../../network/addresses';
-import { connect, type Failure, reach } from '../../network/reach';
+import { connect, continues, type Failure } from '../../network/reach';
 import { lookup } from '../../network/resolve';
 import { listenerAt } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
@@ -59,7 +59,8 @@ export function peerOf<S extends Server>(world: World, link: Link): { machine: M
   const machine = world.machines[link.machine];
   const server = machine?.boot === link.boot && serversOn<S>(machine, link.kind).find(({ pid }) => pid === link.pid);
   if (machine?.power === 'running' && !server) return undefined;
-  const way = link.address === undefined ? undefined : reach(world, link.from, link.address);
+  const port = machine?.network.sockets.find(({ pid, protocol }) => pid === link.pid && protocol === 'tcp')?.port ?? 0;
+  const way = link.address === undefined ? undefined : continues(world, link.from, link.address, port);
   if (way && way.kind !== 'connected') throw new StalledError();
   if (!machine || !server || (way && way.machine !== link.machine)) return undefined;
   if (machine.processes[link.pid]?.state === 'T') throw new StalledError();

@@ -158,7 +158,7 @@ function Diagram(props: {
   const svg = useRef<SVGSVGElement>(null);
   const [size, setSize] = useState({ width: 0, height: 0 });
   const [menu, setMenu] = useState<{ machine: string; x: number; y: number } | null>(null);
-  const { machines, networks, disks, resources, faults } = view;
+  const { machines, networks, disks, resources, faults, blocks } = view;
   // A large panel usually means a projector, so scale everything up.
   const scale = Math.max(1, Math.min(SCALE_MAX, size.width / SCALE_FROM, size.height / SCALE_FROM));
   const trayLabel = textWidth(t.resource.tray, 11) + 10;
@@ -166,7 +166,7 @@ function Diagram(props: {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the scene depends on these parts of the view
   const scene = useMemo(
     () => layoutScene(view, size.width / scale, size.height / scale, { selected: resource, trayLabel }),
-    [machines, networks, disks, resources, faults, size, resource, trayLabel],
+    [machines, networks, disks, resources, faults, blocks, size, resource, trayLabel],
   );
 
   useLayoutEffect(() => {

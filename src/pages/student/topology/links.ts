@@ -31,9 +31,12 @@ export function linksOf(view: PublicView, cards: readonly Card[], height: number
       const connected = isConnected(from.machine, network) && isConnected(to.machine, network);
       const faults = view.faults.filter((fault) => affectsLink(fault, network, a, b));
       const repairs = view.repairs.filter((repair) => repair.kind === 'link' && affectsLink(repair, network, a, b));
-      const state = stateOf(faults, connected);
+      const isFiltered = view.blocks.some(
+        (block) => block.services.includes('corosync') && affectsLink(block, network, a, b),
+      );
+      const state = isFiltered ? 'cut' : stateOf(faults, connected);
       const behind = cards.find((card) => card !== from && card !== to && isCrossed(card, from, to));
-      if (behind && faults.length === 0 && cards.length > FULL_MESH_MAX) continue;
+      if (behind && faults.length === 0 && !isFiltered && cards.length > FULL_MESH_MAX) continue;
       const middle = behind ? detourAround(behind, height) : { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
       links.push({ id: [a, b].sort().join(':'), network, from, to, state, repairs, middle });
     }
@@ -63,7 +66,12 @@ function stateOf(faults: readonly FaultView[], connected: boolean): Link['state'
   return connected ? 'up' : 'idle';
 }
 
-function affectsLink(fault: FaultView | FaultOf<'link'>, network: string, a: string, b: string): boolean {
+function affectsLink(
+  fault: Pick<FaultView, 'network' | 'from' | 'to'> | FaultOf<'link'>,
+  network: string,
+  a: string,
+  b: string,
+): boolean {
   const leads = (from: string, to: string) => (fault.from ?? from) === from && (fault.to ?? to) === to;
   return (fault.network ?? network) === network && (leads(a, b) || leads(b, a));
 }

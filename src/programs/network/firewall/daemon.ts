@@ -5,6 +5,7 @@ import { bindInterface } from '../../../network/firewall';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { profilesOf, settingOf } from '../netutils/manager/profile';
+import { flushIptables, loadDirectRules } from './direct-rules';
 import { configurationProblem, loadState, stockState } from './permanent';
 
 /** Python, D-Bus and the first set of rules. */
@@ -23,9 +24,10 @@ export function bindManaged(machine: Machine): void {
 }
 
 /** Reads the permanent configuration again; what was only in memory is gone. */
-export function reloadFirewall(machine: Machine): void {
+export function reloadFirewall(world: World, machine: Machine): void {
   machine.network.firewall = loadState(machine);
   if (profileOf(machine).firewalld.usesNetworkManager) bindManaged(machine);
+  for (const problem of loadDirectRules(world, machine)) complain(world, machine, problem);
 }
 
 function complain(world: World, machine: Machine, message: string): void {
@@ -47,6 +49,7 @@ export const firewalld: ServiceBehaviour = {
     }
     machine.network.firewall = problem ? stockState(machine) : loadState(machine);
     bindManaged(machine);
+    for (const refused of loadDirectRules(world, machine)) complain(world, machine, refused);
     return { kind: 'starting', readyAfter: START_MS };
   },
   command: (machine) => `${profileOf(machine).firewalld.interpreter} /usr/sbin/firewalld --nofork --nopid`,
@@ -55,10 +58,11 @@ export const firewalld: ServiceBehaviour = {
   },
   ended(_world, machine) {
     machine.network.firewall = null;
+    flushIptables(machine);
   },
   reload(world, machine) {
     const problem = configurationProblem(machine);
     if (problem) complain(world, machine, problem.message);
-    else reloadFirewall(machine);
+    else reloadFirewall(world, machine);
   },
 };

@@ -25,6 +25,8 @@ import {
 } from './change';
 import { reloadFirewall } from './daemon';
 import { create, fileOption, serviceOptions } from './definitions';
+import { directOptions } from './direct';
+import { writeDirectRules } from './direct-rules';
 import { codes, FirewallError } from './errors';
 import { compare, describeService, describeZone, serviceNames } from './listing';
 import { OPTIONS } from './options';
@@ -73,6 +75,10 @@ Options to Adapt and Query Zones (with [--permanent] [--zone=<zone>])
   --add-rich-rule='<rule>'                        --remove-rich-rule=...       --query-rich-rule=...
   --add-masquerade  --remove-masquerade  --query-masquerade
 
+Direct Options (with --direct [--permanent])
+  --add-rule|--remove-rule|--query-rule ipv4|ipv6 <table> <chain> <priority> <args>
+  --get-rules|--remove-rules ipv4|ipv6 <table> <chain>   --get-all-rules
+
 Options to Ask for Services
   --info-service=<service>   --new-service=<service> --permanent
   --service=<service> --permanent --add-port=<port>/<protocol>
@@ -81,11 +87,19 @@ Options to Ask for Services
 
 /** firewall-cmd: the command line of firewalld. */
 export const firewallCmd: Program = async (process) => {
-  const args = await parseCommandLine(process, { options: OPTIONS, dialect: argparse, order: 'none', usage: USAGE });
+  const isDirect = process.argv.includes('--direct');
+  const own = isDirect
+    ? process.argv.filter((word, at) => at === 0 || word === '-q' || word === '--quiet')
+    : process.argv;
+  const args = await parseCommandLine(
+    process,
+    { options: OPTIONS, dialect: argparse, order: 'none', usage: USAGE },
+    own,
+  );
   if (typeof args === 'number') return args;
   await process.sleep(STARTUP_MS);
   try {
-    return await run(process, args);
+    return await (isDirect ? direct : run)(process, args);
   } catch (error) {
     if (error instanceof UsageError) {
       await process.stderr.write(`${error.message}\n`);
@@ -131,14 +145,23 @@ async function run(process: Process, args: ParsedArgs): Promise<number> {
     return 2;
   }
   if (!state) return notRunning(process);
-  if (process.credentials.uid !== 0 && actions.some(({ key }) => !/^(get|list|info|query|path)-/.test(key))) {
-    await printError(
-      process,
-      'Authorization failed.\n    Make sure polkit agent is running or run the application as superuser.',
-    );
-    return codes.NOT_AUTHORIZED;
-  }
+  if (process.credentials.uid !== 0 && actions.some(({ key }) => !/^(get|list|info|query|path)-/.test(key)))
+    return notAuthorized(process);
   return (await general(process, args)) ?? zoneOptions(process, args);
+}
+
+async function direct(process: Process, args: ParsedArgs): Promise<number> {
+  if (!process.machine.network.firewall) return notRunning(process);
+  if (process.credentials.uid !== 0) return notAuthorized(process);
+  return (await directOptions(process)) ?? success(process, args);
+}
+
+async function notAuthorized(process: Process): Promise<number> {
+  await printError(
+    process,
+    'Authorization failed.\n    Make sure polkit agent is running or run the application as superuser.',
+  );
+  return codes.NOT_AUTHORIZED;
 }
 
 async function notRunning(process: Process): Promise<number> {
@@ -169,7 +192,7 @@ async function general(process: Process, args: ParsedArgs): Promise<number | nul
     case 'reload':
     case 'complete-reload':
       refuseBroken(machine);
-      process.transact((_world, draft) => reloadFirewall(draft));
+      process.transact(reloadFirewall);
       await process.sleep(400);
       return success(process, args);
     case 'runtime-to-permanent':
@@ -349,6 +372,7 @@ async function setDefaultZone(process: Process, args: ParsedArgs, name: string):
 function runtimeToPermanent(world: World, machine: Machine): void {
   const state = machine.network.firewall;
   if (!state) return;
+  writeDirectRules(world, machine, state.direct ?? []);
   const files = permanentZones(machine);
   for (const name of Object.keys(state.zones)) {
     const running = state.zones[name];
