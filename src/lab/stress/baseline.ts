@@ -1,0 +1,32 @@
+import type { World } from '../../world/world';
+import { worldFacts } from '../facts/world-facts';
+import { Sandbox } from '../grading/sandbox';
+import { type Endpoint, endpointsOf } from './client';
+import { type Topology, topologyOf } from './topology';
+
+/** A settled cluster, and what its clients can expect of it. */
+export interface Baseline {
+  readonly world: World;
+  readonly topology: Topology;
+  readonly endpoints: readonly Endpoint[];
+}
+
+/** A cluster has settled once nothing has happened for this long. */
+const QUIET_MS = 30_000;
+const SETTLE_MS = 300_000;
+const POLL_MS = 5_000;
+/** The work budget of one fork. */
+const TURNS = 200_000;
+
+export const forkOf = (world: World) => new Sandbox(world, { turns: TURNS });
+
+/** Lets a copy of the world finish what it is doing, and reads what there is to test. */
+export async function baselineOf(start: World): Promise<Baseline> {
+  const sandbox = forkOf(start);
+  const isQuiet = ({ now, history }: World) => now - (history.at(-1)?.time ?? 0) >= QUIET_MS;
+  do await sandbox.wait(POLL_MS);
+  while (sandbox.world.now < start.now + SETTLE_MS && !(isQuiet(sandbox.world) && worldFacts(sandbox.world).idle));
+  const { world } = sandbox;
+  const topology = topologyOf(world);
+  return { world, topology, endpoints: endpointsOf(world, topology) };
+}

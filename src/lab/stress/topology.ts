@@ -1,0 +1,69 @@
+import { clusterOf } from '../../corosync/identity';
+import { reach } from '../../network/reach';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { worldFacts } from '../facts/world-facts';
+import { type Service, servicesOf } from './services';
+
+/** The parts of a running cluster that can fail, and the services that should outlive them. */
+export interface Topology {
+  /** The nodes that are online, of every cluster in the world. */
+  readonly nodes: readonly ClusterNode[];
+  readonly services: readonly Service[];
+  readonly paths: readonly StoragePath[];
+  /** Machines that serve as a quorum device. */
+  readonly quorumDevices: readonly string[];
+  /** Fencing needs the shared disks, as fence_scsi does. */
+  readonly fencesByDisk: boolean;
+}
+
+export interface ClusterNode {
+  readonly machine: string;
+  /** Its name in the cluster. */
+  readonly name: string;
+  readonly cluster: string;
+}
+
+/** A node's connection to an iSCSI target that the cluster doesn't manage. */
+export interface StoragePath {
+  readonly machine: string;
+  readonly server: string;
+  readonly network: string;
+}
+
+const DISK_FENCING = /^stonith:fence_(scsi|mpath|sbd)$/;
+
+export function topologyOf(world: World): Topology {
+  const facts = worldFacts(world).machines;
+  const machines = Object.values(world.machines);
+  const nodes = machines.flatMap(({ name: machine, power, pacemaker, corosync }) =>
+    power === 'running' && pacemaker?.cib && corosync
+      ? [{ machine, name: pacemaker.nodeName, cluster: clusterOf(corosync) }]
+      : [],
+  );
+  const members = nodes.map(({ machine }) => world.machines[machine] as Machine);
+  const services = servicesOf(world, members);
+  const floating = services.flatMap(({ primitives }) => primitives.flatMap(({ address }) => address ?? []));
+  return {
+    nodes,
+    services,
+    paths: members.flatMap((machine) => pathsOf(world, machine, floating)),
+    quorumDevices: machines.filter(({ qnetd }) => qnetd?.clients.length).map(({ name }) => name),
+    fencesByDisk: nodes.some(({ machine }) =>
+      Object.values(facts[machine]?.cluster.resources ?? {}).some(({ agent }) => DISK_FENCING.test(agent)),
+    ),
+  };
+}
+
+function pathsOf(world: World, machine: Machine, floating: readonly string[]): StoragePath[] {
+  const paths = new Map<string, StoragePath>();
+  for (const { portal } of machine.iscsi?.sessions ?? []) {
+    const way = reach(world, machine.name, portal.address);
+    if (way.kind !== 'connected' || way.machine === machine.name || floating.includes(portal.address)) continue;
+    const network = machine.network.nics.find(({ name }) => name === way.device)?.network;
+    if (network) paths.set(`${way.machine} ${network}`, { machine: machine.name, server: way.machine, network });
+  }
+  return [...paths.values()];
+}
+
+export const storageServers = ({ paths }: Topology): string[] => [...new Set(paths.map(({ server }) => server))];
