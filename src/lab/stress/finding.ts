@@ -1,3 +1,4 @@
+import type { Cause } from '../diagnosis';
 import type { Translated } from '../format/schema';
 
 /** What went wrong in a scenario. Nodes are named by their machines. */
@@ -27,12 +28,21 @@ export type Symptom =
   /** The fork used up its work budget, so nothing is known. */
   | { readonly kind: 'unfinished' };
 
-export interface Cause {
-  readonly kind: string;
+/** A cause that lies in the cluster's design. */
+export interface Flaw {
+  readonly kind:
+    | 'no-monitor'
+    | 'rare-monitor'
+    | 'not-enabled'
+    | 'even-split'
+    | 'not-colocated'
+    | 'simultaneous-fencing'
+    | 'quorum-ignored'
+    | 'different-disks';
   readonly text: Translated;
 }
 
-export type Finding = Symptom & { readonly text: Translated; readonly causes: readonly Cause[] };
+export type Finding = Symptom & { readonly text: Translated; readonly causes: readonly (Cause | Flaw)[] };
 
 /** Something that the cluster depends on and can't replace. Its loss is no fault of the cluster's configuration. */
 export type SinglePoint =

@@ -1,0 +1,130 @@
+/** Flaws of design. The diagnosis doesn't see them, because everything works until a fault comes. */
+import { volumeAt } from '../../machine/files';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { descendant, walk } from '../../xml/walk';
+import { worldFacts } from '../facts/world-facts';
+import { quorateNodes } from './fencing';
+import type { Flaw, Symptom } from './finding';
+import type { Run } from './judge';
+import { primitiveId, roleOn, runsOn } from './services';
+
+export function flawsBehind(symptom: Symptom, run: Run): Flaw[] {
+  switch (symptom.kind) {
+    case 'not-recovered':
+      return [...unmonitored(run), ...notEnabled(run), ...evenSplit(run)];
+    case 'unreachable':
+      return notColocated(symptom, run);
+    case 'fence-race':
+      return [
+        {
+          kind: 'simultaneous-fencing',
+          text: {
+            ko: '양쪽 모두 쿼럼을 유지한 채 동시에 펜싱합니다. 한쪽의 펜싱을 지연시키거나(pcmk_delay_base) 쿼럼 장치를 두면 한쪽이 살아남습니다.',
+            en: 'Both sides go on and fence at the same moment. A delay for one side (pcmk_delay_base) or a quorum device lets one survive.',
+          },
+        },
+        ...quorumIgnored(run),
+      ];
+    case 'active-twice':
+      return quorumIgnored(run);
+    case 'lost-writes':
+      return unsharedDisks(symptom.service, run);
+    default:
+      return [];
+  }
+}
+
+const nodesIn = (world: World, { observer }: Run): Machine[] =>
+  observer.baseline.topology.nodes.map(({ machine }) => world.machines[machine] as Machine);
+
+function unmonitored(run: Run): Flaw[] {
+  const monitors = nodesIn(run.observer.baseline.world, run).flatMap(({ pacemaker }) =>
+    Object.values(pacemaker?.executor.recurring ?? {}),
+  );
+  return run.faults.flatMap((fault): Flaw[] => {
+    if (fault.kind !== 'kill') return [];
+    const id = fault.resource;
+    const intervals = monitors
+      .filter(({ resource }) => primitiveId(resource) === id)
+      .map(({ intervalMs }) => intervalMs);
+    const seconds = Math.min(...intervals) / 1000;
+    if (intervals.length === 0) {
+      const ko = `${id} 리소스에 반복 실행되는 monitor 작업이 없어 클러스터가 장애를 알아채지 못합니다.`;
+      return [
+        {
+          kind: 'no-monitor',
+          text: { ko, en: `${id} has no recurring monitor, so the cluster never notices that it has died.` },
+        },
+      ];
+    }
+    if (seconds * 1000 < run.world.now - run.observer.baseline.world.now) return [];
+    const ko = `${id} 리소스의 monitor 작업이 ${seconds}초마다 한 번만 실행됩니다.`;
+    return [{ kind: 'rare-monitor', text: { ko, en: `${id} is monitored only every ${seconds} s.` } }];
+  });
+}
+
+function notEnabled(run: Run): Flaw[] {
+  const facts = worldFacts(run.world).machines;
+  const names = nodesIn(run.world, run)
+    .filter(({ name, power, pacemaker }) => power === 'running' && !pacemaker && !facts[name]?.units.pacemaker?.enabled)
+    .map(({ name }) => name)
+    .join(', ');
+  if (names === '' || quorateNodes(run.world, run.observer).length > 0) return [];
+  const ko = `${names}에서 부팅할 때 클러스터가 시작되지 않습니다(pcs cluster enable).`;
+  return [
+    { kind: 'not-enabled', text: { ko, en: `The cluster doesn't start at boot on ${names} (pcs cluster enable).` } },
+  ];
+}
+
+function evenSplit({ world, observer, faults }: Run): Flaw[] {
+  const isEven = faults.some((fault) => fault.kind === 'split' && fault.sides[0].length === fault.sides[1].length);
+  const hasFenced = observer.entries.some(({ kind }) => kind === 'pacemaker.fencing');
+  if (!isEven || hasFenced || quorateNodes(world, observer).length > 0) return [];
+  return [
+    {
+      kind: 'even-split',
+      text: {
+        ko: '어느 쪽도 과반수가 아닙니다. 쿼럼 장치나 auto_tie_breaker가 동작하면 한쪽이 쿼럼을 얻습니다.',
+        en: 'Neither half has a majority. A working quorum device or auto_tie_breaker gives one of them quorum.',
+      },
+    },
+  ];
+}
+
+function notColocated({ service, machine, address }: Extract<Symptom, { kind: 'unreachable' }>, run: Run): Flaw[] {
+  const virtualIp = run.observer.baseline.endpoints.find((endpoint) => endpoint.address === address)?.virtualIp ?? '';
+  const holder = nodesIn(run.world, run).find(
+    (node) => roleOn(node, virtualIp) && !run.observer.isolated.has(node.name),
+  );
+  if (!holder || holder.name === machine) return [];
+  const ko = `${service} 서비스는 ${machine}에서, 가상 IP ${virtualIp} 리소스는 ${holder.name}에서 실행됩니다. 둘을 같은 노드에 두는 그룹이나 필수 코로케이션 제약 조건이 없습니다.`;
+  const en = `${service} runs on ${machine} and its virtual IP ${virtualIp} on ${holder.name}. No group or mandatory colocation keeps them together.`;
+  return [{ kind: 'not-colocated', text: { ko, en } }];
+}
+
+function quorumIgnored(run: Run): Flaw[] {
+  const cib = nodesIn(run.observer.baseline.world, run)[0]?.pacemaker?.cib;
+  const options = cib && descendant(cib, 'configuration', 'crm_config');
+  const isIgnored = [...(options ? walk(options) : [])].some(
+    ({ attributes }) => attributes.name === 'no-quorum-policy' && attributes.value === 'ignore',
+  );
+  if (!isIgnored) return [];
+  const ko = 'no-quorum-policy=ignore 설정 때문에 쿼럼이 없는 파티션도 리소스를 실행하고 펜싱합니다.';
+  const en = 'With no-quorum-policy=ignore, a partition without quorum still runs resources and fences.';
+  return [{ kind: 'quorum-ignored', text: { ko, en } }];
+}
+
+function unsharedDisks(id: string, run: Run): Flaw[] {
+  const { world: before, topology } = run.observer.baseline;
+  const service = topology.services.find((each) => each.id === id);
+  const then = service && nodesIn(before, run).find((machine) => runsOn(machine, service));
+  const [now] = service ? run.observer.holders(run.world, service) : [];
+  if (!then || !now) return [];
+  return service.primitives.flatMap(({ directory }): Flaw[] => {
+    if (!directory || volumeAt(then, directory)?.disk?.uuid === volumeAt(now, directory)?.disk?.uuid) return [];
+    const ko = `${directory}에 마운트되는 파일 시스템이 ${then.name}, ${now.name}에서 서로 다릅니다.`;
+    const en = `${now.name} mounts another file system on ${directory} than ${then.name} does.`;
+    return [{ kind: 'different-disks', text: { ko, en } }];
+  });
+}

@@ -1,0 +1,338 @@
+import { describe, expect, test } from 'vitest';
+import { baselineOf } from '../../src/lab/stress/baseline';
+import { runScenario, type ScenarioResult } from '../../src/lab/stress/run';
+import { scenariosOf } from '../../src/lab/stress/scenarios';
+import { stressTest } from '../../src/lab/stress/stress-test';
+import { mustRun } from '../../src/lab/worlds/san';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import { Simulation } from '../../src/simulation/simulation';
+import type { World } from '../../src/world/world';
+
+/** Lines of `node1# command`, where `node1,node2#` types on both. */
+async function after(world: World | Promise<World>, ...lines: string[]): Promise<World> {
+  const simulation = Simulation.ofFork(await world);
+  for (const line of lines) {
+    const [, machines = '', command = ''] = /^(\S+)# (.*)$/s.exec(line) ?? [];
+    for (const machine of machines.split(',')) await mustRun(simulation, machine, command);
+  }
+  return simulation.world;
+}
+
+function once(build: () => Promise<World>): () => Promise<World> {
+  let world: Promise<World> | undefined;
+  return () => (world ??= build());
+}
+
+const names = (count: number) => Array.from({ length: count }, (_, at) => `node${at + 1}`);
+const VIRSH = 'fence_virsh ip=192.168.122.1 username=root password=centos';
+const hostMap = (...pairs: string[]) =>
+  `'pcmk_host_map=${pairs.map((pair) => pair.replace(':', '.example.com:')).join(';')}'`;
+
+function cluster(count: number): string[] {
+  const nodes = names(count)
+    .map((name) => `${name}.example.com`)
+    .join(' ');
+  return [
+    `${names(count)}# dnf -y install fence-agents-virsh`,
+    `node1# pcs host auth -u hacluster -p centos ${nodes}; pcs cluster setup lab ${nodes} --enable --start --wait=120`,
+    `node1# pcs stonith create kvm ${VIRSH} ${hostMap(...names(count).map((name) => `${name}:${name}`))} --wait`,
+  ];
+}
+
+const DUMMY = 'node1# pcs resource create app ocf:pacemaker:Dummy --wait';
+const onNode1 = (id: string) =>
+  `node1# pcs constraint location ${id} prefers node1.example.com=50; crm_resource --wait`;
+
+/** Three nodes with a web site on a shared disk, running on node1. node4 is the iSCSI target. */
+const trio = once(() =>
+  after(
+    startWorld('san', 1),
+    ...cluster(3),
+    `${names(3)}# dnf -y install httpd; firewall-cmd --permanent --add-service=http; firewall-cmd --reload`,
+    'node1# mkfs.xfs /dev/sdb; mkfs.xfs /dev/sdc',
+    'node1# pcs resource create data Filesystem device=/dev/sdb directory=/srv fstype=xfs --group site',
+    'node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group site',
+    'node1# pcs resource create web systemd:httpd op monitor interval=10s --group site',
+    onNode1('site'),
+  ),
+);
+
+/** Two nodes, of which node1 wins a fence race. */
+const duo = once(() =>
+  after(
+    startWorld('qdevice', 1),
+    ...cluster(2),
+    "node1# pcs stonith update kvm 'pcmk_delay_base=node1.example.com:10s;node2.example.com:0s'",
+    DUMMY,
+    onNode1('app'),
+  ),
+);
+
+const withQuorumDevice = once(() =>
+  after(
+    duo(),
+    'qdevice# dnf -y --enablerepo=highavailability install corosync-qnetd; pcs qdevice setup model net --enable --start',
+    'node1,node2# dnf -y --enablerepo=highavailability install corosync-qdevice',
+    'node1# pcs host auth -u hacluster -p centos qdevice.example.com',
+    'node1# pcs quorum device add model net host=qdevice.example.com algorithm=ffsplit',
+  ),
+);
+
+const quartet = once(() => after(startWorld('ready', 1), ...cluster(4), DUMMY));
+
+async function resultOf(world: World, id: string): Promise<ScenarioResult> {
+  const baseline = await baselineOf(world);
+  const scenario = scenariosOf(baseline, { pairs: id.includes('+') }).find((each) => each.id === id);
+  if (!scenario) throw new Error(`no scenario ${id}`);
+  return runScenario(baseline, scenario);
+}
+
+async function allResults(world: World): Promise<Map<string, ScenarioResult>> {
+  const results = new Map<string, ScenarioResult>();
+  for await (const result of stressTest(world)) results.set(result.id, result);
+  return results;
+}
+
+const findingsIn = (results: Map<string, ScenarioResult>) =>
+  [...results.values()].flatMap(({ id, findings }) => findings.map(({ text }) => `${id}: ${text.en}`));
+
+describe('sound clusters have no finding', () => {
+  test('three nodes with a shared disk', async () => {
+    const results = await allResults(await trio());
+    expect(findingsIn(results)).toEqual([]);
+    expect([...results.values()].filter(({ verdict }) => verdict === 'skipped').map(({ id }) => id)).toEqual([]);
+    expect(results.get('power-off:node1')).toMatchObject({
+      fenced: ['node1'],
+      outages: [{ service: 'site', recovered: true }],
+    });
+    expect(results.get('power-off:node1')?.outages[0]?.ms).toBeGreaterThan(3000);
+    expect(results.get('power-off:node3')).toMatchObject({ fenced: ['node3'], outages: [] });
+    expect(results.get('storage-server:node4')).toMatchObject({
+      verdict: 'single-point',
+      singlePoints: [{ kind: 'storage-server', machine: 'node4' }],
+    });
+  });
+
+  test('two nodes with a fencing delay', async () => {
+    const results = await allResults(await duo());
+    expect(findingsIn(results)).toEqual([]);
+    expect(results.get('split:node1|node2')).toMatchObject({ fenced: ['node2'], outages: [] });
+  });
+
+  test('two nodes with a quorum device', async () => {
+    const results = await allResults(await withQuorumDevice());
+    expect(findingsIn(results)).toEqual([]);
+    expect(results.get('quorum-device:qdevice')).toMatchObject({ verdict: 'passed', outages: [] });
+  });
+});
+
+const SPLIT = 'split:node1|node2,node3';
+
+/** The weakness, the cluster, the command that plants it, the scenario, and the kinds of the finding and its cause. */
+const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | string[], string, string, string])[] = [
+  [
+    'fencing is off',
+    trio,
+    'node1# pcs property set stonith-enabled=false',
+    'freeze:node1',
+    'not-fenced',
+    'fencing-disabled',
+  ],
+  [
+    'a wrong fence password',
+    trio,
+    'node1# pcs stonith update kvm password=wrong',
+    'power-off:node1',
+    'not-recovered',
+    'device-login',
+  ],
+  [
+    'a node missing from the host map',
+    trio,
+    `node1# pcs stonith update kvm ${hostMap('node1:node1', 'node2:node2')}`,
+    'power-off:node3',
+    'not-fenced',
+    'node-not-covered',
+  ],
+  [
+    'a plug that does not exist',
+    trio,
+    `node1# pcs stonith update kvm ${hostMap('node1:node1', 'node2:nod2', 'node3:node3')}`,
+    'freeze:node2',
+    'not-fenced',
+    'unknown-plug',
+  ],
+  [
+    'crossed plugs',
+    trio,
+    `node1# pcs stonith update kvm ${hostMap('node1:node1', 'node2:node3', 'node3:node2')}`,
+    'freeze:node2',
+    'wrong-machine-fenced',
+    'wrong-machine',
+  ],
+  [
+    'a disabled fence device',
+    trio,
+    'node1# pcs stonith disable kvm',
+    'power-off:node2',
+    'not-fenced',
+    'device-unavailable',
+  ],
+  [
+    'no fencing delay',
+    duo,
+    'node1# pcs stonith update kvm pcmk_delay_base=',
+    'split:node1|node2',
+    'fence-race',
+    'simultaneous-fencing',
+  ],
+  [
+    'quorum is ignored',
+    trio,
+    'node1# pcs property set stonith-enabled=false no-quorum-policy=ignore',
+    SPLIT,
+    'active-twice',
+    'quorum-ignored',
+  ],
+  [
+    'two nodes without fencing',
+    duo,
+    'node1# pcs property set stonith-enabled=false',
+    'split:node1|node2',
+    'active-twice',
+    'fencing-disabled',
+  ],
+  ['four nodes without a tie-breaker', quartet, [], 'split:node1,node2|node3,node4', 'not-recovered', 'even-split'],
+  [
+    'a blocked quorum device',
+    withQuorumDevice,
+    'qdevice# firewall-cmd --panic-on',
+    'power-off:node1',
+    'not-recovered',
+    'no-quorum',
+  ],
+  [
+    'a cluster that is not enabled',
+    duo,
+    'node1# pcs cluster disable --all',
+    'cold-restart',
+    'not-recovered',
+    'not-enabled',
+  ],
+  [
+    'a forgotten move',
+    duo,
+    'node1# pcs resource ban app node2.example.com',
+    'power-off:node1',
+    'not-recovered',
+    'banned',
+  ],
+  [
+    'a forgotten standby',
+    duo,
+    'node1# pcs node standby node2.example.com',
+    'power-off:node1',
+    'not-recovered',
+    'standby',
+  ],
+  ['an unmanaged resource', duo, 'node1# pcs resource unmanage app', 'kill:app', 'not-recovered', 'unmanaged'],
+  ['no monitor', duo, 'node1# pcs resource op remove app monitor', 'kill:app', 'not-recovered', 'no-monitor'],
+  [
+    'a monitor once an hour',
+    duo,
+    'node1# pcs resource update app op monitor interval=1h',
+    'kill:app',
+    'not-recovered',
+    'rare-monitor',
+  ],
+  [
+    'an old fail count',
+    duo,
+    [
+      'node1# pcs resource meta app migration-threshold=1',
+      'node2# crm_attribute -t status -N node2.example.com -n fail-count-app#start_0 -v INFINITY',
+    ],
+    'power-off:node1',
+    'not-recovered',
+    'fail-count',
+  ],
+  [
+    'a package missing on one node',
+    trio,
+    'node2# dnf -y remove httpd',
+    'move:site:node2',
+    'cannot-start',
+    'agent-missing',
+  ],
+  [
+    'a disk missing on one node',
+    trio,
+    'node3# iscsiadm -m node --logout',
+    'move:site:node3',
+    'cannot-start',
+    'no-device',
+  ],
+  [
+    'a closed port on one node',
+    trio,
+    'node2# firewall-cmd --remove-service=http',
+    'move:site:node2',
+    'unreachable',
+    'port-closed',
+  ],
+  [
+    'an address that is not colocated',
+    trio,
+    ['node1# pcs resource group remove site vip', onNode1('vip')],
+    'move:site:node2',
+    'unreachable',
+    'not-colocated',
+  ],
+  [
+    'another disk under the same name',
+    trio,
+    [
+      'node1# ln -s /dev/sdb /root/disk',
+      'node2,node3# ln -s /dev/sdc /root/disk',
+      'node1# pcs resource update data device=/root/disk --wait',
+    ],
+    'move:site:node2',
+    'lost-writes',
+    'different-disks',
+  ],
+  [
+    'a mistyped device',
+    trio,
+    'node1# pcs resource update data device=/dev/sdx',
+    'baseline',
+    'not-running',
+    'no-device',
+  ],
+];
+
+test.each(WEAKNESSES)('finds %s', async (_, sound, planting, scenario, finding, cause) => {
+  const { verdict, findings } = await resultOf(await after(sound(), ...[planting].flat()), scenario);
+  const found = findings.map(({ kind, causes }) => `${kind}: ${causes.map((each) => each.kind).join(', ')}`);
+  expect(found.join('\n')).toMatch(new RegExp(`^${finding}: (.*, )?${cause}(,|$)`, 'm'));
+  expect(verdict).toBe('failed');
+});
+
+test('a move that the constraints forbid is skipped', async () => {
+  const world = await after(trio(), 'node1# pcs constraint location site avoids node3.example.com');
+  expect(await resultOf(world, 'move:site:node3')).toMatchObject({ verdict: 'skipped', findings: [], outages: [] });
+});
+
+test('a pair of faults can be too much for a cluster that survives each', async () => {
+  const { findings } = await resultOf(await withQuorumDevice(), 'power-off:node1+quorum-device:qdevice');
+  expect(findings).toMatchObject([
+    {
+      kind: 'not-recovered',
+      service: 'app',
+      causes: expect.arrayContaining([expect.objectContaining({ kind: 'no-quorum' })]),
+    },
+  ]);
+});
+
+test('a world without a cluster has no scenario', async () => {
+  expect((await allResults(await startWorld('ready', 1))).size).toBe(0);
+});
