@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Router } from '../../src/programs/cluster/pcs/router';
-import { sections } from '../../src/programs/cluster/pcs/sections';
+import { loadSection, sectionNames } from '../../src/programs/cluster/pcs/sections';
 import { commands as dnfCommands } from '../../src/programs/system/packages/dnf';
 import { chronyVerbs } from '../../src/programs/system/systemd/chronyc';
 import { hostVerbs } from '../../src/programs/system/systemd/hostnamectl';
@@ -32,9 +32,9 @@ function missingBelow(words: string, router: Router): string[] {
 }
 
 describe('each verb has an example', () => {
-  it('of pcs', () => {
-    const missing = Object.entries(sections).flatMap(([section, router]) => missingBelow(section, router));
-    expect(missing).toEqual([]);
+  it('of pcs', async () => {
+    const missing = sectionNames.map(async (name) => missingBelow(name, (await loadSection(name))!));
+    expect((await Promise.all(missing)).flat()).toEqual([]);
   });
 
   it.each(

@@ -8,7 +8,7 @@ import { type CommandLine, Options, parseCommandLine, parseTimeout } from './opt
 import { reportLine } from './reports';
 import { needsRoot, runThroughPcsd } from './root';
 import { route } from './router';
-import { sections } from './sections';
+import { loadSection, sectionNames } from './sections';
 import { usageText } from './usage/print';
 
 /** The version that the simulator speaks. */
@@ -38,7 +38,7 @@ async function run(shell: Pcs): Promise<number> {
   for (const note of line.notes) shell.note(note);
   const { options, words } = line;
   if (options.has('-h') || options.has('--help')) {
-    const known = words[0] !== undefined && words[0] in sections;
+    const known = words[0] !== undefined && sectionNames.includes(words[0]);
     shell.raw(known ? usageText(words[0], words.slice(1)) : usageText(undefined));
     return 0;
   }
@@ -51,7 +51,7 @@ async function run(shell: Pcs): Promise<number> {
     shell.raw(usageText(undefined));
     return 0;
   }
-  const router = Object.hasOwn(sections, section) ? sections[section] : undefined;
+  const router = await loadSection(section);
   if (!router) throw new UsageScreenError([]);
   const call = callContext(shell, line);
   try {

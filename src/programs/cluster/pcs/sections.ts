@@ -1,41 +1,39 @@
-import { acl } from './acl';
-import { alert } from './alert';
-import { booth } from './booth/booth';
-import { client } from './client';
+import { entryOf } from '../../../kernel/records';
 import { cluster } from './cluster/cluster';
-import { config } from './config';
-import { constraint } from './constraint/constraint';
-import { dr } from './dr';
-import { host } from './host';
-import { node } from './node';
-import { pcsd } from './pcsd';
 import { property } from './property';
-import { qdevice } from './quorum/provider';
-import { quorum } from './quorum/quorum';
 import { resource } from './resource/resource';
 import type { Router } from './router';
 import { status } from './status/status';
-import { stonith } from './stonith/stonith';
-import { tag } from './tag';
 
-/** The sections of pcs that are simulated. */
-export const sections: Readonly<Record<string, Router>> = {
-  acl,
-  alert,
-  booth,
-  client,
-  cluster,
-  config,
-  constraint,
-  dr,
-  host,
-  node,
-  pcsd,
-  property,
-  qdevice,
-  quorum,
-  resource,
-  status,
-  stonith,
-  tag,
+/** The sections of pcs. Those that a first lab doesn't use are downloaded when they are typed. */
+const LOADERS: Readonly<Record<string, () => Promise<Router>>> = {
+  acl: async () => (await import('./acl')).acl,
+  alert: async () => (await import('./alert')).alert,
+  booth: async () => (await import('./booth/booth')).booth,
+  client: async () => (await import('./client')).client,
+  cluster: async () => cluster,
+  config: async () => (await import('./config')).config,
+  constraint: async () => (await import('./constraint/constraint')).constraint,
+  dr: async () => (await import('./dr')).dr,
+  host: async () => (await import('./host')).host,
+  node: async () => (await import('./node')).node,
+  pcsd: async () => (await import('./pcsd')).pcsd,
+  property: async () => property,
+  qdevice: async () => (await import('./quorum/provider')).qdevice,
+  quorum: async () => (await import('./quorum/quorum')).quorum,
+  resource: async () => resource,
+  status: async () => status,
+  stonith: async () => (await import('./stonith/stonith')).stonith,
+  tag: async () => (await import('./tag')).tag,
 };
+
+export const sectionNames: readonly string[] = Object.keys(LOADERS);
+
+const loaded = new Map<string, Router>();
+
+/** Undefined for a word that is no section. */
+export async function loadSection(name: string): Promise<Router | undefined> {
+  const router = loaded.get(name) ?? (await entryOf(LOADERS, name)?.());
+  if (router) loaded.set(name, router);
+  return router;
+}

@@ -27,6 +27,8 @@ function randomBytes(world: World, length: number): number[] {
   return bytes.slice(0, length);
 }
 
+const SECRET_PERIOD = 105;
+
 /** Default sizes in bits. */
 export const DEFAULT_BITS: Readonly<Record<KeyType, number>> = { rsa: 3072, ed25519: 256, ecdsa: 256 };
 
@@ -40,7 +42,9 @@ export function generateKey(
 ): PrivateKey {
   const { algorithm, body } = publicBody(world, type, bits);
   const blob = encodeBase64([...wireString(textBytes(algorithm)), ...body]);
-  const secret = randomBytes(world, type === 'rsa' ? (bits / 16) * 5 : 64);
+  // A long secret repeats, so that worlds compress well. All of it is drawn: replays rely on the generator's state.
+  const drawn = randomBytes(world, type === 'rsa' ? (bits / 16) * 5 : 64);
+  const secret = drawn.map((_, at) => drawn[at % SECRET_PERIOD] ?? 0);
   return { publicKey: { type, algorithm, blob, comment }, secret, passphrase };
 }
 

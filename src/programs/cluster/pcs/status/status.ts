@@ -3,7 +3,6 @@ import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Machine } from '../../../../world/machine';
 import type { Element } from '../../../../world/xml';
 import { childNamed, walk } from '../../../../xml/walk';
-import { boothStatus } from '../booth/booth';
 import { valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { type CorosyncConf, loadCorosyncConf, localConf } from '../corosync-conf';
@@ -12,8 +11,6 @@ import { PcsError } from '../errors';
 import { status as pcsdStatus, printPcsdStatus } from '../pcsd';
 import { clusterProperty } from '../property';
 import { loadQuorumConf } from '../quorum/conf';
-import { providerStatus } from '../quorum/provider';
-import { status as quorumStatus } from '../quorum/quorum';
 import { quoteList } from '../reports';
 import { command, PcsUsageError, type Router } from '../router';
 import { isTrue, parseBoolean } from '../text';
@@ -187,10 +184,10 @@ export const status: Router = {
     resources: command('--hide-inactive -f', resourcesStatus(false)),
     cluster: command('--request-timeout -f', clusterStatus),
     corosync: command('', corosync),
-    quorum: command('', quorumStatus),
-    qdevice: command('--full', providerStatus),
+    quorum: command('', async (pcs, args) => (await import('../quorum/quorum')).status(pcs, args)),
+    qdevice: command('--full', async (pcs, args) => (await import('../quorum/provider')).providerStatus(pcs, args)),
     nodes: command('--corosync_conf -f', nodes),
-    booth: command('', boothStatus),
+    booth: command('', async (pcs, args) => (await import('../booth/booth')).boothStatus(pcs, args)),
     pcsd: command('--request-timeout', pcsdStatus),
     xml: command('-f', xml),
   },
