@@ -225,12 +225,12 @@ export function addUser(machine: Machine, user: User, time: number, shadow: Part
   );
 }
 
-/** Makes a user's home directory from /etc/skel. */
-export function makeHome(machine: Machine, user: User, time: number, mode = 0o700): void {
+/** Makes a user's home directory with the files of `skel`. */
+export function makeHome(machine: Machine, user: User, time: number, mode = 0o700, skel = '/etc/skel'): void {
   if (lookup(machine, user.home)) return;
   const owner = { uid: user.uid, gid: user.gid, time };
   makeDirectory(machine, user.home, { ...owner, mode, parents: true });
-  const skeleton = lookup(machine, '/etc/skel');
+  const skeleton = lookup(machine, skel);
   if (skeleton?.kind !== 'directory') return;
   for (const [name, inode] of Object.entries(skeleton.entries)) {
     if (inode.kind === 'file')

@@ -17,5 +17,14 @@ export function isOn(machine: Machine, name: string): boolean {
   return (present ?? lasting)?.startsWith('1') ?? false;
 }
 
+/** Lists the domains that `semanage permissive` has exempted, one on each line. */
+export const PERMISSIVE_TYPES = '/var/lib/selinux/targeted/active/permissive_types';
+
+export const permissiveTypes = (machine: Machine): string[] =>
+  readFileIfThere(machine, PERMISSIVE_TYPES)?.match(/\S+/g) ?? [];
+
+/** Whether httpd may do what one of its booleans guards. */
 export const allows = (machine: Machine, name: (typeof BOOLEANS)[number]): boolean =>
-  readFileIfThere(machine, ENFORCE)?.trim() !== '1' || isOn(machine, name);
+  readFileIfThere(machine, ENFORCE)?.trim() !== '1' ||
+  isOn(machine, name) ||
+  permissiveTypes(machine).includes('httpd_t');

@@ -11,6 +11,7 @@ import { leftovers } from './leftovers';
 import { manifests } from './manifests';
 import { Source } from './source';
 import { sourceTreeProblems } from './source-tree';
+import { unreadOptions } from './unread-options';
 
 const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
 const FOLDERS = ['src', 'test', 'tools', 'bench', 'e2e'];
@@ -25,6 +26,7 @@ const problems = sourceTreeProblems(ROOT);
 for (const source of sources)
   for (const rule of [layerImports, determinism, catches, distributions, leftovers, manifests])
     for (const { line, problem } of rule(source)) problems.push(`${source.path}:${line}: ${problem}`);
+problems.push(...unreadOptions(sources));
 const cycle = importCycle(sources);
 if (cycle.length > 0) problems.push(`import cycle: ${cycle.join(' > ')}`);
 for (const problem of problems) console.error(problem);

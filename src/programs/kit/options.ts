@@ -66,17 +66,21 @@ export function optionList<const Line extends string>(
 /** Options that no code reads. Their keys are left out of the type, so that a lookup doesn't compile. */
 type UnreadOptions = readonly Option<never>[];
 
-const unread = (option: Option, support: Support): Option<never> => ({ ...option, key: option.key as never, support });
+const withSupport = (option: Option, support: Support): Option<never> => ({
+  ...option,
+  key: option.key as never,
+  support,
+});
 
 /** Declares options that are accepted and would have no observable effect here, such as `--no-pager`. */
 export function harmless(...lines: readonly string[]): UnreadOptions {
-  return optionList(...lines).map((option) => unread(option, { state: 'harmless' }));
+  return optionList(...lines).map((option) => withSupport(option, { state: 'harmless' }));
 }
 
 /** Declares real options that are refused as not simulated. Text after two spaces is a command to try instead. */
 export function unsimulated(...lines: readonly string[]): UnreadOptions {
   return optionList(...lines).map(({ help, ...option }) =>
-    unread(option, { state: 'not-simulated', ...(help === undefined ? {} : { alternative: help }) }),
+    withSupport(option, { state: 'not-simulated', ...(help === undefined ? {} : { alternative: help }) }),
   );
 }
 
@@ -85,12 +89,17 @@ export function optionsIn(screen: string): readonly Option[] {
   return optionList(...(screen.match(/^\s+-.*/gm) ?? []).map((line) => line.trim()));
 }
 
-/** Declares options in C's getopt notation: in `ab:c::`, `a` is a flag, `b` requires a value and `c` may have one. */
-export function letters(text: string): readonly Option[] {
+/**
+ * Declares options in C's getopt notation: in `ab:c::`, `a` is a flag, `b` requires a value and `c` may have one.
+ * `unread` lists those of the letters that are harmless or not simulated.
+ */
+export function letters(text: string, unread: { harmless?: string; unsimulated?: string } = {}): readonly Option[] {
   return [...text.matchAll(/([^:])(:{0,2})/g)].map(([, letter = '', colons = '']) => ({
     key: letter,
     short: letter,
     value: colons === '' ? 'none' : colons === ':' ? 'required' : 'optional',
+    ...(unread.harmless?.includes(letter) && { support: { state: 'harmless' } }),
+    ...(unread.unsimulated?.includes(letter) && { support: { state: 'not-simulated' } }),
   }));
 }
 

@@ -17,7 +17,7 @@ export const base: readonly Package[] = [
     files: [
       ...programs(
         '/usr/bin',
-        `arch base32 base64 basename cat chgrp chmod chown cksum comm cp cut date dd df dir
+        `arch base32 base64 basename cat chcon chgrp chmod chown cksum comm cp cut date dd df dir
         dirname du echo env expand expr factor false fmt fold groups head id install join link ln
         logname ls md5sum mkdir mkfifo mktemp mv nice nl nohup nproc numfmt od paste pr printenv
         printf pwd readlink realpath rm rmdir seq sha1sum sha224sum sha256sum sha384sum sha512sum shred

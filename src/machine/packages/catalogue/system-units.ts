@@ -115,6 +115,7 @@ export const systemdUnits: readonly PackageFile[] = [
     '/usr/bin/systemd-tmpfiles --create --remove --boot --exclude-prefix=/dev',
     'After=local-fs.target\n',
   ),
+  early('systemd-modules-load', 'Load Kernel Modules', '/usr/lib/systemd/systemd-modules-load'),
   early('systemd-sysctl', 'Apply Kernel Variables', '/usr/lib/systemd/systemd-sysctl'),
   early('systemd-random-seed', 'Load/Save Random Seed', '/usr/lib/systemd/systemd-random-seed load'),
   early(
@@ -197,7 +198,13 @@ export const systemdUnits: readonly PackageFile[] = [
     'systemd-user-sessions.service',
   ),
   ...wants('timers.target', 'systemd-tmpfiles-clean.timer'),
-  ...['systemd-hostnamed', 'systemd-sysctl', 'systemd-random-seed', 'systemd-user-sessions'].map(
+  ...[
+    'systemd-hostnamed',
+    'systemd-modules-load',
+    'systemd-sysctl',
+    'systemd-random-seed',
+    'systemd-user-sessions',
+  ].map(
     (name): PackageFile => ({ path: `/usr/lib/systemd/${name}`, kind: 'file', content: '', size: 20_000, mode: 0o755 }),
   ),
   symlink('/usr/lib/systemd/system/default.target', 'graphical.target'),

@@ -16,7 +16,7 @@ import { letters, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { connectDaemon, failWith, withDaemon } from './common';
 
-const OPTIONS = letters('hqgsdDtTbm:p:C:');
+const OPTIONS = letters('hqgsdDtTbm:p:C:', { harmless: 'b' });
 
 const USAGE = `
 usage:  corosync-cmapctl [-b] [-DdghsqTCt] [-p filename] [-m map] [params...]

@@ -3,7 +3,7 @@ import { randomInteger } from '../../../kernel/random';
 import { textOf } from '../../../machine/bytes';
 import { FileError, removeFileIfThere, writeFile } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { failWith } from './common';
 
@@ -25,7 +25,7 @@ export const keygen: Program = async (process) => {
     options: optionList(
       '-k, --key-file=VALUE',
       '-r, --random-file=VALUE',
-      '-l, --less-secure',
+      harmless('-l, --less-secure'),
       '-s, --size=VALUE',
       '-h, --help',
     ),

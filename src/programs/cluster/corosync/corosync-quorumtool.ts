@@ -14,7 +14,7 @@ import { parseCommandLine } from '../../kit/program';
 import { formatDate } from '../../system/coreutils/dates';
 import { connectDaemon, failWith, withDaemon } from './common';
 
-const OPTIONS = letters('VHaslpmfhie:v:n:o:');
+const OPTIONS = letters('VHaslpmfhie:v:n:o:', { harmless: 's' });
 
 const USAGE = `usage: 
 corosync-quorumtool <options>

@@ -16,7 +16,10 @@ const DAEMON_USAGE = `usage:
 
 /** The daemon run by hand: its version and the test of a configuration. Starting it is systemd's. */
 export const corosync: Program = async (process) => {
-  const options = await parseCommandLine(process, { options: letters('c:ftv'), usage: DAEMON_USAGE });
+  const options = await parseCommandLine(process, {
+    options: letters('c:ftv', { harmless: 'f' }),
+    usage: DAEMON_USAGE,
+  });
   if (typeof options === 'number') return options;
   if (options.has('v')) {
     const lines = [

@@ -1,9 +1,10 @@
 import { entryOf } from '../../../kernel/records';
+import { noticeNotSimulated } from '../../../machine/support-notice';
 import { setAttribute } from '../../../pacemaker/attributes/attributes';
 import { mayUseCluster } from '../../../pacemaker/cib/live';
 import { hasPacemaker, partition } from '../../../pacemaker/peers';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { xml } from './output';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
@@ -41,10 +42,10 @@ export const attrdUpdater: Program = defineTool({
     '-D, --delete  Remove it',
     '-R, --refresh  Write all attributes again',
     '-d, --delay=SECONDS  Time before it is written',
-    '-s, --set=SET',
+    unsimulated('-s, --set=SET'),
     '-N, --node=NODE  Of this node',
     '-A, --all  Of all nodes',
-    '-l, --lifetime=VALUE',
+    harmless('-l, --lifetime=VALUE'),
     '-p, --private  Not in the CIB',
   ),
   run(tool) {
@@ -63,6 +64,9 @@ export const attrdUpdater: Program = defineTool({
     const given = args.value('update') ?? args.value('update-both');
     const value = args.has('delete') ? null : (given ?? '');
     process.transact((world) => {
+      if (args.has('delay') || args.has('update-delay'))
+        noticeNotSimulated(world, process.machineName, `the delay of the node attribute ${name}`);
+      if (args.has('update-delay')) return;
       const present = entryOf(
         entryOf(partition(world, process.machineName)[0]?.pacemaker.attributes, node),
         name,

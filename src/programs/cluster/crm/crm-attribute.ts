@@ -2,7 +2,7 @@ import { setAttribute } from '../../../pacemaker/attributes/attributes';
 import { CibError } from '../../../pacemaker/cib/errors';
 import type { Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { posixRegex, RegexError } from '../../posix-regex';
 import {
   type AttributeFilter,
@@ -37,7 +37,7 @@ const OPTIONS = optionList(
   '-t, --type=SECTION  Section of the CIB',
   "-z, --utilization  A node's utilization",
   '-q, --quiet  The value only',
-  '-!, --inhibit-policy-engine',
+  unsimulated('-!, --inhibit-policy-engine'),
 );
 
 /** The section that type, lifetime and node amount to. */

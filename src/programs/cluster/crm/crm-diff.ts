@@ -6,7 +6,7 @@ import type { Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
 import { parseXml, XmlError } from '../../../xml/parse';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
 const BAD_DATA = 65;
@@ -43,7 +43,7 @@ export const crmDiff: Program = defineTool({
     '-N, --new-string=STRING  The same as text',
     '-p, --patch=FILE  Apply this difference',
     '-c, --cib  Compare as CIBs, with a digest',
-    '-s, --stdin  Read from standard input',
+    unsimulated('-s, --stdin'),
     '-u, --no-version  Leave versions out',
   ),
   async run(tool) {

@@ -1,15 +1,15 @@
 import type { Program } from '../../../shell/process';
 import { getopt } from '../../kit/dialects';
-import { optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { crmAttribute } from './crm-attribute';
 import { runAs } from './wrapper-scripts';
 
 const MASTER = optionList(
   '--help',
   '--version',
-  '-V, --verbose',
+  harmless('-V, --verbose'),
   '-q, --quiet',
-  '-Q',
+  harmless('-Q'),
   '-G, --query, --get-value',
   '-v, --update, --attr-value=VALUE',
   '-D, --delete, --delete-attr',

@@ -8,7 +8,7 @@ import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
 import { parseXml } from '../../../xml/parse';
 import { descendant } from '../../../xml/walk';
-import { optionList, optionsIn, type ParsedArgs } from '../../kit/options';
+import { optionList, optionsIn, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { EX, versionText } from './tool';
 
@@ -50,7 +50,7 @@ Additional Options:
  -v, --validate-with=value	Schema of an empty copy
 `;
 
-const OPTIONS = [...optionsIn(USAGE), ...optionList('-E, --edit', '-d, --diff')];
+const OPTIONS = [...optionsIn(USAGE), ...optionList(unsimulated('-E, --edit', '-d, --diff'))];
 
 const DANGEROUS =
   'The supplied command is considered dangerous.  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.\n';

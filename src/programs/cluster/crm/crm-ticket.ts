@@ -6,7 +6,7 @@ import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
 import { element } from '../../../xml/new';
 import { descendant } from '../../../xml/walk';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
 const OPTIONS = optionList(
@@ -27,8 +27,7 @@ const OPTIONS = optionList(
   '-d, --default=VALUE',
   '-f, --force',
   '-t, --ticket=ID',
-  '-n, --set-name=VALUE',
-  '-i, --nvpair=VALUE',
+  unsimulated('-n, --set-name=VALUE', '-i, --nvpair=VALUE'),
   '-Q, --quiet',
 );
 

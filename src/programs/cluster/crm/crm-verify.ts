@@ -5,6 +5,7 @@ import { isValidCib } from '../../../pacemaker/cib/schema';
 import { runScheduler } from '../../../pacemaker/scheduler/index';
 import type { Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
+import { formatXml } from '../../../xml/format';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { optionList } from '../../kit/options';
 import { configErrors, hasWarnings, stateErrors } from './config-problems';
@@ -56,6 +57,16 @@ function readFileInput(tool: Tool, file: string): { cib: Element; source: Source
   }
 }
 
+function saveCopy(tool: Tool, cib: Element): void {
+  const path = tool.args.value('save-xml');
+  try {
+    if (path !== undefined) tool.save(path, formatXml(cib));
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    tool.error(`Could not write ${path}: ${error.text}`);
+  }
+}
+
 /** `crm_verify`: whether a configuration is valid and sensible. */
 export const crmVerify: Program = defineTool({
   name: 'crm_verify',
@@ -76,6 +87,7 @@ export const crmVerify: Program = defineTool({
         'This tool can only check complete configurations (i.e. those starting with <cib>).',
         EX.protocol,
       );
+    saveCopy(tool, cib);
     const isValid = isValidCib(cib);
     tool.complain(schemaReport(cib, source));
     if (!isValid && verbose)

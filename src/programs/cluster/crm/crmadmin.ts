@@ -6,7 +6,7 @@ import type { Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import type { Element } from '../../../world/xml';
 import { descendant, walk } from '../../../xml/walk';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { xml } from './output';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
@@ -134,7 +134,7 @@ export const crmadmin: Program = defineTool({
     '-N, --nodes[=TYPE]  Nodes: all, cluster, guest, remote',
     '-t, --timeout=TIMESPEC',
     '-B, --bash-export  Nodes as shell assignments',
-    '-i, --ipc-name=VALUE',
+    unsimulated('-i, --ipc-name=VALUE'),
     '-q, --quiet  Names only',
   ),
   run(tool) {

@@ -23,5 +23,6 @@ export const programs: ProgramTable = {
   crm_verify: { load: async () => (await import('./crm-verify')).crmVerify },
   crmadmin: { load: async () => (await import('./crmadmin')).crmadmin },
   iso8601: { load: async () => (await import('./iso8601')).iso8601 },
+  pacemakerd: { load: async () => (await import('./pacemakerd')).pacemakerd },
   stonith_admin: { load: async () => (await import('./stonith-admin')).stonithAdmin },
 };

@@ -8,7 +8,7 @@ import type { Process, Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { glib } from '../../kit/dialects';
-import { type Option, optionList, type ParsedArgs } from '../../kit/options';
+import { type Option, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 import { exitText } from './exit-codes';
@@ -52,7 +52,11 @@ const COMMON = optionList(
   '-$, --version  Show the version',
   '-V, --verbose  Tell more (may be repeated)',
 );
-const OUTPUT = optionList('--output-as=FORMAT  Output format', '--output-to=DEST  File to write to', '--text-fancy');
+const OUTPUT = optionList(
+  '--output-as=FORMAT  Output format',
+  '--output-to=DEST  File to write to',
+  unsimulated('--text-fancy'),
+);
 
 export interface ToolSpec {
   readonly name: string;
@@ -194,7 +198,7 @@ export class Tool {
     const path = this.args.value('output-to') ?? '-';
     if (path === '-') return;
     try {
-      this.#writeOutput(path, '');
+      this.save(path, '');
       this.#outputFile = path;
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
@@ -202,7 +206,8 @@ export class Tool {
     }
   }
 
-  #writeOutput(path: string, text: string): void {
+  /** Writes a file as the tool's user. Throws FileError. */
+  save(path: string, text: string): void {
     const { cwd, credentials: as, umask } = this.process;
     this.process.transact(
       (_, machine) => void writeFile(machine, normalizePath(path, cwd), text, { as, umask, time: this.now }),
@@ -212,7 +217,7 @@ export class Tool {
   async flush(status: number): Promise<void> {
     if (this.isXml) this.#text += resultDocument(this.process.argv, this.elements, status, this.#errors);
     if (this.format === 'none') this.#text = '';
-    if (this.#outputFile !== null) this.#writeOutput(this.#outputFile, this.#text);
+    if (this.#outputFile !== null) this.save(this.#outputFile, this.#text);
     else await this.process.stdout.write(this.#text);
     if (this.#stderr !== '') await this.process.stderr.write(this.#stderr);
     this.#text = '';

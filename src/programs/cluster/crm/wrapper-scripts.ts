@@ -1,5 +1,5 @@
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 
 /** Runs another tool in this process, with other arguments and streams. */
 export function runAs(
@@ -39,9 +39,9 @@ export async function captureAs(process: Process, program: Program, argv: readon
 export const STANDBY = optionList(
   '--help',
   '--version',
-  '-V, --verbose',
+  harmless('-V, --verbose'),
   '-q, -Q, --quiet',
-  '-G, --query, --get-value',
+  harmless('-G, --query, --get-value'),
   '-v, --update, --attr-value=VALUE',
   '-D, --delete, --delete-attr',
   '-N, -U, --node, --uname, --node-uname=VALUE',

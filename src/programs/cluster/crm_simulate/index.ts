@@ -12,7 +12,7 @@ import type { ProgramTable } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
 import { parseXml, XmlError } from '../../../xml/parse';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { printMessages } from '../crm/messages';
 import { schemaReport, unknownSchemaReport } from '../crm/schema-report';
 import { defineTool, EX, type Tool, ToolError } from '../crm/tool';
@@ -151,8 +151,8 @@ const crmSimulate = defineTool({
     '-s, --show-scores  Show allocation scores',
     '-U, --show-utilization  Show utilization',
     '-P, --profile=DIR  Time the scheduler on files',
-    '-N, --repeat=N  How often, with --profile',
-    '-j, --pending  Kept for old callers',
+    unsimulated('-N, --repeat=N'),
+    harmless('-j, --pending  Kept for old callers'),
     '-u, --node-up=NODE  Bring a node online',
     '-d, --node-down=NODE  Take a node offline',
     '-f, --node-fail=NODE  Let a node fail',

@@ -8,7 +8,7 @@ import { resumeLockspaces } from '../../../storage/lockspaces';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { getopt } from '../../kit/dialects';
-import { optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { isNode, lose, reviewRing, ringOf, say } from './peers';
 
 declare module '../../../kernel/events' {
@@ -24,7 +24,7 @@ export const VERSION = '4.2.0';
 
 export const options = optionList(
   '-f, --enable_fencing=0|1  recovery waits until failed nodes are fenced',
-  '-s, --enable_startup_fencing=0  nodes that were never seen are not fenced',
+  harmless('-s, --enable_startup_fencing=0  nodes that were never seen are not fenced'),
   '--enable_quorum_lockspace=0|1  recovery waits for quorum',
   '--foreground  do not come back before the daemon ends',
   '-h, --help  this text',

@@ -5,7 +5,7 @@ import { parseCommandLine, programName } from '../../kit/program';
 import { usage } from './daemon-usage';
 
 export const qdevice: Program = async (process) => {
-  const given = await parseCommandLine(process, { options: letters('dfhS:') });
+  const given = await parseCommandLine(process, { options: letters('dfhS:', { harmless: 'df', unsimulated: 'S' }) });
   if (typeof given === 'number' || given.has('h'))
     return usage(process, '[-dfh] [-S option=value[,option2=value2,...]]');
   if (process.machine.corosync === null) {

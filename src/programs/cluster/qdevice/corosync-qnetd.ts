@@ -10,7 +10,9 @@ Supported message types: Preinit (0), Preinit reply (1), StartTLS (2), Init (3),
 `;
 
 export const qnetd: Program = async (process) => {
-  const given = await parseCommandLine(process, { options: letters('46dfhvl:p:s:c:m:S:') });
+  const given = await parseCommandLine(process, {
+    options: letters('46dfhvl:p:s:c:m:S:', { harmless: '4df', unsimulated: '6lpscmS' }),
+  });
   if (typeof given === 'number' || given.has('h')) {
     const rest = '[-c client_cert_required] [-m max_clients] [-S option=value[,option2=value2,...]]';
     return usage(process, `[-46dfhv] [-l listen_addr] [-p listen_port] [-s tls]\n${' '.repeat(14)}${rest}`);

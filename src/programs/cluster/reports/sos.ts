@@ -41,6 +41,7 @@ const CODECS = new Map([
 const INTERRUPTED = 130;
 
 function choose({ machine }: Process, given: Options): Chosen {
+  // Read by computed key: only-plugins skip-plugins enable-plugins
   const named = (key: 'only' | 'skip' | 'enable') => given.values(`${key}-plugins`).flatMap((list) => list.split(','));
   const [only, skipped, enabled] = [named('only'), named('skip'), named('enable')];
   const unknown = [...only, ...skipped, ...enabled].find((name) => !Object.hasOwn(PLUGINS, name));

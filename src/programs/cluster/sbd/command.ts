@@ -10,7 +10,7 @@ import { queryWatchdogs, testWatchdog } from './watchdog';
 /** Ends the program with the line that all failures have. */
 class SbdError extends Error {}
 
-const OPTIONS = letters('d:hn:RWw:TS:p:v1:2:3:4:5:C:I:s:t:F:PZr:');
+const OPTIONS = letters('d:hn:RWw:TS:p:v1:2:3:4:5:C:I:s:t:F:PZr:', { harmless: 'RWTv', unsimulated: 'npPZr' });
 const NUMBERS = ['1', '2', '3', '4', '5', 'C', 'I', 's', 't', 'F', 'S'];
 type Call = ParsedArgs<string>;
 

@@ -2,7 +2,7 @@ import { FileError } from '../../../machine/files';
 import { Heap, ITEM, OutOfMemoryError, sizeOf } from '../../../shell/memory';
 import type { Process, Program } from '../../../shell/process';
 import { BufferedWriter } from '../../kit/lines';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { openOperand } from '../../system/coreutils/common';
 import {
@@ -54,11 +54,10 @@ export const bc: Program = async (process) => {
   const given = await parseCommandLine(process, {
     options: optionList(
       '-h, --help',
-      '-i, --interactive',
+      harmless('-i, --interactive'),
       '-l, --mathlib',
       '-q, --quiet',
-      '-s, --standard',
-      '-w, --warn',
+      unsimulated('-s, --standard', '-w, --warn'),
       '-v, --version',
     ),
     usage,

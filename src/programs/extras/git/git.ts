@@ -1,7 +1,7 @@
 import { FileError, look, normalizePath } from '../../../machine/files';
 import type { Output, Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { optionList, type ParsedArgs, UsageError } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, UsageError } from '../../kit/options';
 import { findVerb, verbLines, verbTable } from '../../kit/verbs';
 import { changing } from '../../system/coreutils/common';
 import { branch, checkout, switchBranch, tag } from './branches';
@@ -116,7 +116,7 @@ async function edit(process: Process, given: ParsedArgs, { path, draft }: NeedsE
 
 export const git = tool(
   {
-    options: optionList('-C PATH', '-c SETTING', '-P, --no-pager', '-v, --version', '-h, --help'),
+    options: optionList('-C PATH', '-c SETTING', harmless('-P, --no-pager'), '-v, --version', '-h, --help'),
     dialect,
     order: 'first',
     usage: USAGE,

@@ -1,7 +1,7 @@
 /** Other repositories, reached by a path: on this machine, or on a file system that it has mounted. */
 import { baseName, exists, listDirectory, normalizePath } from '../../../machine/files';
 import { refuse } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { checkName } from './branches';
 import { type Call, command, fatal } from './call';
 import { merge } from './merge';
@@ -100,24 +100,28 @@ export const remote = command(optionList('-v, --verbose'), (call, { has, operand
     for (const each of repository.list(`refs/remotes/${name}`)) repository.write(`refs/remotes/${name}/${each}`, null);
 });
 
-export const pull = command(optionList('--no-rebase', '--ff-only', '--no-edit'), (call, { has, operands }) => {
-  const repository = openRepository(call);
-  const { objects, head, upstream } = repository;
-  const branch = operands[1] ?? upstream?.branch ?? refuse('There is no tracking information for the current branch.');
-  const { name, url } = remoteOf(repository, operands[0]);
-  call.warn(fetchFrom(repository, name));
-  const theirs = repository.find(`${name}/${branch}`) ?? refuse(`fatal: couldn't find remote ref ${branch}`);
-  const diverged = head && objects.between(head, theirs).length > 0 && objects.between(theirs, head).length > 0;
-  if (diverged && (has('ff-only') || !(has('no-rebase') || repository.setting('pull.rebase') === 'false'))) {
-    call.warn(
-      has('ff-only')
-        ? 'fatal: Not possible to fast-forward, aborting.\n'
-        : 'hint:   git config pull.rebase false  # merge\nfatal: Need to specify how to reconcile divergent branches.\n',
-    );
-    return 128;
-  }
-  return merge(call, [theirs, '-m', `Merge branch '${branch}' of ${url.replace(/\.git$/, '')}`]);
-});
+export const pull = command(
+  optionList('--no-rebase', '--ff-only', harmless('--no-edit')),
+  (call, { has, operands }) => {
+    const repository = openRepository(call);
+    const { objects, head, upstream } = repository;
+    const branch =
+      operands[1] ?? upstream?.branch ?? refuse('There is no tracking information for the current branch.');
+    const { name, url } = remoteOf(repository, operands[0]);
+    call.warn(fetchFrom(repository, name));
+    const theirs = repository.find(`${name}/${branch}`) ?? refuse(`fatal: couldn't find remote ref ${branch}`);
+    const diverged = head && objects.between(head, theirs).length > 0 && objects.between(theirs, head).length > 0;
+    if (diverged && (has('ff-only') || !(has('no-rebase') || repository.setting('pull.rebase') === 'false'))) {
+      call.warn(
+        has('ff-only')
+          ? 'fatal: Not possible to fast-forward, aborting.\n'
+          : 'hint:   git config pull.rebase false  # merge\nfatal: Need to specify how to reconcile divergent branches.\n',
+      );
+      return 128;
+    }
+    return merge(call, [theirs, '-m', `Merge branch '${branch}' of ${url.replace(/\.git$/, '')}`]);
+  },
+);
 
 export const push = command(
   optionList('-u, --set-upstream', '-f, --force'),

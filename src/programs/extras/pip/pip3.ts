@@ -1,7 +1,7 @@
 import { exists, makeDirectory, removeDirectory, removeFileIfThere, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { table } from '../../kit/table';
 import { reachesSite } from '../../network/netutils/internet';
 
@@ -107,7 +107,7 @@ async function uninstall(process: Process, name: string, isSure: boolean): Promi
 
 export const pip = tool(
   {
-    options: optionList('-h, --help', '-V, --version', '-q, --quiet', '-U, --upgrade', '-y, --yes'),
+    options: optionList('-h, --help', '-V, --version', '-q, --quiet', harmless('-U, --upgrade'), '-y, --yes'),
     status: 2,
     answers: { help: USAGE, version: 'pip 21.2.3 from /usr/lib/python3.9/site-packages/pip (python 3.9)\n' },
   },

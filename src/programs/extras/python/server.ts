@@ -4,7 +4,7 @@ import { type HttpRequest, type HttpResponse, registerResponders } from '../../.
 import { listen } from '../../../network/sockets';
 import type { Process } from '../../../shell/process';
 import type { World } from '../../../world/world';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { absolute } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
@@ -130,7 +130,7 @@ optional arguments:
 export async function serveFiles(process: Process, argv: readonly string[]): Promise<number> {
   const call = {
     name: 'server.py',
-    options: optionList('-h, --help', '--cgi', '-b, --bind=ADDRESS', '-d, --directory=DIRECTORY'),
+    options: optionList('-h, --help', unsimulated('--cgi'), '-b, --bind=ADDRESS', '-d, --directory=DIRECTORY'),
     status: 2,
     answers: { help: HELP },
   };

@@ -8,7 +8,7 @@ import { findServer, Server, socketOf } from './server';
 export const tmux = tool(
   // 256 colours and UTF-8, which -2 and -u ask for, are always on.
   {
-    options: letters('2uV'),
+    options: letters('2uV', { harmless: '2u' }),
     dialect: bsd,
     order: 'first',
     usage: 'usage: tmux [-2uV] [command [flags]]\n',

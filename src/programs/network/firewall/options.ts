@@ -1,4 +1,4 @@
-import { type Option, optionList } from '../../kit/options';
+import { harmless, type Option, optionList } from '../../kit/options';
 
 const flags = (names: string) => optionList(...names.split(' ').map((name) => `--${name}`));
 const valued = (names: string) => optionList(...names.split(' ').map((name) => `--${name}=VALUE`));
@@ -7,7 +7,7 @@ const alone = (options: readonly Option[]) => options.map((option) => ({ ...opti
 
 /** Every option of firewall-cmd. */
 export const OPTIONS: readonly Option[] = [
-  ...optionList('-h, --help', '-V, --version', '-q, --quiet', '-v, --verbose', '--permanent'),
+  ...optionList('-h, --help', '-V, --version', '-q, --quiet', harmless('-v, --verbose'), '--permanent'),
   ...alone(
     flags(
       'state reload complete-reload runtime-to-permanent check-config panic-on panic-off query-panic get-default-zone get-zones get-services get-icmptypes get-active-zones list-all-zones get-log-denied get-ipset-types get-policies get-active-policies list-all-policies query-lockdown',

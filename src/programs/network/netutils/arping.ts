@@ -9,7 +9,7 @@ import { letters, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { lookupError, resolve } from './client';
 
-const OPTIONS = letters('fqbDUAVhc:w:i:I:s:');
+const OPTIONS = letters('fqbDUAVhc:w:i:I:s:', { harmless: 'b', unsimulated: 'Vi' });
 
 const USAGE = `
 Usage:
@@ -103,5 +103,6 @@ async function ask(process: Process, options: ParsedArgs, address: string, nic: 
     await process.stdout.write(`Sent ${sent} probes (${sent} broadcast(s))\nReceived ${received} response(s)\n`);
   }
   if (duplicate) return received > 0 ? 1 : 0;
-  return received > 0 ? 0 : 1;
+  // An announcement expects no reply.
+  return received > 0 || options.has('U') || options.has('A') ? 0 : 1;
 }

@@ -7,10 +7,11 @@ import { absoluteUrl, hostHeader, isHttp, parseUrl, type Target, urlOf } from '.
 import type { Process, Program } from '../../../shell/process';
 import type { Millis } from '../../../world/time';
 import { getopt } from '../../kit/dialects';
-import { type Dialect, optionList, type ParsedArgs } from '../../kit/options';
+import { type Dialect, harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { connectError, openConnection, resolve, TCP_GIVES_UP_MS } from './client';
 import { CookieJar } from './cookies';
+import { type Outcome, withRetries } from './curl-retry';
 import { exchange, locationOf, type Silence } from './exchange';
 
 const OPTIONS = optionList(
@@ -23,8 +24,8 @@ const OPTIONS = optionList(
   'L: -L, --location',
   'v: -v, --verbose',
   'O: -O, --remote-name',
-  '4: -4, --ipv4',
-  '6: -6, --ipv6',
+  harmless('-4, --ipv4'),
+  unsimulated('-6, --ipv6'),
   'V: -V, --version',
   '-h, --help',
   'o: -o, --output=VALUE',
@@ -40,7 +41,11 @@ const OPTIONS = optionList(
   'u: -u, --user=VALUE',
   'A: -A, --user-agent=VALUE',
   '--retry=VALUE',
-  '--noproxy=VALUE',
+  '--retry-delay=VALUE',
+  '--retry-max-time=VALUE',
+  '--retry-connrefused',
+  '--retry-all-errors',
+  harmless('--noproxy=VALUE'),
   '--url=VALUE',
 );
 
@@ -70,6 +75,7 @@ class TransferError extends Error {
   constructor(
     readonly code: number,
     message: string,
+    readonly isRefused = false,
   ) {
     super(message);
   }
@@ -104,10 +110,15 @@ export const curl: Program = async (process) => {
     await process.stderr.write(TRY);
     return 2;
   }
+  for (const key of ['retry', 'retry-delay', 'retry-max-time'] as const) {
+    if (/^\d+$/.test(options.value(key) ?? '0')) continue;
+    await process.stderr.write(`curl: option --${key}: expected a proper numerical parameter\n${TRY}`);
+    return 2;
+  }
   let status = 0;
   const files = options.values('b').filter((word) => !word.includes('='));
   const jar = new CookieJar(files.map((file) => cookieFile(process, file)).join('\n'));
-  for (const url of urls) status = await transfer(process, options, url, jar);
+  for (const url of urls) status = await withRetries(process, options, () => transfer(process, options, url, jar));
   const jarFile = options.value('c');
   if (jarFile) await store(process, jarFile, jar.text);
   return status;
@@ -139,25 +150,27 @@ function seconds(text: string | null | undefined): Millis | null {
   return Number.isFinite(value) && value > 0 ? Math.round(value * 1000) : null;
 }
 
-async function transfer(process: Process, options: ParsedArgs, url: string, jar: CookieJar): Promise<number> {
+async function transfer(process: Process, options: ParsedArgs, url: string, jar: CookieJar): Promise<Outcome> {
   const silent = options.has('s');
   const toFile = options.value('o') ?? (options.has('O') ? url.slice(url.lastIndexOf('/') + 1) : null);
   const meter = !silent && (toFile !== null || !process.stdout.isTerminal);
   if (meter) await process.stderr.write(METER_HEAD + METER_NOTHING);
+  let httpStatus: number | null = null;
   try {
     const { response, target, heads } = await follow(process, options, url, jar);
+    httpStatus = response.status;
     if (options.has('f') && response.status >= 400) {
       throw new TransferError(22, `The requested URL returned error: ${response.status}`);
     }
     if (meter) await process.stderr.write(meterLine(byteLength(response.body)));
     await deliver(process, options, heads, response.body, toFile);
     await writeOut(process, options, target, response);
-    return 0;
+    return { code: 0, httpStatus, isRefused: false };
   } catch (error) {
     if (!(error instanceof TransferError)) throw error;
     if (meter) await process.stderr.write(`${METER_NOTHING}\n`);
     if (!silent || options.has('S')) await process.stderr.write(`curl: (${error.code}) ${error.message}\n`);
-    return error.code;
+    return { code: error.code, httpStatus, isRefused: error.isRefused };
   }
 }
 
@@ -213,7 +226,11 @@ async function request(process: Process, options: ParsedArgs, target: Target, me
     const reason = profileOf(process.machine).curl.timesConnectErrors
       ? `port ${port} after ${elapsed} ms: Couldn't connect to server`
       : `port ${port}: ${connectError(connection)}`;
-    throw new TransferError(connection.kind === 'timeout' ? 28 : 7, `Failed to connect to ${host} ${reason}`);
+    throw new TransferError(
+      connection.kind === 'timeout' ? 28 : 7,
+      `Failed to connect to ${host} ${reason}`,
+      connection.kind === 'refused',
+    );
   }
   if (options.has('v')) await process.stderr.write(`* Connected to ${host} (${address}) port ${port} (#0)\n`);
   const response = await exchange(process, connection, address, target, { ...message, trusting: options.has('k') });
@@ -233,6 +250,9 @@ async function request(process: Process, options: ParsedArgs, target: Target, me
 function messageOf(process: Process, options: ParsedArgs, isFirst: boolean, cookies: Message['headers']): Message {
   const version = process.machine.packages.curl?.version.replace(/-.*/, '') ?? '7.76.1';
   const headers: Record<string, string> = { 'User-Agent': options.value('A') ?? `curl/${version}`, ...cookies };
+  const user = options.value('u');
+  if (user !== undefined)
+    headers.Authorization = `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(user)))}`;
   for (const line of options.values('H')) {
     const at = line.indexOf(':');
     if (at > 0) headers[line.slice(0, at).trim()] = line.slice(at + 1).trim();

@@ -3,7 +3,7 @@ import { readFileIfThere } from '../../../machine/files';
 import { isAddress, isIpv6 } from '../../../network/addresses';
 import { lookup, parseHosts } from '../../../network/resolve';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { type ServiceEntry, serviceEntries } from './services-file';
 
@@ -46,7 +46,12 @@ netgroup networks passwd protocols rpc services shadow
 /** getent: look-ups in the name service databases. */
 export const getent: Program = async (process) => {
   const given = await parseCommandLine(process, {
-    options: optionList('-A, --no-addrconfig', '-i, --no-idn', '-s, --service=CONFIG', '-?, --help', '-V, --version'),
+    options: optionList(
+      harmless('-A, --no-addrconfig', '-i, --no-idn'),
+      unsimulated('-s, --service=CONFIG'),
+      '-?, --help',
+      '-V, --version',
+    ),
     order: 'first',
     usage: TRY,
     status: 64,

@@ -3,13 +3,13 @@ import { isIpv4, isIpv6 } from '../../../network/addresses';
 import { interfacesOf } from '../../../network/interfaces';
 import { fullName, lookup } from '../../../network/resolve';
 import type { Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 
 const OPTIONS = optionList(
   'a: -a, --alias',
   'A: -A, --all-fqdns',
-  'b: -b, --boot',
+  harmless('-b, --boot'),
   'd: -d, --domain',
   'f: -f, --fqdn, --long',
   'F: -F, --file=VALUE',

@@ -1,6 +1,6 @@
 import { boundProcess } from '../../../shell/bound';
 import type { Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { connectError, lookupError, openConnection, resolve } from './client';
 
@@ -8,18 +8,12 @@ const OPTIONS = optionList(
   '-z',
   'v: -v, --verbose',
   'u: -u, --udp',
-  'n: -n, --nodns',
-  '-4',
-  '-6',
-  't: -t, --telnet',
-  '--send-only',
-  '--recv-only',
+  harmless('-n, --nodns', '-4'),
+  unsimulated('-6', '-t, --telnet', '--send-only', '--recv-only'),
   'h: -h, --help',
   '--version',
   'w: -w, --wait=VALUE',
-  'i: -i, --idle-timeout=VALUE',
-  'p: -p, --source-port=VALUE',
-  's: -s, --source=VALUE',
+  unsimulated('-i, --idle-timeout=VALUE', '-p, --source-port=VALUE', '-s, --source=VALUE'),
 );
 
 const VERSION = 'Ncat: Version 7.91 ( https://nmap.org/ncat )\n';

@@ -3,7 +3,7 @@ import { lookup } from '../../../machine/files';
 import { reverseLookup } from '../../../network/resolve';
 import type { Process, Program } from '../../../shell/process';
 import type { ListeningSocket } from '../../../world/network';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { type Column, table } from '../../kit/table';
 import { filled } from '../../kit/table-styles';
@@ -16,11 +16,9 @@ const OPTIONS = optionList(
   'r: -r, --resolve',
   'a: -a, --all',
   'l: -l, --listening',
-  'o: -o, --options',
-  'e: -e, --extended',
-  'm: -m, --memory',
+  unsimulated('-o, --options', '-e, --extended', '-m, --memory'),
   'p: -p, --processes',
-  'i: -i, --info',
+  unsimulated('-i, --info'),
   's: -s, --summary',
   '4: -4, --ipv4',
   '6: -6, --ipv6',
@@ -32,8 +30,8 @@ const OPTIONS = optionList(
   'x: -x, --unix',
   'f: -f, --family=VALUE',
   'H: -H, --no-header',
-  'O: -O, --oneline',
-  'Z: -Z, --context',
+  harmless('-O, --oneline'),
+  unsimulated('-Z, --context'),
   'A: -A, --query, --socket=VALUE',
 );
 

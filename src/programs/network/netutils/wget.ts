@@ -3,7 +3,7 @@ import type { HttpResponse } from '../../../network/http';
 import { WGET } from '../../../network/http-client';
 import { absoluteUrl, isHttp, parseUrl, type Target, urlOf } from '../../../network/url';
 import type { Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { connectError, lookupError, openConnection, resolve } from './client';
 import { exchange } from './exchange';
@@ -12,12 +12,15 @@ import { exchange } from './exchange';
 const STATUS = { generic: 1, parse: 2, file: 3, network: 4, certificate: 5, response: 8 } as const;
 
 const REDIRECTS_MAX = 20;
+const DEFAULT_TRIES = '20';
+const LONGEST_WAIT_SECONDS = 10;
 
 /** One download: where it comes from, and how much is said about it. */
 class Download {
   readonly #process: Process;
   readonly #options: ParsedArgs;
   #redirects = 0;
+  #tries = 1;
 
   constructor(process: Process, options: ParsedArgs) {
     this.#process = process;
@@ -68,7 +71,7 @@ class Download {
     const way = await openConnection(this.#process, address, target.port, 'tcp', patience > 0 ? patience : undefined);
     if (way.kind !== 'connected') {
       await this.#say(`failed: ${connectError(way)}.\n`);
-      return STATUS.network;
+      return way.kind === 'timeout' ? this.#retry(target, address) : STATUS.network;
     }
     await this.#say('connected.\n');
     const response = await exchange(this.#process, way, address, target, {
@@ -90,6 +93,19 @@ class Download {
     if (response !== 'empty') return response;
     await this.#say('No data received.\n');
     return STATUS.network;
+  }
+
+  /** A timeout is tried again, as often as `--tries` allows. A refusal is final. */
+  async #retry(target: Target, address: string): Promise<HttpResponse | number> {
+    const allowed = this.#options.value('tries') ?? DEFAULT_TRIES;
+    if (allowed !== '0' && allowed !== 'inf' && !(this.#tries < Number(allowed))) {
+      await this.#say('Giving up.\n\n');
+      return STATUS.network;
+    }
+    await this.#say('Retrying.\n\n');
+    await this.#process.sleep(Math.min(this.#tries++, LONGEST_WAIT_SECONDS) * 1000);
+    await this.#say(`--${this.#stamp()}--  (try:${String(this.#tries).padStart(2)})  ${urlOf(target)}\n`);
+    return this.#request(target, address);
   }
 
   async #receive(target: Target, response: HttpResponse): Promise<number> {
@@ -179,8 +195,9 @@ export const wget: Program = (process) =>
       '-t, --tries=VALUE',
       'trusting: --no-check-certificate',
       'prefix: -P, --directory-prefix=VALUE',
-      'plain: --no-proxy, --no-verbose, --no-cache',
-      '-v, --verbose',
+      harmless('--no-proxy', '--no-cache'),
+      unsimulated('--no-verbose  wget -q'),
+      harmless('-v, --verbose'),
     ),
     async (options) => {
       if (options.operands.length === 0) {

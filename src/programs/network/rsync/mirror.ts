@@ -17,7 +17,7 @@ import { fnmatch } from '../../../shell/fnmatch';
 import type { Inode } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 import { refuse } from '../../kit/errors';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 
 export const OPTIONS = optionList(
   '-a, --archive',
@@ -31,7 +31,7 @@ export const OPTIONS = optionList(
   '-u, --update',
   '-n, --dry-run',
   '-v, --verbose',
-  '-z, --compress',
+  harmless('-z, --compress'),
   '-e, --rsh=COMMAND',
   '--delete',
   '--exclude=PATTERN',

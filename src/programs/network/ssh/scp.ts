@@ -27,7 +27,7 @@ const USAGE = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-
            [-P port] [-S program] [-X sftp_option] source ... target
 `;
 
-const OPTIONS = letters('346ABCOpqRrsTv1dc:D:F:i:J:l:o:P:S:X:');
+const OPTIONS = letters('346ABCOpqRrsTv1dc:D:F:i:J:l:o:P:S:X:', { harmless: '34ACORsT1dclX', unsimulated: '6DJS' });
 
 /** Bytes a simulated millisecond. */
 const BYTES_PER_MS = 100_000;

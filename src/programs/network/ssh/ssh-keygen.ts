@@ -66,7 +66,10 @@ const USAGE = `usage: ssh-keygen [-q] [-a rounds] [-b bits] [-C comment] [-f out
                   -n namespace -s signature_file [-r krl_file] [-O option]
 `;
 
-const OPTIONS = letters('ABceghHiklLopqQuUvyKxa:b:C:D:E:f:F:I:m:M:n:N:O:P:r:R:s:t:T:V:w:W:Y:z:Z:');
+const OPTIONS = letters('ABceghHiklLopqQuUvyKxa:b:C:D:E:f:F:I:m:M:n:N:O:P:r:R:s:t:T:V:w:W:Y:z:Z:', {
+  harmless: 'oa',
+  unsimulated: 'BeghHikLQuUKxDEImMnOrsTVwWYzZ',
+});
 
 /** Options by letter; the last one of a letter counts. */
 type Options = Map<string, string>;

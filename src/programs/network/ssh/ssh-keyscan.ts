@@ -7,7 +7,7 @@ import { openConnection, resolve } from '../netutils/client';
 import { formatPublic, typeOfAlgorithm } from './keys';
 import { hostKeys } from './server';
 
-const OPTIONS = letters('46cDHvf:p:T:t:');
+const OPTIONS = letters('46cDHvf:p:T:t:', { harmless: '4H', unsimulated: '6cDvf' });
 
 /** A connection is made for each kind of key; security keys are no host keys here. */
 const KEY_TYPES = ['rsa', 'ecdsa', 'ed25519', 'ecdsa-sk', 'ed25519-sk'];

@@ -29,7 +29,10 @@ const USAGE = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYy] [-B bind_interface]
            [-w local_tun[:remote_tun]] destination [command [argument ...]]
 `;
 
-const OPTIONS = letters('46AaCfGgKkMNnqsTtVvXxYy1B:b:c:D:E:e:F:I:i:J:L:l:m:O:o:p:Q:R:S:W:w:');
+const OPTIONS = letters('46AaCfGgKkMNnqsTtVvXxYy1B:b:c:D:E:e:F:I:i:J:L:l:m:O:o:p:Q:R:S:W:w:', {
+  harmless: '4AaCgKkXxYym',
+  unsimulated: '6GMs1BbDEIJLOQRSWw',
+});
 
 const VERSION = 'OpenSSH_8.7p1, OpenSSL 3.0.7 1 Nov 2022';
 

@@ -9,7 +9,7 @@ import type { Process, Program } from '../../../shell/process';
 
 import { askPassword, exchange, orRefuse, pause } from '../../kit/database';
 import { attempt, refuse } from '../../kit/errors';
-import { type Dialect, type Option, optionList, type ParsedArgs } from '../../kit/options';
+import { type Dialect, harmless, type Option, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 
@@ -21,7 +21,7 @@ const COMMON = optionList(
   '-u, --user=name  the account',
   '-p, --password[=name]  its password; asked for where none is attached',
   '--connect-timeout, --connect_timeout=#  seconds to wait for the server',
-  '--default-character-set=name  utf8 or utf8mb4',
+  harmless('--default-character-set=name  utf8 or utf8mb4'),
   '-V, --version  show the version',
   '-?, --help  show this',
 );

@@ -5,7 +5,7 @@ import { identifier } from '../../../servers/sql/translation';
 import type { Process } from '../../../shell/process';
 import { cancellable, linesOf, orRefuse, readScript, StatementBuffer } from '../../kit/database';
 import { attempt, refuse } from '../../kit/errors';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { Prompter } from '../../kit/prompter';
 import { type Client, clientTool, errorLine, versionLine } from './client';
 import { boxed, summary, tabbed, vertical } from './results';
@@ -21,7 +21,7 @@ const options = optionList(
   "-r, --raw  don't escape tabs and newlines",
   '-v, --verbose  show each statement',
   '-f, --force  go on after an error',
-  '-A, --no-auto-rehash  no completion of names: always so here',
+  harmless('-A, --no-auto-rehash  no completion of names: always so here'),
 );
 
 const COMMANDS = [

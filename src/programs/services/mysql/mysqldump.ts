@@ -5,7 +5,7 @@ import { clockOf } from '../../../servers/sql/functions';
 import { identifier } from '../../../servers/sql/translation';
 import { writeDump } from '../../kit/database';
 import { refuse } from '../../kit/errors';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { type Client, clientTool } from './client';
 
@@ -18,7 +18,7 @@ const options = optionList(
   '-r, --result-file=name  write to this file',
   '--compact  only CREATE and INSERT',
   '--skip-comments  no comments',
-  '--single-transaction, --quick, --routines, --triggers, --events  make no difference here',
+  harmless('--single-transaction, --quick, --routines, --triggers, --events  make no difference here'),
 );
 type Choices = ParsedArgs<(typeof options)[number]['key']>;
 

@@ -22,6 +22,7 @@ export const createuser = postgresTool<string>('[ROLENAME]', [...ROLE_OPTIONS, .
     ? ` PASSWORD ${quoted(await newPassword(process, 'Enter password for new role: '))}`
     : '';
   const attributes = Object.keys(ATTRIBUTES).map((word) => {
+    // Read by computed key: createrole login replication no-superuser no-createdb no-createrole no-login
     const isUsual = word === 'LOGIN' || (word.startsWith('CREATE') && given.has('superuser'));
     return (isUsual || given.has(word.toLowerCase())) && !given.has(`no-${word.toLowerCase()}`) ? word : `NO${word}`;
   });

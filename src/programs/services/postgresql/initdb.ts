@@ -44,6 +44,7 @@ export const initdb = postgresTool('[DATADIR]', options, async (process, given) 
     given.value('pgdata') ?? given.operands[0] ?? process.env.PGDATA ?? failure('no data directory specified');
   const datadir = normalizePath(typed, process.cwd);
   const method = (kind: 'local' | 'host') => {
+    // Read by computed key: auth-host
     const name = given.value(`auth-${kind}`) ?? given.value('auth') ?? 'trust';
     return isMethod(name)
       ? name.replace(/ident|peer/, kind === 'local' ? 'peer' : 'ident')

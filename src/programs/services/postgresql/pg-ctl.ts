@@ -4,7 +4,7 @@ import { postmasterOf } from '../../../servers/postgresql/server';
 import { appendLog } from '../../../servers/sql/server';
 import { orRefuse, readScript, waitForExit } from '../../kit/database';
 import { refuse } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { postgresTool } from './client';
 import { NOT_AS_ROOT } from './initdb';
 import { spawn } from './server-control';
@@ -19,7 +19,7 @@ const options = optionList(
   '-m, --mode=MODE  smart, fast or immediate',
   '-s, --silent  only errors',
   '-t, --timeout=SECS  how long to wait for a stop (60)',
-  '-w, --wait  wait until it is done (the default)',
+  harmless('-w, --wait  wait until it is done (the default)'),
 );
 
 export const pgCtl = postgresTool('start|stop|restart|reload|status|initdb', options, async (process, given) => {

@@ -22,6 +22,7 @@ export const postgres = postgresTool(
         refuse('postgres does not know where to find the server configuration file.', 2),
       process.cwd,
     );
+    // Read by computed key: c h k p
     const settings = given.given.flatMap(({ key, value }) => (key === 'D' ? [] : `-${key} ${value}`));
     const { isUp, output } = spawn(process, { datadir, options: settings.join(' '), log: null });
     await process.stderr.write(output);

@@ -5,7 +5,7 @@ import { quoted, unescaped } from '../../../servers/sql/tokens';
 import type { Process } from '../../../shell/process';
 import { cancellable, linesOf, orRefuse, readScript, StatementBuffer } from '../../kit/database';
 import { attempt, refuse } from '../../kit/errors';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { Prompter } from '../../kit/prompter';
 import { Client, CONNECTING, identifier, loginOf, newPassword, postgresTool } from './client';
 import { DESCRIPTIONS } from './describe';
@@ -18,7 +18,7 @@ const options = [
     '-d, --dbname=DBNAME  the database, a URI, or key=value pairs',
     '-l, --list  list the databases and end',
     '-v, --set=NAME=VALUE  ON_ERROR_STOP=1 ends a script at its first error',
-    '-X, --no-psqlrc  read no ~/.psqlrc: always so here',
+    harmless('-X, --no-psqlrc  read no ~/.psqlrc: always so here'),
     '-q, --quiet  only the rows',
     "-A, --no-align  don't fill up the columns",
     '-F, --field-separator=STRING  what stands between them then',

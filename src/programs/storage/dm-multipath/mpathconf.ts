@@ -1,7 +1,7 @@
 import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
 import { isActive } from '../../../machine/units';
 import { refuse, tool } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { CONFIG } from './config';
 import { UNIT } from './maps';
 
@@ -27,7 +27,7 @@ blacklist {
 const EVERY_DEVICE = /^\s*devnode "\.\?\*"\n/m;
 
 const options = optionList(
-  '--enable',
+  harmless('--enable'),
   '--disable',
   '--user_friendly_names=WORD',
   '--find_multipaths=WORD',

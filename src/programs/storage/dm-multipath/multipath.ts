@@ -58,7 +58,7 @@ async function register(process: Process, action: string, word: string): Promise
 }
 
 export const multipath = tool(
-  { options: letters('lfFrawchv:'), usage: USAGE, answers: { h: USAGE } },
+  { options: letters('lfFrawchv:', { harmless: 'r' }), usage: USAGE, answers: { h: USAGE } },
   async (process, given) => {
     if (process.credentials.uid !== 0) refuse('need to be root');
     const config = new Config(process.machine);

@@ -4,7 +4,7 @@ import { Status } from '../../../servers/iscsid/state';
 import type { Process } from '../../../shell/process';
 import type { Settings } from '../../../world/lio';
 import { CommandError } from '../../kit/errors';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 
 export const OPTIONS = optionList(
   '-m, --mode=MODE',
@@ -31,8 +31,7 @@ export const OPTIONS = optionList(
   '-V, --version',
   '-h, --help',
   '-W, --no_wait',
-  '-C, --submode=MODE',
-  '-i, --interval=SECONDS',
+  unsimulated('-C, --submode=MODE', '-i, --interval=SECONDS'),
 );
 
 export const OPERATIONS = ['new', 'delete', 'update', 'show', 'nonpersistent'];

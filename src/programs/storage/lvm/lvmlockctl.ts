@@ -3,7 +3,7 @@ import { blockDevices } from '../../../storage/devices';
 import { readContent } from '../../../storage/io';
 import { leaveLockspace, ownLocks } from '../../../storage/lockspaces';
 import { refuse, tool } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { optionLines } from '../../kit/usage';
 import { at } from '../storage-utils/access';
 import {
@@ -19,7 +19,7 @@ const options = optionList(
   '-i, --info  the lockspaces and locks of this host',
   '-S, --stop-lockspaces  leave the lockspaces in which no LV is active',
   '-r, --drop=vgname  give up the locks of a VG',
-  '-w, --wait=0|1  come back when it is done',
+  harmless('-w, --wait=0|1  come back when it is done'),
   '-h, --help  this text',
 );
 const usage = `lvmlockctl options\nOptions:\n${optionLines(options)}`;

@@ -13,7 +13,7 @@ const PAUSE_MAX = 10_000;
 
 /** mount.nfs of nfs-utils: goes on trying while the server may yet come. */
 export const mountNfs = tool(
-  { options: letters('rvwho:'), usage: `${USAGE}\n`, answers: { h: `${USAGE}\n` } },
+  { options: letters('rvwho:', { harmless: 'w' }), usage: `${USAGE}\n`, answers: { h: `${USAGE}\n` } },
   async (process, given) => {
     const name = programName(process);
     const [source, place] = given.operands;

@@ -1,10 +1,10 @@
 import { refuse, tool } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { openDrive, scsiId } from './drive';
 
 /** udev's helper: silent about every drive that it isn't told to trust with `-g`. */
 export const scsi_id = tool(
-  { options: optionList('-g, --whitelisted', '-u, --replace-whitespace', '-d, --device=DEVICE') },
+  { options: optionList('-g, --whitelisted', harmless('-u, --replace-whitespace'), '-d, --device=DEVICE') },
   async (process, given) => {
     const opened = await openDrive(
       process,

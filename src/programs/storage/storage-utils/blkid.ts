@@ -2,7 +2,7 @@ import { FileError } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { blockDevices, devicePath } from '../../../storage/devices';
 import { readContent, readSignature } from '../../../storage/io';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { at, openDevice } from './access';
 
@@ -54,8 +54,8 @@ export const blkid: Program = (process) =>
       '-U, --uuid=VALUE',
       '-L, --label=VALUE',
       'one: -l, --list-one',
-      '-p, --probe',
-      '-c, --cache-file=FILE',
+      unsimulated('-p, --probe'),
+      harmless('-c, --cache-file=FILE'),
     ),
     async (options) => {
       const lookup = (['uuid', 'label'] as const).find((key) => options.has(key));

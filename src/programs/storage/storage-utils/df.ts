@@ -3,7 +3,7 @@ import type { Process, Program } from '../../../shell/process';
 import { findDevice } from '../../../storage/devices';
 import { type Mount, mountOf, mountsOf, mountTable } from '../../../storage/mounts';
 import { type Usage, usage } from '../../../storage/space';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { formatSize, gnuBinary, gnuDecimal } from '../../kit/size';
 import { type Column, table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
@@ -84,7 +84,7 @@ export const df: Program = (process) =>
       'human: -h, --human-readable',
       '-H, --si',
       '-i, --inodes',
-      'kibi: -k',
+      harmless('-k'),
       'mebi: -m',
       '-l, --local',
       'portable: -P, --portability',
@@ -92,7 +92,7 @@ export const df: Program = (process) =>
       'only: -t, --type=VALUE',
       'except: -x, --exclude-type=VALUE',
       '--total',
-      'ignored: -v, --sync, --no-sync',
+      harmless('-v, --sync, --no-sync'),
     ),
     async (options) => {
       const { title, show } = sizeText(options);
@@ -100,6 +100,7 @@ export const df: Program = (process) =>
       const lines = found.lines.filter(
         ({ mount }) =>
           (!options.has('only') || options.values('only').includes(mount.type)) &&
+          !(options.has('local') && mount.type.startsWith('nfs')) &&
           !options.values('except').includes(mount.type),
       );
       if (lines.length === 0) {

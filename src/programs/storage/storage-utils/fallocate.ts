@@ -2,7 +2,7 @@ import { FileError, fileSize, setLength } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Program } from '../../../shell/process';
 import { reserve } from '../../../storage/space';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { truncateSize } from '../../kit/size';
 import { withOptions } from '../../options';
 import { absolute, changing, complain } from '../../system/coreutils/common';
@@ -15,8 +15,7 @@ export const fallocate: Program = (process) =>
       '-l, --length=VALUE',
       '-o, --offset=VALUE',
       'keep: -n, --keep-size',
-      '-v, --verbose',
-      'posix: -x, --posix',
+      harmless('-v, --verbose', '-x, --posix'),
     ),
     async (options) => {
       const [file] = options.operands;

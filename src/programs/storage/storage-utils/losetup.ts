@@ -5,7 +5,7 @@ import { attachLoop, fileDevice, freeLoop, releaseLoop } from '../../../storage/
 import { changeDevice, rereadPartitions } from '../../../storage/udev';
 import type { BlockDevice } from '../../../world/storage';
 import { type Field, listing } from '../../kit/listing';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain } from '../../system/coreutils/common';
 import { openDevice } from './access';
@@ -30,7 +30,7 @@ const FIELDS: readonly Field<BlockDevice>[] = [
 ];
 
 const OPTIONS = optionList(
-  '-a, --all',
+  harmless('-a, --all'),
   '-l, --list',
   '-j, --associated=FILE',
   '-f, --find',

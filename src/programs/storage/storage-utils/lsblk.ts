@@ -6,7 +6,7 @@ import { usage } from '../../../storage/space';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
 import { type Branch, chooseFields, type Field, flat, listing } from '../../kit/listing';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { formatOf, LISTING_OPTIONS, sizeText, usageFields } from './listing';
 
@@ -72,7 +72,7 @@ const COLUMNS = {
 };
 
 const OPTIONS = optionList(
-  '-a, --all',
+  harmless('-a, --all'),
   '-d, --nodeps',
   '-e, --exclude=LIST',
   '-I, --include=LIST',

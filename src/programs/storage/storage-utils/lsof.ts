@@ -6,7 +6,7 @@ import type { Process, Program } from '../../../shell/process';
 import { TreeFile } from '../../../shell/treefile';
 import { findDevice } from '../../../storage/devices';
 import { isUnder, mountOf, mountTable } from '../../../storage/mounts';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { type Column, table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { portName } from '../../network/netutils/services-file';
@@ -80,48 +80,52 @@ async function print(process: Process, rows: readonly string[][], terse: boolean
 
 /** lsof: who keeps a file system busy, or listens on a port. */
 export const lsof: Program = (process) =>
-  withOptions(process, optionList('terse: -t', 'pid: -p PID', '-n', '-P', 'internet: -i[ADDRESS]'), async (options) => {
-    if (options.has('internet')) return listSockets(process, options);
-    const { machine } = process;
-    const mounts = mountTable(machine);
-    const names = options.operands.filter((word) => word !== '+D');
-    const missing = names.find((name) => !look(machine, canonical(process, name)));
-    if (missing !== undefined)
-      await process.stderr.write(`lsof: status error on ${missing}: No such file or directory\n`);
-    const isMeant = (path: string) => (name: string) => {
-      const [meant, mount] = [canonical(process, name), mountOf(mounts, path)];
-      return options.operands.includes('+D')
-        ? isUnder(path, meant)
-        : [path, mount?.target, mount?.source].includes(meant);
-    };
-    const places = Object.values(machine.processes).map(({ pid, cwd = '/' }) => ({
-      pid,
-      descriptor: 'cwd ',
-      path: cwd,
-    }));
-    const found = [...places, ...openFiles(process)]
-      .filter(
-        ({ path, pid }) =>
-          (names.length === 0 || names.some(isMeant(path))) &&
-          options.values('pid').every((list) => list.split(',').includes(`${pid}`)),
-      )
-      .sort((a, b) => a.pid - b.pid);
-    const rows = found.flatMap(({ pid, descriptor, path }) => {
-      const [record, inode] = [machine.processes[pid], look(machine, path)];
-      if (!record || !inode) return [];
-      const { major = 0, minor = 0 } = findDevice(machine, mountOf(mounts, path)?.source ?? '') ?? {};
-      const who = [processName(record).slice(0, 9), `${pid}`, findUser(machine, record.uid)?.name ?? `${record.uid}`];
-      return [
-        [
-          ...who,
-          `${descriptor} `,
-          inode.kind === 'directory' ? 'DIR' : 'REG',
-          `${major},${minor}`,
-          `${fileSize(inode)}`,
-          `${inodeNumber(path)}`,
-          path,
-        ],
-      ];
-    });
-    return (await print(process, rows, options.has('terse'))) || Number(missing !== undefined);
-  });
+  withOptions(
+    process,
+    optionList('terse: -t', 'pid: -p PID', harmless('-n'), '-P', 'internet: -i[ADDRESS]'),
+    async (options) => {
+      if (options.has('internet')) return listSockets(process, options);
+      const { machine } = process;
+      const mounts = mountTable(machine);
+      const names = options.operands.filter((word) => word !== '+D');
+      const missing = names.find((name) => !look(machine, canonical(process, name)));
+      if (missing !== undefined)
+        await process.stderr.write(`lsof: status error on ${missing}: No such file or directory\n`);
+      const isMeant = (path: string) => (name: string) => {
+        const [meant, mount] = [canonical(process, name), mountOf(mounts, path)];
+        return options.operands.includes('+D')
+          ? isUnder(path, meant)
+          : [path, mount?.target, mount?.source].includes(meant);
+      };
+      const places = Object.values(machine.processes).map(({ pid, cwd = '/' }) => ({
+        pid,
+        descriptor: 'cwd ',
+        path: cwd,
+      }));
+      const found = [...places, ...openFiles(process)]
+        .filter(
+          ({ path, pid }) =>
+            (names.length === 0 || names.some(isMeant(path))) &&
+            options.values('pid').every((list) => list.split(',').includes(`${pid}`)),
+        )
+        .sort((a, b) => a.pid - b.pid);
+      const rows = found.flatMap(({ pid, descriptor, path }) => {
+        const [record, inode] = [machine.processes[pid], look(machine, path)];
+        if (!record || !inode) return [];
+        const { major = 0, minor = 0 } = findDevice(machine, mountOf(mounts, path)?.source ?? '') ?? {};
+        const who = [processName(record).slice(0, 9), `${pid}`, findUser(machine, record.uid)?.name ?? `${record.uid}`];
+        return [
+          [
+            ...who,
+            `${descriptor} `,
+            inode.kind === 'directory' ? 'DIR' : 'REG',
+            `${major},${minor}`,
+            `${fileSize(inode)}`,
+            `${inodeNumber(path)}`,
+            path,
+          ],
+        ];
+      });
+      return (await print(process, rows, options.has('terse'))) || Number(missing !== undefined);
+    },
+  );

@@ -3,7 +3,7 @@ import type { Program } from '../../../shell/process';
 import { readFstab } from '../../../storage/fstab';
 import { isSwapping, type SwapArea, swapAreas, swapOn } from '../../../storage/swap';
 import { type Field, listing } from '../../kit/listing';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain } from '../../system/coreutils/common';
 import { sizeText } from './listing';
@@ -12,7 +12,7 @@ import { each } from './swap-targets';
 export const swapon: Program = (process) =>
   withOptions(
     process,
-    optionList('-a, --all', '-p, --priority=VALUE', '-s, --summary', '--show', '--bytes', '--noheadings'),
+    optionList('-a, --all', '-p, --priority=VALUE', '-s, --summary', harmless('--show'), '--bytes', '--noheadings'),
     async (options) => {
       const { machine } = process;
       const priority = options.value('priority');

@@ -1,13 +1,13 @@
 import { errorText, look, normalizePath, volumeAt } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
 import { syncAll } from '../../../storage/cache';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { patiently } from './access';
 
 /** sync of coreutils. Of a disk that refuses it tells only where a file is named. */
 export const sync: Program = (process) =>
-  withOptions(process, optionList('-d, --data', 'filesystem: -f, --file-system'), async (options) => {
+  withOptions(process, optionList(harmless('-d, --data', '-f, --file-system')), async (options) => {
     const missing = options.operands.filter((file) => !look(process.machine, normalizePath(file, process.cwd)));
     await patiently(process, (world, machine) => syncAll(world, machine) || 'blocked');
     let status = 0;

@@ -5,7 +5,7 @@ import { blockDevices, deviceNamed, findDevice } from '../../../storage/devices'
 import { probe } from '../../../storage/udev';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 
 /** udev's database entry of a device. */
@@ -137,7 +137,7 @@ export const udevadm: Program = async (process) => {
         settings,
       );
     case 'settle':
-      return withOptions(process, optionList('-t, --timeout=SECONDS'), async () => 0, settings);
+      return withOptions(process, optionList(harmless('-t, --timeout=SECONDS')), async () => 0, settings);
     case '--version':
       await process.stdout.write('252\n');
       return 0;

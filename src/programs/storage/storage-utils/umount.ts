@@ -2,7 +2,8 @@ import { look } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { unmountTree } from '../../../storage/mount';
 import { followMount } from '../../../storage/mount-units';
-import { isUnder, type Mount, mountTable } from '../../../storage/mounts';
+import { graftAt, isUnder, type Mount, mountTable } from '../../../storage/mounts';
+import type { Machine } from '../../../world/machine';
 import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { patiently } from './access';
@@ -38,6 +39,12 @@ export const umount: Program = (process) =>
     },
   );
 
+/** Whether a hard NFS mount is waiting for its server. Only -f and -l unmount it without asking the server first. */
+function awaitsServer(machine: Machine | undefined, target: string): boolean {
+  const nfs = machine?.volumes?.[graftAt(machine, target)?.volume ?? '']?.nfs;
+  return nfs?.holds === 'lookup' && !nfs.isSoft;
+}
+
 async function detach(process: Process, operand: string, options: ParsedArgs): Promise<number> {
   const path = canonical(process, operand);
   const target = mountTable(process.machine).findLast(
@@ -50,6 +57,8 @@ async function detach(process: Process, operand: string, options: ParsedArgs): P
   if (target === undefined) return fail(look(process.machine, path) ? 'not mounted' : 'no mount point specified');
   if (process.credentials.uid !== 0) return fail('must be superuser to unmount');
   const lazy = options.has('lazy');
+  if (!lazy && !options.has('force'))
+    await process.until(({ machines }) => (awaitsServer(machines[process.machineName], target) ? undefined : true));
   if (!lazy && openFiles(process).some((file) => isUnder(file.path, target))) return fail('target is busy');
   if ((await patiently(process, (world, machine) => unmountTree(world, machine, target, { lazy }))) === 'busy')
     return fail('target is busy');

@@ -2,7 +2,7 @@ import { findGroup, type Group } from '../../../machine/accounts';
 import type { Process, Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { CommandError } from '../../kit/errors';
-import { type Option, optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, type Option, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 
 /** Runs one of shadow's tools: options, root only, its messages on stderr. */
@@ -51,7 +51,7 @@ export const userOptions = optionList(
   '-c, --comment=VALUE',
   'home: -d, --home-dir, --home=VALUE',
   'expire: -e, --expiredate=VALUE',
-  '-f, --inactive=VALUE',
+  unsimulated('-f, --inactive=VALUE  chage -I'),
   '-g, --gid=VALUE',
   '-G, --groups=VALUE',
   '-k, --skel=VALUE',
@@ -63,7 +63,7 @@ export const userOptions = optionList(
   '-r, --system',
   '-s, --shell=VALUE',
   '-u, --uid=VALUE',
-  'usergroup: -U, --user-group',
+  harmless('-U, --user-group'),
   '--badname',
-  'nolog: -l, --no-log-init',
+  harmless('-l, --no-log-init'),
 );

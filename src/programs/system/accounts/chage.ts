@@ -1,12 +1,12 @@
 import { dayNumber, findShadow, listUsers, type ShadowEntry, writeShadow } from '../../../machine/accounts';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { formatDate } from '../coreutils/dates';
 
 const agingSpecs = optionList(
   '-l, --list',
-  'iso: -i, --iso8601',
+  unsimulated('-i, --iso8601'),
   '-d, --lastday=VALUE',
   'expire: -E, --expiredate=VALUE',
   'max: -M, --maxdays=VALUE',

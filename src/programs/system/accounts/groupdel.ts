@@ -1,11 +1,11 @@
 import { findGroup, listUsers, removeGroup } from '../../../machine/accounts';
 import { CommandError } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { tool } from './account-tool';
 
 /** `groupdel`. */
 export const groupdel = tool(
-  optionList('-f, --force'),
+  optionList(unsimulated('-f, --force')),
   'Usage: groupdel [options] GROUP\n',
   async (process, _, name) => {
     const group = findGroup(process.machine, name);

@@ -1,7 +1,7 @@
 import { profileOf } from '../../../machine/distribution/profile';
 import { readFileIfThere } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { groupName, userName } from '../coreutils/accounts';
 import { type Identity, identity } from './identity';
@@ -10,7 +10,7 @@ import { type Identity, identity } from './identity';
 export const id: Program = (process) =>
   withOptions(
     process,
-    optionList('-u, --user', '-g, --group', '-G, --groups', '-n, --name', '-r, --real'),
+    optionList('-u, --user', '-g, --group', '-G, --groups', '-n, --name', harmless('-r, --real')),
     async (options) => {
       const { machine } = process;
       const operands = options.operands.length === 0 ? [null] : options.operands;

@@ -2,7 +2,7 @@ import { checkPassword, findShadow, findUser, type ShadowEntry, writeShadow } fr
 import { profileOf } from '../../../machine/distribution/profile';
 import type { Process, Program } from '../../../shell/process';
 import { popt } from '../../kit/dialects';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { formatDate } from '../coreutils/dates';
 import { askSecret, store, weakness } from './passwords';
@@ -13,8 +13,7 @@ const specs = optionList(
   '-u, --unlock',
   '-d, --delete',
   '-e, --expire',
-  '-f, --force',
-  'keep: -k, --keep-tokens',
+  unsimulated('-f, --force', '-k, --keep-tokens'),
   '-S, --status',
   'max: -x, --maximum, --maxdays=VALUE',
   'min: -n, --minimum, --mindays=VALUE',

@@ -1,7 +1,7 @@
 import { checkPassword, findUser } from '../../../machine/accounts';
 import { accountCredentials, findAccount, loginEnvironment } from '../../../shell/login';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { findCommand } from '../shell/run';
 import { askPassword, logAuth } from './switch-user';
@@ -11,8 +11,7 @@ const SU_OPTIONS = optionList(
   '-c, --command, --session-command=VALUE',
   '-s, --shell=VALUE',
   'keep: -m, -p, --preserve-environment',
-  '-f, --fast',
-  '-P, --pty',
+  harmless('-f, --fast', '-P, --pty'),
 );
 
 interface SuCall {

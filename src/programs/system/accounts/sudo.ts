@@ -2,7 +2,7 @@ import { checkPassword, findGroup, findUser } from '../../../machine/accounts';
 import { readFileIfThere } from '../../../machine/files';
 import { accountCredentials, findAccount, loginPath } from '../../../shell/login';
 import type { Credentials, Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { quoteShellWord } from '../../kit/text';
 import { findCommand } from '../shell/run';
@@ -64,7 +64,7 @@ function allows(rule: SudoRule, path: string, args: readonly string[], user: str
 
 const SUDO_OPTIONS = optionList(
   '-u, --user=VALUE',
-  '-g, --group=VALUE',
+  unsimulated('-g, --group=VALUE'),
   '-i, --login',
   '-s, --shell',
   '-l, --list',
@@ -73,8 +73,8 @@ const SUDO_OPTIONS = optionList(
   'preserve: -E, --preserve-env[=VALUE]',
   'forget: -k, -K, --reset-timestamp, --remove-timestamp',
   '-v, --validate',
-  'home: -H, --set-home',
-  '-b, --background',
+  harmless('-H, --set-home'),
+  unsimulated('-b, --background'),
   '-p, --prompt=VALUE',
 );
 

@@ -51,6 +51,8 @@ export const useradd = tool(userOptions, USER_USAGE, async (process, options, na
   if (!home.startsWith('/')) throw new CommandError(`invalid home directory '${home}'`, 3);
   const user: User = { name, uid, gid, comment: options.value('comment') ?? '', home, shell };
   const wantsHome = options.has('create') || (defaults.createHome && !system && !options.has('nocreate'));
+  if (options.has('skel') && !options.has('create'))
+    throw new CommandError('-k flag is only allowed with the -m flag', 2);
   const homeExists = lookup(machine, home) !== undefined;
   process.transact((world, draft) => {
     const time = world.epoch + world.now;
@@ -63,7 +65,7 @@ export const useradd = tool(userOptions, USER_USAGE, async (process, options, na
     });
     for (const group of extra) writeGroup(draft, { ...group, members: [...group.members, name] }, time);
     try {
-      if (wantsHome) makeHome(draft, user, time, defaults.homeMode);
+      if (wantsHome) makeHome(draft, user, time, defaults.homeMode, options.value('skel'));
     } catch (error) {
       throw error instanceof FileError ? new CommandError(`cannot create directory ${home}`, 12) : error;
     }

@@ -1,6 +1,6 @@
 import { FileError, readFile, readFileIfThere, removeFileIfThere, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { absolute } from '../coreutils/common';
 
@@ -56,7 +56,7 @@ export const visudo: Program = program(
       '-f, --file=SUDOERS',
       '-h, --help',
       '-q, --quiet',
-      '-s, --strict',
+      harmless('-s, --strict'),
       '-V, --version',
     ),
     usage: USAGE,

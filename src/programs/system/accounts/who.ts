@@ -1,5 +1,5 @@
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { formatDate } from '../coreutils/dates';
 import { unixTime } from '../systemd/format';
@@ -12,10 +12,9 @@ export const who: Program = (process) =>
       '-b, --boot',
       '-r, --runlevel',
       '-H, --heading',
-      '-q, --count',
+      unsimulated('-q, --count'),
       'me: -m',
-      '-a, --all',
-      '-u, -T, --users',
+      unsimulated('-a, --all', '-u, -T, --users'),
     ),
     async (options) => {
       const time = (at: number) => formatDate(process, unixTime(process, at), '%Y-%m-%d %H:%M');

@@ -1,6 +1,6 @@
 import { changeMode, FileError, lookup } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, missingOperand, quoted, shellQuoted } from './common';
 import { applyMode, modeString } from './modes';
@@ -17,7 +17,7 @@ export const chmod: Program = async (process) => {
       '-R, --recursive',
       '-v, --verbose',
       '-c, --changes',
-      'quiet: -f, --silent, --quiet',
+      unsimulated('-f, --silent, --quiet'),
       '--reference=VALUE',
     ),
     async (options) => {

@@ -1,6 +1,6 @@
 import type { Program } from '../../../shell/process';
 import { BufferedWriter } from '../../kit/lines';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain } from './common';
 import { readBoth, twoOperands } from './sorted-inputs';
@@ -17,7 +17,7 @@ export const comm: Program = (process) =>
       'unchecked: --nocheck-order',
       'between: --output-delimiter=VALUE',
       '--total',
-      'zero: -z, --zero-terminated',
+      unsimulated('-z, --zero-terminated'),
     ),
     async (options) => {
       const names = await twoOperands(process, options.operands);

@@ -110,15 +110,19 @@ function copyFile(
     placeInode(machine, destination, { ...inode, uid: as.uid, gid: as.gid }, changing(process));
     return;
   }
-  const written = writeFile(machine, destination, inode.content, {
+  const withData = !options.has('attributes');
+  const written = writeFile(machine, destination, withData ? inode.content : '', {
     ...changing(process),
+    append: !withData,
     mode: inode.mode & 0o777 & ~(keep ? 0 : 0o022),
   });
-  if (inode.size !== undefined) written.size = inode.size;
-  if (inode.extents) written.extents = inode.extents;
-  if (inode.image) written.image = selfContained(process.world, inode.image);
-  if (inode.reserved !== undefined) reserve(machine, destination, inode.reserved, changing(process));
-  if (inode.program !== undefined) written.program = inode.program;
+  if (withData) {
+    if (inode.size !== undefined) written.size = inode.size;
+    if (inode.extents) written.extents = inode.extents;
+    if (inode.image) written.image = selfContained(process.world, inode.image);
+    if (inode.reserved !== undefined) reserve(machine, destination, inode.reserved, changing(process));
+    if (inode.program !== undefined) written.program = inode.program;
+  }
   if (!keep) return;
   written.mtime = inode.mtime;
   written.mode = inode.mode;

@@ -1,6 +1,6 @@
 import { byteLength, sliceBytes } from '../../../machine/bytes';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { filterLines, quoted, wrongCall } from './common';
 
@@ -48,7 +48,7 @@ const cutOptions = optionList(
   '-c, --characters=VALUE',
   '-d, --delimiter=VALUE',
   '-f, --fields=VALUE',
-  'whole: -n',
+  harmless('-n'),
   '--complement',
   'only: -s, --only-delimited',
   'output: --output-delimiter=VALUE',

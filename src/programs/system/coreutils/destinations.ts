@@ -1,7 +1,7 @@
 import { lookup, makeDirectory, normalizePath, rename } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { absolute, changing, complain, missingOperand, shellQuoted } from './common';
 
@@ -21,13 +21,12 @@ export const copySpecs = optionList(
   'link: -l, --link',
   'symbolic: -s, --symbolic-link',
   'attributes: --attributes-only',
-  '--sparse=VALUE',
-  '--reflink[=VALUE]',
+  harmless('--sparse=VALUE', '--reflink[=VALUE]'),
   'noDereference: -d, -P',
   'dereference: -L',
   'target: -t, --target-directory=VALUE',
   'noTarget: -T, --no-target-directory',
-  'context: -Z',
+  harmless('-Z'),
 );
 
 /** Sources and destination of cp, mv, ln; undefined after a complaint. */

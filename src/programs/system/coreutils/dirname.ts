@@ -1,11 +1,11 @@
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { withOptions } from '../../options';
 import { complain } from './common';
 
 export const dirname: Program = (process) =>
-  withOptions(process, optionList('-z, --zero'), async (options) => {
+  withOptions(process, optionList(unsimulated('-z, --zero')), async (options) => {
     if (options.operands.length === 0) {
       await complain(process, 'missing operand');
       await process.stderr.write(`Try '${programName(process)} --help' for more information.\n`);

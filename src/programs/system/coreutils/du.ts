@@ -2,7 +2,7 @@ import { fileSize, lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { formatSize, gnuBinary, gnuDecimal } from '../../kit/size';
 import { withOptions } from '../../options';
 import { absolute, complain, shellQuoted } from './common';
@@ -16,10 +16,10 @@ export const du: Program = (process) =>
       'human: -h, --human-readable',
       '-a, --all',
       '-c, --total',
-      'kilo: -k',
+      harmless('-k'),
       'mega: -m',
       'depth: -d, --max-depth=VALUE',
-      'oneSystem: -x, --one-file-system',
+      unsimulated('-x, --one-file-system'),
       'apparent: --apparent-size',
       'bytes: -b, --bytes',
       'separate: -S, --separate-dirs',

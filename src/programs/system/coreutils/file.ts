@@ -2,7 +2,7 @@ import { bytesOf } from '../../../machine/bytes';
 import { FileError, lookup, stat } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute } from './common';
 
@@ -121,7 +121,7 @@ export const file: Program = (process) =>
       'type: --mime-type',
       'encoding: --mime-encoding',
       '-L, --dereference',
-      'noFollow: -h, --no-dereference',
+      harmless('-h, --no-dereference'),
     ),
     async (options) => {
       if (options.operands.length === 0) {

@@ -3,7 +3,7 @@ import { FileError, lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import { BufferedWriter, LineReader } from '../../kit/lines';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { literal, matchesIn, posixRegex, RegexError } from '../../posix-regex';
 import { absolute, complain, linesOf, openOperand } from './common';
@@ -25,7 +25,7 @@ const specs = optionList(
   'max: -m, --max-count=VALUE',
   'offset: -b, --byte-offset',
   'number: -n, --line-number',
-  'lineBuffered: --line-buffered',
+  harmless('--line-buffered'),
   'withName: -H, --with-filename',
   'noName: -h, --no-filename',
   '--label=VALUE',
@@ -35,12 +35,12 @@ const specs = optionList(
   '-a, --text',
   'skipBinary: -I',
   '-d, --directories=VALUE',
-  'devices: -D, --devices=VALUE',
+  harmless('-D, --devices=VALUE'),
   '-r, --recursive',
   'follow: -R, --dereference-recursive',
   '--include=VALUE',
   '--exclude=VALUE',
-  'excludeFrom: --exclude-from=VALUE',
+  unsimulated('--exclude-from=VALUE'),
   'excludeDir: --exclude-dir=VALUE',
   'listWithout: -L, --files-without-match',
   'list: -l, --files-with-matches',
@@ -53,7 +53,7 @@ const specs = optionList(
   'groupSeparator: --group-separator=VALUE',
   'noSeparator: --no-group-separator',
   '--color, --colour[=VALUE]',
-  'binary: -U, --binary',
+  harmless('-U, --binary'),
   '-V, --version',
   '--help',
 );

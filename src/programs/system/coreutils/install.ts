@@ -1,6 +1,6 @@
 import { FileError, lookup, makeDirectory, stat, writeFile } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { withOptions } from '../../options';
 import { groupId, userId } from './accounts';
@@ -18,7 +18,7 @@ export const install: Program = (process) =>
       '-g, --group=VALUE',
       'parents: -D',
       '-v, --verbose',
-      'preserve: -p',
+      unsimulated('-p'),
     ),
     async (options) => {
       const mode = applyMode(options.value('mode') ?? '755', 0, options.has('directory'));

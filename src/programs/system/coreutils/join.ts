@@ -1,6 +1,6 @@
 import type { Process, Program } from '../../../shell/process';
 import { BufferedWriter } from '../../kit/lines';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain } from './common';
 import { readBoth, twoOperands } from './sorted-inputs';
@@ -15,7 +15,7 @@ const joinOptions = optionList(
   'only: -v VALUE',
   'first: -1 VALUE',
   'second: -2 VALUE',
-  'check: --check-order',
+  unsimulated('--check-order'),
   'unchecked: --nocheck-order',
   '--header',
 );

@@ -2,7 +2,7 @@ import { FileError, fileSize, listDirectory, lookup, stat } from '../../../machi
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { formatSize, gnuBinary } from '../../kit/size';
 import { type Column, tableLines } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
@@ -12,6 +12,7 @@ import { absolute, complain, shellQuoted } from './common';
 import { formatDate } from './dates';
 import { blocks, compareNames, inodeNumber, linkCount, listTime, sortsByCode } from './file-listing';
 import { modeString } from './modes';
+import { compareVersions } from './versions';
 
 interface Entry {
   name: string;
@@ -46,18 +47,17 @@ export const ls: Program = (process) =>
       '-L, --dereference',
       '-Z, --context',
       'blocks: -s',
-      'ctime: -c',
-      'access: -u',
+      harmless('-c', '-u'),
       'across: -x',
       'commas: -m',
       'quoted: -Q, --quote-name',
       'escaped: -b, --escape',
-      'literal: -N, --literal',
+      harmless('-N, --literal'),
       'noBackups: -B, --ignore-backups',
       'ignore: -I, --ignore=VALUE',
       '--hide=VALUE',
       'width: -w, --width=VALUE',
-      'kibibytes: -k, --kibibytes',
+      harmless('-k, --kibibytes'),
       'disorder: -f',
       '--zero',
       'noGroupOwner: -o',
@@ -158,6 +158,7 @@ function order(entries: Entry[], options: ParsedArgs, env: Readonly<Record<strin
   const byName = (a: Entry, b: Entry) =>
     byCode ? (a.name < b.name ? -1 : a.name > b.name ? 1 : 0) : compareNames(a.name, b.name);
   const sorted = entries.toSorted((a, b) => {
+    if (options.has('versionSort')) return compareVersions(a.name, b.name);
     if (options.has('size')) return fileSize(b.inode) - fileSize(a.inode) || byName(a, b);
     if (options.has('time')) return b.inode.mtime - a.inode.mtime || byName(a, b);
     return byName(a, b);

@@ -1,6 +1,6 @@
 import { FileError, lookup, makeDirectory } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, missingOperand, quoted, shellQuoted } from './common';
 import { applyMode } from './modes';
@@ -8,7 +8,7 @@ import { applyMode } from './modes';
 export const mkdir: Program = (process) =>
   withOptions(
     process,
-    optionList('-p, --parents', '-m, --mode=VALUE', '-v, --verbose', 'context: -Z'),
+    optionList('-p, --parents', '-m, --mode=VALUE', '-v, --verbose', harmless('-Z')),
     async (options) => {
       if (options.operands.length === 0) return missingOperand(process);
       const expression = options.value('mode');

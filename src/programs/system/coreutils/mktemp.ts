@@ -1,7 +1,7 @@
 import { randomWord } from '../../../kernel/random';
 import { makeDirectory, writeFile } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, attempt, changing, complain, quoted } from './common';
 
@@ -11,7 +11,7 @@ export const mktemp: Program = (process) =>
     optionList(
       '-d, --directory',
       'dry: -u, --dry-run',
-      '-q, --quiet',
+      unsimulated('-q, --quiet'),
       'inTemporary: -t',
       'parent: -p DIR',
       'parent: --tmpdir[=VALUE]',

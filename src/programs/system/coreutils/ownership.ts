@@ -1,6 +1,6 @@
 import { changeOwner, FileError, lookup } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { withOptions } from '../../options';
 import { groupId, groupName, userId, userName } from './accounts';
@@ -42,7 +42,7 @@ export const changeOwnership: (groupOnly: boolean) => Program = (groupOnly) => (
       '-R, --recursive',
       '-v, --verbose',
       '-c, --changes',
-      'quiet: -f, --silent, --quiet',
+      unsimulated('-f, --silent, --quiet'),
       'noDereference: -h, --no-dereference',
       '--reference=VALUE',
     ),

@@ -1,5 +1,5 @@
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { linesOf, openText } from './common';
 
@@ -7,7 +7,7 @@ import { linesOf, openText } from './common';
 export const paste: Program = (process) =>
   withOptions(
     process,
-    optionList('-s, --serial', '-d, --delimiters=VALUE', 'zero: -z, --zero-terminated'),
+    optionList('-s, --serial', '-d, --delimiters=VALUE', unsimulated('-z, --zero-terminated')),
     async (options) => {
       const delimiters = delimiterList(options.value('delimiters') ?? '\t');
       const operands = options.operands.length === 0 ? ['-'] : options.operands;

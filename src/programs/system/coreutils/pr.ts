@@ -1,6 +1,6 @@
 import { lookup } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { displayWidth } from '../../kit/width';
 import { withOptions } from '../../options';
 import { absolute, complain, eachInput, linesOf, quoted, unixNow } from './common';
@@ -55,7 +55,7 @@ export const pr: Program = (process) => {
       '-m, --merge',
       'number: -n, --number-lines[=SEP]',
       'indent: -o, --indent=MARGIN',
-      'quiet: -r, --no-file-warnings',
+      unsimulated('-r, --no-file-warnings'),
       'separator: -s, --separator[=CHAR]',
       'omit: -t, --omit-header',
       'pagination: -T, --omit-pagination',

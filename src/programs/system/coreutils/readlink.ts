@@ -1,6 +1,6 @@
 import { lookup } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { canonicalPath } from './canonical-path';
 import { absolute, missingOperand } from './common';
@@ -13,8 +13,8 @@ export const readlink: Program = (process) =>
       'existing: -e, --canonicalize-existing',
       'missing: -m, --canonicalize-missing',
       'noNewline: -n, --no-newline',
-      '-q, -s, --quiet, --silent',
-      '-v, --verbose',
+      harmless('-q, -s, --quiet, --silent'),
+      unsimulated('-v, --verbose'),
     ),
     async (options) => {
       if (options.operands.length === 0) return missingOperand(process);

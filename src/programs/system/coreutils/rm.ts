@@ -1,7 +1,7 @@
 import { FileError, removeDirectory, removeFile, stat } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, missingOperand, shellQuoted } from './common';
 
@@ -14,8 +14,8 @@ export const rm: Program = (process) =>
       '-i, -I, --interactive',
       'directory: -d, --dir',
       '-v, --verbose',
-      'noPreserve: --no-preserve-root',
-      'preserve: --preserve-root',
+      unsimulated('--no-preserve-root'),
+      harmless('--preserve-root'),
     ),
     async (options) => {
       if (options.operands.length === 0) return options.has('force') ? 0 : missingOperand(process);

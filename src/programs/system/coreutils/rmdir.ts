@@ -17,6 +17,7 @@ export const rmdir: Program = (process) =>
           for (let at = operand.lastIndexOf('/'); at > 0; at = operand.lastIndexOf('/', at - 1))
             chain.push(operand.slice(0, at));
         for (const path of chain) {
+          if (options.has('verbose')) await process.stdout.write(`rmdir: removing directory, ${shellQuoted(path)}\n`);
           try {
             process.transact((_, machine) => removeDirectory(machine, absolute(process, path), changing(process)));
           } catch (error) {

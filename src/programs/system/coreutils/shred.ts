@@ -1,6 +1,6 @@
 import { FileError, lookup, removeFile } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, attempt, changing, wrongCall } from './common';
 
@@ -8,7 +8,7 @@ import { absolute, attempt, changing, wrongCall } from './common';
 export const shred: Program = (process) =>
   withOptions(
     process,
-    optionList('-u', '-f, --force', 'passes: -n, --iterations=VALUE', '-z, --zero', '-v, --verbose'),
+    optionList('-u', harmless('-f, --force', '-n, --iterations=VALUE'), unsimulated('-z, --zero', '-v, --verbose')),
     async (options) => {
       if (options.operands.length === 0) return wrongCall(process, 'missing file operand');
       let status = 0;

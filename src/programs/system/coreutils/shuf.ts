@@ -1,7 +1,7 @@
 import { randomWord } from '../../../kernel/random';
 import { holdingItems } from '../../../shell/memory';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain, eachInput, linesOf, quoted, wrongCall } from './common';
 
@@ -13,9 +13,9 @@ export const shuf: Program = (process) =>
       '-e, --echo',
       'range: -i, --input-range=VALUE',
       'count: -n, --head-count=VALUE',
-      '-o, --output=VALUE',
+      unsimulated('-o, --output=VALUE'),
       '-r, --repeat',
-      'zero: -z, --zero-terminated',
+      unsimulated('-z, --zero-terminated'),
     ),
     async (options) => {
       let lines: string[] = [];

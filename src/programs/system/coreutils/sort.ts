@@ -3,7 +3,7 @@ import { entryOf } from '../../../kernel/records';
 import { indexOfName, SHORT_MONTHS } from '../../../machine/date-names';
 import { FileError, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, eachInput, quoted, shownName, wrongCall } from './common';
 import { collationKey, sortsByCode } from './file-listing';
@@ -22,19 +22,17 @@ const sortOptions = optionList(
   'r: -r, --reverse',
   'V: -V, --version-sort',
   'how: --sort=VALUE',
-  'source: --random-source=VALUE',
+  unsimulated('--random-source=VALUE'),
   'check: -c, --check[=VALUE]',
   'quietCheck: -C',
   'key: -k, --key=VALUE',
   'merge: -m, --merge',
   'output: -o, --output=VALUE',
   'stable: -s, --stable',
-  'size: -S, --buffer-size=VALUE',
+  harmless('-S, --buffer-size=VALUE'),
   'tab: -t, --field-separator=VALUE',
   'directory: -T, --temporary-directory=VALUE',
-  '--parallel=VALUE',
-  '--batch-size=VALUE',
-  '--compress-program=VALUE',
+  harmless('--parallel=VALUE', '--batch-size=VALUE', '--compress-program=VALUE'),
   'unique: -u, --unique',
   'zero: -z, --zero-terminated',
 );

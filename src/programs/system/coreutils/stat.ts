@@ -8,6 +8,7 @@ import { absolute, complain, missingOperand, shellQuoted } from './common';
 import { formatDate } from './dates';
 import { blocks, inodeNumber, linkCount } from './file-listing';
 import { modeString } from './modes';
+import { fileSystemStatus } from './statfs';
 
 const kindNames: Record<Inode['kind'], string> = {
   file: 'regular file',
@@ -17,6 +18,19 @@ const kindNames: Record<Inode['kind'], string> = {
   character: 'character special file',
   fifo: 'fifo',
   socket: 'socket',
+};
+
+const TERSE = '%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %W %o';
+
+/** The file type's bits in `st_mode`. */
+const kindBits: Record<Inode['kind'], number> = {
+  file: 0o100000,
+  directory: 0o040000,
+  symlink: 0o120000,
+  block: 0o060000,
+  character: 0o020000,
+  fifo: 0o010000,
+  socket: 0o140000,
 };
 
 export const statProgram: Program = (process) =>
@@ -37,15 +51,18 @@ export const statProgram: Program = (process) =>
         try {
           const inode = stat(process.machine, path, { as: process.credentials, follow: options.has('follow') });
           const format = options.value('format') ?? options.value('printf');
-          const text = format
-            ? statFormat(process, operand, path, inode, format)
-            : statText(process, operand, path, inode);
+          const text = options.has('fileSystem')
+            ? fileSystemStatus(process, operand, path, format, options.has('terse'))
+            : format || options.has('terse')
+              ? statFormat(process, operand, path, inode, format || TERSE)
+              : statText(process, operand, path, inode);
           await process.stdout.write(
             options.has('printf') ? text.replaceAll('\\n', '\n').replaceAll('\\t', '\t') : `${text}\n`,
           );
         } catch (error) {
           if (!(error instanceof FileError)) throw error;
-          await complain(process, `cannot statx ${shellQuoted(operand)}: ${error.text}`);
+          const what = options.has('fileSystem') ? 'read file system information for' : 'statx';
+          await complain(process, `cannot ${what} ${shellQuoted(operand)}: ${error.text}`);
           status = 1;
         }
       }
@@ -73,6 +90,9 @@ function statFormat(process: Process, operand: string, path: string, inode: Inod
     i: () => String(inodeNumber(path, inode)),
     h: () => String(linkCount(inode)),
     b: () => String(blocks(inode, process.machine) * 2),
+    f: () => (kindBits[inode.kind] | inode.mode).toString(16),
+    D: () => '804',
+    W: () => '0',
     B: () => '512',
     o: () => '4096',
     Y: () => String(Math.floor(inode.mtime / 1000)),

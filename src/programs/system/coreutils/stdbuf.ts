@@ -1,5 +1,5 @@
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { runWrapped } from '../shell/run';
 import { missingOperand } from './common';
@@ -8,7 +8,7 @@ import { missingOperand } from './common';
 export const stdbuf: Program = (process) =>
   withOptions(
     process,
-    optionList('-i, --input=VALUE', '-o, --output=VALUE', '-e, --error=VALUE'),
+    optionList(harmless('-i, --input=VALUE', '-o, --output=VALUE', '-e, --error=VALUE')),
     async (options) =>
       options.operands.length === 0 ? missingOperand(process) : runWrapped(process, options.operands),
     { stopAtOperand: true, status: 125 },

@@ -1,7 +1,7 @@
 import { byteLength, sliceBytes } from '../../../machine/bytes';
 import { lookup } from '../../../machine/files';
 import type { Input, Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, complain, eachOperand, quoted } from './common';
 import { type Amount, amountOf, complaint, counts, digitIn, headings } from './head-tail-options';
@@ -11,8 +11,7 @@ const tailOptions = optionList(
   'digit: -0, -1, -2, -3, -4, -5, -6, -7, -8, -9',
   '-f, --follow[=VALUE]',
   'followName: -F',
-  'interval: -s, --sleep-interval=VALUE',
-  '--max-unchanged-stats=VALUE',
+  harmless('-s, --sleep-interval=VALUE', '--max-unchanged-stats=VALUE'),
   '--pid=VALUE',
   '--retry',
 );

@@ -1,6 +1,6 @@
 import { changeTime, FileError, lookup, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, quoted, shellQuoted, unixNow } from './common';
 import { parseDate } from './dateparse';
@@ -16,7 +16,7 @@ export const touch: Program = (process) =>
       '-d, --date=VALUE',
       '-r, --reference=VALUE',
       'stamp: -t VALUE',
-      'noDereference: -h',
+      unsimulated('-h'),
     ),
     async (options) => {
       if (options.operands.length === 0) {
@@ -30,14 +30,17 @@ export const touch: Program = (process) =>
         stamp: options.value('stamp'),
       });
       if (time === null) return 1;
+      // Files have a modification time only, which -a alone must leave as it is.
+      const keepsTime = options.has('access') && !options.has('modification');
       let status = 0;
       for (const operand of options.operands) {
         try {
           process.transact((_, machine) => {
             const path = absolute(process, operand);
             const inode = lookup(machine, path, { as: process.credentials });
-            if (inode) changeTime(machine, path, { as: process.credentials, time });
-            else if (!options.has('noCreate')) writeFile(machine, path, '', { ...changing(process), time });
+            if (inode) changeTime(machine, path, { as: process.credentials, time: keepsTime ? inode.mtime : time });
+            else if (!options.has('noCreate'))
+              writeFile(machine, path, '', { ...changing(process), ...(!keepsTime && { time }) });
           });
         } catch (error) {
           if (!(error instanceof FileError)) throw error;

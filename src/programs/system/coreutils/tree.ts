@@ -3,7 +3,7 @@ import { lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute } from './common';
 import { modeString } from './modes';
@@ -20,9 +20,9 @@ const treeOptions = optionList(
   'sizes: -s',
   'classify: -F',
   'noReport: --noreport',
-  '--charset=VALUE',
+  unsimulated('--charset=VALUE'),
   'directoriesFirst: --dirsfirst',
-  'noColour: -n',
+  harmless('-n'),
 );
 type TreeOptions = ParsedArgs<(typeof treeOptions)[number]['key']>;
 

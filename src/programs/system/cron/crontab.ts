@@ -177,7 +177,7 @@ async function newTable(process: Process, name: string): Promise<string> {
 }
 
 async function act(process: Process): Promise<void> {
-  const given = readOptions(process.argv.slice(1), letters('u:lerisncx:VT'), getopt);
+  const given = readOptions(process.argv.slice(1), letters('u:lerisncx:VT', { harmless: 's' }), getopt);
   const { credentials, machine } = process;
   const operations = given.given.filter(({ key }) => 'lerncT'.includes(key));
   if (given.has('u') && credentials.uid !== 0) throw new CrontabError('must be privileged to use -u\n');

@@ -1,12 +1,25 @@
 import { exists, FileError, normalizePath, parentPath, setLength, writeFile } from '../../../machine/files';
 import { refuse, tool } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { optionLines } from '../../kit/usage';
 
 const BUILD_MS = 12_000;
 const IMAGE_BYTES = 35_651_584;
 
-const options = optionList('-f, --force  overwrite an image that is there', '-h, --help  this text');
+const options = optionList(
+  '-f, --force  overwrite an image that is there',
+  '-h, --help  this text',
+  // They choose the image's contents, which nothing reads.
+  harmless(
+    '-H, --hostonly',
+    '-N, --no-hostonly',
+    '-a, --add=LIST',
+    '-o, --omit=LIST',
+    '--add-drivers=LIST',
+    '-q, --quiet',
+  ),
+  unsimulated('-v, --verbose', '--regenerate-all  dracut -f', '--kver=VERSION  dracut -f'),
+);
 const usage = `Usage: /usr/bin/dracut [OPTION]... [<initramfs> [<kernel-version>]]\n\n${optionLines(options)}`;
 
 /** Writes an initramfs for the running kernel. It uses disk space, but no simulated boot reads it. */

@@ -1,11 +1,11 @@
 import { hasModule, isModuleInUse, loadModule, moduleNeeds, unloadModule } from '../../../machine/modules';
 import { refuse, tool } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { forEach } from './modules';
 
 /** `modprobe MODULE [PARAMETER…]`; `-r` also takes away what only that module needed. */
 export const modprobe = tool(
-  { options: optionList('-r, --remove', '-q, --quiet', '-v, --verbose', '-n, --dry-run', '-a, --all') },
+  { options: optionList('-r, --remove', '-q, --quiet', unsimulated('-v, --verbose'), '-n, --dry-run', '-a, --all') },
   (process, given) => {
     const removes = given.has('remove');
     if (given.operands.length === 0) refuse('modprobe: ERROR: missing parameters. See -h.');

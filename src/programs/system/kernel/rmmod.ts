@@ -1,9 +1,9 @@
 import { isLoaded, isModuleInUse, moduleUsers, unloadModule } from '../../../machine/modules';
 import { refuse, tool } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { forEach } from './modules';
 
-export const rmmod = tool({ options: optionList('-v, --verbose') }, (process, { operands }) => {
+export const rmmod = tool({ options: optionList(harmless('-v, --verbose')) }, (process, { operands }) => {
   if (operands.length === 0) refuse('rmmod: ERROR: missing module name.');
   return forEach(process, operands, (name) => {
     const users = moduleUsers(process.machine, name).join(' ');

@@ -1,6 +1,6 @@
 import { listDirectory, lookup, readFileIfThere, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 
 /** `sysctl [-w] NAME[=VALUE]…`, `-a`, `-p`. */
@@ -9,12 +9,12 @@ export const sysctl: Program = (process) =>
     process,
     optionList(
       '-a, -A, -X, --all',
-      '-w, --write',
+      harmless('-w, --write'),
       '-p, -f, --load[=VALUE]',
       '-n, --values',
       '--system',
       '-q, --quiet',
-      '-e, --ignore',
+      unsimulated('-e, --ignore'),
     ),
     async (options) => {
       if (options.has('all')) {

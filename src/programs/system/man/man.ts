@@ -1,6 +1,6 @@
 import type { Program } from '../../../shell/process';
 import { TextInput } from '../../kit/lines';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { apropos } from './apropos';
 import { allPages } from './manual';
@@ -10,10 +10,10 @@ import { whatis } from './whatis';
 const manOptions = optionList(
   'search: -k, --apropos',
   'what: -f, --whatis',
-  '-a, --all',
+  harmless('-a, --all'),
   'where: -w, --where, --path',
   'sections: -s, -S, --sections=LIST',
-  'pager: -P, --pager=PAGER',
+  unsimulated('-P, --pager=PAGER'),
 );
 
 export const man: Program = async (process) => {

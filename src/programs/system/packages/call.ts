@@ -20,10 +20,15 @@ export function repositoryIds(call: Call): string[] {
   return call.enabled.map(({ id }) => id);
 }
 
+/** Whether `--exclude` hides a package from this call. */
+export function isExcluded({ options }: Call, name: string): boolean {
+  return options.values('exclude').some((list) => list.split(',').some((pattern) => fnmatch(pattern, name)));
+}
+
 /** The packages that an argument means among the enabled repositories: by name, `name.arch`, `name-version`, or pattern. */
 export function matchOffered(call: Call, argument: string): Package[] {
   const ids = repositoryIds(call);
-  const inForce = (entry: Package) => ids.includes(entry.repository);
+  const inForce = (entry: Package) => ids.includes(entry.repository) && !isExcluded(call, entry.name);
   const plain = argument.replace(/\.(x86_64|noarch)$/, '');
   const named = packagesFor(plain).filter(inForce);
   if (named.length > 0) return named.slice(0, 1);

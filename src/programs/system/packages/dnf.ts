@@ -2,10 +2,10 @@ import { entryOf } from '../../../kernel/records';
 import type { Package } from '../../../machine/packages/package';
 import type { Program } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
-import { type Call, isNamed, matchOffered, repositoryIds } from './call';
+import { type Call, isExcluded, isNamed, matchOffered, repositoryIds } from './call';
 import { configManager } from './configmanager';
 import { groupPackages } from './groups';
 import { historyTable } from './history';
@@ -22,20 +22,20 @@ import {
   planUpgrade,
   type Transaction,
 } from './solver';
+import { nvra } from './text';
 import { runTransaction } from './transaction';
 
 const specs = optionList(
   'yes: -y, --assumeyes',
   'no: --assumeno',
   '-q, --quiet',
-  '-v, --verbose',
-  '-b, --best',
-  '--nobest',
+  unsimulated('-v, --verbose'),
+  harmless('-b, --best', '--nobest'),
   '-C, --cacheonly',
   '--refresh',
   '--skip-broken',
   '--allowerasing',
-  '--nogpgcheck, --no-gpgchecks',
+  harmless('--nogpgcheck, --no-gpgchecks'),
   '--downloadonly',
   '--installed',
   '--available',
@@ -43,7 +43,7 @@ const specs = optionList(
   '--all',
   '--enabled, --set-enabled',
   '--disabled, --set-disabled',
-  '--showduplicates',
+  harmless('--showduplicates'),
   '--requires',
   '-l, --list',
   '-h, --help',
@@ -53,10 +53,9 @@ const specs = optionList(
   '--repo, --repoid=VALUE',
   '--setopt=VALUE',
   '-x, --exclude, --excludepkgs=VALUE',
-  '--releasever=VALUE',
-  '--installroot=VALUE',
-  '--color=VALUE',
-  '-c, --config=VALUE',
+  unsimulated('--releasever=VALUE', '--installroot=VALUE'),
+  harmless('--color=VALUE'),
+  unsimulated('-c, --config=VALUE'),
 );
 
 type Command = (call: Call) => Promise<number>;
@@ -181,6 +180,13 @@ async function finish(call: Call, plan: Transaction, problem: Problem | null): P
     await process.stderr.write(problem.text);
     return 1;
   }
+  const excluded = plan.dependencies.find(({ name }) => isExcluded(call, name));
+  if (excluded) {
+    await process.stderr.write(
+      `Error: \n Problem: conflicting requests\n  - package ${nvra(excluded)} is filtered out by exclude filtering\n`,
+    );
+    return 1;
+  }
   if (isEmpty(plan)) {
     await process.stdout.write('Dependencies resolved.\nNothing to do.\nComplete!\n');
     return 0;
@@ -213,7 +219,8 @@ async function install(call: Call): Promise<number> {
       entryOf(process.machine.packages, argument.replace(/\.(x86_64|noarch)$/, '')) ??
       found.map((entry) => process.machine.packages[entry.name]).find((entry) => entry !== undefined);
     if (found.length === 0 && !present) {
-      await process.stdout.write(`No match for argument: ${argument}\n`);
+      const reason = isExcluded(call, argument) ? 'All matches were filtered out by exclude filtering' : 'No match';
+      await process.stdout.write(`${reason} for argument: ${argument}\n`);
       missing.push(argument);
       continue;
     }
@@ -281,6 +288,8 @@ async function upgrade(call: Call): Promise<number> {
     return 1;
   }
   planUpgrade(process.machine, repositoryIds(call), call.operands.length > 0 ? names : null, plan);
+  plan.upgrade = plan.upgrade.filter(({ name }) => !isExcluded(call, name));
+  plan.install = plan.install.filter(({ name }) => !isExcluded(call, name));
   const upgraded = [...plan.upgrade, ...plan.install];
   const extra = emptyTransaction();
   const problem = planInstall(process.machine, upgraded, repositoryIds(call), extra, false);

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { lookup, realPath } from '../../../machine/files';
+import { fileSize, lookup, realPath } from '../../../machine/files';
 import { filesOf, knownPackage, ownerOf, takePackage } from '../../../machine/packages/install';
 import { placedFile } from '../../../machine/packages/placement';
 import { reloadDaemon } from '../../../machine/units';
@@ -7,10 +7,13 @@ import type { Process, Program } from '../../../shell/process';
 import type { InstalledPackage } from '../../../world/machine';
 import { popt } from '../../kit/dialects';
 import { type Labelled, labels } from '../../kit/labels';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
+import { groupName, userName } from '../coreutils/accounts';
 import { absolute } from '../coreutils/common';
 import { formatDate } from '../coreutils/dates';
+import { linkCount, listTime } from '../coreutils/file-listing';
+import { modeString } from '../coreutils/modes';
 import { isNamed } from './call';
 import { nvra, splitEpoch } from './text';
 
@@ -35,7 +38,7 @@ const specs = optionList(
   '--test',
   '--quiet',
   '-v, --verbose',
-  '-h, --hash',
+  harmless('-h, --hash'),
   '--import',
   '--version',
   '--queryformat, --qf=VALUE',
@@ -116,11 +119,12 @@ async function query(process: Process, options: ParsedArgs): Promise<number> {
       const found = installed(process, operand);
       if (found) hits.push(found);
       else {
-        await process.stdout.write(`package ${operand} is not installed\n`);
+        if (!options.has('quiet')) await process.stdout.write(`package ${operand} is not installed\n`);
         status++;
       }
     }
   }
+  if (options.has('quiet')) return status;
   for (const entry of hits) await process.stdout.write(packageText(process, entry, options));
   return status;
 }
@@ -141,6 +145,17 @@ async function fileOwner(process: Process, operand: string): Promise<InstalledPa
   return process.machine.packages[owner];
 }
 
+/** A line of `rpm -qlv`. */
+function longListing(process: Process, path: string): string {
+  const { machine } = process;
+  const inode = lookup(machine, path, { follow: false });
+  if (!inode) return path;
+  const owner = `${userName(machine, inode.uid).padEnd(8)} ${groupName(machine, inode.gid).padEnd(8)}`;
+  const size = String(inode.kind === 'directory' ? 0 : fileSize(inode, machine)).padStart(20);
+  const target = inode.kind === 'symlink' ? ` -> ${inode.target}` : '';
+  return `${modeString(inode)} ${String(linkCount(inode)).padStart(4)} ${owner} ${size} ${listTime(process, inode.mtime)} ${path}${target}`;
+}
+
 function packageText(process: Process, entry: InstalledPackage, options: ParsedArgs): string {
   const format = options.value('queryformat');
   if (format) return formatQuery(process, entry, format);
@@ -156,7 +171,9 @@ function packageText(process: Process, entry: InstalledPackage, options: ParsedA
   }
   if (options.has('list')) {
     const files = filesOf(machine, entry.name);
-    return files.length === 0 ? '(contains no files)\n' : files.map((path) => `${path}\n`).join('');
+    return files.length === 0
+      ? '(contains no files)\n'
+      : files.map((path) => `${options.has('verbose') ? longListing(process, path) : path}\n`).join('');
   }
   if (options.has('docs') || options.has('scripts') || options.has('changelog')) return '';
   if (options.has('requires')) return (known?.requires ?? []).map((need) => `${need}\n`).join('');

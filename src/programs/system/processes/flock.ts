@@ -6,7 +6,7 @@ import { TreeFile } from '../../../shell/treefile';
 import { isHeldBack, lockedFile, shareAt } from '../../../storage/shares';
 import type { FileLock } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { absolute } from '../coreutils/common';
 
@@ -41,13 +41,12 @@ export const flock: Program = async (process) => {
   const given = await parseCommandLine(process, {
     options: optionList(
       '-s, --shared',
-      '-x, -e, --exclusive',
+      harmless('-x, -e, --exclusive'),
       '-u, --unlock',
       '-n, --nonblock, --nb',
       '-w, --timeout, --wait=SECONDS',
       '-E, --conflict-exit-code=NUMBER',
-      '-o, --close',
-      '-F, --no-fork',
+      harmless('-o, --close', '-F, --no-fork'),
       '--verbose',
       '-h, --help',
       '-V, --version',

@@ -1,6 +1,6 @@
 import { readFileIfThere } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { formatSize, freeSize } from '../../kit/size';
 import { withOptions } from '../../options';
 
@@ -8,7 +8,15 @@ import { withOptions } from '../../options';
 export const free: Program = (process) =>
   withOptions(
     process,
-    optionList('-h, --human', '-m, --mebi', '-g, --gibi', '-k, --kibi', '-b, --bytes', '-t, --total', '-w, --wide'),
+    optionList(
+      '-h, --human',
+      '-m, --mebi',
+      '-g, --gibi',
+      harmless('-k, --kibi'),
+      '-b, --bytes',
+      '-t, --total',
+      unsimulated('-w, --wide'),
+    ),
     async (options) => {
       const field = (name: string) =>
         Number(

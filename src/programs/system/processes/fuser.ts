@@ -3,12 +3,13 @@ import { lookup } from '../../../machine/files';
 import { processName } from '../../../machine/systemd/processes';
 import { boundProcess } from '../../../shell/bound';
 import type { Process, Program } from '../../../shell/process';
-import { findSignal } from '../../../shell/signals';
+import { findSignal, signalList } from '../../../shell/signals';
 import { mountTable } from '../../../storage/mounts';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { openFiles } from '../../storage/storage-utils/lsof';
 import { absolute } from '../coreutils/common';
+import { confirm } from './confirm';
 
 const USAGE = `Usage: fuser [-fIMuvw] [-a|-s] [-4|-6] [-c|-m|-n SPACE]
              [-k [-i] [-SIGNAL]] NAME...
@@ -70,7 +71,7 @@ export const fuser: Program = async (process) => {
         '-c',
         '-f',
         '-i, --interactive',
-        '-I, --inode',
+        harmless('-I, --inode'),
         '-k, --kill',
         '-l, --list-signals',
         '-m, --mount',
@@ -80,8 +81,8 @@ export const fuser: Program = async (process) => {
         '-u, --user',
         '-v, --verbose',
         '-w, --writeonly',
-        '-4, --ipv4',
-        '-6, --ipv6',
+        harmless('-4, --ipv4'),
+        unsimulated('-6, --ipv6'),
         '-V, --version',
       ),
       usage: USAGE,
@@ -90,6 +91,11 @@ export const fuser: Program = async (process) => {
     process.argv.filter((word) => word !== signal),
   );
   if (typeof given === 'number') return given;
+  if (given.has('list-signals')) {
+    const names = signalList.slice(0, signalList.indexOf('')).map((name) => name.slice('SIG'.length));
+    await process.stdout.write(`${names.join(' ').replace(/(.{1,79})(?: |$)/g, '$1\n')}`);
+    return 0;
+  }
   if (given.operands.length === 0) {
     await process.stderr.write(`No process specification given\n${USAGE}`);
     return 1;
@@ -151,7 +157,9 @@ export const fuser: Program = async (process) => {
     if (!verbose || (uses.length === 0 && !mountPoint)) await process.stderr.write('\n');
     if (given.has('kill')) {
       const { running } = boundProcess(process);
-      for (const { pid } of uses) {
+      for (const { pid, access } of uses) {
+        if (given.has('writeonly') && !access.startsWith('F')) continue;
+        if (given.has('interactive') && !(await confirm(process, `Kill process ${pid}`))) continue;
         const problem = running.table.kill(running, pid, findSignal(signal?.slice(1) ?? 'KILL')?.name ?? 'KILL');
         if (problem !== null) await process.stderr.write(`Could not kill process ${pid}: ${problem}\n`);
       }

@@ -1,8 +1,10 @@
+import { findUser } from '../../../machine/accounts';
 import { processName } from '../../../machine/systemd/processes';
 import type { Program } from '../../../shell/process';
 import { findSignal } from '../../../shell/signals';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
+import { confirm } from './confirm';
 import { send, takeSignal } from './signals';
 
 export const killall: Program = async (process) => {
@@ -15,7 +17,7 @@ export const killall: Program = async (process) => {
         '-s, --signal=VALUE',
         '-v, --verbose',
         '-w, --wait',
-        '-e, --exact',
+        harmless('-e, --exact'),
         '-r, --regexp',
         '-u, --user=VALUE',
         '-i, --interactive',
@@ -25,7 +27,13 @@ export const killall: Program = async (process) => {
     ['killall', ...rest],
   );
   if (typeof options === 'number') return options;
-  if (options.operands.length === 0) {
+  const userName = options.value('user');
+  const user = userName === undefined ? undefined : findUser(process.machine, userName);
+  if (userName !== undefined && !user) {
+    await process.stderr.write(`Cannot find user ${userName}\n`);
+    return 1;
+  }
+  if (options.operands.length === 0 && !user) {
     await process.stderr.write(
       'Usage: killall [OPTION]... [--] NAME...\n       killall -l, --list\n       killall -V, --version\n',
     );
@@ -34,18 +42,21 @@ export const killall: Program = async (process) => {
   const name = findSignal(options.value('signal') ?? '')?.name ?? signal ?? 'TERM';
   let status = 0;
   const pids: number[] = [];
-  for (const operand of options.operands) {
+  for (const operand of options.operands.length > 0 ? options.operands : ['']) {
     const base = operand.slice(operand.lastIndexOf('/') + 1);
     const test = options.has('regexp') ? new RegExp(base) : null;
     const records = Object.values(process.machine.processes).filter((record) => {
       const command = processName(record);
-      return record.pid !== process.pid && (test ? test.test(command) : command === base.slice(0, 15));
+      if (record.pid === process.pid || (user && record.uid !== user.uid)) return false;
+      return options.operands.length === 0 || (test ? test.test(command) : command === base.slice(0, 15));
     });
     if (records.length === 0) {
-      if (!options.has('quiet')) await process.stderr.write(`${operand}: no process found\n`);
+      if (!options.has('quiet') && operand !== '') await process.stderr.write(`${operand}: no process found\n`);
       status = 1;
     }
     for (const record of records) {
+      const question = `${name === 'TERM' ? 'Kill' : 'Signal'} ${processName(record)}(${record.pid})`;
+      if (options.has('interactive') && !(await confirm(process, question))) continue;
       const problem = send(process, record.pid, name);
       if (problem !== null) {
         await process.stderr.write(`${operand}(${record.pid}): ${problem}\n`);
@@ -63,5 +74,5 @@ export const killall: Program = async (process) => {
       return pids.every((pid) => processes[pid] === undefined) || undefined;
     });
   }
-  return status;
+  return pids.length === 0 ? 1 : status;
 };

@@ -2,7 +2,7 @@ import { findUser } from '../../../machine/accounts';
 import { processName } from '../../../machine/systemd/processes';
 import type { Program } from '../../../shell/process';
 import type { ProcessRecord } from '../../../world/unit';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
 
 const USAGE = `Usage: pstree [-acglpsStTuZ] [ -h | -H PID ] [ -n | -N type ]
@@ -80,15 +80,14 @@ export const pstree: Program = program(
       '-a, --arguments',
       '-A, --ascii',
       '-c, --compact-not',
-      '-G, --vt100',
-      '-h, --highlight-all',
+      unsimulated('-G, --vt100', '-h, --highlight-all'),
       '-l, --long',
       '-n, --numeric-sort',
       '-p, --show-pids',
       '-s, --show-parents',
-      '-T, --hide-threads',
+      harmless('-T, --hide-threads'),
       '-u, --uid-changes',
-      '-U, --unicode',
+      harmless('-U, --unicode'),
       '-V, --version',
       '--help',
     ),
@@ -141,7 +140,15 @@ export const pstree: Program = program(
         return 1;
       }
     }
-    const trees = roots.map((root) => (withArguments ? listed : drawn)(branchOf(root), sign).join('\n'));
+    const withParents = (record: ProcessRecord, branch: Branch): Branch => {
+      const parent = record.ppid === record.pid ? undefined : machine.processes[record.ppid];
+      return parent
+        ? withParents(parent, { label: labelOf(parent, machine.processes[parent.ppid]), children: [branch] })
+        : branch;
+    };
+    const treeOf = (root: ProcessRecord) =>
+      given.has('show-parents') ? withParents(root, branchOf(root)) : branchOf(root);
+    const trees = roots.map((root) => (withArguments ? listed : drawn)(treeOf(root), sign).join('\n'));
     const width = process.stdout.isTerminal && !given.has('long') ? (process.tty?.columns ?? 80) : 0;
     const cut = (line: string) => (width > 0 && line.length > width ? `${line.slice(0, width - 1)}+` : line);
     await process.stdout.write(`${trees.join('\n\n').split('\n').map(cut).join('\n')}\n`);

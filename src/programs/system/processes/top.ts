@@ -152,7 +152,7 @@ function screen(process: Process, { columns, rows }: TerminalTty, commandLine: b
 /** top of procps-ng 3.3.17. */
 export const top: Program = async (process) => {
   const given = await parseCommandLine(process, {
-    options: letters('bcd:n:HiSs1'),
+    options: letters('bcd:n:HiSs1', { harmless: 'Ss', unsimulated: 'Hi1' }),
     dialect,
     name: 'top',
     usage: USAGE,

@@ -4,7 +4,7 @@ import { lazyGroup, type Manifest } from '../../kit/family';
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: lazyGroup(
-    'getenforce getsebool restorecon selinuxenabled semanage sestatus setenforce setsebool',
+    'chcon getenforce getsebool restorecon selinuxenabled semanage sestatus setenforce setsebool',
     async () => (await import('./programs')).programs,
   ),
 };

@@ -1,4 +1,5 @@
 import type { ProgramTable } from '../../../shell/process';
+import { chcon } from './chcon';
 import { getenforce } from './getenforce';
 import { getsebool } from './getsebool';
 import { restorecon } from './restorecon';
@@ -9,6 +10,7 @@ import { setenforce } from './setenforce';
 import { setsebool } from './setsebool';
 
 export const programs: ProgramTable = {
+  chcon,
   getenforce,
   getsebool,
   restorecon,

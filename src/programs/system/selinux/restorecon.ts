@@ -1,6 +1,6 @@
 import { FileError, inodeToChange, listDirectory, normalizePath, stat } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { context, matcher, rulesOf } from './file-contexts';
 import { refuse } from './refuse';
@@ -22,7 +22,7 @@ function* mislabelled(
 }
 
 export const restorecon: Program = (process) =>
-  withOptions(process, optionList('recursive: -R, -r', 'verbose: -v', 'dry: -n', 'whole: -F'), async (given) => {
+  withOptions(process, optionList('recursive: -R, -r', 'verbose: -v', 'dry: -n', harmless('-F')), async (given) => {
     if (given.operands.length === 0) return refuse(process, 'usage:  restorecon [-FnRv] pathname...', 255);
     const relabel = async (top: string) => {
       for (const { path, from, to } of mislabelled(

@@ -3,7 +3,7 @@ import { openInput } from '../../../shell/openpath';
 import type { Input, Process, Program } from '../../../shell/process';
 import { characterWidth, visible } from '../../../shell/readline/width';
 import { getopt } from '../../kit/dialects';
-import { type Dialect, optionList } from '../../kit/options';
+import { type Dialect, harmless, optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { posixRegex, RegexError } from '../../posix-regex';
 
@@ -466,8 +466,10 @@ export const less: Program = async (process) => {
     'quit: -F, --quit-if-one-screen',
     'init: -X, --no-init',
     '-V, --version',
-    'any: -a, -c, -C, -d, -e, -E, -f, -g, -G, -J, -K, -L, -m, -M, -n, -q, -Q, -r, -R, -s, -u, -U, -w, -W, --RAW-CONTROL-CHARS, --quit-at-eof, --LONG-PROMPT',
-    'valued: -b, -h, -j, -k, -o, -O, -p, -P, -t, -T, -x, -y, -z, -# VALUE',
+    harmless(
+      '-a, -c, -C, -d, -e, -E, -f, -g, -G, -J, -K, -L, -m, -M, -n, -q, -Q, -r, -R, -s, -u, -U, -w, -W, --RAW-CONTROL-CHARS, --quit-at-eof, --LONG-PROMPT',
+    ),
+    unsimulated('-b, -h, -j, -k, -o, -O, -p, -P, -t, -T, -x, -y, -z, -# VALUE'),
   );
   const options = await parseCommandLine(process, { options: specs, dialect, answers: { version: VERSION } }, argv);
   if (typeof options === 'number') return options;

@@ -3,7 +3,7 @@ import { readQuantity } from '../../../machine/quantity';
 import { boundProcess } from '../../../shell/bound';
 import type { Process, Program, SignalName } from '../../../shell/process';
 import { findSignal, isSignalName } from '../../../shell/signals';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { withOptions } from '../../options';
 import { explain } from './run';
@@ -14,7 +14,7 @@ export const timeout: Program = (process) =>
     optionList(
       '-k, --kill-after=VALUE',
       '-s, --signal=VALUE',
-      '--foreground',
+      harmless('--foreground'),
       'preserve: --preserve-status',
       '-v, --verbose',
     ),

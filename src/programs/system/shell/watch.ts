@@ -1,5 +1,5 @@
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 
 export const watch: Program = (process) =>
@@ -12,9 +12,8 @@ export const watch: Program = (process) =>
       '-x, --exec',
       '-g, --chgexit',
       '-e, --errexit',
-      '-b, --beep',
-      '-c, --color',
-      '-p, --precise',
+      unsimulated('-b, --beep'),
+      harmless('-c, --color', '-p, --precise'),
     ),
     async (options) => {
       if (options.operands.length === 0) {
@@ -28,6 +27,7 @@ export const watch: Program = (process) =>
       }
       return repeat(process, options.operands, Math.max(0.1, seconds), {
         title: !options.has('no-title'),
+        highlight: options.has('differences'),
         direct: options.has('exec'),
         untilChange: options.has('chgexit'),
         untilError: options.has('errexit'),
@@ -38,6 +38,7 @@ export const watch: Program = (process) =>
 
 interface WatchOptions {
   title: boolean;
+  highlight: boolean;
   direct: boolean;
   untilChange: boolean;
   untilError: boolean;
@@ -61,7 +62,8 @@ async function repeat(
     const argv = options.direct ? words : ['sh', '-c', command];
     const { stdout, stderr, status } = await process.capture(argv);
     const text = stdout + stderr;
-    await process.stdout.write(screen(process, command, seconds, text, options.title));
+    const shown: string = options.highlight && before !== null ? withChangesMarked(text, before) : text;
+    await process.stdout.write(screen(process, command, seconds, shown, options.title));
     if (options.untilError && status !== 0) stopped = true;
     if (options.untilChange && before !== null && before !== text) stopped = true;
     before = text;
@@ -71,6 +73,17 @@ async function repeat(
   }
   if (tty) await process.stdout.write('\x1b[?25h\x1b[?1049l');
   return 0;
+}
+
+/** Shows in reverse video each character that differs from the one at its place in the previous output. */
+function withChangesMarked(text: string, before: string): string {
+  const old = before.split('\n').map((line) => [...line]);
+  const mark = (line: string, row: number) =>
+    [...line].map((each, column) => (each === (old[row]?.[column] ?? ' ') ? each : `\x1b[7m${each}\x1b[27m`)).join('');
+  return text
+    .split('\n')
+    .map((line, row) => (line.includes('\x1b') ? line : mark(line, row)))
+    .join('\n');
 }
 
 function screen(process: Process, command: string, seconds: number, text: string, title: boolean): string {

@@ -1,6 +1,7 @@
 import { profileOf } from '../../../machine/distribution/profile';
+import { findAllInPath } from '../../../shell/lookup';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { findCommand } from './run';
 
@@ -8,7 +9,7 @@ export const which: Program = async (process) => {
   const options = await parseCommandLine(process, {
     options: optionList(
       '-a, --all',
-      'skip: --skip-alias, --skip-dot, --skip-tilde, --skip-functions, --show-dot, --tty-only',
+      harmless('--skip-alias, --skip-dot, --skip-tilde, --skip-functions, --show-dot, --tty-only'),
     ),
     status: 255,
   });
@@ -16,8 +17,12 @@ export const which: Program = async (process) => {
   let status = 0;
   for (const name of options.operands) {
     const found = findCommand(process, name);
-    if (found.kind === 'program' || found.kind === 'script') await process.stdout.write(`${found.path}\n`);
-    else {
+    if (found.kind === 'program' || found.kind === 'script') {
+      const context = { path: process.env.PATH ?? '', cwd: process.cwd, as: process.credentials };
+      const paths =
+        options.has('all') && !name.includes('/') ? findAllInPath(process.machine, name, context) : [found.path];
+      await process.stdout.write(paths.map((path) => `${path}\n`).join(''));
+    } else {
       const where = name.includes('/') ? name.slice(0, name.lastIndexOf('/')) : (process.env.PATH ?? '');
       if (profileOf(process.machine).tools.whichReportsMissing)
         await process.stderr.write(`/usr/bin/which: no ${name.slice(name.lastIndexOf('/') + 1)} in (${where})\n`);

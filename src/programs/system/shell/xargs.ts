@@ -1,7 +1,7 @@
 import { FileError } from '../../../machine/files';
 import type { Child, Process, Program } from '../../../shell/process';
 import { TextInput } from '../../kit/lines';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { openOperand } from '../coreutils/common';
 import { findCommand } from './run';
@@ -20,7 +20,7 @@ const xargsOptions = optionList(
   'empty: -r, --no-run-if-empty',
   'size: -s, --max-chars=VALUE',
   'trace: -t, --verbose',
-  '-x, --exit',
+  harmless('-x, --exit'),
 );
 type XargsOptions = ParsedArgs<(typeof xargsOptions)[number]['key']>;
 

@@ -7,10 +7,11 @@ import { mangleUnitName } from '../../../machine/unitfile';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { LogEntry } from '../../../world/unit';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
+import { optionLines } from '../../kit/usage';
 import { timeZone } from '../coreutils/dates';
 import { explanation } from './explain';
 import { timestamp, unixTime } from './format';
@@ -19,10 +20,10 @@ import { priorityOf } from './priorities';
 
 const specs = optionList(
   '-u, --unit=VALUE',
-  '--user-unit=VALUE',
+  unsimulated('--user-unit=VALUE'),
   '-t, --identifier=VALUE',
   '-p, --priority=VALUE',
-  '--facility=VALUE',
+  unsimulated('--facility=VALUE  journalctl -t IDENTIFIER'),
   '-g, --grep=VALUE',
   'case: --case-sensitive[=VALUE]',
   '-S, --since=VALUE',
@@ -35,17 +36,17 @@ const specs = optionList(
   '-x, --catalog',
   '-r, --reverse',
   '-k, --dmesg',
-  '--no-pager',
+  harmless('--no-pager'),
   '--no-hostname',
   '--no-tail',
   '--no-full',
-  '-l, --full',
+  harmless('-l, --full'),
   '-a, --all',
-  '-m, --merge',
+  harmless('-m, --merge'),
   '-q, --quiet',
   '--utc',
-  '--system',
-  '--user',
+  harmless('--system'),
+  unsimulated('--user'),
   '--list-boots',
   '--disk-usage',
   '--flush',
@@ -54,7 +55,7 @@ const specs = optionList(
   '--vacuum-time=VALUE',
   '--vacuum-size=VALUE',
   '--verify',
-  '-N, --fields',
+  unsimulated('-N, --fields'),
   '--version',
   '-h, --help',
 );
@@ -223,7 +224,10 @@ function mayRead(process: Process): boolean {
 export const journalctl: Program = async (process) => {
   const options = await parseCommandLine(
     process,
-    { options: specs, answers: { version: 'systemd 252\n' } },
+    {
+      options: specs,
+      answers: { version: 'systemd 252\n', help: `journalctl [OPTIONS...] [MATCHES...]\n\n${optionLines(specs)}` },
+    },
     joinOptional(process.argv),
   );
   if (typeof options === 'number') return options;

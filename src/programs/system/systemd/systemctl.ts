@@ -1,7 +1,7 @@
 import { profileOf } from '../../../machine/distribution/profile';
 import { isManaged } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
 import { type Call, type RunVerb, readVerb } from './call';
@@ -17,8 +17,7 @@ const specs = optionList(
   '--no-pager',
   '--no-legend',
   '--no-block',
-  '--no-reload',
-  '--no-wall',
+  harmless('--no-reload', '--no-wall'),
   '--no-warn',
   '--no-ask-password',
   '--plain',
@@ -28,33 +27,30 @@ const specs = optionList(
   '-f, --force',
   '-r, --recursive',
   '--reverse',
-  '--after',
-  '--before',
-  '--system',
-  '--user',
-  '--global',
+  unsimulated('--after  systemctl show -p After', '--before  systemctl show -p Before'),
+  harmless('--system'),
+  unsimulated('--user', '--global'),
   '--runtime',
   '--failed',
   '--value',
-  '--wait',
-  '--dry-run',
+  unsimulated('--wait', '--dry-run'),
   '--version',
   '-h, --help',
-  '--show-types',
-  '-i, --ignore-inhibitors',
+  unsimulated('--show-types'),
+  harmless('-i, --ignore-inhibitors'),
   '-t, --type=VALUE',
   '--state=VALUE',
   '-p, --property=VALUE',
   '-n, --lines=VALUE',
-  '-o, --output=VALUE',
+  unsimulated('-o, --output=VALUE  journalctl -o'),
   '-s, --signal=VALUE',
   '--kill-whom, --kill-who=VALUE',
-  '--job-mode=VALUE',
+  unsimulated('--job-mode=VALUE'),
   '-H, --host=VALUE',
   '-M, --machine=VALUE',
-  '--root=VALUE',
-  '--message=VALUE',
-  '--preset-mode=VALUE',
+  unsimulated('--root=VALUE'),
+  harmless('--message=VALUE'),
+  unsimulated('--preset-mode=VALUE'),
 );
 
 /** What a call over the bus takes, in ms. */

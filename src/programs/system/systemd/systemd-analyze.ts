@@ -10,7 +10,7 @@ import { dropInPaths, findUnitFile, unitPaths } from '../../../machine/unitload'
 import type { Program } from '../../../shell/process';
 import { formatSpan } from '../../kit/duration';
 import { labels } from '../../kit/labels';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { verbLines, verbTable } from '../../kit/verbs';
 import { formatDate } from '../coreutils/dates';
@@ -165,7 +165,7 @@ export const analyzeVerbs = verbTable<RunVerb>({
   'timespan SPAN...  Explain time spans': timespan,
 });
 
-const options = optionList('-h, --help', '--version', '--no-pager', '-q, --quiet', '--iterations=VALUE');
+const options = optionList('-h, --help', '--version', harmless('--no-pager', '-q, --quiet'), '--iterations=VALUE');
 
 const USAGE = `systemd-analyze [OPTIONS...] COMMAND ...
 
@@ -176,7 +176,7 @@ ${verbLines(analyzeVerbs, 29)}`;
 
 /** `systemd-analyze` */
 export const systemdAnalyze: Program = async (process) => {
-  const given = await parseCommandLine(process, { options, answers: { help: USAGE } });
+  const given = await parseCommandLine(process, { options, answers: { version: 'systemd 252\n', help: USAGE } });
   if (typeof given === 'number') return given;
   const called = await readVerb(process, analyzeVerbs, given.operands);
   return typeof called === 'number' ? called : called.run({ ...called, process, options: given });

@@ -1,6 +1,6 @@
 import { logTo } from '../../../machine/log';
 import type { Process } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
 import { priorityOf } from './priorities';
 
@@ -9,8 +9,7 @@ const catOptions = optionList(
   '--version',
   '-t, --identifier=NAME',
   '-p, --priority=LEVEL',
-  '--stderr-priority=LEVEL',
-  '--level-prefix=BOOL',
+  unsimulated('--stderr-priority=LEVEL', '--level-prefix=BOOL'),
 );
 
 /** A stream whose lines go to the journal. */
@@ -35,6 +34,7 @@ export const systemdCat = program(
     options: catOptions,
     order: 'first',
     answers: {
+      version: 'systemd 252\n',
       help: 'systemd-cat [OPTIONS...] COMMAND...\n\nExecute process with stdout/stderr connected to the journal.\n',
     },
   },

@@ -1,5 +1,5 @@
 import { escapePath, mangleUnitName } from '../../../machine/unitfile';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
 
 const escapeOptions = optionList(
@@ -7,7 +7,7 @@ const escapeOptions = optionList(
   '--version',
   '--suffix=SUFFIX',
   '--template=TEMPLATE',
-  '--instance',
+  unsimulated('--instance'),
   '-u, --unescape',
   '-m, --mangle',
   '-p, --path',
@@ -27,7 +27,10 @@ const unescaped = (text: string) =>
 export const systemdEscape = program(
   {
     options: escapeOptions,
-    answers: { help: 'systemd-escape [OPTIONS...] [NAME...]\n\nEscape strings for usage in systemd unit names.\n' },
+    answers: {
+      version: 'systemd 252\n',
+      help: 'systemd-escape [OPTIONS...] [NAME...]\n\nEscape strings for usage in systemd unit names.\n',
+    },
   },
   async (process, given) => {
     if (given.operands.length === 0) {

@@ -8,15 +8,15 @@ import { TRANSIENT_PATH } from '../../../machine/unitload';
 import { isManaged, requestJob } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
 import { formatSpan } from '../../kit/duration';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { finish, refusal } from './jobs';
 
 const options = optionList(
   '-h, --help',
   '--version',
-  '--user',
-  '--system',
+  unsimulated('--user'),
+  harmless('--system'),
   '--scope  Run the command here, in a scope unit',
   '-u, --unit=UNIT  Name of the unit',
   '-p, --property=NAME=VALUE  Set a property of the unit',
@@ -117,7 +117,11 @@ const timed = (given: ParsedArgs) => Object.keys(TIMES).some((key) => given.has(
 
 /** `systemd-run` */
 export const systemdRun: Program = async (process) => {
-  const given = await parseCommandLine(process, { options, order: 'first', answers: { help: USAGE } });
+  const given = await parseCommandLine(process, {
+    options,
+    order: 'first',
+    answers: { version: 'systemd 252\n', help: USAGE },
+  });
   if (typeof given === 'number') return given;
   const say = (text: string) => (given.has('quiet') ? Promise.resolve() : process.stderr.write(`${text}\n`));
   const fail = async (text: string) => {

@@ -1,17 +1,16 @@
 import type { Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { type Verb, type Verbs, verbLines } from '../../kit/verbs';
 import { readVerb } from './call';
 
 const common = optionList(
   '-h, --help',
-  '--no-ask-password',
-  '--no-pager',
+  harmless('--no-ask-password', '--no-pager'),
   '--static',
   '--transient',
   '--pretty',
-  '-a, --all',
+  harmless('-a, --all'),
   '--value',
   '--json=VALUE',
   '-p, --property=VALUE',

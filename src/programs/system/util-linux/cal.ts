@@ -1,6 +1,6 @@
 import { MONTHS } from '../../../machine/date-names';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain, unixNow } from '../coreutils/common';
 import { formatDate } from '../coreutils/dates';
@@ -26,7 +26,7 @@ function monthLines(year: number, month: number, monday: boolean, withYear: bool
 export const cal: Program = (process) =>
   withOptions(
     process,
-    optionList('-1, --one', '-3, --three', '-s, --sunday', '-m, --monday', '-y, --year'),
+    optionList(harmless('-1, --one'), '-3, --three', harmless('-s, --sunday'), '-m, --monday', '-y, --year'),
     async (options) => {
       const now = formatDate(process, unixNow(process), '%Y %-m %-d').split(' ').map(Number) as [
         number,

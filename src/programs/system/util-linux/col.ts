@@ -1,5 +1,5 @@
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
 import { filterLines } from '../coreutils/common';
 
@@ -25,11 +25,9 @@ export const col: Program = program(
   {
     options: optionList(
       '-b, --no-backspaces',
-      '-f, --fine',
-      '-p, --pass',
-      '-h, --tabs',
+      unsimulated('-f, --fine', '-p, --pass', '-h, --tabs'),
       '-x, --spaces',
-      '-l, --lines=NUM',
+      harmless('-l, --lines=NUM'),
       '-H, --help',
       '-V, --version',
     ),

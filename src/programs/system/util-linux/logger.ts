@@ -1,14 +1,15 @@
 import { logTo } from '../../../machine/log';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
+import { openText } from '../coreutils/common';
 import { priorityOf } from '../systemd/priorities';
 
 /** `logger [-t TAG] [-p FACILITY.LEVEL] MESSAGE…` */
 export const logger: Program = (process) =>
   withOptions(
     process,
-    optionList('-t, --tag=VALUE', '-p, --priority=VALUE', '-s, --stderr', 'id: -i', '-f, --file=VALUE'),
+    optionList('-t, --tag=VALUE', '-p, --priority=VALUE', '-s, --stderr', harmless('-i'), '-f, --file=VALUE'),
     async (options) => {
       const level = options.value('priority')?.split('.').at(-1) ?? 'notice';
       const priority = priorityOf(level);
@@ -16,10 +17,10 @@ export const logger: Program = (process) =>
         await process.stderr.write(`logger: unknown priority name: ${level}\n`);
         return 1;
       }
+      const text = options.operands.length > 0 ? '' : await openText(process, options.value('file') ?? '-');
+      if (text === undefined) return 1;
       const lines =
-        options.operands.length > 0
-          ? [options.operands.join(' ')]
-          : (await process.stdin.readAll()).split('\n').filter((line) => line !== '');
+        options.operands.length > 0 ? [options.operands.join(' ')] : text.split('\n').filter((line) => line !== '');
       const identifier = options.value('tag') ?? process.credentials.user;
       for (const message of lines) {
         process.transact((world, machine) =>

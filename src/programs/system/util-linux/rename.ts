@@ -1,6 +1,6 @@
 import { baseName, exists, FileError, lookup, rename as move, parentPath } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
 import { absolute, changing } from '../coreutils/common';
 
@@ -28,10 +28,10 @@ export const rename: Program = program(
   {
     options: optionList(
       '-v, --verbose',
-      '-s, --symlink',
+      unsimulated('-s, --symlink'),
       '-n, --no-act',
       '-o, --no-overwrite',
-      '-i, --interactive',
+      unsimulated('-i, --interactive'),
       '-h, --help',
       '-V, --version',
     ),

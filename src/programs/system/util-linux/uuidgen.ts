@@ -1,10 +1,10 @@
 import { randomUuid } from '../../../kernel/random';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 
 export const uuidgen: Program = (process) =>
-  withOptions(process, optionList('-r, --random', '-t, --time'), async () => {
+  withOptions(process, optionList(harmless('-r, --random'), unsimulated('-t, --time')), async () => {
     await process.stdout.write(`${process.transact((world) => randomUuid(world))}\n`);
     return 0;
   });

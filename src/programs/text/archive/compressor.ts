@@ -1,7 +1,7 @@
 import { bytesOf, textOf } from '../../../machine/bytes';
 import { FileError, lookup, removeFile, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { absolute, changing, openOperand } from '../../system/coreutils/common';
 import { type Codec, CodecError, unpackWith } from './codec';
@@ -15,13 +15,13 @@ const options = optionList(
   '-l, --list',
   'noName: -n, --no-name',
   'name: -N, --name',
-  '-q, --quiet',
+  harmless('-q, --quiet'),
   '-r, --recursive',
   '-S, --suffix=SUF',
   '-t, --test',
   '-v, --verbose',
   '-V, --version',
-  'level: -1, -2, -3, -4, -5, -6, -7, -8, -9, --fast, --best',
+  harmless('-1, -2, -3, -4, -5, -6, -7, -8, -9, --fast, --best'),
 );
 type Options = ParsedArgs<(typeof options)[number]['key']>;
 

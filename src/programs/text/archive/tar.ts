@@ -16,7 +16,7 @@ import {
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { absolute, changing, linesOf, openOperand, quoted } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
@@ -44,7 +44,7 @@ const options = optionList(
   'stdout: -O, --to-stdout',
   'keepOld: -k, --keep-old-files',
   'skipOld: --skip-old-files',
-  '--overwrite',
+  harmless('--overwrite'),
   'touch: -m, --touch',
   'absolute: -P, --absolute-names',
   'dereference: -h, --dereference',
@@ -54,7 +54,7 @@ const options = optionList(
   'strip: --strip-components=NUMBER',
   '--wildcards',
   'noOwner: --no-same-owner',
-  'sameOwner: --same-owner',
+  harmless('--same-owner'),
   'noRecursion: --no-recursion',
   '--numeric-owner',
   'number: -b, --blocking-factor=BLOCKS',

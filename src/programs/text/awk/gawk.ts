@@ -1,7 +1,7 @@
 import { FileError } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { getopt } from '../../kit/dialects';
-import { type Dialect, optionList, type ParsedArgs } from '../../kit/options';
+import { type Dialect, harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { complain, openOperand } from '../../system/coreutils/common';
 import type { AwkProgram } from './ast';
@@ -20,7 +20,7 @@ const options = optionList(
   'separator: -F, --field-separator=VALUE',
   'variable: -v, --assign=VALUE',
   'source: -e, --source=VALUE',
-  'interval: -r, --re-interval',
+  harmless('-r, --re-interval'),
   '-h, --help',
   '-V, --version',
 );

@@ -1,6 +1,6 @@
 import { FileError } from '../../../machine/files';
 import type { Input, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { openOperand } from '../../system/coreutils/common';
 import { eachString } from './rows';
@@ -23,8 +23,7 @@ const USAGE = `Usage: strings [option(s)] [file(s)]
 export const strings: Program = program(
   {
     options: optionList(
-      '-a, --all',
-      '-d, --data',
+      harmless('-a, --all', '-d, --data'),
       'name: -f, --print-file-name',
       '-n, --bytes=NUMBER',
       '-t, --radix=RADIX',

@@ -1,14 +1,14 @@
 import { bytesOf } from '../../../machine/bytes';
 import { digests } from '../../../machine/digests';
 import type { Process, Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { complain, eachOperand, linesOf, openText, wrongCall } from '../../system/coreutils/common';
 
 const sumOptions = optionList(
   '-b, --binary',
   '-c, --check',
-  '-t, --text',
+  harmless('-t, --text'),
   '--tag',
   'zero: -z, --zero',
   'missing: --ignore-missing',

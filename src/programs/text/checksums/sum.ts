@@ -1,12 +1,12 @@
 import { bytesOf } from '../../../machine/bytes';
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { eachOperand } from '../../system/coreutils/common';
 
 /** BSD's checksum, or with -s System V's. */
 export const sum: Program = (process) =>
-  withOptions(process, optionList('bsd: -r', 'sysv: -s, --sysv'), async (options) =>
+  withOptions(process, optionList(harmless('-r'), 'sysv: -s, --sysv'), async (options) =>
     eachOperand(process, options.operands, async (input, file) => {
       const bytes = bytesOf(await input.readAll());
       const name = options.operands.length === 0 ? '' : ` ${file}`;

@@ -2,7 +2,7 @@ import { FileError, lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { posixRegex } from '../../posix-regex';
 import { absolute, complain, linesOf, openOperand, unixNow } from '../../system/coreutils/common';
@@ -39,7 +39,7 @@ const options = optionList(
   'matching: -I, --ignore-matching-lines=RE',
   '-a, --text',
   'returns: --strip-trailing-cr',
-  'minimal: -d, --minimal',
+  harmless('-d, --minimal'),
   '--color[=WHEN]',
   '-v, --version',
   '--help',

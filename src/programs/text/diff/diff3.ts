@@ -1,5 +1,5 @@
 import type { Program } from '../../../shell/process';
-import { optionList } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { linesOf, openText } from '../../system/coreutils/common';
 import { type Change, changesBetween } from './changes';
@@ -94,7 +94,7 @@ function merged(texts: readonly (readonly string[])[], hunks: readonly Hunk[], l
 /** diff3: what two have made of the same file. */
 export const diff3: Program = async (process) => {
   const given = await parseCommandLine(process, {
-    options: optionList('-m, --merge', '-L, --label=LABEL', '-a, --text', '-v, --version', '--help'),
+    options: optionList('-m, --merge', '-L, --label=LABEL', harmless('-a, --text'), '-v, --version', '--help'),
     usage: HINT,
     status: 2,
     answers: { help: HELP, version: 'diff3 (GNU diffutils) 3.7\n' },

@@ -11,7 +11,7 @@ import {
 } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { counted } from '../../kit/text';
 import { absolute, changing, openText } from '../../system/coreutils/common';
 
@@ -150,7 +150,7 @@ export const patch = tool(
       '-R, --reverse',
       '-i, --input=FILE',
       '-b, --backup',
-      '-u, --unified',
+      harmless('-u, --unified'),
       '--dry-run',
     ),
     status: 2,

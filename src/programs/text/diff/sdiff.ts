@@ -37,6 +37,7 @@ export const sdiff: Program = async (process) => {
     await process.stderr.write(`sdiff: ${message}\n${HINT}`);
     return 2;
   }
+  // Read by computed key: *
   const words = given.given.map(({ key, value }) => {
     const name = key === 'all' ? 'ignore-all-space' : key;
     return value === null ? `--${name}` : `--${name}=${value}`;

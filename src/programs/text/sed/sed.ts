@@ -3,7 +3,7 @@ import { openOutput } from '../../../shell/openpath';
 import type { Process, Program } from '../../../shell/process';
 import type { RegularFile } from '../../../world/file';
 import { BufferedWriter, LineReader } from '../../kit/lines';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { absolute, changing, complain, openOperand } from '../../system/coreutils/common';
 import { parseScript, ScriptError, type Source as ScriptSource } from './parse';
@@ -19,7 +19,7 @@ const options = optionList(
   '-i, --in-place[=SUFFIX]',
   '-l, --line-length=N',
   '-s, --separate',
-  '-u, --unbuffered',
+  harmless('-u, --unbuffered'),
   '-z, --null-data',
   '--follow-symlinks',
   '--sandbox',

@@ -1,5 +1,6 @@
 import { hypervisorOf } from '../../../machine/domain';
-import { powerOff, requestShutdown, reset } from '../../../machine/power';
+import { powerOff, reset } from '../../../machine/power';
+import { pressPowerKey } from '../../../machine/power-key';
 import type { Process, Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { offerPackages } from '../../families';
@@ -17,7 +18,10 @@ import { type Board, boards } from './boards';
 import { USAGE } from './usage';
 
 const VERSION = 'ipmitool version 1.8.18\n';
-const OPTIONS = letters('hVvcd:I:H:p:U:f:z:S:D:46aYe:C:k:y:L:A:P:EKm:b:t:B:T:l:o:O:N:R:');
+const OPTIONS = letters('hVvcd:I:H:p:U:f:z:S:D:46aYe:C:k:y:L:A:P:EKm:b:t:B:T:l:o:O:N:R:', {
+  harmless: 'dzD4eCkyLAK',
+  unsimulated: 'vcfS6aYmbtBTloO',
+});
 
 /** What a board does, and what ipmitool says of it. */
 const CONTROLS: Readonly<Record<string, string>> = {
@@ -88,7 +92,7 @@ function power(site: Site, action = ''): string {
   }
   const starts = isOn(guest) ? action === 'cycle' : action === 'on';
   if (action === 'off' || action === 'cycle') powerOff(world, guest.name);
-  if (action === 'soft') requestShutdown(world, guest.name, 'poweroff');
+  if (action === 'soft') pressPowerKey(world, guest);
   if (action === 'reset') reset(world, guest.name);
   if (starts && tryStart(site))
     throw new IpmitoolError(`Set Chassis Power Control to ${CONTROLS[action]} failed: Node busy`);

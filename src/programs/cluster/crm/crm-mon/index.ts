@@ -11,12 +11,12 @@ import type { Process, Program } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
 import { formatXml, LIBXML2 } from '../../../../xml/format';
 import { glib } from '../../../kit/dialects';
-import { optionList, type ParsedArgs } from '../../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../../kit/options';
 import { parseCommandLine } from '../../../kit/program';
 import { launcherState } from '../crmadmin';
 import { printMessages } from '../messages';
 import { xml } from '../output';
-import { EX, Tool, usageScreen, versionText } from '../tool';
+import { EX, Tool, ToolError, usageScreen, versionText } from '../tool';
 import type { StatusView } from './facts';
 import { errorPage, htmlPage } from './html';
 import { defaultSections, exclude, include, type Section, UnknownSectionError } from './sections';
@@ -29,9 +29,9 @@ const OPTIONS = optionList(
   '--output-as=FORMAT  console, html, text, xml, none',
   '--output-to=DEST',
   '--html-cgi',
-  '--html-stylesheet=URI',
+  unsimulated('--html-stylesheet=URI'),
   '--html-title=TITLE',
-  '--text-fancy',
+  unsimulated('--text-fancy'),
   '-I, --include=SECTION(s)  Sections to show too',
   '-U, --exclude=SECTION(s)  Sections not to show',
   '--node=NODE  This node (or tag) only',
@@ -53,17 +53,19 @@ const OPTIONS = optionList(
   '-s, --simple-status  One line for monitoring systems',
   '-i, --interval=TIMESPEC  Time between updates',
   '-1, --one-shot  Once, then exit',
-  '-d, --daemonize',
-  '-p, --pid-file=FILE',
-  '-E, --external-agent=FILE',
-  '-e, --external-recipient=RCPT',
-  '-W, --watch-fencing',
+  unsimulated(
+    '-d, --daemonize  crm mon -1 --output-to=FILE',
+    '-p, --pid-file=FILE',
+    '-E, --external-agent=FILE  pcs alert create',
+    '-e, --external-recipient=RCPT  pcs alert recipient add',
+    '-W, --watch-fencing',
+  ),
   '-h, --as-html=FILE',
   '-X, --as-xml',
-  '-N, --disable-ncurses',
+  unsimulated('-N, --disable-ncurses  crm mon -1'),
   '-w, --web-cgi',
   '-$, --version',
-  '-V, --verbose',
+  harmless('-V, --verbose'),
   '-Q, --quiet',
 );
 
@@ -211,10 +213,9 @@ async function showOnce(tool: Tool, sections: ReadonlySet<Section>): Promise<num
     tool.elements.push(...statusXml(view));
     if (args.has('as-xml')) await process.stdout.write(oldDocument(tool));
     else await tool.flush(EX.ok);
-  } else if (tool.format === 'html')
-    await process.stdout.write(cgiHeader(args) + htmlPage(view, args.value('html-title')));
-  else {
-    if (tool.format !== 'none') tool.print(statusText(view));
+  } else {
+    if (tool.format === 'html') tool.print(cgiHeader(args) + htmlPage(view, args.value('html-title')));
+    else if (tool.format !== 'none') tool.print(statusText(view));
     await tool.flush(EX.ok);
   }
   return EX.ok;
@@ -295,6 +296,13 @@ export const crmMon: Program = async (process) => {
     await process.stdout.write(cgiHeader(args) + errorPage('crm_mon: CGI mode used with CIB file'));
     return EX.usage;
   }
+  try {
+    tool.openOutput();
+  } catch (error) {
+    if (!(error instanceof ToolError)) throw error;
+    await process.stderr.write(`crm_mon: ${error.message}\n`);
+    return error.status;
+  }
   await tool.readStandardInput();
   const wanted = args.value('interval') ?? '5';
   const interval = readInterval(wanted);
@@ -304,7 +312,7 @@ export const crmMon: Program = async (process) => {
     return EX.usage;
   }
   const oneShot = args.has('one-shot') || args.has('simple-status') || tool.format === 'xml' || tool.format === 'html';
-  if (oneShot || !process.stdout.isTerminal || !tool.isLive) return showOnce(tool, sections);
+  if (oneShot || args.has('output-to') || !process.stdout.isTerminal || !tool.isLive) return showOnce(tool, sections);
   return live(tool, sections, interval / 1000 || 5);
 };
 
@@ -316,5 +324,6 @@ function withFormat(args: ParsedArgs): ParsedArgs {
       ? 'html'
       : (args.value('output-as') ?? 'text');
   const format = ['xml', 'html', 'none'].includes(asked) ? asked : 'text';
-  return { ...args, value: (name) => (name === 'output-as' ? format : args.value(name)) };
+  const implied: Record<string, string | undefined> = { 'output-as': format, 'output-to': args.value('as-html') };
+  return { ...args, value: (name) => implied[name] ?? args.value(name) };
 }

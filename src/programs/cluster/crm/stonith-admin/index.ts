@@ -1,6 +1,6 @@
 import { confirmFencing } from '../../../../pacemaker/fencer/client';
 import type { Program } from '../../../../shell/process';
-import { optionList } from '../../../kit/options';
+import { harmless, optionList } from '../../../kit/options';
 import { defineTool, EX, type Tool, ToolError } from '../tool';
 import * as devices from './devices';
 import { clientName, needFencer, tellFencer } from './fencer';
@@ -30,7 +30,7 @@ const OPTIONS = optionList(
   '-a, --agent=AGENT  Name of an agent',
   '-o, --option=PARAM  An option of a device, NAME=VALUE (may be repeated)',
   "-e, --env-option=PARAM  An option of a device, from the environment's OCF_RESKEY_PARAM",
-  '-T, --tag=TAG  A word for the logs',
+  harmless('-T, --tag=TAG  A word for the logs'),
   '-v, --device=DEVICE  A device of a level (may be repeated)',
   '-i, --index=LEVEL  Number of a level, 1 to 9',
   '-t, --timeout=SECONDS  How long to wait',

@@ -1,6 +1,6 @@
 import type { Process, Program } from '../../../../shell/process';
 import { getopt } from '../../../kit/dialects';
-import { type Dialect, optionList } from '../../../kit/options';
+import { type Dialect, harmless, optionList, unsimulated } from '../../../kit/options';
 import { parseCommandLine } from '../../../kit/program';
 import { findVerb, wordsAfter } from '../../../kit/verbs';
 import { type Context, notUnderstood } from './context';
@@ -18,9 +18,9 @@ const OPTIONS = optionList(
   '-g, --get-values=FIELDS',
   '-h, --help',
   '-m, --mode=MODE',
-  '-o, --overview',
+  unsimulated('-o, --overview'),
   '-p, --pretty',
-  '-s, --show-secrets',
+  harmless('-s, --show-secrets'),
   '-t, --terse',
   '-v, --version',
   '-w, --wait=SECONDS',

@@ -1,6 +1,6 @@
 import type { Process } from '../../../../shell/process';
 import { refuse, tool } from '../../../kit/errors';
-import { optionList } from '../../../kit/options';
+import { optionList, unsimulated } from '../../../kit/options';
 import { programName } from '../../../kit/program';
 import { optionLines } from '../../../kit/usage';
 import { RawDevice } from '../../storage-utils/raw-device';
@@ -14,7 +14,7 @@ const OPTIONS = optionList(
   '-n  change nothing',
   '-y  answer yes to all questions',
   '-f  check even what seems clean',
-  '-v',
+  unsimulated('-v'),
   '-V',
 );
 const USAGE = `Usage: e2fsck [-panyfvV] device\n\n${optionLines(OPTIONS)}`;

@@ -9,7 +9,7 @@ import { VERSION } from './version';
 const CHECK_USAGE = 'Usage: fsck.fat [-a|-p|-y|-n] DEVICE';
 
 export const fsckFat = tool(
-  { options: letters('apyn'), usage: `${CHECK_USAGE}\n`, status: 2 },
+  { options: letters('apyn', { harmless: 'apy' }), usage: `${CHECK_USAGE}\n`, status: 2 },
   async (process, given) => {
     const { stdin, stdout } = process;
     const [path = refuse(CHECK_USAGE, 2)] = given.operands;

@@ -67,6 +67,7 @@ const SETTINGS: Readonly<Record<string, readonly [least: number, most: number, f
 type Settings = ReadonlyMap<string, string>;
 
 function readSettings({ given }: ParsedArgs): Settings {
+  // Read by computed key: d i l m n
   const settings = new Map<string, string>();
   for (const { key, value } of given) {
     for (const setting of key === 'L' ? [] : (value?.split(',') ?? [])) {
@@ -118,7 +119,7 @@ function plan(process: Process, settings: Settings, available: number): Geometry
 }
 
 export const mkfsXfs = tool(
-  { options: letters('b:d:fi:Kl:L:m:n:Nqs:V'), dialect, usage: `${USAGE}\n` },
+  { options: letters('b:d:fi:Kl:L:m:n:Nqs:V', { harmless: 'K' }), dialect, usage: `${USAGE}\n` },
   async (process, given) => {
     if (given.has('V')) return process.stdout.write(versionOf(process, 'mkfs.xfs'));
     const settings = readSettings(given);

@@ -19,7 +19,7 @@ const ADMIN_USAGE =
   'Usage: xfs_admin [-efjlpuV] [-c 0|1] [-L label] [-O v5_feature] [-r rtdev] [-U uuid] device [logdev]';
 
 export const xfsAdmin = tool(
-  { options: letters('fluL:U:V'), usage: `${ADMIN_USAGE}\n`, status: 2 },
+  { options: letters('fluL:U:V', { harmless: 'f' }), usage: `${ADMIN_USAGE}\n`, status: 2 },
   async (process, given) => {
     const say = (line: string) => process.stdout.write(`${line}\n`);
     if (given.has('V')) return process.stdout.write(versionOf(process, 'xfs_admin'));

@@ -1,6 +1,6 @@
 import { mountsOf } from '../../../../storage/mounts';
 import { refuse, tool } from '../../../kit/errors';
-import { optionList } from '../../../kit/options';
+import { harmless, optionList, unsimulated } from '../../../kit/options';
 import { optionLines } from '../../../kit/usage';
 import { RawDevice } from '../../storage-utils/raw-device';
 import { filesystemOn, isReadOnly, timeOf } from '../device';
@@ -10,10 +10,10 @@ import { mustReplay } from './xfs-admin';
 
 const OPTIONS = optionList(
   '-e  end with status 4 where something was repaired',
-  '-f  the device is a file',
+  harmless('-f  the device is a file'),
   '-L  throw the log away: the last resort',
   '-n  only look',
-  '-v',
+  unsimulated('-v'),
   '-V',
 );
 const USAGE = `Usage: xfs_repair [options] device\n\nOptions:\n${optionLines(OPTIONS)}`;

@@ -1,5 +1,5 @@
 import { attempt, refuse } from '../../../kit/errors';
-import { optionList } from '../../../kit/options';
+import { harmless, optionList } from '../../../kit/options';
 import { utilLinuxTool, utilLinuxVersion, wrongUsage } from '../../storage-utils/util-linux';
 import { type Entry, holds, type Label, largest, SECTOR, type Span } from '../label';
 import { linuxType, type Scheme, typeName } from '../types';
@@ -245,7 +245,7 @@ export const fdisk = utilLinuxTool(
   optionList(
     '-l, --list  show the tables and leave',
     '-s, --getsz  the size in KiB',
-    '-u  count in sectors, as always',
+    harmless('-u  count in sectors, as always'),
   ),
   async (process, given) => {
     if (given.has('list')) return listDisks(process, 'fdisk', given.operands, describeAll);

@@ -3,7 +3,7 @@ import { boundProcess } from '../../../../shell/bound';
 import { openInput } from '../../../../shell/openpath';
 import type { Input, Process, Program } from '../../../../shell/process';
 import { isTerminalTty, type TerminalTty } from '../../../../shell/terminaltty';
-import { optionList } from '../../../kit/options';
+import { harmless, optionList } from '../../../kit/options';
 import { parseCommandLine } from '../../../kit/program';
 import { Document, type Place } from '../vi/document';
 import { decode, encode, isWritable, PLAIN, readText, writeText } from '../vi/file';
@@ -428,7 +428,7 @@ export const nano: Program = async (process) => {
     options: optionList(
       '-v, --view',
       '-l, --linenumbers',
-      '-w, --nowrap',
+      harmless('-w, --nowrap'),
       '-B, --backup',
       '-i, --autoindent',
       '-V, --version',

@@ -1,4 +1,5 @@
 import { pause, requestShutdown, reset, resume } from '../../../../machine/power';
+import { pressPowerKey } from '../../../../machine/power-key';
 import { isOn } from '../domains';
 import { parseDefinition, textOf } from '../libvirt/definition';
 import {
@@ -84,7 +85,7 @@ const destroy = ofDomain(async (guest, { libvirt }) => {
 
 const shutdown = control('shutdown', 'is being shutdown', ({ world, guest }) => {
   if (guest.power === 'paused') throw invalid('domain is not running');
-  requestShutdown(world, guest.name, 'poweroff');
+  pressPowerKey(world, guest);
 });
 
 const goOn = control('resume', 'resumed', ({ world, guest }) => {

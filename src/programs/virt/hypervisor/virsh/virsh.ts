@@ -1,7 +1,7 @@
 import { listDirectory, look } from '../../../../machine/files';
 import type { Process, Program } from '../../../../shell/process';
 import { getopt } from '../../../kit/dialects';
-import { type Dialect, optionList, type ParsedArgs } from '../../../kit/options';
+import { type Dialect, harmless, optionList, type ParsedArgs, unsimulated } from '../../../kit/options';
 import { program } from '../../../kit/program';
 import { Prompter } from '../../../kit/prompter';
 import { findVerb } from '../../../kit/verbs';
@@ -18,12 +18,11 @@ import { testDriver } from './test-driver';
 
 const OPTIONS = optionList(
   '-c, --connect=URI',
-  '-d, --debug=NUM',
+  unsimulated('-d, --debug=NUM'),
   '-e, --escape=CHAR',
   '-h, --help',
-  '-k, --keepalive-interval=NUM',
-  '-K, --keepalive-count=NUM',
-  '-l, --log=FILE',
+  harmless('-k, --keepalive-interval=NUM', '-K, --keepalive-count=NUM'),
+  unsimulated('-l, --log=FILE'),
   '-q, --quiet',
   '-r, --readonly',
   '-t, --timing',

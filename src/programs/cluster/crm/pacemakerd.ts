@@ -1,0 +1,25 @@
+import { notSimulated } from '../../../kernel/support';
+import { FEATURE_SET, PACEMAKER_VERSION } from '../../../pacemaker/cib/version';
+import { harmless, optionList, unsimulated } from '../../kit/options';
+import { defineTool, EX, ToolError } from './tool';
+
+const FEATURES =
+  'agent-manpages cibsecrets corosync-ge-2 generated-manpages lha monotonic nagios ncurses remote systemd';
+
+/** `pacemakerd` typed as a command. The daemon itself runs as pacemaker.service only. */
+export const pacemakerd = defineTool({
+  name: 'pacemakerd',
+  purpose: "Starts and watches Pacemaker's daemons.",
+  options: optionList(
+    '-F, --features  Show the version and the features of this build',
+    harmless('-f, --foreground', '-p, --pid-file=FILE'),
+    unsimulated('-S, --shutdown  systemctl stop pacemaker', '-s, --standby  pcs node standby'),
+  ),
+  run(tool) {
+    if (!tool.args.has('features'))
+      throw new ToolError(notSimulated('starting the daemon by hand', 'systemctl start pacemaker'), EX.error);
+    const [version, build] = PACEMAKER_VERSION.split('-');
+    tool.print(`Pacemaker ${version} (Build: ${build})\n Supporting v${FEATURE_SET}: ${FEATURES}\n`);
+    return EX.ok;
+  },
+});

@@ -1,0 +1,65 @@
+import { FileError, inodeToChange, listDirectory, normalizePath, stat } from '../../../machine/files';
+import type { Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
+import { harmless, optionList, unsimulated } from '../../kit/options';
+
+const TRY = "Try 'chcon --help' for more information.";
+
+const options = optionList(
+  '-t, --type=TYPE',
+  '--reference=FILE',
+  '-R, --recursive',
+  '-v, --verbose',
+  '-h, --no-dereference',
+  harmless('--dereference', '-P', '--preserve-root'),
+  // A file's label is its type only.
+  unsimulated('-u, --user=USER  chcon -t', '-r, --role=ROLE  chcon -t', '-l, --range=RANGE  chcon -t', '-H', '-L'),
+);
+
+function* filesAt(process: Process, name: string, descends: boolean): Generator<string> {
+  const { machine, credentials: as, cwd } = process;
+  const path = normalizePath(name, cwd);
+  const { kind } = stat(machine, path, { as, follow: false });
+  yield name;
+  if (!descends || kind !== 'directory') return;
+  for (const entry of listDirectory(machine, path, as))
+    yield* filesAt(process, `${name.replace(/\/$/, '')}/${entry}`, true);
+}
+
+/** Sets the type in the labels of files, until restorecon sets it back. */
+export const chcon = tool({ options, usage: `${TRY}\n` }, async (process, given) => {
+  const { cwd, credentials: as } = process;
+  const files = [...given.operands];
+  const whole = given.has('type') || given.has('reference') ? undefined : files.shift();
+  if (files.length === 0) refuse(`chcon: missing operand${whole ? ` after ‘${whole}’` : ''}\n${TRY}`);
+  const reference = given.value('reference');
+  let type = given.value('type') ?? whole?.split(':')[2];
+  try {
+    if (reference !== undefined)
+      type = stat(process.machine, normalizePath(reference, cwd), { as }).label ?? 'unlabeled_t';
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    refuse(`chcon: failed to get security context of '${reference}': ${error.text}`);
+  }
+  if (!/^\w+_t$/.test(type ?? '')) refuse(`chcon: invalid context: ‘${whole ?? type}’: Invalid argument`);
+  const follow = !given.has('no-dereference') && !given.has('recursive');
+  let status = 0;
+  for (const top of files) {
+    try {
+      for (const name of filesAt(process, top, given.has('recursive'))) {
+        if (given.has('verbose')) await process.stdout.write(`changing security context of '${name}'\n`);
+        process.transact((_, machine) => {
+          const inode = inodeToChange(machine, normalizePath(name, cwd), { follow });
+          if (as.uid !== 0 && as.uid !== inode.uid) throw new FileError('EPERM', name);
+          inode.label = type;
+        });
+      }
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      const what = error.code === 'EPERM' ? 'failed to change context of' : 'cannot access';
+      await process.stderr.write(`chcon: ${what} '${top}': ${error.text}\n`);
+      status = 1;
+    }
+  }
+  return status;
+});
