@@ -58,6 +58,15 @@ serve shows a folder's lab in the page, as it is at each reload.
   --port N        default 4173; 0 takes a free one`,
     run: async (args) => (await import('./serve')).serveCommand(args),
   },
+  support: {
+    synopsis: ['support [NAME...] [--json]'],
+    does: 'tells what works, is harmless or is not simulated',
+    help: `NAME is part of the name of a command, verb, option, package, unit, agent, parameter, property or setting. Several
+words narrow the search: quorate support curl --retry. Without a name it counts all of them.
+
+  --json  prints a JSON line for each entry`,
+    run: async (args) => (await import('./support')).supportCommand(args),
+  },
   conformance: {
     synopsis: ['conformance AREA --data DIR [--json] [--failures N] [--filter TEXT] [--no-aids]'],
     does: 'replays recordings of the real tools',

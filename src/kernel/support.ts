@@ -17,3 +17,24 @@ export interface Support {
 export function notSimulated(what: string, alternative?: string): string {
   return `${what} is not simulated${alternative === undefined ? '' : ` (try: ${alternative})`}`;
 }
+
+/** The states of a set of names, each list separated by white space. */
+export interface SupportTable {
+  readonly works?: string;
+  readonly harmless?: string;
+  /** `name=value` stands for a setting that the simulation behaves as if it always had that value. */
+  readonly unsimulated?: string;
+  readonly alternatives?: Readonly<Record<string, string>>;
+}
+
+export const namesIn = (list = ''): string[] => list.match(/\S+/g) ?? [];
+
+/** Whether the table says that giving a setting this value would have an effect that the simulation lacks. */
+export function isUnsimulated({ unsimulated }: SupportTable, name: string, value: string): boolean {
+  const entries = namesIn(unsimulated);
+  return (
+    value !== '' &&
+    !entries.includes(`${name}=${value}`) &&
+    entries.some((entry) => entry === name || entry.startsWith(`${name}=`))
+  );
+}

@@ -1,5 +1,5 @@
 import { record } from '../kernel/history';
-import { notSimulated } from '../kernel/support';
+import { isUnsimulated, notSimulated, type SupportTable } from '../kernel/support';
 import type { World } from '../world/world';
 import { log } from './log';
 
@@ -22,4 +22,17 @@ export function noticeNotSimulated(world: World, machineName: string, what: stri
   const { cause } = world;
   record(world, 'setting.not-simulated', machineName, { what, ...(alternative === undefined ? {} : { alternative }) });
   world.cause = cause;
+}
+
+/** Reports each of the settings that the table declares as not simulated. `place` says where they are stored. */
+export function noticeSettings(
+  world: World,
+  machineName: string,
+  table: SupportTable,
+  settings: Iterable<readonly [name: string, value: string]>,
+  place: string,
+): void {
+  for (const [name, value] of settings)
+    if (isUnsimulated(table, name, value))
+      noticeNotSimulated(world, machineName, `${name} in ${place}`, table.alternatives?.[name]);
 }

@@ -1,4 +1,5 @@
 import type { Runtime } from '../kernel/runtime';
+import { notSimulated } from '../kernel/support';
 import { errorText } from '../machine/files';
 import { killProcess } from '../machine/units';
 import { closeSocketsOf } from '../network/sockets';
@@ -167,7 +168,7 @@ export class ProcessTable implements Processes {
       if (program) return { kind: 'found', program, argv };
       if (this.#more) throw new Error(`${name} is looked up before the process table is ready`);
       // Daemons lie there for their units; by hand they can't be started.
-      return { kind: 'failed', status: 126, message: `${name}: installed, but not simulated as a command` };
+      return { kind: 'failed', status: 126, message: notSimulated(`running ${name} as a command`) };
     }
     if (found.kind === 'script') return this.#resolveScript(found, argv, context, depth);
     return notExecutable(name, found);

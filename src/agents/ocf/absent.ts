@@ -1,3 +1,6 @@
+import { entryOf } from '../../kernel/records';
+import { notSimulated } from '../../kernel/support';
+import { noticeNotSimulated } from '../../machine/support-notice';
 import { type AgentBehaviour, OCF } from '../../pacemaker/executor/agent';
 
 const RUN_TIME = 50;
@@ -14,10 +17,12 @@ const MISSING: Readonly<Record<string, string>> = {
  */
 export const absent: AgentBehaviour = {
   begin: () => RUN_TIME,
-  finish({ action, resource }) {
+  finish({ world, machine, action, resource }) {
     if (action === 'monitor' || action === 'status') return { rc: OCF.notRunning };
     if (action === 'stop' || action === 'demote') return { rc: OCF.ok };
-    const reason = MISSING[resource.type] ?? `The ${resource.type} agent is not simulated`;
-    return { rc: OCF.notInstalled, reason };
+    const missing = entryOf(MISSING, resource.type);
+    if (missing) return { rc: OCF.notInstalled, reason: missing };
+    noticeNotSimulated(world, machine.name, `the agent ${resource.type} of ${resource.id}`);
+    return { rc: OCF.notInstalled, reason: notSimulated(`The ${resource.type} agent`) };
   },
 };

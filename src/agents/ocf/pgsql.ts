@@ -1,3 +1,4 @@
+import { notSimulated } from '../../kernel/support';
 import { credentialsFor } from '../../machine/accounts';
 import { type Actor, exists, look, makeDirectory, parentPath, writeFile } from '../../machine/files';
 import { killProcess } from '../../machine/units';
@@ -60,7 +61,7 @@ function problemOf(call: AgentCall): AgentResult | undefined {
     };
   return rep_mode === 'none'
     ? undefined
-    : { rc: OCF.notConfigured, reason: `Invalid rep_mode : ${rep_mode} (replication isn't simulated)` };
+    : { rc: OCF.notConfigured, reason: notSimulated(`rep_mode=${rep_mode}`, 'rep_mode=none on shared storage') };
 }
 
 function running(call: AgentCall) {

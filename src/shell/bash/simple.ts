@@ -344,7 +344,11 @@ async function notFound(shell: Shell, message: string, name: string): Promise<vo
     shell.vars.get('PATH') === undefined && !name.includes('/')
       ? message.replace('command not found', 'No such file or directory')
       : message;
-  await shell.error(text);
+  const lacking = message.endsWith('command not found')
+    ? (await import('../../machine/packages/unsimulated')).unsimulatedContent(shell.process.machine, name)
+    : undefined;
+  if (!lacking?.isInstalled) await shell.error(text);
+  if (lacking) await shell.error(lacking.message);
 }
 
 function remember(shell: Shell, name: string): void {

@@ -21,6 +21,11 @@ export const EXTRAS: Readonly<Record<string, Extra>> = {
     beside: 'picture',
     Panel: lazy(() => import('../browser/BrowserPanel')),
   },
+  support: {
+    title: { ko: '지원 범위', en: 'What is simulated' },
+    beside: 'lab',
+    Panel: lazy(() => import('../support/SupportPanel')),
+  },
   'hand-in': { title: HAND_IN, beside: 'lab', Panel: lazy(() => import('../../class/student/HandIn')) },
   follow: {
     title: { ko: '따라 하기', en: 'Follow me' },

@@ -61,7 +61,7 @@ const VALUED: readonly string[] = [
   'token',
 ];
 
-const KNOWN = optionList(
+export const KNOWN = optionList(
   ...FLAGS.map((name) => `--${name}`),
   ...VALUED.map((name) => `--${name}=VALUE`),
   '-h',

@@ -10,8 +10,10 @@ Supported message types: Preinit (0), Preinit reply (1), StartTLS (2), Init (3),
 `;
 
 export const qnetd: Program = async (process) => {
+  // The daemon looks at its own command line.
+  // Read by computed key: s
   const given = await parseCommandLine(process, {
-    options: letters('46dfhvl:p:s:c:m:S:', { harmless: '4df', unsimulated: '6lpscmS' }),
+    options: letters('46dfhvl:p:s:c:m:S:', { harmless: '4df', unsimulated: '6lpcmS' }),
   });
   if (typeof given === 'number' || given.has('h')) {
     const rest = '[-c client_cert_required] [-m max_clients] [-S option=value[,option2=value2,...]]';

@@ -1,6 +1,8 @@
+import { namesIn } from '../../../kernel/support';
 import { readFileIfThere } from '../../../machine/files';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
+import { MULTIPATH_SETTINGS } from './setting-support';
 
 export const CONFIG = '/etc/multipath.conf';
 
@@ -21,6 +23,16 @@ const KEYWORDS: Readonly<Record<string, string>> = {
   multipaths: 'multipath',
   multipath: `${TUNING} wwid alias`,
 };
+
+/** Settings without an effect here are accepted in every section that holds tuning settings. */
+const INERT = namesIn(`${MULTIPATH_SETTINGS.harmless} ${MULTIPATH_SETTINGS.unsimulated}`).map((entry) =>
+  entry.replace(/=.*/, ''),
+);
+
+function isKeywordOf(section: string, keyword: string): boolean {
+  const keywords = namesIn(KEYWORDS[section]);
+  return keywords.includes(keyword) || (keywords.includes('no_path_retry') && INERT.includes(keyword));
+}
 
 interface Section {
   /** With that of the section around it: `devices/device`. */
@@ -57,7 +69,7 @@ export class Config {
       const name = section?.path.replace(/.*\//, '') ?? '';
       if (keyword === undefined) continue;
       if (keyword === '}' && section) open.pop();
-      else if (!KEYWORDS[name]?.split(/\s+/).includes(keyword))
+      else if (!isKeywordOf(name, keyword))
         this.problems.push(
           `${CONFIG} line ${index + 1}, invalid keyword${name && ` in the ${name} section`}: ${keyword}`,
         );
@@ -67,6 +79,11 @@ export class Config {
         if (!/\{\s*\}/.test(line)) open.push(inner);
       } else section?.lines.push([keyword, quoted ?? bare]);
     }
+  }
+
+  /** Every setting in the file, whatever its section. */
+  get settings(): [keyword: string, value: string][] {
+    return this.#sections.flatMap(({ lines }) => lines);
   }
 
   /** The sections of a kind that are about a disk. */

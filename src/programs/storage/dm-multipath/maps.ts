@@ -1,5 +1,6 @@
 import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
 import { kernelLog, logTo } from '../../../machine/log';
+import { noticeSettings } from '../../../machine/support-notice';
 import { withSession } from '../../../servers/iscsid/state';
 import { showSession } from '../../../servers/iscsid/sysfs';
 import { blockDevices, devicesOn, freeMapperDevice, isBusy, letters } from '../../../storage/devices';
@@ -10,6 +11,7 @@ import type { MultipathMap } from '../../../world/multipath';
 import type { BlockDevice } from '../../../world/storage';
 import type { World } from '../../../world/world';
 import { Config, wwidOf } from './config';
+import { MULTIPATH_SETTINGS } from './setting-support';
 
 export type MapDevice = Place<'multipath'>['device'];
 type PathDevice = Place<'iscsi'>['device'];
@@ -208,7 +210,9 @@ export function checkPaths(world: World, machine: Machine): void {
 
 /** What multipathd does when it starts, and when it is told to read its configuration again. */
 export function reconfigure(world: World, machine: Machine): void {
-  for (const problem of new Config(machine).problems) say(world, machine, problem);
+  const { problems, settings } = new Config(machine);
+  for (const problem of problems) say(world, machine, problem);
+  noticeSettings(world, machine.name, MULTIPATH_SETTINGS, settings, 'multipath.conf');
   assemble(world, machine);
   checkPaths(world, machine);
 }

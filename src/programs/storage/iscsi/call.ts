@@ -31,7 +31,15 @@ export const OPTIONS = optionList(
   '-V, --version',
   '-h, --help',
   '-W, --no_wait',
-  unsimulated('-C, --submode=MODE', '-i, --interval=SECONDS'),
+  unsimulated(
+    '-C, --submode=MODE',
+    '-i, --interval=SECONDS',
+    '-a, --ip=ADDRESS',
+    '-A, --portal_type=TYPE',
+    '-b, --packetsize=BYTES',
+    '-c, --count=COUNT',
+    '-x, --index=INDEX',
+  ),
 );
 
 export const OPERATIONS = ['new', 'delete', 'update', 'show', 'nonpersistent'];

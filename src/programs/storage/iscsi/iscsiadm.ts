@@ -64,7 +64,9 @@ async function run(call: Call, name: string): Promise<void> {
 export const iscsiadm: Program = async (process) => {
   const named = process.argv.find((word) => MODES.has(word));
   const given = await parseCommandLine(process, {
-    options: OPTIONS,
+    // Only these modes have the options that are not simulated. The others reject them with their own error.
+    options:
+      named === 'host' || named === 'iface' ? OPTIONS : OPTIONS.map((option) => ({ ...option, support: undefined })),
     status: Status.invalid,
     usage: named ? `iscsiadm: ${notAllowed(named, '?')}\n` : TRY_HELP,
     answers: { help: USAGE, version: `iscsiadm version ${versionOf(process.machine)}\n` },

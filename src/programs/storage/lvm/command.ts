@@ -1,5 +1,7 @@
 /** What all of LVM's commands have in common: how they are called, and what happens before their own work. */
+
 import { errorText, FileError } from '../../../machine/files';
+import { noticeNotSimulated } from '../../../machine/support-notice';
 import type { Process } from '../../../shell/process';
 import { ioFailure } from '../../../storage/io';
 import { isStopped } from '../../../storage/lockspaces';
@@ -13,8 +15,10 @@ import { at } from '../storage-utils/access';
 import { reportFindings } from './findings';
 import { lockdProcess, lvmLockspaces } from './lockd';
 import { FAILED, LvmError, Session } from './session';
+import { unsimulatedSettings } from './setting-support';
 import { settingProblems } from './settings';
 import { readSize } from './sizes';
+import { fallbackOptions } from './unsimulated';
 
 export interface Command {
   readonly summary: string;
@@ -91,10 +95,11 @@ async function readCommandLine(
   command: Command,
   words: readonly string[],
 ): Promise<ParsedArgs | number> {
-  const options = optionsOf(command);
+  const implemented = optionsOf(command);
+  const options = [...implemented, ...fallbackOptions(name, implemented)];
   const forms = indented(command.synopsis.map((form) => `${name} ${form}`.trim()));
   const answers = {
-    help: `  ${name} - ${command.summary}\n\n${forms}\n${optionLines(options)}`,
+    help: `  ${name} - ${command.summary}\n\n${forms}\n${optionLines(implemented)}`,
     version: indented(VERSION),
   };
   // LVM takes --lock-start for --lockstart.
@@ -177,6 +182,8 @@ export async function runCommand(
     const problems = config.isOn('config/checks') ? settingProblems(config.given) : [];
     for (const line of [...problems.map((problem) => `  ${problem}`), ...config.warnings])
       await process.stderr.write(`${line}\n`);
+    for (const path of unsimulatedSettings(config.given))
+      process.transact((world) => noticeNotSimulated(world, process.machineName, `${path} in lvm.conf`));
     lvm = new Session(process, name, given, config);
     if (!command.offline) await reachDisks(lvm);
     await command.run(lvm);

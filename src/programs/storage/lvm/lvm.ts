@@ -1,4 +1,5 @@
 /** One program under many names: `vgs` is `lvm vgs`. */
+import { notSimulated } from '../../../kernel/support';
 import type { Process, Program } from '../../../shell/process';
 import { programName } from '../../kit/program';
 import { type Command, type Commands, runCommand, VERSION } from './command';
@@ -40,6 +41,7 @@ import { vgremoveCommand } from './commands/vgremove';
 import { vgrenameCommand } from './commands/vgrename';
 import { vgsCommand } from './commands/vgs';
 import { vgscanCommand } from './commands/vgscan';
+import { isRealCommand } from './unsimulated';
 
 const NO_SUCH_COMMAND = 2;
 
@@ -110,7 +112,7 @@ async function dispatch(process: Process, [name = '', ...words]: readonly string
   }
   const command = COMMANDS.get(name === '--version' ? 'version' : name);
   if (command) return runCommand(process, name, command, words);
-  await process.stderr.write("  No such command.  Try 'lvm help'.\n");
+  await process.stderr.write(`  ${isRealCommand(name) ? notSimulated(name) : "No such command.  Try 'lvm help'."}\n`);
   return NO_SUCH_COMMAND;
 }
 

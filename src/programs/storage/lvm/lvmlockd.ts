@@ -6,7 +6,7 @@ import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { refuse, tool } from '../../kit/errors';
 import type { Services } from '../../kit/family';
-import { harmless, optionList, unsimulated } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { optionLines } from '../../kit/usage';
 import { LOCKD, LOCKD_PID_FILE, LOCKD_SOCKET, leaveIdleLockspaces, lockdProcess } from './lockd';
 
@@ -23,8 +23,8 @@ function greet(world: World, machine: Machine, pid: number): void {
 
 const options = optionList(
   '-p, --pid-file=path  where its process id is written',
-  unsimulated('-s, --socket-path=path'),
   harmless(
+    '-s, --socket-path=path  its socket',
     '-S, --syslog-priority=level  the least that is logged',
     '-A, --adopt=0|1  take over the locks of an earlier lvmlockd',
   ),

@@ -1,7 +1,9 @@
+import { entryOf } from '../../../kernel/records';
+import { namesIn } from '../../../kernel/support';
 import type { Section } from '../../../storage/lvm/text';
 
 /** The names that LVM knows in the sections that matter here, so that a misspelt one is noticed. */
-const SETTINGS: Readonly<Record<string, string>> = {
+export const SETTINGS: Readonly<Record<string, string>> = {
   config: `checks abort_on_errors profile_dir`,
   devices: `dir scan loopfiles obtain_device_list_from_udev external_device_info_source hints preferred_names
     use_devicesfile devicesfile search_for_devnames filter global_filter cache cache_dir cache_file_prefix
@@ -33,6 +35,9 @@ const SETTINGS: Readonly<Record<string, string>> = {
 };
 
 const OTHER_SECTIONS = ['allocation', 'log', 'shell', 'metadata', 'report', 'dmeventd', 'tags'];
+
+export const isKnownSetting = (section: string, name: string): boolean =>
+  OTHER_SECTIONS.includes(section) || namesIn(entryOf(SETTINGS, section)).includes(name);
 
 export function settingProblems(tree: Section): string[] {
   return [...tree].flatMap(([section, node]) => {

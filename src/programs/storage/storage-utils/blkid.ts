@@ -1,8 +1,9 @@
+import { notSimulated } from '../../../kernel/support';
 import { FileError } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { blockDevices, devicePath } from '../../../storage/devices';
 import { readContent, readSignature } from '../../../storage/io';
-import { harmless, optionList, unsimulated } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { at, openDevice } from './access';
 
@@ -54,10 +55,15 @@ export const blkid: Program = (process) =>
       '-U, --uuid=VALUE',
       '-L, --label=VALUE',
       'one: -l, --list-one',
-      unsimulated('-p, --probe'),
+      '-p, --probe',
       harmless('-c, --cache-file=FILE'),
     ),
     async (options) => {
+      // There is no cache to bypass, but a probe also prints tags that devices here don't have.
+      if (options.has('probe') && !options.has('tag')) {
+        await process.stderr.write(`blkid: ${notSimulated('--probe without --match-tag', 'blkid -p -s TYPE')}\n`);
+        return 4;
+      }
       const lookup = (['uuid', 'label'] as const).find((key) => options.has(key));
       const token = lookup
         ? `${lookup.toUpperCase()}=${options.value(lookup)}`

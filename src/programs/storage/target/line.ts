@@ -1,8 +1,10 @@
+import { notSimulated } from '../../../kernel/support';
 import { LioError } from '../../../servers/lio/state';
 import { commandsAt, goTo } from './commands';
 import { sortedChildren } from './listing';
 import { type Arguments, type Command, type Context, endOf, pathOf, type Trail, walk } from './node';
 import { prefers } from './preferences';
+import { FALLBACK_COMMANDS } from './unsimulated';
 
 /** `[PATH] COMMAND [PARAMETER…]`. */
 export interface Line {
@@ -75,6 +77,8 @@ export function runLine(context: Context, here: Trail, line: Line): void {
     if (isEach) context.out.display(`[${pathOf(trail)}]`);
     const commands = commandsAt(context, trail);
     const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
+    if (!command && FALLBACK_COMMANDS.get(name)?.test(pathOf(trail)))
+      throw new LioError(notSimulated(`${name} in ${pathOf(trail)}`));
     if (!command) throw new LioError(`Command not found ${name}`);
     const made = command.run(...bind(command, words));
     if (!made || !prefers(context.preferences, 'auto_cd_after_create')) continue;

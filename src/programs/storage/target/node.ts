@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../kernel/support';
 import { assign } from '../../../servers/lio/settings';
 import { LioError } from '../../../servers/lio/state';
 import type { Lio, Settings } from '../../../world/lio';
@@ -55,6 +56,8 @@ export function kernelGroup(kind: 'attribute' | 'parameter', defaults: Readonly<
     defaults,
     changed,
     set(name, value) {
+      if (name === 'block_size' && /^(1024|2048|4096)$/.test(value))
+        throw new LioError(notSimulated(`block_size=${value}`, 'block_size=512'));
       if (!assign(changed, defaults, name, value))
         throw new LioError(`Cannot set ${kind} ${name}: [Errno 22] Invalid argument`);
     },

@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../kernel/support';
 import { profileOf } from '../../../machine/distribution/profile';
 import { readFileIfThere } from '../../../machine/files';
 import { allGroups, LioError, saveFile } from '../../../servers/lio/state';
@@ -55,7 +56,7 @@ function restore(
 /** A fabric that is listed, and has no targets here. */
 function otherFabric(name: string): Node {
   const run = () => {
-    throw new LioError('Could not create Target in configFS');
+    throw new LioError(notSimulated(`The ${name} fabric`, '/iscsi create'));
   };
   return {
     name,

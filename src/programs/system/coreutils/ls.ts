@@ -171,6 +171,9 @@ function order(entries: Entry[], options: ParsedArgs, env: Readonly<Record<strin
   return sorted;
 }
 
+/** Only files labelled by chcon or restorecon have a context. ls shows an unknown one as a question mark. */
+const contextOf = ({ label }: Inode): string => (label === undefined ? '?' : `system_u:object_r:${label}:s0`);
+
 async function print(process: Process, entries: Entry[], options: ParsedArgs): Promise<void> {
   if (entries.length === 0) return;
   if (
@@ -193,6 +196,7 @@ async function print(process: Process, entries: Entry[], options: ParsedArgs): P
     (entry, i) =>
       (options.has('blocks') ? `${(sizes[i] as string).padStart(columnWidth)} ` : '') +
       (options.has('inode') ? `${inodeNumber(entry.path, entry.inode)} ` : '') +
+      (options.has('context') ? `${contextOf(entry.inode)} ` : '') +
       decorated(process, entry, options),
   );
   const style = options.given.findLast(({ key }) => ['one', 'columns', 'across', 'commas'].includes(key))?.key;
@@ -297,6 +301,7 @@ function longLines(process: Process, entries: Entry[], options: ParsedArgs): str
     right,
     ...(options.has('noOwner') ? [] : [name]),
     ...(hidesGroup ? [] : [name]),
+    ...(options.has('context') ? [''] : []),
     right,
     '',
     '',
@@ -322,6 +327,7 @@ function longLines(process: Process, entries: Entry[], options: ParsedArgs): str
       String(below ? 2 + below.filter(({ kind }) => kind === 'directory').length : linkCount(inode)),
       ...(options.has('noOwner') ? [] : [numeric ? String(inode.uid) : userName(machine, inode.uid)]),
       ...(hidesGroup ? [] : [numeric ? String(inode.gid) : groupName(machine, inode.gid)]),
+      ...(options.has('context') ? [contextOf(inode)] : []),
       inode.kind === 'block' || inode.kind === 'character'
         ? `${inode.major}, ${String(inode.minor).padStart(minorWidth)}`
         : options.has('human')

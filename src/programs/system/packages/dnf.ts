@@ -1,5 +1,7 @@
 import { entryOf } from '../../../kernel/records';
+import { namesIn, notSimulated } from '../../../kernel/support';
 import type { Package } from '../../../machine/packages/package';
+import { unsimulatedPackage } from '../../../machine/packages/unsimulated';
 import type { Program } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
@@ -91,6 +93,10 @@ export const commands: Verbs<Verb<Entry>> = verbTable<Entry>({
   'upgrade  Install new versions': { run: upgrade, root: true, metadata: true },
 });
 
+/** The other commands of dnf and of its core plugins. */
+export const UNSIMULATED_COMMANDS = `alias builddep changelog check copr debuginfo-install deplist distro-sync download mark module
+  needs-restarting repoclosure repodiff repomanage repository-packages reposync shell swap system-upgrade updateinfo versionlock`;
+
 const aliases: Readonly<Record<string, string>> = {
   update: 'upgrade',
   'upgrade-minimal': 'upgrade',
@@ -134,6 +140,10 @@ export const dnf: Program = async (process) => {
   }
   const command = entryOf(aliases, typed) ?? typed;
   const verb = Object.hasOwn(commands, command) ? commands[command] : undefined;
+  if (!verb && namesIn(UNSIMULATED_COMMANDS).includes(typed)) {
+    await process.stderr.write(`Error: ${notSimulated(`${name} ${typed}`)}\n`);
+    return 1;
+  }
   if (!verb) {
     await process.stderr.write(
       `No such command: ${typed}. Please use /usr/bin/${name} --help\nIt could be a ${name.toUpperCase()} plugin command, try: "${name} install 'dnf-command(${typed})'"\n`,
@@ -171,7 +181,11 @@ export const dnf: Program = async (process) => {
   if (options.has('refresh')) cleanMetadata(process);
   if (entry.metadata && !options.has('cacheonly') && !(await loadMetadata(process, call.enabled, options.has('quiet'))))
     return 1;
-  return entry.run(call);
+  const status = await entry.run(call);
+  if (['info', 'list', 'search'].includes(command))
+    for (const lacking of operands.flatMap((each) => unsimulatedPackage(each) ?? []))
+      await process.stderr.write(`${name}: ${lacking}\n`);
+  return status;
 };
 
 async function finish(call: Call, plan: Transaction, problem: Problem | null): Promise<number> {
@@ -209,6 +223,7 @@ async function install(call: Call): Promise<number> {
   const { process } = call;
   const wanted: Package[] = [];
   const missing: string[] = [];
+  let isLacking = false;
   const plan = emptyTransaction();
   const names = call.operands.flatMap((argument) =>
     argument.startsWith('@') ? (groupPackages(argument.slice(1)) ?? [argument]) : [argument],
@@ -219,6 +234,14 @@ async function install(call: Call): Promise<number> {
       entryOf(process.machine.packages, argument.replace(/\.(x86_64|noarch)$/, '')) ??
       found.map((entry) => process.machine.packages[entry.name]).find((entry) => entry !== undefined);
     if (found.length === 0 && !present) {
+      const lacking = isExcluded(call, argument)
+        ? undefined
+        : unsimulatedPackage(argument.replace(/\.(x86_64|noarch)$/, ''));
+      if (lacking) {
+        await process.stderr.write(`Error: ${lacking}\n`);
+        isLacking = true;
+        continue;
+      }
       const reason = isExcluded(call, argument) ? 'All matches were filtered out by exclude filtering' : 'No match';
       await process.stdout.write(`${reason} for argument: ${argument}\n`);
       missing.push(argument);
@@ -241,6 +264,7 @@ async function install(call: Call): Promise<number> {
     await process.stderr.write(`Error: Unable to find a match: ${missing.join(' ')}\n`);
     return 1;
   }
+  if (isLacking && !call.options.has('skip-broken')) return 1;
   const problem = planInstall(process.machine, wanted, repositoryIds(call), plan, weak(call.options));
   return finish(call, plan, problem ?? planConflicts(process.machine, plan, call.options.has('allowerasing')));
 }

@@ -1,4 +1,6 @@
 import { profileOf } from '../../../machine/distribution/profile';
+import { mangleUnitName } from '../../../machine/unitfile';
+import { unitFileNames } from '../../../machine/unitload';
 import { isManaged } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
@@ -167,5 +169,16 @@ export const systemctl: Program = async (process) => {
     return 1;
   }
   await process.sleep(BUS_MS);
-  return called.run({ ...called, process, options });
+  const status = await called.run({ ...called, process, options });
+  if (status !== 0 && !called.verb.startsWith('is-')) await explainMissingUnits(process, called.operands);
+  return status;
 };
+
+/** Says so where a unit is missing because the simulation lacks it, not because of a typo. */
+async function explainMissingUnits(process: Process, operands: readonly string[]): Promise<void> {
+  const files = unitFileNames(process.machine);
+  for (const unit of operands.map((name) => mangleUnitName(name)).filter((name) => !files.includes(name))) {
+    const lacking = (await import('../../../machine/packages/unsimulated')).unsimulatedContent(process.machine, unit);
+    if (lacking) await process.stderr.write(`systemctl: ${lacking.message}\n`);
+  }
+}

@@ -54,7 +54,7 @@ const OPTIONS = optionList(
   '-i, --interval=TIMESPEC  Time between updates',
   '-1, --one-shot  Once, then exit',
   unsimulated(
-    '-d, --daemonize  crm mon -1 --output-to=FILE',
+    '-d, --daemonize  crm_mon -1 --output-to=FILE',
     '-p, --pid-file=FILE',
     '-E, --external-agent=FILE  pcs alert create',
     '-e, --external-recipient=RCPT  pcs alert recipient add',
@@ -62,7 +62,7 @@ const OPTIONS = optionList(
   ),
   '-h, --as-html=FILE',
   '-X, --as-xml',
-  unsimulated('-N, --disable-ncurses  crm mon -1'),
+  '-N, --disable-ncurses',
   '-w, --web-cgi',
   '-$, --version',
   harmless('-V, --verbose'),
@@ -312,7 +312,8 @@ export const crmMon: Program = async (process) => {
     return EX.usage;
   }
   const oneShot = args.has('one-shot') || args.has('simple-status') || tool.format === 'xml' || tool.format === 'html';
-  if (oneShot || args.has('output-to') || !process.stdout.isTerminal || !tool.isLive) return showOnce(tool, sections);
+  if (oneShot || args.has('output-to') || args.has('disable-ncurses') || !process.stdout.isTerminal || !tool.isLive)
+    return showOnce(tool, sections);
   return live(tool, sections, interval / 1000 || 5);
 };
 

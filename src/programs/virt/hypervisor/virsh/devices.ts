@@ -55,6 +55,8 @@ const fromFile = (verb: 'attach' | 'detach') =>
   });
 
 const attachDisk = ofDomain((guest, call) => {
+  const sourceType = call.args.value('sourcetype') ?? 'file';
+  if (sourceType !== 'file') throw notSimulated(`a disk of type '${sourceType}'`);
   const { value, has } = call.args;
   const mode = has('shareable') ? 'shareable' : value('mode');
   if (mode !== undefined && mode !== 'shareable' && mode !== 'readonly')

@@ -2,6 +2,7 @@ import { findVerb, verbLines } from '../../../kit/verbs';
 import { LibvirtError } from '../libvirt/errors';
 import { refusedIn } from './arguments';
 import { commands, type Group, groups } from './commands';
+import { unsimulatedCommand } from './unsimulated';
 
 function groupText({ title, keyword, verbs }: Group, colon = ':'): string {
   const lines = verbLines(verbs, 35, { indent: '    ', withOperands: false });
@@ -14,7 +15,7 @@ export function help(about?: string): string {
   const group = groups.find(({ keyword, title }) => keyword === about || title === about);
   if (group) return groupText(group).slice(0, -1);
   const verb = findVerb(commands, [about])?.entry;
-  if (!verb) throw new LibvirtError(`command or command group '${about}' doesn't exist`);
+  if (!verb) throw unsimulatedCommand(about) ?? new LibvirtError(`command or command group '${about}' doesn't exist`);
   const synopsis = `${about} ${verb.operands.replaceAll('!', '')}`.trimEnd();
   const refused = refusedIn(verb.operands)
     .map((name) => ` --${name}`)

@@ -16,7 +16,7 @@ import {
   undefineDomain,
 } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { attempt, invalid, LibvirtError } from '../libvirt/errors';
+import { attempt, invalid, LibvirtError, notSimulated } from '../libvirt/errors';
 import { type Answer, type Call, type Command, type Commands, done, fileText, ofDomain } from './command';
 import { openConsole } from './console';
 
@@ -51,6 +51,7 @@ const dropSaved = ({ guest }: Site) => delete guest.saved;
 
 const start = ofDomain(async (guest, call) => {
   if (isOn(guest)) throw new LibvirtError('Domain is already active');
+  if (/^[\d,]+$/.test(call.args.get('pass-fds'))) throw notSimulated("option --pass-fds of 'start'");
   // A second domain's name lands here.
   if (call.args.has('pass-fds')) throw new LibvirtError(`Unable to parse FD number '${call.args.get('pass-fds')}'`);
   if (call.args.has('force-boot')) onDomain(call.libvirt, guest.name, dropSaved);

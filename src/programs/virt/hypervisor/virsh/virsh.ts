@@ -15,6 +15,7 @@ import { commands } from './commands';
 import { proposals } from './completion';
 import { help, LONG_VERSION, usage } from './help';
 import { testDriver } from './test-driver';
+import { fallbackOptions, unsimulatedCommand } from './unsimulated';
 
 const OPTIONS = optionList(
   '-c, --connect=URI',
@@ -51,8 +52,13 @@ interface Parsed {
 /** Throws LibvirtError. */
 function parse([name = '', ...words]: readonly string[]): Parsed {
   const verb = findVerb(commands, [name])?.entry;
-  if (!verb) throw new LibvirtError(`unknown command: '${name}'`);
+  if (!verb) throw unsimulatedCommand(name) ?? new LibvirtError(`unknown command: '${name}'`);
   if (words.includes('--help')) return parse(['help', name]);
+  const typed = words
+    .slice(0, words.includes('--') ? words.indexOf('--') : undefined)
+    .map((word) => word.split('=')[0]);
+  const lacking = fallbackOptions(name, verb.operands).find((option) => typed.includes(`--${option}`));
+  if (lacking) throw notSimulated(`option --${lacking} of '${name}'`);
   const args = readArguments(name, verb.operands, words);
   if ('error' in args) throw new LibvirtError(args.error);
   const refused = refusedIn(verb.operands).find(args.has);

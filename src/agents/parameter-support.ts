@@ -1,0 +1,20 @@
+import { entryOf } from '../kernel/records';
+import { noticeSettings } from '../machine/support-notice';
+import type { AgentBehaviour, AgentCall } from '../pacemaker/executor/agent';
+import unsimulatedParameters from './facts/unsimulated-parameters.json';
+
+function noticeParameters(name: string, { world, machine, resource, parameters }: AgentCall): void {
+  const table = { unsimulated: entryOf<string>(unsimulatedParameters, name) };
+  noticeSettings(world, machine.name, table, Object.entries(parameters), `the parameters of ${resource.id}`);
+}
+
+/** Makes an agent report, when it starts a resource, the parameters that its simulation doesn't read. */
+export function withParameterNotices(name: string, behaviour: AgentBehaviour): AgentBehaviour {
+  return {
+    ...behaviour,
+    begin(call) {
+      if (call.action === 'start') noticeParameters(name, call);
+      return behaviour.begin(call);
+    },
+  };
+}

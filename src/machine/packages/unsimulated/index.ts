@@ -1,0 +1,31 @@
+// These lists are long and rarely needed: outside dnf, load this module with `import()`.
+import { entryOf } from '../../../kernel/records';
+import { namesIn, notSimulated } from '../../../kernel/support';
+import type { Machine } from '../../../world/machine';
+import { catalogue, packagesFor } from '../catalogue';
+import { UNSIMULATED_CONTENTS } from './contents';
+import { PACKAGE_ALTERNATIVES, UNSIMULATED_PACKAGES } from './packages';
+
+/** The message for a real package that the catalogue lacks. Undefined for any other name. */
+export function unsimulatedPackage(name: string): string | undefined {
+  if (packagesFor(name).length > 0 || !namesIn(UNSIMULATED_PACKAGES).includes(name)) return undefined;
+  return notSimulated(`the package ${name}`, entryOf(PACKAGE_ALTERNATIVES, name));
+}
+
+/**
+ * Explains why a machine lacks a real command or unit. Undefined for a typo, and for a part of a package that can be
+ * installed and isn't, since a real machine would lack that too. `isInstalled`: a real machine would have it.
+ */
+export function unsimulatedContent(
+  machine: Machine,
+  name: string,
+): { message: string; isInstalled: boolean } | undefined {
+  const [owner] = Object.entries(UNSIMULATED_CONTENTS).find(([, names]) => namesIn(names).includes(name)) ?? [];
+  if (owner === undefined) return undefined;
+  const message = unsimulatedPackage(owner);
+  if (message) return { message, isInstalled: false };
+  const isImplemented = [...catalogue.values()].some(({ files }) =>
+    files?.some(({ path }) => path.endsWith(`/${name}`)),
+  );
+  return machine.packages[owner] && !isImplemented ? { message: notSimulated(name), isInstalled: true } : undefined;
+}

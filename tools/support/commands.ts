@@ -1,0 +1,131 @@
+import { basename, dirname } from 'node:path/posix';
+import type { Entry } from '../../src/lab/support/reference';
+import { KNOWN as PCS_OPTIONS } from '../../src/programs/cluster/pcs/options';
+import type { Command, Router } from '../../src/programs/cluster/pcs/router';
+import { loadSection, sectionNames } from '../../src/programs/cluster/pcs/sections';
+import { OPTIONS as ISCSIADM_OPTIONS } from '../../src/programs/storage/iscsi/call';
+import { optionsOf as lvmOptions } from '../../src/programs/storage/lvm/command';
+import { COMMANDS as LVM_COMMANDS } from '../../src/programs/storage/lvm/lvm';
+import lvmManual from '../../src/programs/storage/lvm/manual-names.json';
+import { fallbackOptions as lvmFallbacks } from '../../src/programs/storage/lvm/unsimulated';
+import { FALLBACK_COMMANDS } from '../../src/programs/storage/target/unsimulated';
+import { commands as dnfCommands, UNSIMULATED_COMMANDS } from '../../src/programs/system/packages/dnf';
+import { verbs as systemctlVerbs } from '../../src/programs/system/systemd/systemctl';
+import { refusedIn, optionsOf as virshOptions } from '../../src/programs/virt/hypervisor/virsh/arguments';
+import { commands as virshCommands } from '../../src/programs/virt/hypervisor/virsh/commands';
+import virshManual from '../../src/programs/virt/hypervisor/virsh/manual-names.json';
+import {
+  HARMLESS_OPTIONS,
+  fallbackOptions as virshFallbacks,
+} from '../../src/programs/virt/hypervisor/virsh/unsimulated';
+import { entry, optionEntry, tableEntries } from './entries';
+import { optionDeclarations } from './option-declarations';
+import { imports, sources } from './sources';
+
+/** Their options are taken from the running code instead. */
+const OWN_TABLES = ['pcs', 'iscsiadm', 'lvm'];
+
+/** The options that the sources declare. A file's belong to the command that it is named after, or else to its importers. */
+export function optionEntries(commands: readonly string[]): Entry[] {
+  const byFileName = new Map(commands.map((name) => [name.replaceAll('_', '-'), name]));
+  const named = (file: string) =>
+    byFileName.get(basename(file)) ??
+    (dirname(file).split('/').length > 4 ? byFileName.get(basename(dirname(file))) : undefined);
+  const ownersOf = (file: string): string[] => {
+    const own =
+      named(file) ??
+      (basename(file) === 'index' ? byFileName.get(basename(dirname(file)).replaceAll('_', '-')) : undefined);
+    if (own) return [own];
+    // Only importers that take the declarations, by a name that the file gives to an option list.
+    const lists = [...(sources.get(file)?.text ?? '').matchAll(/export const (\w+) = (?:optionList|letters)\(/g)].map(
+      ([, name]) => name,
+    );
+    const takes = (other: string) =>
+      lists.some((name) => new RegExp(`\\b${name}\\b`).test(sources.get(other)?.text ?? ''));
+    return [...imports].flatMap(([other, paths]) => (paths.includes(file) && takes(other) ? (named(other) ?? []) : []));
+  };
+  return [...sources].flatMap(([file, source]) => {
+    const options = optionDeclarations(source).map(({ option }) => option);
+    const owners = options.length === 0 ? [] : ownersOf(file).filter((name) => !OWN_TABLES.includes(name));
+    return owners.flatMap((owner) => options.map((option) => optionEntry(owner, option)));
+  });
+}
+
+const pcsVerbs = (route: Router | Command, path: string): string[] =>
+  'commands' in route
+    ? Object.entries(route.commands).flatMap(([word, next]) => pcsVerbs(next, `${path} ${word}`))
+    : [path];
+
+async function pcsEntries(): Promise<Entry[]> {
+  const verbs: string[] = [];
+  for (const name of sectionNames) {
+    const router = await loadSection(name);
+    if (router) verbs.push(...pcsVerbs(router, name));
+  }
+  return verbs.map((verb) => entry('verb', 'pcs', verb, true));
+}
+
+function virshEntries(): Entry[] {
+  return [...new Set([...Object.keys(virshCommands), ...Object.keys(virshManual)])].flatMap((name) => {
+    const synopsis = virshCommands[name]?.operands;
+    if (synopsis === undefined) return entry('verb', 'virsh', name, false);
+    const refused = [...refusedIn(synopsis), ...virshFallbacks(name, synopsis)];
+    const options = new Set([...virshOptions(synopsis).map((option) => option.name), ...refused]);
+    return [
+      entry('verb', 'virsh', name, true),
+      ...[...options].map((each) => ({
+        ...entry('option', `virsh ${name}`, `--${each}`, !refused.includes(each)),
+        ...(!refused.includes(each) && HARMLESS_OPTIONS.includes(each) && { state: 'harmless' as const }),
+      })),
+    ];
+  });
+}
+
+function lvmEntries(): Entry[] {
+  return [...new Set([...LVM_COMMANDS.keys(), ...Object.keys(lvmManual)])].flatMap((name) => {
+    const command = LVM_COMMANDS.get(name);
+    if (!command) return entry('verb', 'lvm', name, name === 'help');
+    const options = lvmOptions(command);
+    return [
+      entry('verb', 'lvm', name, true),
+      ...[...options, ...lvmFallbacks(name, options)].map((option) => optionEntry(name, option)),
+    ];
+  });
+}
+
+/** targetcli builds its commands for each node of a live target, so they are found in the sources: objects with a `run`, and calls that make one. */
+function targetcliEntries(): Entry[] {
+  const implemented = new Set<string>();
+  for (const [file, source] of sources) {
+    if (dirname(file) !== 'src/programs/storage/target') continue;
+    source.visit({
+      Property: ({ key, value }) => {
+        const isCommand =
+          value.type === 'CallExpression'
+            ? value.callee.type === 'Identifier' && /command$/i.test(value.callee.name)
+            : value.type === 'ObjectExpression' &&
+              value.properties.some(
+                (each) => each.type === 'Property' && each.key.type === 'Identifier' && each.key.name === 'run',
+              );
+        if (isCommand && key.type === 'Identifier') implemented.add(key.name);
+      },
+    });
+  }
+  return [...new Set([...implemented, ...FALLBACK_COMMANDS.keys()])].map((name) =>
+    entry('verb', 'targetcli', name, implemented.has(name)),
+  );
+}
+
+/** The subcommands of the large tools, and the options that depend on them. */
+export async function verbEntries(): Promise<Entry[]> {
+  return [
+    ...(await pcsEntries()),
+    ...PCS_OPTIONS.map((option) => optionEntry('pcs', option)),
+    ...ISCSIADM_OPTIONS.map((option) => optionEntry('iscsiadm', option)),
+    ...virshEntries(),
+    ...lvmEntries(),
+    ...targetcliEntries(),
+    ...tableEntries('verb', 'dnf', { works: Object.keys(dnfCommands).join(' '), unsimulated: UNSIMULATED_COMMANDS }),
+    ...Object.keys(systemctlVerbs).map((verb) => entry('verb', 'systemctl', verb, true)),
+  ];
+}

@@ -1,0 +1,41 @@
+import { basename } from 'node:path/posix';
+import { namesIn } from '../../src/kernel/support';
+import type { Entry } from '../../src/lab/support/reference';
+import { catalogue, packagesFor } from '../../src/machine/packages/catalogue';
+import { UNSIMULATED_CONTENTS } from '../../src/machine/packages/unsimulated/contents';
+import { PACKAGE_ALTERNATIVES, UNSIMULATED_PACKAGES } from '../../src/machine/packages/unsimulated/packages';
+import { families } from '../../src/programs/families';
+import { entry, tableEntries } from './entries';
+
+/** Packages with their commands and units. Call `offerPackages` first. */
+export function packageEntries(): Entry[] {
+  const programs = new Set(['bash', ...families.flatMap((family) => Object.keys(family.programs ?? {}))]);
+  const offered = [...catalogue.values()].flatMap(({ name: of, files = [] }) =>
+    files.flatMap(({ path, program, content }) => {
+      const name = basename(path);
+      if (/\/systemd\/system\/[^/]+\.service$/.test(path)) return entry('unit', of, name, true);
+      if (!/\/s?bin\/[^/]+$/.test(path)) return [];
+      // A link or a script has content. Any other file without a program is a daemon or a placeholder.
+      return entry(
+        name.startsWith('fence_') ? 'agent' : 'command',
+        of,
+        name,
+        content !== '' || programs.has(program ?? ''),
+      );
+    }),
+  );
+  const names = new Set(offered.map(({ name }) => name));
+  const lacking = Object.entries(UNSIMULATED_CONTENTS).flatMap(([of, list]) =>
+    namesIn(list)
+      .filter((name) => !names.has(name))
+      .map((name) => entry(name.endsWith('.service') ? 'unit' : 'command', of, name, false)),
+  );
+  const packages = tableEntries('package', '', {
+    works: [...catalogue.keys()].join(' '),
+    unsimulated: namesIn(UNSIMULATED_PACKAGES)
+      .filter((name) => packagesFor(name).length === 0)
+      .join(' '),
+    alternatives: PACKAGE_ALTERNATIVES,
+  });
+  return [...offered, ...lacking, ...packages];
+}

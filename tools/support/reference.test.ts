@@ -1,0 +1,30 @@
+// After changing a declaration, update the generated files with `npx vitest run tools/support -u`.
+import { expect, test } from 'vitest';
+import { storeReference } from '../../src/lab/support/reference';
+import { offerPackages } from '../../src/programs/families';
+import { agentEntries, unsimulatedParameters } from './agents';
+import { optionEntries, verbEntries } from './commands';
+import { packageEntries } from './packages';
+import { settingEntries } from './settings';
+
+const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
+
+test('the reference matches the declarations (update it with `npx vitest run tools/support -u`)', async () => {
+  await offerPackages();
+  const packaged = packageEntries();
+  const commands = packaged
+    .filter(({ kind, state }) => kind === 'command' && state === 'works')
+    .map(({ name }) => name);
+  const entries = [
+    ...packaged,
+    ...optionEntries(commands),
+    ...(await verbEntries()),
+    ...agentEntries(),
+    ...settingEntries(),
+  ];
+  await expect(json(storeReference(entries))).toMatchFileSnapshot('../../src/lab/support/reference.json');
+});
+
+test("the list of parameters that agents don't read matches their sources", async () => {
+  await expect(json(unsimulatedParameters())).toMatchFileSnapshot('../../src/agents/facts/unsimulated-parameters.json');
+});

@@ -1,0 +1,30 @@
+import { namesIn } from '../../src/kernel/support';
+import type { Entry } from '../../src/lab/support/reference';
+import { SYSCONFIG } from '../../src/machine/systemd/sysconfig';
+import {
+  CLUSTER_PROPERTIES,
+  FENCING_ATTRIBUTES,
+  META_ATTRIBUTES,
+  OPERATION_OPTIONS,
+} from '../../src/pacemaker/controller/option-support';
+import { MULTIPATH_SETTINGS } from '../../src/programs/storage/dm-multipath/setting-support';
+import { LVM_SETTINGS } from '../../src/programs/storage/lvm/setting-support';
+import { SETTINGS as KNOWN_TO_LVM } from '../../src/programs/storage/lvm/settings';
+import { tableEntries } from './entries';
+
+/** Pacemaker's options, and the settings in configuration files. */
+export function settingEntries(): Entry[] {
+  const supported = namesIn(`${LVM_SETTINGS.works} ${LVM_SETTINGS.harmless}`);
+  const otherLvmSettings = Object.entries(KNOWN_TO_LVM)
+    .flatMap(([section, names]) => namesIn(names).map((name) => `${section}/${name}`))
+    .filter((path) => !supported.includes(path));
+  return [
+    ...tableEntries('property', 'cluster', CLUSTER_PROPERTIES),
+    ...tableEntries('property', 'meta', META_ATTRIBUTES),
+    ...tableEntries('property', 'op', OPERATION_OPTIONS),
+    ...tableEntries('property', 'stonith', FENCING_ATTRIBUTES),
+    ...Object.entries(SYSCONFIG).flatMap(([name, table]) => tableEntries('setting', `/etc/sysconfig/${name}`, table)),
+    ...tableEntries('setting', 'lvm.conf', { ...LVM_SETTINGS, unsimulated: otherLvmSettings.join(' ') }),
+    ...tableEntries('setting', 'multipath.conf', MULTIPATH_SETTINGS),
+  ];
+}
