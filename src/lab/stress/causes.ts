@@ -6,10 +6,20 @@ import { quorateNodes, unfencedMachines } from './fencing';
 import type { Flaw, Symptom } from './finding';
 import { flawsBehind } from './flaws';
 import type { Run } from './judge';
+import type { StressFault } from './scenarios';
 
 export async function causesOf(symptom: Symptom, run: Run): Promise<(Cause | Flaw)[]> {
-  const causes = [...flawsBehind(symptom, run), ...(await diagnosisOf(symptom, run))];
+  const diagnosed = (await diagnosisOf(symptom, run)).filter(
+    (cause) => !run.faults.some((fault) => restates(cause, fault)),
+  );
+  const causes = [...flawsBehind(symptom, run), ...diagnosed];
   return [...new Map(causes.map((cause) => [cause.text.en, cause])).values()];
+}
+
+/** That the injected fault is there explains nothing. */
+function restates({ kind, machine }: Cause, fault: StressFault): boolean {
+  if (kind === 'link-down') return ['split', 'isolate', 'storage-path'].includes(fault.kind);
+  return kind === 'machine-down' && fault.kind !== 'move' && 'machine' in fault && fault.machine === machine;
 }
 
 async function diagnosisOf(symptom: Symptom, run: Run): Promise<Cause[]> {

@@ -73,9 +73,12 @@ export function fencingSymptoms(world: World, observer: Observer, faults: readon
   }
   const wasShot = (machine: string) =>
     cuts.some((cut) => cut.machine === machine) && requests.some(({ facts }) => machineOf(facts.node) === machine);
+  const hasBooted = entries.some(
+    ({ kind, id }) => kind === 'power.booted' && requests.some((request) => request.id > id),
+  );
   for (const fault of faults) {
-    if (fault.kind === 'split' && fault.sides.every((side) => side.every(wasShot)))
-      symptoms.push({ kind: 'fence-race', machines: fault.sides.flat().sort() });
+    if (fault.kind === 'split' && hasBooted && fault.sides.every((side) => side.some(wasShot)))
+      symptoms.push({ kind: 'fence-loop', machines: fault.sides.flat().sort() });
   }
   return symptoms;
 }

@@ -19,8 +19,10 @@ export type Symptom =
   | { readonly kind: 'not-fenced'; readonly machine: string }
   /** Fencing `target` cut the power of `machine`. */
   | { readonly kind: 'wrong-machine-fenced'; readonly target: string; readonly machine: string }
-  /** The sides of a split fenced each other. */
+  /** The sides of a split fence each other at almost the same moment. */
   | { readonly kind: 'fence-race'; readonly machines: readonly string[] }
+  /** A fenced side boots and fences the other. */
+  | { readonly kind: 'fence-loop'; readonly machines: readonly string[] }
   /** `what` is a resource, a disk or a ticket. */
   | { readonly kind: 'active-twice'; readonly what: string; readonly machines: readonly string[] }
   /** Files that were written and synced are missing. */
@@ -37,6 +39,7 @@ export interface Flaw {
     | 'even-split'
     | 'not-colocated'
     | 'simultaneous-fencing'
+    | 'no-wait-for-all'
     | 'quorum-ignored'
     | 'different-disks';
   readonly text: Translated;

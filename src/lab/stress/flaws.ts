@@ -4,7 +4,7 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { descendant, walk } from '../../xml/walk';
 import { worldFacts } from '../facts/world-facts';
-import { quorateNodes } from './fencing';
+import { fencedMachines, quorateNodes } from './fencing';
 import type { Flaw, Symptom } from './finding';
 import type { Run } from './judge';
 import { primitiveId, roleOn, runsOn } from './services';
@@ -20,12 +20,14 @@ export function flawsBehind(symptom: Symptom, run: Run): Flaw[] {
         {
           kind: 'simultaneous-fencing',
           text: {
-            ko: '양쪽 모두 쿼럼을 유지한 채 동시에 펜싱합니다. 한쪽의 펜싱을 지연시키거나(pcmk_delay_base) 쿼럼 장치를 두면 한쪽이 살아남습니다.',
-            en: 'Both sides go on and fence at the same moment. A delay for one side (pcmk_delay_base) or a quorum device lets one survive.',
+            ko: '양쪽의 펜싱 시점이 2초도 차이 나지 않습니다. 한쪽의 펜싱을 지연시키거나(pcmk_delay_base) 쿼럼 장치를 두면 살아남을 쪽이 정해집니다.',
+            en: 'Both sides fence within 2 s of each other. A delay for one side (pcmk_delay_base) or a quorum device decides which survives.',
           },
         },
         ...quorumIgnored(run),
       ];
+    case 'fence-loop':
+      return [...quorateAlone(run), ...quorumIgnored(run)];
     case 'active-twice':
       return quorumIgnored(run);
     case 'lost-writes':
@@ -79,7 +81,7 @@ function notEnabled(run: Run): Flaw[] {
 
 function evenSplit({ world, observer, faults }: Run): Flaw[] {
   const isEven = faults.some((fault) => fault.kind === 'split' && fault.sides[0].length === fault.sides[1].length);
-  const hasFenced = observer.entries.some(({ kind }) => kind === 'pacemaker.fencing');
+  const hasFenced = fencedMachines(observer).length > 0;
   if (!isEven || hasFenced || quorateNodes(world, observer).length > 0) return [];
   return [
     {
@@ -90,6 +92,17 @@ function evenSplit({ world, observer, faults }: Run): Flaw[] {
       },
     },
   ];
+}
+
+function quorateAlone({ observer: { entries } }: Run): Flaw[] {
+  const boot = entries.find(({ kind }) => kind === 'power.booted');
+  const gained = entries.find(
+    ({ kind, id, machine }) => kind === 'quorum.gained' && boot && id > boot.id && machine === boot.machine,
+  );
+  if (!gained) return [];
+  const ko = `${gained.machine} 노드가 부팅 후 다른 노드를 만나지 않고도 쿼럼을 얻습니다. wait_for_all을 켜면 이를 막을 수 있습니다.`;
+  const en = `After its boot, ${gained.machine} gains quorum without having seen the others. wait_for_all prevents that.`;
+  return [{ kind: 'no-wait-for-all', text: { ko, en } }];
 }
 
 function notColocated({ service, machine, address }: Extract<Symptom, { kind: 'unreachable' }>, run: Run): Flaw[] {

@@ -68,3 +68,12 @@ async function move(sandbox: Sandbox, { nodes, services }: Topology, id: string,
   const command = 'cibadmin --create --scope constraints --xml-pipe';
   return (await sandbox.command(machine, command, { stdin: ban, limit: 60_000 })).status === 0;
 }
+
+/**
+ * Fencing by reboot switches a dead machine on again. It is switched off before it has booted, or its return would hide
+ * that the others can't take over.
+ */
+export function keepOff({ runtime, world }: Sandbox, dead: readonly string[]): void {
+  for (const machine of dead.filter((name) => world.machines[name]?.power !== 'off'))
+    runtime.transact((draft) => injectFault(draft, { kind: 'power', machine, action: 'off' }));
+}

@@ -82,8 +82,13 @@ export function symptomText(symptom: Symptom): Translated {
       };
     case 'fence-race':
       return {
-        ko: `${list(symptom.machines)} 노드가 서로를 펜싱합니다.`,
-        en: `The nodes fence each other: ${list(symptom.machines)}.`,
+        ko: `${list(symptom.machines)} 노드가 거의 동시에 서로를 펜싱하므로 양쪽 모두 꺼질 수 있습니다.`,
+        en: `The two sides race to fence each other, so both can lose power: ${list(symptom.machines)}.`,
+      };
+    case 'fence-loop':
+      return {
+        ko: `펜싱된 노드가 부팅한 뒤 상대편을 다시 펜싱합니다: ${list(symptom.machines)}`,
+        en: `A fenced node boots and fences the other side in turn: ${list(symptom.machines)}.`,
       };
     case 'active-twice':
       return {

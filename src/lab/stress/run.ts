@@ -4,9 +4,10 @@ import { MistakeError } from '../format/problem';
 import type { Translated } from '../format/schema';
 import { type Baseline, forkOf } from './baseline';
 import { causesOf } from './causes';
+import { fenceRace } from './fence-race';
 import { fencedMachines, unfencedMachines } from './fencing';
 import type { Finding, SinglePointOfFailure, Symptom } from './finding';
-import { inject } from './inject';
+import { inject, keepOff } from './inject';
 import { isForbiddenMove, judge, judgeBaseline, type Run } from './judge';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
 import { Observer } from './observer';
@@ -60,6 +61,7 @@ export async function runScenario(
   const expected = baseline.topology.services.filter(
     (service) => !observer.down.includes(service) && (first?.kind !== 'move' || first.service === service.id),
   );
+  const dead: string[] = [];
   const written = new Map<string, string[]>();
   const runSoFar = (): Run => ({ world: sandbox.world, observer, faults: scenario.faults, expected, written });
   sandbox.runtime.onLeave = (world) => {
@@ -81,6 +83,7 @@ export async function runScenario(
     const since = sandbox.world.now;
     for (let elapsed = POLL_MS; elapsed <= BUSY_MS; elapsed += POLL_MS) {
       await sandbox.runtime.run(since + elapsed);
+      keepOff(sandbox, dead);
       if (WRITES_AT_S.includes(elapsed / 1000)) write();
       const { world } = sandbox;
       observer.see(world);
@@ -131,6 +134,7 @@ export async function runScenario(
     for (const fault of scenario.faults) {
       write();
       if (fault.kind === 'isolate') observer.isolated.add(fault.machine);
+      if (fault.kind === 'power-off') dead.push(fault.machine);
       const effect = await inject(sandbox, baseline.topology, fault);
       if (effect === false) return await result(only(), true);
       if (effect !== true) observer.noteKilled(effect, sandbox.world);
@@ -141,7 +145,9 @@ export async function runScenario(
     return result(only({ kind: 'unfinished' }));
   }
   onMoment(sandbox.world);
-  return isForbiddenMove(runSoFar()) ? result(only(), true) : result(judge(runSoFar()));
+  if (isForbiddenMove(runSoFar())) return result(only(), true);
+  const { symptoms, singlePoints } = judge(runSoFar());
+  return result({ symptoms: [...symptoms, ...(await fenceRace(observer, scenario.faults))], singlePoints });
 }
 
 /** Whether a node that executes is starting or stopping a resource, or fencing. */
