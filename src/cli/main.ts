@@ -21,6 +21,20 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   --seed N      seed of the random generator, a whole number`,
     run: async (args) => (await import('./run')).runCommand(args),
   },
+  stress: {
+    synopsis: ['stress [--world NAME] [--seed N] [--pairs] [--jobs N] [--language ko] [--json] [FILE|-]'],
+    does: 'tries every fault that a cluster can meet',
+    help: `Plays the transcript in FILE as "run" does, then tries each fault on a copy of the cluster.
+Exits with 0 without findings, 1 with findings, and 2 for bad input.
+
+  --world NAME   begins in this world, such as ready or after-nfs (default bare)
+  --seed N       seed of the random generator, a whole number
+  --pairs        also tries pairs of faults
+  --jobs N       runs so many scenarios at once (default: one a core, at most 4)
+  --language ko  prints in Korean
+  --json         prints a JSON line for each scenario`,
+    run: async (args) => (await import('./stress')).stressCommand(args),
+  },
   lab: {
     synopsis: [
       'lab list [--labs DIR] [--json]',

@@ -12,6 +12,7 @@ import { growthBench } from './growth';
 import { sanBench } from './san';
 import { schedulerBench } from './scheduler';
 import { scrubBench } from './scrub';
+import { stressBench } from './stress';
 
 /** Default of `--data`. A benchmark that needs recordings says so if they are missing. */
 const RECORDINGS = fileURLToPath(new URL('../../../../shared/conformance', import.meta.url));
@@ -89,6 +90,7 @@ const benches: Record<string, Bench> = {
   },
   growth: growthBench,
   san: sanBench,
+  stress: stressBench,
   scrub: async () => scrubBench(await runningCluster()),
   save: async () => {
     const simulation = Simulation.ofFork(await runningCluster());

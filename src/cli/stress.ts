@@ -1,0 +1,111 @@
+import { once } from 'node:events';
+import { availableParallelism } from 'node:os';
+import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { runOnWorkers, type StressWorker, WORKERS_MAX } from '../engine/stress/pool';
+import { answerStress } from '../engine/stress/worker';
+import type { ScenarioResult } from '../lab/stress/run';
+import type { Scenario } from '../lab/stress/scenarios';
+import { summarize } from '../lab/stress/summary';
+import { Simulation } from '../simulation/simulation';
+import type { World } from '../world/world';
+import { parseArguments } from './arguments';
+import { CliError } from './cli-error';
+import { resultLine, summaryText } from './stress-report';
+import { play, readTranscript, worldFor } from './transcript';
+
+const WORKER = 'stress worker';
+
+/** `quorate stress`: plays a transcript, then tests the cluster. Exits with 1 if there are findings. */
+export async function stressCommand(args: readonly string[]): Promise<number> {
+  if (workerData === WORKER) return serve();
+  const { values, positionals } = parseArguments(args, {
+    world: { type: 'string', default: 'bare' },
+    seed: { type: 'string', default: '1' },
+    json: { type: 'boolean', default: false },
+    pairs: { type: 'boolean', default: false },
+    language: { type: 'string', default: 'en' },
+    jobs: { type: 'string', default: String(Math.min(availableParallelism(), WORKERS_MAX)) },
+  });
+  const { language, json, pairs } = values;
+  const jobs = Number(values.jobs);
+  if (positionals.length > 1) throw new CliError('stress takes at most one FILE, or - for standard input');
+  if (language !== 'en' && language !== 'ko') throw new CliError(`--language takes en or ko, not "${language}"`);
+  if (!Number.isInteger(jobs) || jobs < 1 || jobs > 64)
+    throw new CliError(`--jobs takes a whole number from 1 to 64, not "${values.jobs}"`);
+  const world = await clusterAfter(positionals[0], values.world, values.seed);
+
+  let scenarios: readonly Scenario[] = [];
+  const finished = new Map<string, ScenarioResult>();
+  const results: ScenarioResult[] = [];
+  /** Prints in the order of the scenarios, so that the output is the same for any number of jobs. */
+  const printNext = () => {
+    const result = finished.get(scenarios[results.length]?.id ?? '');
+    if (!result) return;
+    results.push(result);
+    process.stdout.write(`${json ? JSON.stringify(result) : resultLine(result, language)}\n`);
+    printNext();
+  };
+  // A thread runs this same command, whether that is the sources' bundle or the installed one.
+  const threads = Array.from(
+    { length: jobs - 1 },
+    () => new Worker(process.argv[1] ?? '', { argv: ['stress'], workerData: WORKER }),
+  );
+  try {
+    await runOnWorkers(
+      [inThisThread, ...threads.map(inThread)],
+      world,
+      { pairs },
+      {
+        planned(planned) {
+          if (planned.length === 0)
+            throw new CliError(
+              'no cluster is running; name a world with one (--world after-nfs), or a FILE that starts one',
+            );
+          scenarios = planned;
+        },
+        finished(result) {
+          finished.set(result.id, result);
+          printNext();
+        },
+      },
+    );
+  } finally {
+    await Promise.all(threads.map((thread) => thread.terminate()));
+  }
+  const summary = summarize(results);
+  if (!json) process.stdout.write(summaryText(summary, results.length, language));
+  return summary.findings.length > 0 ? 1 : 0;
+}
+
+/** A command that fails is reported and the test goes on: a slip may be just what is to be found. */
+async function clusterAfter(file: string | undefined, name: string, seed: string): Promise<World> {
+  const entries = file === undefined ? [] : readTranscript(file);
+  const simulation = new Simulation(await worldFor(name, seed));
+  for (const entry of entries) {
+    if (entry.kind === 'step' && !Object.hasOwn(simulation.world.machines, entry.node))
+      throw new CliError(`there is no machine ${entry.node}`);
+    const step = await play(simulation, entry, 0);
+    if (entry.kind === 'fault' && 'error' in step) throw new CliError(`line ${entry.line}: ${step.error}`);
+    if (entry.kind === 'step' && 'rc' in step && step.rc !== 0)
+      process.stderr.write(`quorate: exit status ${step.rc}: ${entry.node}# ${entry.cmd}\n`);
+  }
+  return simulation.closed();
+}
+
+/** Yields first, so that the other threads' answers are handled between two scenarios. */
+const inThisThread: StressWorker = async (request) => {
+  await new Promise(setImmediate);
+  return answerStress(request);
+};
+
+const inThread =
+  (thread: Worker): StressWorker =>
+  async (request) => {
+    thread.postMessage(request);
+    return (await once(thread, 'message'))[0];
+  };
+
+function serve(): number {
+  parentPort?.on('message', async (request) => parentPort?.postMessage(await answerStress(request)));
+  return 0;
+}

@@ -1,0 +1,22 @@
+import { type Baseline, baselineOf } from '../../lab/stress/baseline';
+import { runScenario } from '../../lab/stress/run';
+import { scenariosOf } from '../../lab/stress/scenarios';
+import { offerPackages } from '../../programs/families';
+import type { StressAnswer, StressRequest } from './pool';
+
+let baseline: Baseline | undefined;
+
+/** The worker's side of the pool, in a browser or in Node. */
+export function answerStress(request: StressRequest): Promise<StressAnswer> {
+  return answer(request).catch((error: Error) => ({ error: error.message }));
+}
+
+async function answer(request: StressRequest): Promise<StressAnswer> {
+  if ('world' in request) {
+    await offerPackages();
+    baseline = await baselineOf(request.world);
+    return { scenarios: scenariosOf(baseline, request.options) };
+  }
+  if (!baseline) throw new Error('a scenario came before its world');
+  return { result: await runScenario(baseline, request.scenario) };
+}

@@ -1,0 +1,58 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test, vi } from 'vitest';
+import { main } from '../../src/cli/main';
+
+const root = mkdtempSync(join(tmpdir(), 'quorate-stress-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+async function stress(
+  transcript: string,
+  ...args: string[]
+): Promise<[status: number, stdout: string, stderr: string]> {
+  const file = join(root, 'transcript');
+  writeFileSync(file, transcript);
+  const spies = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true));
+  try {
+    const status = await main(['stress', '--jobs', '1', '--world', 'ready', ...args, file]);
+    const [stdout = '', stderr = ''] = spies.map(({ mock }) => mock.calls.map(([text]) => text).join(''));
+    return [status, stdout, stderr];
+  } finally {
+    vi.restoreAllMocks();
+  }
+}
+
+const ONE_NODE = `node1# pcs host auth -u hacluster -p centos node1.example.com
+node1# pcs cluster setup solo node1.example.com --enable --start --wait=90
+node1# pcs property set stonith-enabled=false
+`;
+
+test('exits with 0 without findings, and reports a command that failed', async () => {
+  const [status, stdout, stderr] = await stress(`${ONE_NODE}node1# false\n`);
+  expect([status, stderr]).toEqual([0, 'quorate: exit status 1: node1# false\n']);
+  expect(stdout).toMatch(/^ok {4}No fault\nok {4}node1 loses power\n.*\n5 scenarios, 0 findings\n$/s);
+});
+
+test('exits with 1 with findings, and prints a JSON line for each scenario', async () => {
+  const [status, stdout] = await stress(`${ONE_NODE}node1# pcs resource create app ocf:pacemaker:Dummy\n`, '--json');
+  const results = stdout
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  expect(status).toBe(1);
+  expect(results.find(({ id }) => id === 'kill:app')).toMatchObject({ verdict: 'passed' });
+  expect(results.find(({ id }) => id === 'power-off:node1')).toMatchObject({
+    findings: [{ kind: 'not-recovered', service: 'app' }],
+  });
+});
+
+test.each([
+  ['', [], 'no cluster is running'],
+  ['node9# true\n', [], 'there is no machine node9'],
+  ['{"fault":{"kind":"power","machine":"node9","action":"off"}}\n', [], 'line 1: there is no machine node9'],
+  ['', ['--world', 'nowhere'], 'no start world "nowhere"'],
+  ['', ['--jobs', '0'], '--jobs takes a whole number'],
+])('exits with 2 for %j %j', async (transcript, args, message) => {
+  expect(await stress(transcript, ...args)).toEqual([2, '', expect.stringContaining(message)]);
+});
