@@ -101,6 +101,12 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
         await engine.look('present', null);
         if (trial !== null) await engine.labSession.playTrial(engine.world, trial);
       })(),
+    'stress.world': () => engine.act(() => engine.simulation.closed()),
+    async 'stress.watch'({ world, scenario }) {
+      await engine.look('present', null);
+      await (await import('./stress/replay')).playScenario(engine, world, scenario);
+      return null;
+    },
     explain: ({ resource }) => engine.explain(resource),
     quorum: ({ options }) => engine.quorum(options),
     export: async () =>

@@ -2,12 +2,14 @@ import type { PartitionExplanation, QuorumExplanation } from '../corosync/explan
 import type { Fault, PowerAction } from '../faults/fault';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
+import type { Scenario } from '../lab/stress/scenarios';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
 import type { Offer } from '../shell/tty';
 import type { WorldDefect } from '../simulation/saved-world';
 import type { HistoryEntry } from '../world/history';
 import type { Millis } from '../world/time';
+import type { World } from '../world/world';
 import type { ExamResult, Hint, Language } from './ports';
 import type { BranchName, PublicView, Speed, ViewDiff } from './views/view';
 
@@ -73,6 +75,10 @@ export interface Requests {
   'lab.exam': { params: null; answer: ExamResult };
   /** Plays an exam trial in the topology view; null returns to the present. */
   'lab.watch': { params: { trial: string | null }; answer: null };
+  /** A copy of the current world, for the stress test's workers. */
+  'stress.world': { params: null; answer: World };
+  /** Plays a scenario of that world in the topology view. `lab.watch` ends it. */
+  'stress.watch': { params: { world: World; scenario: Scenario }; answer: null };
   /** Explains a resource's placement; null if there is no cluster or no such resource. */
   explain: { params: { resource: string }; answer: ResourceAnswer | null };
   /** Explains each partition's quorum and, given `options`, what it would be with those. */
@@ -202,6 +208,8 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'save',
   'lab.hint',
   'lab.watch',
+  'stress.world',
+  'stress.watch',
   'explain',
   'quorum',
   'export',

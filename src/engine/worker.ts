@@ -19,6 +19,9 @@ if (self.name === 'checker') {
 } else if (self.name === 'films') {
   // Simulates the course's explainers, without the store.
   self.onmessage = async (order) => (await import('./labs/explainer-frames').catch(reportError))?.serveExplainer(order);
+} else if (self.name === 'stress') {
+  // Runs scenarios of the stress test, without the store.
+  self.onmessage = async ({ data }) => self.postMessage(await (await import('./stress/worker')).answerStress(data));
 } else if (self.name === 'quorate') {
   // The store opens while the engine downloads. Messages from the page wait for both.
   const store = indexedDbStore();

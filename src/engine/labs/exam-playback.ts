@@ -5,16 +5,18 @@ import type { PlaybackView } from '../views/view';
 /** Wall-clock ms for which the cluster is shown before the fault. Longer gaps between frames are cut to this too. */
 const PAUSE_MS = 1_500;
 
-/** Plays one exam trial in the topology view, in place of the current world. Stops on its last frame. */
+export type PlaybackName = Pick<PlaybackView, 'trial' | 'title'>;
+
+/** Plays an exam trial or a stress scenario in the topology view, in place of the current world. Stops on its last frame. */
 export class ExamPlayback {
-  readonly #trial: string;
+  readonly #name: PlaybackName;
   readonly #wallClock: WallClock;
   readonly #start: World;
   /** `due` is the wall-clock time from which a frame is shown. */
   readonly #frames: { readonly world: World; readonly due: number }[] = [];
 
-  constructor(trial: string, [start, ...moments]: readonly [World, ...World[]], wallClock: WallClock) {
-    this.#trial = trial;
+  constructor(name: PlaybackName, [start, ...moments]: readonly [World, ...World[]], wallClock: WallClock) {
+    this.#name = name;
     this.#wallClock = wallClock;
     this.#start = start;
     let last = { world: start, due: wallClock.now() + PAUSE_MS };
@@ -31,6 +33,6 @@ export class ExamPlayback {
 
   get view(): PlaybackView {
     const { world } = this;
-    return { trial: this.#trial, elapsed: world.now - this.#start.now, over: world === this.#frames.at(-1)?.world };
+    return { ...this.#name, elapsed: world.now - this.#start.now, over: world === this.#frames.at(-1)?.world };
   }
 }

@@ -3,7 +3,7 @@ import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult, Hint, LabCatalogue, LabPort, Language, Verdict } from '../ports';
 import { sameExceptTime } from '../timeline/checkpoints';
 import type { LabView } from '../views/view';
-import type { ExamPlayback } from './exam-playback';
+import type { ExamPlayback, PlaybackName } from './exam-playback';
 
 /** Goals are graded once the world has been unchanged for this long. */
 const QUIET_MS = 250;
@@ -72,7 +72,6 @@ export class LabSession {
       ...(world && this.#lab.display?.(world)),
       verdicts: this.#verdicts,
       hints: this.#hints,
-      playback: this.#playback?.view,
     };
   }
 
@@ -169,9 +168,14 @@ export class LabSession {
   /** Runs one exam trial on a copy of the world and plays it in the topology view. */
   async playTrial(world: World, trial: string): Promise<void> {
     const lab = this.#lab;
-    const { ExamPlayback } = await import('./exam-playback');
     const moments = await lab?.recordTrial(world, trial);
-    if (moments && this.#lab === lab) this.#playback = new ExamPlayback(trial, moments, this.#wallClock);
+    if (moments && this.#lab === lab) await this.play({ trial }, moments);
+  }
+
+  /** Plays recorded worlds in the topology view, with or without a lab. */
+  async play(name: PlaybackName, moments: readonly [World, ...World[]]): Promise<void> {
+    const { ExamPlayback } = await import('./exam-playback');
+    this.#playback = new ExamPlayback(name, moments, this.#wallClock);
     this.#changed();
   }
 

@@ -21,6 +21,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     dangers: world.watch?.standing ?? [],
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
     past: timeline.past,
+    playback: labSession.playback?.view ?? null,
     timelineRevision: timeline.revision,
     saving: persistence.view,
     labs,

@@ -8,7 +8,7 @@ import type { Power } from '../../world/machine';
 import type { Millis } from '../../world/time';
 import type { Marks } from '../persistence/marks';
 import type { LargeFile } from '../persistence/world-size';
-import type { ExamResult, Hint, LabSummary, Verdict } from '../ports';
+import type { ExamResult, Hint, LabSummary, Translated, Verdict } from '../ports';
 import type { DiskView } from './disk-view';
 
 /** The one state shown for a machine in the topology view, tabs and lists. */
@@ -136,7 +136,6 @@ export interface LabView extends LabDisplay {
   readonly hints: readonly Hint[];
   /** The latest exam result in this world. */
   readonly exam: ExamResult | null;
-  readonly playback?: PlaybackView;
 }
 
 interface UndoView {
@@ -155,9 +154,11 @@ export interface SavingView {
   readonly actions: number;
 }
 
-/** An exam trial that is being played in place of the current world. */
+/** An exam trial or a stress scenario that is being played in place of the current world. */
 export interface PlaybackView {
   readonly trial: string;
+  /** Absent for an exam trial, whose title is in the exam's result. */
+  readonly title?: Translated;
   readonly elapsed: Millis;
   readonly over: boolean;
 }
@@ -191,6 +192,7 @@ export interface PublicView {
   readonly dangers: readonly Danger[];
   readonly undo: UndoView | null;
   readonly past: PastView | null;
+  readonly playback: PlaybackView | null;
   /** Changes whenever the timeline is replaced: by undo, a fork or another lab. */
   readonly timelineRevision: number;
   readonly saving: SavingView;
@@ -217,6 +219,7 @@ export interface ViewDiff {
   dangers?: readonly Danger[];
   undo?: UndoView | null;
   past?: PastView | null;
+  playback?: PlaybackView | null;
   timelineRevision?: number;
   saving?: SavingView;
   labs?: readonly LabSummary[];
@@ -250,6 +253,7 @@ const WHOLE_PARTS = [
   'dangers',
   'undo',
   'past',
+  'playback',
   'timelineRevision',
   'saving',
   'labs',
@@ -312,6 +316,7 @@ export const EMPTY_VIEW: PublicView = {
   dangers: [],
   undo: null,
   past: null,
+  playback: null,
   timelineRevision: 0,
   saving: { state: 'saved', reason: null, actions: 0 },
   labs: [],

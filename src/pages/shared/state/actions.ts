@@ -1,4 +1,4 @@
-import type { FaultRequest, PowerAction } from '../../../engine/protocol';
+import type { FaultRequest, PowerAction, Requests } from '../../../engine/protocol';
 import type { Speed } from '../../../engine/views/view';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
@@ -52,6 +52,11 @@ export const act = {
         (result) => useSession.setState({ exam: { state: 'done', result } }),
         (error: Error) => useSession.setState({ exam: { state: 'failed', message: error.message } }),
       );
+  },
+  /** Plays a scenario of the stress test in the topology panel. */
+  watchScenario: (params: Requests['stress.watch']['params']) => {
+    revealTopology();
+    void engine().ask('stress.watch', params).catch(showError);
   },
   /** Plays an exam trial in the topology panel. Null returns to the live cluster. */
   watchTrial: (trial: string | null) => {

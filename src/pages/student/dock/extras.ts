@@ -26,6 +26,11 @@ export const EXTRAS: Readonly<Record<string, Extra>> = {
     beside: 'lab',
     Panel: lazy(() => import('../support/SupportPanel')),
   },
+  stress: {
+    title: { ko: '스트레스 테스트', en: 'Stress test' },
+    beside: 'lab',
+    Panel: lazy(() => import('../stress/StressPanel')),
+  },
   'hand-in': { title: HAND_IN, beside: 'lab', Panel: lazy(() => import('../../class/student/HandIn')) },
   follow: {
     title: { ko: '따라 하기', en: 'Follow me' },

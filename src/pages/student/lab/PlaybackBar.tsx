@@ -6,15 +6,16 @@ import { durationText } from '../../shared/time-text';
 
 const LECTURE = { ko: '강사의 클러스터', en: 'The lecturer’s cluster' };
 
-/** A banner above the topology while it shows an exam trial or a lecture, with a button to return. */
+/** A banner above the topology while it shows an exam trial, a stress scenario or a lecture, with a button to return. */
 export function PlaybackBar() {
   const t = useMessages().lab;
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const lab = useSession((session) => session.view.lab);
-  if (!lab?.playback) return null;
-  const { trial, elapsed, over } = lab.playback;
-  const title = trial === '' ? LECTURE : lab.exam?.faults.find(({ id }) => id === trial)?.title;
+  const playback = useSession((session) => session.view.playback);
+  if (!playback) return null;
+  const { trial, elapsed, over } = playback;
+  const title = trial === '' ? LECTURE : (playback.title ?? lab?.exam?.faults.find(({ id }) => id === trial)?.title);
   return (
     <div className="playback-bar">
       <span>

@@ -1,0 +1,36 @@
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test } from '@playwright/test';
+import { Student } from './student';
+
+test('the stress test fills its matrix, names a cause, replays a cell and can be cancelled', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'fence-race' });
+  await page.getByRole('button', { name: 'Open', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Stress test' }).click();
+  const panel = page.locator('.stress-panel');
+  const run = panel.getByRole('button', { name: 'Run the stress test' });
+  await run.click();
+  await student.focusTerminal('node1');
+  expect(await student.type('hostname', 'node1')).toContain('node1.example.com');
+  await expect(panel).toHaveAttribute('data-phase', 'done', { timeout: 120_000 });
+
+  await expect(panel.getByRole('button', { name: /^web is killed: survived/ })).toBeVisible();
+  await panel.getByRole('button', { name: /^Split: node1 \| node2: failed/ }).click();
+  const details = panel.getByRole('region', { name: 'Split: node1 | node2' });
+  await expect(details).toContainText(/web is active on several nodes at once.*no fence device/);
+  const { violations } = await new AxeBuilder({ page }).include('.stress-panel').analyze();
+  expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
+
+  await details.getByRole('button', { name: 'Replay in the picture' }).click();
+  const picture = page.locator('.picture-panel');
+  await expect(page.locator('.playback-bar')).toContainText(/Split: node1 \| node2.*at the end/, { timeout: 60_000 });
+  await expect(picture).toContainText(/twice|two nodes/);
+  await page.getByRole('button', { name: 'Back to my cluster' }).click();
+  await expect(picture).not.toContainText(/twice|two nodes/);
+
+  await panel.getByRole('checkbox', { name: 'Pairs of faults too' }).check();
+  await run.click();
+  await panel.getByRole('button', { name: 'Cancel' }).click();
+  await expect(panel).toHaveAttribute('data-phase', 'cancelled');
+  await expect.poll(() => page.workers().length).toBe(1);
+});

@@ -1,0 +1,76 @@
+import type { ScenarioResult } from '../../../lab/stress/run';
+import type { Scenario, StressFault } from '../../../lab/stress/scenarios';
+import { useMessages } from '../../messages';
+import { useSettings } from '../../shared/state/settings';
+import { durationText } from '../../shared/time-text';
+import { stressMessages } from './messages';
+
+const MARKS = { waiting: '·', passed: '✓', failed: '✗', 'single-point': '!', skipped: '–' };
+
+interface Props {
+  readonly scenarios: readonly Scenario[];
+  readonly results: ReadonlyMap<string, ScenarioResult>;
+  readonly selected: string | null;
+  readonly select: (id: string) => void;
+}
+
+const rowOf = ({ faults: [first, second] }: Scenario) => (second ? 'pairs' : (first?.kind ?? 'baseline'));
+
+/** What tells a fault from the others of its kind. */
+function subjectOf(fault: StressFault): string {
+  switch (fault.kind) {
+    case 'split':
+      return fault.sides[0].join(', ');
+    case 'kill':
+      return fault.resource;
+    case 'move':
+      return `${fault.service} → ${fault.machine}`;
+    case 'storage-path':
+      return `${fault.machine} (${fault.network})`;
+    case 'cold-restart':
+      return '';
+    default:
+      return fault.machine;
+  }
+}
+
+/** A row for each kind of fault, and a cell for each scenario with its verdict and its longest outage. */
+export function Matrix({ scenarios, results, selected, select }: Props) {
+  const t = useMessages(stressMessages);
+  const language = useSettings((settings) => settings.language);
+  const cell = ({ id, faults }: Scenario) => {
+    const result = results.get(id);
+    const verdict = result?.verdict ?? 'waiting';
+    const outages = result?.outages ?? [];
+    const longest = Math.max(0, ...outages.map(({ ms }) => ms));
+    const outage =
+      longest > 0 && outages.every(({ recovered }) => recovered) ? durationText(Math.max(longest, 1000), language) : '';
+    const subject = faults.map(subjectOf).join(' + ') || t.all;
+    return (
+      <button
+        key={id}
+        type="button"
+        className={`stress-cell is-${verdict}`}
+        data-scenario={id}
+        aria-label={`${result?.title[language] ?? subject}: ${t.verdicts[verdict]} ${outage}`.trim()}
+        aria-pressed={id === selected}
+        disabled={!result}
+        onClick={() => select(id)}
+      >
+        <b>{MARKS[verdict]}</b> {subject} {outage && <small>· {outage}</small>}
+      </button>
+    );
+  };
+  return (
+    <table className="stress-matrix">
+      <tbody>
+        {[...new Set(scenarios.map(rowOf))].map((row) => (
+          <tr key={row}>
+            <th scope="row">{t.rows[row]}</th>
+            <td>{scenarios.filter((scenario) => rowOf(scenario) === row).map(cell)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

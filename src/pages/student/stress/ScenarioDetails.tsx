@@ -1,0 +1,46 @@
+import { useEffect, useRef } from 'react';
+import type { ScenarioResult } from '../../../lab/stress/run';
+import type { World } from '../../../world/world';
+import { useMessages, useTranslate } from '../../messages';
+import { act } from '../../shared/state/actions';
+import { useSettings } from '../../shared/state/settings';
+import { durationText } from '../../shared/time-text';
+import { FindingText } from './Findings';
+import { stressMessages } from './messages';
+
+/** What happened in one scenario of the tested world, with a button to replay it. */
+export function ScenarioDetails({ world, result }: { world: World; result: ScenarioResult }) {
+  const t = useMessages(stressMessages);
+  const translate = useTranslate();
+  const language = useSettings((settings) => settings.language);
+  const box = useRef<HTMLElement>(null);
+  useEffect(() => void box.current?.scrollIntoView({ block: 'nearest' }), []);
+  const { id, faults, title, verdict, outages, fenced, findings, singlePoints } = result;
+  const hasRun = verdict !== 'skipped' && faults.length > 0;
+  return (
+    <section ref={box} className="stress-details" aria-label={translate(title)}>
+      <h2>
+        {translate(title)}: {t.verdicts[verdict]}
+      </h2>
+      {verdict === 'skipped' && <p>{t.skipped}</p>}
+      {hasRun && outages.length === 0 && <p>{t.noOutage}</p>}
+      {outages.map(({ service, ms, recovered }) => (
+        <p key={service}>
+          {recovered ? t.outage(service, durationText(Math.max(ms, 1000), language)) : t.down(service)}
+        </p>
+      ))}
+      {fenced.length > 0 && <p>{t.fenced(fenced.join(', '))}</p>}
+      {findings.map((finding) => (
+        <FindingText key={finding.text.en} finding={finding} />
+      ))}
+      {singlePoints.map(({ text }) => (
+        <p key={text.en}>{translate(text)}</p>
+      ))}
+      {hasRun && (
+        <button type="button" className="button" onClick={() => act.watchScenario({ world, scenario: { id, faults } })}>
+          {t.replay}
+        </button>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,57 @@
+import { useState } from 'react';
+import { summarize } from '../../../lab/stress/summary';
+import { useMessages } from '../../messages';
+import { clockText } from '../../shared/time-text';
+import { Findings } from './Findings';
+import { Matrix } from './Matrix';
+import { stressMessages } from './messages';
+import { ScenarioDetails } from './ScenarioDetails';
+import { cancelStressTest, runStressTest, useStress } from './state';
+import './stress.css';
+
+export default function StressPanel() {
+  const t = useMessages(stressMessages);
+  const { phase, world, scenarios, results, error } = useStress();
+  const [pairs, setPairs] = useState(false);
+  const [selected, select] = useState<string | null>(null);
+  const isRunning = phase === 'running';
+  const summary = summarize((scenarios ?? []).flatMap(({ id }) => results.get(id) ?? []));
+  const result = results.get(selected ?? '');
+
+  const status = () => {
+    if (error !== null) return t.failed(error);
+    if (!scenarios) return isRunning ? t.preparing : '';
+    if (scenarios.length === 0) return t.noCluster;
+    if (phase === 'done') return t.done(scenarios.length, summary.findings.length);
+    return (isRunning ? t.progress : t.cancelled)(results.size, scenarios.length);
+  };
+
+  return (
+    <div className="stress-panel" data-phase={phase}>
+      <p className="stress-note">{t.explained}</p>
+      <div className="stress-controls">
+        <button
+          type="button"
+          className={isRunning ? 'button' : 'button primary'}
+          onClick={isRunning ? cancelStressTest : () => void runStressTest(pairs)}
+        >
+          {isRunning ? t.cancel : t.run}
+        </button>
+        <label>
+          <input type="checkbox" checked={pairs} disabled={isRunning} onChange={() => setPairs(!pairs)} /> {t.pairs}
+        </label>
+      </div>
+      <p className="stress-status" role="status" aria-busy={isRunning}>
+        {status()}
+      </p>
+      {world && scenarios && scenarios.length > 0 && (
+        <>
+          <p className="stress-note">{t.matrix(clockText(world.epoch, world.now).time)}</p>
+          <Matrix scenarios={scenarios} results={results} selected={selected} select={select} />
+          {result && <ScenarioDetails key={result.id} world={world} result={result} />}
+          <Findings summary={summary} select={select} />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,78 @@
+import { create } from 'zustand';
+import { runOnWorkers, type StressAnswer, type StressWorker, WORKERS_MAX } from '../../../engine/stress/pool';
+import type { ScenarioResult } from '../../../lab/stress/run';
+import type { Scenario } from '../../../lab/stress/scenarios';
+import type { World } from '../../../world/world';
+import type { RetryingWorker } from '../../shared/downloads/retrying-worker';
+import { engine } from '../../shared/state/engine';
+import { useSession } from '../../shared/state/session';
+import { startWorker } from '../../shared/state/worker';
+
+/** The latest stress test. It is kept outside the panel, so that it goes on while another tab is in front. */
+interface StressState {
+  readonly phase: 'idle' | 'running' | 'cancelled' | 'done';
+  /** The copy that is tested, from which a scenario is replayed. */
+  readonly world: World | null;
+  /** Null until a worker has derived them. */
+  readonly scenarios: readonly Scenario[] | null;
+  readonly results: ReadonlyMap<string, ScenarioResult>;
+  readonly error: string | null;
+}
+
+const IDLE: StressState = { phase: 'idle', world: null, scenarios: null, results: new Map(), error: null };
+
+export const useStress = create<StressState>()(() => IDLE);
+
+let workers: readonly RetryingWorker[] = [];
+
+function end(state: Partial<StressState>): void {
+  for (const worker of workers) worker.terminate();
+  workers = [];
+  useStress.setState(state);
+}
+
+export const cancelStressTest = () => end({ phase: 'cancelled' });
+
+// The results would be mistaken for those of the other lab's cluster.
+useSession.subscribe(({ view }, previous) => {
+  if (view.lab?.id !== previous.view.lab?.id || view.world !== previous.view.world) end(IDLE);
+});
+
+export async function runStressTest(pairs: boolean): Promise<void> {
+  end({ ...IDLE, phase: 'running' });
+  // The terminals' own worker is mostly idle, so it needs no core of its own.
+  const own = Array.from({ length: Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX) }, () =>
+    startWorker('stress'),
+  );
+  workers = own;
+  try {
+    const world = await engine().ask('stress.world', null);
+    if (workers !== own) return;
+    useStress.setState({ world });
+    await runOnWorkers(
+      own.map(askerOf),
+      world,
+      { pairs },
+      {
+        planned: (scenarios) => useStress.setState({ scenarios }),
+        finished: (result) =>
+          useStress.setState(({ results }) => ({ results: new Map(results).set(result.id, result) })),
+      },
+    );
+    end({ phase: 'done' });
+  } catch (error) {
+    if (workers === own) end({ phase: 'cancelled', error: error instanceof Error ? error.message : String(error) });
+  }
+}
+
+/** A terminated worker never answers, which is what ends a cancelled test. */
+function askerOf(worker: RetryingWorker): StressWorker {
+  let settle: (answer: StressAnswer) => void = () => {};
+  worker.onmessage = ({ data }) => settle(data);
+  worker.onCrash((error) => settle({ error }));
+  return (request) =>
+    new Promise((resolve) => {
+      settle = resolve;
+      worker.postMessage(request);
+    });
+}
