@@ -1,0 +1,89 @@
+/** Sorts the rotations of a block in linear time, since the scheduler compresses its input at every transition. */
+
+type Numbers = Int32Array | Uint8Array;
+
+const at = (list: Numbers, index: number) => list[index] as number;
+
+/** Where each rotation begins, in ascending order of the rotations. */
+export function sortedRotations(block: Uint8Array): Int32Array {
+  const { length } = block;
+  // The suffixes of the least rotation sort as its rotations do.
+  const first = leastRotation(block);
+  const turned = new Uint8Array(length);
+  turned.set(block.subarray(first));
+  turned.set(block.subarray(0, first), length - first);
+  return suffixArray(turned, 256).map((start) => (start + first) % length);
+}
+
+function leastRotation(block: Uint8Array): number {
+  const { length } = block;
+  let [best, rival, matched] = [0, 1, 0];
+  while (rival < length && matched < length) {
+    const difference = at(block, (best + matched) % length) - at(block, (rival + matched) % length);
+    if (difference === 0) matched++;
+    else {
+      if (difference < 0) rival += matched + 1;
+      else [best, rival] = [Math.max(best + matched + 1, rival), Math.max(best + matched + 1, rival) + 1];
+      matched = 0;
+    }
+  }
+  return best;
+}
+
+/** Induced sorting (Nong, Zhang and Chan, 2009). A valley is a suffix that is smaller than both of its neighbours. */
+function suffixArray(text: Numbers, alphabet: number): Int32Array {
+  const { length } = text;
+  const order = new Int32Array(length);
+  if (length < 2) return order;
+  const rising = new Uint8Array(length);
+  const bounds = new Int32Array(alphabet + 1);
+  const valleys: number[] = [];
+  for (let index = length - 1; index >= 0; index--) {
+    const symbol = at(text, index);
+    bounds[symbol + 1] = at(bounds, symbol + 1) + 1;
+    if (index === length - 1) continue;
+    const next = at(text, index + 1);
+    if (symbol < next || (symbol === next && rising[index + 1] === 1)) rising[index] = 1;
+    else if (rising[index + 1] === 1) valleys.push(index + 1);
+  }
+  valleys.reverse();
+  for (let symbol = 0; symbol < alphabet; symbol++) bounds[symbol + 1] = at(bounds, symbol + 1) + at(bounds, symbol);
+
+  const induceFrom = (seeds: readonly number[]) => {
+    order.fill(-1);
+    let free = bounds.slice(1);
+    for (const start of seeds.toReversed()) order[--(free[at(text, start)] as number)] = start;
+    free = bounds.slice();
+    order[(free[at(text, length - 1)] as number)++] = length - 1;
+    for (let index = 0; index < length; index++) {
+      const start = at(order, index) - 1;
+      if (start >= 0 && rising[start] === 0) order[(free[at(text, start)] as number)++] = start;
+    }
+    free = bounds.slice(1);
+    for (let index = length - 1; index >= 0; index--) {
+      const start = at(order, index) - 1;
+      if (start >= 0 && rising[start] === 1) order[--(free[at(text, start)] as number)] = start;
+    }
+  };
+
+  // The first pass sorts the pieces between valleys. Their ranks make a shorter text, whose order is the valleys' own.
+  induceFrom(valleys);
+  const numbers = new Int32Array(length).fill(-1);
+  for (let number = 0; number < valleys.length; number++) numbers[valleys[number] as number] = number;
+  const ranks = new Int32Array(valleys.length);
+  let [rank, previous, previousSize] = [-1, 0, 0];
+  for (let index = 0; index < length; index++) {
+    const start = at(order, index);
+    const number = at(numbers, start);
+    if (number < 0) continue;
+    const size = (valleys[number + 1] ?? length) - start + 1;
+    let same = size === previousSize ? 0 : -1;
+    while (same >= 0 && same < size && text[start + same] === text[previous + same]) same++;
+    if (same < size) rank++;
+    ranks[number] = rank;
+    previous = start;
+    previousSize = size;
+  }
+  induceFrom(Array.from(suffixArray(ranks, rank + 1), (number) => valleys[number] as number));
+  return order;
+}
