@@ -17,6 +17,7 @@ import type { CorosyncMachine } from './nodes';
 import { loadConfig } from './problems';
 import { initialVotes } from './quorum';
 import { givenIn, quorumRefusal } from './quorum-options';
+import { watchRejections } from './rejected-packets';
 import { decodeSequence, enterRing, sequenceFile } from './ring';
 import { linkNumbers } from './settings';
 import { logExit, logLinks, logProblem, logServices, logStarting, logUnloading, REFUSED_EXIT_STATUS } from './startup';
@@ -233,5 +234,6 @@ function cancelOwnEvents(world: World, machine: Machine): void {
 /** Has everybody look at links and tokens again. */
 export function reconsider(world: World): void {
   examineLinks(world);
+  watchRejections(world);
   watchTokens(world);
 }

@@ -7,6 +7,7 @@ import { consensusTimedOut, lookForOthers, repeatJoin, sendMergeDetect, tokenLos
 import { changeDueLinks, discoverMtu } from './links';
 import { type CorosyncMachine, isAlive } from './nodes';
 import { lastManWindowOver } from './quorum';
+import { logRejections } from './rejected-packets';
 import { finishSynchronization } from './ring';
 import { exitAfterShutdown, receive, shutDown } from './services';
 import { isTokenMissing, warnOfToken, watchTokens } from './token';
@@ -40,6 +41,8 @@ export const corosyncHandlers: EventHandlers = {
       lookForOthers(world, live, 'idle');
     }),
   'corosync.pmtud': (world, { machine }) => onLive(world, machine, (live) => discoverMtu(world, live)),
+  'corosync.rejected': (world, { machine, round }) =>
+    onLive(world, machine, (live) => logRejections(world, live, round)),
   'corosync.message': (world, { machine, from, message }) =>
     onLive(world, machine, (live) => receive(world, live, from, message)),
   'corosync.broadcast': (world, { machines, from, message }, { cause }) => {

@@ -1,0 +1,81 @@
+/** knet's complaints about pings from a node with another key, cipher or address. They are often the only clue. */
+import { isPending, schedule } from '../kernel/events';
+import { plain } from '../kernel/plain';
+import { connect } from '../network/reach';
+import type { CorosyncSettings } from '../world/corosync';
+import type { World } from '../world/world';
+import { say } from './journal';
+import { type CorosyncMachine, type Daemon, liveDaemons } from './nodes';
+
+declare module '../kernel/events' {
+  interface EventMap {
+    /** Pings that a daemon cannot use have arrived, for the `round`th time. */
+    'corosync.rejected': { machine: string; round: number };
+  }
+}
+
+const PING_MS = 1000;
+/** A real daemon complains of every ping. That would soon push all else out of the bounded journal. */
+const EVERY_PING_ROUNDS = 30;
+const LATER_MS = 5000;
+
+const PING_BYTES = 26;
+const ENCRYPTED_PING_BYTES = 48;
+const HASH_BYTES: Readonly<Record<string, number>> = { md5: 16, sha1: 20, sha256: 32, sha384: 48, sha512: 64 };
+
+/** Starts the complaints of every daemon that has reason for them. */
+export function watchRejections(world: World): void {
+  const view = plain(world);
+  for (const machine of liveDaemons(view))
+    if (!isPending(world, keyOf(machine)) && complaintsOf(view, machine).length > 0) next(world, machine, 0);
+}
+
+export function logRejections(world: World, machine: CorosyncMachine, round: number): void {
+  const lines = complaintsOf(plain(world), plain(machine));
+  for (const line of lines) say(world, machine, 'KNET', line, 'error');
+  if (lines.length > 0) next(world, machine, round + 1);
+}
+
+const keyOf = ({ name }: Daemon) => `corosync.rejected/${name}`;
+
+function next(world: World, machine: Daemon, round: number): void {
+  const delay = round < EVERY_PING_ROUNDS ? PING_MS : LATER_MS;
+  const { name } = machine;
+  schedule(world, delay, 'corosync.rejected', { machine: name, round }, { machine: name, key: keyOf(machine) });
+}
+
+function complaintsOf(world: World, receiver: Daemon): string[] {
+  const isKnet = ({ corosync }: Daemon) => corosync.settings.transport === 'knet';
+  if (!isKnet(receiver)) return [];
+  const lines: string[] = [];
+  for (const sender of liveDaemons(world).filter((each) => each.name !== receiver.name && isKnet(each))) {
+    for (const [number, link] of Object.entries(sender.corosync.links[receiver.corosync.nodeId] ?? {})) {
+      const port = sender.corosync.settings.totem.interfaces[number]?.port;
+      if (link.passes || port === undefined || receiver.corosync.localAddresses[number] !== link.remoteAddress)
+        continue;
+      const from = `${link.localAddress}:${port}`;
+      const isKnown = Object.values(receiver.corosync.links).some(
+        (links) => links[number]?.remoteAddress === link.localAddress,
+      );
+      const complaints = isKnown ? undecryptable(sender, receiver, from) : [`rx: Packet rejected from ${from}`];
+      if (complaints.length === 0) continue;
+      const way = connect(world, sender.name, link.remoteAddress, port, 'udp', { sourcePort: port });
+      if (way.kind === 'connected' && way.machine === receiver.name) lines.push(...complaints);
+    }
+  }
+  return lines;
+}
+
+function undecryptable({ corosync: sender }: Daemon, { corosync: receiver }: Daemon, from: string): string[] {
+  const [sent, expected] = [sender.settings.crypto, receiver.settings.crypto];
+  if (receiver.key === null) return [];
+  const unable = `rx: Unable to decrypt packet from ${from} (size ${pingBytes(sent)})!`;
+  if (sender.key === null) return [unable];
+  if (sender.key !== receiver.key || sent.hash !== expected.hash)
+    return ['nsscrypto: Digest does not match. Check crypto key and configuration.', unable];
+  if (sent.cipher === expected.cipher) return [];
+  return ['nsscrypto: PK11_DigestFinal (decrypt) failed (err -8190): security library: received bad data.', unable];
+}
+
+const pingBytes = ({ cipher, hash }: CorosyncSettings['crypto']): number =>
+  (cipher === 'none' ? PING_BYTES : ENCRYPTED_PING_BYTES) + (HASH_BYTES[hash] ?? 0);
