@@ -6,6 +6,12 @@ import { appendToLogfile } from './logfile';
 
 const PRIORITIES = { crit: 2, error: 3, warning: 4, notice: 5 } as const;
 
+/** Info lines, which go to pacemaker.log and not to the journal. */
+export function inform(world: World, machine: Machine, daemon: PacemakerDaemon, ...messages: readonly string[]): void {
+  const pid = machine.pacemaker?.daemons[daemon] ?? 0;
+  appendToLogfile(world, machine, { identifier: `pacemaker-${daemon}`, pid, level: 'info' }, messages);
+}
+
 /** A line of a pacemaker daemon in the journal, as `journalctl -u pacemaker` shows it. */
 export function say(
   world: World,
@@ -17,7 +23,7 @@ export function say(
   const state = machine.pacemaker;
   const pid = daemon === 'pacemakerd' ? state?.pid : state?.daemons[daemon];
   const identifier = daemon === 'pacemakerd' ? 'pacemakerd' : `pacemaker-${daemon}`;
-  appendToLogfile(world, machine, { identifier, pid: pid ?? 0, level, message });
+  appendToLogfile(world, machine, { identifier, pid: pid ?? 0, level }, [message]);
   logTo(world, machine, {
     identifier,
     priority: PRIORITIES[level],

@@ -9,10 +9,16 @@ import { unixMs } from './time';
 const FOLDER = '/var/log/pacemaker';
 const PATH = `${FOLDER}/pacemaker.log`;
 /** Kept of the file: no simulated logrotate comes by, and every change of a world carries the whole text. */
-const LIMIT = 64 * 1024;
+const LIMIT = 128 * 1024;
 
 /** Functions by what they write, as recorded; the first that fits counts. */
 const WRITERS: readonly (readonly [begin: RegExp, writer: string])[] = [
+  [/^(Diff: |\+[+~ ] |-- )/, 'cib_perform_op'],
+  [/^Completed cib_/, 'cib_process_request'],
+  [/^Processing graph/, 'do_te_invoke'],
+  [/^Transition \d+ action/, 'process_graph_event'],
+  [/^executing - /, 'log_execute'],
+  [/^\S+ \w+ \(call \d+/, 'log_finished'],
   [/^Caught '/, 'crm_signal_dispatch'],
   [/^(Shutting down Pacemaker|Shutdown complete)/, 'pcmk_shutdown_worker'],
   [/^Stopping pacemaker-/, 'stop_child'],
@@ -47,22 +53,25 @@ const WRITERS: readonly (readonly [begin: RegExp, writer: string])[] = [
 /** What the rest goes through. */
 const OTHER = 'crm_log';
 
+const writerOf = (message: string) => WRITERS.find(([begin]) => begin.test(message))?.[1] ?? OTHER;
+
 /** Appends `Nov 22 11:36:25.571 node1.example.com pacemaker-attrd     [407] (main) \tnotice: …`. */
 export function appendToLogfile(
   world: World,
   machine: Machine,
-  line: { identifier: string; pid: number; level: string; message: string },
+  { identifier, pid, level }: { identifier: string; pid: number; level: string },
+  messages: readonly string[],
 ): void {
-  if (line.message.startsWith('Additional logging available')) return;
+  if (messages[0]?.startsWith('Additional logging available') ?? true) return;
   if (look(machine, FOLDER)?.kind !== 'directory') return;
   const time = unixMs(world);
   const stamp = `${localStamp(machine, time)}.${String(time % 1000).padStart(3, '0')}`;
-  const writer = WRITERS.find(([begin]) => begin.test(line.message))?.[1] ?? OTHER;
-  const head = `${stamp} ${machine.hostname} ${line.identifier.padEnd(20)}[${line.pid}] (${writer})`;
+  const head = `${stamp} ${machine.hostname} ${identifier.padEnd(20)}[${pid}]`;
   const owner = exists(machine, PATH)
     ? {}
     : { uid: findUser(machine, 'hacluster')?.uid ?? 0, gid: findGroup(machine, 'haclient')?.gid ?? 0 };
-  const text = `${head} \t${line.level}: ${line.message}\n`;
+  const text = messages.map((message) => `${head} (${writerOf(message)}) \t${level}: ${message}\n`).join('');
   const file = writeFile(machine, PATH, text, { time, append: true, mode: 0o660, ...owner });
-  if (file.content.length > LIMIT) file.content = file.content.slice(file.content.indexOf('\n', LIMIT / 2) + 1);
+  if (file.content.length > LIMIT)
+    file.content = file.content.slice(file.content.indexOf('\n', file.content.length - (LIMIT * 3) / 4) + 1);
 }

@@ -1,8 +1,12 @@
 import { seedRandom } from '../../kernel/random';
+import { Runtime } from '../../kernel/runtime';
 import { readFile, writeFile } from '../../machine/files';
 import { makeMachine } from '../../machine/image';
 import type { ImageNic } from '../../machine/image/options';
+import { removeOldInputs } from '../../pacemaker/controller/saved-inputs';
 import { offerPackages } from '../../programs/families';
+import { familyLoader } from '../../simulation/families';
+import { makeKernel } from '../../simulation/kernel';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { assemble, booted, IMAGE_TIME, network } from './assemble';
@@ -177,6 +181,16 @@ export const worldNames: readonly string[] = Object.keys(builders);
 
 export class UnknownWorldError extends Error {}
 
+/** Every start world is a download, and old scheduler inputs don't compress. */
+function withFewInputs(world: World): World {
+  const runtime = new Runtime(makeKernel(world), familyLoader);
+  runtime.transact(({ machines, epoch, now }) => {
+    for (const machine of Object.values(machines))
+      for (const series of ['input', 'warn', 'error'] as const) removeOldInputs(machine, series, 0, epoch + now);
+  });
+  return runtime.world;
+}
+
 const cache = new Map<string, Promise<World>>();
 
 /** Builds a start world, cached by name. `seed` determines all later randomness. Throws UnknownWorldError. */
@@ -187,7 +201,7 @@ export async function startWorld(name: string, seed: number): Promise<World> {
   let world = cache.get(name);
   if (!world) {
     if (!builder) throw new UnknownWorldError(`no start world "${name}"; there are: ${worldNames.join(', ')}`);
-    world = offerPackages().then(builder);
+    world = offerPackages().then(builder).then(withFewInputs);
     cache.set(name, world);
   }
   return { ...(await world), random: seedRandom(seed) };

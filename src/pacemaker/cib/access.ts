@@ -1,4 +1,4 @@
-import { FileError, normalizePath, readFile, writeFile } from '../../machine/files';
+import { FileError, normalizePath, writeFile } from '../../machine/files';
 import { withoutUtf16 } from '../../machine/utf16';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -11,6 +11,7 @@ import { liveCib, mayUseCluster } from './live';
 import { applyOperation, type CibOperation, refusedCreation } from './operations';
 import { checkCib, isValidCib } from './schema';
 import { changeLiveCib } from './write';
+import { readXmlFile } from './xml-file';
 
 /** The CIB that a tool works on: the running cluster's, or a file. */
 export type CibTarget = { kind: 'live' } | { kind: 'file'; path: string };
@@ -61,7 +62,7 @@ function wholeCib(world: World, machineName: string, target: CibTarget, client: 
     return cib;
   }
   try {
-    return parseCib(readFile(machine, target.path, client), true);
+    return parseCib(readXmlFile(machine, target.path, client), true);
   } catch (error) {
     if (error instanceof FileError) throw new CibError('no-file');
     throw error;

@@ -7,9 +7,11 @@ import { isPending, schedule } from '../../kernel/events';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { withAttributes } from '../../xml/tree';
-import { type PacemakerMachine, partition, partitionDc } from '../peers';
+import { inform } from '../journal';
+import { type PacemakerMachine, partition } from '../peers';
 import { ctime, unixMs } from '../time';
 import { withBuildDefaults } from './build-defaults';
+import { changeLines } from './change-log';
 import { configurationChanged, countChange } from './count';
 import { readStoredCib, type StoredCib, storeCib } from './disk';
 import { newCib } from './empty';
@@ -37,6 +39,9 @@ export interface CibWriter {
 
 const CONTROLLER: CibWriter = { user: 'hacluster', client: 'crmd' };
 export const ATTRIBUTE_MANAGER: CibWriter = { user: 'hacluster', client: 'attrd' };
+
+/** The log's names of the operations that it doesn't call cib_KIND. */
+const REQUESTS: Readonly<Partial<Record<CibOperation['kind'], string>>> = { patch: 'cib_apply_diff' };
 
 /** A write of the configuration takes so long; what changes meanwhile is written together after it. */
 const WRITE_TIME = 12;
@@ -87,11 +92,18 @@ export function changeLiveCib(world: World, machineName: string, operation: CibO
   const before = machine ? liveCib(machine) : null;
   if (!before) throw new CibError('ENOTCONN');
   const change = (cib: Element) => countChange(cib, applyOperation(cib, operation), operation.kind);
-  const after = changePartition(world, machineName, before, change, writer, (changed) => checkCib(changed, before));
+  const after = changePartition(
+    world,
+    machineName,
+    before,
+    change,
+    writer,
+    REQUESTS[operation.kind] ?? `cib_${operation.kind}`,
+    (changed) => checkCib(changed, before),
+  );
   if (after === before) return before;
   const configuration = configurationChanged(before, after);
-  const running = partitionDc(world, machineName)?.pacemaker.controller.transition;
-  const by = configuration && running ? firstChange(before, after) : null;
+  const by = configuration ? firstChange(before, after) : null;
   schedule(world, 0, 'pacemaker.cib-changed', { machine: machineName, configuration, client: writer.client, by });
   return after;
 }
@@ -108,7 +120,8 @@ export function editLiveCib(
 ): void {
   const machine = world.machines[machineName];
   const before = machine ? liveCib(machine) : null;
-  if (before) changePartition(world, machineName, before, (cib) => countChange(cib, edit(cib), 'modify'), writer);
+  if (before)
+    changePartition(world, machineName, before, (cib) => countChange(cib, edit(cib), 'modify'), writer, 'cib_modify');
 }
 
 /**
@@ -121,6 +134,7 @@ function changePartition(
   before: Element,
   change: (cib: Element) => Element,
   writer: CibWriter,
+  request: string,
   check?: (changed: Element) => void,
 ): Element {
   const origin = world.machines[machineName]?.pacemaker?.nodeName ?? machineName;
@@ -130,9 +144,12 @@ function changePartition(
   };
   const after = stamped(before);
   if (after !== before && configurationChanged(before, after)) check?.(after);
+  const logged = after !== before && configurationChanged(before, after) ? changeLines(before, after) : [];
+  const completed = `Completed ${request} operation for section 'all': OK (rc=0, origin=${origin}/${writer.client}/2, version=${Object.values(cibVersion(after)).join('.')})`;
   for (const member of partition(world, machineName)) {
     const present = liveCib(member);
     if (!present) continue;
+    if (logged.length > 0) inform(world, member, 'based', ...logged, completed);
     const next =
       present === before
         ? after

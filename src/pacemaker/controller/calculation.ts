@@ -3,13 +3,13 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { withoutComments } from '../../xml/parse';
 import { withAttributes } from '../../xml/tree';
-import { cibVersion } from '../cib/version';
 import { say } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { runScheduler } from '../scheduler';
 import { resourceChanges, transitionSummary } from '../scheduler/graph/summary';
 import type { Transition } from '../scheduler/graph/transition';
 import type { WorkingSet } from '../scheduler/model/working-set';
+import { saveInput } from './saved-inputs';
 
 /** What the designated controller gets to know. */
 export interface Calculation {
@@ -55,17 +55,12 @@ function outcomeOf({ messages }: WorkingSet): Outcome {
   return messages.some((message) => message.level === 'warning' && GRAVE.test(message.text)) ? 'warn' : 'input';
 }
 
-/** Numbers the file that holds the input, and says so. The same input isn't kept twice. */
 function keepInput(world: World, dc: PacemakerMachine, cib: Element, outcome: Outcome): string {
-  const version = Object.values(cibVersion(cib)).join('.');
-  const series = dc.pacemaker.inputs ?? { version: '', input: -1, warn: -1, error: -1 };
-  if (series.version !== version || series[outcome] < 0) series[outcome]++;
-  dc.pacemaker.inputs = { ...series, version };
-  const source = `/var/lib/pacemaker/pengine/pe-${outcome}-${series[outcome]}.bz2`;
+  const source = saveInput(world, dc, cib, outcome);
   const { nextTransition } = dc.pacemaker.controller;
-  const text = `Calculated transition ${nextTransition}${WORDS[outcome]}, saving inputs in ${source}`;
-  say(world, dc, 'schedulerd', LEVELS[outcome], text);
-  return source;
+  const saving = source === null ? '' : `, saving inputs in ${source}`;
+  say(world, dc, 'schedulerd', LEVELS[outcome], `Calculated transition ${nextTransition}${WORDS[outcome]}${saving}`);
+  return source ?? 'unknown';
 }
 
 /** The daemon goes on in the columns of its earlier lines. */

@@ -1,7 +1,7 @@
 import { isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import type { World } from '../../world/world';
-import { say } from '../journal';
+import { inform, say } from '../journal';
 import { isDc, type PacemakerMachine } from '../peers';
 import { eventOf } from './startup';
 import { setState } from './state';
@@ -47,7 +47,13 @@ export function requestDecision(
     abortTransition(world, dc, reason, by);
     if (plain(controller.transition.synapses).some((synapse) => synapse.state === 'fired')) return;
     controller.transition = null;
-  }
+  } else if (by !== null)
+    inform(
+      world,
+      dc,
+      'controld',
+      `Transition ${controller.nextTransition - 1} aborted by ${by}: ${reason} | complete=true`,
+    );
   setState(world, dc, 'S_POLICY_ENGINE');
   const event = eventOf(dc, 'scheduler');
   if (isPending(world, event.key)) return;

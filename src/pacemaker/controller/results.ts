@@ -5,7 +5,7 @@ import { liveCib } from '../cib/live';
 import type { OperationReport } from '../executor/executor';
 import { isFailure, NO_TRANSITION, STATUS, targetRcOf } from '../executor/history';
 import { rcText } from '../exit-status';
-import { say } from '../journal';
+import { inform, say } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partitionDc } from '../peers';
 import { unixSeconds } from '../time';
 import { abortTransition, requestDecision } from './decide';
@@ -26,6 +26,10 @@ export function hearResult(world: World, report: OperationReport): void {
   const current = uuid === ours && transition !== null && String(transition.id) === transitionId ? transition : null;
   if (current) settleAction(current, Number(action), failed ? 'failed' : 'done');
   if (failed) hearFailure(world, dc, report, current);
+  else if (current) {
+    const what = `Transition ${transitionId} action ${action} (${report.operationKey} on ${report.node})`;
+    inform(world, dc, 'controld', `${what} confirmed: ${rcText(report.rc)} | rc=${report.rc}`);
+  }
   advance(world, dc, current ? Number(action) : undefined);
 }
 

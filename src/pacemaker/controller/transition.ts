@@ -5,7 +5,7 @@ import type { ActiveAction, ActiveSynapse, ActiveTransition, ControllerState } f
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { liveCib } from '../cib/live';
-import { say } from '../journal';
+import { inform, say } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { fireAction } from './action';
 import { type Calculation, calculate } from './calculation';
@@ -47,6 +47,8 @@ function begin(world: World, dc: PacemakerMachine, { transition, source, changes
   const id = controller.nextTransition++;
   const hasWork = transition.synapses.length > 0;
   setState(world, dc, 'S_TRANSITION_ENGINE');
+  const reference = `pe_calc-pacemaker-controld-${Math.floor((world.epoch + world.now) / 1000)}-${controller.work}`;
+  inform(world, dc, 'controld', `Processing graph ${id} (ref=${reference}) derived from ${source}`);
   controller.transition = {
     id,
     source,

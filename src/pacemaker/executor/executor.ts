@@ -9,7 +9,7 @@ import { sendAlert } from '../alerts/send';
 import { nodeStatePath } from '../cib/status';
 import { editLiveCib } from '../cib/write';
 import { rcText } from '../exit-status';
-import { say } from '../journal';
+import { inform, say } from '../journal';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
 import { readableDuration, unixSeconds } from '../time';
 import { type AgentCall, type AgentFinder, type AgentResult, OCF } from './agent';
@@ -122,6 +122,8 @@ function start(world: World, machine: PacemakerMachine, next: RunningOperation, 
     'notice',
     `Requesting local execution of ${name} operation for ${next.resource} on ${machine.pacemaker.nodeName}`,
   );
+  if (next.operation !== 'monitor')
+    inform(world, machine, 'execd', `executing - rsc:${next.resource} action:${next.operation} call_id:${next.callId}`);
   const agent = find(machine, next.primitive);
   awaitAgent(world, machine, next, agent ? agent.begin(callFor(world, machine, next)) : 0);
 }
@@ -274,6 +276,11 @@ function announce(
   const text = late
     ? `Timed Out after ${readableDuration(operation.timeoutMs)} (${outcome.reason})`
     : `${rcText(outcome.rc)}${outcome.reason === '' ? '' : ` (${outcome.reason})`}`;
+  if (operation.operation !== 'monitor') {
+    const took = `execution time ${readableDuration(world.now - (operation.startedAt ?? world.now))}`;
+    const call = `${operation.resource} ${name} (call ${operation.callId})`;
+    if (!late) inform(world, machine, 'execd', `${call} exited with status ${outcome.rc} (${took})`);
+  }
   const message = `Result of ${name} operation for ${operation.resource} on ${nodeName}: ${text}`;
   say(world, machine, 'controld', late ? 'error' : 'notice', message);
   alertOf(world, machine, operation, outcome);

@@ -1,4 +1,4 @@
-import { FileError, normalizePath, readFile } from '../../../machine/files';
+import { FileError, normalizePath } from '../../../machine/files';
 import { withoutUtf16 } from '../../../machine/utf16';
 import { changeCib, cibTarget, readCib } from '../../../pacemaker/cib/access';
 import { withBuildDefaults } from '../../../pacemaker/cib/build-defaults';
@@ -7,6 +7,7 @@ import { newCib } from '../../../pacemaker/cib/empty';
 import { CibError } from '../../../pacemaker/cib/errors';
 import type { CibOperation } from '../../../pacemaker/cib/operations';
 import { findSection } from '../../../pacemaker/cib/sections';
+import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import type { Process, Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
@@ -185,7 +186,7 @@ async function readInput(process: Process, options: ParsedArgs): Promise<Element
   if (file !== undefined && file !== null) {
     let content: string;
     try {
-      content = readFile(process.machine, normalizePath(file, process.cwd), process.credentials);
+      content = readXmlFile(process.machine, normalizePath(file, process.cwd), process.credentials);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       await process.stderr.write(`Couldn't parse input from ${file}.\n`);

@@ -1,7 +1,8 @@
-import { FileError, normalizePath, readFile } from '../../../machine/files';
+import { FileError, normalizePath } from '../../../machine/files';
 import { wireDigest } from '../../../pacemaker/cib/digest';
 import { CibError } from '../../../pacemaker/cib/errors';
 import { applyPatch, createPatch } from '../../../pacemaker/cib/patch';
+import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import type { Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
@@ -18,7 +19,7 @@ async function readTree(tool: Tool, text: string | undefined, file: string | und
     if (text !== undefined) return parseXml(text, { comments: true });
     if (file === '-') return parseXml(await process.stdin.readAll(), { comments: true });
     if (file === undefined) return undefined;
-    return parseXml(readFile(process.machine, normalizePath(file, process.cwd), process.credentials), {
+    return parseXml(readXmlFile(process.machine, normalizePath(file, process.cwd), process.credentials), {
       comments: true,
     });
   } catch (error) {

@@ -1,7 +1,8 @@
-import { FileError, normalizePath, readFile } from '../../../machine/files';
+import { FileError, normalizePath } from '../../../machine/files';
 import { withoutUtf16 } from '../../../machine/utf16';
 import { CibError } from '../../../pacemaker/cib/errors';
 import { isValidCib } from '../../../pacemaker/cib/schema';
+import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import { runScheduler } from '../../../pacemaker/scheduler/index';
 import type { Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
@@ -47,7 +48,7 @@ function readFileInput(tool: Tool, file: string): { cib: Element; source: Source
   const { process } = tool;
   let text = '';
   try {
-    text = withoutUtf16(readFile(process.machine, normalizePath(file, process.cwd), process.credentials));
+    text = withoutUtf16(readXmlFile(process.machine, normalizePath(file, process.cwd), process.credentials));
     return { cib: parseXml(text, { comments: true }), source: { file, text } };
   } catch (error) {
     if (error instanceof XmlError && error.partial) return { cib: error.partial, source: { file, text } };

@@ -2,7 +2,7 @@ import { live, type ProgramTable } from '../../../shell/process';
 import { crmMon } from './crm-mon';
 import { crmResource } from './crm-resource';
 
-const ONE_SHOT = /^(-[a-zA-Z]*1|--one-shot|--as-xml|--output-as|-X)/;
+const ONE_SHOT = /^(-[a-zA-Z]*1|--one-shot|--as-xml|--output-as|-X|-[a-zA-Z]*x|--xml-file)/;
 
 /** Pacemaker's command line tools, by the names of their executables. The two that most pcs commands run load with the table. */
 export const programs: ProgramTable = {

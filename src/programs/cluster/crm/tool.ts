@@ -90,13 +90,14 @@ export class Tool {
   /** The usage screen. */
   readonly usage: string;
 
-  constructor(process: Process, name: string, args: ParsedArgs, usage: string) {
+  /** `file`: a CIB that an option names in place of the environment's. */
+  constructor(process: Process, name: string, args: ParsedArgs, usage: string, file?: string) {
     this.process = process;
     this.usage = usage;
     this.name = name;
     this.args = args;
     this.format = args.value('output-as') ?? 'text';
-    this.target = cibTarget(process.env, process.cwd);
+    this.target = cibTarget(file === undefined ? process.env : { CIB_file: file }, process.cwd);
   }
 
   get isXml(): boolean {

@@ -1,7 +1,8 @@
-import { FileError, normalizePath, readFile, writeFile } from '../../../machine/files';
+import { FileError, normalizePath, writeFile } from '../../../machine/files';
 import { withoutUtf16 } from '../../../machine/utf16';
 import { CibError } from '../../../pacemaker/cib/errors';
 import { isValidCib } from '../../../pacemaker/cib/schema';
+import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import { executionDate, warningLines } from '../../../pacemaker/scheduler/graph/report';
 import { simulate } from '../../../pacemaker/scheduler/graph/simulate';
 import { transitionSummary } from '../../../pacemaker/scheduler/graph/summary';
@@ -57,7 +58,7 @@ async function readInput(tool: Tool): Promise<Element> {
   try {
     text = isPipe
       ? await process.stdin.readAll()
-      : readFile(process.machine, normalizePath(file ?? '', process.cwd), process.credentials);
+      : readXmlFile(process.machine, normalizePath(file ?? '', process.cwd), process.credentials);
   } catch (error) {
     if (error instanceof FileError) throw missing;
     throw error;

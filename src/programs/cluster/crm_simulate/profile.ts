@@ -1,4 +1,5 @@
-import { FileError, listDirectory, normalizePath, readFile } from '../../../machine/files';
+import { FileError, listDirectory, normalizePath } from '../../../machine/files';
+import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import { runScheduler } from '../../../pacemaker/scheduler/index';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { xml } from '../crm/output';
@@ -39,7 +40,7 @@ export function profile(tool: Tool, directory: string): number {
 function decide(tool: Tool, file: string, recordScores: boolean): readonly string[] | null {
   const { process } = tool;
   try {
-    const text = readFile(process.machine, normalizePath(file, process.cwd), process.credentials);
+    const text = readXmlFile(process.machine, normalizePath(file, process.cwd), process.credentials);
     return runScheduler(parseXml(text, { comments: true }), tool.now, { recordScores }).scores;
   } catch (error) {
     if (error instanceof FileError || error instanceof XmlError) return null;

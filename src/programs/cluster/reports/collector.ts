@@ -1,8 +1,13 @@
 /** What crm_report takes from one node. */
-import { baseName, exists } from '../../../machine/files';
+
+import { bytesOf, textOf } from '../../../machine/bytes';
+import { baseName, exists, look } from '../../../machine/files';
+import { readXmlFile } from '../../../pacemaker/cib/xml-file';
+import { INPUTS } from '../../../pacemaker/controller/saved-inputs';
 import type { Process } from '../../../shell/process';
 import { parseDate } from '../../system/coreutils/dateparse';
 import { timeZone } from '../../system/coreutils/dates';
+import { bzip2 } from '../../text/archive/bzip2';
 import { filesBelow, masked, outputOf, type Report } from './report';
 
 export interface Order {
@@ -16,7 +21,6 @@ export interface Order {
 }
 
 export const STORED_CIB = '/var/lib/pacemaker/cib/cib.xml';
-const INPUTS = '/var/lib/pacemaker/pengine';
 const EVENTS = /state is now|Quorum (lost|acquired)|Result of (start|stop)|[Ff]enc(ing|ed)|new membership/;
 
 const ALWAYS = {
@@ -63,6 +67,18 @@ async function addLogs(process: Process, report: Report, order: Order): Promise<
   report.set('analysis.txt', matching(order.alarming));
 }
 
+/** The inputs that were saved within the time span, with their secrets masked. */
+function schedulerInputs(process: Process, { from, to, secret }: Order): (readonly [string, string])[] {
+  return filesBelow(process, INPUTS).flatMap(({ path, text }) => {
+    const time = look(process.machine, path)?.mtime ?? 0;
+    if (time < from || time > to) return [];
+    const name = `pengine/${baseName(path)}`;
+    if (!path.endsWith('.bz2')) return [[name, text] as const];
+    const cib = masked(readXmlFile(process.machine, path, process.credentials), secret);
+    return [[name, textOf(bzip2.pack(bytesOf(cib)))] as const];
+  });
+}
+
 export async function collect(process: Process, order: Order): Promise<Report> {
   const { pacemaker, hostname } = process.machine;
   const daemons = ['/usr/libexec/pacemaker', '/usr/lib/pacemaker'].find((path) => exists(process.machine, path));
@@ -80,5 +96,6 @@ export async function collect(process: Process, order: Order): Promise<Report> {
     if (text !== '') report.set(name, text);
   }
   await addLogs(process, report, order);
-  return new Map([...report].map(([name, text]) => [name, masked(text, order.secret)]));
+  const texts = [...report].map(([name, text]) => [name, masked(text, order.secret)] as const);
+  return new Map([...texts, ...schedulerInputs(process, order)]);
 }

@@ -61,6 +61,7 @@ const OPTIONS = optionList(
     '-W, --watch-fencing',
   ),
   '-h, --as-html=FILE',
+  '-x, --xml-file=FILE',
   '-X, --as-xml',
   '-N, --disable-ncurses',
   '-w, --web-cgi',
@@ -284,7 +285,7 @@ export const crmMon: Program = async (process) => {
     answers: { help: screen, 'help-all': screen, version: versionText() },
   });
   if (typeof args === 'number') return args;
-  const tool = new Tool(process, 'crm_mon', withFormat(args), screen);
+  const tool = new Tool(process, 'crm_mon', withFormat(args), screen, args.value('xml-file'));
   let sections: Set<Section>;
   try {
     sections = chooseSections(args, tool.format);

@@ -1,0 +1,38 @@
+/** A change of the configuration as the CIB manager writes it to pacemaker.log, where administrators look for who changed what. */
+import type { Element } from '../../world/xml';
+import { formatXml } from '../../xml/format';
+import { createPatch } from './patch';
+import { cibVersion } from './version';
+
+/** A change that is larger is cut, since the log is bounded. */
+const LINES_MAX = 60;
+
+const versionText = (cib: Element) => Object.values(cibVersion(cib)).join('.');
+
+export function changeLines(before: Element, after: Element): string[] {
+  const configured = (cib: Element) => ({ ...cib, children: cib.children.filter(({ name }) => name !== 'status') });
+  const changes = createPatch(configured(before), configured(after))?.children ?? [];
+  const lines = changes.flatMap(linesOf);
+  return [`Diff: --- ${versionText(before)} 2`, `Diff: +++ ${versionText(after)} (null)`, ...lines.slice(0, LINES_MAX)];
+}
+
+function linesOf({ attributes: { operation, path, position }, children: [first] }: Element): string[] {
+  if (operation === 'delete') return [`-- ${path}`];
+  if (operation === 'move') return [`+~ ${path} moved to offset ${position}`];
+  if (!first) return [];
+  if (operation === 'create') {
+    const [head = '', ...rest] = formatXml(first).trimEnd().split('\n');
+    const indent = ' '.repeat(`${path}:  `.length);
+    return [`++ ${path}:  ${head.replace(/\/?>$/, '/>')}`, ...rest.map((line) => `++ ${indent}${line}`)];
+  }
+  if (operation !== 'modify') return [];
+  const changed = first.children
+    .map(({ attributes }) => attributes)
+    .filter(({ name = '' }) => path !== '/cib' || !/^(cib-last-written|update-)/.test(name));
+  const set = changed.filter((each) => each.operation === 'set').map(({ name, value }) => `@${name}=${value}`);
+  const unset = changed.filter((each) => each.operation !== 'set').map(({ name }) => `@${name}`);
+  return [
+    ...(set.length > 0 ? [`+  ${path}:  ${set.join(', ')}`] : []),
+    ...(unset.length > 0 ? [`-- ${path}:  ${unset.join(', ')}`] : []),
+  ];
+}
