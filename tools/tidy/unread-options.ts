@@ -7,7 +7,7 @@ import type { Source } from './source';
 const COMPUTED = /^ Read by computed key: (.*)/;
 
 /** String literals and property names outside the declarations: the ways in which code can name an option's key. */
-function mentionsIn(source: Source): Set<string> {
+export function mentionsIn(source: Source): Set<string> {
   const declarations = new Set<ESTree.Span>(optionDeclarations(source).map(({ node }) => node));
   const found = new Set(source.comments.flatMap(({ value }) => COMPUTED.exec(value)?.[1]?.split(' ') ?? []));
   if (found.has('*')) for (const { option } of optionDeclarations(source)) found.add(option.key);
