@@ -16,7 +16,7 @@ export function repairsOf(world: World): Fault[] {
 
 function ofMachine(machine: Machine): Fault[] {
   const { name, network, processes } = machine;
-  const cables = network.nics.filter(({ plugged }) => !plugged);
+  const cables = network.nics.filter(({ plugged, dummy }) => !plugged && !dummy);
   const stopped = Object.values(processes).filter((process) => process.state === 'T' && !process.session);
   return [
     ...cables.map((nic): Fault => ({ kind: 'cable', machine: name, nic: nic.name, plugged: true })),

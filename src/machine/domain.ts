@@ -41,7 +41,7 @@ export function fitHardware(host: Machine, guest: Machine): void {
   if (!guest.domain) return;
   const { cpus, memoryMib, nics, disks } = plain(guest.domain.hardware);
   const [first, ...further] = disks;
-  const pulled = guest.network.nics.filter(({ plugged }) => !plugged).map(({ mac }) => mac);
+  const pulled = guest.network.nics.filter(({ plugged, dummy }) => !plugged && !dummy).map(({ mac }) => mac);
   Object.assign(guest, { cpus, memoryMib });
   guest.network.nics = nics.map((nic, at) => newNic(`eth${at}`, { plugged: !pulled.includes(nic.mac), ...nic }));
   guest.disks = Object.fromEntries(further.map((disk) => [disk.target, diskOf(host, disk)]));
@@ -67,7 +67,7 @@ export function beginDomain(world: World, guest: Machine): void {
   fitHardware(host, guest);
   loadSystem(world, host, guest);
   guest.domainId = nextDomainId(host);
-  for (const nic of guest.network.nics) nic.tap = nextTap(host);
+  for (const nic of guest.network.nics) if (!nic.dummy) nic.tap = nextTap(host);
   delete guest.offReason;
   // Once the disk has gone on, a saved memory no longer fits it.
   delete guest.saved;

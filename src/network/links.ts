@@ -159,6 +159,7 @@ export function resetNetwork(machine: Machine): void {
   for (const nic of network.nics) {
     nic.up = false;
     nic.addresses = [];
+    delete nic.port;
   }
   network.routes = [];
   network.sockets = [];

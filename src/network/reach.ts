@@ -74,6 +74,8 @@ export function reach(world: World, from: string, address: string): Reach {
   }
   const hop = routeTo(world, machine, address);
   if (!hop) return { kind: 'network-unreachable' };
+  // What arrives on a port goes to its master, so an address left on the port gets no answers.
+  if (hop.nic.port) return { kind: 'no-route' };
   if (hop.nic.network === null) return beyondUplink(world, machine, hop.nic, hop.source, address);
   if (!hasCarrier(world, hop.nic)) return { kind: 'no-route' };
   const neighbour = hop.gateway ?? address;
@@ -118,7 +120,7 @@ export function holdersOf(world: World, network: Network, address: string): Hold
   for (const machine of Object.values(world.machines)) {
     if (!answers(machine)) continue;
     for (const nic of machine.network.nics) {
-      if (nic.network !== network.name || !nic.up || !nic.plugged) continue;
+      if (nic.network !== network.name || !nic.up || !nic.plugged || nic.port) continue;
       if (nic.addresses.some((own) => own.address === address)) holders.push({ kind: 'found', machine, nic });
     }
     if (machine.kind === 'hypervisor' && network.address?.startsWith(`${address}/`)) {

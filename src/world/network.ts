@@ -55,19 +55,33 @@ export interface DhcpLease {
 export interface Nic {
   /** Interface name in the guest, e.g. `eth1`. */
   readonly name: string;
-  readonly mac: string;
+  mac: string;
   /** Network it is plugged into. */
   network: string | null;
   /** Cable plugged in (the hypervisor's side). */
   plugged: boolean;
   /** Number of the `vnet` interface that is its other end while the domain runs. */
   tap?: number;
-  /** A dummy interface, connected to nothing. */
+  /** Made in software, and gone after a reboot. Without `kind` it is a dummy interface, connected to nothing. */
   dummy?: true;
+  /** A bond's or bridge's `network` and `plugged` follow those of its ports. */
+  kind?: 'bond' | 'bridge';
+  bond?: Bond;
+  /** Set while it is a port of a bond or bridge. `hasLink` is what a bond last saw. */
+  port?: { master: string; hasLink: boolean; failures: number };
   /** Administratively up (the guest's side). */
   up: boolean;
   mtu: number;
   addresses: InterfaceAddress[];
+}
+
+export interface Bond {
+  mode: string;
+  /** Interval of link monitoring in ms; 0: none. */
+  miimon: number;
+  primary: string | null;
+  /** The port that carries the traffic. */
+  active: string | null;
 }
 
 export interface InterfaceAddress {

@@ -31,6 +31,10 @@ export interface NicView {
   readonly name: string;
   readonly network: string | null;
   readonly plugged: boolean;
+  /** A bond or bridge has no cable of its own: `network` and `plugged` are those of the port that carries its traffic. */
+  readonly kind?: 'bond' | 'bridge';
+  /** The bond or bridge that it is a port of. */
+  readonly master?: string;
   readonly up: boolean;
   readonly addresses: readonly string[];
 }

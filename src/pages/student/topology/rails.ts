@@ -32,7 +32,7 @@ export function railsOf(
     const y = top + RAIL.head + row * RAIL.height + RAIL.height / 2;
     const plugs = machines.flatMap((machine, index) =>
       machine.nics
-        .filter((nic) => nic.network === network.name)
+        .filter((nic) => nic.network === network.name && !nic.kind)
         .map((nic): Plug => {
           const state = !nic.plugged ? 'unplugged' : nic.up && machine.power === 'running' ? 'up' : 'down';
           const title = [nic.name, ...nic.addresses].join(' ');

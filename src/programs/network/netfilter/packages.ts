@@ -30,6 +30,7 @@ const UNIT = `[Unit]
 Description=IPv4 firewall with iptables
 Before=network-pre.target
 Wants=network-pre.target
+After=firewalld.service
 
 [Service]
 Type=oneshot

@@ -1,8 +1,10 @@
+import { interfaceReaction } from '../../../network/kernel-files';
 import type { Services } from '../../kit/family';
 import { carrierHandlers } from './manager/autoconnect';
 import { managerHandlers, networkManager, waitOnline } from './manager/service';
 
 export const services: Services = {
   units: { 'NetworkManager.service': networkManager, 'NetworkManager-wait-online.service': waitOnline },
+  reactions: [interfaceReaction],
   handlers: { ...managerHandlers, ...carrierHandlers },
 };

@@ -1,5 +1,6 @@
 import { findInterface, hasCarrier, interfacesOf, LOOPBACK } from '../../../../network/interfaces';
-import { setLink } from '../../../../network/links';
+import { kindOf } from '../../../../network/masters';
+import { add, remove, set } from './link-change';
 import type { Process } from '../../../../shell/process';
 import type { Nic } from '../../../../world/network';
 import type { Verbs } from '../../../kit/verbs';
@@ -9,10 +10,7 @@ import {
   IpError,
   joinLines,
   jsonText,
-  kernelError,
-  matches,
   paint,
-  requireRoot,
   type Style,
   usage,
   WRONG,
@@ -34,6 +32,8 @@ export function indexOf(process: Process, nic: Nic): number {
 export function flagsOf(process: Process, nic: Nic): string[] {
   if (nic === LOOPBACK) return ['LOOPBACK', 'UP', 'LOWER_UP'];
   const flags = ['BROADCAST', 'MULTICAST'];
+  if (nic.bond) flags.push('MASTER');
+  if (process.machine.network.nics.some(({ name, bond }) => bond && name === nic.port?.master)) flags.push('SLAVE');
   if (!nic.up) return flags;
   flags.push('UP');
   if (hasCarrier(process.world, nic)) flags.push('LOWER_UP');
@@ -49,7 +49,7 @@ export function stateOf(process: Process, nic: Nic): string {
 function queueing(process: Process, nic: Nic): string {
   if (nic === LOOPBACK) return 'noqueue';
   const real = process.machine.network.nics.some((own) => own.name === nic.name);
-  if (!real || process.machine.virtualization === 'container') return 'noqueue';
+  if (!real || nic.dummy || process.machine.virtualization === 'container') return 'noqueue';
   return 'fq_codel';
 }
 
@@ -69,7 +69,7 @@ export function headLines(process: Process, style: Style, nic: Nic, withMode: bo
   const mode = withMode ? 'mode DEFAULT ' : '';
   const first =
     `${indexOf(process, nic)}: ${name}<${flagsOf(process, nic).join(',')}> mtu ${nic.mtu} ` +
-    `qdisc ${queueing(process, nic)} state ${stateText}${mode}group default qlen 1000`;
+    `qdisc ${queueing(process, nic)} ${nic.port ? `master ${nic.port.master} ` : ''}state ${stateText}${mode}group default qlen 1000`;
   const kind = nic === LOOPBACK ? 'loopback' : 'ether';
   const everybody = nic === LOOPBACK ? '00:00:00:00:00:00' : 'ff:ff:ff:ff:ff:ff';
   const pair = shownName(process, nic) === nic.name ? '' : ' link-netnsid 0';
@@ -80,6 +80,10 @@ export function headLines(process: Process, style: Style, nic: Nic, withMode: bo
 const USAGE = `Usage: ip link set { DEVICE | dev DEVICE | group DEVGROUP }
 \t\t[ { up | down } ]
 \t\t[ mtu MTU ]
+\t\t[ master DEVICE ] [ nomaster ]
+
+\tip link add [ name ] NAME type { bond | bridge | dummy } [ ARGS ]
+\tip link delete DEVICE
 
 \tip link show [ DEVICE | group GROUP ] [up]
 `;
@@ -91,7 +95,15 @@ export function select(process: Process, args: readonly string[]): Nic[] {
   while (queue.length > 0) {
     const word = queue.shift() ?? '';
     if (word === 'up') nics = nics.filter((nic) => nic.up);
-    else if (word === 'type' || word === 'master' || word === 'group') queue.shift();
+    else if (word === 'master') {
+      const master = queue.shift();
+      nics = nics.filter(({ port }) => port?.master === master);
+    } else if (word === 'type') {
+      const type = queue.shift();
+      const own = process.machine.network.nics;
+      const typesOf = (nic: Nic) => [own.includes(nic) ? kindOf(nic) : 'bridge', `${own.find(({ name }) => name === nic.port?.master)?.kind}_slave`];
+      nics = nics.filter((nic) => nic !== LOOPBACK && typesOf(nic).includes(type ?? ''));
+    } else if (word === 'group') queue.shift();
     else {
       const name = word === 'dev' ? queue.shift() : word;
       if (name === undefined) throw new IpError('Command line is not complete. Try option "help"', 255);
@@ -157,42 +169,5 @@ export function jsonHead(process: Process, nic: Nic, withMode: boolean): Record<
   };
 }
 
-async function set(process: Process, args: readonly string[]): Promise<number> {
-  const queue = [...args];
-  let name: string | null = null;
-  const changes: ((nic: Nic) => void)[] = [];
-  let up: boolean | null = null;
-  while (queue.length > 0) {
-    const word = queue.shift() ?? '';
-    if (word === 'up') up = true;
-    else if (word === 'down') up = false;
-    else if (matches(word, 'mtu') && word.length > 1) {
-      const value = queue.shift();
-      if (value === undefined) throw new IpError('Command line is not complete. Try option "help"', 255);
-      if (!/^\d+$/.test(value)) throw new IpError(`Error: argument "${value}" is wrong: Invalid "mtu" value\n`, 255);
-      changes.push((nic) => {
-        nic.mtu = Number(value);
-      });
-    } else if (word === 'dev') name = queue.shift() ?? null;
-    else if (name === null) name = word;
-    else throw new IpError(`Error: either "dev" is duplicate, or "${word}" is a garbage.`, 255);
-  }
-  if (name === null) throw new IpError('Not enough information: "dev" argument is required.', 255);
-  if (!findInterface(process.world, process.machine, name)) throw new IpError(`Cannot find device "${name}"`, WRONG);
-  requireRoot(process);
-  const device = name;
-  process.transact((world, machine) => {
-    const nic = machine.network.nics.find((candidate) => candidate.name === device);
-    if (!nic) return;
-    for (const change of changes) change(nic);
-    if (up !== null) setLink(world, machine.name, device, up);
-  });
-  return 0;
-}
-
-const refused: IpCommand = () => {
-  throw kernelError('Operation not supported');
-};
-
 /** `ip link …` */
-export const link: Verbs<IpCommand> = { show, list: show, set, help: usage(USAGE), add: refused, delete: refused };
+export const link: Verbs<IpCommand> = { show, list: show, set, help: usage(USAGE), add, delete: remove };

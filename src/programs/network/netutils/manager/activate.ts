@@ -1,3 +1,5 @@
+import { enslave, kindOf, portsOf, removeSoftwareDevice } from '../../../../network/masters';
+import { applyBondOptions, deviceName, makeDevice, masterProfile } from './software-devices';
 import { cancelEvent, schedule } from '../../../../kernel/events';
 import { readFileIfThere, writeFile } from '../../../../machine/files';
 import { logTo } from '../../../../machine/log';
@@ -48,7 +50,7 @@ function eventKey(machine: Machine, device: string): string {
 }
 
 /** How an activation began. */
-export type Activation = 'activated' | 'activating' | 'no-device' | 'unavailable';
+export type Activation = 'activated' | 'activating' | 'no-device' | 'no-master' | 'unavailable';
 
 /** Activates a profile on a NIC of a machine, ending what was active there. */
 export function activate(
@@ -59,10 +61,13 @@ export function activate(
   nic: Nic,
 ): Activation {
   if (!nic.up) setLink(world, machine.name, nic.name, true);
+  const masterName = settingOf(profile, 'connection', 'master');
+  const master = masterName === undefined ? undefined : activeMaster(world, machine, manager, profile, masterName);
+  if (masterName !== undefined && !master) return 'no-master';
   const method = settingOf(profile, 'ipv4', 'method') ?? 'auto';
-  const asksDhcp = method === 'auto' && !nic.dummy;
+  const asksDhcp = method === 'auto' && kindOf(nic) !== 'dummy' && !master;
   // Addresses that nobody has to be asked for can do without a cable, where that is allowed.
-  const patient = !asksDhcp && listsDevice(machine, 'ignore-carrier', nic);
+  const patient = nic.kind !== undefined || (!asksDhcp && listsDevice(machine, 'ignore-carrier', nic));
   if (!hasCarrier(world, nic) && !patient) return 'unavailable';
   if (machine.network.activeConnections[nic.name] !== undefined || manager.activating[nic.name] !== undefined) {
     clearDevice(world, machine, manager, nic);
@@ -72,6 +77,15 @@ export function activate(
   manager.numbers[nic.name] = manager.lastNumber;
   managerLog(world, machine, `device (${nic.name}): Activation: starting connection '${profile.id}' (${profile.uuid})`);
   machine.network.activeConnections[nic.name] = profile.uuid;
+  applyBondOptions(world, machine, profile, nic);
+  if (master) {
+    enslave(world, machine, nic, master);
+    managerLog(world, machine, `device (${master.name}): attached ${master.kind} port ${nic.name}`);
+    const waiting = manager.activating[master.name];
+    if (waiting !== undefined) askDhcp(world, machine, master.name, waiting);
+    announce(world, master);
+    return 'activated';
+  }
   if (!asksDhcp) {
     applyProfile(world, machine, manager, profile, nic);
     return 'activated';
@@ -79,14 +93,37 @@ export function activate(
   manager.activating[nic.name] = profile.uuid;
   // A static address of a profile that also asks DHCP is there at once.
   addStaticAddresses(world, machine, profile, nic);
+  askDhcp(world, machine, nic.name, profile.uuid);
+  return 'activating';
+}
+
+/** The bond or bridge that a port's profile names. Activating a port activates it too. */
+function activeMaster(world: World, machine: Machine, manager: ManagerState, port: Profile, name: string): Nic | undefined {
+  const profile = masterProfile(machine, name);
+  // Only a bridge on a bond is stacked, which also rules out circles.
+  if (!profile || port.type === 'bridge' || port.type === profile.type) return undefined;
+  const nic = makeDevice(world, machine, profile);
+  if (nic && machine.network.activeConnections[nic.name] === undefined) activate(world, machine, manager, profile, nic);
+  return nic;
+}
+
+/** Activates the dummy, bond and bridge profiles that connect by themselves. */
+export function connectSoftwareDevices(world: World, machine: Machine, manager: ManagerState): void {
+  for (const profile of profilesOf(machine)) {
+    if (!isTrue(settingOf(profile, 'connection', 'autoconnect'), true) || manager.blocked.includes(deviceName(profile))) continue;
+    const nic = makeDevice(world, machine, profile);
+    if (nic && !machine.network.activeConnections[nic.name]) activate(world, machine, manager, profile, nic);
+  }
+}
+
+function askDhcp(world: World, machine: Machine, device: string, uuid: string): void {
   schedule(
     world,
     DHCP_ANSWER_MS,
     'network.dhcp',
-    { machine: machine.name, device: nic.name, uuid: profile.uuid, deadline: false },
-    { key: eventKey(machine, nic.name), machine: machine.name },
+    { machine: machine.name, device, uuid, deadline: false },
+    { key: eventKey(machine, device), machine: machine.name },
   );
-  return 'activating';
 }
 
 /** Handles the answer of a DHCP server, or its absence. */
@@ -230,6 +267,7 @@ export function clearDevice(world: World, machine: Machine, manager: ManagerStat
   delete manager.leases[nic.name];
   delete manager.numbers[nic.name];
   delete machine.network.activeConnections[nic.name];
+  delete nic.port;
   nic.addresses = [];
   dropRoutes(machine, nic.name);
   unbindInterface(machine, nic.name);
@@ -245,7 +283,8 @@ export function deactivate(world: World, machine: Machine, manager: ManagerState
   );
   clearDevice(world, machine, manager, nic);
   manager.blocked.push(nic.name);
-  if (nic.dummy) machine.network.nics = machine.network.nics.filter(({ name }) => name !== nic.name);
+  for (const port of portsOf(machine, nic.name)) deactivate(world, machine, manager, port);
+  if (nic.dummy) removeSoftwareDevice(machine, nic.name);
 }
 
 /** Name servers and search domains of a device: the profile's own, then DHCP's. */

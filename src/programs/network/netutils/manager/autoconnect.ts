@@ -4,13 +4,12 @@ import { hasCarrier } from '../../../../network/interfaces';
 import type { Machine } from '../../../../world/machine';
 import type { ManagerState } from '../../../../world/network';
 import type { World } from '../../../../world/world';
-import { activate } from './activate';
-import { connectDummies } from './dummy';
+import { activate, connectSoftwareDevices } from './activate';
 import { profileFor } from './service';
 
 /** Connects the devices that have nothing active, unless the user has ended it there. */
 export function connectIfWanted(world: World, machine: Machine, manager: ManagerState): void {
-  connectDummies(world, machine, manager);
+  connectSoftwareDevices(world, machine, manager);
   for (const nic of machine.network.nics) {
     if (machine.network.activeConnections[nic.name] !== undefined || manager.blocked.includes(nic.name)) continue;
     if (!nic.up || !hasCarrier(world, nic) || (nic.network === null && machine.kind === 'guest')) continue;

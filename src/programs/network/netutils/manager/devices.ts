@@ -1,3 +1,4 @@
+import { kindOf } from '../../../../network/masters';
 import { hasCarrier, LOOPBACK } from '../../../../network/interfaces';
 import type { Machine } from '../../../../world/machine';
 import type { Nic } from '../../../../world/network';
@@ -31,7 +32,7 @@ export interface Device {
 }
 
 export function deviceOf(world: World, machine: Machine, nic: Nic): Device {
-  const type = nic === LOOPBACK ? 'loopback' : isBridge(machine, nic) ? 'bridge' : nic.dummy ? 'dummy' : 'ethernet';
+  const type = nic === LOOPBACK ? 'loopback' : isBridge(machine, nic) ? 'bridge' : kindOf(nic);
   const connection = machine.network.activeConnections[nic.name] ?? null;
   return { nic, type, state: stateOf(world, machine, nic, type, connection), connection };
 }
@@ -42,9 +43,10 @@ function isBridge(machine: Machine, nic: Nic): boolean {
 }
 
 function stateOf(world: World, machine: Machine, nic: Nic, type: string, connection: string | null): DeviceState {
-  if (type === 'loopback' || type === 'bridge') return STATES.external;
+  if (type === 'loopback' || isBridge(machine, nic)) return STATES.external;
   if (machine.network.manager?.activating[nic.name] !== undefined) return STATES.connecting;
   if (connection !== null) return STATES.connected;
+  if (nic.dummy) return STATES.external;
   return hasCarrier(world, nic) ? STATES.disconnected : STATES.unavailable;
 }
 

@@ -1,3 +1,4 @@
+import { kindOf } from '../../../../network/masters';
 import type { EventHandlers } from '../../../../kernel/events';
 import { listDirectory, lookup } from '../../../../machine/files';
 import type { ServiceBehaviour } from '../../../../machine/service';
@@ -5,10 +6,9 @@ import { setLink } from '../../../../network/links';
 import type { Machine } from '../../../../world/machine';
 import type { ManagerState, Nic } from '../../../../world/network';
 import type { World } from '../../../../world/world';
-import { activate, DHCP_TIMEOUT_MS, dhcpAnswered, managerLog, renewLease } from './activate';
+import { activate, connectSoftwareDevices, DHCP_TIMEOUT_MS, dhcpAnswered, managerLog, renewLease } from './activate';
 import { listsDevice } from './configuration';
 import { LOOPBACK_CONNECTION } from './devices';
-import { connectDummies } from './dummy';
 import {
   isTrue,
   loadProfile,
@@ -45,7 +45,7 @@ export const networkManager: ServiceBehaviour = {
     for (const nic of machine.network.nics) {
       adoptOrConnect(world, machine, manager, nic);
     }
-    connectDummies(world, machine, manager);
+    connectSoftwareDevices(world, machine, manager);
     return { kind: 'starting', readyAfter: START_MS };
   },
   stop() {
@@ -97,7 +97,7 @@ export function reloadProfiles(machine: Machine, manager: ManagerState): void {
 /** A device that already has an address (a restart) keeps it under its profile; another one is connected. */
 function adoptOrConnect(world: World, machine: Machine, manager: ManagerState, nic: Nic): void {
   if (!nic.up) setLink(world, machine.name, nic.name, true);
-  if (nic.network === null && machine.kind === 'guest') return;
+  if (nic.dummy || (nic.network === null && machine.kind === 'guest')) return;
   const profile = profileFor(machine, nic) ?? automaticProfile(world, machine, manager, nic);
   if (profile) activate(world, machine, manager, profile, nic);
 }
@@ -124,7 +124,7 @@ export function profileFor(machine: Machine, nic: Nic): Profile | null {
 /** Whether a profile may be used on a device. */
 export function fits(profile: Profile, nic: Nic): boolean {
   const name = settingOf(profile, 'connection', 'interface-name');
-  if ((name !== undefined && name !== nic.name) || (profile.type === 'dummy') !== (nic.dummy ?? false)) return false;
+  if ((name !== undefined && name !== nic.name) || profile.type !== kindOf(nic)) return false;
   const mac = settingOf(profile, 'ethernet', 'mac-address');
   return mac === undefined || mac.toLowerCase() === nic.mac.toLowerCase();
 }

@@ -1,9 +1,14 @@
+import type { Machine } from '../../../../world/machine';
+import type { World } from '../../../../world/world';
 import { readFileIfThere } from '../../../../machine/files';
 import type { Process } from '../../../../shell/process';
 import type { Nic } from '../../../../world/network';
 import { activate, deactivate } from '../manager/activate';
 import { connectIfWanted } from '../manager/autoconnect';
-import { makeDummy } from '../manager/dummy';
+import { makeDevice, masterProfile } from '../manager/software-devices';
+import { isSoftwareKind } from '../../../../network/masters';
+import { notSimulated } from '../../../../kernel/support';
+import { settingOf } from '../manager/profile';
 import { loadProfile, type Profile, profilesOf, profileText, readProfile } from '../manager/profile';
 import { fits, reloadProfiles } from '../manager/service';
 import {
@@ -34,8 +39,13 @@ export async function activateAndWait(
   const begun = process.transact((world, machine) => {
     const draft = machine.network.nics.find((candidate) => candidate.name === nic.name);
     if (!draft) return 'no-device';
-    return activate(world, machine, managerOf(machine), profile, draft);
+    const result = activate(world, machine, managerOf(machine), profile, draft);
+    if (draft.kind) activatePorts(world, machine, profile);
+    return result;
   });
+  if (begun === 'no-master') {
+    return { failed: 'Connection activation failed: Master connection not found or invalid', status: status.activationFailed };
+  }
   if (begun === 'no-device' || begun === 'unavailable') {
     return {
       failed: `Connection activation failed: No suitable device found for this connection (device ${nic.name} not available because device has no carrier).`,
@@ -65,6 +75,17 @@ export async function activateAndWait(
   }
   stampProfile(process, profile);
   return { number };
+}
+
+/** With `autoconnect-slaves` a master takes its ports from other profiles; without, only those that are free. */
+function activatePorts(world: World, machine: Machine, master: Profile): void {
+  const forces = ['1', 'true', 'yes'].includes(settingOf(master, 'connection', 'autoconnect-slaves') ?? '');
+  for (const profile of profilesOf(machine)) {
+    if (masterProfile(machine, settingOf(profile, 'connection', 'master'))?.uuid !== master.uuid) continue;
+    const nic = machine.network.nics.find((candidate) => fits(profile, candidate));
+    const current = nic && machine.network.activeConnections[nic.name];
+    if (nic && current !== profile.uuid && (forces || current === undefined)) activate(world, machine, managerOf(machine), profile, nic);
+  }
 }
 
 /** Notes in the profile when it was last active, as NetworkManager does. */
@@ -105,8 +126,9 @@ export async function up(context: Context, args: readonly string[]): Promise<num
   const { machine } = process;
   const profile = name === null ? null : findProfile(machine, name, by);
   if (name !== null && !profile) throw new NmcliError(`Error: unknown connection '${name}'.`, status.notFound);
-  if (profile?.type === 'dummy' && process.credentials.uid === 0)
-    process.transact((world, own) => makeDummy(world, own, profile));
+  if (profile && !['ethernet', 'loopback'].includes(profile.type) && !isSoftwareKind(profile.type))
+    throw new NmcliError(`Error: ${notSimulated(`the connection type ${profile.type}`, 'ethernet, bond, bridge or dummy')}`, status.activationFailed);
+  if (profile && process.credentials.uid === 0) process.transact((world, own) => void makeDevice(world, own, profile));
   const nic = deviceFor(process, profile, ifname);
   const chosen = profile ?? profilesOf(machine).find((candidate) => nic !== null && fits(candidate, nic)) ?? null;
   if (!chosen || !nic) {
@@ -138,7 +160,7 @@ function deviceFor(process: Process, profile: Profile | null, ifname: string | n
     const nic = nicNamed(machine, ifname);
     return nic && (!profile || fits(profile, nic)) ? nic : null;
   }
-  if (profile?.type !== 'ethernet' && profile?.type !== 'dummy') return null;
+  if (!profile) return null;
   const current = deviceOfProfile(machine, profile.uuid);
   const nics = machine.network.nics.filter((nic) => fits(profile, nic));
   return (

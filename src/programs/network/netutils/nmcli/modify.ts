@@ -1,9 +1,12 @@
+import { BOND_ARGUMENTS, normalizePort } from './masters';
+import { isSoftwareKind } from '../../../../network/masters';
+import { notSimulated } from '../../../../kernel/support';
 import { connectIfWanted } from '../manager/autoconnect';
 import type { Keyfile } from '../manager/keyfile';
 import { loadProfile, newUuid, profilesOf, profileText, readProfile } from '../manager/profile';
 import { type Context, findProfile, managerOf, requireRoot, saveProfile } from './context';
 import { NmcliError, status } from './output';
-import { CONNECTION_TYPES, findProperty, findSetting, PROPERTIES, type Property } from './properties';
+import { CONNECTION_TYPES, findProperty, findSetting, PROPERTIES, type Property, TYPE_SETTINGS } from './properties';
 import { type Change, changeValue, shortType, ValueError, verify } from './values';
 
 const input = status.invalidInput;
@@ -24,7 +27,7 @@ function parseProperty(word: string): { property: Property; change: Change } {
   if (at < 0) throw new NmcliError(`Error: invalid <setting>.<property> '${word}'.`, input);
   const setting = findSetting(full.slice(0, at));
   if (!setting) {
-    const names = [...PROPERTIES.keys()].filter((name) => name !== '802-3-ethernet').join(', ');
+    const names = [...PROPERTIES.keys()].filter((name) => !TYPE_SETTINGS.has(name)).join(', ');
     throw new NmcliError(
       `Error: invalid or not allowed setting '${full.slice(0, at)}': '${full.slice(0, at)}' not among [${names}].`,
       input,
@@ -60,6 +63,14 @@ const ALIASES: Readonly<Record<string, string>> = {
   type: 'connection.type',
   master: 'connection.master',
   'slave-type': 'connection.slave-type',
+  controller: 'connection.master',
+  'port-type': 'connection.slave-type',
+  'connection.controller': 'connection.master',
+  'connection.port-type': 'connection.slave-type',
+  'connection.autoconnect-ports': 'connection.autoconnect-slaves',
+  stp: 'bridge.stp',
+  priority: 'bridge.priority',
+  'forward-delay': 'bridge.forward-delay',
   mac: 'ethernet.mac-address',
   'cloned-mac': 'ethernet.cloned-mac-address',
   mtu: 'ethernet.mtu',
@@ -92,6 +103,7 @@ function parseAdd(args: readonly string[]): AddRequest {
     else if (word === 'type') request.type = value;
     else if (word === 'con-name') request.id = value;
     else if (word === 'ifname') request.ifname = value;
+    else if (BOND_ARGUMENTS.includes(word)) queue.unshift('+bond.options', `${word.replaceAll('-', '_')}=${value}`);
     else {
       const { property, change } = parseProperty(ALIASES[word] ?? word);
       if (property.setting === 'connection' && property.name === 'type') request.type = value;
@@ -120,12 +132,16 @@ export async function addConnection({ process }: Context, args: readonly string[
     throw new NmcliError(`Error: bad connection type: '${request.type}' not among [${names.join(', ')}]`, input);
   }
   const uuid = process.transact(newUuid);
-  const file = newKeyfile(type, uuid);
+  const portType = /^(.*)-slave$/.exec(type)?.[1];
+  const file = newKeyfile(portType ? 'ethernet' : type, uuid);
+  if (portType) file.get('connection')?.set('slave-type', portType);
   if (request.ifname !== null && request.ifname !== '*') file.get('connection')?.set('interface-name', request.ifname);
   for (const assignment of request.assignments) assign(file, assignment);
-  const id = request.id ?? defaultName(process.machine, type, request.ifname);
+  const portProblem = normalizePort(process.machine, file);
+  const role = file.get('connection')?.get('slave-type');
+  const id = request.id ?? defaultName(process.machine, role ? `${role}-slave` : type, request.ifname);
   file.get('connection')?.set('id', id);
-  const wrong = verify(file) ?? missing(file, type);
+  const wrong = portProblem ?? verify(file) ?? missing(file, type);
   if (wrong !== null) throw new NmcliError(`Error: Failed to add '${id}' connection: ${wrong}`, status.unknown);
   requireRoot(process, `Error: Failed to add '${id}' connection: Insufficient privileges`);
   const namesakes = profilesOf(process.machine).filter((profile) => profile.id === id).length;
@@ -144,6 +160,8 @@ export async function addConnection({ process }: Context, args: readonly string[
   });
   await process.sleep(30);
   await process.stdout.write(`Connection '${id}' (${uuid}) successfully added.\n`);
+  if (!['ethernet', 'loopback', 'bond-slave', 'bridge-slave'].includes(type) && !isSoftwareKind(type))
+    await process.stderr.write(`Warning: ${notSimulated(`the connection type ${type}`, 'ethernet, bond, bridge or dummy')}\n`);
   process.transact((world, machine) => connectIfWanted(world, machine, managerOf(machine)));
   return 0;
 }
@@ -158,7 +176,7 @@ function newKeyfile(type: string, uuid: string): Keyfile {
         ['type', type],
       ]),
     ],
-    [type, new Map<string, string>()],
+    [type, new Map<string, string>(type === 'bond' ? [['mode', 'balance-rr']] : [])],
     ['ipv4', new Map([['method', 'auto']])],
     [
       'ipv6',
@@ -207,7 +225,7 @@ export async function modifyConnection({ process }: Context, args: readonly stri
     assign(file, { property, change, value, typed: word });
     if (word === 'ip4') file.get('ipv4')?.set('method', 'manual');
   }
-  const wrong = verify(file);
+  const wrong = normalizePort(process.machine, file) ?? verify(file);
   if (wrong !== null) {
     throw new NmcliError(`Error: Failed to modify connection '${profile.id}': ${wrong}`, status.unknown);
   }

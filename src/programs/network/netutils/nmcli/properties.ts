@@ -111,6 +111,19 @@ dhcp-hostname-flags|0x0 (none)
 auto-route-ext-gw|-1 (default)
 token
 
+bond
+options
+
+bridge
+mac-address
+stp|yes
+priority|32768
+forward-delay|15
+hello-time|2
+max-age|20
+ageing-time|300
+multicast-snooping|yes
+
 proxy
 method|none
 browser-only|no
@@ -138,6 +151,9 @@ export const PROPERTIES: ReadonlyMap<string, readonly Property[]> = new Map(
       return [setting, properties] as const;
     }),
 );
+
+/** Settings that only profiles of one type have. */
+export const TYPE_SETTINGS: ReadonlyMap<string, string> = new Map([['802-3-ethernet', 'ethernet'], ['bond', 'bond'], ['bridge', 'bridge']]);
 
 /** Other names by which settings can be called. */
 const SETTING_ALIASES: Readonly<Record<string, string>> = { ethernet: '802-3-ethernet', ip4: 'ipv4', ip6: 'ipv6' };

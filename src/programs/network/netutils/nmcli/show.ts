@@ -15,7 +15,7 @@ import {
   type Style,
   status,
 } from './output';
-import { findSetting, PROPERTIES } from './properties';
+import { findSetting, PROPERTIES, TYPE_SETTINGS } from './properties';
 import { displayValue } from './values';
 
 const FIELDS = [
@@ -132,7 +132,7 @@ const realTime = (unix: number): string => strftime('%a %d %b %Y %r %Z', unix);
 /** The full view of a profile, and while it is active of its connection. */
 function details(process: Process, style: Style, profile: Profile): string {
   const lines: Line[] = [];
-  const settings = [...PROPERTIES].filter(([setting]) => setting !== '802-3-ethernet' || profile.type === 'ethernet');
+  const settings = [...PROPERTIES].filter(([setting]) => (TYPE_SETTINGS.get(setting) ?? profile.type) === profile.type);
   for (const [setting, properties] of settings) {
     for (const property of properties) {
       lines.push([`${setting}.${property.name}`, displayValue(profile, property)]);

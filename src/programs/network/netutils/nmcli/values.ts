@@ -1,3 +1,4 @@
+import { changeBondOptions } from './masters';
 import { isIpv4, isIpv6, parseCidr } from '../../../../network/addresses';
 import { type Keyfile, sectionName } from '../manager/keyfile';
 import { addressesOf, listOf, type Profile, routesOf, settingOf } from '../manager/profile';
@@ -50,6 +51,7 @@ function yesNo(value: string): string {
 
 /** What `nmcli connection show PROFILE` prints for a property; empty when it has no value. */
 export function displayValue(profile: Profile, property: Property): string {
+  if (property.setting === 'bond') return [...(profile.file.get('bond') ?? [])].map((pair) => pair.join('=')).join(',');
   const { setting, name } = property;
   const section = sectionName(setting);
   if (setting === 'ipv4' || setting === 'ipv6') {
@@ -99,7 +101,10 @@ export function changeValue(file: Keyfile, property: Property, value: string, ch
     else setPlain(keys, property, value);
     return;
   }
-  setPlain(keys, property, value);
+  if (setting === 'bond') {
+    const wrong = changeBondOptions(keys, value, change);
+    if (wrong !== null) throw new ValueError(wrong);
+  } else setPlain(keys, property, value);
 }
 
 function setPlain(keys: Map<string, string>, { setting, name, unset }: Property, value: string): void {

@@ -71,7 +71,7 @@ const dumpxml: Command = (call) => {
   if (network.active && !args.has('inactive') && !libvirt.isMock) {
     const cables = domains(libvirt.world)
       .filter(isOn)
-      .flatMap((guest) => guest.network.nics.filter((nic) => nic.network === network.name));
+      .flatMap((guest) => guest.network.nics.filter((nic) => nic.network === network.name && !nic.dummy));
     if (cables.length > 0) root.attributes.connections = String(cables.length);
     if (network.forward === 'nat') part(part(part(root, 'forward'), 'nat'), 'port', { start: '1024', end: '65535' });
   }

@@ -1,0 +1,81 @@
+import { randomHex } from '../kernel/random';
+import { kernelLog } from '../machine/log';
+import type { Machine } from '../world/machine';
+import type { Nic } from '../world/network';
+import type { World } from '../world/world';
+import { hasCarrier } from './interfaces';
+
+export type SoftwareKind = 'dummy' | 'bond' | 'bridge';
+
+export const isSoftwareKind = (type: string): type is SoftwareKind => ['dummy', 'bond', 'bridge'].includes(type);
+
+export const kindOf = (nic: Nic) => nic.kind ?? (nic.dummy ? 'dummy' : 'ethernet');
+
+/** In the order of the kernel's numbers for them. */
+export const BOND_MODES = 'balance-rr active-backup balance-xor broadcast 802.3ad balance-tlb balance-alb'.split(' ');
+
+export const bondModeOf = (text: string) => BOND_MODES.find((mode, number) => mode === text || String(number) === text);
+
+export function addSoftwareDevice(world: World, { network }: Machine, name: string, kind: SoftwareKind): Nic {
+  const mac = `02${randomHex(world, 10).replace(/../g, ':$&')}`;
+  const nic: Nic = { name, mac, network: null, plugged: kind === 'dummy', up: false, mtu: 1500, addresses: [], dummy: true };
+  if (kind !== 'dummy') nic.kind = kind;
+  if (kind === 'bond') nic.bond = { mode: 'balance-rr', miimon: 0, primary: null, active: null };
+  network.nics.push(nic);
+  return nic;
+}
+
+export function removeSoftwareDevice(machine: Machine, name: string): void {
+  const { network } = machine;
+  for (const port of portsOf(machine, name)) delete port.port;
+  network.nics = network.nics.filter((nic) => nic.name !== name);
+  network.routes = network.routes.filter(({ device }) => device !== name);
+}
+
+export const portsOf = ({ network }: Machine, master: string) => network.nics.filter(({ port }) => port?.master === master);
+
+/** Makes an interface a port of a bond or bridge, which takes the MAC address of its first port. */
+export function enslave(world: World, machine: Machine, nic: Nic, master: Nic): void {
+  if (nic.port?.master === master.name) return;
+  if (portsOf(machine, master.name).length === 0) master.mac = nic.mac;
+  nic.port = { master: master.name, hasLink: hasLink(world, nic), failures: 0 };
+  followPorts(world, machine);
+}
+
+const hasLink = (world: World, nic: Nic) => nic.up && hasCarrier(world, nic);
+
+/**
+ * Gives each bond and bridge the network and the carrier of the port that carries its traffic, so that the rest of the
+ * simulation can treat it as a card. Bonds come first, as a bridge may stand on one.
+ */
+export function followPorts(world: World, machine: Machine): void {
+  for (const kind of ['bond', 'bridge']) {
+    for (const master of machine.network.nics.filter((nic) => nic.kind === kind)) {
+      const ports = portsOf(machine, master.name);
+      const carrier = master.bond ? activePort(world, machine, master, ports) : ports.find((port) => hasLink(world, port));
+      master.plugged = carrier !== undefined && hasLink(world, carrier);
+      master.network = (carrier ?? ports[0])?.network ?? null;
+    }
+  }
+}
+
+function activePort(world: World, machine: Machine, { name, bond }: Nic, ports: Nic[]): Nic | undefined {
+  if (!bond) return undefined;
+  const say = (text: string) => kernelLog(world, machine.name, `${name}: ${text}`);
+  for (const nic of ports) {
+    // Without link monitoring the bond never learns of a failure.
+    const seen = bond.miimon === 0 || hasLink(world, nic);
+    if (!nic.port || nic.port.hasLink === seen) continue;
+    nic.port.hasLink = seen;
+    if (!seen) nic.port.failures++;
+    say(`(slave ${nic.name}): link status definitely ${seen ? 'up, 0 Mbps full duplex' : 'down, disabling slave'}`);
+  }
+  const usable = ports.filter(({ port }) => port?.hasLink);
+  const chosen = usable.find((nic) => nic.name === bond.primary) ?? usable.find((nic) => nic.name === bond.active) ?? usable[0];
+  if (bond.active !== (chosen?.name ?? null)) {
+    bond.active = chosen?.name ?? null;
+    if (!chosen) say('now running without any active interface!');
+    else if (bond.mode === 'active-backup') say(`(slave ${chosen.name}): making interface the new active one`);
+  }
+  return chosen;
+}

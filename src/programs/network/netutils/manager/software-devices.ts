@@ -1,0 +1,40 @@
+import { noticeNotSimulated } from '../../../../machine/support-notice';
+import { addSoftwareDevice, bondModeOf, isSoftwareKind, kindOf } from '../../../../network/masters';
+import type { Machine } from '../../../../world/machine';
+import type { Nic } from '../../../../world/network';
+import type { World } from '../../../../world/world';
+import { type Profile, profilesOf, settingOf } from './profile';
+
+export const deviceName = (profile: Profile) => settingOf(profile, 'connection', 'interface-name') ?? 'lo';
+
+/** The device of a dummy, bond or bridge profile, which exists only while that is active. It is made if need be. */
+export function makeDevice(world: World, machine: Machine, profile: Profile): Nic | undefined {
+  const name = deviceName(profile);
+  const find = () => machine.network.nics.find((nic) => nic.name === name);
+  if (name === 'lo' || !isSoftwareKind(profile.type)) return undefined;
+  if (!find()) addSoftwareDevice(world, machine, name, profile.type);
+  const nic = find();
+  return nic && kindOf(nic) === profile.type ? nic : undefined;
+}
+
+/** The bond or bridge profile that a port's profile names by interface, UUID or name. */
+export function masterProfile(machine: Machine, master: string | undefined): Profile | undefined {
+  if (master === undefined) return undefined;
+  return profilesOf(machine).find(
+    (profile) => ['bond', 'bridge'].includes(profile.type) && [deviceName(profile), profile.uuid, profile.id].includes(master),
+  );
+}
+
+const DEFAULT_MIIMON = 100;
+
+export function applyBondOptions(world: World, machine: Machine, profile: Profile, { bond }: Nic): void {
+  if (!bond) return;
+  const { mode = '', miimon, primary, ...others } = Object.fromEntries(profile.file.get('bond') ?? []);
+  bond.mode = bondModeOf(mode) ?? 'balance-rr';
+  bond.miimon = Number(miimon ?? DEFAULT_MIIMON) || 0;
+  bond.primary = primary ?? null;
+  for (const [name, value] of Object.entries(others)) {
+    if (/^(arp_|updelay|downdelay|primary_reselect|active_slave|min_links)/.test(name) && !['0', 'always'].includes(value))
+      noticeNotSimulated(world, machine.name, `the bond option ${name} of ${profile.id}`, 'mode, miimon and primary');
+  }
+}
