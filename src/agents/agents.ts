@@ -3,6 +3,7 @@ import type { AgentBehaviour, AgentFacts, AgentFinder, Agents } from '../pacemak
 import type { Machine } from '../world/machine';
 import { RESTART_PARAMETERS, SECRET_PARAMETERS } from './facts/digest-facts';
 import { isOwnScript } from './installed';
+import { hasInitScript } from './lsb';
 import { absent } from './ocf/absent';
 import { script, scriptPath } from './ocf/script';
 import { fenceDevice } from './stonith/device';
@@ -27,6 +28,7 @@ function ocfAgent(machine: Machine, provider: string, type: string): AgentBehavi
 }
 
 export const findAgent: AgentFinder = (machine, agent) => {
+  if ((agent.class === 'lsb' || agent.class === 'service') && hasInitScript(machine, agent.type)) return script;
   if (agent.class === 'systemd' || agent.class === 'service') return systemdUnit;
   if (agent.class === 'stonith') return fenceDevice;
   return agent.class === 'ocf' && agent.provider !== null ? ocfAgent(machine, agent.provider, agent.type) : undefined;

@@ -6,6 +6,7 @@ import type { Inode } from '../world/file';
 import type { Machine } from '../world/machine';
 import { AGENT_PROGRAM } from './files/program';
 import { agentScripts } from './files/scripts';
+import { hasInitScript, INIT_SCRIPTS } from './lsb';
 import { scriptPath } from './ocf/script';
 
 const FOLDER = '/usr/lib/ocf/resource.d';
@@ -28,6 +29,12 @@ export function ocfTypes(machine: Machine, provider: string): string[] {
   return entries(machine, `${FOLDER}/${provider}`)
     .filter(([name, inode]) => inode.kind === 'file' && !name.startsWith('.') && (inode.mode & 0o111) !== 0)
     .map(([name]) => name);
+}
+
+export function initScripts(machine: Machine): string[] {
+  return entries(machine, INIT_SCRIPTS)
+    .map(([name]) => name)
+    .filter((name) => hasInitScript(machine, name));
 }
 
 /** Fence agents: programs of that name. */

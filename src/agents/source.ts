@@ -1,7 +1,16 @@
 import { profileOf } from '../machine/distribution/profile';
 import type { Machine } from '../world/machine';
 import type { DescribedAgent, MetadataProblem } from './describe';
-import { fenceTypes, isOwnFenceAgent, isOwnScript, ocfProviders, ocfTypes, unitPurpose, unitTypes } from './installed';
+import {
+  fenceTypes,
+  initScripts,
+  isOwnFenceAgent,
+  isOwnScript,
+  ocfProviders,
+  ocfTypes,
+  unitPurpose,
+  unitTypes,
+} from './installed';
 import {
   type AgentAction,
   type AgentCatalogue,
@@ -17,6 +26,13 @@ const UNIT_ACTIONS: readonly AgentAction[] = [
   { name: 'status', timeout: '100s' },
   { name: 'monitor', timeout: '100s', interval: '60s' },
   { name: 'meta-data', timeout: '5s' },
+];
+
+/** Actions that the executor assumes of every init script. */
+const INIT_ACTIONS: readonly AgentAction[] = [
+  { name: 'meta-data', timeout: '5' },
+  ...['start', 'stop', 'status', 'restart', 'force-reload'].map((name) => ({ name, timeout: '15' })),
+  { name: 'monitor', timeout: '15', interval: '15' },
 ];
 
 function withDescriptions(agent: AgentMetadata, [short, long, parameters]: AgentDescriptions): DescribedAgent {
@@ -62,8 +78,10 @@ export class AgentSource {
 
   /** Undefined: not installed, or it doesn't describe itself. */
   agent(standard: string, provider: string | null, type: string): DescribedAgent | undefined {
-    if (standard === 'systemd' || standard === 'service') return this.#unit(standard, type);
     const machine = this.#installed?.machine;
+    if ((standard === 'lsb' || standard === 'service') && machine && initScripts(machine).includes(type))
+      return { standard, provider: null, type, parameters: [], actions: INIT_ACTIONS, shortdesc: type, longdesc: null };
+    if (standard === 'systemd' || standard === 'service') return this.#unit(standard, type);
     if (machine && standard === 'ocf' && provider !== null) {
       if (!ocfTypes(machine, provider).includes(type)) return undefined;
       if (isOwnScript(machine, provider, type)) {
@@ -108,7 +126,9 @@ export class AgentSource {
   types(standard: string, provider: string | null): readonly string[] {
     const machine = this.#installed?.machine;
     if (machine && standard === 'ocf' && provider !== null) return ocfTypes(machine, provider);
-    if (machine && (standard === 'systemd' || standard === 'service')) return unitTypes(machine);
+    if (machine && standard === 'lsb') return initScripts(machine);
+    if (machine && standard === 'systemd') return unitTypes(machine);
+    if (machine && standard === 'service') return [...new Set([...initScripts(machine), ...unitTypes(machine)])].sort();
     const prefix = provider === null ? `${standard}:` : `${standard}:${provider}:`;
     const known = this.#catalogue.names
       .filter((name) => name.startsWith(prefix))

@@ -97,7 +97,8 @@ function switchOn(world: World, name: string): string | null {
 }
 
 function changeCable(world: World, { machine, nic, plugged }: FaultOf<'cable'>): string | null {
-  if (!world.machines[machine]?.network.nics.some(({ name, kind }) => name === nic && !kind)) return `${machine} has no NIC ${nic}`;
+  if (!world.machines[machine]?.network.nics.some(({ name, kind }) => name === nic && !kind))
+    return `${machine} has no NIC ${nic}`;
   setCable(world, machine, nic, plugged);
   return null;
 }

@@ -2,7 +2,7 @@ import type { Machine } from '../world/machine';
 import { readFileIfThere } from './files';
 
 /** The booleans of the policy that anything here heeds. All begin off. */
-export const BOOLEANS = ['httpd_can_network_connect', 'httpd_can_network_connect_db'] as const;
+export const BOOLEANS = ['haproxy_connect_any', 'httpd_can_network_connect', 'httpd_can_network_connect_db'] as const;
 
 export const ENFORCE = '/sys/fs/selinux/enforce';
 

@@ -15,8 +15,12 @@ function changed(before: World, after: World, name: string): boolean {
   return then?.network.nics !== now?.network.nics || then?.power !== now?.power;
 }
 
-const activity = ({ networks }: World) => Object.values(networks).map(({ name, active }) => (active ? name : '')).join();
-const networksChanged = (before: World, after: World) => before.networks !== after.networks && activity(before) !== activity(after);
+const activity = ({ networks }: World) =>
+  Object.values(networks)
+    .map(({ name, active }) => (active ? name : ''))
+    .join();
+const networksChanged = (before: World, after: World) =>
+  before.networks !== after.networks && activity(before) !== activity(after);
 
 /** Keeps bonds, bridges and the kernel's files about interfaces up to date, whatever changed a link. */
 export const interfaceReaction: Reaction = {
@@ -43,10 +47,12 @@ function publish(world: World, machine: Machine): void {
   const nics = [LOOPBACK, ...plain(interfacesOf(world, machine))];
   const write = (path: string, text: string) => {
     const file = look(machine, path);
-    if (file?.kind !== 'file' || file.content !== text) writeFile(machine, path, text, { time, mode: 0o444, makeParents: true });
+    if (file?.kind !== 'file' || file.content !== text)
+      writeFile(machine, path, text, { time, mode: 0o444, makeParents: true });
   };
   for (const [at, nic] of nics.entries()) {
-    for (const [name, value] of Object.entries(attributesOf(world, machine, nic, at + 1))) write(`${SYSFS}/${nic.name}/${name}`, `${value}\n`);
+    for (const [name, value] of Object.entries(attributesOf(world, machine, nic, at + 1)))
+      write(`${SYSFS}/${nic.name}/${name}`, `${value}\n`);
     if (nic.bond) write(`${BONDING}/${nic.name}`, bondReport(machine, nic, nic.bond));
   }
   for (const folder of [SYSFS, BONDING]) {
@@ -75,7 +81,9 @@ function attributesOf(world: World, machine: Machine, nic: Nic, index: number): 
       'bonding/miimon': bond.miimon,
       'bonding/mode': `${bond.mode} ${BOND_MODES.indexOf(bond.mode)}`,
       'bonding/primary': bond.primary ?? '',
-      'bonding/slaves': portsOf(machine, nic.name).map(({ name }) => name).join(' '),
+      'bonding/slaves': portsOf(machine, nic.name)
+        .map(({ name }) => name)
+        .join(' '),
     }),
   };
 }

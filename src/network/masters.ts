@@ -18,7 +18,16 @@ export const bondModeOf = (text: string) => BOND_MODES.find((mode, number) => mo
 
 export function addSoftwareDevice(world: World, { network }: Machine, name: string, kind: SoftwareKind): Nic {
   const mac = `02${randomHex(world, 10).replace(/../g, ':$&')}`;
-  const nic: Nic = { name, mac, network: null, plugged: kind === 'dummy', up: false, mtu: 1500, addresses: [], dummy: true };
+  const nic: Nic = {
+    name,
+    mac,
+    network: null,
+    plugged: kind === 'dummy',
+    up: false,
+    mtu: 1500,
+    addresses: [],
+    dummy: true,
+  };
   if (kind !== 'dummy') nic.kind = kind;
   if (kind === 'bond') nic.bond = { mode: 'balance-rr', miimon: 0, primary: null, active: null };
   network.nics.push(nic);
@@ -32,7 +41,8 @@ export function removeSoftwareDevice(machine: Machine, name: string): void {
   network.routes = network.routes.filter(({ device }) => device !== name);
 }
 
-export const portsOf = ({ network }: Machine, master: string) => network.nics.filter(({ port }) => port?.master === master);
+export const portsOf = ({ network }: Machine, master: string) =>
+  network.nics.filter(({ port }) => port?.master === master);
 
 /** Makes an interface a port of a bond or bridge, which takes the MAC address of its first port. */
 export function enslave(world: World, machine: Machine, nic: Nic, master: Nic): void {
@@ -52,7 +62,9 @@ export function followPorts(world: World, machine: Machine): void {
   for (const kind of ['bond', 'bridge']) {
     for (const master of machine.network.nics.filter((nic) => nic.kind === kind)) {
       const ports = portsOf(machine, master.name);
-      const carrier = master.bond ? activePort(world, machine, master, ports) : ports.find((port) => hasLink(world, port));
+      const carrier = master.bond
+        ? activePort(world, machine, master, ports)
+        : ports.find((port) => hasLink(world, port));
       master.plugged = carrier !== undefined && hasLink(world, carrier);
       master.network = (carrier ?? ports[0])?.network ?? null;
     }
@@ -71,7 +83,8 @@ function activePort(world: World, machine: Machine, { name, bond }: Nic, ports: 
     say(`(slave ${nic.name}): link status definitely ${seen ? 'up, 0 Mbps full duplex' : 'down, disabling slave'}`);
   }
   const usable = ports.filter(({ port }) => port?.hasLink);
-  const chosen = usable.find((nic) => nic.name === bond.primary) ?? usable.find((nic) => nic.name === bond.active) ?? usable[0];
+  const chosen =
+    usable.find((nic) => nic.name === bond.primary) ?? usable.find((nic) => nic.name === bond.active) ?? usable[0];
   if (bond.active !== (chosen?.name ?? null)) {
     bond.active = chosen?.name ?? null;
     if (!chosen) say('now running without any active interface!');

@@ -1,5 +1,8 @@
+import { readFileIfThere } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { ListeningSocket } from '../world/network';
+import type { World } from '../world/world';
+import { holdsAddress } from './interfaces';
 
 /** First file descriptor that sockets of daemons get, after the standard streams. */
 const FIRST_FD = 3;
@@ -67,5 +70,13 @@ export function listenerAt(
       socket.port === port &&
       socket.protocol === protocol &&
       (socket.address === address || socket.address === every || socket.address === '*'),
+  );
+}
+
+/** Whether a server may listen on an address: one of the machine's own, or any with `ip_nonlocal_bind`. */
+export function canBind(world: World, machine: Machine, address: string): boolean {
+  return (
+    holdsAddress(world, machine, address) ||
+    (!address.includes(':') && Number(readFileIfThere(machine, '/proc/sys/net/ipv4/ip_nonlocal_bind')) > 0)
   );
 }

@@ -11,9 +11,9 @@ async function twoCards() {
   const lab = await networkLab('cluster');
   await lab.run('host', 'virsh attach-interface node1 network internal --model virtio --live --config');
   const cable = (nic: string, plugged: boolean) => {
- const mac = lab.simulation.world.machines.node1?.network.nics.find(({ name }) => name === nic)?.mac;
- return lab.run('host', `virsh domif-setlink node1 ${mac} ${plugged ? 'up' : 'down'}`);
-};
+    const mac = lab.simulation.world.machines.node1?.network.nics.find(({ name }) => name === nic)?.mac;
+    return lab.run('host', `virsh domif-setlink node1 ${mac} ${plugged ? 'up' : 'down'}`);
+  };
   return { ...lab, cable };
 }
 
@@ -28,7 +28,9 @@ test('an active-backup bond keeps corosync up through a pulled cable, and return
   expect(await run('node1', `${ACTIVE}; ip -o link show eth2`)).toMatch(/Slave: eth1\n.*SLAVE,UP.* master bond0 /);
   await cable('eth1', false);
   expect(await run('node2', 'sleep 20; corosync-quorumtool')).toMatch(/^Nodes: +2$/m);
-  expect(await run('node1', `${ACTIVE}; cat /sys/class/net/{eth1,bond0}/carrier`)).toBe('Currently Active Slave: eth2\n0\n1\n');
+  expect(await run('node1', `${ACTIVE}; cat /sys/class/net/{eth1,bond0}/carrier`)).toBe(
+    'Currently Active Slave: eth2\n0\n1\n',
+  );
   await cable('eth2', false);
   expect(await run('node2', PING)).toBe('1\n');
   await cable('eth2', true);
@@ -46,7 +48,10 @@ test.each([
   const { run, cable } = await twoCards();
   await run('node1', `${FREE_ETH1}; ip link add bond0 type bond mode active-backup ${option}`);
   expect(await run('node1', 'ip link set eth1 master bond0')).toBe('Error: Device can not be enslaved while up.\n');
-  await run('node1', 'for n in eth1 eth2; do ip link set $n down; ip link set $n master bond0; done; ip link set bond0 up; ip a add 192.168.90.110/24 dev bond0');
+  await run(
+    'node1',
+    'for n in eth1 eth2; do ip link set $n down; ip link set $n master bond0; done; ip link set bond0 up; ip a add 192.168.90.110/24 dev bond0',
+  );
   expect(await run('node2', PING)).toBe('0\n');
   await cable('eth1', false);
   expect(await run('node2', PING)).toBe(status);

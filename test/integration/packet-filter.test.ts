@@ -54,7 +54,7 @@ describe('a connection', () => {
     ['firewall-cmd --remove-service=ssh; nft flush ruleset', 'rc 0'],
     ['firewall-cmd --permanent --direct --add-rule ipv4 filter INPUT 0 -j DROP; firewall-cmd --reload', 'rc 124'],
     [
-      'dnf -yq install iptables-services; iptables -A INPUT -j DROP; /usr/libexec/iptables/iptables.init save; systemctl start iptables',
+      'dnf -yq install iptables-services; iptables -A INPUT -j DROP; service iptables save; systemctl start iptables',
       'rc 124',
     ],
   ])('after %s: %s', async (rules, result) => {

@@ -2,7 +2,7 @@ import { logTo } from '../../machine/log';
 import { strftime } from '../../machine/strftime';
 import type { AgentCall } from '../../pacemaker/executor/agent';
 
-const PRIORITIES = { INFO: 6, WARNING: 4, ERROR: 3 } as const;
+const PRIORITIES = { INFO: 6, NOTICE: 5, WARNING: 4, ERROR: 3 } as const;
 
 /**
  * A line as `ocf_log` writes it: `apache(website)[4711]: INFO: text` in the journal where the executor runs the agent, else

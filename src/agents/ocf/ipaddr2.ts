@@ -1,4 +1,13 @@
-import { broadcastOf, inPrefix, isAddress, isIpv6, prefixOfNetmask } from '../../network/addresses';
+import { noticeNotSimulated } from '../../machine/support-notice';
+import {
+  broadcastOf,
+  formatIpv4,
+  inPrefix,
+  isAddress,
+  isIpv6,
+  parseIpv4,
+  prefixOfNetmask,
+} from '../../network/addresses';
 import { addAddress, removeAddress, setLink } from '../../network/links';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import type { InterfaceAddress, Nic } from '../../world/network';
@@ -114,10 +123,32 @@ function monitor(call: AgentCall): AgentResult {
   return { rc: OCF.notRunning };
 }
 
+/** With `unique_clone_address`, each instance of a clone adds its number to the address. */
+function withOwnAddress(call: AgentCall): AgentCall {
+  const {
+    ip = '',
+    unique_clone_address: unique = '',
+    CRM_meta_clone: instance,
+    CRM_meta_globally_unique: isUnique,
+  } = call.parameters;
+  const first = parseIpv4(ip);
+  if (/^(yes|true|1|on)$/i.test(unique) && first !== null)
+    return { ...call, parameters: { ...call.parameters, ip: formatIpv4(first + (Number(instance) || 0)) } };
+  if (call.action === 'start' && isUnique === 'true' && Number(call.parameters.CRM_meta_clone_max) > 1)
+    noticeNotSimulated(
+      call.world,
+      call.machine.name,
+      `sharing ${ip} between nodes with CLUSTERIP`,
+      'unique_clone_address=true',
+    );
+  return call;
+}
+
 /** ocf:heartbeat:IPaddr2: an address on a NIC. */
 export const ipaddr2: AgentBehaviour = {
   begin: (call) => (call.action === 'start' ? START_TIME : OTHER_TIME),
-  finish(call) {
+  finish(given) {
+    const call = withOwnAddress(given);
     if (!call.parameters.ip) return { rc: OCF.notConfigured, reason: 'IP address (the ip parameter) is mandatory' };
     switch (call.action) {
       case 'start':

@@ -4,6 +4,7 @@ import { operationReady } from '../../pacemaker/executor/executor';
 import { STATUS } from '../../pacemaker/executor/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { initCommand, ocfCodeOf } from '../lsb';
 
 const OCF_ROOT = '/usr/lib/ocf';
 const EXIT_REASON = 'ocf-exit-reason:';
@@ -11,6 +12,16 @@ const EXIT_REASON = 'ocf-exit-reason:';
 /** Path of an OCF agent's file. */
 export function scriptPath(provider: string, type: string): string {
   return `${OCF_ROOT}/resource.d/${provider}/${type}`;
+}
+
+/** The command line of an action of an OCF agent or an init script. */
+export function scriptCommand(
+  agent: { class: string; provider: string | null; type: string },
+  action: string,
+): string[] {
+  return agent.class === 'ocf'
+    ? [scriptPath(agent.provider ?? '', agent.type), action]
+    : initCommand(agent.type, action);
 }
 
 /** What an OCF agent finds in its environment, whoever runs it. */
@@ -55,9 +66,9 @@ function executorEnvironment(call: AgentCall): Record<string, string> {
 export const script: AgentBehaviour = {
   begin(call) {
     const { world, machine, resource, action } = call;
-    const path = scriptPath(resource.provider ?? '', resource.type);
+    const argv = scriptCommand(resource, action);
     const pid = addProcess(world, machine, {
-      command: `${path} ${action}`,
+      command: argv.join(' '),
       unit: 'pacemaker.service',
       ppid: machine.pacemaker?.daemons.execd ?? 1,
     });
@@ -65,7 +76,7 @@ export const script: AgentBehaviour = {
     if (record) {
       record.execute = {
         unit: 'pacemaker.service',
-        argv: [path, action],
+        argv,
         env: executorEnvironment(call),
         cwd: '/var/lib/pacemaker/cores',
         user: 'root',
@@ -75,7 +86,12 @@ export const script: AgentBehaviour = {
     call.scratch.pid = String(pid);
     return 'asynchronous';
   },
-  finish: ({ scratch }) => resultOf(scratch),
+  finish({ scratch, resource, action }) {
+    const result = resultOf(scratch);
+    return resource.class === 'ocf' || result.status !== undefined
+      ? result
+      : { ...result, rc: ocfCodeOf(action, result.rc) };
+  },
   // A script may read the clock, or look for any process.
   isVolatile: () => true,
   abandon({ machine, scratch }) {

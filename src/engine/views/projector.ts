@@ -159,7 +159,15 @@ function viewOf(world: World, machine: Machine): MachineView {
 
 function nicView(nic: Machine['network']['nics'][number]): NicView {
   const { name, network, plugged, up } = nic;
-  return { name, network, plugged, up, ...(nic.kind && { kind: nic.kind }), ...(nic.port && { master: nic.port.master }), addresses: nic.addresses.map(({ address, prefix }) => `${address}/${prefix}`) };
+  return {
+    name,
+    network,
+    plugged,
+    up,
+    ...(nic.kind && { kind: nic.kind }),
+    ...(nic.port && { master: nic.port.master }),
+    addresses: nic.addresses.map(({ address, prefix }) => `${address}/${prefix}`),
+  };
 }
 
 function networkView({ name, bridge, address, active }: Network): NetworkView {

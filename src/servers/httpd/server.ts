@@ -2,7 +2,7 @@ import { findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import { FileError, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
 import { addProcess } from '../../machine/systemd/processes';
-import { listen } from '../../network/sockets';
+import { canBind, listen } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
@@ -62,7 +62,7 @@ export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch):
     return { kind: 'failed', text: warning + text };
   }
   const pid = launch.mainPid ?? addProcess(world, machine, { command: launch.command, unit: launch.unit });
-  const refused = openSockets(machine, config, pid, launch.unit);
+  const refused = openSockets(world, machine, config, pid, launch.unit);
   if (refused !== null) {
     closeServerSockets(machine, pid);
     if (launch.mainPid === undefined) delete machine.processes[pid];
@@ -91,12 +91,18 @@ export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch):
   return { kind: 'started', pid, config, warning };
 }
 
-function openSockets(machine: Machine, config: HttpdConfig, pid: number, unit: string | null): string | null {
+function openSockets(
+  world: World,
+  machine: Machine,
+  config: HttpdConfig,
+  pid: number,
+  unit: string | null,
+): string | null {
   const { name } = profileOf(machine).httpd;
   let text = '';
   let fd = 4;
   for (const { address, port } of config.listen) {
-    const own = address === '*' || address === '0.0.0.0' || holds(machine, address);
+    const own = address === '*' || canBind(world, machine, address);
     if (own && listen(machine, { protocol: 'tcp', address, port, process: name, pid, unit, fd })) {
       fd += 2;
       continue;
@@ -109,11 +115,6 @@ function openSockets(machine: Machine, config: HttpdConfig, pid: number, unit: s
   if (text !== '' || config.listen.length === 0)
     return `${text}no listening sockets available, shutting down\nAH00015: Unable to open logs\n`;
   return null;
-}
-
-function holds(machine: Machine, address: string): boolean {
-  if (address.startsWith('127.') || address === '::1' || address === '::') return true;
-  return machine.network.nics.some((nic) => nic.addresses.some((own) => own.address === address));
 }
 
 function addWorker(world: World, machine: Machine, main: number): void {
@@ -188,7 +189,7 @@ export function reloadHttpd(world: World, machine: Machine, main: number, path: 
   const unit = record.unit;
   closeServerSockets(machine, main);
   for (const worker of workersOf(machine, main)) delete machine.processes[worker.pid];
-  if (openSockets(machine, config, main, unit) !== null) return false;
+  if (openSockets(world, machine, config, main, unit) !== null) return false;
   record.daemon.memory = JSON.stringify(config);
   const { product, workers } = profileOf(machine).httpd;
   for (let n = 0; n < workers; n++) addWorker(world, machine, main);

@@ -38,7 +38,7 @@ export class AgentProcess {
   }
 
   /** To the journal under the cluster, else to the error stream. */
-  async log(level: 'INFO' | 'WARNING' | 'ERROR', text: string): Promise<void> {
+  async log(level: 'INFO' | 'NOTICE' | 'WARNING' | 'ERROR', text: string): Promise<void> {
     const { env, stdin, stderr } = this.process;
     const resource = {
       id: env.OCF_RESOURCE_INSTANCE ?? 'default',

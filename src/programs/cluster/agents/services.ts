@@ -6,6 +6,7 @@ import { attribute, healthCpu, healthIoWait, sysInfo } from '../../../agents/ocf
 import { ping } from '../../../agents/ocf/ping';
 import { stateful } from '../../../agents/ocf/stateful';
 import type { Services } from '../../kit/family';
+import { scripted } from './scripted';
 
 export const services: Services = {
   agents: {
@@ -15,6 +16,15 @@ export const services: Services = {
     'ocf:heartbeat:Stateful': stateful,
     'ocf:heartbeat:Delay': delay,
     'ocf:heartbeat:IPaddr2': ipaddr2,
+    'ocf:heartbeat:IPaddr': ipaddr2,
+    'ocf:heartbeat:IPsrcaddr': scripted(() => import('./heartbeat/ipsrcaddr')),
+    'ocf:heartbeat:MailTo': scripted(() => import('./heartbeat/mail-to')),
+    'ocf:heartbeat:Route': scripted(() => import('./heartbeat/route')),
+    'ocf:heartbeat:anything': scripted(() => import('./heartbeat/anything')),
+    'ocf:heartbeat:ethmonitor': scripted(() => import('./heartbeat/ethmonitor')),
+    'ocf:heartbeat:portblock': scripted(() => import('./heartbeat/portblock')),
+    'ocf:heartbeat:symlink': scripted(() => import('./heartbeat/symlink')),
+    'ocf:heartbeat:nginx': scripted(() => import('../../services/nginx/agent')),
     'ocf:heartbeat:Filesystem': filesystem,
     'ocf:pacemaker:HealthCPU': healthCpu,
     'ocf:pacemaker:HealthIOWait': healthIoWait,

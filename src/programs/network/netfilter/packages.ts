@@ -1,6 +1,6 @@
 import { configFile, type Package, textFile, unitFile } from '../../../machine/packages/package';
 
-const RULES = `# Loaded by iptables.service. "/usr/libexec/iptables/iptables.init save" replaces this file with the current rules.
+const RULES = `# Loaded by iptables.service. "service iptables save" replaces this file with the current rules.
 *filter
 :INPUT ACCEPT [0:0]
 :FORWARD ACCEPT [0:0]
@@ -54,7 +54,7 @@ export const packages: readonly Package[] = [
     summary: 'Services for nft-variants of iptables, ebtables and arptables',
     source: 'iptables-1.8.8-6.el9',
     provides: ['iptables-services'],
-    requires: ['iptables-nft'],
+    requires: ['iptables-nft', 'initscripts-service'],
     files: [
       configFile('/etc/sysconfig/iptables', RULES, { mode: 0o600 }),
       textFile(INIT, SCRIPT, { mode: 0o755 }),

@@ -85,7 +85,7 @@ async function deviceMetadata(process: Process, type: string): Promise<string | 
 }
 
 async function known(tool: Tool, standard: string, provider: string | null, type: string): Promise<string | null> {
-  if (standard !== 'ocf' && standard !== 'stonith') return null;
+  if (!['ocf', 'stonith', 'lsb'].includes(standard)) return null;
   const agent = (await installed(tool)).agent(standard, provider, type);
   return agent ? metadataText(agent) : null;
 }

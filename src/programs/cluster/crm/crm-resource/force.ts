@@ -1,5 +1,6 @@
 import { findAgent } from '../../../../agents/agents';
-import { ocfEnvironment, script, scriptPath } from '../../../../agents/ocf/script';
+import { ocfCodeOf } from '../../../../agents/lsb';
+import { ocfEnvironment, script, scriptCommand } from '../../../../agents/ocf/script';
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import type { AgentCall, AgentResult } from '../../../../pacemaker/executor/agent';
 import { rcText } from '../../../../pacemaker/exit-status';
@@ -204,10 +205,13 @@ const TIMEOUT = 20_000;
 
 /** An agent that is a script runs as this tool's child. */
 async function runScript(tool: Tool, subject: Subject, action: string, level?: string): Promise<AgentResult> {
-  const path = scriptPath(subject.provider ?? '', subject.type);
   const check: Record<string, string> = level === undefined ? {} : { OCF_CHECK_LEVEL: level };
   const env = { ...tool.process.env, ...ocfEnvironment(subject, subject.parameters), ...check };
-  const { status, stdout, stderr } = await tool.process.capture([path, action], { env });
+  const { status, stdout, stderr } = await tool.process.capture(scriptCommand(subject, action), { env });
   const reason = /ocf-exit-reason:(.*)/.exec(stderr)?.[1];
-  return { rc: status, output: `${stdout}${stderr}`, ...(reason === undefined ? {} : { reason }) };
+  return {
+    rc: subject.class === 'ocf' ? status : ocfCodeOf(action, status),
+    output: `${stdout}${stderr}`,
+    ...(reason === undefined ? {} : { reason }),
+  };
 }

@@ -1,7 +1,14 @@
 import { notSimulated } from '../../../../kernel/support';
 import { findInterface } from '../../../../network/interfaces';
 import { setLink } from '../../../../network/links';
-import { addSoftwareDevice, bondModeOf, enslave, isSoftwareKind, portsOf, removeSoftwareDevice } from '../../../../network/masters';
+import {
+  addSoftwareDevice,
+  bondModeOf,
+  enslave,
+  isSoftwareKind,
+  portsOf,
+  removeSoftwareDevice,
+} from '../../../../network/masters';
 import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
 import type { Bond, Nic } from '../../../../world/network';
@@ -18,7 +25,9 @@ interface Request {
   bond: Partial<Bond>;
 }
 
-const OTHER_TYPES = 'vlan veth vxlan macvlan macvtap ipvlan gre gretap ipip sit vrf team wireguard geneve ifb'.split(' ');
+const OTHER_TYPES = 'vlan veth vxlan macvlan macvtap ipvlan gre gretap ipip sit vrf team wireguard geneve ifb'.split(
+  ' ',
+);
 const OTHER_SETTINGS = 'address alias arp multicast promisc netns txqueuelen txqlen link'.split(' ');
 
 function parse(args: readonly string[]): Request {
@@ -44,14 +53,16 @@ function parse(args: readonly string[]): Request {
     } else if (request.type === 'bond' && word === 'miimon') request.bond.miimon = number('invalid miimon');
     else if (request.type === 'bond' && word === 'primary') request.bond.primary = next();
     else if (request.type === 'bond' && word === 'active_slave') request.bond.active = next();
-    else if (request.type !== undefined) throw new IpError(`ip: ${notSimulated(`the ${request.type} option ${word}`)}`, WRONG);
+    else if (request.type !== undefined)
+      throw new IpError(`ip: ${notSimulated(`the ${request.type} option ${word}`)}`, WRONG);
     else if (word === 'up' || word === 'down') request.up = word === 'up';
     else if (matches(word, 'mtu') && word.length > 1) request.mtu = number('Invalid "mtu" value');
     else if (word === 'master') request.master = next();
     else if (word === 'nomaster') request.master = null;
     else if (word === 'type') request.type = next();
     else if (word === 'dev' || (word === 'name' && request.name === '')) request.name = next();
-    else if (word === 'name' || OTHER_SETTINGS.includes(word)) throw new IpError(`ip: ${notSimulated(`the link setting ${word}`)}`, WRONG);
+    else if (word === 'name' || OTHER_SETTINGS.includes(word))
+      throw new IpError(`ip: ${notSimulated(`the link setting ${word}`)}`, WRONG);
     else if (request.name === '') request.name = word;
     else throw new IpError(`Error: either "dev" is duplicate, or "${word}" is a garbage.`, 255);
   }
@@ -79,7 +90,8 @@ function apply(world: World, machine: Machine, request: Request): void {
     throw new IpError(`ip: ${notSimulated("a port of one's own on libvirt's bridge")}`, WRONG);
   if (!master) throw new IpError(`Error: argument "${request.master}" is wrong: Device does not exist\n`, 255);
   if (!master.kind || nic.kind === 'bridge' || nic.kind === master.kind) throw kernelError('Operation not supported');
-  if (master.bond && nic.up && nic.port?.master !== master.name) throw new IpError('Error: Device can not be enslaved while up.', 2);
+  if (master.bond && nic.up && nic.port?.master !== master.name)
+    throw new IpError('Error: Device can not be enslaved while up.', 2);
   if (master.bond) setLink(world, machine.name, nic.name, true);
   enslave(world, machine, nic, master);
 }
@@ -87,8 +99,10 @@ function apply(world: World, machine: Machine, request: Request): void {
 function changeBond(machine: Machine, { name, bond }: Nic, change: Partial<Bond>): void {
   if (!bond) throw kernelError('Operation not supported');
   const ports = portsOf(machine, name);
-  if (change.mode !== undefined && change.mode !== bond.mode && ports.length > 0) throw kernelError('Directory not empty');
-  if (change.active && !ports.some((port) => port.name === change.active && port.port?.hasLink)) throw kernelError('Invalid argument');
+  if (change.mode !== undefined && change.mode !== bond.mode && ports.length > 0)
+    throw kernelError('Directory not empty');
+  if (change.active && !ports.some((port) => port.name === change.active && port.port?.hasLink))
+    throw kernelError('Invalid argument');
   Object.assign(bond, change);
 }
 
@@ -103,7 +117,8 @@ export async function set(process: Process, args: readonly string[]): Promise<nu
 export async function add(process: Process, args: readonly string[]): Promise<number> {
   const type = args.includes('type') ? args[args.indexOf('type') + 1] : undefined;
   if (type === undefined) throw new IpError('Not enough information: "type" argument is required', 255);
-  if (OTHER_TYPES.includes(type)) throw new IpError(`ip: ${notSimulated(`the link type ${type}`, 'bond, bridge or dummy')}`, 2);
+  if (OTHER_TYPES.includes(type))
+    throw new IpError(`ip: ${notSimulated(`the link type ${type}`, 'bond, bridge or dummy')}`, 2);
   if (!isSoftwareKind(type)) throw new IpError('Error: Unknown device type.', 2);
   const request = parse(args);
   if (!/^(?!\.\.?$)[^\s/:]{1,15}$/.test(request.name))

@@ -1,20 +1,11 @@
 import { findInterface, hasCarrier, interfacesOf, LOOPBACK } from '../../../../network/interfaces';
 import { kindOf } from '../../../../network/masters';
-import { add, remove, set } from './link-change';
 import type { Process } from '../../../../shell/process';
 import type { Nic } from '../../../../world/network';
 import type { Verbs } from '../../../kit/verbs';
 import { interfaceIndex } from '../manager/devices';
-import {
-  type IpCommand,
-  IpError,
-  joinLines,
-  jsonText,
-  paint,
-  type Style,
-  usage,
-  WRONG,
-} from './style';
+import { add, remove, set } from './link-change';
+import { type IpCommand, IpError, joinLines, jsonText, paint, type Style, usage, WRONG } from './style';
 
 /** All interfaces in the order of their numbers. */
 export function allInterfaces(process: Process): Nic[] {
@@ -101,7 +92,10 @@ export function select(process: Process, args: readonly string[]): Nic[] {
     } else if (word === 'type') {
       const type = queue.shift();
       const own = process.machine.network.nics;
-      const typesOf = (nic: Nic) => [own.includes(nic) ? kindOf(nic) : 'bridge', `${own.find(({ name }) => name === nic.port?.master)?.kind}_slave`];
+      const typesOf = (nic: Nic) => [
+        own.includes(nic) ? kindOf(nic) : 'bridge',
+        `${own.find(({ name }) => name === nic.port?.master)?.kind}_slave`,
+      ];
       nics = nics.filter((nic) => nic !== LOOPBACK && typesOf(nic).includes(type ?? ''));
     } else if (word === 'group') queue.shift();
     else {

@@ -1,5 +1,3 @@
-import { enslave, kindOf, portsOf, removeSoftwareDevice } from '../../../../network/masters';
-import { applyBondOptions, deviceName, makeDevice, masterProfile } from './software-devices';
 import { cancelEvent, schedule } from '../../../../kernel/events';
 import { readFileIfThere, writeFile } from '../../../../machine/files';
 import { logTo } from '../../../../machine/log';
@@ -8,12 +6,14 @@ import { requestLease } from '../../../../network/dhcp';
 import { bindInterface, unbindInterface } from '../../../../network/firewall';
 import { hasCarrier } from '../../../../network/interfaces';
 import { addAddress, announce, dropRoutes, setLink } from '../../../../network/links';
+import { enslave, kindOf, portsOf, removeSoftwareDevice } from '../../../../network/masters';
 import { deviceMetric } from '../../../../network/routes';
 import type { Machine } from '../../../../world/machine';
 import type { DeviceLease, ManagerState, Nic } from '../../../../world/network';
 import type { World } from '../../../../world/world';
 import { listsDevice } from './configuration';
 import { addressesOf, isTrue, listOf, type Profile, profilesOf, routesOf, settingOf } from './profile';
+import { applyBondOptions, deviceName, makeDevice, masterProfile } from './software-devices';
 
 declare module '../../../../kernel/events' {
   interface EventMap {
@@ -98,7 +98,13 @@ export function activate(
 }
 
 /** The bond or bridge that a port's profile names. Activating a port activates it too. */
-function activeMaster(world: World, machine: Machine, manager: ManagerState, port: Profile, name: string): Nic | undefined {
+function activeMaster(
+  world: World,
+  machine: Machine,
+  manager: ManagerState,
+  port: Profile,
+  name: string,
+): Nic | undefined {
   const profile = masterProfile(machine, name);
   // Only a bridge on a bond is stacked, which also rules out circles.
   if (!profile || port.type === 'bridge' || port.type === profile.type) return undefined;
@@ -110,7 +116,8 @@ function activeMaster(world: World, machine: Machine, manager: ManagerState, por
 /** Activates the dummy, bond and bridge profiles that connect by themselves. */
 export function connectSoftwareDevices(world: World, machine: Machine, manager: ManagerState): void {
   for (const profile of profilesOf(machine)) {
-    if (!isTrue(settingOf(profile, 'connection', 'autoconnect'), true) || manager.blocked.includes(deviceName(profile))) continue;
+    if (!isTrue(settingOf(profile, 'connection', 'autoconnect'), true) || manager.blocked.includes(deviceName(profile)))
+      continue;
     const nic = makeDevice(world, machine, profile);
     if (nic && !machine.network.activeConnections[nic.name]) activate(world, machine, manager, profile, nic);
   }

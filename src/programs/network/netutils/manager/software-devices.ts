@@ -21,7 +21,8 @@ export function makeDevice(world: World, machine: Machine, profile: Profile): Ni
 export function masterProfile(machine: Machine, master: string | undefined): Profile | undefined {
   if (master === undefined) return undefined;
   return profilesOf(machine).find(
-    (profile) => ['bond', 'bridge'].includes(profile.type) && [deviceName(profile), profile.uuid, profile.id].includes(master),
+    (profile) =>
+      ['bond', 'bridge'].includes(profile.type) && [deviceName(profile), profile.uuid, profile.id].includes(master),
   );
 }
 
@@ -34,7 +35,10 @@ export function applyBondOptions(world: World, machine: Machine, profile: Profil
   bond.miimon = Number(miimon ?? DEFAULT_MIIMON) || 0;
   bond.primary = primary ?? null;
   for (const [name, value] of Object.entries(others)) {
-    if (/^(arp_|updelay|downdelay|primary_reselect|active_slave|min_links)/.test(name) && !['0', 'always'].includes(value))
+    if (
+      /^(arp_|updelay|downdelay|primary_reselect|active_slave|min_links)/.test(name) &&
+      !['0', 'always'].includes(value)
+    )
       noticeNotSimulated(world, machine.name, `the bond option ${name} of ${profile.id}`, 'mode, miimon and primary');
   }
 }

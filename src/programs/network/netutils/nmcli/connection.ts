@@ -1,16 +1,15 @@
-import type { Machine } from '../../../../world/machine';
-import type { World } from '../../../../world/world';
+import { notSimulated } from '../../../../kernel/support';
 import { readFileIfThere } from '../../../../machine/files';
+import { isSoftwareKind } from '../../../../network/masters';
 import type { Process } from '../../../../shell/process';
+import type { Machine } from '../../../../world/machine';
 import type { Nic } from '../../../../world/network';
+import type { World } from '../../../../world/world';
 import { activate, deactivate } from '../manager/activate';
 import { connectIfWanted } from '../manager/autoconnect';
-import { makeDevice, masterProfile } from '../manager/software-devices';
-import { isSoftwareKind } from '../../../../network/masters';
-import { notSimulated } from '../../../../kernel/support';
-import { settingOf } from '../manager/profile';
-import { loadProfile, type Profile, profilesOf, profileText, readProfile } from '../manager/profile';
+import { loadProfile, type Profile, profilesOf, profileText, readProfile, settingOf } from '../manager/profile';
 import { fits, reloadProfiles } from '../manager/service';
+import { makeDevice, masterProfile } from '../manager/software-devices';
 import {
   ACTIVE_PATH,
   type Context,
@@ -44,7 +43,10 @@ export async function activateAndWait(
     return result;
   });
   if (begun === 'no-master') {
-    return { failed: 'Connection activation failed: Master connection not found or invalid', status: status.activationFailed };
+    return {
+      failed: 'Connection activation failed: Master connection not found or invalid',
+      status: status.activationFailed,
+    };
   }
   if (begun === 'no-device' || begun === 'unavailable') {
     return {
@@ -84,7 +86,8 @@ function activatePorts(world: World, machine: Machine, master: Profile): void {
     if (masterProfile(machine, settingOf(profile, 'connection', 'master'))?.uuid !== master.uuid) continue;
     const nic = machine.network.nics.find((candidate) => fits(profile, candidate));
     const current = nic && machine.network.activeConnections[nic.name];
-    if (nic && current !== profile.uuid && (forces || current === undefined)) activate(world, machine, managerOf(machine), profile, nic);
+    if (nic && current !== profile.uuid && (forces || current === undefined))
+      activate(world, machine, managerOf(machine), profile, nic);
   }
 }
 
@@ -127,7 +130,10 @@ export async function up(context: Context, args: readonly string[]): Promise<num
   const profile = name === null ? null : findProfile(machine, name, by);
   if (name !== null && !profile) throw new NmcliError(`Error: unknown connection '${name}'.`, status.notFound);
   if (profile && !['ethernet', 'loopback'].includes(profile.type) && !isSoftwareKind(profile.type))
-    throw new NmcliError(`Error: ${notSimulated(`the connection type ${profile.type}`, 'ethernet, bond, bridge or dummy')}`, status.activationFailed);
+    throw new NmcliError(
+      `Error: ${notSimulated(`the connection type ${profile.type}`, 'ethernet, bond, bridge or dummy')}`,
+      status.activationFailed,
+    );
   if (profile && process.credentials.uid === 0) process.transact((world, own) => void makeDevice(world, own, profile));
   const nic = deviceFor(process, profile, ifname);
   const chosen = profile ?? profilesOf(machine).find((candidate) => nic !== null && fits(candidate, nic)) ?? null;

@@ -12,7 +12,11 @@ const BOND_OPTIONS = `active_slave ad_actor_sys_prio ad_actor_system ad_select a
   updelay use_carrier xmit_hash_policy`.split(/\s+/);
 
 /** Changes `bond.options`, whose keyfile section has a key for each option. Returns what is wrong with the value. */
-export function changeBondOptions(keys: Map<string, string>, text: string, change: 'set' | 'add' | 'remove'): string | null {
+export function changeBondOptions(
+  keys: Map<string, string>,
+  text: string,
+  change: 'set' | 'add' | 'remove',
+): string | null {
   if (change === 'set') keys.clear();
   for (const option of text.split(/,\s*(?=[a-z]|$)/).filter(Boolean)) {
     const [name = '', value] = option.split('=').map((part) => part.trim());

@@ -1,10 +1,10 @@
-import { BOND_ARGUMENTS, normalizePort } from './masters';
-import { isSoftwareKind } from '../../../../network/masters';
 import { notSimulated } from '../../../../kernel/support';
+import { isSoftwareKind } from '../../../../network/masters';
 import { connectIfWanted } from '../manager/autoconnect';
 import type { Keyfile } from '../manager/keyfile';
 import { loadProfile, newUuid, profilesOf, profileText, readProfile } from '../manager/profile';
 import { type Context, findProfile, managerOf, requireRoot, saveProfile } from './context';
+import { BOND_ARGUMENTS, normalizePort } from './masters';
 import { NmcliError, status } from './output';
 import { CONNECTION_TYPES, findProperty, findSetting, PROPERTIES, type Property, TYPE_SETTINGS } from './properties';
 import { type Change, changeValue, shortType, ValueError, verify } from './values';
@@ -161,7 +161,9 @@ export async function addConnection({ process }: Context, args: readonly string[
   await process.sleep(30);
   await process.stdout.write(`Connection '${id}' (${uuid}) successfully added.\n`);
   if (!['ethernet', 'loopback', 'bond-slave', 'bridge-slave'].includes(type) && !isSoftwareKind(type))
-    await process.stderr.write(`Warning: ${notSimulated(`the connection type ${type}`, 'ethernet, bond, bridge or dummy')}\n`);
+    await process.stderr.write(
+      `Warning: ${notSimulated(`the connection type ${type}`, 'ethernet, bond, bridge or dummy')}\n`,
+    );
   process.transact((world, machine) => connectIfWanted(world, machine, managerOf(machine)));
   return 0;
 }

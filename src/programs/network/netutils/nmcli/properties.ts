@@ -153,7 +153,11 @@ export const PROPERTIES: ReadonlyMap<string, readonly Property[]> = new Map(
 );
 
 /** Settings that only profiles of one type have. */
-export const TYPE_SETTINGS: ReadonlyMap<string, string> = new Map([['802-3-ethernet', 'ethernet'], ['bond', 'bond'], ['bridge', 'bridge']]);
+export const TYPE_SETTINGS: ReadonlyMap<string, string> = new Map([
+  ['802-3-ethernet', 'ethernet'],
+  ['bond', 'bond'],
+  ['bridge', 'bridge'],
+]);
 
 /** Other names by which settings can be called. */
 const SETTING_ALIASES: Readonly<Record<string, string>> = { ethernet: '802-3-ethernet', ip4: 'ipv4', ip6: 'ipv6' };

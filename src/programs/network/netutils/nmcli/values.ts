@@ -1,7 +1,7 @@
-import { changeBondOptions } from './masters';
 import { isIpv4, isIpv6, parseCidr } from '../../../../network/addresses';
 import { type Keyfile, sectionName } from '../manager/keyfile';
 import { addressesOf, listOf, type Profile, routesOf, settingOf } from '../manager/profile';
+import { changeBondOptions } from './masters';
 import { CONNECTION_TYPES, type Property } from './properties';
 
 /** A value that a property doesn't take; the message is what nmcli says after `failed to modify SETTING.PROPERTY: `. */

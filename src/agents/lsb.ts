@@ -1,0 +1,22 @@
+import { look } from '../machine/files';
+import { OCF } from '../pacemaker/executor/agent';
+import type { Machine } from '../world/machine';
+
+export const INIT_SCRIPTS = '/etc/init.d';
+
+export function hasInitScript(machine: Machine, name: string): boolean {
+  const file = name.includes('/') ? undefined : look(machine, `${INIT_SCRIPTS}/${name}`);
+  return file?.kind === 'file' && (file.mode & 0o111) !== 0;
+}
+
+/** An init script knows `status` instead of `monitor`. */
+export const initCommand = (type: string, action: string) => [
+  `${INIT_SCRIPTS}/${type}`,
+  action === 'monitor' ? 'status' : action,
+];
+
+/** An init script's exit status as an OCF code. For `status`, 1 and 2 mean dead and 3 stopped. */
+export function ocfCodeOf(action: string, status: number): number {
+  if (action !== 'monitor' && action !== 'status') return status <= OCF.notRunning ? status : OCF.error;
+  return status === 0 ? OCF.ok : status <= 3 ? OCF.notRunning : OCF.error;
+}

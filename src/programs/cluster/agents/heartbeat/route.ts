@@ -1,0 +1,51 @@
+import { notSimulated } from '../../../../kernel/support';
+import { OCF } from '../../../../pacemaker/executor/agent';
+import type { Actions, AgentProcess } from '../scripted';
+
+async function validate(run: AgentProcess): Promise<number> {
+  const { destination, device, gateway, table = 'main' } = run.parameters;
+  if (!destination) return run.exit(OCF.notConfigured, 'Missing required parameter "destination".');
+  if (!device && !gateway) return run.exit(OCF.notConfigured, 'Must specify either "device", or "gateway", or both.');
+  if (table !== 'main' && table !== '')
+    return run.exit(OCF.notConfigured, notSimulated('A routing table other than main'));
+  return destination.includes(':') ? run.exit(OCF.notConfigured, notSimulated('An IPv6 route')) : OCF.ok;
+}
+
+function wordsOf({ parameters: { destination = '', device, gateway, source } }: AgentProcess): string[] {
+  const optional = Object.entries({ via: gateway, dev: device, src: source }).flatMap(([word, value]) =>
+    value ? [word, value] : [],
+  );
+  return [destination === '0.0.0.0/0' ? 'default' : destination, ...optional];
+}
+
+function isRouted(run: AgentProcess): boolean {
+  const { device, gateway } = run.parameters;
+  const bare = (destination = '') => destination.replace(/\/32$/, '');
+  return run.process.machine.network.routes.some(
+    (route) =>
+      bare(route.destination) === bare(wordsOf(run)[0]) &&
+      route.device === (device || route.device) &&
+      route.gateway === (gateway || route.gateway),
+  );
+}
+
+const change = (verb: 'add' | 'del') => async (run: AgentProcess) => {
+  if (verb === 'add') await validate(run);
+  if (isRouted(run) === (verb === 'add') || (await run.logged('ip', 'route', verb, ...wordsOf(run)))) return OCF.ok;
+  return run.exit(OCF.error, `Failed to ${verb === 'add' ? 'add' : 'remove'} network route: ${wordsOf(run).join(' ')}`);
+};
+
+const monitor = (run: AgentProcess) => (isRouted(run) ? OCF.ok : OCF.notRunning);
+
+/** ocf:heartbeat:Route */
+export const actions: Actions = {
+  start: change('add'),
+  stop: change('del'),
+  monitor,
+  status: monitor,
+  async reload(run) {
+    await validate(run);
+    return (await run.logged('ip', 'route', 'replace', ...wordsOf(run))) ? OCF.ok : OCF.error;
+  },
+  'validate-all': validate,
+};

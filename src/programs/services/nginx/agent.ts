@@ -1,0 +1,66 @@
+import { notSimulated } from '../../../kernel/support';
+import { exists } from '../../../machine/files';
+import { fetchAtOnce } from '../../../network/http-client';
+import { parseUrl } from '../../../network/url';
+import { OCF } from '../../../pacemaker/executor/agent';
+import { runningNginx } from '../../../servers/nginx/server';
+import type { Actions, AgentProcess } from '../../cluster/agents/scripted';
+
+const BINARY = '/usr/sbin/nginx';
+
+const pathOf = ({ parameters }: AgentProcess) => parameters.configfile || '/etc/nginx/nginx.conf';
+const pidOf = (run: AgentProcess) => runningNginx(run.process.machine, pathOf(run));
+
+async function validate(run: AgentProcess): Promise<number> {
+  const { machine } = run.process;
+  if (!exists(machine, BINARY))
+    return run.exit(OCF.notInstalled, "nginx binary not found! Please verify you've installed it");
+  if (!exists(machine, pathOf(run))) return run.exit(OCF.notInstalled, `Configuration file ${pathOf(run)} not found!`);
+  return (await run.logged(BINARY, '-t', '-c', pathOf(run))) ? OCF.ok : OCF.notConfigured;
+}
+
+async function monitor(run: AgentProcess): Promise<number> {
+  if (pidOf(run) === undefined) return OCF.notRunning;
+  const {
+    OCF_CHECK_LEVEL: depth = '0',
+    status10url,
+    status10regex,
+    port = '80',
+    external_monitor30_cmd: command = '',
+  } = run.parameters;
+  if (Number(depth) < 10) return OCF.ok;
+  if (Number(depth) >= 30) return (await run.logged('sh', '-c', command)) ? OCF.ok : OCF.error;
+  if (Number(depth) >= 20) return run.exit(OCF.notConfigured, notSimulated('A monitor of depth 20', 'depth 10 or 30'));
+  const target = parseUrl(status10url || `http://localhost:${port}/nginx_status`);
+  const response = target && run.process.transact((world, machine) => fetchAtOnce(world, machine.name, target));
+  const pattern = status10regex || 'Reading: [0-9]+ Writing: [0-9]+ Waiting: [0-9]+';
+  const { status } = await run.process.capture([
+    'sh',
+    '-c',
+    'printf %s "$0" | grep -Eiq -e "$1"',
+    response?.body ?? '',
+    pattern,
+  ]);
+  return status === 0 ? OCF.ok : OCF.error;
+}
+
+const signal = (name: string) => async (run: AgentProcess) => {
+  const pid = pidOf(run);
+  return pid === undefined || (await run.logged('kill', `-${name}`, String(pid))) ? OCF.ok : OCF.error;
+};
+
+/** ocf:heartbeat:nginx */
+export const actions: Actions = {
+  async start(run) {
+    if (pidOf(run) !== undefined) return OCF.ok;
+    const checked = await validate(run);
+    if (checked !== OCF.ok) return checked;
+    const options = run.parameters.options?.match(/\S+/g) ?? [];
+    return (await run.logged(BINARY, ...options, '-c', pathOf(run))) ? OCF.ok : OCF.error;
+  },
+  stop: signal('TERM'),
+  reload: signal('HUP'),
+  monitor,
+  status: (run) => (pidOf(run) === undefined ? OCF.notRunning : OCF.ok),
+  'validate-all': validate,
+};

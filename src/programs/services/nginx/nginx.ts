@@ -1,0 +1,61 @@
+import { notSimulated } from '../../../kernel/support';
+import { normalizePath } from '../../../machine/files';
+import { killProcess } from '../../../machine/units';
+import { StartError, startAlone } from '../../../servers/frontend/server';
+import { PRODUCT } from '../../../servers/nginx/respond';
+import { nginxServer, runningNginx } from '../../../servers/nginx/server';
+import { refuse, tool } from '../../kit/errors';
+import { optionList, unsimulated } from '../../kit/options';
+
+const SIGNALS = new Map(Object.entries({ stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' }));
+
+const options = optionList(
+  '-h',
+  '-v',
+  '-t',
+  '-q',
+  '-c FILE',
+  '-s SIGNAL',
+  unsimulated('-V'),
+  unsimulated('-T'),
+  unsimulated('-g DIRECTIVES'),
+  unsimulated('-p PREFIX'),
+  unsimulated('-e FILE'),
+);
+
+export const nginx = tool(
+  { options, answers: { h: 'Usage: nginx [-hvtq] [-s stop|quit|reopen|reload] [-c filename]\n' } },
+  async (process, given) => {
+    if (given.has('v')) return process.stderr.write(`nginx version: ${PRODUCT}\n`);
+    const path = normalizePath(given.value('c') ?? nginxServer.defaultPath, '/usr/share/nginx');
+    try {
+      const { unsimulated: ignored } = nginxServer.read(process.world, process.machine, path);
+      if (given.has('t'))
+        for (const what of ignored) await process.stderr.write(`nginx: [warn] ${notSimulated(what)}\n`);
+    } catch (error) {
+      if (!(error instanceof StartError)) throw error;
+      refuse(error.message + (given.has('t') ? `\nnginx: configuration file ${path} test failed` : ''));
+    }
+    if (given.has('t')) {
+      if (!given.has('q'))
+        await process.stderr.write(
+          `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`,
+        );
+      return;
+    }
+    if (process.credentials.uid !== 0)
+      refuse('nginx: [emerg] open() "/var/log/nginx/error.log" failed (13: Permission denied)');
+    const verb = given.value('s');
+    if (verb === undefined) {
+      const command = `nginx: master process ${process.argv.join(' ')}`;
+      const problem = process.transact((world, machine) => startAlone(nginxServer, world, machine, command, path));
+      if (problem !== null) refuse(problem);
+      return;
+    }
+    const signal = SIGNALS.get(verb) ?? refuse(`nginx: invalid option: "-s ${verb}"`);
+    const pid =
+      runningNginx(process.machine, path) ??
+      refuse('nginx: [error] open() "/run/nginx.pid" failed (2: No such file or directory)');
+    process.transact((world, machine) => killProcess(world, machine.name, pid, signal));
+  },
+);

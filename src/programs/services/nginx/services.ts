@@ -1,0 +1,18 @@
+import { behavioursOf } from '../../../servers/frontend/server';
+import { respond } from '../../../servers/nginx/respond';
+import { nginxServer } from '../../../servers/nginx/server';
+import type { Services } from '../../kit/family';
+
+const { unit, daemon } = behavioursOf(nginxServer);
+
+export const services: Services = {
+  units: {
+    'nginx.service': {
+      ...unit,
+      command: () => 'nginx: master process /usr/sbin/nginx',
+      children: () => [{ command: 'nginx: worker process', user: 'nginx' }],
+    },
+  },
+  daemons: { nginx: daemon },
+  responders: { nginx: { respond } },
+};

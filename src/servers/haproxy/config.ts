@@ -1,0 +1,320 @@
+import { notSimulated } from '../../kernel/support';
+import { readFileIfThere } from '../../machine/files';
+import { isAddress } from '../../network/addresses';
+import { resolveHost } from '../../network/resolve';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import type { Member } from '../frontend/proxy';
+import { type Endpoint, type Settings, StartError } from '../frontend/server';
+
+export interface Server extends Member {
+  name: string;
+  check: { port: number; interval: number; rise: number; fall: number } | null;
+  isUp: boolean;
+  /** Checks in a row that spoke against `isUp`. */
+  contrary: number;
+}
+
+export interface ProxySection {
+  kind: 'defaults' | 'frontend' | 'backend' | 'listen';
+  name: string;
+  mode: string;
+  balance: string;
+  binds: Endpoint[];
+  acls: { name: string; test: string; values: string[] }[];
+  routes: { backend: string; conditions: string[] }[];
+  defaultBackend: string | null;
+  httpCheck: { method: string; path: string } | null;
+  expectedStatus: number | null;
+  redispatch: boolean;
+  forwardFor: boolean;
+  statsUri: string | null;
+  statsLogin: string | null;
+  serverDefaults: string[];
+  servers: Server[];
+  turn: number;
+}
+
+export interface HaproxyConfig extends Settings {
+  proxies: ProxySection[];
+}
+
+const has = (words: string, word: string) => words.split(/\s+/).includes(word);
+
+/** Tuning that changes nothing that can be seen here. */
+const HARMLESS = 'log log-format log-tag maxconn fullconn timeout retries backlog description id hash-type compression';
+const HARMLESS_GLOBAL =
+  'log chroot maxconn user group uid gid daemon master-worker nbthread node description ca-base crt-base spread-checks ulimit-n quiet';
+const HARMLESS_OPTIONS = `httplog tcplog dontlognull http-server-close httpclose http-keep-alive tcpka clitcpka srvtcpka abortonclose
+  log-health-checks logasap contstats dontlog-normal log-separate-errors`;
+const UNSIMULATED = `cookie stick stick-table http-request http-response tcp-request tcp-response tcp-check redirect errorfile capture
+  monitor-uri monitor source use-server server-template filter http-reuse external-check email-alert retry-on`;
+const SERVER_VALUES =
+  'inter rise fall port weight maxconn maxqueue minconn cookie fastinter downinter slowstart id on-marked-down on-marked-up observe verify';
+const ACL_TESTS = ['path', 'path_beg', 'path_end', 'hdr(host)', 'hdr_beg(host)', 'hdr_end(host)', 'src'];
+
+const NO_DEFAULTS: ProxySection = {
+  kind: 'defaults',
+  name: '',
+  mode: 'tcp',
+  balance: 'roundrobin',
+  binds: [],
+  acls: [],
+  routes: [],
+  defaultBackend: null,
+  httpCheck: null,
+  expectedStatus: null,
+  redispatch: false,
+  forwardFor: false,
+  statsUri: null,
+  statsLogin: null,
+  serverDefaults: [],
+  servers: [],
+  turn: 0,
+};
+
+export const alert = (machine: Machine, text: string) => `[ALERT]    (${machine.nextPid - 1}) : ${text}`;
+
+/** A line that can't be used. */
+class LineError extends Error {}
+
+function wrong(message: string): never {
+  throw new LineError(message);
+}
+
+export function readConfig(world: World, machine: Machine, path: string): HaproxyConfig {
+  const text = readFileIfThere(machine, path);
+  if (text === undefined)
+    throw new StartError(
+      alert(machine, `config : Cannot open configuration file/directory ${path} : No such file or directory`),
+    );
+  const reader = new Reader(world, machine, path);
+  const problems: string[] = [];
+  for (const [at, line] of text.split('\n').entries()) {
+    const [keyword, ...words] = line.replace(/#.*/, '').match(/(?:\\.|\S)+/g) ?? [];
+    try {
+      if (keyword !== undefined) reader.line(keyword, words);
+    } catch (error) {
+      if (!(error instanceof LineError)) throw error;
+      problems.push(`parsing [${path}:${at + 1}] : ${error.message}`);
+    }
+  }
+  const { config } = reader;
+  if (problems.length > 0) problems.push(`Error(s) found in configuration file : ${path}`);
+  else problems.push(...config.proxies.flatMap((proxy) => missingBackends(config, proxy)));
+  if (problems.length > 0)
+    throw new StartError(
+      [...problems, 'Fatal errors found in configuration.']
+        .map((problem) => alert(machine, `config : ${problem}`))
+        .join('\n'),
+    );
+  config.listen = config.proxies.flatMap(({ binds }) => binds);
+  if (config.listen.length === 0)
+    throw new StartError(
+      alert(machine, "[/usr/sbin/haproxy.main()] No enabled listener found (check for 'bind' directives) ! Exiting."),
+    );
+  for (const { mode, name, binds } of config.proxies)
+    if (mode === 'tcp' && binds.some(({ port }) => port !== 80))
+      config.unsimulated.push(`traffic other than HTTP through HAProxy's ${name}`);
+  return config;
+}
+
+export const findBackend = ({ proxies }: HaproxyConfig, name: string) =>
+  proxies.find((proxy) => proxy.name === name && proxy.kind !== 'frontend');
+
+function missingBackends(config: HaproxyConfig, { name, defaultBackend, routes }: ProxySection): string[] {
+  return [
+    ['default_backend', defaultBackend] as const,
+    ...routes.map(({ backend }) => ['use_backend', backend] as const),
+  ].flatMap(([keyword, backend]) =>
+    backend === null || findBackend(config, backend)
+      ? []
+      : `Proxy '${name}': unable to find required ${keyword}: '${backend}'.`,
+  );
+}
+
+class Reader {
+  readonly config: HaproxyConfig = { listen: [], pidFile: null, unsimulated: [], proxies: [] };
+  #defaults = NO_DEFAULTS;
+  #section: ProxySection | 'global' | 'other' | null = null;
+
+  constructor(
+    readonly world: World,
+    readonly machine: Machine,
+    readonly path: string,
+  ) {}
+
+  line(keyword: string, words: string[]): void {
+    const section = this.#section;
+    if (keyword === 'global') this.#section = keyword;
+    else if (keyword === 'defaults' || keyword === 'frontend' || keyword === 'backend' || keyword === 'listen')
+      this.#begin(keyword, words);
+    else if (has('peers resolvers userlist mailers cache program ring http-errors', keyword)) {
+      this.#section = 'other';
+      this.#lacks(`the section ${keyword}`);
+    } else if (section === null) wrong(`unknown keyword '${keyword}' out of section.`);
+    else if (section === 'global') this.#global(keyword, words);
+    else if (section !== 'other') this.#setting(section, keyword, words);
+  }
+
+  #lacks(what: string): void {
+    this.config.unsimulated.push(`${what} in ${this.path}`);
+  }
+
+  #begin(kind: ProxySection['kind'], [name = '', extra]: string[]): void {
+    const proxy = {
+      ...(JSON.parse(JSON.stringify(kind === 'defaults' ? NO_DEFAULTS : this.#defaults)) as ProxySection),
+      kind,
+      name,
+    };
+    this.#section = proxy;
+    if (kind === 'defaults') this.#defaults = proxy;
+    else if (name === '') wrong(`'${kind}' expects an <id> argument`);
+    else if (extra !== undefined) wrong(`'${kind}' cannot handle unexpected argument '${extra}'.`);
+    else this.config.proxies.push(proxy);
+  }
+
+  #global(keyword: string, [value = '']: string[]): void {
+    if (keyword === 'pidfile') this.config.pidFile = value;
+    else if (keyword !== 'stats' && !has(HARMLESS_GLOBAL, keyword) && !/^(tune\.|ssl-)/.test(keyword))
+      wrong(`unknown keyword '${keyword}' in 'global' section`);
+  }
+
+  #setting(proxy: ProxySection, keyword: string, words: string[]): void {
+    const [first = '', ...rest] = words;
+    switch (keyword) {
+      case 'mode':
+        proxy.mode = has('http tcp', first) ? first : wrong(`unknown proxy mode '${first}'.`);
+        break;
+      case 'balance':
+        if (!/^(roundrobin|static-rr|leastconn|source|first|random|uri|url_param|hdr\(.*|rdp-cookie.*)$/.test(first))
+          wrong(
+            "balance only supports 'roundrobin', 'static-rr', 'leastconn', 'source', 'uri', 'url_param', 'hdr(name)' and 'rdp-cookie(name)' options.",
+          );
+        if (!has('roundrobin static-rr leastconn source first', first)) this.#lacks(`balance ${first}`);
+        proxy.balance = first;
+        break;
+      case 'bind':
+        if (proxy.kind === 'defaults') wrong("'bind' not allowed in 'defaults' section.");
+        if (rest.includes('ssl')) wrong(notSimulated('TLS in HAProxy'));
+        if (proxy.kind !== 'backend')
+          proxy.binds.push(...first.split(',').map((text) => this.#endpoint(`bind ${text}`, text, null)));
+        break;
+      case 'default_backend':
+        proxy.defaultBackend = first;
+        break;
+      case 'use_backend':
+        this.#route(proxy, first, rest);
+        break;
+      case 'acl':
+        if (!ACL_TESTS.includes(rest[0]?.toLowerCase() ?? '')) this.#lacks(`the ACL test ${rest[0]}`);
+        proxy.acls.push({
+          name: first,
+          test: rest[0]?.toLowerCase() ?? '',
+          values: rest.slice(1).filter((word) => word !== '-i'),
+        });
+        break;
+      case 'option':
+        this.#option(proxy, first, rest);
+        break;
+      case 'http-check':
+        if (first === 'expect' && rest[0] === 'status' && /^\d+$/.test(rest[1] ?? ''))
+          proxy.expectedStatus = Number(rest[1]);
+        else if (first === 'send' && proxy.httpCheck) {
+          if (rest.includes('meth')) proxy.httpCheck.method = rest[rest.indexOf('meth') + 1] ?? 'GET';
+          if (rest.includes('uri')) proxy.httpCheck.path = rest[rest.indexOf('uri') + 1] ?? '/';
+        } else this.#lacks(`http-check ${words.join(' ')}`);
+        break;
+      case 'stats':
+        proxy.statsUri = first === 'uri' ? (rest[0] ?? '') : (proxy.statsUri ?? '/haproxy?stats');
+        if (first === 'auth') proxy.statsLogin = rest[0] ?? '';
+        break;
+      case 'default-server':
+        proxy.serverDefaults.push(...words);
+        break;
+      case 'server':
+        if (proxy.kind === 'defaults') wrong("'server' not allowed in 'defaults' section.");
+        if (proxy.kind !== 'frontend')
+          proxy.servers.push(this.#server(first, rest[0], [...proxy.serverDefaults, ...rest.slice(1)]));
+        break;
+      default:
+        if (keyword === 'no' || has(UNSIMULATED, keyword)) this.#lacks(`${keyword} ${first}`);
+        else if (!has(HARMLESS, keyword)) wrong(`unknown keyword '${keyword}' in '${proxy.kind}' section`);
+    }
+  }
+
+  #route(proxy: ProxySection, backend: string, [word, ...conditions]: string[]): void {
+    if (word === 'unless' || conditions.some((each) => has('{ || or', each))) {
+      this.#lacks(`the condition of use_backend ${backend}`);
+      return;
+    }
+    const unknown = conditions.find((each) => !proxy.acls.some(({ name }) => name === each.replace(/^!/, '')));
+    if (unknown !== undefined) wrong(`error detected while parsing switching rule : no such ACL : '${unknown}'.`);
+    proxy.routes.push({ backend, conditions });
+  }
+
+  #option(proxy: ProxySection, name: string, words: string[]): void {
+    const [method = 'OPTIONS', path = '/'] = words.length === 1 ? ['OPTIONS', ...words] : words;
+    if (name === 'httpchk') proxy.httpCheck = { method, path };
+    else if (name === 'redispatch') proxy.redispatch = true;
+    else if (name === 'forwardfor') proxy.forwardFor = true;
+    else if (
+      /-check$|chk$|^(allbackups|persist|nolinger|originalto|transparent|splice-.*|http-.*)$/.test(name) &&
+      !has(HARMLESS_OPTIONS, name)
+    )
+      this.#lacks(`option ${name}`);
+    else if (!has(HARMLESS_OPTIONS, name)) wrong(`unknown option '${name}'.`);
+  }
+
+  #endpoint(what: string, text: string, otherwise: number | null): Endpoint {
+    const [, host = text, given] = /^(.*):(\d+)$/.exec(text) ?? [];
+    const port =
+      given === undefined ? (otherwise ?? wrong(`'${what}' : missing port number: '${text}'`)) : Number(given);
+    if (port > 65535) wrong(`'${what}' : invalid port '${port}'`);
+    const [address] =
+      host === '' || host === '*'
+        ? ['0.0.0.0']
+        : isAddress(host)
+          ? [host]
+          : resolveHost(this.world, this.machine.name, host);
+    return { address: address ?? wrong(`'${what}' : could not resolve address '${host}'.`), port };
+  }
+
+  #server(name: string, target: string | undefined, words: string[]): Server {
+    const what = `server ${name}`;
+    if (target === undefined) wrong("'server' expects <name> and <addr>[:<port>] as arguments.");
+    const values = new Map<string, string>();
+    for (let word = words.shift(); word !== undefined; word = words.shift()) {
+      if (has('ssl send-proxy send-proxy-v2 check-ssl resolvers agent-check track init-addr', word))
+        wrong(notSimulated(`the server option ${word}`));
+      if (!has(`${SERVER_VALUES} check backup disabled`, word)) wrong(`'${what}' : unknown keyword '${word}'.`);
+      values.set(word, has(SERVER_VALUES, word) ? (words.shift() ?? '') : '');
+    }
+    const number = (key: string, otherwise: number) => {
+      const [, digits, unit] =
+        /^(\d+)(ms|s|m)?$/.exec(values.get(key) ?? String(otherwise)) ??
+        wrong(`'${what}' : invalid value for '${key}'.`);
+      return Number(digits) * (unit === 's' ? 1000 : unit === 'm' ? 60_000 : 1);
+    };
+    const endpoint = this.#endpoint(what, target, 0);
+    const weight = number('weight', 1);
+    if (weight > 256) wrong(`'${what}' : weight of server ${name} is not within 0 and 256 (${weight}).`);
+    const check = {
+      port: number('port', endpoint.port),
+      interval: number('inter', 2000),
+      rise: number('rise', 2),
+      fall: number('fall', 3),
+    };
+    const isUp = !values.has('disabled');
+    // A server that has just been read goes down at its first failed check.
+    return {
+      ...endpoint,
+      name,
+      weight,
+      backup: values.has('backup'),
+      check: values.has('check') && isUp ? check : null,
+      isUp,
+      contrary: check.fall - 1,
+    };
+  }
+}

@@ -1,0 +1,165 @@
+import { notSimulated } from '../../kernel/support';
+import { isAddress } from '../../network/addresses';
+import { resolveHost } from '../../network/resolve';
+import { parseUrl } from '../../network/url';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import type { Member } from '../frontend/proxy';
+import type { Endpoint, Settings } from '../frontend/server';
+import { type Directive, emergency, readDirectives } from './syntax';
+
+export interface Upstream {
+  name: string;
+  members: Member[];
+  byClient: boolean;
+  turn: number;
+}
+
+export interface NginxConfig extends Settings {
+  http: Directive[];
+  sites: { listen: (Endpoint & { isDefault: boolean })[]; directives: Directive[] }[];
+  upstreams: Upstream[];
+}
+
+const ANYWHERE = 'http server location';
+
+/** Where each simulated directive may stand, and how many values it takes. */
+const DIRECTIVES = new Map<string, readonly [contexts: string, least: number, most: number]>([
+  ['pid', ['main', 1, 1]],
+  ['events', ['main', 0, 0]],
+  ['http', ['main', 0, 0]],
+  ['upstream', ['http', 1, 1]],
+  ['server', ['http upstream', 0, 9]],
+  ['ip_hash', ['upstream', 0, 0]],
+  ['listen', ['server', 1, 9]],
+  ['server_name', ['server', 1, 99]],
+  ['location', ['server', 1, 2]],
+  ['root', [ANYWHERE, 1, 1]],
+  ['alias', ['location', 1, 1]],
+  ['index', [ANYWHERE, 1, 99]],
+  ['try_files', ['server location', 2, 99]],
+  ['return', ['server location', 1, 2]],
+  ['proxy_pass', ['location', 1, 1]],
+  ['proxy_set_header', [ANYWHERE, 2, 2]],
+  ['add_header', [ANYWHERE, 2, 3]],
+  ['stub_status', ['location', 0, 1]],
+  ['allow', [ANYWHERE, 1, 1]],
+  ['deny', [ANYWHERE, 1, 1]],
+]);
+const BLOCKS = ['events', 'http', 'upstream', 'location'];
+const HARMLESS =
+  /^(user|worker_\w+|(error|access)_log|log_\w+|use|multi_accept|sendfile|tcp_\w+|keepalive\w*|types\w*|default_type|charset|gzip\w*|server_(tokens|names_hash\w+)|client_\w+|send_timeout|least_conn|zone|proxy_(\w+_timeout|buffer\w*|http_version|redirect))$/;
+const UNSIMULATED =
+  /^((ssl|fastcgi|uwsgi|proxy|limit|auth|autoindex|real_ip|sub_filter|open_file)(_\w+)?|stream|mail|map|geo|if|set|rewrite|error_page|expires|hash|random|resolver|internal|load_module|daemon|set_real_ip_from|location)$/;
+
+export const named = (directives: readonly Directive[], name: string) =>
+  directives.filter((directive) => directive.name === name);
+
+function check(directives: readonly Directive[], context: string, unsimulated: string[]): void {
+  for (const { name, values, block, place } of directives) {
+    if (HARMLESS.test(name)) continue;
+    const [contexts, least = 0, most = 0] = DIRECTIVES.get(name) ?? [];
+    if (UNSIMULATED.test(name) && (contexts === undefined || (name === 'location' && context === name))) {
+      unsimulated.push(`the directive ${name} in ${place}`);
+      continue;
+    }
+    if (contexts === undefined) emergency(`unknown directive "${name}"`, place);
+    if (!contexts.split(' ').includes(context)) emergency(`"${name}" directive is not allowed here`, place);
+    const opens = BLOCKS.includes(name) || (name === 'server' && context === 'http');
+    if (opens !== (block !== null))
+      emergency(`directive "${name}" ${opens ? 'has no opening "{"' : 'is not terminated by ";"'}`, place);
+    if (values.length < least || values.length > most)
+      emergency(`invalid number of arguments in "${name}" directive`, place);
+    if (name === 'location' && values[0]?.startsWith('~') && !patternOf(values))
+      emergency(`pcre_compile() failed in "${values[1]}"`, place);
+    if (block) check(block, name, unsimulated);
+  }
+}
+
+export function patternOf([modifier, text = '']: readonly string[]): RegExp | null {
+  try {
+    return new RegExp(text, modifier === '~*' ? 'i' : '');
+  } catch (error) {
+    if (error instanceof SyntaxError) return null;
+    throw error;
+  }
+}
+
+export function readConfig(world: World, machine: Machine, path: string): NginxConfig {
+  const top = readDirectives(machine, path);
+  const unsimulated: string[] = [];
+  check(top, 'main', unsimulated);
+  if (named(top, 'events').length === 0) emergency('no "events" section in configuration');
+  const endpoint = (text: string, place: string, problem: string): Endpoint => {
+    const { host, port } = parseUrl(/^\d+$/.test(text) ? `*:${text}` : text) ?? emergency(problem, place);
+    const [address] = host === '*' ? ['0.0.0.0'] : isAddress(host) ? [host] : resolveHost(world, machine.name, host);
+    return { address: address ?? emergency(problem, place), port };
+  };
+  const member = ({ values: [text = '', ...flags], place }: Directive): Member => {
+    const odd = flags.find(
+      (flag) => !/^(backup|down|weight=[1-9]\d{0,2}|(max_fails|fail_timeout|max_conns)=\w+)$/.test(flag),
+    );
+    if (odd !== undefined) emergency(`invalid parameter "${odd}"`, place);
+    const weight = flags.includes('down') ? 0 : Number(flags.find((flag) => flag.startsWith('weight='))?.slice(7) ?? 1);
+    return {
+      ...endpoint(text, place, `host not found in upstream "${text}"`),
+      weight,
+      backup: flags.includes('backup'),
+    };
+  };
+  const http = named(top, 'http').flatMap(({ block }) => block ?? []);
+  const upstreams = named(http, 'upstream').map(({ values: [name = ''], block }) => ({
+    name,
+    members: named(block ?? [], 'server').map(member),
+    byClient: named(block ?? [], 'ip_hash').length > 0,
+    turn: 0,
+  }));
+  const defaults = new Set<string>();
+  const sites = named(http, 'server').map(({ block }) => {
+    const directives = block ?? [];
+    for (const pass of named(directives, 'location').flatMap((location) => named(location.block ?? [], 'proxy_pass'))) {
+      const [url = ''] = pass.values;
+      if (/^https:|\$|unix:/.test(url)) emergency(notSimulated(`proxy_pass ${url}`, 'http://HOST:PORT'), pass.place);
+      const name = /^http:\/\/([^/]+)/.exec(url)?.[1] ?? emergency('invalid URL prefix', pass.place);
+      if (!upstreams.some((each) => each.name === name))
+        upstreams.push({ name, members: [member({ ...pass, values: [name] })], byClient: false, turn: 0 });
+    }
+    const listen = named(directives, 'listen').flatMap(({ values: [text = '', ...flags], place }) => {
+      const odd = flags.find(
+        (flag) => !/^(default(_server)?|ssl|http2|reuseport|deferred|bind|proxy_protocol|\w+=.*)$/.test(flag),
+      );
+      if (odd !== undefined) emergency(`invalid parameter "${odd}"`, place);
+      if (flags.includes('ssl')) {
+        unsimulated.push(`TLS in ${place}`);
+        return [];
+      }
+      const own = endpoint(text, place, `host not found in "${text}" of the "listen" directive`);
+      const isDefault = flags.some((flag) => flag.startsWith('default'));
+      const key = `${own.address}:${own.port}`;
+      if (isDefault && defaults.has(key)) emergency(`a duplicate default server for ${key}`, place);
+      if (isDefault) defaults.add(key);
+      return { ...own, isDefault };
+    });
+    return {
+      directives,
+      listen: named(directives, 'listen').length > 0 ? listen : [{ address: '0.0.0.0', port: 80, isDefault: false }],
+    };
+  });
+  const all = sites.flatMap(({ listen }) => listen);
+  // A wildcard socket also serves the sites that name an address on its port.
+  const sockets = all.map(({ address, port }) => ({
+    address:
+      !address.includes(':') && all.some((other) => other.port === port && other.address === '0.0.0.0')
+        ? '0.0.0.0'
+        : address,
+    port,
+  }));
+  return {
+    listen: [...new Map(sockets.map((socket) => [`${socket.address}:${socket.port}`, socket])).values()],
+    pidFile: named(top, 'pid')[0]?.values[0] ?? '/run/nginx.pid',
+    unsimulated,
+    http: http.filter(({ block }) => !block),
+    sites,
+    upstreams,
+  };
+}
