@@ -7,7 +7,7 @@ export const UNSIMULATED_PACKAGES = `
   ansible-collection-microsoft-sql apr apr-util at atop attr augeas authselect autoconf autofs automake avahi awscli2 bacula-client
   bacula-director bacula-storage bind bind-chroot bind-libs bison blktrace bpftool bpftrace bridge-utils btop buildah byobu
   bzip2-devel ccache centos-release-ceph-reef centos-release-gluster11 centos-release-nfv-openvswitch ceph-common certbot certmonger
-  checkpolicy chkconfig cifs-utils clamav clamd clang cloud-utils-growpart cmake cockpit cockpit-ha-cluster cockpit-machines
+  checkpolicy cifs-utils clamav clamd clang cloud-utils-growpart cmake cockpit cockpit-ha-cluster cockpit-machines
   cockpit-podman cockpit-storaged cockpit-ws collectd colordiff conntrack-tools container-selinux container-tools containerd.io
   containernetworking-plugins corosync-vqsim corosynclib-devel cpio cpp crash createrepo_c criu crmsh crun crypto-policies
   cryptsetup csync2 ctdb cups cyrus-imapd cyrus-sasl cyrus-sasl-plain device-mapper-event device-mapper-multipath-libs
@@ -20,8 +20,8 @@ export const UNSIMULATED_PACKAGES = `
   fence-agents-lpar fence-agents-openstack fence-agents-rsa fence-agents-rsb fence-agents-wti fence-agents-zvm fence-virtd-cpg
   fence-virtd-serial fence-virtd-tcp fio firefox fish flex fping freeipmi freeradius ftp fuse fuse3 fuse-sshfs galera gcc-c++ gdb
   genisoimage gettext git-lfs glibc-devel glibc-langpack-en glibc-langpack-ko glances glusterfs glusterfs-fuse glusterfs-server
-  gnupg2 gnutls gnutls-utils golang grafana grub2-tools grubby haproxy hdparm hping3 htop httpd-devel httpd-manual hwloc hyperv-daemons
-  iftop initscripts inotify-tools iotop ipa-client ipa-server ipcalc iperf3 iptables-services iptables-utils iptraf-ng ipvsadm
+  gnupg2 gnutls gnutls-utils golang grafana grub2-tools grubby hdparm hping3 htop httpd-devel httpd-manual hwloc hyperv-daemons
+  iftop initscripts inotify-tools iotop ipa-client ipa-server ipcalc iperf3 iptables-utils iptraf-ng ipvsadm
   irqbalance iscsi-initiator-utils-iscsiuio isns-utils java-1.8.0-openjdk java-11-openjdk java-11-openjdk-devel java-17-openjdk
   java-17-openjdk-devel java-17-openjdk-headless java-21-openjdk keepalived kernel-devel kernel-headers kernel-modules-extra
   kernel-tools kexec-tools keyutils kmod-kvdo kpartx kpatch krb5-server krb5-workstation ksh langpacks-en langpacks-ko ldirectord
