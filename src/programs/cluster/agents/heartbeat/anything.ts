@@ -42,7 +42,8 @@ export const actions: Actions = {
     const line = `echo $$ >"$0"; exec ${binfile} ${options} >>${logfile || '/dev/null'} ${errlogfile ? `2>>${errlogfile}` : '2>&1'}`;
     run.process.transact((world, machine) => {
       writeFile(machine, pidFile(run), '', { time: world.epoch + world.now });
-      const record = machine.processes[addProcess(world, machine, { command: `${binfile} ${options}`, unit: null })];
+      const record =
+        machine.processes[addProcess(world, machine, { command: `${binfile} ${options}`, unit: 'pacemaker.service' })];
       const env = { PATH: run.process.env.PATH ?? '' };
       const cwd = workdir || (findUser(machine, user)?.home ?? '/');
       if (record)
