@@ -25,13 +25,15 @@ async function monitor(run: AgentProcess): Promise<number> {
     OCF_CHECK_LEVEL: depth = '0',
     status10url,
     status10regex,
-    port = '80',
     external_monitor30_cmd: command = '',
   } = run.parameters;
-  if (Number(depth) < 10) return OCF.ok;
+  // pcs adds a monitor for each depth by default; one whose test nobody has set up looks only at the process.
+  const { test20url, test20conffile } = run.parameters;
+  const tests = [undefined, status10url, test20url || test20conffile, command];
+  if (!tests[Math.min(3, Math.floor(Number(depth) / 10))]) return OCF.ok;
   if (Number(depth) >= 30) return (await run.logged('sh', '-c', command)) ? OCF.ok : OCF.error;
   if (Number(depth) >= 20) return run.exit(OCF.notConfigured, notSimulated('A monitor of depth 20', 'depth 10 or 30'));
-  const target = parseUrl(status10url || `http://localhost:${port}/nginx_status`);
+  const target = parseUrl(status10url ?? '');
   const response = target && run.process.transact((world, machine) => fetchAtOnce(world, machine.name, target));
   const pattern = status10regex || 'Reading: [0-9]+ Writing: [0-9]+ Waiting: [0-9]+';
   const { status } = await run.process.capture([
