@@ -78,7 +78,9 @@ test('the nginx agent restarts a killed server, and moves it', async () => {
   expect(await run('node1', 'pkill -9 nginx; curl -s 192.168.90.77; echo $?; sleep 30; curl -s 192.168.90.77')).toBe(
     '7\nnode1\n',
   );
-  expect(await run('node1', 'pcs node standby --wait; curl -s 192.168.90.77; pgrep -c nginx')).toBe('node2\n0\n');
+  expect(await run('node1', 'pcs node standby --wait &>/dev/null; curl -s 192.168.90.77; pgrep -c nginx')).toBe(
+    'node2\n0\n',
+  );
 });
 
 test.each([
