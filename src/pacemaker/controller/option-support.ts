@@ -11,10 +11,10 @@ export const CLUSTER_PROPERTIES: SupportTable = {
     node-health-green node-health-red node-health-strategy node-health-yellow placement-strategy priority-fencing-delay
     remove-after-stop shutdown-escalation start-failure-is-fatal startup-fencing stonith-action stonith-enabled
     stonith-max-attempts stonith-timeout stonith-watchdog-timeout stop-all-resources stop-orphan-actions stop-orphan-resources
-    symmetric-cluster`,
+    symmetric-cluster pe-error-series-max pe-input-series-max pe-warn-series-max`,
   harmless: 'cluster-ipc-limit',
   unsimulated: `election-timeout=2min fence-reaction=stop join-finalization-timeout=30min join-integration-timeout=3min
-    migration-limit=-1 node-action-limit=0 pe-error-series-max=-1 pe-input-series-max=4000 pe-warn-series-max=5000
+    migration-limit=-1 node-action-limit=0
     shutdown-lock=false shutdown-lock-limit=0 transition-delay=0s`,
 };
 
