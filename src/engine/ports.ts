@@ -131,6 +131,8 @@ export interface LabPort {
   /** Machines that get a terminal. The first is the one to type on. */
   readonly machines: readonly string[];
   readonly goals: readonly Goal[];
+  /** The trials of the exam that count towards points and passing. */
+  readonly trials?: LabDisplay['trials'];
   /** The goals, answers and deadline to display, with the variables of this world's student filled in. */
   display?(world: World): LabDisplay;
   /** The content of a handout file. */

@@ -1,5 +1,6 @@
 import type { PartitionExplanation, QuorumExplanation } from '../corosync/explanation';
 import type { Fault, PowerAction } from '../faults/fault';
+import type { Cause } from '../lab/diagnosis/cause';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
 import type { Scenario } from '../lab/stress/scenarios';
@@ -107,6 +108,8 @@ export interface ResourceAnswer {
   readonly explanation: ResourceExplanation;
   /** Newest first. */
   readonly decisions: readonly Decision[];
+  /** Why it fails or doesn't run, beyond what the scheduler knows. */
+  readonly causes: readonly Cause[];
 }
 
 export interface QuorumAnswer {

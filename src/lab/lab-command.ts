@@ -44,6 +44,10 @@ const messages = {
     en: 'Time is up: the machines were graded as they were then.\n',
   },
   timeLeft: { ko: '남은 시간', en: 'Time left' },
+  examCounts: {
+    ko: '시험도 통과해야 합니다. 실습 패널에서 시험을 보십시오. 시험 배점',
+    en: 'The exam must be passed too; run it in the lab panel. Its points',
+  },
   score: { ko: '점수', en: 'Score' },
   allMet: { ko: '모든 목표가 이루어졌습니다.\n', en: 'Every goal is met.\n' },
 } as const;
@@ -128,6 +132,7 @@ async function grade(process: Process, host: LabHost): Promise<number> {
   const lines = verdicts.map((verdict) => verdictText(verdict, display, language));
   const { points, of } = scoreOf(display.goals, verdicts);
   if (isScored(display.goals)) lines.push(`${messages.score[language]}: ${points} / ${of}\n`);
+  if (display.trials?.length) lines.push(`${messages.examCounts[language]}: ${scoreOf([], [], display.trials).of}\n`);
   if (display.isOver) lines.push(messages.timeUp[language]);
   else if (display.deadline !== undefined)
     lines.push(`${messages.timeLeft[language]}: ${countdown(display.deadline - process.world.now)}\n`);

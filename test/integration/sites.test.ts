@@ -93,5 +93,5 @@ it('shows two clusters apart, with the same ids of nodes and resources', async (
     'booth-booth-ip@siteB': { address: '192.168.90.222', parent: 'booth-booth-group@siteB' },
   });
   expect(explainQuorum(world, {}).map(({ partition }) => partition.machines)).toEqual(SITES.slice(0, 2));
-  expect(JSON.stringify(explainPlacement(world, machines, 'app@siteB')?.explanation)).not.toMatch(/node[12]/);
+  expect(JSON.stringify((await explainPlacement(world, machines, 'app@siteB'))?.explanation)).not.toMatch(/node[12]/);
 });

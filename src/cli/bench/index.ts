@@ -105,11 +105,20 @@ const benches: Record<string, Bench> = {
 /** A node loses power; the fork runs for ten simulated minutes because the awaited condition never holds. */
 function examTrial(machine: string): Trial {
   const text = { ko: '', en: '' };
+  const check = {
+    path: [],
+    expression: 'false',
+    predicate: () => false,
+    probe: null,
+    behaviour: null,
+    otherwise: null,
+  };
   return {
     id: machine,
     title: text,
+    weight: null,
     actions: [{ powerOff: machine }],
-    expect: [{ text, within: 600, predicate: () => false }],
+    expect: [{ text, within: 600, check }],
     always: null,
   };
 }

@@ -123,11 +123,10 @@ async function replayResult(
 
 async function grade(result: Result, replayed: ReplayedResult, gradedBy?: GradedBy): Promise<VerifiedResult> {
   const { run, lab, world, verdicts, observer } = replayed;
-  const score = scoreOf(lab.goals, verdicts);
-  const exam = score.passed ? await lab.exam(world, async () => {}) : null;
+  const exam = scoreOf(lab.goals, verdicts).passed ? await lab.exam(world, async () => {}) : null;
   return {
     verdicts,
-    score,
+    score: scoreOf(lab.goals, verdicts, lab.trials, exam),
     exam: exam?.passed && exam.faults.length === 0 ? null : exam,
     elapsed: world.now - observer.startedAt,
     steps: observer.steps,

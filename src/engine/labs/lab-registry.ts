@@ -51,8 +51,9 @@ const displays = new WeakMap<Lab, LabDisplay>();
 function displayOf(lab: Lab): LabDisplay {
   const sheet = displays.get(lab) ?? {
     goals: lab.goals.map(({ checks: _checks, settling: _settling, ...shown }) => shown),
+    trials: lab.exam.flatMap(({ id, weight }) => (weight === null ? [] : { id, weight })),
     downloads: lab.handouts.flatMap(({ from, machine }) => (machine === undefined ? from : [])),
-    without: { hints: lab.hints.length === 0, exam: lab.exam.length === 0 },
+    without: { hints: !lab.hasHints, exam: lab.exam.length === 0 },
   };
   displays.set(lab, sheet);
   return sheet;
@@ -64,6 +65,7 @@ export function portOf(loaded: LoadedLab): LabPort {
     id: loaded.id,
     machines: loaded.lab.machines,
     goals: displayOf(loaded.lab).goals,
+    trials: displayOf(loaded.lab).trials,
     display(world) {
       const { seed, answers, deadline, handedIn } = world.lab ?? {};
       const lab = loaded.variantFor(world);

@@ -1,3 +1,4 @@
+import { scoreOf } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult } from '../ports';
@@ -149,13 +150,13 @@ export class Persistence {
   }
 
   /** Records the progress in the open lab. */
-  mark(lab: Pick<LabView, 'id' | 'goals' | 'verdicts'> | null): void {
+  mark(lab: Pick<LabView, 'id' | 'goals' | 'verdicts' | 'trials'> | null): void {
     if (!lab || lab.verdicts.length === 0) return;
     const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
     this.progress.mark(lab.id, {
       met: met.size,
       of: lab.goals.length,
-      done: lab.goals.every(({ id, level }) => level !== 'required' || met.has(id)),
+      done: scoreOf(lab.goals, lab.verdicts, lab.trials, this.exam).passed,
       examPassed: this.exam?.passed ?? false,
     });
   }

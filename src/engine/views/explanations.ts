@@ -1,6 +1,7 @@
 import { explainPartitions, supposeQuorum } from '../../corosync/explanation';
 import { causesOf } from '../../kernel/history';
-import { explainResource, type ResourceExplanation } from '../../pacemaker/explain/index';
+import type { Cause } from '../../lab/diagnosis/cause';
+import { explainResource, type ResourceExplanation, type Why } from '../../pacemaker/explain/index';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import type { Decision, QuorumAnswer, ResourceAnswer } from '../protocol';
@@ -13,11 +14,11 @@ const DECISIONS_MAX = 12;
 const CAUSES_MAX = 6;
 
 /** Explains a resource's placement, and lists the latest decisions about it. */
-export function explainPlacement(
+export async function explainPlacement(
   world: World,
   machines: Readonly<Record<string, MachineView>>,
   resource: string,
-): ResourceAnswer | null {
+): Promise<ResourceAnswer | null> {
   const [id = '', cluster] = resource.split('@');
   for (const cib of leadingCibs(world, machines, cluster)) {
     const explanation = explainResource(cib, world.epoch + world.now, id);
@@ -25,9 +26,19 @@ export function explainPlacement(
     // A site is "NAME SUFFIX", and `cluster` is either the name or the whole site.
     const isInCluster = ({ entry }: Decision) =>
       cluster === undefined || `${machines[entry.machine ?? '']?.cluster?.site ?? cluster} `.startsWith(`${cluster} `);
-    return { explanation, decisions: decisionsAbout(world, explanation).filter(isInCluster) };
+    const causes = await deeperCauses(world, explanation);
+    return { explanation, causes, decisions: decisionsAbout(world, explanation).filter(isInCluster) };
   }
   return null;
+}
+
+/** The outcomes whose cause lies outside the scheduler's input. */
+const UNEXPLAINED: readonly Why['is'][] = ['no-quorum', 'no-node', 'waits-for-fencing', 'waits-for', 'without-primary'];
+
+async function deeperCauses(world: World, { id, outcome, failures }: ResourceExplanation): Promise<Cause[]> {
+  if (failures.length === 0 && !UNEXPLAINED.includes(outcome.why.is)) return [];
+  const { diagnose } = await import('../../lab/diagnosis/index');
+  return diagnose(world, { kind: 'resource', resource: id });
 }
 
 /** Explains each partition's quorum and, given `options`, what it would be with those. */

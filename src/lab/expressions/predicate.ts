@@ -16,8 +16,12 @@ import { readFileIfThere } from '../../machine/files';
 import { resolveHost } from '../../network/resolve';
 import type { World } from '../../world/world';
 import { selectPaths } from '../../xml/xpath';
+import { clustersOf, propertyOf } from '../facts/clusters';
+import { secondsOf } from '../facts/durations';
 import { lvmFacts } from '../facts/lvm';
 import { mayLease } from '../facts/network';
+import { machineRunning, selectedResources } from '../facts/selected-resources';
+import { unitFacts } from '../facts/units';
 import type { WorldFacts } from '../facts/world-facts';
 import { EXPRESSIONS, unknown } from '../format/mistakes';
 import { MistakeError } from '../format/problem';
@@ -60,6 +64,20 @@ function bindings(view: WorldFacts): Record<string, CelInput> {
   return bound;
 }
 
+type CelMap = Map<string, CelInput>;
+
+/** The facts hold only the most common units. This adds the others that an expression names. */
+function withUnits(bound: Record<string, CelInput>, world: World, names: readonly string[]): Record<string, CelInput> {
+  if (names.length === 0) return bound;
+  const machines = Object.values(world.machines).map((machine): [string, CelInput] => {
+    const facts = new Map((bound.machines as CelMap).get(machine.name) as CelMap);
+    const units = new Map(facts.get('units') as CelMap);
+    for (const name of names) if (!units.has(name)) units.set(name, celInput(unitFacts(machine, name)));
+    return [machine.name, facts.set('units', units)];
+  });
+  return { ...bound, machines: new Map(machines) };
+}
+
 /** The top-level variables of an expression. */
 const VIEW: Readonly<Record<keyof WorldFacts, true>> = { now: true, idle: true, machines: true, networks: true };
 
@@ -95,6 +113,18 @@ function functions(present: () => World | null) {
       const cib = present()?.machines[machine]?.pacemaker?.cib;
       return cib != null && selectPaths(cib, path).length > 0;
     }),
+    celFunc('resources', [STRING], CelScalar.DYN, (selector) =>
+      celInput(selectedResources(present() as World, selector)),
+    ),
+    celFunc('resource', [STRING], CelScalar.DYN, (selector) =>
+      celInput(selectedResources(present() as World, selector)[0] ?? null),
+    ),
+    celFunc('runs', [STRING], STRING, (selector) => machineRunning(present() as World, selector) ?? ''),
+    celFunc('property', [STRING], STRING, (name) => {
+      const [cluster] = clustersOf(present() as World);
+      return cluster ? propertyOf(cluster.cib, name) : '';
+    }),
+    celFunc('seconds', [STRING], CelScalar.DYN, (text) => celInput(secondsOf(text) ?? null)),
   ];
 }
 
@@ -107,6 +137,11 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   mayLease: 'mayLease(network, address)',
   synchronized: 'synchronized(machine)',
   cib: 'cib(machine, xpath)',
+  resources: 'resources(selector)',
+  resource: 'resource(selector)',
+  runs: 'runs(selector)',
+  property: 'property(name)',
+  seconds: 'seconds(duration)',
 };
 
 /** The world that the functions read. A module variable is safe because evaluation is synchronous. */
@@ -153,6 +188,9 @@ export function compileFormula(source: string): Formula {
       throw new PredicateError(EXPRESSIONS.call(signature));
     return signature?.includes('(machine') ? ['machines', literalOf(call.args[0])] : [ANY];
   });
+  const units = chains.flatMap(([first, , field, name = ANY]) =>
+    first === 'machines' && field === 'units' && name !== ANY ? name : [],
+  );
   meter(expression, [...Object.keys(FUNCTIONS), 'matches']);
   const run = plan(environment, expression);
   return {
@@ -160,7 +198,7 @@ export function compileFormula(source: string): Formula {
     chains: chains.filter(([first]) => first !== ANY),
     evaluate(view, world) {
       currentWorld = world;
-      const result = metered(() => run(bindings(view)));
+      const result = metered(() => run(withUnits(bindings(view), world, units)));
       if (result === undefined) throw new ExpressionLimitError(EXPRESSIONS.heavy());
       if (isCelError(result)) throw new PredicateError(EXPRESSIONS.failed(source, result.message));
       return result;

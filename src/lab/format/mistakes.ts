@@ -261,6 +261,11 @@ export const FIELDS = {
       ['필수 목표가 없어서 아무것도 하지 않아도 통과합니다.', '목표 하나 이상을 level: required로 합니다.'],
       ['no goal is required, so doing nothing passes', 'give some goal level: required'],
     ),
+  latchedGuard: () =>
+    say(
+      ['한 번 이루면 유지되는 목표는 guard가 될 수 없습니다.', 'guard를 지우거나 latched: false를 씁니다.'],
+      ["a guard that stays met once it is met can't fail", 'take out guard, or write latched: false'],
+    ),
   noExpectation: () =>
     say(
       ['아무것도 확인하지 않는 시험입니다.', 'expect나 always를 씁니다.'],
@@ -324,6 +329,11 @@ export const EXPRESSIONS = {
 };
 
 export const SCRIPTS = {
+  noMachineFor: (reference: string) =>
+    say(
+      [`${reference}에 해당하는 노드가 없습니다.`, '그 시점에 리소스가 실행 중인지 확인합니다.'],
+      [`no node fits ${reference}`, 'make sure that the resource is running by then'],
+    ),
   prompt: (line: string) =>
     say(
       [`프롬프트가 없는 줄입니다: ${line}`, '명령은 "node1# "처럼, 주석은 "# "로 시작합니다.'],
@@ -402,6 +412,11 @@ export const HINTS = {
 };
 
 export const PROOFS = {
+  guardUnmet: (goal: string) =>
+    say(
+      [`지켜야 할 목표(${goal})가 처음부터 이루어져 있지 않습니다.`, '검사나 시작 상태를 고치거나 guard를 지웁니다.'],
+      [`the guard ${goal} isn't met at the start`, 'fix the check or the start, or take out guard'],
+    ),
   metAtStart: (goal: string) =>
     say(
       [`${goal} 목표가 처음부터 이루어져 있습니다.`, '학생이 바꾸는 것을 확인하는 검사를 추가합니다.'],

@@ -2,14 +2,25 @@ import type { Pattern } from '../expressions/pattern';
 import type { Formula, Predicate } from '../expressions/predicate';
 import type { LabFiles } from './files';
 import type { Path, Source } from './reading/source';
-import type { ActionFile, HandoutFile, LabFile, ProbeFile, Translated, VariablesFile } from './schema';
+import type { ActionFile, BehaviourFile, HandoutFile, LabFile, ProbeFile, Translated, VariablesFile } from './schema';
 import type { ScriptStep } from './script';
 import type { Values } from './variables';
 
+/** A check of what the cluster does. Exactly one field is set. */
+export type Behaviour = Omit<BehaviourFile, 'servedAt'> & {
+  readonly servedAt?: BehaviourFile['servedAt'] & { readonly pattern: Pattern | null };
+};
+
+/** Exactly one of `predicate`, `probe` and `behaviour` is set. */
 export interface Check {
+  /** Its place in `lab.yaml`. The checks that one entry with `each` stands for share it. */
+  readonly path: Path;
+  /** The condition or answer, with `$node` filled in. */
+  readonly expression: string | null;
   readonly predicate: Predicate | null;
   readonly probe: (ProbeFile & { readonly pattern: Pattern | null }) | null;
-  readonly otherwise: Translated;
+  readonly behaviour: Behaviour | null;
+  readonly otherwise: Translated | null;
 }
 
 export interface Goal {
@@ -22,11 +33,16 @@ export interface Goal {
   readonly weight: number;
   readonly partial: boolean;
   readonly hidden: boolean;
+  readonly guard: boolean;
   /** Null if the goal is not a question. Without choices, the answer is free text. */
   readonly question: { readonly choices: readonly string[] } | null;
 }
 
 export interface HintLadder {
+  /** Its index in the `hints` of `lab.yaml`. */
+  readonly at: number;
+  /** The source of `when`, with `$node` filled in. */
+  readonly condition: string | null;
   readonly goal: string;
   readonly when: Predicate | null;
   readonly nudge: Translated;
@@ -38,8 +54,10 @@ export interface HintLadder {
 export interface Trial {
   readonly id: string;
   readonly title: Translated;
+  /** Its points; null if it counts neither towards points nor towards passing. */
+  readonly weight: number | null;
   readonly actions: readonly ActionFile[];
-  readonly expect: readonly { readonly text: Translated; readonly predicate: Predicate; readonly within: number }[];
+  readonly expect: readonly { readonly text: Translated; readonly check: Check; readonly within: number }[];
   readonly always: { readonly text: Translated; readonly predicate: Predicate } | null;
 }
 
@@ -62,6 +80,8 @@ export interface Lab {
   readonly machines: readonly string[];
   readonly goals: readonly Goal[];
   readonly hints: readonly HintLadder[];
+  /** It has hints of its own, or behavioural checks whose diagnosis serves as one. */
+  readonly hasHints: boolean;
   readonly exam: readonly Trial[];
   readonly symptoms: readonly (NonNullable<LabFile['symptoms']>[number] & { readonly pattern: Pattern | null })[];
   readonly handouts: readonly (HandoutFile & { readonly content: string })[];

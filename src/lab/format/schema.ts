@@ -35,6 +35,15 @@ const machine = field(
   "A machine's short name in lower case, such as node1.",
   'node1처럼 소문자로 쓴 머신의 짧은 이름입니다.',
 );
+/** Also `$node` in an entry with `each`, and the machine that runs a resource or doesn't. */
+const machineReference = z
+  .string()
+  .check(z.regex(/^(([a-z]|\{\{ ?\w+ ?\}\})([a-z0-9-]|\{\{ ?\w+ ?\}\})*|\$node|(runs|spare)\(.+\))$/));
+const anyMachine = field(
+  machineReference,
+  "A machine's short name in lower case, such as node1; or runs(RESOURCE), or spare(RESOURCE) for a node that doesn't run it.",
+  'node1처럼 소문자로 쓴 머신의 짧은 이름입니다. runs(리소스)는 그 리소스를 실행하는 노드, spare(리소스)는 실행하지 않는 노드입니다.',
+);
 const expression = z.string().check(z.maxLength(LIMITS.expression));
 const seconds = z.number().check(z.minimum(0), z.maximum(LIMITS.seconds));
 const command = field(z.string(), 'A command line for bash.', 'bash 명령 줄입니다.');
@@ -56,7 +65,7 @@ const id = field(
 const word = z.union([z.string().check(z.regex(/^.{1,64}$/)), z.number()]);
 
 const probe = z.strictObject({
-  machine,
+  machine: anyMachine,
   run: command,
   user: optional(
     z.string(),
@@ -76,22 +85,108 @@ const probe = z.strictObject({
   ),
 });
 
-const check = z.strictObject({
+const resource = field(
+  expression.check(z.minLength(1)),
+  "A resource's id, or its agent and parameters: Filesystem directory=/srv.",
+  '리소스의 id, 또는 에이전트와 매개변수입니다. 예: Filesystem directory=/srv',
+);
+
+/** Checks of what the cluster does. They word their own reasons, and hints can diagnose them. */
+const behaviour = z.strictObject({
+  fenceable: optional(
+    z.union([
+      machineReference,
+      z.strictObject({
+        node: anyMachine,
+        notBefore: optional(
+          seconds,
+          'It keeps its power for at least so many seconds.',
+          '적어도 이 시간(초) 동안은 전원이 유지됩니다.',
+        ),
+        within: optional(seconds, 'It is fenced within so many seconds.', '이 시간(초) 안에 펜싱됩니다.'),
+      }),
+    ]),
+    'A node, or all: another node can fence it, and no other machine is hit.',
+    '노드 하나 또는 all입니다. 다른 노드가 그 노드를 펜싱할 수 있고, 엉뚱한 머신이 꺼지지 않습니다.',
+  ),
+  running: optional(
+    z.union([resource, z.strictObject({ resource, on: anyMachine })]),
+    'A resource runs, anywhere or on a given node.',
+    '리소스가 어느 노드에서든, 또는 지정한 노드에서 실행됩니다.',
+  ),
+  servedAt: optional(
+    z.strictObject({
+      address: field(
+        expression,
+        'An http(s) URL, HOST:PORT, or a host to ping.',
+        'http(s) URL, 호스트:포트, 또는 ping을 보낼 호스트입니다.',
+      ),
+      from: anyMachine,
+      shows: z.optional(shows),
+    }),
+    'A client on a machine gets an answer from an address.',
+    '머신의 클라이언트가 주소에서 응답을 받습니다.',
+  ),
+  startsBefore: optional(
+    list(resource, 2),
+    'Each resource must start before the next, by groups or order constraints.',
+    '그룹이나 순서 제약 조건에 따라 각 리소스가 다음 리소스보다 먼저 시작합니다.',
+  ),
+  survives: optional(
+    z.union([
+      z.literal('all'),
+      list(
+        z.enum([
+          'power-off',
+          'freeze',
+          'isolate',
+          'split',
+          'kill',
+          'move',
+          'storage-path',
+          'storage-server',
+          'quorum-device',
+          'cold-restart',
+        ]),
+        1,
+      ),
+    ]),
+    'The stress test has no finding for these kinds of faults, or for all. It is slow, so it belongs in the exam.',
+    '지정한 종류의 장애(또는 all)에서 스트레스 테스트가 문제를 찾지 못합니다. 오래 걸리므로 시험에 씁니다.',
+  ),
+});
+
+export const BEHAVIOURS = Object.keys(behaviour.shape) as (keyof BehaviourFile)[];
+
+const each = optional(
+  list(machine, 1).check(z.maxLength(32)),
+  'Repeats this entry for each of these machines, whose name replaces $node.',
+  '이 항목을 머신마다 반복합니다. $node 자리에 머신 이름이 들어갑니다.',
+);
+
+/** What goals and exams can both check. */
+const observation = {
   holds: z.optional(condition),
   probe: optional(
     probe,
     'A command, run in a copy of the world, so that looking changes nothing.',
     '월드의 복사본에서 실행하는 명령입니다. 학생의 머신은 바뀌지 않습니다.',
   ),
+  ...behaviour.shape,
+  each,
+};
+
+const check = z.strictObject({
+  ...observation,
   answer: optional(
     expression,
     "Makes the goal's text a question. A CEL expression computes the right answer: machines.node1.cluster.dc.",
     '목표의 글을 질문으로 만듭니다. machines.node1.cluster.dc 같은 CEL 식이 정답을 계산합니다.',
   ),
-  otherwise: field(
+  otherwise: optional(
     translated,
-    'What is missing, said when this is the first check that fails.',
-    '이 검사에서 처음 실패했을 때 무엇이 빠졌는지 알려 주는 글입니다.',
+    'What is missing, said when this is the first check that fails. Required with holds, probe and answer.',
+    '이 검사에서 처음 실패했을 때 무엇이 빠졌는지 알려 주는 글입니다. holds, probe, answer에는 반드시 씁니다.',
   ),
 });
 
@@ -105,8 +200,8 @@ const goal = z.strictObject({
   text: field(translated, 'What is to be true, or the question.', '이루어야 할 상태 또는 질문입니다.'),
   checks: field(
     list(check, 1),
-    'All must pass, in this order. Each has one of holds, probe and answer.',
-    '순서대로 모두 통과해야 합니다. 각각 holds, probe, answer 중 하나를 가집니다.',
+    'All must pass, in this order. Each has one condition, probe, answer or behaviour.',
+    '순서대로 모두 통과해야 합니다. 각각 조건, 프로브, 정답, 동작 검사 중 하나를 가집니다.',
   ),
   settling: optional(
     expression,
@@ -133,6 +228,11 @@ const goal = z.strictObject({
     'Students learn what it asks when they have met it, or time is up. It has no hints.',
     '이루거나 시간이 끝난 뒤에야 내용이 보입니다. 힌트는 없습니다.',
   ),
+  guard: optional(
+    z.boolean(),
+    'It is met at the start and must still be at the end, such as "keep the data". Its weight is 0 by default.',
+    '데이터 보존처럼 처음부터 이루어져 있고 끝까지 지켜야 하는 목표입니다. 기본 배점은 0입니다.',
+  ),
   choices: optional(
     list(word, 2),
     'Answers to choose one from, each up to 64 characters.',
@@ -142,6 +242,7 @@ const goal = z.strictObject({
 
 const hint = z.strictObject({
   goal: field(z.string(), 'The id of the goal that it helps with.', '이 힌트가 돕는 목표의 id입니다.'),
+  each,
   when: optional(
     expression,
     'The state in which it fits (CEL); the first that fits is taken. Default: always.',
@@ -150,13 +251,16 @@ const hint = z.strictObject({
   nudge: field(translated, 'Where to look.', '어디를 볼지 알려 줍니다.'),
   diagnosis: field(translated, 'What is wrong.', '무엇이 잘못되었는지 알려 줍니다.'),
   command: field(
-    z.strictObject({ machine, type: command }),
+    z.strictObject({
+      machine: field(z.union([machineName, z.literal('$node')]), 'The machine to type on.', '입력할 머신입니다.'),
+      type: command,
+    }),
     'What to type, and where.',
     '어디에 무엇을 입력할지 알려 줍니다.',
   ),
 });
 
-const cable = z.string().check(z.regex(/^\S+ \S+$/));
+const cable = z.string().check(z.regex(/^(\S+|(runs|spare)\(.+\)) \S+$/));
 
 /** Any fault, and short forms of the frequent ones. */
 const action = z.union([
@@ -168,14 +272,18 @@ const action = z.union([
     ),
   }),
   z.strictObject({
-    powerOff: field(machineName, "Pulls a machine's plug: node1.", '머신의 전원을 뽑습니다. 예: node1'),
+    powerOff: field(machineReference, "Pulls a machine's plug: node1.", '머신의 전원을 뽑습니다. 예: node1'),
   }),
-  z.strictObject({ powerOn: field(machineName, 'Switches a machine on: node1.', '머신을 켭니다. 예: node1') }),
+  z.strictObject({ powerOn: field(machineReference, 'Switches a machine on: node1.', '머신을 켭니다. 예: node1') }),
   z.strictObject({
-    reset: field(machineName, "Presses a machine's reset button: node1.", '머신의 리셋 버튼을 누릅니다. 예: node1'),
+    reset: field(
+      machineReference,
+      "Presses a machine's reset button: node1.",
+      '머신의 리셋 버튼을 누릅니다. 예: node1',
+    ),
   }),
   z.strictObject({
-    reboot: field(machineName, 'Reboots a machine in good order: node1.', '머신을 정상 재부팅합니다. 예: node1'),
+    reboot: field(machineReference, 'Reboots a machine in good order: node1.', '머신을 정상 재부팅합니다. 예: node1'),
   }),
   z.strictObject({
     unplug: field(
@@ -192,7 +300,9 @@ const action = z.union([
     ),
   }),
   z.strictObject({ wait: field(seconds, 'Lets simulated seconds pass.', '시뮬레이션 초만큼 기다립니다.') }),
-  z.strictObject({ run: field(z.strictObject({ machine, command }), 'Types a command.', '명령을 입력합니다.') }),
+  z.strictObject({
+    run: field(z.strictObject({ machine: anyMachine, command }), 'Types a command.', '명령을 입력합니다.'),
+  }),
 ]);
 
 const expected = { text: field(translated, 'The condition in words.', '조건을 설명하는 글입니다.'), holds: condition };
@@ -200,15 +310,25 @@ const expected = { text: field(translated, 'The condition in words.', '조건을
 const trial = z.strictObject({
   id,
   title: field(translated, 'What is done to the cluster.', '클러스터에 일어나는 일입니다.'),
-  do: field(list(action, 1), 'Faults, waits and commands, in this order.', '순서대로 실행하는 장애, 대기, 명령입니다.'),
+  weight: optional(
+    z.number().check(z.minimum(0), z.maximum(1000)),
+    'Its points. A trial with a weight must be passed to pass the lab.',
+    '배점입니다. 배점이 있는 시험을 통과해야 실습을 통과합니다.',
+  ),
+  do: optional(
+    list(action, 1),
+    'Faults, waits and commands, in this order.',
+    '순서대로 실행하는 장애, 대기, 명령입니다.',
+  ),
   expect: field(
     list(
       z.strictObject({
-        ...expected,
-        within: field(
+        text: expected.text,
+        ...observation,
+        within: optional(
           seconds,
-          'Simulated seconds after the last action by which it must hold.',
-          '마지막 동작 뒤 이 시간(시뮬레이션 초) 안에 참이 되어야 합니다.',
+          'Simulated seconds after the last action by which it must hold. Required if the trial has actions.',
+          '마지막 동작 뒤 이 시간(시뮬레이션 초) 안에 참이 되어야 합니다. do가 있으면 반드시 씁니다.',
         ),
       }),
     ),
@@ -349,6 +469,7 @@ export const labSchema = z.strictObject({
 
 export type LabFile = z.infer<typeof labSchema>;
 export type GoalFile = z.infer<typeof goal>;
+export type BehaviourFile = z.infer<typeof behaviour>;
 export type CheckFile = z.infer<typeof check>;
 export type TrialFile = z.infer<typeof trial>;
 export type ActionFile = z.infer<typeof action>;

@@ -5,14 +5,16 @@ import type { Millis } from '../../world/time';
 import { SCRIPTS } from '../format/mistakes';
 import { MistakeError } from '../format/problem';
 import type { ActionFile } from '../format/schema';
+import { isReference, withMachines } from './machine-references';
 import type { Sandbox } from './sandbox';
 
 /** Performs one action from `faults` or a trial. Returns the result if it is a command. Throws MistakeError. */
 export async function performAction(
   sandbox: Sandbox,
-  action: ActionFile,
+  written: ActionFile,
   wait = (ms: Millis) => sandbox.wait(ms),
 ): Promise<CommandResult | null> {
+  const action = withMachines(written, sandbox.world);
   if ('run' in action) return sandbox.type(action.run);
   if ('wait' in action) await wait(Math.round(action.wait * 1000));
   else {
@@ -22,12 +24,19 @@ export async function performAction(
   return null;
 }
 
+/** The machines that an action names outright. */
 export function machinesOf(action: ActionFile): string[] {
   if ('wait' in action) return [];
   const named = 'run' in action ? action.run : faultOf(action);
-  if ('island' in named) return named.island;
-  const names = 'from' in named ? [named.from, named.to] : 'machine' in named ? [named.machine] : [];
-  return names.filter((name) => name !== undefined);
+  const names =
+    'island' in named
+      ? named.island
+      : 'from' in named
+        ? [named.from, named.to]
+        : 'machine' in named
+          ? [named.machine]
+          : [];
+  return names.filter((name) => name !== undefined).filter((name) => !isReference(name));
 }
 
 /** Expands a shorthand such as `powerOff: node1`. */
@@ -38,6 +47,6 @@ function faultOf(action: Exclude<ActionFile, { wait: number } | { run: unknown }
   if ('reset' in action) return { kind: 'power', machine: action.reset, action: 'reset' };
   if ('reboot' in action) return { kind: 'power', machine: action.reboot, action: 'reboot' };
   const plugged = 'plug' in action;
-  const [machine = '', nic = ''] = (plugged ? action.plug : action.unplug).split(' ');
+  const [machine = '', nic = ''] = (plugged ? action.plug : action.unplug).split(/ (?=\S+$)/);
   return { kind: 'cable', machine, nic, plugged };
 }

@@ -1,4 +1,5 @@
 import type { Translated } from '../format/schema';
+import type { WeightedTrial } from './score';
 
 /** A goal as displayed in the lab panel and by the `lab` command. */
 export interface DisplayedGoal {
@@ -10,12 +11,16 @@ export interface DisplayedGoal {
   readonly weight?: number;
   readonly partial?: boolean;
   readonly hidden?: boolean;
+  /** Met from the start, and to be kept so. */
+  readonly guard?: boolean;
   readonly question?: { readonly choices: readonly string[] } | null;
 }
 
 /** The displayed state of a lab in one student's world. */
 export interface LabDisplay {
   readonly goals: readonly DisplayedGoal[];
+  /** The trials of the exam that count towards points and passing. */
+  readonly trials?: readonly WeightedTrial[];
   /** The seed of the student's variables, if the lab has any. */
   readonly seed?: number;
   readonly answers?: Readonly<Record<string, string>>;

@@ -3,9 +3,12 @@ import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
 import type { Lab, Trial } from '../format/model';
+import { MistakeError } from '../format/problem';
 import type { ActionFile, Translated } from '../format/schema';
 import { performAction } from './actions';
+import { failureOf } from './checks';
 import { grade, unmetRequiredGoals, worldToGrade } from './goals';
+import { withMachines } from './machine-references';
 import { Sandbox } from './sandbox';
 import { settle } from './settle';
 
@@ -26,7 +29,7 @@ export interface ExamResult {
 }
 
 /** Wraps each action of a trial, so that the caller can inspect its result. */
-type ActionWrapper = (action: ActionFile, perform: () => ReturnType<typeof performAction>) => Promise<unknown>;
+type ActionWrapper = (at: number, perform: () => ReturnType<typeof performAction>) => Promise<unknown>;
 
 /** How often expectations are checked, in simulated ms. */
 const POLL_MS = 500;
@@ -79,37 +82,53 @@ async function runInSandbox(
   const start = sandbox.world.now;
   const broken = { at: null as Millis | null };
   const watch = (until: Millis) => watchUntil(sandbox, trial, until, broken);
-  for (const action of trial.actions) {
-    await wrap(action, () => performAction(sandbox, action, (ms) => watch(sandbox.world.now + ms)));
+  const { id, title } = trial;
+  let actions: readonly ActionFile[];
+  try {
+    // Resolved once, so that a later action means the same machine after the resource has moved.
+    actions = withMachines(trial.actions, sandbox.world);
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return { id, title, watchedMs: 0, verdict: 'failed', detail: error.mistake.message };
+  }
+  for (const [at, action] of actions.entries()) {
+    await wrap(at, () => performAction(sandbox, action, (ms) => watch(sandbox.world.now + ms)));
     if (broken.at !== null) break;
   }
   const actionsEnd = sandbox.world.now;
   const deadlines = trial.expect.map((expected) => actionsEnd + Math.round(expected.within * 1000));
   /** For each expectation, the time after the last action since which it has held continuously. */
   const since = trial.expect.map(() => null as Millis | null);
+  /** What a behavioural expectation saw when it failed. */
+  const observed: (Translated | undefined)[] = [];
   while (broken.at === null) {
-    const { now } = sandbox.world;
-    const view = worldFacts(sandbox.world);
-    trial.expect.forEach((expected, index) => {
-      if (now > (deadlines[index] as Millis)) return;
-      since[index] = holds(expected.predicate, view, sandbox.world) ? (since[index] ?? now - actionsEnd) : null;
-    });
+    const { world } = sandbox;
+    const { now } = world;
+    for (const [index, { check }] of trial.expect.entries()) {
+      const deadline = deadlines[index] as Millis;
+      // Probes and behaviours each take a fork, so they are only tried at their deadline.
+      if (now > deadline || (now < deadline && !check.predicate)) continue;
+      const failure = await failureOf(check, world);
+      since[index] = failure ? null : (since[index] ?? (check.predicate ? now - actionsEnd : 0));
+      if (check.behaviour) observed[index] = failure?.reason;
+    }
     const ahead = deadlines.filter((deadline) => deadline > now);
     if (ahead.length === 0) break;
     await watch(Math.min(...ahead, now + POLL_MS));
   }
   const watchedMs = sandbox.world.now - start;
   return {
-    id: trial.id,
-    title: trial.title,
+    id,
+    title,
     watchedMs,
-    ...outcome(trial, since, broken.at === null ? null : broken.at - start),
+    ...outcome(trial, since, observed, broken.at === null ? null : broken.at - start),
   };
 }
 
 function outcome(
   trial: Trial,
   since: readonly (Millis | null)[],
+  observed: readonly (Translated | undefined)[],
   brokenAfter: Millis | null,
 ): Pick<TrialResult, 'verdict' | 'detail'> {
   const seconds = (ms: Millis) => (ms / 1000).toFixed(1);
@@ -124,11 +143,13 @@ function outcome(
   }
   const missing = trial.expect.find((_, index) => since[index] === null);
   if (missing) {
+    const seen = observed[trial.expect.indexOf(missing)];
+    if (seen && missing.within === 0) return { verdict: 'failed', detail: seen };
     return {
       verdict: 'failed',
       detail: {
-        ko: `${missing.within}초가 지난 때에 이루어져 있지 않았습니다: ${missing.text.ko}`,
-        en: `Not so after ${missing.within} s: ${missing.text.en}`,
+        ko: `${missing.within}초가 지난 때에 이루어져 있지 않았습니다: ${missing.text.ko}${seen ? ` ${seen.ko}` : ''}`,
+        en: `Not so after ${missing.within} s: ${missing.text.en}${seen ? ` ${seen.en}` : ''}`,
       },
     };
   }

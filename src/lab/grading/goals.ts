@@ -1,11 +1,11 @@
-import type { CommandResult } from '../../shell/command';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
-import type { Check, Goal, Lab } from '../format/model';
-import { MistakeError } from '../format/problem';
-import type { ProbeFile, Translated } from '../format/schema';
-import { Sandbox, type TurnBudget } from './sandbox';
+import type { Goal, Lab } from '../format/model';
+import type { Translated } from '../format/schema';
+import type { Failure } from './behaviours';
+import { failureOf, probeBudget } from './checks';
+import type { TurnBudget } from './sandbox';
 
 /** The grade of one goal. `unsettled`: not met, but it may be soon without any action. */
 export interface Verdict {
@@ -18,10 +18,6 @@ export interface Verdict {
 }
 
 const NO_REASON: Translated = { ko: '', en: '' };
-const DEFAULT_LIMIT_SECONDS = 60;
-
-/** The budget shared by all probes of one grading pass. */
-export const probeBudget = (): TurnBudget => ({ turns: 5_000 });
 
 /** The world to grade: the current one or, after the time limit, the one at the deadline. */
 export const worldToGrade = (world: World): World => world.lab?.handedIn ?? world;
@@ -46,48 +42,39 @@ async function gradeAll(lab: Lab, world: World): Promise<Verdict[]> {
   return verdicts;
 }
 
+/** Whether any goal is unsettled. Cheaper than `grade`, since it skips the goals whose `settling` doesn't hold. */
+export async function isUnsettled(lab: Lab, present: World): Promise<boolean> {
+  const world = worldToGrade(present);
+  const budget = probeBudget();
+  for (const goal of lab.goals) {
+    if (goal.settling === null || !holds(goal.settling, worldFacts(world), world)) continue;
+    if ((await gradeGoal(goal, lab, world, budget)).verdict === 'unsettled') return true;
+  }
+  return false;
+}
+
 const isReached = (goal: Goal, lab: Lab, world: World) =>
   world.lab?.id === lab.id && Object.hasOwn(world.lab.reached, goal.id);
 
 async function gradeGoal(goal: Goal, lab: Lab, world: World, budget: TurnBudget): Promise<Verdict> {
-  const failed: Check[] = [];
+  const failed: Failure[] = [];
   for (const check of goal.latched && isReached(goal, lab, world) ? [] : goal.checks) {
-    if (await passes(check, world, budget)) continue;
-    failed.push(check);
+    const failure = await failureOf(check, world, budget);
+    if (!failure) continue;
+    failed.push(failure);
     if (!goal.partial) break;
   }
   const [first] = failed;
   if (!first) return { goal: goal.id, verdict: 'met', reason: NO_REASON };
   const hasTime = world.now < (world.lab?.deadline ?? Number.POSITIVE_INFINITY);
-  const settling = hasTime && goal.settling !== null && holds(goal.settling, worldFacts(world), world);
+  const settling =
+    hasTime && !first.isLasting && goal.settling !== null && holds(goal.settling, worldFacts(world), world);
   return {
     goal: goal.id,
     verdict: settling ? 'unsettled' : 'unmet',
-    reason: first.otherwise,
+    reason: first.reason,
     ...(goal.partial && { credit: 1 - failed.length / goal.checks.length }),
   };
-}
-
-export async function passes({ predicate, probe }: Check, world: World, budget = probeBudget()): Promise<boolean> {
-  if (predicate) return holds(predicate, worldFacts(world), world);
-  if (!probe) return false;
-  try {
-    const result = await runProbe(probe, world, budget);
-    return result?.status === (probe.status ?? 0) && (probe.pattern?.test(result.stdout) ?? true);
-  } catch (error) {
-    // The budget ran out, perhaps in a script of the student's. That fails the check.
-    if (!(error instanceof MistakeError)) throw error;
-    return false;
-  }
-}
-
-/** Returns null if the probe's machine isn't running. Throws MistakeError if the budget runs out. */
-export async function runProbe(probe: ProbeFile, world: World, budget = probeBudget()): Promise<CommandResult | null> {
-  if (world.machines[probe.machine]?.power !== 'running') return null;
-  return new Sandbox(world, budget).command(probe.machine, probe.run, {
-    user: probe.user ?? 'root',
-    limit: Math.round((probe.limit ?? DEFAULT_LIMIT_SECONDS) * 1000),
-  });
 }
 
 /**
@@ -120,4 +107,9 @@ export async function newlyReached(lab: Lab, world: World): Promise<string[]> {
 export function unmetRequiredGoals(lab: Lab, verdicts: readonly Verdict[]): Verdict[] {
   const required = new Set(lab.goals.filter(({ level }) => level === 'required').map(({ id }) => id));
   return verdicts.filter(({ goal, verdict }) => verdict !== 'met' && required.has(goal));
+}
+
+/** The verdicts of unmet goals that aren't hidden. */
+export async function unmetVisibleGoals(lab: Lab, world: World): Promise<Verdict[]> {
+  return (await grade(lab, world)).filter(({ verdict }, at) => verdict !== 'met' && !lab.goals[at]?.hidden);
 }

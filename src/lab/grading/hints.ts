@@ -1,9 +1,8 @@
 import type { World } from '../../world/world';
-import { holds } from '../expressions/predicate';
-import { worldFacts } from '../facts/world-facts';
-import type { HintLadder, Lab } from '../format/model';
+import type { Lab } from '../format/model';
 import type { Translated } from '../format/schema';
-import { grade, type Verdict } from './goals';
+import type { Advice } from './advice';
+import { grade, unmetVisibleGoals } from './goals';
 
 /** One step of a hint: a nudge, a diagnosis, or the command. */
 export interface Hint {
@@ -20,39 +19,50 @@ const STEPS = 3;
 /** The step that reveals the command. */
 export const LAST_HINT_STEP = STEPS - 1;
 
-const PREREQUISITE: Translated = { ko: '먼저 할 일이 있습니다. ', en: 'Something else comes first. ' };
+const NO_COMMAND: Translated = {
+  ko: '확실하게 해결하는 명령을 찾지 못했습니다. 원인을 직접 고치거나, 실수하기 전으로 되돌리십시오.',
+  en: 'No command is certain to fix this. Correct the cause yourself, or undo to before the mistake.',
+};
 
-/**
- * The hint that fits the world, or null. A null `goal` means the first unmet one. If none of a goal's hints applies
- * yet, the goal depends on another, so the hint of the first unmet goal that has one is used.
- */
+/** One step of the hint that fits the world, or null. A null `goal` means the first unmet one. */
 export async function hintFor(lab: Lab, world: World, goal: string | null, step: number): Promise<Hint | null> {
-  if (world.lab?.handedIn) return null;
+  if (world.lab?.handedIn || !lab.hasHints) return null;
   const open = (await unmetVisibleGoals(lab, world)).map((verdict) => verdict.goal);
   const wanted = goal ?? open[0];
   if (wanted === undefined || !open.includes(wanted)) return null;
-  const view = worldFacts(world);
-  const applicableHint = (id: string) =>
-    lab.hints.find((hint) => hint.goal === id && (hint.when === null || holds(hint.when, view, world)));
-  for (const id of [wanted, ...open]) {
-    const ladder = applicableHint(id);
-    if (ladder) return hintStep(ladder, wanted, Math.min(Math.max(step, 0), LAST_HINT_STEP));
-  }
-  return null;
+  const advice = await latestAdvice(lab, world, wanted);
+  return advice && hintStep(advice, wanted, Math.min(Math.max(step, 0), LAST_HINT_STEP));
 }
 
-/** The verdicts of unmet goals that aren't hidden. */
-export async function unmetVisibleGoals(lab: Lab, world: World): Promise<Verdict[]> {
-  return (await grade(lab, world)).filter(({ verdict }, at) => verdict !== 'met' && !lab.goals[at]?.hidden);
+const latest = new WeakMap<Lab, Map<string, { situation: readonly unknown[]; advice: Advice | null }>>();
+
+/** Advice takes experiments, and the page asks for it after every grading. It is reused while only time passes. */
+async function latestAdvice(lab: Lab, world: World, goal: string): Promise<Advice | null> {
+  const { adviceFor, ladderFor } = await import('./advice');
+  const situation = [
+    JSON.stringify(await grade(lab, world)),
+    ladderFor(lab, world, goal),
+    world.faults,
+    ...Object.values(world.machines).flatMap(({ power, root, volumes, devices, units, network, pacemaker }) => [
+      power,
+      root,
+      volumes,
+      devices,
+      units,
+      network,
+      pacemaker?.cib,
+    ]),
+  ];
+  const known = latest.get(lab)?.get(goal);
+  if (known?.situation.length === situation.length && known.situation.every((part, at) => part === situation[at]))
+    return known.advice;
+  const advice = await adviceFor(lab, world, goal);
+  latest.set(lab, (latest.get(lab) ?? new Map()).set(goal, { situation, advice }));
+  return advice;
 }
 
-function hintStep(ladder: HintLadder, goal: string, step: number): Hint {
-  const { machine, type } = ladder.command;
-  const typed = { ko: `${machine}에서 입력합니다.`, en: `Type on ${machine}:` };
-  const nudge =
-    ladder.goal === goal
-      ? ladder.nudge
-      : { ko: PREREQUISITE.ko + ladder.nudge.ko, en: PREREQUISITE.en + ladder.nudge.en };
-  const text = [nudge, ladder.diagnosis, typed][step] as Translated;
-  return { goal, step, steps: STEPS, text, type: step === LAST_HINT_STEP ? { machine, text: type } : null };
+function hintStep({ nudge, diagnosis, command }: Advice, goal: string, step: number): Hint {
+  const typed = command ? { ko: `${command.machine}에서 입력합니다.`, en: `Type on ${command.machine}:` } : NO_COMMAND;
+  const text = [nudge, diagnosis, typed][step] as Translated;
+  return { goal, step, steps: STEPS, text, type: step === LAST_HINT_STEP ? command : null };
 }

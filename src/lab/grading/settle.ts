@@ -1,6 +1,6 @@
 import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
-import { grade, newlyReached } from './goals';
+import { isUnsettled, newlyReached } from './goals';
 import { recordReached } from './reached';
 import { Sandbox } from './sandbox';
 
@@ -14,8 +14,7 @@ export async function settle(lab: Lab, world: World): Promise<World> {
   const deadline = world.now + SETTLE_MS;
   while (simulation.world.now < deadline) {
     await latchGoals(lab, simulation);
-    const verdicts = await grade(lab, simulation.world);
-    if (!verdicts.some((verdict) => verdict.verdict === 'unsettled')) break;
+    if (!(await isUnsettled(lab, simulation.world))) break;
     await simulation.runtime.run(simulation.world.now + POLL_MS);
   }
   return simulation.world;

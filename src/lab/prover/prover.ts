@@ -9,9 +9,10 @@ import { LabError, type Problem, placed, problemIn } from '../format/problem';
 import type { Translated } from '../format/schema';
 import type { ScriptStep } from '../format/script';
 import { otherSeeds } from '../format/variables';
+import { adviceFor, afterTyping } from '../grading/advice';
+import { failureOf, runProbe } from '../grading/checks';
 import { runTrial } from '../grading/exam';
-import { grade, passes, runProbe, unmetRequiredGoals, type Verdict } from '../grading/goals';
-import { hintFor, LAST_HINT_STEP, unmetVisibleGoals } from '../grading/hints';
+import { grade, unmetRequiredGoals, unmetVisibleGoals, type Verdict } from '../grading/goals';
 import { firstOutputLine, Sandbox } from '../grading/sandbox';
 import { latchGoals, settle } from '../grading/settle';
 import { type FindLab, labWorld } from '../worlds/lab-world';
@@ -93,9 +94,14 @@ class Prover {
   async nothing(): Promise<void> {
     const { lab } = this;
     const verdicts = await grade(lab, await settle(lab, this.start));
-    const met = verdicts.flatMap(({ goal, verdict }, at) =>
-      verdict === 'met' ? { ...lab.source.place(['goals', at, 'checks']), ...PROOFS.metAtStart(goal) } : [],
-    );
+    const met = verdicts.flatMap(({ goal, verdict }, at) => {
+      const isGuard = lab.goals[at]?.guard;
+      if ((verdict === 'met') === isGuard) return [];
+      return {
+        ...lab.source.place(['goals', at, 'checks']),
+        ...(isGuard ? PROOFS.guardUnmet : PROOFS.metAtStart)(goal),
+      };
+    });
     this.#find('nothing', 'doing nothing meets no goal', '아무것도 하지 않으면 어떤 목표도 이루어지지 않습니다', met);
     // A goal that stays unsettled would never tell the student what is missing.
     const restless = verdicts.flatMap(({ goal, verdict }, at) =>
@@ -171,6 +177,7 @@ class Prover {
     const { line, command } = steps[at] as ScriptStep;
     const end = await this.#after(before, { file, steps: steps.slice(at + 1) });
     const goals = ids((await grade(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
+    if (goals.length === 0) goals.push(...(await this.#failedTrial(end)));
     this.#find(
       'omission',
       `leaving out ${file}:${line} is noticed`,
@@ -189,6 +196,7 @@ class Prover {
       if (await isTypo(result)) typos.push(failure(file, step, result));
     });
     const goals = ids(unmetRequiredGoals(this.lab, await grade(this.lab, end)));
+    if (goals.length === 0) goals.push(...(await this.#failedTrial(end)));
     this.#find(
       'near-miss',
       `${file} doesn't pass`,
@@ -197,6 +205,13 @@ class Prover {
       { detail: `fails ${goals.join(', ')}`, goals, since: goals.length > 0 ? 2 : 1 },
     );
     await this.hints(end, { ko: `${file} 뒤의 상태`, en: file });
+  }
+
+  /** The id of the first trial that counts and fails, if there is one. */
+  async #failedTrial(world: World): Promise<string[]> {
+    for (const trial of this.lab.exam)
+      if (trial.weight !== null && (await runTrial(trial, world)).verdict === 'failed') return [trial.id];
+    return [];
   }
 
   async #after(world: World, { file, steps }: Script, failed?: Failed): Promise<World> {
@@ -208,7 +223,7 @@ class Prover {
    * once by hints for the last one, since students ask about any. A lab without hints promises none.
    */
   async hints(world: World, from: Translated): Promise<void> {
-    if (this.lab.hints.length === 0) return;
+    if (!this.lab.hasHints) return;
     // If even the solution fails, the fault lies with a check and not with the hints.
     if ((await this.#solve(this.lab.solutions[0] as Script)).length > 0) return;
     const way = async (ask: 0 | -1): Promise<Way> => {
@@ -235,11 +250,12 @@ class Prover {
     for (const [at, trial] of exam.entries()) {
       const problems: Problem[] = [];
       const { id, verdict, detail } = await placed(source.place(['exam', at, 'do']), () =>
-        runTrial(trial, solved, async (action, run) => {
-          const place = source.place(['exam', at, 'do', trial.actions.indexOf(action)]);
+        runTrial(trial, solved, async (index, run) => {
+          const action = trial.actions[index];
+          const place = source.place(['exam', at, 'do', index]);
           const result = await placed(place, run);
           // A fault that never happened is always survived.
-          if (result && 'run' in action && (await isTypo(result)))
+          if (result && action && 'run' in action && (await isTypo(result)))
             problems.push(failure(place.file, { ...action.run, ...place }, result));
         }),
       );
@@ -272,20 +288,22 @@ class Prover {
 /** Finds the check of a goal that a solution fails, and what the check saw. */
 async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promise<Problem[]> {
   const { id, checks } = lab.goals[goal] as Goal;
-  for (const [at, check] of checks.entries()) {
-    if (await passes(check, end)) continue;
-    const path = ['goals', goal, 'checks', at];
+  for (const check of checks) {
+    const { reason } = (await failureOf(check, end)) ?? {};
+    if (!reason) continue;
+    const { path, probe, behaviour, expression } = check;
     const isHere = (other: readonly PropertyKey[]) => path.every((key, depth) => other[depth] === key);
     const errors = failures(lab, end, isHere);
     if (errors.length > 0) return errors;
-    const { probe } = check;
     const place = lab.source.place(path);
     const result = probe && (await placed(place, () => runProbe(probe, end)));
-    const formula = lab.expressions.find((each) => isHere(each.path))?.formula;
+    const formula = lab.expressions.find((each) => each.formula.source === expression)?.formula;
     const seen = formula
       ? `${formula.source}: ${JSON.stringify(plainValue(formula.evaluate(worldFacts(end), end)))}`
-      : `${probe?.machine}# ${probe?.run}: ${result ? `$? = ${result.status}, "${firstOutputLine(result)}"` : 'power off'}`;
-    return [{ ...place, ...PROOFS.unmet(file, id, check.otherwise, seen) }];
+      : probe
+        ? `${probe.machine}# ${probe.run}: ${result ? `$? = ${result.status}, "${firstOutputLine(result)}"` : 'power off'}`
+        : Object.keys(behaviour ?? {}).join();
+    return [{ ...place, ...PROOFS.unmet(file, id, reason, seen) }];
   }
   // Each passes alone: time was up, or the probes are too much work together.
   return end.lab?.handedIn ? [] : [lab.source.problem(['goals', goal], SCRIPTS.endless())];
@@ -314,27 +332,33 @@ async function follow(lab: Lab, start: World, ask: 0 | -1): Promise<Way> {
     start.lab?.deadline === undefined
       ? start
       : { ...start, lab: { ...start.lab, deadline: undefined, handedIn: undefined } };
+  world = await settle(lab, world);
   let former = '';
   for (let typed = 0; ; typed++) {
-    world = await settle(lab, world);
-    const open = (await unmetVisibleGoals(lab, world)).at(ask);
+    const unmet = await unmetVisibleGoals(lab, world);
+    const open = unmet.at(ask);
     if (!open) return { typed, stuck: null };
     const { goal, reason } = open;
-    const hint = (await hintFor(lab, world, goal, LAST_HINT_STEP))?.type;
-    if (!hint) {
-      const last = lab.hints.findLastIndex((each) => each.goal === goal);
+    const { command, ladder } = (await adviceFor(lab, world, goal)) ?? {};
+    // Only undo brings back what a guard without hints protects.
+    const isLost = unmet.some(
+      (each) =>
+        lab.goals.some(({ id, guard }) => guard && id === each.goal) &&
+        !lab.hints.some((hint) => hint.goal === each.goal),
+    );
+    if (!command && isLost) return { typed, stuck: null };
+    if (!command && !ladder) {
+      const last = lab.hints.findLast((each) => each.goal === goal)?.at ?? -1;
       return { typed, stuck: { ...lab.source.place(['hints', last, 'when']), ...HINTS.noneFits(goal, reason) } };
     }
-    const { machine, text } = hint;
-    const at = lab.hints.findIndex(({ command }) => command.machine === machine && command.type === text);
-    const place = lab.source.place(['hints', at, 'command']);
-    const line = `${machine}# ${text}`;
-    if (line === former || typed === HINTS_MAX)
+    const place = lab.source.place(ladder ? ['hints', ladder.at, 'command'] : ['hints']);
+    const line = command
+      ? `${command.machine}# ${command.text}`
+      : `${ladder?.command.machine}# ${ladder?.command.type}`;
+    if (!command || line === former || typed === HINTS_MAX)
       return { typed, stuck: { ...place, ...HINTS.useless(line, goal, reason) } };
     former = line;
-    world = (await play(lab, world, [{ machine, user: 'root', command: text, line: place.line }], place.file)).at(
-      -1,
-    ) as World;
+    world = await placed(place, () => afterTyping(lab, world, command));
   }
 }
 

@@ -3,12 +3,14 @@ import { ExpressionLimitError, PredicateError } from '../expressions/predicate';
 import { ANY } from '../expressions/syntax-tree';
 import { worldFacts } from '../facts/world-facts';
 import { unknown } from '../format/mistakes';
-import type { Lab } from '../format/model';
+import type { Behaviour, Check, Lab } from '../format/model';
 import { LabError, lineAt, type Mistake, MistakeError, type Place, type Problem, problemIn } from '../format/problem';
 import { doubtsOf, TEXTS } from '../format/reading/doubts';
+import { nearest } from '../format/reading/nearest';
 import type { Path } from '../format/reading/source';
 import { machinesOf } from '../grading/actions';
-import { probeBudget, runProbe } from '../grading/goals';
+import { probeBudget, runProbe } from '../grading/checks';
+import { isReference } from '../grading/machine-references';
 import type { FindLab } from '../worlds/lab-world';
 
 /** Finds probable mistakes in a lab that can be read and started. */
@@ -29,7 +31,9 @@ export async function excesses(lab: Lab, start: World): Promise<Problem[]> {
     if (error instanceof ExpressionLimitError) return [lab.source.problem(path, error.mistake)];
   }
   const allowance = probeBudget();
-  for (const { path, probe } of probesOf(lab)) {
+  for (const { path, probe } of probesOf(lab.goals.flatMap(({ checks }) => checks))) {
+    // The resource may not exist yet.
+    if (isReference(probe.machine)) continue;
     try {
       await runProbe(probe, start, allowance);
     } catch (error) {
@@ -58,23 +62,38 @@ function errorOf(evaluate: () => unknown): PredicateError | null {
   }
 }
 
-const probesOf = ({ goals }: Lab) =>
-  goals.flatMap(({ checks }, goal) =>
-    checks.flatMap(({ probe }, at) => (probe ? { probe, path: ['goals', goal, 'checks', at, 'probe'] } : [])),
-  );
+const probesOf = (checks: readonly Check[]) =>
+  checks.flatMap(({ probe, path }) => (probe ? { probe, path: [...path, 'probe'] } : []));
+
+function machinesIn(behaviour: Behaviour | null): string[] {
+  const { fenceable, running, servedAt } = behaviour ?? {};
+  const names = [
+    typeof fenceable === 'object' ? fenceable.node : fenceable,
+    typeof running === 'object' ? running.on : undefined,
+    servedAt?.from,
+  ];
+  return names.flatMap((name) => (name === undefined || name === 'all' ? [] : name));
+}
 
 function unknownMachines(lab: Lab, start: World): Problem[] {
   // A lab may list machines that students create.
   const known = [...new Set([...Object.keys(start.machines), ...lab.machines])];
   const named = (name: string, place: () => Place): Problem[] =>
-    name === ANY || known.includes(name) ? [] : [{ ...place(), ...unknown('machine', name, known) }];
+    name === ANY || isReference(name) || known.includes(name)
+      ? []
+      : [{ ...place(), ...unknown('machine', name, known) }];
+  const checks = [
+    ...lab.goals.flatMap((goal) => goal.checks),
+    ...lab.exam.flatMap(({ expect }) => expect.map(({ check }) => check)),
+  ];
   const inYaml = (name: string, ...path: Path) => named(name, () => lab.source.place(path, name));
   return [
     ...lab.expressions.flatMap(({ path, formula }) =>
       formula.chains.flatMap(([first, name]) => (first === 'machines' && name ? inYaml(name, ...path) : [])),
     ),
-    ...probesOf(lab).flatMap(({ probe, path }) => inYaml(probe.machine, ...path, 'machine')),
-    ...lab.hints.flatMap(({ command }, at) => inYaml(command.machine, 'hints', at, 'command', 'machine')),
+    ...probesOf(checks).flatMap(({ probe, path }) => inYaml(probe.machine, ...path, 'machine')),
+    ...checks.flatMap(({ behaviour, path }) => machinesIn(behaviour).flatMap((name) => inYaml(name, ...path))),
+    ...lab.hints.flatMap(({ command, at }) => inYaml(command.machine, 'hints', at, 'command', 'machine')),
     ...lab.exam.flatMap(({ actions }, trial) =>
       actions.flatMap((action, at) => machinesOf(action).flatMap((name) => inYaml(name, 'exam', trial, 'do', at))),
     ),
@@ -126,6 +145,11 @@ function misspelt(fields: readonly string[], sample: object): { field: string; m
   let facts = sample as Record<string, unknown>;
   for (const [at, field] of fields.entries()) {
     if (field === ANY || !FIXED.test(fields.slice(0, at).join('.'))) return null;
+    // Any unit may be named, so only the misspelling of a common one is noticed.
+    if (fields[at - 1] === 'units' && nearest(field, Object.keys(facts)) === undefined) {
+      facts = Object.values(facts)[0] as Record<string, unknown>;
+      continue;
+    }
     if (!Object.hasOwn(facts, field)) return { field, mistake: unknown('fact', field, Object.keys(facts)) };
     facts = facts[field] as Record<string, unknown>;
   }

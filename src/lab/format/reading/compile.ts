@@ -4,8 +4,11 @@ import { answerPredicate } from '../../grading/question';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
 import { type Mistake, MistakeError, type Problem } from '../problem';
-import type { CheckFile, GoalFile, LabFile, TrialFile } from '../schema';
+import { BEHAVIOURS, type CheckFile, type GoalFile, type LabFile, type TrialFile } from '../schema';
+import { repeated } from './repeat';
 import type { Path, Source } from './source';
+
+const OBSERVATIONS = ['holds', 'probe', ...BEHAVIOURS] as const;
 
 /** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
@@ -16,16 +19,24 @@ export class Compiler {
     readonly problems: Problem[],
   ) {}
 
-  compile(file: LabFile): Pick<Lab, 'goals' | 'hints' | 'exam' | 'symptoms' | 'expressions'> {
+  compile(file: LabFile): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'exam' | 'symptoms' | 'expressions'> {
     const ids = file.goals.map(({ id }) => id);
+    const isBehavioural = (check: CheckFile) => BEHAVIOURS.some((name) => check[name] !== undefined);
     return {
+      hasHints:
+        Boolean(file.hints?.length) || (!file.unaided && file.goals.some(({ checks }) => checks.some(isBehavioural))),
       goals: file.goals.map((goal, at) => {
         if (ids.indexOf(goal.id) < at) this.#note(['goals', at, 'id'], FIELDS.sameId(goal.id));
         return this.#goal(goal, ['goals', at]);
       }),
-      hints: (file.hints ?? []).map((hint, at): HintLadder => {
+      hints: (file.hints ?? []).flatMap((hint, at): HintLadder[] => {
         if (!ids.includes(hint.goal)) this.#note(['hints', at, 'goal'], unknown('goal', hint.goal, ids));
-        return { ...hint, when: this.#optional(hint.when, ['hints', at, 'when']) };
+        return repeated(hint).map(({ when, ...rest }) => ({
+          ...rest,
+          at,
+          condition: when ?? null,
+          when: this.#optional(when, ['hints', at, 'when']),
+        }));
       }),
       exam: (file.exam ?? []).map((trial, at) => this.#trial(trial, ['exam', at])),
       symptoms: (file.symptoms ?? []).map((symptom, at) => ({
@@ -40,44 +51,87 @@ export class Compiler {
     const isQuestion = goal.checks.some(({ answer }) => answer !== undefined);
     if (goal.choices && !isQuestion) this.#note([...path, 'choices'], FIELDS.noQuestion());
     if (goal.hidden && isQuestion) this.#note([...path, 'hidden'], FIELDS.hiddenQuestion());
+    if (goal.guard && (goal.latched ?? isQuestion)) this.#note([...path, 'guard'], FIELDS.latchedGuard());
     return {
       id: goal.id,
       level: goal.level ?? 'required',
       text: goal.text,
       // A correct answer stays correct when the cluster changes later.
       latched: goal.latched ?? isQuestion,
-      weight: goal.weight ?? 1,
+      weight: goal.weight ?? (goal.guard ? 0 : 1),
+      guard: goal.guard ?? false,
       partial: goal.partial ?? false,
       hidden: goal.hidden ?? false,
       question: isQuestion ? { choices: goal.choices?.map(String) ?? [] } : null,
       settling: this.#optional(goal.settling, [...path, 'settling']),
-      checks: goal.checks.map((check, at) => this.#check(check, goal.id, [...path, 'checks', at])),
+      checks: goal.checks.flatMap((check, at) => {
+        const place = [...path, 'checks', at];
+        if (
+          this.#hasOne(check, [...OBSERVATIONS, 'answer'], place) &&
+          !check.otherwise &&
+          (check.holds ?? check.probe ?? check.answer) !== undefined
+        )
+          this.#note(
+            place,
+            FIELDS.missing('otherwise', {
+              ko: '무엇이 빠졌는지 알려 주는 글입니다.',
+              en: 'What is missing when this check fails.',
+            }),
+          );
+        return repeated(check).map((each) => this.#check(each, place, goal.id));
+      }),
     };
   }
 
-  #check({ holds, probe, answer, otherwise }: CheckFile, goal: string, path: Path): Check {
-    if ([holds, probe, answer].filter((way) => way !== undefined).length !== 1)
-      this.#note(path, FIELDS.oneOf(['holds', 'probe', 'answer']));
+  #hasOne(check: CheckFile, ways: readonly (keyof CheckFile)[], path: Path): boolean {
+    const given = ways.filter((way) => check[way] !== undefined);
+    if (given.length !== 1) this.#note(path, FIELDS.oneOf(given.length > 1 ? given : ways));
+    return given.length === 1;
+  }
+
+  #check(check: CheckFile, path: Path, goal = ''): Check {
+    const { holds, probe, answer, servedAt, otherwise = null } = check;
+    const name = BEHAVIOURS.find((each) => check[each] !== undefined);
+    const served = servedAt && {
+      servedAt: { ...servedAt, pattern: this.#pattern(servedAt.shows, [...path, 'servedAt', 'shows']) },
+    };
     return {
+      path,
+      expression: holds ?? answer ?? null,
       predicate:
         answer === undefined
           ? this.#optional(holds, [...path, 'holds'])
           : this.#predicate(answer, [...path, 'answer'], (formula) => answerPredicate(goal, formula)),
       probe: probe ? { ...probe, pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']) } : null,
+      behaviour: served ?? (name ? { [name]: check[name] } : null),
       otherwise,
     };
   }
 
-  #trial({ id, title, do: actions, expect, always }: TrialFile, path: Path): Trial {
+  #trial({ id, title, weight, do: actions = [], expect, always }: TrialFile, path: Path): Trial {
     return {
       id,
       title,
+      weight: weight ?? null,
       actions,
-      expect: expect.map(({ text, within, holds }, at) => ({
-        text,
-        within,
-        predicate: this.#predicate(holds, [...path, 'expect', at, 'holds']),
-      })),
+      expect: expect.flatMap((expected, at) => {
+        const place = [...path, 'expect', at];
+        this.#hasOne(expected, OBSERVATIONS, place);
+        // Right after a fault the cluster hasn't noticed it, and everything looks healthy.
+        if (expected.within === undefined && actions.length > 0)
+          this.#note(
+            place,
+            FIELDS.missing('within', {
+              ko: '마지막 동작 뒤에 기다릴 시간(초)입니다.',
+              en: 'The seconds to wait after the last action.',
+            }),
+          );
+        return repeated(expected).map(({ text, within = 0, ...check }) => ({
+          text,
+          within,
+          check: this.#check(check, place),
+        }));
+      }),
       always: always
         ? { text: always.text, predicate: this.#predicate(always.holds, [...path, 'always', 'holds']) }
         : null,
@@ -111,6 +165,9 @@ export class Compiler {
   }
 
   #note(path: Path, mistake: Mistake): void {
-    this.problems.push(this.source.problem(path, mistake));
+    const problem = this.source.problem(path, mistake);
+    // An entry with `each` is compiled several times.
+    if (!this.problems.some(({ line, message }) => line === problem.line && message.en === problem.message.en))
+      this.problems.push(problem);
   }
 }

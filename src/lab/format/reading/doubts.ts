@@ -21,7 +21,7 @@ function ofFields({ source, goals, exam, values }: Lab): Problem[] {
       problems.push(source.problem(path, FIELDS.constant()));
     return text;
   });
-  if (goals.every(({ level }) => level !== 'required'))
+  if (goals.every(({ level, guard }) => level !== 'required' || guard))
     problems.push(source.problem(['goals', 0, 'level'], FIELDS.noneRequired()));
   for (const [at, { id, expect, always }] of exam.entries()) {
     if (exam.findIndex((other) => other.id === id) < at)
@@ -33,16 +33,20 @@ function ofFields({ source, goals, exam, values }: Lab): Problem[] {
 
 function ofHints({ source, goals, hints }: Lab): Problem[] {
   if (hints.length === 0 && source.valueAt(['unaided']) === true) return [];
-  const whenOf = (at: number) => source.valueAt(['hints', at, 'when']) ?? 'true';
   return [
-    ...goals.flatMap(({ id, hidden }, at) =>
-      hidden || hints.some(({ goal }) => goal === id) ? [] : { ...source.place(['goals', at]), ...HINTS.none(id) },
-    ),
-    ...hints.flatMap(({ goal }, at) => {
+    ...goals.flatMap(({ id, hidden, guard, checks }, at) => {
+      // The diagnosis helps with behaviours, and what a guard protects often can't be brought back.
+      const needsHint = !hidden && !guard && checks.some(({ behaviour }) => !behaviour);
+      return !needsHint || hints.some(({ goal }) => goal === id)
+        ? []
+        : { ...source.place(['goals', at]), ...HINTS.none(id) };
+    }),
+    ...hints.flatMap(({ goal, at, condition }) => {
       if (goals.find(({ id }) => id === goal)?.hidden) return source.problem(['hints', at], HINTS.hidden(goal));
-      const isShadowed = hints
-        .slice(0, at)
-        .some((earlier, before) => earlier.goal === goal && ['true', whenOf(at)].includes(whenOf(before)));
+      const isShadowed = hints.some(
+        (earlier) =>
+          earlier.at < at && earlier.goal === goal && ['true', condition].includes(earlier.condition ?? 'true'),
+      );
       return isShadowed ? source.problem(['hints', at], HINTS.shadowed(goal)) : [];
     }),
   ];

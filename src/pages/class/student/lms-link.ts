@@ -14,7 +14,7 @@ export interface LmsFrame {
   readonly code: string | null;
   /** Receives a function that makes a result at any time. */
   ready(handIn: (rehearsed: boolean) => Promise<HandedIn | null>): void;
-  /** Called whenever a verdict changes. */
+  /** Called whenever the verdict on a goal or a trial changes. */
   changed(): void;
 }
 
@@ -37,8 +37,9 @@ export async function joinLms(): Promise<void> {
   let told = '';
   useSession.subscribe(({ view }) => {
     const verdicts = view.lab?.verdicts.map(({ verdict, credit }) => verdict === 'met' || credit || 0).join() ?? '';
-    if (!isOpen() || verdicts === '' || verdicts === told) return;
-    told = verdicts;
+    const standing = `${verdicts} ${view.lab?.exam?.faults.map(({ verdict }) => verdict)}`;
+    if (!isOpen() || verdicts === '' || standing === told) return;
+    told = standing;
     frame.changed();
   });
 }

@@ -1,10 +1,12 @@
 import { lazy, Suspense, useEffect, useRef } from 'react';
 import type { ExamFault, ExamResult } from '../../../engine/ports';
+import { scoreOf } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { durationText } from '../../shared/time-text';
+import { labMessages } from './messages';
 
 const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/FaultPanel')).FaultsBeforeExam }));
 
@@ -41,6 +43,8 @@ function FaultRow({ fault }: { fault: ExamFault }) {
  */
 export function ExamSection({ lastResult }: { lastResult: ExamResult | null }) {
   const t = useMessages().lab;
+  const panelText = useMessages(labMessages);
+  const trials = useSession((session) => session.view.lab?.trials);
   const running = useSession((session) => session.exam);
   const exam = running ?? (lastResult && { state: 'done', result: lastResult });
   const isBroken = useSession((session) => session.view.repairs.length > 0);
@@ -58,6 +62,7 @@ export function ExamSection({ lastResult }: { lastResult: ExamResult | null }) {
     <section className="exam" aria-labelledby="exam-title">
       <h2 id="exam-title">{t.exam}</h2>
       <p className="exam-text">{t.examExplained}</p>
+      {trials && trials.length > 0 && <p className="exam-text">{panelText.examCounts(scoreOf([], [], trials).of)}</p>}
       <button type="button" className="button primary" disabled={isRunning} onClick={act.exam}>
         {t.runExam}
       </button>

@@ -1,4 +1,5 @@
 import type { LabView } from '../../../engine/views/view';
+import { scoreOf } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
@@ -13,8 +14,9 @@ export function Finish({ lab }: { lab: LabView }) {
   const translate = useTranslate();
   const labs = useSession((session) => session.view.labs);
   const marks = useSession((session) => session.view.marks);
-  const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
-  if (!lab.goals.every(({ id, level }) => level !== 'required' || met.has(id))) return null;
+  const isExamRunning = useSession((session) => session.exam?.state === 'running');
+  if (!scoreOf(lab.goals, lab.verdicts).passed) return null;
+  const isExamOpen = !scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam).passed;
   const index = labs.findIndex(({ id }) => id === lab.id);
   // An imported lab is not part of the course, so it has no next lab.
   const isStandalone = isImported(lab.id);
@@ -24,7 +26,12 @@ export function Finish({ lab }: { lab: LabView }) {
   const message = !marks[lab.id]?.examPassed ? t.done : next || isStandalone ? t.passed : t.allDone;
   return (
     <div className="finish" role="status">
-      <p>{lab.without?.exam ? panelText.finished : message}</p>
+      <p>{lab.without?.exam ? panelText.finished : isExamOpen ? panelText.examOpen : message}</p>
+      {isExamOpen && (
+        <button type="button" className="button primary" disabled={isExamRunning} onClick={act.exam}>
+          {panelText.startExam}
+        </button>
+      )}
       {isStandalone && (
         <button type="button" className="button" onClick={() => openExtra('hand-in')}>
           {translate(HAND_IN)}

@@ -43,7 +43,10 @@ function GoalRow({ goal, verdict, lab }: { goal: Goal; verdict: Verdict | undefi
         <p className="goal-text">
           {translate(isHidden ? HIDDEN : goal.text)}
           {goal.level === 'extended' && <span className="goal-level">{t.extended}</span>}
-          {isScored(lab.goals) && <span className="goal-level">{panelText.points(scoreOf([goal], lab.verdicts))}</span>}
+          {goal.guard && <span className="goal-level">{panelText.guard}</span>}
+          {isScored(lab.goals) && goal.weight !== 0 && (
+            <span className="goal-level">{panelText.points(scoreOf([goal], lab.verdicts))}</span>
+          )}
         </p>
         {goal.question && <Answer goal={goal} lab={lab} isMet={state === 'met'} />}
         {verdict && !isHidden && state !== 'met' && translate(verdict.reason) !== '' && (
@@ -74,7 +77,8 @@ export function Goals({ lab }: { lab: LabView }) {
         <progress value={met} max={lab.goals.length} aria-label={t.goals} />
         <span className="goals-count" role="status">
           {t.progress(met, lab.goals.length)}
-          {isScored(lab.goals) && ` · ${panelText.points(scoreOf(lab.goals, lab.verdicts))}`}
+          {(isScored(lab.goals) || Boolean(lab.trials?.length)) &&
+            ` · ${panelText.points(scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam))}`}
         </span>
       </header>
       {lab.deadline !== undefined && <TimeLeft deadline={lab.deadline} isOver={lab.isOver === true} />}

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { Decision } from '../../../engine/protocol';
+import type { Decision, ResourceAnswer } from '../../../engine/protocol';
 import type { ConstraintView, ResourceExplanation } from '../../../pacemaker/explain/index';
 import { useMessages } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';
@@ -8,6 +8,7 @@ import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { entryText } from '../timeline/entry-text';
 import { ResourceMark } from '../topology/ResourceMark';
+import { Causes } from './Causes';
 import { type WhyMessages, whyMessages } from './messages';
 import { ScoreTable } from './ScoreTable';
 import { countText, describePlacement, failureText, type Remedy, shortNode } from './sentence';
@@ -49,21 +50,22 @@ export default function WhyPanel({ resource }: { resource: string }) {
       <section className="why-body" tabIndex={0} aria-label={t.title(resource)}>
         {answer === undefined && <p className="why-none">{t.loading}</p>}
         {answer === null && <p className="why-none">{t.gone(resource)}</p>}
-        {answer && <ExplanationBody explanation={answer.explanation} decisions={answer.decisions} t={t} />}
+        {answer && <ExplanationBody answer={answer} t={t} />}
       </section>
     </aside>
   );
 }
 
-function ExplanationBody(props: { explanation: ResourceExplanation; decisions: readonly Decision[]; t: WhyMessages }) {
-  const { explanation, decisions, t } = props;
+function ExplanationBody({ answer, t }: { answer: ResourceAnswer; t: WhyMessages }) {
+  const { explanation, causes, decisions } = answer;
   const { sentence, remedy } = useMemo(() => describePlacement(explanation, t), [explanation, t]);
   return (
     <>
       <p className="why-sentence" aria-live="polite">
         {sentence}
       </p>
-      {remedy && <SuggestedFix remedy={remedy} t={t} />}
+      <Causes causes={causes} title={t.causes} />
+      {remedy && !causes.some(({ fix }) => fix) && <SuggestedFix remedy={remedy} t={t} />}
       <RelatedResources explanation={explanation} t={t} />
       <ScoreTable explanation={explanation} t={t} />
       <Constraints explanation={explanation} t={t} />

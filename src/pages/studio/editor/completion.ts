@@ -110,12 +110,15 @@ function keysAt({ before, siblings }: Cursor, schemas: readonly JsonSchema[], li
 }
 
 /** Keys with a small set of values, for which the suggestions reopen. */
-const RETRIGGER_KEYS = /^(?:world|after|goal|level|machines?|kind|action|at|powerO\w+|reset|reboot|(?:un)?plug)$/;
+const RETRIGGER_KEYS =
+  /^(?:world|after|goal|level|machines?|kind|action|at|fenceable|running|survives|powerO\w+|reset|reboot|(?:un)?plug)$/;
 
 function namesAt({ path }: Cursor, source: string, context: Vocabulary): readonly string[] {
   const key = path.findLast((each) => each !== '-') ?? '';
-  if (/^(?:machines?|powerOff|powerOn|reset|reboot|groups|sides)$/.test(key)) return context.machines;
+  if (/^(?:machines?|powerOff|powerOn|reset|reboot|groups|sides|each|node|on)$/.test(key)) return context.machines;
   if (/^(?:from|to)$/.test(key) && path[0] !== 'files' && path[0] !== 'variables') return context.machines;
+  if (key === 'fenceable') return ['all', ...context.machines];
+  if (key === 'running' || key === 'startsBefore') return context.resources;
   if (key === 'goal') return goalIds(fieldsOf(source));
   const { worlds: world, labs: after, cables, resources: resource, networks: network } = context;
   return new Map(Object.entries({ world, after, plug: cables, unplug: cables, resource, network })).get(key) ?? [];

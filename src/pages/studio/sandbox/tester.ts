@@ -3,8 +3,8 @@ import { worldFacts } from '../../../lab/facts/world-facts';
 import type { Check, HintLadder, Lab } from '../../../lab/format/model';
 import { MistakeError } from '../../../lab/format/problem';
 import type { Translated } from '../../../lab/format/schema';
-import { filled } from '../../../lab/format/variables';
-import { grade, passes, probeBudget, runProbe, type Verdict } from '../../../lab/grading/goals';
+import { failureOf, probeBudget, runProbe } from '../../../lab/grading/checks';
+import { grade, type Verdict } from '../../../lab/grading/goals';
 import type { TurnBudget } from '../../../lab/grading/sandbox';
 import type { World } from '../../../world/world';
 
@@ -55,23 +55,22 @@ export function evaluate(expression: string, world: World): Value {
 export async function testGoals(lab: Lab, world: World): Promise<GoalTest[]> {
   const verdicts = await grade(lab, world);
   const allowance = probeBudget();
-  const written = (...path: (string | number)[]) => filled(String(lab.source.valueAt(path) ?? ''), lab.values);
-  const ladders = lab.hints.map(({ when, ...ladder }, at) => ({
+  const ladders = lab.hints.map(({ when, ...ladder }) => ({
     ...ladder,
-    when: when && outcomeOf(written('hints', at, 'when'), holds(when, worldFacts(world), world), world),
+    when: when && outcomeOf(ladder.condition ?? '', holds(when, worldFacts(world), world), world),
   }));
   const tests: GoalTest[] = [];
   for (const [at, { id, text, checks }] of lab.goals.entries()) {
     const { verdict, reason } = verdicts[at] as Verdict;
     const outcomes: Outcome[] = [];
-    for (const [index, check] of checks.entries()) {
-      const source = ['holds', 'answer'].map((key) => written('goals', at, 'checks', index, key)).join('');
-      const passed = await passes(check, world, allowance);
-      outcomes.push(
-        check.probe
-          ? { holds: passed, ...(await probeOutcome(check.probe, world, allowance)) }
-          : outcomeOf(source, passed, world),
-      );
+    for (const check of checks) {
+      const failure = await failureOf(check, world, allowance);
+      if (check.probe) outcomes.push({ holds: !failure, ...(await probeOutcome(check.probe, world, allowance)) });
+      else if (check.expression !== null) outcomes.push(outcomeOf(check.expression, !failure, world));
+      else {
+        const source = JSON.stringify(check.behaviour, (key, value) => (key === 'pattern' ? undefined : value));
+        outcomes.push({ source, holds: !failure, evidence: failure?.reason ?? untranslated('') });
+      }
     }
     const goalHints = ladders.filter(({ goal }) => goal === id);
     const first = verdict === 'met' ? undefined : goalHints.find(({ when }) => when?.holds ?? true);

@@ -1,0 +1,169 @@
+import type { World } from '../../world/world';
+import type { Cause, Command, Symptom } from '../diagnosis/cause';
+import { holds } from '../expressions/predicate';
+import { findResources } from '../facts/primitives';
+import { worldFacts } from '../facts/world-facts';
+import type { HintLadder, Lab } from '../format/model';
+import { MistakeError } from '../format/problem';
+import type { Translated } from '../format/schema';
+import { failureOf } from './checks';
+import { grade, unmetVisibleGoals } from './goals';
+import { Sandbox } from './sandbox';
+import { settle } from './settle';
+
+/** What the three rungs of a hint say. */
+export interface Advice {
+  readonly nudge: Translated;
+  readonly diagnosis: Translated;
+  /** Null if no command is known to help. */
+  readonly command: Command | null;
+  /** The author's hint that fits the world, whether or not it helps. */
+  readonly ladder?: HintLadder;
+}
+
+const PREREQUISITE = { ko: '먼저 할 일이 있습니다.', en: 'Something else comes first.' };
+const PERHAPS = { ko: '다음 문제와 관련이 있을 수 있습니다.', en: 'This may be related:' };
+const NO_EFFECT = {
+  ko: '흔한 원인은 다음과 같지만, 그 조치를 해도 지금은 달라지는 것이 없습니다.',
+  en: 'This is a common cause, but its fix changes nothing here:',
+};
+
+/** Each fix that is tried costs a fork and its grading. */
+const FIXES_MAX = 3;
+
+const joined = (first: Translated, second: Translated): Translated => ({
+  ko: `${first.ko} ${second.ko}`,
+  en: `${first.en} ${second.en}`,
+});
+
+/** Replaces `resource(SELECTOR)` in a hint's command by the id that the student chose. */
+const withIds = (command: string, world: World) =>
+  command.replace(
+    /\bresource\(([^()]+)\)/g,
+    (written, selector: string) => findResources(world, selector)?.primitives[0]?.id ?? written,
+  );
+
+export const ladderFor = (lab: Lab, world: World, goal: string): HintLadder | undefined =>
+  lab.hints.find((hint) => hint.goal === goal && (hint.when === null || holds(hint.when, worldFacts(world), world)));
+
+/**
+ * The advice for an unmet goal. Every command is tried in a copy of the world first, and passed over if it changes nothing:
+ * the author's hint, the diagnosis of the failing check, the hints of other open goals, and the diagnosis of the cluster.
+ */
+export async function adviceFor(lab: Lab, world: World, goal: string): Promise<Advice | null> {
+  const own = ladderFor(lab, world, goal);
+  const others = (await unmetVisibleGoals(lab, world)).flatMap((open) =>
+    open.goal === goal ? [] : (ladderFor(lab, world, open.goal) ?? []),
+  );
+  const authored = async (ladder?: HintLadder): Promise<Advice | undefined> => {
+    if (!ladder) return undefined;
+    const command = { machine: ladder.command.machine, text: withIds(ladder.command.type, world) };
+    // Format 1 doesn't demand that a hint's command does anything.
+    if (lab.format > 1 && !(await helps(lab, world, ladder.goal, command))) return undefined;
+    return {
+      ...ladder,
+      ladder,
+      command,
+      nudge: ladder.goal === goal ? ladder.nudge : joined(PREREQUISITE, ladder.nudge),
+    };
+  };
+  // The author knows best what is still to be built. A hint without a condition is a guess, so a known cause goes before it.
+  const position = (id: string) => lab.goals.findIndex((each) => each.id === id);
+  for (const ladder of [own, ...others.filter((other) => position(other.goal) < position(goal))]) {
+    const advice = ladder?.when && (await authored(ladder));
+    if (advice) return advice;
+  }
+  const symptom = await symptomOf(lab, world, goal);
+  const causes = symptom ? await causesOf(world, symptom) : [];
+  const direct = (await diagnosed(lab, world, goal, causes)) ?? (await authored(own));
+  if (direct) return direct;
+  for (const ladder of others) {
+    const advice = await authored(ladder);
+    if (advice) return advice;
+  }
+  const general = (await causesOf(world, { kind: 'cluster' })).map((cause) => ({
+    ...cause,
+    text: joined(PERHAPS, cause.text),
+  }));
+  const indirect = await diagnosed(lab, world, goal, general);
+  if (indirect) return indirect;
+  const [cause] = [...causes, ...general];
+  const ladder = own ?? others[0];
+  if (cause) return { ...adviceOf(cause), command: null, ladder };
+  return ladder ? { ladder, nudge: ladder.nudge, diagnosis: joined(NO_EFFECT, ladder.diagnosis), command: null } : null;
+}
+
+const adviceOf = ({ look, text, fix }: Cause): Advice => ({
+  nudge: {
+    ko: `${look.machine}에서 다음 명령의 출력을 확인합니다: ${look.text}`,
+    en: `On ${look.machine}, read the output of: ${look.text}`,
+  },
+  diagnosis: text,
+  command: fix ?? null,
+});
+
+/** The first cause whose fix helps, and doesn't undo a goal that is met: the lab may have asked for a standby or a ban. */
+async function diagnosed(lab: Lab, world: World, goal: string, causes: readonly Cause[]): Promise<Advice | undefined> {
+  const before = await grade(lab, world);
+  for (const cause of causes.filter(({ fix }) => fix).slice(0, FIXES_MAX)) {
+    const fix = cause.fix as Command;
+    const after = await tried(lab, world, fix);
+    if (!after || !(await helps(lab, world, goal, fix))) continue;
+    const verdicts = await grade(lab, after);
+    if (before.every(({ verdict }, at) => verdict !== 'met' || verdicts[at]?.verdict === 'met')) return adviceOf(cause);
+  }
+  return undefined;
+}
+
+async function symptomOf(lab: Lab, world: World, goal: string): Promise<Symptom | undefined> {
+  const { checks = [] } = lab.goals.find(({ id }) => id === goal) ?? {};
+  for (const check of checks.some(({ behaviour }) => behaviour) ? checks : []) {
+    const failure = await failureOf(check, world);
+    if (failure) return failure.symptom;
+  }
+  return undefined;
+}
+
+const causesOf = async (world: World, symptom: Symptom) =>
+  (await import('../diagnosis/index')).diagnose(world, symptom);
+
+/** Whether a command changes a goal's reason, the hint that fits, or the causes that are found. */
+async function helps(lab: Lab, world: World, goal: string, command: Command): Promise<boolean> {
+  const after = await tried(lab, world, command);
+  // Nothing is known against a command that can't be tried.
+  if (!after || ladderFor(lab, after, goal) !== ladderFor(lab, world, goal)) return true;
+  const reasons = async (moment: World) =>
+    (await grade(lab, moment)).map(({ verdict, reason }) => verdict === 'met' || reason.en).join();
+  if ((await reasons(after)) !== (await reasons(world))) return true;
+  const symptom = (await symptomOf(lab, world, goal)) ?? { kind: 'cluster' };
+  const causes = async (moment: World) =>
+    (await causesOf(moment, symptom)).map(({ kind, resource, fix }) => `${kind} ${resource} ${fix?.text}`);
+  const remaining = await causes(after);
+  return (await causes(world)).some((cause) => !remaining.includes(cause));
+}
+
+async function tried(lab: Lab, world: World, command: Command): Promise<World | null> {
+  try {
+    return await afterTyping(lab, world, command);
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return null;
+  }
+}
+
+const outcomes = new WeakMap<World, { lab: Lab; worlds: Map<string, Promise<World>> }>();
+
+/** The settled world after a command, cached so that the prover needn't type it again. Throws MistakeError. */
+export function afterTyping(lab: Lab, world: World, { machine, text }: Command): Promise<World> {
+  const known = outcomes.get(world);
+  const worlds = known?.lab === lab ? known.worlds : new Map<string, Promise<World>>();
+  const type = async () => {
+    const sandbox = new Sandbox(world);
+    await sandbox.type({ machine, command: text });
+    return settle(lab, sandbox.world);
+  };
+  const key = `${machine}# ${text}`;
+  const outcome = worlds.get(key) ?? type();
+  outcomes.set(world, { lab, worlds: worlds.set(key, outcome) });
+  return outcome;
+}

@@ -1,0 +1,124 @@
+import { beforeAll, expect, test } from 'vitest';
+import type { World } from '../../world/world';
+import { readLab } from '../format/read-lab';
+import { startWorld } from '../worlds/worlds';
+import { runExam } from './exam';
+import { grade } from './goals';
+import { hintFor, LAST_HINT_STEP } from './hints';
+import { Sandbox } from './sandbox';
+import { scoreOf } from './score';
+
+const text = '{ko: 가, en: a}';
+const labWith = (check: string, rest = '') =>
+  readLab('tiny', {
+    'lab.yaml': `id: tiny\nformat: 2\ntitle: ${text}\nworld: ready\nmachines: [node1]\ngoals:\n  - {id: g, text: ${text}, settling: '!idle', checks: [${check}]}\n${rest}`,
+    'ko.md': '가',
+    'en.md': 'a',
+    'solution.sh': 'node1# true\n',
+  });
+
+async function typed(world: World, command: string, machine = 'node1'): Promise<World> {
+  const sandbox = new Sandbox(world);
+  const { status, stderr } = await sandbox.type({ machine, command });
+  expect(status, stderr).toBe(0);
+  await sandbox.wait(20_000);
+  return sandbox.world;
+}
+
+let cluster: World;
+
+beforeAll(async () => {
+  const ready = await typed(await startWorld('ready', 1), 'dnf install -y fence-agents-virsh', 'node2');
+  cluster = await typed(
+    ready,
+    `set -e; dnf install -y fence-agents-virsh httpd; echo shop > /var/www/html/index.html; systemctl start httpd
+    pcs host auth -u hacluster -p centos node1.example.com node2.example.com
+    pcs cluster setup duo node1.example.com node2.example.com --enable --start --wait=120
+    pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2'
+    pcs resource create mine IPaddr2 ip=192.168.90.200 op monitor interval=1min
+    pcs constraint location mine prefers node2.example.com=50
+    for id in a b c; do pcs resource create $id ocf:pacemaker:Dummy; done; pcs resource group add ab a b`,
+  );
+}, 120_000);
+
+const holds = (condition: string) => `{holds: "${condition}", otherwise: ${text}}`;
+const page = (shows: string) => `{servedAt: {address: 'http://node1.example.com/', from: node3, shows: ${shows}}}`;
+const openHttp = 'firewall-cmd --add-service=http';
+
+test.each([
+  ['{fenceable: all}', 'true', ''],
+  ['{fenceable: all}', 'pcs stonith update kvm pcmk_host_map=node1.example.com:node1', "node2 can't be fenced."],
+  [
+    '{fenceable: node2}',
+    'pcs stonith update kvm pcmk_host_map=node2.example.com:node3',
+    'Fencing node2 powers off node3.',
+  ],
+  ['{fenceable: {node: node1, notBefore: 5}}', 'true', 'node1 is fenced in less than 5 s.'],
+  ['{fenceable: {node: node1, notBefore: 5}}', 'pcs stonith update kvm delay=5', ''],
+  [
+    '{fenceable: {node: node1, within: 3}}',
+    'pcs stonith update kvm pcmk_delay_base=5s',
+    'Fencing node1 takes more than 3 s.',
+  ],
+  ['{running: {resource: IPaddr2 ip=192.168.90.200, on: node2}}', 'true', ''],
+  ['{running: {resource: IPaddr2, on: node1}}', 'true', 'mine runs on node2, not on node1.'],
+  ['{running: IPaddr2 ip=192.168.90.201}', 'true', 'There is no such resource: IPaddr2 ip=192.168.90.201'],
+  ['{running: ab}', 'pcs resource disable b', 'b is not running.'],
+  [page('shop'), 'true', "node3 can't connect to http://node1.example.com/."],
+  [page('shop'), openHttp, ''],
+  [page('bank'), openHttp, 'http://node1.example.com/ serves something other than what is expected.'],
+  ['{startsBefore: [a, b]}', 'true', ''],
+  ['{startsBefore: [b, a]}', 'true', 'Nothing makes b start before a.'],
+  ['{startsBefore: [a, IPaddr2]}', 'pcs constraint order set ab c mine', ''],
+  ['{startsBefore: [c, mine]}', 'pcs constraint order c then mine kind=Optional', 'Nothing makes c start before mine.'],
+  [holds("seconds(resource('IPaddr2').operations.filter(o, o.name == 'monitor')[0].interval) == 60"), 'true', ''],
+  [holds("seconds(property('stonith-timeout')) == seconds('PT2M')"), 'pcs property set stonith-timeout=120s', ''],
+  [holds("machines[runs('mine')].units['NetworkManager'].active && !machines.node1.units.sbd.active"), 'true', ''],
+  [
+    `{each: [node1, node2], holds: machines.$node.units.httpd.active, otherwise: {ko: 가, en: Not on $node.}}`,
+    'true',
+    'Not on node2.',
+  ],
+])('%s after %s', async (check, command, reason) => {
+  const [verdict] = await grade(labWith(check), await typed(cluster, command));
+  expect([verdict?.verdict === 'met', verdict?.reason.en]).toEqual([reason === '', reason]);
+});
+
+test('an exam that counts breaks the node that runs the resource, and decides points and passing', async () => {
+  const lab = labWith(
+    '{running: IPaddr2}',
+    `exam:
+  - {id: power, title: ${text}, weight: 2, do: [{powerOff: runs(IPaddr2)}], expect: [{within: 15, text: ${text}, probe: {machine: node3, run: ping -c 1 192.168.90.200}}]}
+  - {id: stress, title: ${text}, weight: 1, expect: [{text: ${text}, survives: [move]}]}`,
+  );
+  const trials = lab.exam.map(({ id, weight }) => ({ id, weight: weight ?? 0 }));
+  const score = async (world: World) => scoreOf(lab.goals, await grade(lab, world), trials, await runExam(lab, world));
+  expect(await score(cluster)).toEqual({ points: 4, of: 4, passed: true });
+  expect(scoreOf(lab.goals, await grade(lab, cluster), trials)).toEqual({ points: 1, of: 4, passed: false });
+  const pinned = await typed(cluster, 'pcs constraint location mine avoids node1.example.com');
+  expect(await score(pinned)).toMatchObject({ passed: false });
+  expect((await runExam(lab, pinned)).faults[0]?.verdict).toBe('failed');
+});
+
+const guess = `hints: [{goal: g, nudge: ${text}, diagnosis: {ko: 가, en: Old failures.}, command: {machine: node1, type: pcs resource cleanup}}]`;
+
+test("the diagnosis replaces a hint's wrong guess", async () => {
+  const world = await typed(cluster, 'pcs resource update mine nic=eht1');
+  const lab = labWith('{running: IPaddr2}', guess);
+  expect((await hintFor(lab, world, null, 1))?.text.en).toContain("nic=eht1 doesn't exist");
+  expect((await hintFor(lab, world, null, LAST_HINT_STEP))?.type?.text).toContain('nic=eth1');
+});
+
+test('a hint whose command changes nothing says so, and offers none', async () => {
+  const lab = labWith(holds("file('node1', '/a') != ''"), guess);
+  expect((await hintFor(lab, cluster, null, 1))?.text.en).toMatch(/changes nothing here: Old failures/);
+  expect((await hintFor(lab, cluster, null, LAST_HINT_STEP))?.type).toBeNull();
+});
+
+test("a hint's command uses the student's id", async () => {
+  const hint = `hints: [{goal: g, nudge: ${text}, diagnosis: ${text}, command: {machine: node1, type: pcs resource update resource(IPaddr2) ip=192.168.90.201}}]`;
+  const lab = labWith('{running: IPaddr2 ip=192.168.90.201}', hint);
+  expect((await hintFor(lab, cluster, null, LAST_HINT_STEP))?.type?.text).toBe(
+    'pcs resource update mine ip=192.168.90.201',
+  );
+});

@@ -1,0 +1,152 @@
+import { connect, ping } from '../../network/reach';
+import { resolveHost } from '../../network/resolve';
+import { quoteSingle } from '../../shell/bash/quote';
+import type { World } from '../../world/world';
+import type { Symptom } from '../diagnosis/cause';
+import { experiment } from '../diagnosis/experiment';
+import { type FenceOutcome, peersOf, tryFencing } from '../diagnosis/fence-trial';
+import { clustersOf, findNode } from '../facts/clusters';
+import { startsBefore } from '../facts/ordering';
+import { findResources } from '../facts/primitives';
+import { selectedResources } from '../facts/selected-resources';
+import type { Behaviour } from '../format/model';
+import type { Translated } from '../format/schema';
+import { withMachines } from './machine-references';
+
+/** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
+export interface Failure {
+  readonly reason: Translated;
+  readonly symptom?: Symptom;
+  /** Waiting won't help, so the goal isn't settling. */
+  readonly isLasting?: boolean;
+}
+
+type Of<Kind extends keyof Behaviour> = NonNullable<Behaviour[Kind]>;
+
+const failure = (ko: string, en: string, symptom?: Symptom): Failure => ({ reason: { ko, en }, symptom });
+
+const NO_CLUSTER = failure('실행 중인 클러스터가 없습니다.', 'No cluster is running.');
+const noResource = (selector: string) =>
+  failure(`해당하는 리소스가 없습니다: ${selector}`, `There is no such resource: ${selector}`);
+
+/** Null if the world behaves as described. Throws MistakeError if a reference stands for no machine. */
+export async function behaviourFailure(behaviour: Behaviour, world: World): Promise<Failure | null> {
+  if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world);
+  if (behaviour.running) return running(withMachines(behaviour.running, world), world);
+  if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
+  if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
+  return behaviour.survives ? survives(behaviour.survives, world) : null;
+}
+
+async function fenceable(wanted: Of<'fenceable'>, world: World): Promise<Failure | null> {
+  const {
+    node,
+    notBefore = 0,
+    within = Number.POSITIVE_INFINITY,
+  } = typeof wanted === 'string' ? { node: wanted } : wanted;
+  const all = clustersOf(world).flatMap(({ nodes }) => nodes.map(({ machine }) => machine.name));
+  if (all.length === 0) return NO_CLUSTER;
+  for (const name of node === 'all' ? new Set(all.sort()) : [node]) {
+    const found = findNode(world, name);
+    if (!found) return failure(`${name} 머신은 클러스터의 노드가 아닙니다.`, `${name} is not a node of the cluster.`);
+    const outcome = await tryFencing(world, found.cluster, found.node);
+    if (outcome.is !== 'fenced') {
+      const isLasting = peersOf(found.cluster, found.node).length > 0;
+      return { reason: unfenced(name, outcome), symptom: { kind: 'fencing', node: name }, isLasting };
+    }
+    if (outcome.seconds < notBefore)
+      return failure(
+        `${name} 노드가 ${notBefore}초도 지나기 전에 펜싱됩니다.`,
+        `${name} is fenced in less than ${notBefore} s.`,
+      );
+    if (outcome.seconds > within)
+      return failure(
+        `${name} 노드를 펜싱하는 데 ${within}초 넘게 걸립니다.`,
+        `Fencing ${name} takes more than ${within} s.`,
+      );
+  }
+  return null;
+}
+
+function unfenced(name: string, outcome: FenceOutcome): Translated {
+  if (outcome.is === 'disabled') return { ko: '펜싱이 꺼져 있습니다.', en: 'Fencing is disabled.' };
+  return outcome.is === 'wrong-machine'
+    ? {
+        ko: `${name} 노드를 펜싱하면 ${outcome.machine} 머신이 꺼집니다.`,
+        en: `Fencing ${name} powers off ${outcome.machine}.`,
+      }
+    : { ko: `${name} 노드를 펜싱할 수 없습니다.`, en: `${name} can't be fenced.` };
+}
+
+function running(wanted: Of<'running'>, world: World): Failure | null {
+  const { resource, on } = typeof wanted === 'string' ? { resource: wanted, on: undefined } : wanted;
+  const found = selectedResources(world, resource);
+  if (found.length === 0) return noResource(resource);
+  for (const { id, machines, failed } of found) {
+    const symptom = { kind: 'resource', resource: id, node: on } as const;
+    if (machines.length === 0 || failed)
+      return failure(`${id} 리소스가 실행되고 있지 않습니다.`, `${id} is not running.`, symptom);
+    if (on !== undefined && !machines.includes(on)) {
+      const actual = machines.join(', ');
+      return failure(
+        `${id} 리소스가 ${on} 대신 ${actual}에서 실행됩니다.`,
+        `${id} runs on ${actual}, not on ${on}.`,
+        symptom,
+      );
+    }
+  }
+  return null;
+}
+
+async function servedAt({ address, pattern, ...client }: Of<'servedAt'>, world: World): Promise<Failure | null> {
+  const from = withMachines(client.from, world);
+  const [, scheme, host = address, given] = /^(?:(https?):\/\/)?([^/:]+)(?::(\d+))?(?:\/|$)/.exec(address) ?? [];
+  const port = given === undefined ? scheme && (scheme === 'https' ? 443 : 80) : Number(given);
+  const [ip] = resolveHost(world, from, host);
+  const way = ip === undefined ? null : port ? connect(world, from, ip, port, 'tcp') : ping(world, from, ip);
+  if (way?.kind !== 'connected') {
+    const symptom = { kind: 'connection', from, host, port: port || undefined } as const;
+    return failure(`${from}에서 ${address}에 연결할 수 없습니다.`, `${from} can't connect to ${address}.`, symptom);
+  }
+  if (!scheme) return null;
+  const answer = await experiment(world, { machine: from, text: `curl -fksSL -m 30 ${quoteSingle(address)}` });
+  if (answer?.status !== 0) {
+    const said = answer?.stderr.trim() ?? '';
+    return failure(
+      `${from}에서 보낸 ${address} 요청이 실패합니다: ${said}`,
+      `A request from ${from} for ${address} fails: ${said}`,
+    );
+  }
+  return (pattern?.test(answer.stdout) ?? true)
+    ? null
+    : failure(`${address}의 내용이 기대한 것과 다릅니다.`, `${address} serves something other than what is expected.`);
+}
+
+function ordered(selectors: Of<'startsBefore'>, world: World): Failure | null {
+  let earlier: readonly string[] = [];
+  for (const selector of selectors) {
+    const found = findResources(world, selector);
+    if (!found) return noResource(selector);
+    const later = found.primitives.map(({ id }) => id);
+    for (const first of earlier) {
+      const next = later.find((id) => !startsBefore(found.cluster.cib, first, id));
+      if (next !== undefined)
+        return failure(
+          `${next} 리소스가 ${first}의 시작을 기다리지 않습니다.`,
+          `Nothing makes ${first} start before ${next}.`,
+        );
+    }
+    earlier = later;
+  }
+  return null;
+}
+
+async function survives(kinds: Of<'survives'>, world: World): Promise<Failure | null> {
+  if (clustersOf(world).length === 0) return NO_CLUSTER;
+  const { stressTest } = await import('../stress/stress-test');
+  for await (const { title, findings } of stressTest(world, kinds === 'all' ? {} : { kinds })) {
+    const [first] = findings;
+    if (first) return failure(`${title.ko}: ${first.text.ko}`, `${title.en}: ${first.text.en}`);
+  }
+  return null;
+}

@@ -1,0 +1,60 @@
+import type { CommandResult } from '../../shell/command';
+import type { World } from '../../world/world';
+import { holds } from '../expressions/predicate';
+import { worldFacts } from '../facts/world-facts';
+import type { Behaviour, Check } from '../format/model';
+import { MistakeError } from '../format/problem';
+import type { ProbeFile } from '../format/schema';
+import type { Failure } from './behaviours';
+import { withMachines } from './machine-references';
+import { Sandbox, type TurnBudget } from './sandbox';
+
+const DEFAULT_LIMIT_SECONDS = 60;
+
+/** The budget shared by all probes of one grading pass. */
+export const probeBudget = (): TurnBudget => ({ turns: 5_000 });
+
+/** Why a check fails in a world; null if it passes. The author's reason comes before the observed one. */
+export async function failureOf(check: Check, world: World, budget = probeBudget()): Promise<Failure | null> {
+  const { predicate, probe, behaviour, otherwise } = check;
+  const stated = { reason: otherwise ?? { ko: '', en: '' } };
+  if (predicate) return holds(predicate, worldFacts(world), world) ? null : stated;
+  try {
+    if (behaviour) {
+      const observed = await observe(behaviour, world);
+      if (!observed || !otherwise) return observed;
+      const { ko, en } = observed.reason;
+      return { ...observed, reason: { ko: `${otherwise.ko} ${ko}`, en: `${otherwise.en} ${en}` } };
+    }
+    const result = probe && (await runProbe(probe, world, budget));
+    return result?.status === (probe?.status ?? 0) && (probe?.pattern?.test(result.stdout) ?? true) ? null : stated;
+  } catch (error) {
+    // The budget ran out, perhaps in a script of the student's, or `runs(…)` stands for no machine.
+    if (!(error instanceof MistakeError)) throw error;
+    return otherwise ? stated : { reason: error.mistake.message };
+  }
+}
+
+export const passes = async (check: Check, world: World, budget?: TurnBudget): Promise<boolean> =>
+  (await failureOf(check, world, budget)) === null;
+
+const observations = new WeakMap<World, Map<Behaviour, Promise<Failure | null>>>();
+
+/** Cached per world, because hints ask again for what grading has seen. */
+function observe(behaviour: Behaviour, world: World): Promise<Failure | null> {
+  const known = observations.get(world) ?? new Map<Behaviour, Promise<Failure | null>>();
+  const failure =
+    known.get(behaviour) ?? import('./behaviours').then(({ behaviourFailure }) => behaviourFailure(behaviour, world));
+  observations.set(world, known.set(behaviour, failure));
+  return failure;
+}
+
+/** Returns null if the probe's machine isn't running. Throws MistakeError if the budget runs out. */
+export async function runProbe(probe: ProbeFile, world: World, budget = probeBudget()): Promise<CommandResult | null> {
+  const machine = withMachines(probe.machine, world);
+  if (world.machines[machine]?.power !== 'running') return null;
+  return new Sandbox(world, budget).command(machine, probe.run, {
+    user: probe.user ?? 'root',
+    limit: Math.round((probe.limit ?? DEFAULT_LIMIT_SECONDS) * 1000),
+  });
+}

@@ -1,0 +1,23 @@
+import type { World } from '../../world/world';
+import { machineRunning, spareMachine } from '../facts/selected-resources';
+import { SCRIPTS } from '../format/mistakes';
+import { MistakeError } from '../format/problem';
+
+/** `runs(RESOURCE)` or `spare(RESOURCE)`, where a machine's name is expected. */
+const REFERENCE = /^(runs|spare)\((.+)\)/;
+
+export const isReference = (name: string): boolean => REFERENCE.test(name);
+
+/** Replaces the references in an action or a probe by the machines that they stand for now. Throws MistakeError. */
+export function withMachines<Value>(value: Value, world: World): Value {
+  if (Array.isArray(value)) return value.map((entry) => withMachines(entry, world)) as Value;
+  if (typeof value === 'string') {
+    return value.replace(REFERENCE, (reference, kind: string, selector: string) => {
+      const machine = (kind === 'runs' ? machineRunning : spareMachine)(world, selector);
+      if (machine === undefined) throw new MistakeError(SCRIPTS.noMachineFor(reference));
+      return machine;
+    }) as Value;
+  }
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withMachines(inner, world)])) as Value;
+}
