@@ -1,4 +1,3 @@
-import { readFileIfThere } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
@@ -18,6 +17,7 @@ import { OUTSIDE, OUTSIDE_LATENCY_MS, outsideAnswers, outsidePort } from './outs
 import { type TrackedPacket, tablesVerdict } from './packet-filter';
 import { routeTo } from './routes';
 import { listenerAt } from './sockets';
+import { isSysctlOn } from './sysctl';
 
 /** Round trip on a virtual network, in ms. Callers that sleep round it up to whole ms. */
 export const LAN_LATENCY_MS = 0.3;
@@ -227,8 +227,7 @@ export function ping(world: World, from: string, address: string): Reach {
   return denied(world, from, way, packet) ?? filtered(machine, packet) ?? way;
 }
 
-const ignoresEchoes = (machine: Machine) =>
-  Number(readFileIfThere(machine, '/proc/sys/net/ipv4/icmp_echo_ignore_all') ?? 0) > 0;
+const ignoresEchoes = (machine: Machine) => isSysctlOn(machine, 'net/ipv4/icmp_echo_ignore_all');
 
 /** Whether the packets of an open TCP connection get through, which a closed port or a zone doesn't disturb. */
 export function continues(world: World, from: string, address: string, port: number): Reach {

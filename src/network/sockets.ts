@@ -1,8 +1,8 @@
-import { readFileIfThere } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { ListeningSocket } from '../world/network';
 import type { World } from '../world/world';
 import { holdsAddress } from './interfaces';
+import { isSysctlOn } from './sysctl';
 
 /** First file descriptor that sockets of daemons get, after the standard streams. */
 const FIRST_FD = 3;
@@ -77,6 +77,6 @@ export function listenerAt(
 export function canBind(world: World, machine: Machine, address: string): boolean {
   return (
     holdsAddress(world, machine, address) ||
-    (!address.includes(':') && Number(readFileIfThere(machine, '/proc/sys/net/ipv4/ip_nonlocal_bind')) > 0)
+    (!address.includes(':') && isSysctlOn(machine, 'net/ipv4/ip_nonlocal_bind'))
   );
 }

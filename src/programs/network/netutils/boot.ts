@@ -1,4 +1,4 @@
-import { interfaceReaction } from '../../../network/kernel-files';
+import { interfaceReaction } from '../../../machine/interface-files';
 import type { Services } from '../../kit/family';
 import { carrierHandlers } from './manager/autoconnect';
 import { managerHandlers, networkManager, waitOnline } from './manager/service';

@@ -22,7 +22,7 @@ export class IptablesError extends Error {
 }
 
 export function banner(program: string, machine: Machine): string {
-  return `${program} v${machine.distribution === 'debian-12' ? '1.8.9' : '1.8.8'} (nf_tables)`;
+  return `${program} v${machine.packages['iptables-nft']?.version.replace(/-.*/, '') ?? '1.8.9'} (nf_tables)`;
 }
 
 export function misuse(message: string): never {

@@ -1,6 +1,4 @@
 import { notSimulated } from '../../../../kernel/support';
-import { findInterface } from '../../../../network/interfaces';
-import { setLink } from '../../../../network/links';
 import {
   addSoftwareDevice,
   bondModeOf,
@@ -8,7 +6,9 @@ import {
   isSoftwareKind,
   portsOf,
   removeSoftwareDevice,
-} from '../../../../network/masters';
+} from '../../../../machine/masters';
+import { findInterface } from '../../../../network/interfaces';
+import { setLink } from '../../../../network/links';
 import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
 import type { Bond, Nic } from '../../../../world/network';

@@ -1,5 +1,5 @@
+import { kindOf } from '../../../../machine/masters';
 import { findInterface, hasCarrier, interfacesOf, LOOPBACK } from '../../../../network/interfaces';
-import { kindOf } from '../../../../network/masters';
 import type { Process } from '../../../../shell/process';
 import type { Nic } from '../../../../world/network';
 import type { Verbs } from '../../../kit/verbs';

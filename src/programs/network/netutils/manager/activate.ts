@@ -1,12 +1,12 @@
 import { cancelEvent, schedule } from '../../../../kernel/events';
 import { readFileIfThere, writeFile } from '../../../../machine/files';
 import { logTo } from '../../../../machine/log';
+import { enslave, kindOf, portsOf, removeSoftwareDevice } from '../../../../machine/masters';
 import { stableLinkLocalOf } from '../../../../network/addresses';
 import { requestLease } from '../../../../network/dhcp';
 import { bindInterface, unbindInterface } from '../../../../network/firewall';
 import { hasCarrier } from '../../../../network/interfaces';
 import { addAddress, announce, dropRoutes, setLink } from '../../../../network/links';
-import { enslave, kindOf, portsOf, removeSoftwareDevice } from '../../../../network/masters';
 import { deviceMetric } from '../../../../network/routes';
 import type { Machine } from '../../../../world/machine';
 import type { DeviceLease, ManagerState, Nic } from '../../../../world/network';

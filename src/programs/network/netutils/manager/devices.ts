@@ -1,5 +1,5 @@
+import { kindOf } from '../../../../machine/masters';
 import { hasCarrier, LOOPBACK } from '../../../../network/interfaces';
-import { kindOf } from '../../../../network/masters';
 import type { Machine } from '../../../../world/machine';
 import type { Nic } from '../../../../world/network';
 import type { World } from '../../../../world/world';

@@ -1,8 +1,8 @@
 import type { EventHandlers } from '../../../../kernel/events';
 import { listDirectory, lookup } from '../../../../machine/files';
+import { kindOf } from '../../../../machine/masters';
 import type { ServiceBehaviour } from '../../../../machine/service';
 import { setLink } from '../../../../network/links';
-import { kindOf } from '../../../../network/masters';
 import type { Machine } from '../../../../world/machine';
 import type { ManagerState, Nic } from '../../../../world/network';
 import type { World } from '../../../../world/world';

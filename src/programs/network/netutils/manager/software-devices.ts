@@ -1,5 +1,5 @@
+import { addSoftwareDevice, bondModeOf, isSoftwareKind, kindOf } from '../../../../machine/masters';
 import { noticeNotSimulated } from '../../../../machine/support-notice';
-import { addSoftwareDevice, bondModeOf, isSoftwareKind, kindOf } from '../../../../network/masters';
 import type { Machine } from '../../../../world/machine';
 import type { Nic } from '../../../../world/network';
 import type { World } from '../../../../world/world';

@@ -1,6 +1,6 @@
 import { notSimulated } from '../../../../kernel/support';
 import { readFileIfThere } from '../../../../machine/files';
-import { isSoftwareKind } from '../../../../network/masters';
+import { isSoftwareKind } from '../../../../machine/masters';
 import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
 import type { Nic } from '../../../../world/network';

@@ -1,4 +1,4 @@
-import { BOND_MODES, bondModeOf } from '../../../../network/masters';
+import { BOND_MODES, bondModeOf } from '../../../../machine/masters';
 import type { Machine } from '../../../../world/machine';
 import type { Keyfile } from '../manager/keyfile';
 import { masterProfile } from '../manager/software-devices';

@@ -1,5 +1,5 @@
 import { notSimulated } from '../../../../kernel/support';
-import { isSoftwareKind } from '../../../../network/masters';
+import { isSoftwareKind } from '../../../../machine/masters';
 import { connectIfWanted } from '../manager/autoconnect';
 import type { Keyfile } from '../manager/keyfile';
 import { loadProfile, newUuid, profilesOf, profileText, readProfile } from '../manager/profile';

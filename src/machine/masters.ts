@@ -1,9 +1,9 @@
 import { randomHex } from '../kernel/random';
-import { kernelLog } from '../machine/log';
+import { hasCarrier } from '../network/interfaces';
 import type { Machine } from '../world/machine';
 import type { Nic } from '../world/network';
 import type { World } from '../world/world';
-import { hasCarrier } from './interfaces';
+import { kernelLog } from './log';
 
 export type SoftwareKind = 'dummy' | 'bond' | 'bridge';
 

@@ -1,10 +1,10 @@
 import type { Reaction } from '../kernel/kernel';
 import { plain } from '../kernel/plain';
-import { look, removeDirectory, removeFile, writeFile } from '../machine/files';
+import { hasCarrier, interfacesOf, LOOPBACK } from '../network/interfaces';
 import type { Machine } from '../world/machine';
 import type { Bond, Nic } from '../world/network';
 import type { World } from '../world/world';
-import { hasCarrier, interfacesOf, LOOPBACK } from './interfaces';
+import { look, removeDirectory, removeFile, writeFile } from './files';
 import { BOND_MODES, followPorts, portsOf } from './masters';
 
 const SYSFS = '/sys/class/net';
