@@ -35,9 +35,6 @@ export async function failureOf(check: Check, world: World, budget = probeBudget
   }
 }
 
-export const passes = async (check: Check, world: World, budget?: TurnBudget): Promise<boolean> =>
-  (await failureOf(check, world, budget)) === null;
-
 const observations = new WeakMap<World, Map<Behaviour, Promise<Failure | null>>>();
 
 /** Cached per world, because hints ask again for what grading has seen. */
