@@ -2,6 +2,8 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { Student } from './student';
 
+test.use({ actionTimeout: 15_000 });
+
 test('the reference opens from the palette and is searched, and a stored setting raises a notice', async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { lab: 'wordpress' });
@@ -11,6 +13,7 @@ test('the reference opens from the palette and is searched, and a stored setting
 
   await page.locator('.status-notice').click();
   await page.keyboard.press('Control+k');
+  await expect(page.getByRole('combobox')).toBeFocused();
   await page.keyboard.type('what is simulated');
   await page.keyboard.press('Enter');
   const panel = page.locator('.support');
