@@ -63,7 +63,7 @@ const benches: Record<string, Bench> = {
   scheduler: schedulerBench,
   idle: async () => [
     await idleSpeed('idle 4-node cluster', await runningCluster(), 10_000),
-    await idleSpeed('idle after-nfs', await startWorld('after-nfs', 1), 6_500),
+    await idleSpeed('idle after-nfs', await startWorld('after-nfs', 1), 11_500),
   ],
   fork: async () => {
     const world = await runningCluster();
