@@ -335,6 +335,14 @@ test.each(WEAKNESSES)('finds %s', async (_, sound, planting, scenario, finding, 
   expect(verdict).toBe('failed');
 });
 
+test('a promotable clone recovers from the death of its promoted instance', async () => {
+  const world = await after(duo(), 'node1# pcs resource create db ocf:pacemaker:Stateful promotable');
+  expect(await resultOf(world, 'kill:db')).toMatchObject({
+    verdict: 'passed',
+    outages: [{ service: 'db-clone', recovered: true }],
+  });
+});
+
 test('a move that the constraints forbid is skipped', async () => {
   const world = await after(trio(), 'node1# pcs constraint location site avoids node3.example.com');
   expect(await resultOf(world, 'move:site:node3')).toMatchObject({ verdict: 'skipped', findings: [], outages: [] });

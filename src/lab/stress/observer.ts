@@ -8,6 +8,9 @@ import { answers, type Endpoint, hasStorage } from './client';
 import type { Killed } from './inject';
 import { primitiveId, runsOn, type Service } from './services';
 
+/** An action that succeeds shows that a killed resource is alive again. Some agents revive one by demoting it. */
+const REVIVALS = ['resource.started', 'resource.promoted', 'resource.demoted'];
+
 /** Follows one fork: what happens in it, and for how long each service is out. */
 export class Observer {
   readonly baseline: Baseline;
@@ -36,7 +39,7 @@ export class Observer {
       this.entries.push(entry);
       const isOver = ({ machine, resource }: Killed) =>
         entry.machine === machine &&
-        (entry.kind === 'power.off' || (entry.kind === 'resource.started' && resourceOf(entry) === resource));
+        (entry.kind === 'power.off' || (REVIVALS.includes(entry.kind) && resourceOf(entry) === resource));
       this.#killed = this.#killed.filter((each) => !isOver(each));
     }
     if (!this.#isStale && looksSame(before, world)) return;
