@@ -5,6 +5,7 @@ import type { LabFiles } from '../lab/format/files';
 import { problemText } from '../lab/format/problem';
 import { studentSeed } from '../lab/format/variables';
 import { checkLab } from '../lab/prover/check';
+import { DEMANDS, type Demand } from '../lab/prover/demands';
 import type { Finding } from '../lab/prover/finding';
 import type { FindLab } from '../lab/worlds/lab-world';
 import { parseArguments } from './arguments';
@@ -31,6 +32,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     json: { type: 'boolean', default: false },
     strict: { type: 'boolean', default: false },
+    only: { type: 'string', multiple: true },
     labs: { type: 'string' },
     student: { type: 'string' },
     ...LANGUAGE,
@@ -48,6 +50,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
   if (action !== 'check') throw new CliError('lab takes list, check, new, pack or serve; see quorate lab --help');
   const language = languageOf(values.language);
   const seed = values.student === undefined ? 1 : studentSeed(values.student);
+  const only = values.only && demandsOf(values.only);
   const wanted = (names.length > 0 ? names : catalogue.labs.map(({ id }) => id)).map((name) =>
     locate(name, catalogue, values.labs),
   );
@@ -62,6 +65,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       seed,
       find,
       strict: values.strict,
+      only,
       report: printer('FAIL'),
       warn: printer('warn'),
     });
@@ -70,11 +74,22 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       en: proof.holds ? 'proved' : 'NOT proved',
       ko: proof.holds ? '검증되었습니다' : '검증에 실패했습니다',
     };
+    const scope = only ? ` (--only ${only.join()})` : '';
     process.stdout.write(
-      values.json ? `${JSON.stringify({ ...proof, lab: name })}\n` : `${name}: ${verdict[language]}\n`,
+      values.json ? `${JSON.stringify({ ...proof, lab: name, only })}\n` : `${name}: ${verdict[language]}${scope}\n`,
     );
   }
   return good ? 0 : 1;
+}
+
+function demandsOf(lists: readonly string[]): Demand[] {
+  return lists
+    .flatMap((list) => list.split(','))
+    .map((name) => {
+      const demand = DEMANDS.find((known) => known === name.trim());
+      if (!demand) throw new CliError(`--only: there is no demand "${name}"; there are: ${DEMANDS.join(', ')}`);
+      return demand;
+    });
 }
 
 function findingText({ holds, title, detail, problems }: Finding, label: string, language: 'ko' | 'en'): string {

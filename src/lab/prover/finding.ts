@@ -1,19 +1,10 @@
 import type { Problem } from '../format/problem';
 import type { Translated } from '../format/schema';
+import type { Demand } from './demands';
 
 /** One demand on a lab, and whether it holds. */
 export interface Finding {
-  readonly kind:
-    | 'read'
-    | 'review'
-    | 'nothing'
-    | 'solution'
-    | 'omission'
-    | 'hints'
-    | 'expressions'
-    | 'exam'
-    | 'symptom'
-    | 'near-miss';
+  readonly kind: 'read' | 'review' | Exclude<Demand, 'variables'>;
   /** What was demanded, e.g. `solution.sh meets every goal`. */
   readonly title: Translated;
   /** The title in English. */
@@ -40,6 +31,8 @@ export interface Proof {
 export interface ProofOptions {
   /** Applies every demand, whatever format the lab declares. */
   readonly strict?: boolean;
+  /** Proves these demands and no others. */
+  readonly only?: readonly Demand[];
   readonly report?: (finding: Finding) => void;
   readonly warn?: (finding: Finding) => void;
 }
@@ -55,6 +48,11 @@ export class ProofLog {
 
   get holds(): boolean {
     return this.#findings.every(({ holds }) => holds);
+  }
+
+  /** Whether any of these demands is to be proved. */
+  wants(...demands: Demand[]): boolean {
+    return demands.some((demand) => this.options.only?.includes(demand) ?? true);
   }
 
   /** Whether the demands that came with a lab format are binding for this lab. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLab } from '../format/read-lab';
 import { checkLab } from './check';
+import type { Demand } from './demands';
 import type { Proof } from './finding';
 import { prove } from './prover';
 
@@ -79,6 +80,18 @@ describe('prover', () => {
     expect(failures(found)).toEqual([]);
     expect(found.holds).toBe(true);
     expect(found.findings.map((finding) => finding.demand)).toContain('leaving out solution.sh:2 is noticed');
+  });
+
+  it('proves only the demands that are asked for', async () => {
+    const files = { 'lab.yaml': yaml, 'ko.md': '가', 'en.md': 'a', 'solution.sh': solution, 'wrong/same.sh': solution };
+    const lab = readLab('tiny', files);
+    const verdicts = async (...only: Demand[]) =>
+      (await prove(lab, { find: async () => lab, only })).findings.map(({ kind, holds }) => [kind, holds]);
+    expect(await verdicts('near-miss')).toEqual([['near-miss', false]]);
+    expect(await verdicts('exam')).toEqual([
+      ['solution', true],
+      ['exam', true],
+    ]);
   });
 
   it('fails when a line of the solution is missing', async () => {

@@ -45,11 +45,11 @@ export async function prove(
   log.format = lab.format;
   const prover = new Prover(lab, begun ?? (await labWorld(lab, seed, find)), log);
   const parts = [
-    () => prover.nothing(),
+    ...(log.wants('nothing') ? [() => prover.nothing()] : []),
     () => prover.hints(prover.start, { ko: '시작 상태', en: 'the start' }),
     ...lab.solutions.flatMap((solution) => prover.partsOf(solution)),
-    ...lab.nearMisses.map((script) => () => prover.nearMiss(script)),
-    ...otherSeeds(lab.variables, seed).map((other) => async () => {
+    ...(log.wants('near-miss', 'hints') ? lab.nearMisses : []).map((script) => () => prover.nearMiss(script)),
+    ...(log.wants('variables') ? otherSeeds(lab.variables, seed) : []).map((other) => async () => {
       // A failure would only be repeated for every other student.
       if (!log.holds) return;
       const variant = lab.variant(other);
@@ -120,13 +120,16 @@ class Prover {
       const states = this.#played.get(solution);
       if (states) await part(states.at(-1) as World, states);
     };
-    return [
-      () => this.solution(solution),
-      ...(isFirst ? [passed((end) => this.#expressions(end))] : []),
-      ...solution.steps.map((_, at) => passed((_end, states) => this.#omission(solution, at, states[at] as World))),
-      passed((end) => this.#exam(end, isFirst ? '' : ` (${solution.file})`)),
-      passed((end) => this.#symptoms(end)),
+    const { log } = this;
+    const dependent = [
+      ...(isFirst && log.wants('expressions') ? [passed((end) => this.#expressions(end))] : []),
+      ...(log.wants('omission', 'hints') ? solution.steps : []).map((_, at) =>
+        passed((_end, states) => this.#omission(solution, at, states[at] as World)),
+      ),
+      ...(log.wants('exam') ? [passed((end) => this.#exam(end, isFirst ? '' : ` (${solution.file})`))] : []),
+      ...(log.wants('symptom') ? [passed((end) => this.#symptoms(end))] : []),
     ];
+    return dependent.length > 0 || log.wants('solution') ? [() => this.solution(solution), ...dependent] : [];
   }
 
   async solution(script: Script): Promise<void> {
@@ -176,6 +179,12 @@ class Prover {
   async #omission({ file, steps }: Script, at: number, before: World): Promise<void> {
     const { line, command } = steps[at] as ScriptStep;
     const end = await this.#after(before, { file, steps: steps.slice(at + 1) });
+    if (this.log.wants('omission')) await this.#noticed(end, { file, line, command });
+    await this.hints(end, { ko: `${file}:${line} 줄을 뺀 상태`, en: `${file} without line ${line}` });
+  }
+
+  async #noticed(end: World, step: NonNullable<Finding['step']>): Promise<void> {
+    const { file, line, command } = step;
     const goals = ids((await grade(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
     if (goals.length === 0) goals.push(...(await this.#failedTrial(end)));
     this.#find(
@@ -183,9 +192,8 @@ class Prover {
       `leaving out ${file}:${line} is noticed`,
       `${file}:${line} 줄을 빼면 알아챕니다`,
       goals.length > 0 ? [] : [problemIn(file, PROOFS.unnoticed(command), line)],
-      { detail: `by ${goals.join(', ')}`, step: { file, line, command }, goals },
+      { detail: `by ${goals.join(', ')}`, step, goals },
     );
-    await this.hints(end, { ko: `${file}:${line} 줄을 뺀 상태`, en: `${file} without line ${line}` });
   }
 
   async nearMiss(script: Script): Promise<void> {
@@ -195,16 +203,20 @@ class Prover {
     const end = await this.#after(this.start, script, async (step, result) => {
       if (await isTypo(result)) typos.push(failure(file, step, result));
     });
+    if (this.log.wants('near-miss')) await this.#refused(script, end, typos);
+    await this.hints(end, { ko: `${file} 뒤의 상태`, en: file });
+  }
+
+  async #refused({ file, steps }: Script, end: World, typos: readonly Problem[]): Promise<void> {
     const goals = ids(unmetRequiredGoals(this.lab, await grade(this.lab, end)));
     if (goals.length === 0) goals.push(...(await this.#failedTrial(end)));
     this.#find(
       'near-miss',
       `${file} doesn't pass`,
       `${file}: 통과하지 못합니다`,
-      goals.length > 0 ? typos : [problemIn(file, PROOFS.passes(), script.steps[0]?.line)],
+      goals.length > 0 ? typos : [problemIn(file, PROOFS.passes(), steps[0]?.line)],
       { detail: `fails ${goals.join(', ')}`, goals, since: goals.length > 0 ? 2 : 1 },
     );
-    await this.hints(end, { ko: `${file} 뒤의 상태`, en: file });
   }
 
   /** The id of the first trial that counts and fails, if there is one. */
@@ -223,7 +235,7 @@ class Prover {
    * once by hints for the last one, since students ask about any. A lab without hints promises none.
    */
   async hints(world: World, from: Translated): Promise<void> {
-    if (!this.lab.hasHints) return;
+    if (!this.lab.hasHints || !this.log.wants('hints')) return;
     // If even the solution fails, the fault lies with a check and not with the hints.
     if ((await this.#solve(this.lab.solutions[0] as Script)).length > 0) return;
     const way = async (ask: 0 | -1): Promise<Way> => {

@@ -1,0 +1,14 @@
+/** The demands that can be proved on their own. Reading and reviewing the lab always come first. */
+export const DEMANDS = [
+  'nothing',
+  'solution',
+  'expressions',
+  'omission',
+  'near-miss',
+  'hints',
+  'exam',
+  'symptom',
+  'variables',
+] as const;
+
+export type Demand = (typeof DEMANDS)[number];
