@@ -123,6 +123,7 @@ function dropRuntime(world: World, machine: Machine): void {
   for (const login of machine.logins) login.until ??= world.now;
   machine.corosync = null;
   machine.pacemaker = null;
+  delete machine.fileLocks;
   delete machine.mounts;
   delete machine.volumes;
   delete machine.devices;

@@ -19,18 +19,38 @@ const RETRY_MS = 500;
 export class DeviceFile extends OpenFile {
   readonly #runtime: Runtime;
   readonly #placeIn: (world: World) => Place | undefined;
+  readonly #pid: number;
   #offset = 0;
   #kept = 0;
 
   /** Throws FileError. */
-  constructor({ world, machine, machineName, running }: BoundProcess, path: string, writes: boolean) {
+  constructor({ world, machine, machineName, pid, running }: BoundProcess, path: string, writes: boolean) {
     super(path);
     const name = findDevice(machine, path)?.name;
     if (name === undefined) throw new FileError('ENXIO', path);
     this.#runtime = running.table.runtime;
+    this.#pid = pid;
     this.#placeIn = (now) => now.machines[machineName] && placeOf(now, now.machines[machineName], name);
     const failure = ioFailure(this.#placeIn(world), writes ? 'write' : 'read');
     if (failure === 'EROFS' || failure === 'EMEDIUMTYPE') throw new FileError(failure, path);
+  }
+
+  protected override opened(): void {
+    this.#changeOpeners((pids) => [...pids, this.#pid]);
+  }
+
+  protected override closed(): void {
+    this.#changeOpeners((pids) => pids.filter((_, at) => at !== pids.indexOf(this.#pid)));
+  }
+
+  #changeOpeners(change: (pids: readonly number[]) => number[]): void {
+    this.#runtime.transact((world) => {
+      const place = this.#placeIn(world);
+      const device = place?.machine.devices?.[place.device.name];
+      if (!device) return;
+      device.openedBy = change(device.openedBy ?? []);
+      if (device.openedBy.length === 0) delete device.openedBy;
+    });
   }
 
   /** A request takes a moment, in which others run and Ctrl-C is heard. */

@@ -63,6 +63,16 @@ export function isBusy(machine: Machine, device: BlockDevice): boolean {
   return devicesOn(machine, device.name).some((above) => above.type !== 'part' || isBusy(machine, above));
 }
 
+/** Whether anything has it open, exclusively or not. Such a device can't be removed. */
+export function isInUse(machine: Machine, device: BlockDevice): boolean {
+  return (
+    isBusy(machine, device) ||
+    !!device.openedBy?.some((pid) => machine.processes[pid]) ||
+    !!machine.sbd?.disks.some((path) => findDevice(machine, path)?.name === device.name) ||
+    devicesOn(machine, device.name).some((partition) => isInUse(machine, partition))
+  );
+}
+
 /** a … z, aa, ab … */
 export const letters = (index: number): string =>
   (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));

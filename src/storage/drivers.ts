@@ -29,6 +29,8 @@ export interface Mounted {
   readonly options: readonly string[];
   /** It takes cluster locks. */
   readonly coherent?: boolean;
+  /** It can't be written to, whatever was asked for. */
+  readonly readOnly?: boolean;
 }
 
 export type FilesystemTable = Readonly<Record<string, FilesystemDriver>>;

@@ -6,7 +6,7 @@ import { type FilesystemDriver, knows, type Site } from './drivers';
 import { JOURNAL_LOCK, joinLockspace, leaveLockspace, lockspaceOf, mustWait, setLock } from './lockspaces';
 
 const OPTIONS =
-  'lockproto locktable localflocks acl noacl quota noquota data discard nodiscard commit barrier nobarrier statfs_quantum statfs_percent rgrplvb';
+  'spectator norecovery lockproto locktable localflocks acl noacl quota noquota data discard nodiscard commit barrier nobarrier statfs_quantum statfs_percent rgrplvb';
 const WITHDRAWAL = ['about to withdraw this file system', 'telling LM to unmount', 'File system withdrawn'];
 const BAD_BLOCK = 'fatal: invalid metadata block';
 
@@ -22,8 +22,8 @@ function leave(site: Site): void {
   if (space) leaveLockspace(site.world, site.machine, space.name);
 }
 
-/** Gives the number of the first journal that nobody has. */
-function joinCluster(site: Site, table: string): number | FileErrorCode {
+/** Gives the number of the first journal that nobody has. A spectator doesn't take it. */
+function joinCluster(site: Site, table: string, isSpectator: boolean): number | FileErrorCode {
   const { world, machine, device } = site;
   const [cluster, name] = table.split(':');
   const daemon = machine.dlm?.daemon;
@@ -44,8 +44,8 @@ function joinCluster(site: Site, table: string): number | FileErrorCode {
   const space = joinLockspace(world, machine, name);
   if (typeof space === 'string') throw new Error(`the lockspace ${name} was ready, and can't be joined: ${space}`);
   let journal = 0;
-  while (!setLock(world, machine, name, JOURNAL_LOCK + journal, 'ex')) journal++;
-  space.filesystem = { device, fsid: `${table}.${journal}` };
+  while (!isSpectator && !setLock(world, machine, name, JOURNAL_LOCK + journal, 'ex')) journal++;
+  space.filesystem = { device, fsid: `${table}.${isSpectator ? 's' : journal}` };
   return journal;
 }
 
@@ -84,10 +84,11 @@ export const gfs2: FilesystemDriver = {
     }
     if (coherent && mustWait(world, machine, table.split(':')[1] ?? '')) return 'blocked';
     say(site, `gfs2: fsid=${table}`, `Trying to join cluster "${protocol}", "${table}"`);
-    const journal = coherent ? joinCluster(site, table) : 0;
+    const isSpectator = options.includes('spectator') || options.includes('norecovery');
+    const journal = coherent ? joinCluster(site, table, isSpectator) : 0;
     if (typeof journal === 'string') return journal;
     say(site, `gfs2: fsid=${table}`, `${coherent ? 'Joined cluster. ' : ''}Now mounting FS (format 1802)...`);
-    const who = `gfs2: fsid=${table}.${journal}`;
+    const who = `gfs2: fsid=${table}.${isSpectator ? 's' : journal}`;
     const refuse = (code: FileErrorCode, ...why: string[]) => {
       say(site, who, ...why);
       leave(site);
@@ -103,8 +104,9 @@ export const gfs2: FilesystemDriver = {
     if (superblock.unfinished)
       return refuse('ENOENT', ...lines.slice(0, 1), `can't find local "sc" file#${journals}: -2`);
     if (damage) return refuse('EIO', BAD_BLOCK, ...WITHDRAWAL);
-    say(site, who, ...lines);
-    return { options: [...new Set([...options, ...(coherent ? [] : ['localflocks']), 'rgrplvb'])], coherent };
+    if (!isSpectator) say(site, who, ...lines);
+    const shown = [...new Set([...options, ...(coherent ? [] : ['localflocks']), 'rgrplvb'])];
+    return { options: shown, coherent, readOnly: isSpectator };
   },
   unmount: leave,
   giveUp(site, cause) {

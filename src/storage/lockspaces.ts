@@ -2,7 +2,7 @@
 import { plain } from '../kernel/plain';
 import { kernelLog } from '../machine/log';
 import { connect } from '../network/reach';
-import type { DlmLock, DlmPeer, Lockspace } from '../world/dlm';
+import type { DlmLock, Lockspace } from '../world/dlm';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { holdVolume } from './cache';
@@ -43,11 +43,16 @@ function reaches(world: World, from: Machine, to: Machine): boolean {
   );
 }
 
+/** Whether a member of the DLM is dead and not missed yet. Its locks still stand. */
+export const hasSilentMember = (world: World, { dlm }: Machine): boolean =>
+  Object.values(dlm?.daemon?.peers ?? {}).some(
+    ({ state, machine }) => state === 'member' && !world.machines[machine]?.dlm?.daemon,
+  );
+
 /** Whether joining would hang now. */
 export function mustWait(world: World, machine: Machine, name: string): boolean {
   // A member that is dead, and not missed yet, may be the only one that knows of this lockspace's locks.
-  const isSilent = ({ state, machine: other }: DlmPeer) => state === 'member' && !world.machines[other]?.dlm?.daemon;
-  if (awaited(machine) || Object.values(machine.dlm?.daemon?.peers ?? {}).some(isSilent)) return true;
+  if (awaited(machine) || hasSilentMember(world, machine)) return true;
   return copiesOf(world, machine, name).some(
     ({ machine: other, space }) =>
       isStopped(other, space) || !reaches(world, machine, other) || !reaches(world, other, machine),

@@ -2,7 +2,7 @@ import { fileSize, stat } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { BlockDevice } from '../world/storage';
 import type { World } from '../world/world';
-import { blockDevices, deviceNamed, isBusy } from './devices';
+import { blockDevices, deviceNamed, isInUse } from './devices';
 import { addDevices, removeDevices } from './udev';
 
 const LOOP_MAJOR = 7;
@@ -51,5 +51,5 @@ export function attachLoop(
 /** Takes a loop device away that was only to last while it is used. */
 export function releaseLoop(world: World, machine: Machine, name: string): void {
   const device = deviceNamed(machine, name);
-  if (device?.autoclear && !isBusy(machine, device)) removeDevices(world, machine, [name]);
+  if (device?.autoclear && !isInUse(machine, device)) removeDevices(world, machine, [name]);
 }

@@ -182,9 +182,10 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
       disk: { uuid: signature.uuid, generation, space: { ...space } },
       ...(options.includes('sync') && { synchronous: true }),
       ...(mounted.coherent && { coherent: true }),
+      ...(mounted.coherent && options.includes('localflocks') && { localLocks: true }),
     };
   }
-  const shown = shownOptions(machine, unwritable ? [...options, 'ro'] : options, mounted.options);
+  const shown = shownOptions(machine, unwritable || mounted.readOnly ? [...options, 'ro'] : options, mounted.options);
   attach(world, machine, { source, target, type: found, options: shown }, shows);
   return noteWriter(site);
 }

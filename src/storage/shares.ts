@@ -24,9 +24,3 @@ export function isHeldBack(nfs: NfsMount | undefined, call: NfsCall): boolean {
   return nfs?.holds !== undefined && CALLS.indexOf(call) >= CALLS.indexOf(nfs.holds);
 }
 
-/** What a lock on a path is a lock on: the same for a server and all its clients. */
-export function lockedFile(machine: Machine, path: string): string {
-  const share = shareAt(machine, path);
-  const served = share && !share.nfs.hasLocalLocks && share.nfs.served;
-  return served ? `${served.machine}:${normalizePath(served.path + share.path)}` : `${machine.name}:${path}`;
-}

@@ -5,7 +5,7 @@ import type { Machine } from '../world/machine';
 import type { Partition } from '../world/medium';
 import type { BlockDevice } from '../world/storage';
 import type { World } from '../world/world';
-import { blockDevices, deviceNamed, devicesOn, freeMapperDevice, isBusy } from './devices';
+import { blockDevices, deviceNamed, devicesOn, freeMapperDevice, isInUse } from './devices';
 import { contentAt, ioFailure, placeOf, readContent } from './io';
 
 declare module '../kernel/events' {
@@ -91,7 +91,7 @@ export function rereadPartitions(world: World, machine: Machine, name: string): 
     const { number, start } = known.partition;
     const entry = wanted.find((each) => each.number === number && each.start === start);
     if (entry) changeDevice(world, machine, known.name, geometry(place.device, entry));
-    else if (isBusy(machine, known)) busy.push(number);
+    else if (isInUse(machine, known)) busy.push(number);
     else removeDevices(world, machine, [known.name]);
     if (deviceNamed(machine, known.name)) kept.add(number);
   }

@@ -30,6 +30,8 @@ export interface DlmPeer {
   removedAt?: Millis;
   failedAt?: Millis;
   fencedAt?: Millis;
+  /** When it came back unfenced, in a partition as large as this one. */
+  mergedAt?: Millis;
 }
 
 export interface Lockspace {

@@ -50,6 +50,8 @@ export interface Volume extends FileTree {
   synchronous?: true;
   /** A cluster file system, kept coherent across machines by locks. */
   coherent?: true;
+  /** For a cluster file system: locks on its files hold on this machine only. */
+  localLocks?: true;
   /** Blocked on cluster locks, which also blocks any open of its files. */
   waiting?: true;
   /** The error that every access (or with EROFS, every write) fails with. */

@@ -5,7 +5,7 @@ import { connect } from '../../network/reach';
 import type { DrbdDisk, DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { deviceNamed, isBusy } from '../devices';
+import { deviceNamed, isInUse } from '../devices';
 import { type Place, placeOf, writeContent } from '../io';
 import { changeDevice } from '../udev';
 import { diverge, KIB } from './metadata';
@@ -49,7 +49,7 @@ export const sizeOf = ({ machine, resource }: Side): number =>
 
 export function isOpen({ machine, resource }: Side): boolean {
   const device = deviceNamed(machine, deviceName(resource));
-  return !!device && isBusy(machine, device);
+  return !!device && isInUse(machine, device);
 }
 
 /** Who answers this side's call, and expects it. */

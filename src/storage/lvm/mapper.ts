@@ -2,7 +2,7 @@
 import type { LogicalVolume, VolumeGroup } from '../../world/lvm';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
-import { blockDevices, freeMapperDevice, isBusy } from '../devices';
+import { blockDevices, devicesOn, freeMapperDevice, isInUse } from '../devices';
 import { type Place, readContent, writeRange } from '../io';
 import { WHOLE } from '../medium';
 import { addDevices, changeDevice, removeDevices } from '../udev';
@@ -36,13 +36,20 @@ export const activeVolumes = (machine: Machine, vg: VolumeGroup) => vg.lvs.filte
 
 export function isOpen(machine: Machine, vg: VolumeGroup, lv: LogicalVolume): boolean {
   const device = deviceOf(machine, vg, lv);
-  return device !== undefined && isBusy(machine, device);
+  return device !== undefined && isInUse(machine, device);
 }
 
 /** Whether an LV of another VG of the same name, or one that was removed elsewhere, is active under its name. */
 export function isNameTaken(machine: Machine, vg: VolumeGroup, lv: LogicalVolume): boolean {
   return (
     !deviceOf(machine, vg, lv) && blockDevices(machine).some(({ mapping }) => mapping === mappingOf(vg.name, lv.name))
+  );
+}
+
+/** Whether DRBD has one of the devices that an LV lies on. Going past it would leave the peer's copy behind. */
+export function isClaimed(machine: Machine, { devices }: Group, lv: LogicalVolume): boolean {
+  return lv.segments.some(({ pv }) =>
+    devicesOn(machine, devices.get(pv)?.name ?? '').some(({ backing }) => backing.driver === 'drbd'),
   );
 }
 

@@ -48,10 +48,19 @@ function lookAtDevices({ world, machine }: Host, config: Config): Scanned[] {
   const paths = config.isOn('devices/multipath_component_detection')
     ? all.flatMap(({ type, below }) => (type === 'mpath' ? below : []))
     : [];
-  return all.map((device) => {
+  const heads = all.map((device) => {
     const content = contentAt({ world, machine, device });
     const label = content?.kind === 'pv' ? content : undefined;
-    const entry = entryFor(machine, device, label?.signature.uuid);
+    return { device, content, label, entry: entryFor(machine, device, label?.signature.uuid) };
+  });
+  // A PV is searched for only when it isn't under its listed name: the disk below DRBD shows the same one.
+  const meant = listed?.flatMap((line) => {
+    const same = heads.filter(({ entry }) => isSameDevice(line, entry));
+    const isNamed = ({ device, entry }: (typeof heads)[number]) =>
+      entry.DEVNAME === line.IDNAME && (device.backing.driver === 'drbd' || isSameDevice(line, entry));
+    return (heads.some(isNamed) ? heads.filter(isNamed) : same).map(({ device }) => device);
+  });
+  return heads.map(({ device, content, label, entry }) => {
     const reasons: [unknown, string][] = [
       [device.type === 'rom', 'device type is unknown'],
       [!filters.every((rules) => passes(rules, device)), 'device is rejected by filter config'],
@@ -62,7 +71,7 @@ function lookAtDevices({ world, machine }: Host, config: Config): Scanned[] {
         content?.kind === 'partitions' && (content.scheme === 'gpt' || content.partitions.length > 0),
         'device is partitioned',
       ],
-      [listed && !listed.some((each) => isSameDevice(each, entry)), UNLISTED],
+      [meant && !meant.includes(device), UNLISTED],
     ];
     return { device, path: devicePath(device), label, entry, excluded: reasons.find(([holds]) => holds)?.[1] };
   });
@@ -74,9 +83,11 @@ export function scan(host: Host, config: Config, unlisted = false): Scan {
   const found = devices.filter(
     (each): each is FoundPv => !!each.label && (!each.excluded || (unlisted && each.excluded === UNLISTED)),
   );
-  const carries = ({ device }: Scanned) =>
-    Number(devicesOn(host.machine, device.name).some(({ type }) => type === 'lvm'));
-  const preferred = found.toSorted((a, b) => carries(b) - carries(a));
+  const rank = ({ device, excluded }: Scanned) =>
+    4 * Number(devicesOn(host.machine, device.name).some(({ type }) => type === 'lvm')) +
+    2 * Number(!excluded) +
+    Number(device.backing.driver === 'drbd');
+  const preferred = found.toSorted((a, b) => rank(b) - rank(a));
   const pvWith = (uuid: string) => preferred.find(({ label }) => label.signature.uuid === uuid);
   const pvs = found.filter((pv) => pvWith(pv.label.signature.uuid) === pv);
   const copies = pvs.flatMap(({ label }) => label.vg ?? []).sort((a, b) => a.seqno - b.seqno);

@@ -1,6 +1,7 @@
 /** ocf:pacemaker:controld */
 import { OCF } from '../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../agents/scripted';
+import { awaitsMerge, isNode } from './peers';
 
 const LOOK_MS = 1000;
 
@@ -20,6 +21,10 @@ async function validate(run: AgentProcess): Promise<number> {
 async function monitor(run: AgentProcess): Promise<number> {
   const { process } = run;
   await validate(run);
+  if (isNode(process.machine) && awaitsMerge(process.machine)) {
+    await run.log('ERROR', 'DLM status is: stateful_merge_wait');
+    return OCF.error;
+  }
   if (daemonOf(run)) return OCF.ok;
   if (!process.machine.dlm?.lockspaces.length) return OCF.notRunning;
   await run.log('ERROR', 'Uncontrolled lockspace exists, system must reboot. Executing suicide fencing');

@@ -91,15 +91,21 @@ function fencingsOf(world: World, node: Node, id: number, since: Millis) {
     );
 }
 
-/** Two parts that went on without each other can't be one again: the smaller has to go. Equal ones wait for an administrator. */
+/** Two parts that went on without each other can't be one again: the smaller has to go. Equal ones wait until one is fenced. */
 function meetAgain(world: World, node: Node, other: Node): void {
   const { nodeId } = other.dlm.daemon;
   say(world, node, `daemon node ${nodeId} stateful merge`);
-  if (actorOf(node) !== node.dlm.daemon.nodeId || peersIn(node, 'member').length <= peersIn(other, 'member').length)
-    return;
+  const lead = peersIn(node, 'member').length - peersIn(other, 'member').length;
+  const peer = node.dlm.daemon.peers[nodeId];
+  if (lead === 0 && peer) peer.mergedAt = world.now;
+  if (actorOf(node) !== node.dlm.daemon.nodeId || lead <= 0) return;
   say(world, node, `daemon node ${nodeId} kill due to stateful merge`);
   requestKill(world, node, nodeId);
 }
+
+/** Whether it waits after a merge of equal parts, which it can't resolve by itself. */
+export const awaitsMerge = (node: Node): boolean =>
+  peersIn(node, 'failed').some(([, { mergedAt = -1, failedAt = 0 }]) => mergedAt >= failedAt);
 
 function review(world: World, node: Node): void {
   const { name, dlm, corosync } = node;

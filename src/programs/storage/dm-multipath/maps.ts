@@ -3,7 +3,7 @@ import { kernelLog, logTo } from '../../../machine/log';
 import { noticeSettings } from '../../../machine/support-notice';
 import { withSession } from '../../../servers/iscsid/state';
 import { showSession } from '../../../servers/iscsid/sysfs';
-import { blockDevices, devicesOn, freeMapperDevice, isBusy, letters } from '../../../storage/devices';
+import { blockDevices, devicesOn, freeMapperDevice, isBusy, isInUse, letters } from '../../../storage/devices';
 import { ioFailure, type Place, placeOf } from '../../../storage/io';
 import { addDevices, changeDevice, partitionName, removeDevices, rereadPartitions } from '../../../storage/udev';
 import type { Machine } from '../../../world/machine';
@@ -169,7 +169,7 @@ export function assemble(
 
 /** Removes a map. False: it is in use. */
 export function flush(world: World, machine: Machine, map: MapDevice): boolean {
-  if (isBusy(machine, map)) return false;
+  if (isInUse(machine, map)) return false;
   removeDevices(world, machine, [map.name]);
   for (const name of map.below) rereadPartitions(world, machine, name);
   return true;

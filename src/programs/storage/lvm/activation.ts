@@ -1,6 +1,6 @@
-import { isMounted } from '../../../storage/devices';
+import { devicesOn, freeMapperDevice, isMounted } from '../../../storage/devices';
 import { isAutomatic, isListed } from '../../../storage/lvm/autoactivation';
-import { activateVolume, deviceOf, isNameTaken, isOpen, mappingOf, unload } from '../../../storage/lvm/mapper';
+import { activateVolume, deviceOf, isClaimed, isNameTaken, isOpen, mappingOf, unload } from '../../../storage/lvm/mapper';
 import { familyOf, type Group, isPartial } from '../../../storage/lvm/metadata';
 import { hasDuplicates } from '../../../storage/lvm/scan';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
@@ -25,9 +25,9 @@ export function requireClosed({ machine }: Session, vg: VolumeGroup, lv: Logical
   if (!device || !isOpen(machine, vg, lv)) return;
   const how = isMounted(machine, device)
     ? 'contains a filesystem in use'
-    : device.holder
-      ? 'in use'
-      : 'is used by another device';
+    : devicesOn(machine, device.name).length > 0
+      ? 'is used by another device'
+      : 'in use';
   throw new LvmError(`Logical volume ${vg.name}/${lv.name} ${how}.`);
 }
 
@@ -54,6 +54,10 @@ function activate(lvm: Session, group: Group, lv: LogicalVolume, mode: string): 
     throw new LvmError(`Refusing activation of partial LV ${name}.  Use '--activationmode partial' to override.`);
   if (isNameTaken(lvm.machine, vg, lv))
     throw new LvmError(`device-mapper: create ioctl on ${mappingOf(vg.name, lv.name)} failed: Device or resource busy`);
+  if (isClaimed(lvm.machine, group, lv)) {
+    const { major, minor } = freeMapperDevice(lvm.machine);
+    throw new LvmError(`device-mapper: reload ioctl on  (${major}:${minor}) failed: Device or resource busy`);
+  }
   const isShared = mode.startsWith('s');
   if (isShared && vg.cluster && familyOf(vg, lv).length > 1)
     throw new LvmError(

@@ -1,6 +1,6 @@
 /** The device mapper as the kernel has it, whatever LVM's metadata says. */
 import type { Process } from '../../../shell/process';
-import { blockDevices, deviceNamed, devicesOn, findDevice, isBusy } from '../../../storage/devices';
+import { blockDevices, deviceNamed, devicesOn, findDevice, isInUse } from '../../../storage/devices';
 import { placeOf, readContent } from '../../../storage/io';
 import { UUID_LINK } from '../../../storage/lvm/mapper';
 import { byText } from '../../../storage/lvm/scan';
@@ -77,7 +77,7 @@ function tree(machine: Machine, name: string, indent = ' '): string[] {
 function info(process: Process, given: ParsedArgs, devices: readonly BlockDevice[]): string[] {
   const rows = devices.map((device) => {
     const { mapping, major, minor, readOnly, links, name } = device;
-    const open = devicesOn(process.machine, name).length || Number(isBusy(process.machine, device));
+    const open = devicesOn(process.machine, name).length || Number(isInUse(process.machine, device));
     const uuid = links.find((link) => link.startsWith(UUID_LINK))?.slice(UUID_LINK.length) ?? '';
     return [mapping, major, minor, readOnly ? 'L--r' : 'L--w', open, targets(process, device).length, 0, uuid].map(
       String,
@@ -106,7 +106,7 @@ function info(process: Process, given: ParsedArgs, devices: readonly BlockDevice
 
 /** Takes away what nobody has open, from the top down. Gives the rest. */
 function remove(process: Process, devices: readonly BlockDevice[]): readonly BlockDevice[] {
-  const free = devices.filter((device) => !isBusy(process.machine, device));
+  const free = devices.filter((device) => !isInUse(process.machine, device));
   if (free.length === 0) return devices;
   process.transact((world, machine) =>
     removeDevices(

@@ -3,7 +3,7 @@ import { boundProcess } from '../../../shell/bound';
 import { openOutput } from '../../../shell/openpath';
 import type { Program } from '../../../shell/process';
 import { TreeFile } from '../../../shell/treefile';
-import { isHeldBack, lockedFile, shareAt } from '../../../storage/shares';
+import { isLockHeldBack, lockedFile } from '../../../storage/file-locks';
 import type { FileLock } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { harmless, optionList } from '../../kit/options';
@@ -103,7 +103,7 @@ export const flock: Program = async (process) => {
   const isShared = given.has('shared');
   const isFree = (world: World) => {
     const own = world.machines[process.machineName] ?? process.machine;
-    if (isHeldBack(shareAt(own, path)?.nfs, 'lock')) return false;
+    if (isLockHeldBack(world, own, path)) return false;
     const others = Object.values(world.machines).flatMap((machine) =>
       (machine.fileLocks ?? []).filter(
         (lock) =>

@@ -1,0 +1,32 @@
+import { normalizePath } from '../machine/files';
+import { walk } from '../machine/walk';
+import type { Volume } from '../world/filesystem';
+import type { Machine } from '../world/machine';
+import type { World } from '../world/world';
+import { hasSilentMember } from './lockspaces';
+import { isHeldBack, shareAt } from './shares';
+
+/** The cluster file system whose locks hold on all nodes that a path lies on, and the path from its top on. */
+function clusterFileAt(machine: Machine, path: string): { volume: Volume; path: string } | undefined {
+  const at = machine.volumes && walk(machine, path, { look: true });
+  if (typeof at !== 'object') return undefined;
+  const { graft, volume } = at.on;
+  if (!graft || !volume?.coherent || volume.localLocks) return undefined;
+  return { volume, path: normalizePath(`${graft.path}/${at.path.slice(graft.target.length)}`) };
+}
+
+/** Whether a lock on a path can't be granted yet: an NFS server is in its grace period, or a dead node's locks await its fencing. */
+export function isLockHeldBack(world: World, machine: Machine, path: string): boolean {
+  const clustered = clusterFileAt(machine, path);
+  if (clustered) return !!clustered.volume.waiting || hasSilentMember(world, machine);
+  return isHeldBack(shareAt(machine, path)?.nfs, 'lock');
+}
+
+/** What a lock on a path is a lock on: the same for a server and all its clients, and for all nodes of a cluster file system. */
+export function lockedFile(machine: Machine, path: string): string {
+  const clustered = clusterFileAt(machine, path);
+  if (clustered) return `${clustered.volume.disk?.uuid}:${clustered.path}`;
+  const share = shareAt(machine, path);
+  const served = share && !share.nfs.hasLocalLocks && share.nfs.served;
+  return served ? `${served.machine}:${normalizePath(served.path + share.path)}` : `${machine.name}:${path}`;
+}
