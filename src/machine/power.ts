@@ -7,7 +7,7 @@ import {
   schedule,
 } from '../kernel/events';
 import { record } from '../kernel/history';
-import { withoutDrafts } from '../kernel/plain';
+import { plain, withoutDrafts } from '../kernel/plain';
 import { randomHex } from '../kernel/random';
 import { requestLease } from '../network/dhcp';
 import { addAddress, resetNetwork, setLink } from '../network/links';
@@ -24,6 +24,7 @@ import { enqueue } from './systemd/jobs';
 import { addProcess } from './systemd/processes';
 import { ensureState, isUp, realUnitName, setActive, statusName } from './systemd/state';
 import { settle } from './units';
+import { feedWatchdog, watchdogTimeLeft } from './watchdog';
 
 declare module '../kernel/events' {
   interface EventMap {
@@ -85,12 +86,16 @@ export function crash(world: World, name: string): void {
   if (machine.power === 'off' || machine.power === 'crashed') return;
   kernelLog(world, name, 'Kernel panic - not syncing: sysrq triggered crash', 0);
   const patience = Number(readFileIfThere(machine, '/proc/sys/kernel/panic')?.trim() ?? 0);
+  const before = plain(machine);
+  const watchdog = watchdogTimeLeft(world, machine);
   cutPower(world, machine, 'crashed', 'crash');
+  if (watchdog !== undefined) feedWatchdog(world, machine, watchdog);
   // `kernel.panic`: after so many seconds it boots again; below zero at once.
   if (patience !== 0 && Number.isFinite(patience)) {
     const wait = Math.round(Math.max(0, patience) * 1000) + RESET_MS;
     schedule(world, wait, 'machine.halted', { machine: name }, { machine: name, key: `boot:${name}` });
   }
+  for (const each of subsystems) each.crashed?.(world, machine, before);
 }
 
 function cutPower(world: World, machine: Machine, power: 'off' | 'crashed', how: string): void {
@@ -128,6 +133,7 @@ function dropRuntime(world: World, machine: Machine): void {
   delete machine.volumes;
   delete machine.devices;
   delete machine.sbd;
+  delete machine.kdump;
   delete machine.nfsd;
   delete machine.booth;
   delete machine.dlm;
@@ -384,6 +390,7 @@ export const handlers: EventHandlers = {
   'kernel.told'(world, { machine, path, text }) {
     if (path === '/proc/sysrq-trigger') SYSRQ[text.charAt(0)]?.(world, machine);
   },
+  'watchdog.expired': (world, { machine }) => reset(world, machine),
   'domain.ended': (world, { machine }) => forgetIfUndefined(world, machine),
   'machine.boot': (world, { machine }) => boot(world, machine),
   'machine.loaded': (world, { machine }) => resume(world, machine),

@@ -17,6 +17,8 @@ export interface Subsystem {
   readonly shutdown?: Hook;
   /** It has stopped all units. */
   readonly halt?: Hook;
+  /** The kernel has panicked. `before` is the machine as it was until then. */
+  readonly crashed?: (world: World, machine: Machine, before: Machine) => void;
   /** How units of further types start and stop, e.g. `mount`. */
   readonly unitTypes?: Readonly<Record<string, { readonly start: UnitAction; readonly stop: UnitAction }>>;
 }

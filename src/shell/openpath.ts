@@ -17,6 +17,8 @@ export interface OpenMode {
   readonly exclusive?: boolean;
 }
 
+const WATCHDOG = { major: 10, minor: 130 };
+
 /** `/dev/full`: every write fails for want of space. */
 class FullFile extends EndlessFile {
   override async write(): Promise<void> {
@@ -74,6 +76,8 @@ async function openOther(caller: BoundProcess, path: string, inode: Inode, mode:
   }
   if (inode.kind === 'socket') throw new FileError('ENXIO', path);
   if (inode.kind === 'block') return new (await import('./devicefile')).DeviceFile(caller, path, mode.write);
+  if (inode.kind === 'character' && inode.major === WATCHDOG.major && inode.minor === WATCHDOG.minor)
+    return new (await import('./watchdogfile')).WatchdogFile(caller, path);
   if (inode.kind !== 'fifo') return new NullFile(path);
   const pipe = caller.running.table.fifo(caller.machineName, realPath(caller.machine, path));
   const end = mode.write ? pipe.writer : pipe.reader;

@@ -2,13 +2,17 @@ import { type BlockDriver, ioFailure, type Place, placeOf, readRange, writeRange
 
 /** The path that requests take. One that only doesn't answer is waited for, until its session gives up. */
 export function activePath({ world, machine, device }: Place): Place | undefined {
-  return device.below.map((name) => placeOf(world, machine, name)).find((path) => ioFailure(path, 'read') !== 'EIO');
+  const suspended = device.backing.driver === 'multipath' ? (device.backing.suspended ?? []) : [];
+  return device.below
+    .filter((name) => !suspended.includes(name))
+    .map((name) => placeOf(world, machine, name))
+    .find((path) => ioFailure(path, 'read') !== 'EIO');
 }
 
 /** Whether I/O waits where no path works. */
 export function isQueueing({ world: { now }, device }: Place<'multipath'>): boolean {
-  const { patience, lostAt = now } = device.backing;
-  return patience === null || now - lostAt < patience;
+  const { patience, lostAt = now, queueingDisabled } = device.backing;
+  return !queueingDisabled && (patience === null || now - lostAt < patience);
 }
 
 export const multipath: BlockDriver<'multipath'> = {

@@ -23,4 +23,3 @@ const CALLS: readonly NfsCall[] = ['lookup', 'open', 'lock'];
 export function isHeldBack(nfs: NfsMount | undefined, call: NfsCall): boolean {
   return nfs?.holds !== undefined && CALLS.indexOf(call) >= CALLS.indexOf(nfs.holds);
 }
-

@@ -74,6 +74,8 @@ export interface FenceDevice {
   hosts?: { names: string[]; at: Millis };
   /** The device can't list its targets, so `status` is queried for each instead. */
   unlisted?: boolean;
+  /** For an administrator's own agent: the parameter that its metadata has for the target, or `none`. */
+  hostArgument?: string;
 }
 
 /** A topology level. All of its devices must succeed, or else the next level is tried. */
@@ -146,6 +148,8 @@ export interface AgentRun {
   parameters: Record<string, string>;
   /** The agent's private state during the run. */
   scratch: Record<string, string>;
+  /** The agent is asked for its metadata first, to learn how to name the target. */
+  describing?: true;
   /** The purpose of the run. */
   task: RunTask;
 }

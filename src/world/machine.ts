@@ -6,6 +6,7 @@ import type { PendingEvent } from './event';
 import type { Directory, RegularFile } from './file';
 import type { Graft, Volume } from './filesystem';
 import type { Initiator } from './iscsi';
+import type { KdumpState } from './kdump';
 import type { Domain, Pool } from './libvirt';
 import type { Lio } from './lio';
 import type { Extent } from './medium';
@@ -120,6 +121,7 @@ export interface Machine {
   nfsd?: NfsServer;
   /** Present while sbd runs. */
   sbd?: SbdState;
+  kdump?: KdumpState;
   /** Present once dlm_controld has run in this boot. */
   dlm?: DlmState;
   /** DRBD resources by name. */

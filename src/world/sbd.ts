@@ -9,6 +9,10 @@ export interface SbdState {
   /** Block devices with message slots. Empty for diskless sbd, which relies on cluster health alone. */
   disks: string[];
   watchdogMs: Millis;
+  /** It uses no watchdog, so nothing resets the machine if sbd itself dies. */
+  withoutWatchdog?: true;
+  /** Pacemaker's health doesn't make up for lost disks. */
+  withoutPacemaker?: true;
   /** The action taken when the timeout expires. */
   timeoutAction: 'reboot' | 'off' | 'crashdump';
   /** Since when each unhealthy watcher has been so, by name: `pcmk`, `cluster` or a device. */

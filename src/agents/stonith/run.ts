@@ -79,7 +79,7 @@ export const fenceAgent: FenceAgentFinder = (machine, type) => {
   const file = type.includes('/') ? undefined : lookup(machine, `/usr/sbin/${type}`);
   if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return undefined;
   return file.program === undefined
-    ? { ...fenceProgram, isVolatile: () => true }
+    ? { ...fenceProgram, isScript: true, isVolatile: () => true }
     : { ...fenceProgram, ...fenceActions(type) };
 };
 

@@ -101,6 +101,8 @@ export interface FenceAgent extends AgentBehaviour {
   readonly actions?: readonly string[];
   /** Actions that only the node itself can do that they are about. */
   readonly onTarget?: readonly string[];
+  /** An administrator's own program: only its metadata tells which parameters it has. */
+  readonly isScript?: true;
 }
 
 /** The agents that a cluster works with; the layer `agents/` supplies them. */

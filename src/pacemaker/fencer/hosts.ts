@@ -35,6 +35,13 @@ export function plugOf(device: FenceDevice, target: string): string {
   return hostMap(device).get(target) ?? target;
 }
 
+/** The parameter by which an agent takes its target, from the agent's metadata. Undefined: that is no metadata. */
+export function hostArgumentIn(metadata: string): string | undefined {
+  if (!metadata.includes('<resource-agent')) return undefined;
+  const names = [...metadata.matchAll(/<parameter\s[^>]*?\bname\s*=\s*["'](\w+)["']/g)].map(([, name]) => name);
+  return ['port', 'plug'].find((name) => names.includes(name)) ?? 'none';
+}
+
 /** Whether a target is one of the device's static list. */
 export function isListed(device: FenceDevice, target: string): boolean {
   return hostNames(device.parameters.pcmk_host_list ?? '').includes(target) || hostMap(device).has(target);

@@ -9,7 +9,7 @@ import type { World } from '../../world/world';
 import type { AgentBehaviour, AgentCall, AgentResult, Agents } from '../executor/agent';
 import { say } from '../journal';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
-import { plugOf } from './hosts';
+import { hostArgumentIn, plugOf } from './hosts';
 import { actionAttempts, actionTimeout, agentAction, parallelRuns } from './limits';
 import { fencerOf } from './registry';
 
@@ -62,7 +62,9 @@ export function addRun(world: World, machine: PacemakerMachine, order: RunOrder,
   invariant(device !== undefined, 'an agent runs only for a registered device');
   const number = ++fencer.lastRun;
   const delay = order.delayMs ?? 0;
-  const known = agents.fence(machine, device.agent)?.actions;
+  const agent = agents.fence(machine, device.agent);
+  const known = agent?.actions;
+  const isUnknown = agent?.isScript && (device.parameters.pcmk_host_argument ?? device.hostArgument) === undefined;
   fencer.runs.push({
     number,
     device: order.device,
@@ -76,6 +78,7 @@ export function addRun(world: World, machine: PacemakerMachine, order: RunOrder,
     parameters: agentParameters(device, order.target),
     scratch: {},
     task: order.task,
+    ...(isUnknown && order.target !== null && { describing: true }),
   });
   beginLater(world, machine, number, delay);
 }
@@ -89,7 +92,11 @@ function beginLater(world: World, machine: PacemakerMachine, run: number, delay:
 function agentParameters(device: FenceDevice, target: string | null): Record<string, string> {
   if (target === null) return { ...device.parameters };
   // `port` is the older name of `plug`. A second value under the other name would replace the configured one.
-  const argument = device.parameters.pcmk_host_argument ?? (device.parameters.port === undefined ? 'plug' : 'port');
+  const argument =
+    device.parameters.pcmk_host_argument ??
+    ['port', 'plug'].find((name) => device.parameters[name] !== undefined) ??
+    device.hostArgument ??
+    'plug';
   const fixed = device.parameters[argument];
   const plug = fixed === undefined || fixed === 'dynamic' ? plugOf(device, target) : fixed;
   return { ...device.parameters, nodename: target, ...(argument === 'none' ? {} : { [argument]: plug }) };
@@ -114,10 +121,10 @@ function callOf(world: World, machine: PacemakerMachine, run: AgentRun): AgentCa
     world,
     machine,
     resource: { id: run.device, class: 'stonith', provider: null, type },
-    action: run.action,
+    action: run.describing ? 'metadata' : run.action,
     intervalMs: 0,
     callId: run.number,
-    parameters: run.parameters,
+    parameters: run.describing ? {} : run.parameters,
     scratch: run.scratch,
     ready: { type: 'fencer.agent', payload: { machine: machine.name, run: run.number }, key: agentKey(machine, run) },
   };
@@ -178,6 +185,11 @@ export function hearAgent(
   }
   cancelEvent(world, agentKey(machine, run));
   const { rc, stdout = '', output = '' } = answer;
+  if (run.describing && !payload.timeout) {
+    learnHostArgument(machine, run, stdout);
+    beginRun(world, payload, agents, end);
+    return;
+  }
   const result = { ok: rc === 0, timedOut: payload.timeout === true, rc, stdout, stderr: output };
   if (!result.ok) complain(world, machine, run, output);
   const spent = world.now - run.startedAt;
@@ -186,6 +198,16 @@ export function hearAgent(
     return;
   }
   endRun(world, machine, run, result, agents, end);
+}
+
+/** The agent has described itself. That was none of the run's attempts. */
+function learnHostArgument(machine: PacemakerMachine, run: AgentRun, metadata: string): void {
+  const device = fencerOf(machine).devices[run.device];
+  delete run.describing;
+  run.begun--;
+  if (!device) return;
+  device.hostArgument = hostArgumentIn(metadata) ?? 'plug';
+  run.parameters = agentParameters(device, run.parameters.nodename ?? null);
 }
 
 function ask(

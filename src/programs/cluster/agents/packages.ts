@@ -119,8 +119,16 @@ export const packages: readonly Package[] = [
     'Fence agents for devices with IPMI interface',
     { requires: ['fence-agents-common', 'ipmitool'] },
   ),
-  agent('kdump', ['fence_kdump'], 'Fence agent for use with kdump crash recovery service', { architecture: 'x86_64' }),
-  agent('mpath', ['fence_mpath'], 'Fence agent for reservations over Device Mapper Multipath'),
+  agent('kdump', ['fence_kdump'], 'Fence agent for use with kdump crash recovery service', {
+    architecture: 'x86_64',
+    files: [
+      program('/usr/sbin/fence_kdump', 'fence_kdump'),
+      program('/usr/libexec/fence_kdump_send', 'fence_kdump_send'),
+    ],
+  }),
+  agent('mpath', ['fence_mpath'], 'Fence agent for reservations over Device Mapper Multipath', {
+    requires: ['fence-agents-common', 'device-mapper-multipath'],
+  }),
   agent('redfish', ['fence_redfish'], 'Fence agent for Redfish'),
   agent('rhevm', ['fence_rhevm'], 'Fence agent for RHEV-M'),
   agent('sbd', ['fence_sbd'], 'Fence agent for SBD (storage-based death)', {

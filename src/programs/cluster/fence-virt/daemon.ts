@@ -2,7 +2,7 @@ import { lookup, readFileIfThere } from '../../../machine/files';
 import type { Machine } from '../../../world/machine';
 
 export const UNIT = 'fence_virtd.service';
-const CONFIGURATION = '/etc/fence_virt.conf';
+export const CONFIGURATION = '/etc/fence_virt.conf';
 export const DEFAULT_KEY = '/etc/cluster/fence_xvm.key';
 export const DEFAULT_PORT = 1229;
 
@@ -19,10 +19,10 @@ export interface DaemonSettings {
 const PLUGINS = ['multicast.so', 'virt.so'].map((name) => `/usr/lib64/fence-virt/${name}`);
 
 /** Values by the names of their blocks: `listeners/multicast/port`. */
-function readBlocks(text: string): Map<string, string> {
+export function readBlocks(text: string): Map<string, string> {
   const values = new Map<string, string>();
   const open: string[] = [];
-  for (const line of text.split('\n').map((each) => each.replace(/#.*/, '').trim())) {
+  for (const line of (text.replace(/#.*/g, '').match(/[^{};\n]*[{;\n]|}/g) ?? []).map((each) => each.trim())) {
     const block = /^(\S+)\s*\{$/.exec(line);
     const value = /^(\S+)\s*=\s*"?([^";]*)"?\s*;?$/.exec(line);
     if (block) open.push(block[1] as string);

@@ -46,7 +46,7 @@ export const packages: readonly Package[] = [
     installed: 93,
     summary: 'Daemon which handles requests from fence-virt',
     files: [
-      binary('/usr/sbin/fence_virtd', 39_000),
+      program('/usr/sbin/fence_virtd', 'fence_virtd'),
       configFile('/etc/fence_virt.conf', CONFIGURATION, { mode: 0o600 }),
       directory('/usr/lib64/fence-virt'),
       unitFile(

@@ -7,6 +7,8 @@ const alike = (names: string, load: () => Promise<Program>) =>
 /** Fence agents: programs that people type, and that the cluster's fencer runs. */
 export const manifest: Manifest = {
   programs: {
+    fence_heuristics_ping: { load: async () => (await import('./fence-heuristics-ping')).fenceHeuristicsPing },
+    fence_mpath: { load: async () => (await import('./fence-mpath')).fenceMpath },
     fence_sbd: { load: async () => (await import('./fence-sbd')).fenceSbd },
     fence_scsi: { load: async () => (await import('./fence-scsi')).fenceScsi },
     fence_virsh: { load: async () => (await import('./fence-virsh')).fenceVirsh },

@@ -4,6 +4,7 @@ import { logTo } from '../../../machine/log';
 import { crash, powerOff, reset } from '../../../machine/power';
 import type { ServiceBehaviour } from '../../../machine/service';
 import { serviceExited } from '../../../machine/units';
+import { disarmWatchdog, feedWatchdog } from '../../../machine/watchdog';
 import type { Machine } from '../../../world/machine';
 import type { SbdState } from '../../../world/sbd';
 import type { World } from '../../../world/world';
@@ -16,7 +17,7 @@ declare module '../../../kernel/events' {
   interface EventMap {
     /** sbd hears its watchers and feeds the watchdog. */
     'sbd.loop': { machine: string };
-    /** Nobody has fed the watchdog for too long. */
+    /** As `watchdog.expired`. Only worlds saved by earlier releases have it. */
     'sbd.expired': { machine: string };
   }
 }
@@ -34,8 +35,8 @@ function say(world: World, machine: Machine, priority: 0 | 3 | 4 | 5, text: stri
   logTo(world, machine, { identifier: 'sbd', unit: UNIT, pid, priority, message: `${word.padStart(8)}: ${text}` });
 }
 
-const later = (world: World, machine: string, type: 'sbd.loop' | 'sbd.expired', delay: number) =>
-  schedule(world, delay, type, { machine }, { machine, key: `sbd:${machine}` });
+const later = (world: World, machine: string, delay: number) =>
+  schedule(world, delay, 'sbd.loop', { machine }, { machine, key: `sbd:${machine}` });
 
 /** A fencing message that a former life of this machine got, where that forbids to start. */
 function findMessage(world: World, machine: Machine, { disks, node }: SbdSettings): boolean {
@@ -54,10 +55,14 @@ const sbd: ServiceBehaviour = {
       say(world, machine, 3, text);
       return { kind: 'failed', status: 1, after: 20 } as const;
     };
-    if (lookup(machine, watchdog)?.kind !== 'character')
+    if (!settings.watchesPacemaker && settings.syncsStartup)
+      return fail(
+        'main: Set SBD_PACEMAKER=yes to allow resource startup syncing. Otherwise explicitly set SBD_SYNC_RESOURCE_STARTUP=no if to intentionally disable.',
+      );
+    if (watchdog !== null && lookup(machine, watchdog)?.kind !== 'character')
       return fail(`watchdog_init: Cannot open watchdog device '${watchdog}': No such file or directory (2)`);
-    const headers = disks.map((device) => readDisk(world, machine, device));
-    if (headers.some((header) => header === undefined))
+    const headers = disks.flatMap((device) => readDisk(world, machine, device) ?? []);
+    if (disks.length > 0 && 2 * headers.length <= disks.length)
       return fail('open_any_device: No devices were available at start-up within 120 seconds.');
     if (settings.cleanOnly && findMessage(world, machine, settings))
       return fail('servant_md: Found fencing message - aborting start-up. Manual intervention required!');
@@ -71,10 +76,16 @@ const sbd: ServiceBehaviour = {
       watchdogMs: timeouts ? 1000 * timeouts.watchdog : watchdogMs,
       timeoutAction,
       troubled: {},
+      ...(watchdog === null && { withoutWatchdog: true }),
+      ...(!settings.watchesPacemaker && { withoutPacemaker: true }),
     };
-    say(world, machine, 5, `watchdog_init: Using watchdog device '${watchdog}'`);
+    if (watchdog === null) say(world, machine, 5, 'main: Watchdog disabled.');
+    else {
+      disarmWatchdog(world, machine);
+      say(world, machine, 5, `watchdog_init: Using watchdog device '${watchdog}'`);
+    }
     for (const device of disks) say(world, machine, 5, `servant_md: Monitoring slot of ${node} on disk ${device}`);
-    later(world, machine.name, 'sbd.loop', LOOP_MS);
+    later(world, machine.name, LOOP_MS);
     const wait = delay === 'message' ? (timeouts ? 1000 * timeouts.msgwait : 2 * watchdogMs) : delay;
     return { kind: 'starting', readyAfter: 100 + wait };
   },
@@ -84,8 +95,9 @@ const sbd: ServiceBehaviour = {
     if (!state) return;
     cancelEvent(world, `sbd:${machine.name}`);
     // Killed, it hasn't told the watchdog that it goes.
-    if (how.kind === 'signal') later(world, machine.name, 'sbd.expired', state.watchdogMs);
-    else {
+    if (how.kind === 'signal') {
+      if (!state.withoutWatchdog) feedWatchdog(world, machine, state.watchdogMs);
+    } else {
       for (const device of state.disks) {
         writeSlot(world, machine, device, state.node);
       }
@@ -94,7 +106,7 @@ const sbd: ServiceBehaviour = {
   },
   command: () => 'sbd: inquisitor',
   children: (machine) => [
-    'sbd: watcher: Pacemaker',
+    ...(sbdSettings(machine).watchesPacemaker ? ['sbd: watcher: Pacemaker'] : []),
     'sbd: watcher: Cluster',
     ...sbdSettings(machine).disks.map((device) => `sbd: watcher: ${device}`),
   ],
@@ -158,7 +170,9 @@ function loop(world: World, name: string): void {
   const readable = disks.filter((device) =>
     hear(world, watched, device, isReadable(world, machine, device) ? 'healthy' : 'silent'),
   );
-  const pacemaker = hear(world, watched, 'pcmk', pacemakerHealth(world, watched));
+  const pacemaker = watched.sbd.withoutPacemaker
+    ? disks.length === 0
+    : hear(world, watched, 'pcmk', pacemakerHealth(world, watched));
   const cluster = hear(world, watched, 'cluster', clusterHealth(machine));
   const fed = readable.length * 2 > disks.length || (pacemaker && cluster);
   if (fed) delete watched.sbd.starvingSince;
@@ -176,7 +190,7 @@ function loop(world: World, name: string): void {
       4,
       `inquisitor_child: Latency: No liveness for 4s exceeds watchdog warning timeout of 3s (healthy servants: ${readable.length})`,
     );
-  later(world, name, 'sbd.loop', LOOP_MS);
+  later(world, name, LOOP_MS);
 }
 
 export const services: Services = {

@@ -22,7 +22,11 @@ export interface SbdSettings {
   /** The node's name in the slots. */
   readonly node: string;
   readonly disks: readonly string[];
-  readonly watchdog: string;
+  /** Null: none is used. */
+  readonly watchdog: string | null;
+  readonly watchesPacemaker: boolean;
+  /** Pacemaker starts no resources before sbd has contacted it. */
+  readonly syncsStartup: boolean;
   readonly watchdogMs: number;
   /** Only a machine that went down cleanly comes back by itself. */
   readonly cleanOnly: boolean;
@@ -37,13 +41,26 @@ export function sbdSettings(machine: Machine): SbdSettings {
   const config = readConfig(machine);
   const delay = config.get('SBD_DELAY_START')?.toLowerCase() ?? 'no';
   const action = config.get('SBD_TIMEOUT_ACTION') ?? '';
+  const options = config.get('SBD_OPTS') ?? '';
+  const values = (letter: string) =>
+    [...options.matchAll(new RegExp(`(?:^|\\s)-${letter}\\s*(\\S+)`, 'g'))].map(([, value = '']) => value);
+  const isOn = (name: string) => !/^(no?|false|off|0)$/i.test(config.get(name) ?? '');
+  // -P and -W enable when given once and disable when given twice, whatever the variables say.
+  const toggled = (letter: string) => {
+    const { length } = [...(options.match(/(?<!\S)-[PWvRT]+(?!\S)/g) ?? []).join('')].filter((each) => each === letter);
+    return length === 0 ? undefined : length % 2 === 1;
+  };
+  const watchdog = values('w').at(-1) ?? (config.get('SBD_WATCHDOG_DEV') || '/dev/watchdog');
+  const startMode = values('S').at(-1) ?? config.get('SBD_STARTMODE');
   return {
-    node: /(?:^|\s)-n\s*(\S+)/.exec(config.get('SBD_OPTS') ?? '')?.[1] ?? machine.hostname,
-    disks: disksIn(config.get('SBD_DEVICE') ?? ''),
-    watchdog: config.get('SBD_WATCHDOG_DEV') || '/dev/watchdog',
+    node: values('n').at(-1) ?? machine.hostname,
+    disks: [...new Set([...disksIn(config.get('SBD_DEVICE') ?? ''), ...values('d')])],
+    watchdog: watchdog === '/dev/null' || toggled('W') === false ? null : watchdog,
+    watchesPacemaker: toggled('P') ?? isOn('SBD_PACEMAKER'),
+    syncsStartup: isOn('SBD_SYNC_RESOURCE_STARTUP'),
     watchdogMs: 1000 * (Number(config.get('SBD_WATCHDOG_TIMEOUT')) || 5),
-    cleanOnly: config.get('SBD_STARTMODE') === 'clean',
-    delay: /^(yes|true|1)$/.test(delay) ? 'message' : 1000 * (Number(delay) || 0),
+    cleanOnly: startMode === 'clean' || startMode === '1',
+    delay: /^(y|yes|true|on|1)$/.test(delay) ? 'message' : 1000 * (Number(delay.replace(/s$/, '')) || 0),
     timeoutAction: action.includes('off') ? 'off' : action.includes('crashdump') ? 'crashdump' : 'reboot',
   };
 }

@@ -19,7 +19,7 @@ export function watchdogs(machine: Machine): Watchdog[] {
   const path = '/dev/watchdog';
   if (lookup(machine, path)?.kind !== 'character') return [];
   const { sbd } = machine;
-  return [{ path, ...CARD, holder: sbd ? { pid: sbd.pid, name: 'sbd' } : null }];
+  return [{ path, ...CARD, holder: sbd && !sbd.withoutWatchdog ? { pid: sbd.pid, name: 'sbd' } : null }];
 }
 
 /** `sbd query-watchdog` */

@@ -34,6 +34,18 @@ function isKeywordOf(section: string, keyword: string): boolean {
   return keywords.includes(keyword) || (keywords.includes('no_path_retry') && INERT.includes(keyword));
 }
 
+/** The built-in values of the settings that have an effect here. */
+export const DEFAULTS = {
+  polling_interval: '5',
+  path_selector: 'service-time 0',
+  path_grouping_policy: 'failover',
+  features: '0',
+  fast_io_fail_tmo: '5',
+  user_friendly_names: 'no',
+  alias_prefix: 'mpath',
+  find_multipaths: 'off',
+} as const;
+
 interface Section {
   /** With that of the section around it: `devices/device`. */
   readonly path: string;
@@ -104,6 +116,27 @@ export class Config {
       this.#about(disk, path),
     );
     return sections.map((section) => valueIn(section, keyword)).findLast(Boolean);
+  }
+
+  /** The settings in force, as `multipath -t` prints them. */
+  dump(): string {
+    const lines = (indent: string, settings: Iterable<readonly [string, string]>) =>
+      [...settings]
+        .map(
+          ([name, value]) => `${indent}${name} ${/^\d+$/.test(value) && name !== 'features' ? value : `"${value}"`}\n`,
+        )
+        .join('');
+    const sections = (path: string) => this.#sections.filter((section) => section.path === path);
+    const blocks = ['defaults', 'blacklist', 'blacklist_exceptions', 'devices', 'overrides', 'multipaths'].map(
+      (name) => {
+        const given = sections(name).flatMap((section) => section.lines);
+        const own = name === 'defaults' ? new Map([...Object.entries(DEFAULTS), ...given]) : given;
+        const kind = name === 'multipaths' ? 'multipath' : 'device';
+        const inner = sections(`${name}/${kind}`).map((section) => `\t${kind} {\n${lines('\t\t', section.lines)}\t}\n`);
+        return `${name} {\n${lines('\t', own)}${inner.join('')}}\n`;
+      },
+    );
+    return blocks.join('');
   }
 
   isBlacklisted(disk: BlockDevice): boolean {

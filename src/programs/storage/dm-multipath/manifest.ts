@@ -8,6 +8,7 @@ export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: {
     ...lazyGroup('multipath multipathd', async () => (await import('./programs')).programs),
+    mpathpersist: { load: async () => (await import('./mpathpersist')).mpathpersist },
     mpathconf: { load: async () => (await import('./mpathconf')).mpathconf },
   },
   services: [{ packages: ['device-mapper-multipath'], load: () => import('./services') }],

@@ -10,7 +10,7 @@ import type { Machine } from '../../../world/machine';
 import type { MultipathMap } from '../../../world/multipath';
 import type { BlockDevice } from '../../../world/storage';
 import type { World } from '../../../world/world';
-import { Config, wwidOf } from './config';
+import { Config, DEFAULTS, wwidOf } from './config';
 import { MULTIPATH_SETTINGS } from './setting-support';
 
 export type MapDevice = Place<'multipath'>['device'];
@@ -19,6 +19,7 @@ type PathDevice = Place<'iscsi'>['device'];
 export const UNIT = 'multipathd.service';
 /** The disks that have had a map: they get one again with their first path. */
 export const WWIDS = '/etc/multipath/wwids';
+const SELECTORS = /^(round-robin|queue-length|service-time|historical-service-time|io-affinity) \d/;
 const BINDINGS = '/etc/multipath/bindings';
 
 export const mapsOf = (machine: Machine): MapDevice[] =>
@@ -27,6 +28,12 @@ export const pathsOf = (machine: Machine): PathDevice[] =>
   blockDevices(machine).filter((device): device is PathDevice => device.backing.driver === 'iscsi');
 export const isKnown = (machine: Machine, wwid: string): boolean =>
   !!readFileIfThere(machine, WWIDS)?.includes(`/${wwid}/`);
+
+/** A map's state, to change it. */
+export function draftOf(machine: Machine, { name }: MapDevice): MultipathMap {
+  const map = machine.devices?.[name] as MapDevice;
+  return map.backing;
+}
 
 export function say(world: World, machine: Machine, message: string): void {
   logTo(world, machine, { identifier: 'multipathd', unit: UNIT, pid: machine.units[UNIT]?.mainPid ?? null, message });
@@ -56,20 +63,21 @@ function wantedName(world: World, machine: Machine, config: Config, disk: BlockD
   const bound = bindings.find((binding) => binding[2] === wwid)?.[1];
   if (bound) return bound;
   for (let index = 0; ; index++) {
-    const name = (config.value(disk, 'alias_prefix') ?? 'mpath') + letters(index);
+    const name = (config.value(disk, 'alias_prefix') ?? DEFAULTS.alias_prefix) + letters(index);
     if (bindings.some((binding) => binding[1] === name)) continue;
     remember(world, machine, BINDINGS, `${name} ${wwid}`);
     return name;
   }
 }
 
-function policyOf(config: Config, disk: BlockDevice): Pick<MultipathMap, 'grouped' | 'patience'> {
+function policyOf(config: Config, disk: BlockDevice): Pick<MultipathMap, 'grouped' | 'patience' | 'selector'> {
   const retries =
     config.value(disk, 'no_path_retry') ??
     (config.value(disk, 'features')?.includes('queue_if_no_path') ? 'queue' : 'fail');
-  const interval = Number(config.value(disk, 'polling_interval')) || 5;
+  const interval = Number(config.value(disk, 'polling_interval')) || Number(DEFAULTS.polling_interval);
   return {
-    grouped: (config.value(disk, 'path_grouping_policy') ?? 'failover') !== 'failover',
+    selector: config.value(disk, 'path_selector') ?? DEFAULTS.path_selector,
+    grouped: (config.value(disk, 'path_grouping_policy') ?? DEFAULTS.path_grouping_policy) !== 'failover',
     patience: retries === 'queue' ? null : 1000 * interval * (Number.parseInt(retries, 10) || 0),
   };
 }
@@ -82,7 +90,7 @@ function claim(world: World, machine: Machine, config: Config, path: PathDevice)
     devicesOn(machine, path.name).flatMap(({ type, name }) => (type === 'part' ? name : [])),
   );
   delete machine.devices?.[path.name]?.signature;
-  const seconds = config.value(path, 'fast_io_fail_tmo') ?? '5';
+  const seconds = config.value(path, 'fast_io_fail_tmo') ?? DEFAULTS.fast_io_fail_tmo;
   if (!/^\d{1,9}$/.test(seconds)) return;
   withSession(world, machine.name, path.backing.sid, (held) => {
     if (held.session.settings['node.session.timeo.replacement_timeout'] === seconds) return;
@@ -103,6 +111,11 @@ function load(
   const wwid = wwidOf(disk);
   if (paths.some((path) => !old?.below.includes(path.name) && isBusy(machine, path))) {
     kernelLog(world, machine.name, 'device-mapper: table: multipath: error getting device (-EBUSY)', 3);
+    say(world, machine, `${wwid}: ignoring map`);
+    return undefined;
+  }
+  if (!SELECTORS.test(config.value(disk, 'path_selector') ?? DEFAULTS.path_selector)) {
+    kernelLog(world, machine.name, 'device-mapper: table: multipath: unknown path selector type (-EINVAL)', 3);
     say(world, machine, `${wwid}: ignoring map`);
     return undefined;
   }
@@ -152,11 +165,13 @@ export function assemble(
   const config = new Config(machine);
   const usable = pathsOf(machine).filter((path) => !config.isBlacklisted(path));
   return [...new Set(among.map(wwidOf))].flatMap((wwid) => {
-    const [first, ...others] = usable.filter((path) => wwidOf(path) === wwid);
     const old = mapsOf(machine).find(({ backing }) => backing.wwid === wwid);
+    const [first, ...others] = usable.filter(
+      (path) => wwidOf(path) === wwid && !old?.backing.removed?.includes(path.name),
+    );
     if (!first && old) flush(world, machine, old);
     if (!first) return [];
-    const find = config.value(first, 'find_multipaths') ?? 'off';
+    const find = config.value(first, 'find_multipaths') ?? DEFAULTS.find_multipaths;
     const isWanted =
       old ||
       forced ||
@@ -180,7 +195,9 @@ export function checkPaths(world: World, machine: Machine): void {
   for (const map of mapsOf(machine)) {
     const paths = map.below.flatMap((name) => placeOf(world, machine, name) ?? []);
     if (paths.length === 0 && flush(world, machine, map)) continue;
-    const failed = paths.filter((path) => ioFailure(path, 'read') === 'EIO').map(({ device }) => device.name);
+    const failed = paths
+      .filter((path) => ioFailure(path, 'read') === 'EIO' || map.backing.suspended?.includes(path.device.name))
+      .map(({ device }) => device.name);
     const changed = paths.filter(({ device: { name } }) => failed.includes(name) !== map.backing.failed.includes(name));
     for (const {
       device: { name, major, minor },
@@ -213,6 +230,11 @@ export function reconfigure(world: World, machine: Machine): void {
   const { problems, settings } = new Config(machine);
   for (const problem of problems) say(world, machine, problem);
   noticeSettings(world, machine.name, MULTIPATH_SETTINGS, settings, 'multipath.conf');
+  for (const map of mapsOf(machine)) {
+    const backing = draftOf(machine, map);
+    delete backing.removed;
+    delete backing.queueingDisabled;
+  }
   assemble(world, machine);
   checkPaths(world, machine);
 }

@@ -15,6 +15,7 @@ Usage:
   multipath [-v level] -l|-ll [device]
   multipath [-v level] -a|-w device
   multipath [-v level] -c device
+  multipath [-v level] -t|-T
   multipath -h
 `;
 const UNCONFIGURED = [
@@ -58,12 +59,13 @@ async function register(process: Process, action: string, word: string): Promise
 }
 
 export const multipath = tool(
-  { options: letters('lfFrawchv:', { harmless: 'r' }), usage: USAGE, answers: { h: USAGE } },
+  { options: letters('lfFrawchtTv:', { harmless: 'r' }), usage: USAGE, answers: { h: USAGE } },
   async (process, given) => {
     if (process.credentials.uid !== 0) refuse('need to be root');
     const config = new Config(process.machine);
     for (const line of config.exists ? config.problems : UNCONFIGURED)
       await process.stderr.write(`${stamped(process, line)}\n`);
+    if (given.has('t') || given.has('T')) return process.stdout.write(config.dump());
     const [word] = given.operands;
     const action = [...'awcf'].find((letter) => given.has(letter));
     if (action && word === undefined)

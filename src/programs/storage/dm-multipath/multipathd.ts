@@ -1,53 +1,51 @@
+import { notSimulated } from '../../../kernel/support';
 import { isActive } from '../../../machine/units';
 import type { Process } from '../../../shell/process';
-import { refuse, tool } from '../../kit/errors';
+import { attempt, refuse, tool } from '../../kit/errors';
 import { letters } from '../../kit/options';
-import { table } from '../../kit/table';
-import { filled } from '../../kit/table-styles';
 import { drawn } from './draw';
-import { mapsOf, pathsOf, reconfigure, UNIT } from './maps';
-import { pathState } from './topology';
+import { UNIT } from './maps';
+import { REPORTS } from './reports';
+import { mapNamed, REQUESTS } from './requests';
 
-const REPORTS: Readonly<Record<string, (process: Process) => string>> = {
-  topology: (process) => drawn(process, mapsOf(process.machine)),
-  maps: ({ machine }) =>
-    table(
-      filled,
-      ['name', 'sysfs', 'uuid'],
-      mapsOf(machine).map(({ mapping = '', name, backing }) => [mapping, name, backing.wwid]),
-    ),
-  paths({ world, machine }) {
-    const rows = pathsOf(machine).map((device) => {
-      const { mapper, checker, priority } = pathState({ world, machine, device });
-      const states = mapsOf(machine).some(({ below }) => below.includes(device.name))
-        ? [mapper, checker]
-        : ['undef', 'undef'];
-      return [
-        device.drive?.address ?? '',
-        device.name,
-        `${device.major}:${device.minor}`,
-        `${priority}`,
-        ...states,
-        'running',
-      ];
-    });
-    return table(filled, ['hcil', 'dev', 'dev_t', 'pri', 'dm_st', 'chk_st', 'dev_st'], rows);
-  },
-};
+const SYNONYMS = new Map(Object.entries({ list: 'show', remove: 'del', multipath: 'map', multipaths: 'maps' }));
 
-/** Gives the running daemon one command. */
+/** The other commands of multipathd(8). */
+const UNSIMULATED =
+  /^(show (wildcards|blacklist|(paths|maps|map \S+) (stats|json|(raw )?format .*))|(switch|switchgroup|suspend|resume|reset) maps?\b.*|(force|restore)queueing daemon|(map|path) \S+ (get|set|unset)\w+.*|shutdown)$/;
+
+const REFERENCE = [
+  'CLI commands reference:',
+  ...[...REPORTS.keys(), 'map $map topology'].map((words) => ` list|show ${words}`),
+  ...[...REQUESTS.keys()].map((words) => ` ${words.replace(/(\w+) \$/, '$1 $$$1')}`),
+].join('\n');
+
+function answer(process: Process, typed: readonly string[]): string {
+  const words = typed.map((word, at) => (at < 2 && SYNONYMS.get(word)) || word);
+  const line = words.join(' ').replace(/^reconfigure all$/, 'reconfigure');
+  const report = REPORTS.get(/^show (.*)/.exec(line)?.[1] ?? '');
+  if (report) return report(process);
+  const [verb, noun, name = ''] = words;
+  if (/^show map \S+ topology$/.test(line)) return drawn(process, [mapNamed(process.machine, name) ?? refuse('fail')]);
+  const request = REQUESTS.get(words.length === 3 ? `${verb} ${noun} $` : line);
+  if (request) return process.transact((world, machine) => request(world, machine, name)) ? 'ok\n' : refuse('fail');
+  if (line === 'help') return `${REFERENCE}\n`;
+  return refuse(UNSIMULATED.test(line) ? `multipathd: ${notSimulated(`'${line}'`)}` : `fail\n${REFERENCE}`);
+}
+
+async function converse(process: Process): Promise<void> {
+  for (;;) {
+    await process.stdout.write('multipathd> ');
+    const line = (await process.stdin.readLine())?.trim();
+    if (line === undefined || line === 'quit' || line === 'exit') return;
+    if (line !== '') await attempt(process, () => process.stdout.write(answer(process, line.split(/\s+/))));
+  }
+}
+
+/** Gives the running daemon one command, or with a bare `-k` one after another. */
 export const multipathd = tool({ options: letters('k::') }, async (process, given) => {
   if (process.credentials.uid !== 0) refuse('need to be root');
   if (!isActive(process.machine, UNIT)) refuse('ERROR: failed to connect to multipathd');
-  const [verb = '', noun = '', name] = given.value('k')?.split(' ') ?? given.operands;
-  const report = /^(show|list)$/.test(verb) && !name && Object.hasOwn(REPORTS, noun) && REPORTS[noun];
-  if (report) return process.stdout.write(report(process));
-  const resizes =
-    verb === 'resize' && noun === 'map' && mapsOf(process.machine).some(({ mapping }) => mapping === name);
-  if (verb !== 'reconfigure' && !resizes)
-    refuse(
-      'fail\nCLI commands reference:\n list|show paths\n list|show maps\n list|show topology\n resize map $map\n reconfigure',
-    );
-  process.transact(reconfigure);
-  return process.stdout.write('ok\n');
+  const words = given.value('k')?.match(/\S+/g) ?? given.operands;
+  return given.has('k') && words.length === 0 ? converse(process) : process.stdout.write(answer(process, words));
 });

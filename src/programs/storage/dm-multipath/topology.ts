@@ -1,6 +1,7 @@
 import { ioFailure, type Place, placeOf } from '../../../storage/io';
 import { activePath, isQueueing } from '../../../storage/multipath';
 import { formatSize, gnuBinary } from '../../kit/size';
+import { DEFAULTS } from './config';
 
 /** ALUA's priority of a path that is active and optimized. */
 const PRIORITY = 50;
@@ -15,7 +16,7 @@ export function pathState(path: Place): { mapper: string; checker: string; prior
 /** A map as `multipath -ll` draws it; `checks` false, as `-l` does, which asks no path. */
 export function topology(place: Place<'multipath'>, checks = true): string {
   const { world, machine, device } = place;
-  const { wwid, grouped } = device.backing;
+  const { wwid, grouped, selector = DEFAULTS.path_selector, suspended } = device.backing;
   const paths = device.below.flatMap((name) => placeOf(world, machine, name) ?? []);
   const { vendor = '##', model = '##' } = paths[0]?.device.drive ?? {};
   const active = activePath(place)?.device.name;
@@ -27,9 +28,9 @@ export function topology(place: Place<'multipath'>, checks = true): string {
     const members = group.map((path) => {
       const { drive, name, major, minor } = path.device;
       const { mapper, checker } = pathState(path);
-      return `${isLast ? ' ' : '|'} ${path === group.at(-1) ? '`' : '|'}- ${drive?.address} ${name} ${major}:${minor} ${mapper} ${checks ? checker : 'undef'} running`;
+      return `${isLast ? ' ' : '|'} ${path === group.at(-1) ? '`' : '|'}- ${drive?.address} ${name} ${major}:${minor} ${suspended?.includes(name) ? 'failed' : mapper} ${checks ? checker : 'undef'} running`;
     });
-    return [`${isLast ? '`' : '|'}-+- policy='service-time 0' prio=${priority} status=${status}`, ...members];
+    return [`${isLast ? '`' : '|'}-+- policy='${selector}' prio=${priority} status=${status}`, ...members];
   });
   return [
     `${device.mapping}${device.mapping === wwid ? '' : ` (${wwid})`} ${device.name} ${vendor},${model}`,

@@ -1,6 +1,14 @@
 import { devicesOn, freeMapperDevice, isMounted } from '../../../storage/devices';
 import { isAutomatic, isListed } from '../../../storage/lvm/autoactivation';
-import { activateVolume, deviceOf, isClaimed, isNameTaken, isOpen, mappingOf, unload } from '../../../storage/lvm/mapper';
+import {
+  activateVolume,
+  deviceOf,
+  isClaimed,
+  isNameTaken,
+  isOpen,
+  mappingOf,
+  unload,
+} from '../../../storage/lvm/mapper';
 import { familyOf, type Group, isPartial } from '../../../storage/lvm/metadata';
 import { hasDuplicates } from '../../../storage/lvm/scan';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';

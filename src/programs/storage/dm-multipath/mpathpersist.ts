@@ -1,0 +1,113 @@
+import { normalizePath } from '../../../machine/files';
+import { unitAt } from '../../../servers/iscsid/driver';
+import { type ReserveOut, reserveOut } from '../../../servers/lio/reservations';
+import type { Process } from '../../../shell/process';
+import { findDevice } from '../../../storage/devices';
+import type { Place } from '../../../storage/io';
+import { refuse, tool } from '../../kit/errors';
+import { optionsIn, type ParsedArgs } from '../../kit/options';
+import { openDrive } from '../scsi/drive';
+import { REPORTS } from '../scsi/reports';
+import { Config } from './config';
+import { type MapDevice, mapsOf, pathsOf } from './maps';
+
+const USAGE = `Usage: mpathpersist [OPTIONS] [DEVICE]
+  to ask:
+    -i, --in
+    -k, --read-keys
+    -r, --read-reservation
+    -s, --read-full-status
+    -c, --report-capabilities
+  to change:
+    -o, --out
+    -G, --register
+    -I, --register-ignore
+    -R, --reserve
+    -L, --release
+    -C, --clear
+    -P, --preempt
+    -A, --preempt-abort
+    -K, --param-rk=RK
+    -S, --param-sark=SARK
+    -T, --prout-type=TYPE
+    -Z, --param-aptpl
+  both:
+    -d, --device=DEVICE
+    -h, --help
+`;
+const CHANGES = ['register', 'register-ignore', 'reserve', 'release', 'clear', 'preempt', 'preempt-abort'] as const;
+const SYNTAX_ERROR = 1;
+const CONFLICT = 9;
+const OTHER_FAILURE = 15;
+
+const digitsOf = (text: string) => /^(?:0x)?0*([\da-f]{1,16})$/.exec(text.toLowerCase())?.[1];
+
+function requestOf(given: ParsedArgs, action: ReserveOut['action']): ReserveOut {
+  const digits = (option: string) => digitsOf(given.value(option) ?? '0') ?? refuse(`bad argument to '--${option}'`);
+  const type = Number.parseInt(digits('prout-type'), 16);
+  return {
+    action,
+    key: digits('param-rk'),
+    actionKey: digits('param-sark'),
+    type,
+    persistent: given.has('param-aptpl'),
+  };
+}
+
+/** Registrations go down every path. Anything else needs only one path that the target accepts it from. */
+function change(process: Process, map: MapDevice, request: ReserveOut): void {
+  const paths = pathsOf(process.machine).filter(({ name }) => map.below.includes(name));
+  const registers = request.action.startsWith('register');
+  const setting = (paths[0] && new Config(process.machine).value(paths[0], 'reservation_key')) ?? '0';
+  const configured = digitsOf(setting.replace(/:aptpl$/, '')) ?? '0';
+  const unregisters = registers && request.actionKey === '0';
+  if (
+    setting !== 'file' &&
+    !unregisters &&
+    (configured === '0' || ![request.key, request.actionKey].includes(configured))
+  )
+    refuse(
+      `${map.mapping}: configured reservation key doesn't match: 0x${configured}\nPR out: command failed`,
+      SYNTAX_ERROR,
+    );
+  const answers = process.transact((world, machine) => {
+    const senses = [];
+    for (const device of paths) {
+      const unit = unitAt({ world, machine, device } as Place<'iscsi'>);
+      if (typeof unit === 'string') continue;
+      senses.push(reserveOut(unit, unit.session, request));
+      // Only the path that holds a reservation can release it; the others are told that all is well.
+      if (!registers && request.action !== 'release' && !senses.at(-1)) break;
+    }
+    return senses;
+  });
+  if (answers.every(Boolean)) refuse('PR out: command failed', answers.includes('conflict') ? CONFLICT : OTHER_FAILURE);
+}
+
+/** sg_persist for a multipath device. */
+export const mpathpersist = tool(
+  { options: optionsIn(USAGE), usage: USAGE, answers: { help: USAGE } },
+  async (process, given) => {
+    if (process.credentials.uid !== 0) refuse('need to be root');
+    if (given.has('in') === given.has('out')) refuse(`choose either '--in' or '--out' \n${USAGE.trimEnd()}`);
+    const [path = refuse(`No device name given \n${USAGE.trimEnd()}`)] = [...given.values('device'), ...given.operands];
+    const failed = `PR ${given.has('in') ? 'IN' : 'out'}: command failed`;
+    const opened = await openDrive(
+      process,
+      path,
+      (reason) => `mpathpersist: error opening file (rw) ${path}: ${reason}`,
+    );
+    const name = findDevice(process.machine, normalizePath(path, process.cwd))?.name;
+    const map = mapsOf(process.machine).find((each) => each.name === name);
+    if (!map || !opened?.unit) refuse(`${path}: not a multipath device.\n${failed}`, OTHER_FAILURE);
+    if (given.has('out')) {
+      const [action, ...more] = CHANGES.filter((each) => given.has(each));
+      if (!action || more.length > 0)
+        refuse(' For Persistent Reserve Out only one appropriate\n service action must be chosen ');
+      return change(process, map, requestOf(given, action));
+    }
+    const report = REPORTS[Object.keys(REPORTS).find((each) => given.has(each)) ?? ''];
+    if (!report) refuse(' No service action given for Persistent Reserve IN');
+    return process.stdout.write(`${report(opened.unit.backstore.reservations).join('\n')}\n`);
+  },
+);
