@@ -30,7 +30,7 @@ export interface DlmPeer {
   removedAt?: Millis;
   failedAt?: Millis;
   fencedAt?: Millis;
-  /** When it came back unfenced, in a partition as large as this one. */
+  /** When it came back unfenced, in a partition at least as large as this one. */
   mergedAt?: Millis;
 }
 

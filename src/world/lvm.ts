@@ -1,9 +1,12 @@
 import type { Extent, Signed } from './medium';
+import type { Segment } from './storage';
 
 declare module './medium' {
   interface Contents {
     pv: PvLabel;
     exceptions: ExceptionStore;
+    /** A RAID image's superblock. The images with the most events have the current data. */
+    raid: { readonly events: number };
   }
 }
 
@@ -12,6 +15,7 @@ declare module './storage' {
     /** A logical volume that has snapshots. Devices by the kernel's names. */
     origin: { real: string; stores: string[] };
     snapshot: { real: string; store: string };
+    raid1: { images: { data: Segment[]; superblock: Segment[] }[] };
   }
 }
 
@@ -64,7 +68,12 @@ export interface LogicalVolume {
   autoactivation: boolean;
   activationSkip: boolean;
   tags: string[];
+  /** All of its extents. Those of a striped LV come in sets of equal areas, one for each stripe. */
   segments: Area[];
+  /** For a striped LV: the number of stripes, and the bytes of each. */
+  striping?: { stripes: number; size: number };
+  /** For a raid1 LV: the number of copies. One that was lost and removed has no areas. */
+  images?: number;
   /** For a snapshot: the name of its origin LV. Its own extents hold the exception store. */
   origin?: string;
   /** The snapshot is merged into its origin at the next activation. */
@@ -76,6 +85,9 @@ export interface Area {
   pv: string;
   start: number;
   extents: number;
+  /** In a raid1 LV: the copy that it belongs to, and whether it holds that copy's superblock. */
+  image?: number;
+  isMetadata?: true;
 }
 
 /** A snapshot's contents, and how many bytes of them differ from the origin. */

@@ -15,7 +15,7 @@ export interface Backings {
   /** An image file: on the hypervisor for a guest's disk, or local for a loop device. */
   file: { machine: string; path: string };
   /** A concatenation of ranges of other devices: a partition or a logical volume. */
-  linear: { segments: Segment[] };
+  linear: { segments: Segment[]; striping?: { stripes: number; size: number } };
   /** The disk that the machine boots from, or a part of it. */
   system: Record<never, never>;
 }

@@ -21,6 +21,118 @@ describe('an open block device', { timeout: 60_000 }, () => {
   });
 });
 
+describe('LVM', { timeout: 60_000 }, () => {
+  const LUNS = 'targetcli /iscsi/iqn.2023-02.com.example:blocks/tpg1/luns';
+  const RELOGIN = 'iscsiadm -m node -u; iscsiadm -m node -l; sleep 3';
+  const write = (text: string) => `mount /dev/vg/a /mnt && echo ${text} > /mnt/f && umount /mnt`;
+  const READ = 'mount /dev/vg/a /mnt && cat /mnt/f && umount /mnt';
+  const report = (fields: string) => `lvs -a --noheadings --separator ' ' -o ${fields} vg`;
+  let grouped: World;
+
+  beforeAll(async () => {
+    const { simulation, run } = machinesOf(san);
+    await run('node1', 'vgcreate --setautoactivation n vg /dev/sd[bcd]');
+    grouped = simulation.closed();
+  });
+
+  it('changes nothing in test mode', async () => {
+    const { run } = machinesOf(grouped);
+    await run('node1', 'lvcreate -L8M -n a vg');
+    const state = 'lvs -o+seqno; ls /dev/vg /etc/lvm/archive';
+    const before = await run('node1', state);
+    expect(await run('node1', 'lvcreate -t -m1 -L8M -n b vg 2>&1')).toMatch(/TEST MODE[\s\S]*"b" created/);
+    await run('node1', 'lvextend -t -L+8M vg/a && vgchange -t -an vg && vgremove -t -f vg');
+    expect(await run('node1', state)).toBe(before);
+  });
+
+  it('activates the volumes of read_only_volume_list for reading', async () => {
+    const { run, refusal } = machinesOf(grouped);
+    await run(
+      'node1',
+      `lvcreate -an -L8M -n a vg; lvcreate -an -L8M -n b vg; vgchange -ay --config 'activation{read_only_volume_list=["vg/a"]}' vg`,
+    );
+    expect(await run('node1', report('attr'))).toBe('  -Ri-a-----\n  -wi-a-----\n');
+    await refusal('node1', 'mkswap /dev/vg/a');
+  });
+
+  it('keeps stripes equal through resizing and a restore of the metadata', async () => {
+    const { run, refusal } = machinesOf(grouped);
+    expect(await refusal('node1', 'lvcreate -i4 -L100M vg')).toContain(
+      'must not exceed number of physical volumes (3)',
+    );
+    await run('node1', `lvcreate -i2 -L100M -n a vg && mkfs.ext4 -q /dev/vg/a && ${write('one')}`);
+    await run(
+      'node1',
+      'lvextend -L+20M vg/a && lvreduce -f -L112M vg/a && vgchange -an vg && vgcfgrestore vg && vgchange -ay vg',
+    );
+    expect(await run('node1', report('segtype,seg_size,devices'))).toBe(
+      '  striped 104.00m /dev/sdb(0),/dev/sdc(0)\n  striped 8.00m /dev/sdb(13),/dev/sdc(13)\n',
+    );
+    expect(await run('node1', READ)).toBe('one\n');
+  });
+
+  it('loses no write of a raid1 volume whose copy was away', async () => {
+    const { run, refusal } = machinesOf(grouped);
+    await run(
+      'node1',
+      `lvcreate -m1 -L100M -n a vg /dev/sdd /dev/sdb && mkfs.ext4 -q /dev/vg/a && ${write('one')} && vgchange -an vg && vgcfgrestore vg`,
+    );
+    const backstore = /lun2 \S+ \[(\S+)/.exec(await run('node4', `${LUNS} ls`))?.[1];
+    await run('node4', `${LUNS} delete lun2`);
+    await run('node1', RELOGIN);
+    await refusal('node1', 'lvchange -ay --activationmode complete vg/a');
+    await run('node1', `lvchange -ay vg/a && ${write('two')}`);
+    expect(await run('node1', report('name,attr'))).toContain('a rwi-a-r-p-\n  [a_rimage_0] Iwi-aor-p-');
+    await run('node4', `${LUNS} create /backstores/${backstore} 2`);
+    await run('node1', `vgchange -an vg; ${RELOGIN}; vgchange -ay vg && lvconvert -y -m0 vg/a /dev/sdb`);
+    expect(await run('node1', `${report('devices')}; ${READ}`)).toBe('  /dev/sdd(1)\ntwo\n');
+  });
+
+  it('mirrors a linear volume, and replaces a lost copy', async () => {
+    const { run } = machinesOf(grouped);
+    await run(
+      'node1',
+      `lvcreate -L100M -n a vg /dev/sdd && mkfs.ext4 -q /dev/vg/a && ${write('one')} && lvconvert -y -m1 vg/a /dev/sdb`,
+    );
+    await run('node4', `${LUNS} delete lun2`);
+    await run(
+      'node1',
+      'lvconvert -y --repair vg/a && vgreduce --removemissing vg && lvextend -L+8M vg/a && lvconvert -y -m0 vg/a /dev/sdb',
+    );
+    expect(await run('node1', `${report('size,devices')}; ${READ}`)).toBe('  108.00m /dev/sdc(1)\none\n');
+  });
+
+  it('imports a copied disk beside its original', async () => {
+    const { run } = machinesOf(san);
+    await run('node1', `vgcreate vg /dev/sdb && lvcreate -L100M -n a vg && mkfs.ext4 -q /dev/vg/a && ${write('one')}`);
+    await run(
+      'node1',
+      'dd if=/dev/sdb of=/dev/sdd bs=1M count=200 && vgimportclone --importdevices /dev/sdd && vgchange -ay vg1',
+    );
+    expect(await run('node1', `${write('two')} && mount /dev/vg1/a /mnt && cat /mnt/f`)).toBe('one\n');
+  });
+});
+
+describe.each(['constructor', '__proto__'])('the name %s', { timeout: 60_000 }, (name) => {
+  it('is taken or refused like any other', async () => {
+    const { attempt } = machinesOf(san);
+    const group = '/iscsi/iqn.2023-02.com.example:blocks/tpg1';
+    const scripts = {
+      node1: `vgcreate N /dev/sdb; lvcreate -L8M -n N N; vgcreate vg /dev/sdc; lvcreate -L8M -n N vg; lvcreate -L8M -n a vg; lvrename vg a N; vgrename vg N
+        lvs -o N; lvs -S N=1; vgchange --addtag N; lvs @N; lvmconfig N; lvm N; dmsetup N; dmsetup info N; lsblk
+        iscsiadm -m N; iscsiadm -m node -T N; iscsiadm -m node -o N; iscsiadm -m node -o update -n N -v 1; iscsiadm -m iface -I N -o new; iscsiadm -m iface -I N`,
+      node4: `for c in N /N '/backstores/fileio create N /root/x 8M' '/backstores/fileio/N set attribute N=1' '/backstores/fileio/N get attribute N' \\
+        '${group} set N N=1' '${group} set parameter N=1' '${group} get auth N' '${group}/acls create N' '${group}/luns create /backstores/fileio/N' \\
+        'set global N=1' 'get global N' 'bookmarks add N' 'bookmarks go N' 'help N' 'ls N=1' saveconfig ls; do targetcli $c; done; targetctl restore`,
+    };
+    for (const [machine, script] of Object.entries(scripts)) {
+      const { stdout, stderr } = await attempt(machine, `${script.replace(/\bN\b/g, name)}; echo through`);
+      expect(stdout).toMatch(/through\n$/);
+      expect(stdout + stderr).not.toMatch(/undefined|native code|\[object|internal error/i);
+    }
+  });
+});
+
 describe('GFS2', { timeout: 60_000 }, () => {
   let mounted: World;
 
@@ -53,13 +165,12 @@ describe('GFS2', { timeout: 60_000 }, () => {
     expect(await refusal('node2', 'touch /mnt/g')).toContain('Read-only file system');
   });
 
-  it("fails controld's monitor after equal halves meet again unfenced", async () => {
-    const { run, onBoth, wait } = machinesOf(mounted);
+  it("fails controld's monitor after a node comes back unfenced", async () => {
+    const { run, attempt, wait } = machinesOf(mounted);
     await run('node1', 'pcs resource disable power --wait=30; pcs property set maintenance-mode=true');
     await run('host', 'virsh suspend node2; sleep 15; virsh resume node2');
     await wait(15);
-    for (const output of await onBoth('crm_resource -r dlm --force-check -V 2>&1; journalctl -n 50'))
-      expect(output).toContain('stateful_merge_wait');
+    expect((await attempt('node1', 'crm_resource -r dlm --force-check')).stdout).toContain('returned 1');
   });
 });
 

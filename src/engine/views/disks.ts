@@ -164,7 +164,7 @@ function layerAt(extents: readonly Extent[], name: string, at: number, size: num
       // A volume that spans disks shows its content on the one that holds its first segment.
       return here[0]
         ? layerAt(
-            here[0] === lv.segments[0] ? extents : [],
+            here[0] === lv.segments[0] || lv.images ? extents : [],
             lv.name,
             at + dataStart + here[0].start * vg.extentSize,
             bytes,

@@ -1,23 +1,11 @@
 import { logTo } from '../../machine/log';
-import type { LogicalVolume, VolumeGroup } from '../../world/lvm';
+import type { VolumeGroup } from '../../world/lvm';
 import { deviceNamed } from '../devices';
 import { Config, ConfigError } from './config';
-import { activateVolume, activeVolumes, isNameTaken } from './mapper';
+import { activateVolume, activeVolumes, isClaimed, isNameTaken } from './mapper';
 import { type Group, type Host, missingPvs } from './metadata';
 import { groupOf, hasDuplicates, scan } from './scan';
-import { nodeAt } from './text';
-
-/** Whether one of lvm.conf's lists of volumes lets an LV through: by its VG, its name or a tag. A list that isn't set does. */
-export function isListed(config: Config, list: string, vg: VolumeGroup, lv: LogicalVolume): boolean {
-  const tags = [...vg.tags, ...lv.tags];
-  const names = [vg.name, `${vg.name}/${lv.name}`, ...tags.map((tag) => `@${tag}`)];
-  if (tags.some((tag) => nodeAt(config.given, `tags/${tag}`))) names.push('@*');
-  return config.list(`activation/${list}`)?.some((item) => names.includes(item)) ?? true;
-}
-
-export function isAutomatic(config: Config, vg: VolumeGroup, lv: LogicalVolume): boolean {
-  return vg.autoactivation && lv.autoactivation && isListed(config, 'auto_activation_volume_list', vg, lv);
-}
+import { isAutomatic, isListed } from './volume-lists';
 
 /** Why a PV's coming is nothing to this host, in pvscan's words. */
 export function whyIgnored(config: Config, group: Group | undefined): string | undefined {
@@ -54,7 +42,8 @@ export function autoactivate(host: Host, names: readonly string[]): void {
       if (!group || ignored || missingPvs(group).length > 0 || hasDuplicates(found, group)) continue;
       const { vg } = group;
       for (const lv of vg.lvs.filter((each) => !each.origin && !each.activationSkip && isAutomatic(config, vg, each)))
-        if (isListed(config, 'volume_list', vg, lv) && !isNameTaken(machine, vg, lv)) activateVolume(host, group, lv);
+        if (isListed(config, 'volume_list', vg, lv) && !isNameTaken(machine, vg, lv) && !isClaimed(machine, group, lv))
+          activateVolume(host, group, lv);
       say(`  ${activeCount(host, vg)}`);
     }
   } catch (error) {

@@ -1,15 +1,19 @@
 /** Logical volumes as devices of one kernel. Their tables stay as they were loaded, whatever other machines do to the metadata. */
-import type { LogicalVolume, VolumeGroup } from '../../world/lvm';
+import type { Area, LogicalVolume, VolumeGroup } from '../../world/lvm';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
 import { blockDevices, devicesOn, freeMapperDevice, isInUse } from '../devices';
 import { type Place, readContent, writeRange } from '../io';
 import { WHOLE } from '../medium';
 import { addDevices, changeDevice, removeDevices } from '../udev';
+import { Config } from './config';
+import { imagesOf, type SubVolume, subVolumesOf } from './layout';
 import { familyOf, type Group, type Host, sizeOf, writeGroup } from './metadata';
+import { resynchronise } from './raid';
+import { isReadOnly } from './volume-lists';
 
-/** Below a snapshot and its origin lie the devices that have their extents. */
-type Layer = '' | '-real' | '-cow';
+/** Below a snapshot, its origin and a raid1 LV lie the devices that have their extents. */
+type Layer = '' | '-real' | '-cow' | SubVolume['suffix'];
 type Table = Pick<BlockDevice, 'size' | 'backing' | 'below' | 'optimalIo'>;
 
 export const UUID_LINK = 'disk/by-id/dm-uuid-';
@@ -53,15 +57,25 @@ export function isClaimed(machine: Machine, { devices }: Group, lv: LogicalVolum
   );
 }
 
-function linearTable({ vg, devices }: Group, lv: LogicalVolume): Table {
-  const segments = lv.segments.map(({ pv, start, extents }) => ({
-    device: devices.get(pv)?.name ?? '',
-    start: (vg.pvs.find(({ uuid }) => uuid === pv)?.dataStart ?? 0) + start * vg.extentSize,
-    size: extents * vg.extentSize,
-  }));
+/** Stripes are mapped one after another: nothing here depends on how their blocks alternate. */
+function tableOf({ vg, devices }: Group, lv: LogicalVolume): Table {
+  const mapped = (areas: readonly Area[]) =>
+    areas.map(({ pv, start, extents }) => ({
+      device: devices.get(pv)?.name ?? '',
+      start: (vg.pvs.find(({ uuid }) => uuid === pv)?.dataStart ?? 0) + start * vg.extentSize,
+      size: extents * vg.extentSize,
+    }));
+  const segments = mapped(lv.segments);
+  const images = imagesOf(lv).map(({ data, metadata }) => ({ data: mapped(data), superblock: mapped(metadata) }));
   const optimalIo = Math.max(...lv.segments.map(({ pv }) => devices.get(pv)?.optimalIo ?? 0));
-  const below = [...new Set(segments.flatMap(({ device }) => device || []))];
-  return { size: sizeOf(vg, lv), backing: { driver: 'linear', segments }, below, ...(optimalIo > 0 && { optimalIo }) };
+  return {
+    size: sizeOf(vg, lv),
+    backing: lv.images
+      ? { driver: 'raid1', images }
+      : { driver: 'linear', segments, ...(lv.striping && { striping: { ...lv.striping } }) },
+    below: [...new Set(segments.flatMap(({ device }) => device || []))],
+    ...(optimalIo > 0 && { optimalIo }),
+  };
 }
 
 /** An LV's own extents, whether it is active or not. */
@@ -69,11 +83,21 @@ export function extentsPlace({ world, machine }: Host, group: Group, lv: Logical
   return {
     world,
     machine,
-    device: { name: '', type: 'lvm', major: 0, minor: 0, links: [], ...linearTable(group, lv) },
+    device: { name: '', type: 'lvm', major: 0, minor: 0, links: [], ...tableOf(group, lv) },
   };
 }
 
-function load({ world, machine }: Host, vg: VolumeGroup, lv: LogicalVolume, layer: Layer, table: Table): string {
+/** The same for an LV that is known to be a raid1. */
+export const raidPlace = (host: Host, group: Group, lv: LogicalVolume) =>
+  extentsPlace(host, group, lv) as Place<'raid1'>;
+
+function load(
+  { world, machine, config = new Config(machine) }: Host,
+  vg: VolumeGroup,
+  lv: LogicalVolume,
+  layer: Layer,
+  table: Table,
+): string {
   const links = [...(layer ? [] : [`${vg.name}/${lv.name}`]), uuidLink(vg, lv, layer)];
   const wanted = { ...table, links, mapping: mappingOf(vg.name, lv.name) + layer };
   const present = deviceOf(machine, vg, lv, layer);
@@ -81,9 +105,27 @@ function load({ world, machine }: Host, vg: VolumeGroup, lv: LogicalVolume, laye
   if (present) changeDevice(world, machine, name, wanted);
   else addDevices(world, machine, [{ name, major, minor, type: 'lvm', ...wanted }]);
   const device = machine.devices?.[name] as BlockDevice;
-  if (lv.writable || layer) delete device.readOnly;
+  if (layer || !isReadOnly(config, vg, lv)) delete device.readOnly;
   else device.readOnly = true;
   return name;
+}
+
+/** The devices of a raid1 LV's copies that the kernel has, whatever the metadata says by now. */
+function imageLayers(machine: Machine, vg: VolumeGroup, lv: LogicalVolume): Layer[] {
+  const own = uuidLink(vg, lv, '');
+  const links = blockDevices(machine).flatMap((device) => device.links);
+  return links.filter((link) => link.startsWith(`${own}_r`)).map((link) => link.slice(own.length) as Layer);
+}
+
+/** Loads the copies of a raid1 LV and brings them up to date. Gives the LV's table. */
+function loadImages(host: Host, group: Group, lv: LogicalVolume): Table {
+  const { vg } = group;
+  const parts = subVolumesOf(lv);
+  const left = imageLayers(host.machine, vg, lv).filter((layer) => !parts.some(({ suffix }) => suffix === layer));
+  unload(host, vg, lv, left);
+  if (!lv.images) return tableOf(group, lv);
+  resynchronise(raidPlace(host, group, lv));
+  return { ...tableOf(group, lv), below: parts.map((part) => load(host, vg, lv, part.suffix, tableOf(group, part))) };
 }
 
 /** Takes an LV's devices away. */
@@ -91,7 +133,7 @@ export function unload(
   { world, machine }: Host,
   vg: VolumeGroup,
   lv: LogicalVolume,
-  layers: readonly Layer[] = ['', '-real', '-cow'],
+  layers: readonly Layer[] = ['', '-real', '-cow', ...imageLayers(machine, vg, lv)],
 ): void {
   removeDevices(
     world,
@@ -104,7 +146,7 @@ export function unload(
 export function loadVolume(host: Host, group: Group, lv: LogicalVolume): void {
   const { vg } = group;
   const [origin, ...snapshots] = familyOf(vg, lv);
-  const table = linearTable(group, origin);
+  const table = loadImages(host, group, origin);
   if (snapshots.length === 0) {
     load(host, vg, origin, '', table);
     unload(host, vg, origin, ['-real']);
@@ -112,7 +154,7 @@ export function loadVolume(host: Host, group: Group, lv: LogicalVolume): void {
   }
   const real = load(host, vg, origin, '-real', table);
   const stores = snapshots.map((snapshot) => {
-    const store = load(host, vg, snapshot, '-cow', linearTable(group, snapshot));
+    const store = load(host, vg, snapshot, '-cow', tableOf(group, snapshot));
     load(host, vg, snapshot, '', { ...table, backing: { driver: 'snapshot', real, store }, below: [real, store] });
     return store;
   });

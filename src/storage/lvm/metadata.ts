@@ -5,11 +5,15 @@ import type { World } from '../../world/world';
 import { devicePath } from '../devices';
 import { ioFailure, writeContent } from '../io';
 import { probe } from '../udev';
+import type { Config } from './config';
+import { extentsIn, type Image, imagesOf, lengthOf } from './layout';
 
 /** A machine in its world: drafts, for what changes them. */
 export interface Host {
   readonly world: World;
   readonly machine: Machine;
+  /** The settings of the command at work. Absent: those of the machine's files. */
+  readonly config?: Config;
 }
 
 /** A volume group as one machine has found it. */
@@ -20,15 +24,17 @@ export interface Group {
   readonly devices: Map<string, BlockDevice>;
 }
 
-export const extentsIn = (parts: readonly { extents: number }[]): number =>
-  parts.reduce((sum, { extents }) => sum + extents, 0);
-export const sizeOf = (vg: VolumeGroup, lv: LogicalVolume): number => extentsIn(lv.segments) * vg.extentSize;
+export const sizeOf = (vg: VolumeGroup, lv: LogicalVolume): number => lengthOf(lv) * vg.extentSize;
 export const freeExtents = (vg: VolumeGroup): number =>
   extentsIn(vg.pvs) - extentsIn(vg.lvs.flatMap((lv) => lv.segments));
 export const volumeNamed = (vg: VolumeGroup, name: string | undefined) => vg.lvs.find((lv) => lv.name === name);
 export const snapshotsOf = (vg: VolumeGroup, lv: LogicalVolume) => vg.lvs.filter(({ origin }) => origin === lv.name);
 export const missingPvs = ({ vg, devices }: Group) => vg.pvs.filter(({ uuid }) => !devices.has(uuid));
 export const isPartial = ({ devices }: Group, lv: LogicalVolume) => lv.segments.some(({ pv }) => !devices.has(pv));
+export const isIntact = ({ devices }: Group, { data, metadata }: Image) =>
+  data.length > 0 && [...data, ...metadata].every(({ pv }) => devices.has(pv));
+/** Whether it is a raid1 LV that still has a whole copy. */
+export const hasIntactImage = (group: Group, lv: LogicalVolume) => imagesOf(lv).some((image) => isIntact(group, image));
 
 /** An origin and its snapshots, which are active together or not at all. */
 export function familyOf(vg: VolumeGroup, lv: LogicalVolume): [LogicalVolume, ...LogicalVolume[]] {

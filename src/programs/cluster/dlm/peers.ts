@@ -97,13 +97,13 @@ function meetAgain(world: World, node: Node, other: Node): void {
   say(world, node, `daemon node ${nodeId} stateful merge`);
   const lead = peersIn(node, 'member').length - peersIn(other, 'member').length;
   const peer = node.dlm.daemon.peers[nodeId];
-  if (lead === 0 && peer) peer.mergedAt = world.now;
+  if (lead <= 0 && peer) peer.mergedAt = world.now;
   if (actorOf(node) !== node.dlm.daemon.nodeId || lead <= 0) return;
   say(world, node, `daemon node ${nodeId} kill due to stateful merge`);
   requestKill(world, node, nodeId);
 }
 
-/** Whether it waits after a merge of equal parts, which it can't resolve by itself. */
+/** Whether it waits after a merge that it can't resolve by itself, as its part wasn't the larger. */
 export const awaitsMerge = (node: Node): boolean =>
   peersIn(node, 'failed').some(([, { mergedAt = -1, failedAt = 0 }]) => mergedAt >= failedAt);
 

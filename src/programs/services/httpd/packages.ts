@@ -181,6 +181,11 @@ export const packages: readonly Package[] = [
       symlink('/etc/httpd/modules', '../../usr/lib64/httpd/modules'),
       symlink('/etc/httpd/run', '/run/httpd'),
       configFile('/etc/httpd/conf/httpd.conf', MAIN),
+      // Guides edit it, so that rotating the logs doesn't go past the cluster.
+      configFile(
+        '/etc/logrotate.d/httpd',
+        '/var/log/httpd/*log {\n    missingok\n    notifempty\n    sharedscripts\n    delaycompress\n    postrotate\n        /bin/systemctl reload httpd.service > /dev/null 2>/dev/null || true\n    endscript\n}\n',
+      ),
       configFile(
         '/etc/httpd/conf.d/autoindex.conf',
         '<IfModule autoindex_module>\n    IndexOptions FancyIndexing HTMLTable VersionSort\n    IndexIgnore .??* *~ *# HEADER* README* RCS CVS *,v *,t\n</IfModule>\n',

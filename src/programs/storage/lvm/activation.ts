@@ -1,5 +1,4 @@
 import { devicesOn, freeMapperDevice, isMounted } from '../../../storage/devices';
-import { isAutomatic, isListed } from '../../../storage/lvm/autoactivation';
 import {
   activateVolume,
   deviceOf,
@@ -9,8 +8,9 @@ import {
   mappingOf,
   unload,
 } from '../../../storage/lvm/mapper';
-import { familyOf, type Group, isPartial } from '../../../storage/lvm/metadata';
+import { familyOf, type Group, hasIntactImage, isPartial } from '../../../storage/lvm/metadata';
 import { hasDuplicates } from '../../../storage/lvm/scan';
+import { isAutomatic, isListed } from '../../../storage/lvm/volume-lists';
 import type { LogicalVolume, VolumeGroup } from '../../../world/lvm';
 import { holdLock } from './locks';
 import { LvmError, type Session } from './session';
@@ -21,7 +21,7 @@ export const IGNORE_SKIP = '-K, --ignoreactivationskip  also LVs that are marked
 export const ACTIVATION = [
   ACTIVATE,
   IGNORE_SKIP,
-  '--activationmode=partial|degraded|complete  partial: also LVs whose PVs are missing',
+  '--activationmode=partial|degraded|complete  degraded: also raid1 LVs that lack a copy; partial: all',
   '-P, --partial  as --activationmode partial',
   '--refresh  load active LVs anew from the metadata',
 ];
@@ -54,11 +54,10 @@ function activate(lvm: Session, group: Group, lv: LogicalVolume, mode: string): 
   if ((mode === 'ay' && !isAutomatic(config, vg, lv)) || !isListed(config, 'volume_list', vg, lv)) return;
   if (hasDuplicates(lvm.scan(), group))
     throw new LvmError(`Cannot activate LVs in VG ${vg.name} while PVs appear on duplicate devices.`);
-  if (
-    isPartial(group, lv) &&
-    !given.has('partial') &&
-    (given.value('activationmode') ?? config.text('activation/activation_mode')) !== 'partial'
-  )
+  const leniency = given.has('partial')
+    ? 'partial'
+    : (given.value('activationmode') ?? (config.text('activation/activation_mode') || 'degraded'));
+  if (isPartial(group, lv) && leniency !== 'partial' && !(leniency === 'degraded' && hasIntactImage(group, lv)))
     throw new LvmError(`Refusing activation of partial LV ${name}.  Use '--activationmode partial' to override.`);
   if (isNameTaken(lvm.machine, vg, lv))
     throw new LvmError(`device-mapper: create ioctl on ${mappingOf(vg.name, lv.name)} failed: Device or resource busy`);
@@ -67,9 +66,9 @@ function activate(lvm: Session, group: Group, lv: LogicalVolume, mode: string): 
     throw new LvmError(`device-mapper: reload ioctl on  (${major}:${minor}) failed: Device or resource busy`);
   }
   const isShared = mode.startsWith('s');
-  if (isShared && vg.cluster && familyOf(vg, lv).length > 1)
+  if (isShared && vg.cluster && (lv.images || familyOf(vg, lv).length > 1))
     throw new LvmError(
-      `Shared activation not compatible with LV type snapshot of ${name}`,
+      `Shared activation not compatible with LV type ${lv.images ? 'raid1' : 'snapshot'} of ${name}`,
       `Failed to lock logical volume ${name}.`,
     );
   holdLock(lvm, vg, lv, isShared ? 'sh' : 'ex');
@@ -84,7 +83,7 @@ export function setActive(lvm: Session, group: Group, lv: LogicalVolume, mode: s
 
 export function refresh(lvm: Session, group: Group, lv: LogicalVolume): void {
   if (!deviceOf(lvm.machine, group.vg, lv)) return;
-  if (isPartial(group, lv))
+  if (isPartial(group, lv) && !hasIntactImage(group, lv))
     throw new LvmError(
       `Refusing refresh of partial LV ${group.vg.name}/${lv.name}. Use '--activationmode partial' to override.`,
     );

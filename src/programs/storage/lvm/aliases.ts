@@ -2,4 +2,4 @@
 export const ALIASES =
   `lvchange lvconvert lvcreate lvdisplay lvextend lvmconfig lvmdevices lvmdiskscan lvreduce lvremove lvrename lvresize
   lvs lvscan pvchange pvck pvcreate pvdisplay pvmove pvremove pvresize pvs pvscan vgcfgbackup vgcfgrestore vgchange vgck vgcreate vgdisplay
-  vgexport vgextend vgimport vgimportdevices vgreduce vgremove vgrename vgs vgscan`.split(/\s+/);
+  vgexport vgextend vgimport vgimportclone vgimportdevices vgreduce vgremove vgrename vgs vgscan`.split(/\s+/);

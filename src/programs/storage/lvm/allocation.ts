@@ -1,5 +1,6 @@
 /** How many extents a command asks for, and where they are taken from. */
-import { extentsIn, freeAreas, freeExtents, type Group, volumeNamed } from '../../../storage/lvm/metadata';
+import { extentsIn, lengthOf } from '../../../storage/lvm/layout';
+import { freeAreas, freeExtents, type Group, volumeNamed } from '../../../storage/lvm/metadata';
 import type { Area, LogicalVolume, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
 import { UsageError } from '../../kit/options';
 import { LvmError, type Session } from './session';
@@ -51,8 +52,8 @@ export function amountOf({ given }: Session, vg: VolumeGroup, lv: LogicalVolume,
     V: extentsIn(vg.pvs),
     F: freeExtents(vg),
     P: extentsIn(space),
-    L: extentsIn(lv.segments),
-    O: origin && extentsIn(origin.segments),
+    L: lengthOf(lv),
+    O: origin && lengthOf(origin),
   };
   const whole = wholes[of.charAt(0) as keyof typeof wholes];
   if (whole === undefined) throw new UsageError('Specified LV does not have an origin LV.');

@@ -1,6 +1,15 @@
 /** A group's metadata as text, in /etc/lvm/backup as it is and in /etc/lvm/archive as it was before each change. */
 import { FileError, look, removeFileIfThere, writeFile } from '../../../machine/files';
-import { extentsIn, freeAreas, usedAreas, volumeNamed } from '../../../storage/lvm/metadata';
+import {
+  extentsIn,
+  imagesOf,
+  isSubVolume,
+  lengthOf,
+  segmentsOf,
+  setImages,
+  subVolumesOf,
+} from '../../../storage/lvm/layout';
+import { freeAreas, usedAreas, volumeNamed } from '../../../storage/lvm/metadata';
 import { listOf, ParseError, type Section, textLines, type Value } from '../../../storage/lvm/text';
 import type { LogicalVolume, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
 import { nameProblem, UUID } from './names';
@@ -23,19 +32,28 @@ const section = (entries: Record<string, Value | Section>): Section => new Map(O
 const flags = (all: Record<string, unknown>) => Object.keys(all).filter((name) => all[name]);
 
 function volumeSection(vg: VolumeGroup, lv: LogicalVolume): Section {
-  const segments = lv.segments.map(({ pv, start, extents }, at) => [
+  const segments = segmentsOf(lv).map(({ start, extents, areas }, at) => [
     `segment${at + 1}`,
     section({
-      start_extent: extentsIn(lv.segments.slice(0, at)),
+      start_extent: start,
       extent_count: extents,
-      type: 'striped',
-      stripe_count: 1,
-      stripes: [`pv${vg.pvs.findIndex(({ uuid }) => uuid === pv)}`, start],
+      ...(lv.images
+        ? {
+            type: 'raid1',
+            device_count: lv.images,
+            raids: imagesOf(lv).flatMap(({ index }) => [`${lv.name}_rmeta_${index}`, `${lv.name}_rimage_${index}`]),
+          }
+        : {
+            type: 'striped',
+            stripe_count: areas.length,
+            ...(lv.striping && { stripe_size: lv.striping.size / SECTOR }),
+            stripes: areas.flatMap((area) => [`pv${vg.pvs.findIndex(({ uuid }) => uuid === area.pv)}`, area.start]),
+          }),
     }),
   ]);
   return section({
-    id: lv.uuid,
-    status: flags({ READ: true, WRITE: lv.writable, VISIBLE: true }),
+    id: isSubVolume(lv) ? lv.parent.uuid : lv.uuid,
+    status: flags({ READ: true, WRITE: lv.writable, VISIBLE: !isSubVolume(lv) }),
     flags: flags({ NOAUTOACTIVATE: !lv.autoactivation, ACTIVATION_SKIP: lv.activationSkip }),
     tags: lv.tags,
     creation_time: lv.createdAt,
@@ -68,7 +86,9 @@ function groupSection(vg: VolumeGroup): Section {
     ...(vg.cluster && { lock_type: 'dlm', lock_args: `1.0.0:${vg.cluster}` }),
     extent_size: vg.extentSize / SECTOR,
     physical_volumes: new Map(vg.pvs.map((pv, at) => [`pv${at}`, physical(pv)])),
-    logical_volumes: new Map(vg.lvs.map((lv) => [lv.name, volumeSection(vg, lv)])),
+    logical_volumes: new Map(
+      vg.lvs.flatMap((lv) => [lv, ...subVolumesOf(lv)]).map((lv) => [lv.name, volumeSection(vg, lv)]),
+    ),
   });
 }
 
@@ -139,22 +159,50 @@ export function groupIn(tree: Section): VolumeGroup {
     allocatable: has('ALLOCATABLE'),
     tags: list('tags'),
   }));
-  const lvs = partsOf(group.node.get('logical_volumes')).map(({ name, node, text, number, has, list }) => ({
-    name,
-    uuid: text('id', UUID),
-    createdOn: text('creation_host'),
-    createdAt: number('creation_time'),
-    writable: has('WRITE'),
-    autoactivation: !has('NOAUTOACTIVATE'),
-    activationSkip: has('ACTIVATION_SKIP'),
-    tags: list('tags'),
-    ...(text('origin') && { origin: text('origin') }),
-    segments: partsOf(node).map((segment) => {
-      const pv = physical.find((each) => each.name === segment.text('stripes'));
-      if (!pv) throw new ParseError(`Couldn't find volume '${segment.text('stripes')}' for segment '${segment.name}'.`);
-      return { pv: pv.text('id'), start: segment.number('stripes', 1), extents: segment.number('extent_count') };
-    }),
-  }));
+  const logical = partsOf(group.node.get('logical_volumes'));
+  const areasIn = (node: Section | undefined) =>
+    partsOf(node).flatMap((segment) => {
+      const count = segment.number('stripe_count');
+      const extents = segment.number('extent_count') / count;
+      if (!Number.isInteger(extents) || segment.list('stripes').length !== 2 * count)
+        throw new ParseError(`Incorrect number of areas in area array for segment ${segment.name}.`);
+      return Array.from({ length: count }, (_, at) => {
+        const name = segment.text('stripes', /^/, 2 * at);
+        const pv = physical.find((each) => each.name === name);
+        if (!pv) throw new ParseError(`Couldn't find volume '${name}' for segment '${segment.name}'.`);
+        return { pv: pv.text('id'), start: segment.number('stripes', 2 * at + 1), extents };
+      });
+    });
+  const layoutIn = (name: string, node: Section): Pick<LogicalVolume, 'segments' | 'images' | 'striping'> => {
+    const [first] = partsOf(node);
+    if (first?.text('type') === 'raid1') {
+      const hidden = (suffix: string) => areasIn(logical.find((each) => each.name === name + suffix)?.node);
+      const layout = { segments: [] };
+      const length = Number(first.text('device_count', /^([2-9]|10)$/));
+      setImages(
+        layout,
+        Array.from({ length }, (_, at) => ({ data: hidden(`_rimage_${at}`), metadata: hidden(`_rmeta_${at}`) })),
+      );
+      return layout;
+    }
+    const stripes = first?.number('stripe_count') ?? 1;
+    const striping = first && stripes > 1 && { stripes, size: first.number('stripe_size') * SECTOR };
+    return { segments: areasIn(node), ...(striping && { striping }) };
+  };
+  const lvs = logical
+    .filter(({ name }) => !/_r(image|meta)_\d+$/.test(name))
+    .map(({ name, node, text, number, has, list }) => ({
+      name,
+      uuid: text('id', UUID),
+      createdOn: text('creation_host'),
+      createdAt: number('creation_time'),
+      writable: has('WRITE'),
+      autoactivation: !has('NOAUTOACTIVATE'),
+      activationSkip: has('ACTIVATION_SKIP'),
+      tags: list('tags'),
+      ...(text('origin') && { origin: text('origin') }),
+      ...layoutIn(name, node),
+    }));
   const vg = {
     name: group.name,
     uuid: group.text('id', UUID),
@@ -171,7 +219,9 @@ export function groupIn(tree: Section): VolumeGroup {
   const addsUp = (pv: PhysicalVolume) =>
     pv.dataStart > 0 && extentsIn([...usedAreas(vg, pv), ...freeAreas(vg, pv)]) === pv.extents;
   const isWhole = (lv: LogicalVolume) =>
-    extentsIn(lv.segments) > 0 && (!lv.origin || (volumeNamed(vg, lv.origin) ?? lv).origin === undefined);
+    lengthOf(lv) > 0 &&
+    lv.segments.length % (lv.striping?.stripes ?? 1) === 0 &&
+    (!lv.origin || (volumeNamed(vg, lv.origin) ?? lv).origin === undefined);
   if (vg.extentSize === 0 || pvs.length === 0 || !pvs.every(addsUp) || !lvs.every(isWhole))
     throw new ParseError(`Couldn't read all logical volumes for volume group ${vg.name}.`);
   return vg;

@@ -56,6 +56,7 @@ const COMMON = [
   '--devicesfile=String  another devices file; "" for none',
   '--nolocking  take no locks',
   '-q, --quiet  twice: do not tell what was done',
+  '-t, --test  change nothing',
   '-v, --verbose  more columns in reports',
   '-y, --yes  answer every question with yes',
   '-h, --help, --longhelp  this text',
@@ -85,6 +86,8 @@ function valueProblem(placeholder: string, value: string): string[] | undefined 
   if (kind === 'Size')
     return readSize(value) !== undefined ? undefined : /^[+-]?\d/.test(value) ? ["Can't parse size argument."] : [];
   if (kind === 'Number') return /^[+-]?\d+(%(VG?|LV?|P(VS?)?|F(R|REE)?|O(R|RIGIN)?))?$/i.test(value) ? undefined : [];
+  if (placeholder.endsWith('Count'))
+    return (placeholder === 'Count' ? /^\d+$/ : /^[+-]?\d+$/).test(value) ? undefined : [];
   if (placeholder === 'Tag') return /^@?[\w+.\-/=!:&#]+$/.test(value) ? undefined : [];
   return !placeholder.includes('|') || placeholder.split('|').includes(value) ? undefined : [];
 }
@@ -185,6 +188,7 @@ export async function runCommand(
     for (const path of unsimulatedSettings(config.given))
       process.transact((world) => noticeNotSimulated(world, process.machineName, `${path} in lvm.conf`));
     lvm = new Session(process, name, given, config);
+    if (lvm.isTest) lvm.warn('TEST MODE: Metadata will NOT be updated and volumes will not be (de)activated.');
     if (!command.offline) await reachDisks(lvm);
     await command.run(lvm);
     return await end(lvm.status);

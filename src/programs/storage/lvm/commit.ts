@@ -17,7 +17,7 @@ export function requireUnchanged(lvm: Session, group: Group): VolumeGroup | unde
   const present = found.groups.find(({ vg }) => vg.uuid === uuid)?.vg;
   if (hasDuplicates(lvm.scan(), group))
     throw new LvmError(`Cannot update volume group ${name} with duplicate PV devices.`);
-  if ((present?.seqno ?? 0) !== seqno)
+  if (!lvm.isTest && (present?.seqno ?? 0) !== seqno)
     throw new LvmError(`Volume group "${name}" was changed by another command.`, `Failed to write VG ${name}.`);
   return present;
 }

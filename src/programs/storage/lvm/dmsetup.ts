@@ -1,8 +1,9 @@
 /** The device mapper as the kernel has it, whatever LVM's metadata says. */
 import type { Process } from '../../../shell/process';
 import { blockDevices, deviceNamed, devicesOn, findDevice, isInUse } from '../../../storage/devices';
-import { placeOf, readContent } from '../../../storage/io';
+import { type Place, placeOf, readContent } from '../../../storage/io';
 import { UUID_LINK } from '../../../storage/lvm/mapper';
+import { imageStates } from '../../../storage/lvm/raid';
 import { byText } from '../../../storage/lvm/scan';
 import { CHUNK } from '../../../storage/lvm/snapshot';
 import { removeDevices } from '../../../storage/udev';
@@ -36,7 +37,8 @@ function numbers(machine: Machine, name: string, between = ':'): string {
 }
 
 /** A device's targets, with their parameters or their state. */
-function targets({ world, machine }: Process, { backing, size, below }: BlockDevice, isStatus = false): string[] {
+function targets({ world, machine }: Process, device: BlockDevice, isStatus = false): string[] {
+  const { backing, size, below } = device;
   const line = (type: string, parameters: string, status = '', start = 0, length = size) =>
     `${start / SECTOR} ${length / SECTOR} ${type} ${isStatus ? status : parameters}`;
   const lower = below.map((name) => numbers(machine, name));
@@ -47,12 +49,33 @@ function targets({ world, machine }: Process, { backing, size, below }: BlockDev
     const state = store && kept?.extents ? `${kept.used / SECTOR}/${store.device.size / SECTOR} 16` : 'Invalid';
     return [line('snapshot', `${lower.join(' ')} P ${CHUNK / SECTOR}`, state)];
   }
+  if (backing.driver === 'raid1') {
+    const states = imageStates({ world, machine, device } as Place<'raid1'>).map((isCurrent) =>
+      isCurrent ? 'A' : 'D',
+    );
+    const status = `raid1 ${states.length} ${states.join('')} ${size / SECTOR}/${size / SECTOR} idle 0 0 -`;
+    return [line('raid', `raid1 3 0 region_size 4096 ${states.length} ${lower.join(' ')}`, status)];
+  }
+  const selector = (backing.driver === 'multipath' && backing.selector) || 'service-time 0';
   if (backing.driver !== 'linear')
-    return [
-      line('multipath', `0 0 ${lower.length} 1 ${lower.map((path) => `service-time 0 1 2 ${path} 1 1`).join(' ')}`),
-    ];
+    return [line('multipath', `0 0 ${lower.length} 1 ${lower.map((path) => `${selector} 1 2 ${path} 1 1`).join(' ')}`)];
   let end = 0;
-  return backing.segments.map(({ device, start, size: length }) => {
+  const { segments, striping } = backing;
+  if (striping)
+    return Array.from({ length: segments.length / striping.stripes }, (_, at) => {
+      const stripes = segments.slice(at * striping.stripes, (at + 1) * striping.stripes);
+      const length = stripes.reduce((sum, stripe) => sum + stripe.size, 0);
+      const places = stripes.map((stripe) => `${numbers(machine, stripe.device)} ${stripe.start / SECTOR}`);
+      end += length;
+      return line(
+        'striped',
+        `${stripes.length} ${striping.size / SECTOR} ${places.join(' ')}`,
+        '',
+        end - length,
+        length,
+      );
+    });
+  return segments.map(({ device, start, size: length }) => {
     end += length;
     return line(
       device ? 'linear' : 'error',

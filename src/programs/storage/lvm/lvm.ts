@@ -35,6 +35,7 @@ import { vgdisplayCommand } from './commands/vgdisplay';
 import { vgexportCommand } from './commands/vgexport';
 import { vgextendCommand } from './commands/vgextend';
 import { vgimportCommand } from './commands/vgimport';
+import { vgimportcloneCommand } from './commands/vgimportclone';
 import { vgimportdevicesCommand } from './commands/vgimportdevices';
 import { vgreduceCommand } from './commands/vgreduce';
 import { vgremoveCommand } from './commands/vgremove';
@@ -67,6 +68,7 @@ export const COMMANDS: ReadonlyMap<string, Command> = new Map(
     vgcfgrestore: vgcfgrestoreCommand,
     lvmdevices: lvmdevicesCommand,
     vgimportdevices: vgimportdevicesCommand,
+    vgimportclone: vgimportcloneCommand,
     vgcreate: vgcreateCommand,
     vgextend: vgextendCommand,
     vgreduce: vgreduceCommand,

@@ -21,6 +21,13 @@ export class LvmError extends Error {
   }
 }
 
+/** Abandons a transaction, and carries its result out. */
+class Rehearsal extends Error {
+  constructor(readonly result: unknown) {
+    super('test mode');
+  }
+}
+
 /** One run of an LVM command. What it prints is kept until it asks or ends, so that nothing comes between its reading and writing. */
 export class Session implements Host {
   status = 0;
@@ -40,6 +47,10 @@ export class Session implements Host {
 
   get machine(): Machine {
     return this.process.machine;
+  }
+
+  get isTest(): boolean {
+    return this.given.has('test') || this.config.isOn('global/test');
   }
 
   /** Unix ms. */
@@ -107,8 +118,18 @@ export class Session implements Host {
     return this.given.has(key) ? this.given.value(key) === 'y' : undefined;
   }
 
+  /** In test mode the change is tried, and its transaction abandoned. */
   change<T>(change: (host: Host) => T): T {
-    return this.process.transact((world, machine) => change({ world, machine }));
+    const { process, config } = this;
+    if (!this.isTest) return process.transact((world, machine) => change({ world, machine, config }));
+    try {
+      return process.transact((world, machine) => {
+        throw new Rehearsal(change({ world, machine, config }));
+      });
+    } catch (error) {
+      if (error instanceof Rehearsal) return error.result as T;
+      throw error;
+    }
   }
 
   scan(unlisted = false): Scan {

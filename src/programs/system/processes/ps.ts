@@ -223,7 +223,7 @@ function parse(process: Process): PsCall {
           if (/^[\w%]+=$/.test(text)) call.headers = false;
           picked.push(...added);
           break;
-        } else if ('pCuUt'.includes(letter)) {
+        } else if ('pqCuUt'.includes(letter)) {
           selections.push(selection(process, letter, value(rest)));
           break;
         } else throw new UsageError('unsupported SysV option');
@@ -279,7 +279,8 @@ function longOption(
 function selection(process: Process, letter: string, text: string): (record: ProcessRecord) => boolean {
   const items = text.split(/[,\s]+/).filter((item) => item !== '');
   switch (letter) {
-    case 'p': {
+    case 'p':
+    case 'q': {
       if (!items.every((item) => /^\d+$/.test(item))) throw new UsageError('process ID list syntax error');
       const pids = items.map(Number);
       return (record) => pids.includes(record.pid);

@@ -8,6 +8,8 @@ import { requireLock } from '../locks';
 import { volumeOf } from '../report/fields';
 import { LvmError, type Session } from '../session';
 import { eachVolume, WRITE } from '../targets';
+import { TYPE } from './layout-options';
+import { changeMirrors, repair } from './mirrors';
 
 function merge(lvm: Session, group: Group, lv: LogicalVolume): void {
   const { vg, origin, store, open } = volumeOf(lvm, group, lv);
@@ -30,9 +32,17 @@ function merge(lvm: Session, group: Group, lv: LogicalVolume): void {
 }
 
 export const lvconvertCommand: Command = {
-  summary: 'Put a logical volume back to one of its snapshots',
-  synopsis: ['--merge LV ...'],
-  options: ['--merge, --mergesnapshot  the origin gets what the snapshot holds, and the snapshot goes'],
-  fits: (given) => takes(1)(given) && given.has('merge'),
-  run: (lvm) => eachVolume(lvm, WRITE, (group, lv) => merge(lvm, group, lv)),
+  summary: 'Put a logical volume back to a snapshot, or change its copies',
+  synopsis: ['--merge LV ...', '-m|--mirrors [+|-]Number LV [ PV ... ]', '--repair LV [ PV ... ]'],
+  options: [
+    '--merge, --mergesnapshot  the origin gets what the snapshot holds, and the snapshot goes',
+    '-m, --mirrors=[+|-]Count  keep so many further copies',
+    TYPE,
+    '--repair  replace the copies that have failed',
+  ],
+  fits: (given) => takes(1)(given) && ['merge', 'mirrors', 'type', 'repair'].some(given.has),
+  run(lvm) {
+    if (lvm.given.has('merge')) return eachVolume(lvm, WRITE, (group, lv) => merge(lvm, group, lv));
+    return lvm.given.has('repair') ? repair(lvm) : changeMirrors(lvm);
+  },
 };

@@ -1,21 +1,24 @@
 import { writeBack } from '../../../../storage/cache';
 import { contentAt, readRange, writeContent } from '../../../../storage/io';
-import { isListed } from '../../../../storage/lvm/autoactivation';
-import { deviceOf, extentsPlace } from '../../../../storage/lvm/mapper';
-import { extentsIn, freeExtents, type Group, volumeNamed } from '../../../../storage/lvm/metadata';
+import { deviceOf, extentsPlace, raidPlace } from '../../../../storage/lvm/mapper';
+import { freeExtents, type Group, volumeNamed } from '../../../../storage/lvm/metadata';
+import { markCurrent } from '../../../../storage/lvm/raid';
+import { isListed } from '../../../../storage/lvm/volume-lists';
 import { WHOLE } from '../../../../storage/medium';
 import type { LogicalVolume, VolumeGroup } from '../../../../world/lvm';
 import { UsageError } from '../../../kit/options';
 import { ACTIVATE, IGNORE_SKIP, setActive } from '../activation';
-import { allocate, amountOf, spaceOn } from '../allocation';
+import { amountOf, spaceOn } from '../allocation';
 import { ADD_TAG, AUTOACTIVATION, type Command, takes } from '../command';
 import { commit, requireUnchanged } from '../commit';
 import { holdLock, requireLock } from '../locks';
 import { checkNewVolumeName, newUuid, retagged, splitName } from '../names';
+import { roomFor, setLength } from '../resizing';
 import { LvmError, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { namedGroup, WRITE } from '../targets';
 import { confirmWiping } from '../wiping';
+import { LAYOUT, layoutAsked, TYPE, toStripeBoundary } from './layout-options';
 import { PERMISSION, SKIP } from './volumes';
 
 const NOT_WIPED = 'Aborting. Failed to wipe start of new LV.';
@@ -33,7 +36,7 @@ function giveExtents(lvm: Session, group: Group, lv: LogicalVolume): void {
   const { vg } = group;
   const space = spaceOn(lvm, group, lvm.given.operands.slice(1));
   const { extents: asked, isRounded, isShare } = amountOf(lvm, vg, lv, space);
-  const extents = isShare ? Math.min(asked, extentsIn(space)) : asked;
+  const extents = isShare ? Math.min(asked, roomFor(lv, space)) : asked;
   if (extents === 0 && isShare)
     throw new LvmError('Calculated size of logical volume is 0 extents. Needs to be larger.');
   if (extents === 0) throw new UsageError(`--${lvm.given.has('size') ? 'size' : 'extents'} may not be zero.`);
@@ -42,7 +45,12 @@ function giveExtents(lvm: Session, group: Group, lv: LogicalVolume): void {
     throw new LvmError(
       `Volume group "${vg.name}" has insufficient free space (${freeExtents(vg)} extents): ${extents} required.`,
     );
-  allocate(lv.segments, extents, space);
+  const pvs = new Set(space.map(({ pv }) => pv)).size;
+  if (lv.striping && lv.striping.stripes > pvs)
+    throw new LvmError(
+      `Number of stripes (${lv.striping.stripes}) must not exceed number of physical volumes (${pvs})`,
+    );
+  setLength(lv, toStripeBoundary(lvm, vg, lv, extents), space);
   vg.lvs.push(lv);
 }
 
@@ -84,11 +92,13 @@ async function wipeStart(lvm: Session, group: Group, lv: LogicalVolume): Promise
       NOT_WIPED,
     );
   requireUnchanged(lvm, group);
-  if (lvm.change((host) => writeContent(extentsPlace(host, group, lv), null))) throw new LvmError(NOT_WIPED);
+  if (!lvm.isTest && lvm.change((host) => writeContent(extentsPlace(host, group, lv), null)))
+    throw new LvmError(NOT_WIPED);
 }
 
-async function makeLinear(lvm: Session, group: Group, lv: LogicalVolume): Promise<void> {
+async function makeVolume(lvm: Session, group: Group, lv: LogicalVolume): Promise<void> {
   giveExtents(lvm, group, lv);
+  if (lv.images) lvm.change((host) => markCurrent(raidPlace(host, group, lv), [true]));
   try {
     // Before the metadata is written, so that ^C at the question leaves nothing behind.
     await wipeStart(lvm, group, lv);
@@ -112,7 +122,8 @@ export const lvcreate: Command = {
     '-l, --extents=Number[PERCENT]  its size in extents, or in %FREE, %VG, %PVS or %ORIGIN',
     '-n, --name=String  its name',
     '-s, --snapshot  keep what an LV holds now',
-    '--type=linear|snapshot  its kind',
+    TYPE,
+    ...LAYOUT,
     '-W, --wipesignatures=y|n  whether to ask about what lay there before',
     '-Z, --zero=y|n  whether to clear its beginning',
     ACTIVATE,
@@ -132,6 +143,7 @@ export const lvcreate: Command = {
       throw new UsageError(
         isSnapshot ? 'The origin name should include the volume group.' : 'Volume group name expected (no slash).',
       );
+    const layout = layoutAsked(lvm);
     const group = namedGroup(lvm, groupName, WRITE);
     const lv: LogicalVolume = {
       name: nameFor(lvm, group.vg),
@@ -143,9 +155,10 @@ export const lvcreate: Command = {
       activationSkip: lvm.flag('setactivationskip') ?? false,
       tags: retagged(lvm),
       segments: [],
+      ...layout,
       ...(origin && { origin }),
     };
-    await (isSnapshot ? makeSnapshot : makeLinear)(lvm, group, lv);
+    await (isSnapshot ? makeSnapshot : makeVolume)(lvm, group, lv);
     lvm.say(`Logical volume "${lv.name}" created.`);
   },
 };

@@ -1,28 +1,33 @@
 import { profileOf } from '../../../../machine/distribution/profile';
 import { devicePath } from '../../../../storage/devices';
+import { readRange, writeRange } from '../../../../storage/io';
 import { copiesOf, isContested } from '../../../../storage/lockspaces';
 import { Config, ConfigError } from '../../../../storage/lvm/config';
-import { deviceOf, isOpen, loadVolume } from '../../../../storage/lvm/mapper';
-import { extentsIn, type Group, isPartial, sizeOf, snapshotsOf } from '../../../../storage/lvm/metadata';
+import { lengthOf } from '../../../../storage/lvm/layout';
+import { deviceOf, extentsPlace, isOpen, loadVolume } from '../../../../storage/lvm/mapper';
+import { type Group, isPartial, sizeOf, snapshotsOf } from '../../../../storage/lvm/metadata';
 import { scan } from '../../../../storage/lvm/scan';
+import { WHOLE } from '../../../../storage/medium';
 import type { Area, LogicalVolume, VolumeGroup } from '../../../../world/lvm';
-import { allocate, amountOf, spaceOn, truncated } from '../allocation';
+import { amountOf, spaceOn } from '../allocation';
 import { type Command, FORCE } from '../command';
 import { commit } from '../commit';
 import { FSADM_MOUNTED } from '../fsadm';
 import { lockspaceName } from '../lockd';
 import { requireLock } from '../locks';
 import { volumeOf } from '../report/fields';
+import { roomFor, setLength } from '../resizing';
 import { LvmError, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { namedVolume, WRITE } from '../targets';
+import { toStripeBoundary } from './layout-options';
 
 function newExtents(lvm: Session, vg: VolumeGroup, lv: LogicalVolume, space: readonly Area[]): number {
-  const old = extentsIn(lv.segments);
+  const old = lengthOf(lv);
   const { sign, extents: amount, isRounded, isShare } = amountOf(lvm, vg, lv, space);
   if (isRounded) lvm.say(`Rounding size to boundary between physical extents: ${sizeText(amount * vg.extentSize)}.`);
   const asked = { '': amount, '+': old + amount, '-': old - amount }[sign];
-  const extents = isShare ? Math.min(asked, old + extentsIn(space)) : asked;
+  const extents = toStripeBoundary(lvm, vg, lv, isShare ? Math.min(asked, old + roomFor(lv, space)) : asked);
   if (extents <= 0)
     throw new LvmError(sign === '-' ? `Unable to reduce ${lv.name} below 1 extent.` : 'New size of 0 not permitted.');
   if (extents === old && !lvm.given.has('resizefs'))
@@ -36,6 +41,7 @@ function newExtents(lvm: Session, vg: VolumeGroup, lv: LogicalVolume, space: rea
 
 async function fsadm(lvm: Session, action: 'check' | 'resize', ...operands: string[]): Promise<void> {
   const path = profileOf(lvm.machine).lvm.fsadm;
+  if (lvm.isTest) return;
   await lvm.flush();
   const status = await lvm.process.run([path, ...(lvm.given.has('yes') ? ['--yes'] : []), action, ...operands]);
   if (status !== 0 && status !== FSADM_MOUNTED)
@@ -77,7 +83,7 @@ async function resize(lvm: Session): Promise<void> {
   const { vg, device, store } = volumeOf(lvm, group, lv);
   const name = `${vg.name}/${lv.name}`;
   const space = spaceOn(lvm, group, paths);
-  const [old, extents] = [extentsIn(lv.segments), newExtents(lvm, vg, lv, space)];
+  const [old, extents] = [lengthOf(lv), newExtents(lvm, vg, lv, space)];
   const shrinks = extents < old;
   requireLock(lvm, vg, lv, shrinks ? 'ex' : 'sh');
   if (shrinks && snapshotsOf(vg, lv).length > 0)
@@ -86,8 +92,9 @@ async function resize(lvm: Session): Promise<void> {
     throw new LvmError(`Cannot reduce snapshot ${name} below the space that it uses.`);
   if (given.has('resizefs') && !device)
     throw new LvmError(`Logical volume ${name} must be activated before resizing filesystem.`);
-  if (shrinks) lv.segments = truncated(lv.segments, extents);
-  else allocate(lv.segments, extents - old, space);
+  if (lv.striping && !shrinks) lvm.say(`Using stripesize of last segment ${sizeText(lv.striping.size)}`);
+  const before = structuredClone(lv);
+  setLength(lv, extents, space);
 
   const filesystem = given.has('resizefs') && !lv.origin && device && devicePath(device);
   const kib = `${sizeOf(vg, lv) / 1024}K`;
@@ -96,6 +103,11 @@ async function resize(lvm: Session): Promise<void> {
   else if (shrinks && device) await confirmReduction(lvm, vg, lv);
   const isShared = isContested(lvm.machine, lockspaceName(vg.name), lv.uuid, 'ex');
   if (isShared) lvm.warn('WARNING: extending LV with a shared lock, other hosts may require LV refresh.');
+  // Shorter stripes shift the mapping of all but the first.
+  if (shrinks && lv.striping)
+    lvm.change((host) =>
+      writeRange(extentsPlace(host, group, lv), WHOLE, readRange(extentsPlace(host, group, before), WHOLE)),
+    );
   commit(lvm, group, [lv]);
   const told = (count: number) => `${sizeText(count * vg.extentSize)} (${count} extents)`;
   lvm.say(

@@ -1,17 +1,29 @@
 import { ioFailure, readRange, writeRange } from '../../../../storage/io';
-import { extentsPlace } from '../../../../storage/lvm/mapper';
-import { extentsIn } from '../../../../storage/lvm/metadata';
+import { extentsIn } from '../../../../storage/lvm/layout';
+import { extentsPlace, raidPlace } from '../../../../storage/lvm/mapper';
+import { imageStates, markCurrent } from '../../../../storage/lvm/raid';
 import { WHOLE } from '../../../../storage/medium';
-import type { Area } from '../../../../world/lvm';
+import type { Area, LogicalVolume } from '../../../../world/lvm';
 import { allocate, append, spaceOn } from '../allocation';
 import { type Command, takes } from '../command';
 import { commit, requireUnchanged } from '../commit';
 import { requireLock } from '../locks';
 import { splitName } from '../names';
+import { take } from '../resizing';
 import { LvmError, type Session } from '../session';
 import { member } from './pvchange';
 
 const MOVED_BYTES_PER_MS = 200_000;
+
+/** A stripe or a copy moves in one piece, and to a PV that the LV doesn't use. */
+function relocate(lv: LogicalVolume, area: Area, space: readonly Area[]): Area {
+  const free = space.find(({ pv, extents }) => extents >= area.extents && !lv.segments.some((own) => own.pv === pv));
+  if (!free)
+    throw new LvmError(
+      `Insufficient suitable allocatable extents for logical volume pvmove0: ${area.extents} more required`,
+    );
+  return { ...area, ...take(free, area.extents) };
+}
 
 /** The data changes places in one step at the end, so that an interrupted move leaves all where it was. */
 async function pvmove(lvm: Session): Promise<void> {
@@ -29,7 +41,8 @@ async function pvmove(lvm: Session): Promise<void> {
     requireLock(lvm, vg, lv, 'ex');
     const segments: Area[] = [];
     for (const area of lv.segments) {
-      if (area.pv === pv.uuid) allocate(segments, area.extents, space);
+      if (lv.images || lv.striping) segments.push(area.pv === pv.uuid ? relocate(lv, area, space) : area);
+      else if (area.pv === pv.uuid) allocate(segments, area.extents, space);
       else append(segments, area);
     }
     return { lv, segments };
@@ -41,11 +54,18 @@ async function pvmove(lvm: Session): Promise<void> {
   for (const { lv, segments } of plans) {
     requireLock(lvm, vg, lv, 'ex');
     const source = extentsPlace(lvm, group, lv);
+    const images = lv.segments.map(({ image, pv: uuid }) => (uuid === pv.uuid ? image : undefined));
+    const current = lv.images ? imageStates(raidPlace(lvm, group, lv)) : [];
+    const contents = readRange(source, WHOLE);
     lv.segments = segments;
-    if (
-      ioFailure(source, 'read') ??
-      lvm.change((host) => writeRange(extentsPlace(host, group, lv), WHOLE, readRange(source, WHOLE)))
-    )
+    if (lv.images)
+      lvm.change((host) =>
+        markCurrent(
+          raidPlace(host, group, lv),
+          current.map((is, at) => is || images.includes(at)),
+        ),
+      );
+    if (ioFailure(source, 'read') ?? lvm.change((host) => writeRange(extentsPlace(host, group, lv), WHOLE, contents)))
       throw new LvmError('ABORTING: Mirror percentage check failed.');
   }
   commit(lvm, group, moved);

@@ -1,4 +1,5 @@
-import { extentsIn, usedAreas, writeLabel } from '../../../../storage/lvm/metadata';
+import { extentsIn } from '../../../../storage/lvm/layout';
+import { usedAreas, writeLabel } from '../../../../storage/lvm/metadata';
 import type { Command } from '../command';
 import { commit, writeError } from '../commit';
 import { LvmError, type Session } from '../session';

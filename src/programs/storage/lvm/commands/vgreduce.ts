@@ -1,4 +1,12 @@
-import { type Group, isPartial, missingPvs, usedAreas } from '../../../../storage/lvm/metadata';
+import { imagesOf, setImages } from '../../../../storage/lvm/layout';
+import {
+  type Group,
+  hasIntactImage,
+  isIntact,
+  isPartial,
+  missingPvs,
+  usedAreas,
+} from '../../../../storage/lvm/metadata';
 import { memberAt } from '../allocation';
 import { type Command, FORCE, takes } from '../command';
 import { commit } from '../commit';
@@ -19,9 +27,15 @@ async function removeMissing(lvm: Session, group: Group): Promise<void> {
       `There are still partial LVs in VG ${vg.name}.`,
       'To remove them unconditionally use: vgreduce --removemissing --force.',
     );
-  for (const lv of partial) if (vg.lvs.includes(lv)) await removeVolume(lvm, group, lv);
+  const degraded = partial.filter((lv) => hasIntactImage(group, lv));
+  for (const lv of degraded)
+    setImages(
+      lv,
+      imagesOf(lv).map((image) => (isIntact(group, image) ? image : { data: [], metadata: [] })),
+    );
+  for (const lv of partial) if (vg.lvs.includes(lv) && !degraded.includes(lv)) await removeVolume(lvm, group, lv);
   vg.pvs = vg.pvs.filter(({ uuid }) => devices.has(uuid));
-  commit(lvm, group);
+  commit(lvm, group, degraded);
   lvm.say(`Wrote out consistent volume group ${vg.name}.`);
 }
 

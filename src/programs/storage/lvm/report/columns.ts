@@ -1,3 +1,4 @@
+import { subVolumesOf } from '../../../../storage/lvm/layout';
 import { byText } from '../../../../storage/lvm/scan';
 import { type Column, tableLines } from '../../../kit/table';
 import { lvm as style } from '../../../kit/table-styles';
@@ -12,7 +13,7 @@ import { selection } from './selection';
 export type Subject = 'pv' | 'vg' | 'lv';
 
 export const REPORT = [
-  '-a, --all  also devices that are no PVs',
+  '-a, --all  also hidden LVs, and devices that are no PVs',
   '-o, --options=String  the fields; + adds, - takes away, help lists them',
   '-O, --sort=String  the fields to sort by; - reverses',
   SELECT,
@@ -123,6 +124,9 @@ export async function subjectRows(lvm: Session, subject: Subject): Promise<Row[]
   return rows;
 }
 
+/** A hidden LV sorts by its name without the brackets. */
+const sortText = (cell: Cell) => `${cell ?? ''}`.replace(/^\[(?=.*_r(image|meta)_)/, '');
+
 export async function report(lvm: Session, subject: Subject): Promise<void> {
   const { given } = lvm;
   if ([given.value('options'), given.value('select')].includes('help')) return lvm.warn(...fieldList());
@@ -143,7 +147,7 @@ export async function report(lvm: Session, subject: Subject): Promise<void> {
     keys
       .map(({ field, sign }) => {
         const [a, b] = [field.read(first, lvm), field.read(second, lvm)];
-        return sign * (typeof a === 'number' && typeof b === 'number' ? a - b : byText(`${a ?? ''}`, `${b ?? ''}`));
+        return sign * (typeof a === 'number' && typeof b === 'number' ? a - b : byText(sortText(a), sortText(b)));
       })
       .find(Boolean) ?? 0;
   const selected = selection(lvm, subject);
@@ -153,6 +157,7 @@ export async function report(lvm: Session, subject: Subject): Promise<void> {
     ...[...fields, ...keys.map(({ field }) => field)].map((field) => field.level),
   ]);
   const rows = (await subjectRows(lvm, subject))
+    .flatMap((row) => [row, ...(row.lv && given.has('all') ? subVolumesOf(row.lv).map((lv) => ({ ...row, lv })) : [])])
     .flatMap((row) => rowsOf(row, level))
     .filter(selected.fits)
     .sort(order);

@@ -1,7 +1,8 @@
+import { extentsIn, imagesOf, lengthOf, segmentsOf, typeOf } from '../../../../storage/lvm/layout';
 import { isOpen } from '../../../../storage/lvm/mapper';
-import { extentsIn, freeExtents, type Group, sizeOf, snapshotsOf } from '../../../../storage/lvm/metadata';
+import { freeExtents, type Group, sizeOf, snapshotsOf } from '../../../../storage/lvm/metadata';
 import { CHUNK } from '../../../../storage/lvm/snapshot';
-import type { LogicalVolume } from '../../../../world/lvm';
+import type { Area, LogicalVolume } from '../../../../world/lvm';
 import { labels } from '../../../kit/labels';
 import { UsageError } from '../../../kit/options';
 import type { Command } from '../command';
@@ -9,7 +10,7 @@ import { dateText } from '../dates';
 import type { Session } from '../session';
 import { SECTOR, sizeText } from '../sizes';
 import { REPORT, report, type Subject, subjectRows, unitsOf } from './columns';
-import { logicalStart, pathOf, physicalOf, volumeOf } from './fields';
+import { pathOf, physicalOf, segmentAt, volumeOf } from './fields';
 import { type Row, rowsOf } from './rows';
 
 const size = (lvm: Session, bytes: number) => sizeText(bytes, unitsOf(lvm));
@@ -46,7 +47,7 @@ function showPhysical(lvm: Session, row: Row): void {
     if (lv)
       lvm.print(
         `  Logical volume\t/dev/${vg.name}/${lv.name}`,
-        `  Logical extents\t${span(logicalStart(lv, area), area.extents)}`,
+        `  Logical extents\t${span(segmentAt(lv, area).start, segmentAt(lv, area).extents)}`,
       );
     else lvm.print('  FREE');
   }
@@ -72,14 +73,15 @@ function showVolume(lvm: Session, group: Group, lv: LogicalVolume): void {
     'LV Status': device ? 'available' : 'NOT available',
     '# open': device && Number(open),
     'LV Size': size(lvm, sizeOf(vg, shown)),
-    'Current LE': extentsIn(shown.segments),
+    'Current LE': lengthOf(shown),
     ...(origin && {
       'COW-table size': size(lvm, sizeOf(vg, lv)),
       'COW-table LE': extentsIn(lv.segments),
       'Allocated to snapshot': store && `${store.percent.toFixed(2)}%`,
       'Snapshot chunk size': size(lvm, CHUNK),
     }),
-    Segments: lv.segments.length,
+    'Mirrored volumes': lv.images,
+    Segments: segmentsOf(lv).length,
     Allocation: 'inherit',
     'Read ahead sectors': 'auto',
     '- currently set to': device && Math.max(256, (2 * (device.optimalIo ?? 0)) / SECTOR),
@@ -87,13 +89,24 @@ function showVolume(lvm: Session, group: Group, lv: LogicalVolume): void {
   });
   if (!lvm.given.has('maps')) return;
   lvm.print('--- Segments ---');
-  for (const area of lv.segments) {
-    lvm.print(`Logical extents ${span(logicalStart(lv, area), area.extents)}:`, '  Type\t\tlinear');
-    lvm.print(
-      `  Physical volume\t${pathOf(group.devices.get(area.pv))}`,
-      `  Physical extents\t${span(area.start, area.extents)}`,
-      ' ',
-    );
+  for (const { start, extents, areas } of segmentsOf(lv)) {
+    const physical = ({ pv, start: first, extents: count }: Area) => [
+      `  Physical volume\t${pathOf(group.devices.get(pv))}`,
+      `  Physical extents\t${span(first, count)}`,
+    ];
+    lvm.print(`Logical extents ${span(start, extents)}:`, `  Type\t\t${typeOf(lv)}`);
+    for (const { index } of imagesOf(lv))
+      lvm.print(
+        `  Raid Data LV ${index}`,
+        `    Logical volume\t${lv.name}_rimage_${index}`,
+        `    Logical extents\t${span(0, extents)}`,
+      );
+    if (lv.striping) {
+      lvm.print(`  Stripes\t\t${areas.length}`, `  Stripe size\t\t${size(lvm, lv.striping.size)}`);
+      for (const [at, area] of areas.entries())
+        lvm.print(`  Stripe ${at}:`, ...physical(area).map((line) => `  ${line}`));
+    } else if (!lv.images) lvm.print(...areas.flatMap(physical));
+    lvm.print(' ');
   }
   lvm.print(' ');
 }

@@ -1,10 +1,17 @@
 /** All that `-o`, `-O` and `-S` can name. */
 import { devicePath } from '../../../../storage/devices';
-import { readContent } from '../../../../storage/io';
+import { type Place, readContent } from '../../../../storage/io';
 import { ownLocks } from '../../../../storage/lockspaces';
-import { deviceOf, extentsPlace, isOpen, mappingOf } from '../../../../storage/lvm/mapper';
 import {
   extentsIn,
+  imagesOf,
+  isSubVolume,
+  type LogicalSegment,
+  segmentsOf,
+  typeOf,
+} from '../../../../storage/lvm/layout';
+import { deviceOf, extentsPlace, isOpen, mappingOf } from '../../../../storage/lvm/mapper';
+import {
   freeExtents,
   type Group,
   isPartial,
@@ -14,6 +21,7 @@ import {
   usedAreas,
   volumeNamed,
 } from '../../../../storage/lvm/metadata';
+import { imageStates } from '../../../../storage/lvm/raid';
 import type { Area, LogicalVolume, VolumeGroup } from '../../../../world/lvm';
 import type { BlockDevice } from '../../../../world/storage';
 import { dateText } from '../dates';
@@ -113,33 +121,59 @@ export function volumeOf(lvm: Session, group: Group, lv: LogicalVolume): Volume 
   return { lvm, group, vg, lv, device, origin, store, open: isOpen(lvm.machine, vg, lv) };
 }
 
-function attributes({ group, vg, lv, device, store, open }: Volume): string {
+/** For each copy of an active raid1 LV, whether the kernel has it in step. */
+function copyStates({ lvm, vg, lv }: Volume): boolean[] | undefined {
+  const { world, machine } = lvm;
+  const device = deviceOf(machine, vg, lv, '-real') ?? deviceOf(machine, vg, lv);
+  return device?.backing.driver === 'raid1' ? imageStates({ world, machine, device } as Place<'raid1'>) : undefined;
+}
+
+function health(volume: Volume): string {
+  if (isPartial(volume.group, volume.lv)) return 'partial';
+  return copyStates(volume)?.includes(false) ? 'refresh needed' : '';
+}
+
+function roleOf(volume: Volume): string {
+  const { vg, lv } = volume;
+  if (isSubVolume(lv)) {
+    const [area] = lv.segments;
+    return area?.isMetadata ? 'e' : copyStates({ ...volume, lv: lv.parent })?.[area?.image ?? 0] ? 'i' : 'I';
+  }
   const snapshots = snapshotsOf(vg, lv);
-  const role = lv.origin ? 's' : bit(snapshots.length, 'o');
+  const role = lv.origin ? 's' : snapshots.length > 0 ? 'o' : bit(lv.images, 'r');
+  return [lv, ...snapshots].some(({ merging }) => merging) ? role.toUpperCase() : role;
+}
+
+function attributes(volume: Volume): string {
+  const { lv, device, store, open } = volume;
+  const role = roleOf(volume);
   return [
-    [lv, ...snapshots].some(({ merging }) => merging) ? role.toUpperCase() : role,
-    lv.writable ? 'wi-' : 'ri-',
+    role,
+    lv.writable ? (device?.readOnly ? 'Ri-' : 'wi-') : 'ri-',
     store?.invalid ? 'I' : bit(device, 'a'),
     bit(open, 'o'),
-    bit(role !== '-', 's'),
+    lv.images || isSubVolume(lv) ? 'r' : bit(role !== '-', 's'),
     '-',
-    bit(isPartial(group, lv), 'p'),
+    health(volume).charAt(0) || '-',
     bit(lv.activationSkip, 'k'),
   ].join('');
 }
+
+/** Copies are synchronised at once. */
+const syncPercent = (volume: Volume) => copyStates(volume) && 100;
 
 const isExclusive = ({ lvm, vg, lv, device }: Volume) =>
   !!device &&
   !ownLocks(lvm.machine, lockspaceName(vg.name)).some(({ resource, mode }) => resource === lv.uuid && mode === 'sh');
 
 const volumeFields = fieldsOf('lv', ({ group, lv }, lvm) => group && lv && volumeOf(lvm, group, lv), {
-  lv_name: ['LV  ', 'text', ({ lv }) => lv.name],
+  lv_name: ['LV  ', 'text', ({ lv }) => (isSubVolume(lv) ? `[${lv.name}]` : lv.name)],
   lv_uuid: ['LV UUID', 'text', ({ lv }) => lv.uuid],
   lv_full_name: ['LV  ', 'text', ({ vg, lv }) => `${vg.name}/${lv.name}`],
   lv_path: ['Path', 'text', ({ vg, lv }) => `/dev/${vg.name}/${lv.name}`],
   lv_dm_path: ['DMPath', 'text', ({ vg, lv }) => `/dev/mapper/${mappingOf(vg.name, lv.name)}`],
   lv_attr: ['Attr', 'text', attributes],
-  lv_layout: ['Layout    ', 'list', () => ['linear']],
+  lv_layout: ['Layout    ', 'list', ({ lv }) => (lv.images ? ['raid', 'raid1'] : [typeOf(lv)])],
   lv_permissions: ['LPerms    ', 'text', ({ lv }) => (lv.writable ? 'writeable' : 'read-only')],
   lv_active: ['Active', 'text', ({ device }) => device && 'active'],
   lv_active_locally: ['ActLocal  ', { word: 'active locally' }, ({ device }) => !!device],
@@ -147,13 +181,13 @@ const volumeFields = fieldsOf('lv', ({ group, lv }, lvm) => group && lv && volum
   lv_device_open: ['DevOpen   ', { word: 'open' }, ({ open }) => open],
   lv_autoactivation: ['AutoAct', { word: 'enabled' }, ({ lv }) => lv.autoactivation],
   lv_skip_activation: ['SkipAct        ', { word: 'skip activation' }, ({ lv }) => lv.activationSkip],
-  lv_health_status: ['Health         ', 'text', ({ group, lv }) => (isPartial(group, lv) ? 'partial' : '')],
+  lv_health_status: ['Health         ', 'text', health],
   lv_major: ['Maj', 'number', () => -1],
   lv_minor: ['Min', 'number', () => -1],
   lv_kernel_major: ['KMaj', 'number', ({ device }) => device?.major ?? -1],
   lv_kernel_minor: ['KMin', 'number', ({ device }) => device?.minor ?? -1],
   lv_size: ['LSize', 'size', ({ vg, lv }) => sizeOf(vg, lv)],
-  seg_count: ['#Seg', 'number', ({ lv }) => lv.segments.length],
+  seg_count: ['#Seg', 'number', ({ lv }) => segmentsOf(lv).length],
   origin: ['Origin', 'text', ({ lv }) => lv.origin],
   origin_size: ['OSize', 'size', ({ vg, origin }) => origin && sizeOf(vg, origin)],
   data_percent: ['Data% ', 'percent', ({ store }) => store?.percent],
@@ -166,31 +200,43 @@ const volumeFields = fieldsOf('lv', ({ group, lv }, lvm) => group && lv && volum
   metadata_percent: ['Meta% ', 'percent', nothing],
   move_pv: ['Move', 'text', nothing],
   mirror_log: ['Log', 'text', nothing],
-  copy_percent: ['Cpy%Sync', 'percent', nothing],
+  copy_percent: ['Cpy%Sync', 'percent', syncPercent],
+  sync_percent: ['Cpy%Sync', 'percent', syncPercent],
   convert_lv: ['Convert', 'text', nothing],
   lv_profile: ['LProfile', 'text', nothing],
 });
 
-/** The first of an LV's extents that one of its segments has. */
-export const logicalStart = (lv: LogicalVolume, area: Area): number =>
-  extentsIn(lv.segments.slice(0, lv.segments.indexOf(area)));
+/** The segment of an LV that an area is in. */
+export const segmentAt = (lv: LogicalVolume | undefined, area: Area): LogicalSegment =>
+  (lv && segmentsOf(lv).find(({ areas }) => areas.includes(area))) ?? { start: 0, extents: area.extents, areas: [] };
+
+/** What a segment lies on: PVs, or for raid1 the hidden LVs. */
+function membersOf(group: Group, lv: LogicalVolume | undefined, { areas, extents }: LogicalSegment) {
+  if (lv?.images) return imagesOf(lv).map(({ index }) => ({ name: `${lv.name}_rimage_${index}`, start: 0, extents }));
+  return areas.map((area) => ({ ...area, name: pathOf(group.devices.get(area.pv)) }));
+}
 
 const segmentFields = fieldsOf(
   'seg',
-  ({ group, lv, area }) => group && area && { vg: group.vg, lv, area, path: pathOf(group.devices.get(area.pv)) },
+  ({ group, lv, area }) => {
+    if (!group || !area) return undefined;
+    const segment = segmentAt(lv, area);
+    return { ...segment, vg: group.vg, lv, members: membersOf(group, lv, segment) };
+  },
   {
-    segtype: ['Type', 'text', ({ lv }) => (lv ? 'linear' : 'free')],
-    stripes: ['#Str', 'number', ({ lv }) => (lv ? 1 : 0)],
-    seg_start: ['Start', 'size', ({ vg, lv, area }) => (lv ? logicalStart(lv, area) * vg.extentSize : 0)],
-    seg_start_pe: ['Start', 'number', ({ lv, area }) => (lv ? logicalStart(lv, area) : 0)],
-    seg_size: ['SSize', 'size', ({ vg, area }) => area.extents * vg.extentSize],
-    seg_size_pe: ['SSize', 'number', ({ area }) => area.extents],
+    segtype: ['Type', 'text', ({ lv }) => (lv ? typeOf(lv) : 'free')],
+    stripes: ['#Str', 'number', ({ members }) => members.length],
+    stripe_size: ['Stripe', 'size', ({ lv }) => lv?.striping?.size ?? 0],
+    seg_start: ['Start', 'size', ({ vg, start }) => start * vg.extentSize],
+    seg_start_pe: ['Start', 'number', ({ start }) => start],
+    seg_size: ['SSize', 'size', ({ vg, extents }) => extents * vg.extentSize],
+    seg_size_pe: ['SSize', 'number', ({ extents }) => extents],
     seg_pe_ranges: [
       'PE Ranges',
       'text',
-      ({ lv, path, area }) => lv && `${path}:${area.start}-${area.start + area.extents - 1}`,
+      ({ members }) => members.map(({ name, start, extents }) => `${name}:${start}-${start + extents - 1}`).join(' '),
     ],
-    devices: ['Devices', 'text', ({ lv, path, area }) => lv && `${path}(${area.start})`],
+    devices: ['Devices', 'text', ({ members }) => members.map(({ name, start }) => `${name}(${start})`).join(',')],
   },
 );
 

@@ -1,3 +1,4 @@
+import { segmentsOf, subVolumesOf } from '../../../../storage/lvm/layout';
 import { freeAreas, type Group, usedAreas } from '../../../../storage/lvm/metadata';
 import type { Area, LogicalVolume, PhysicalVolume, PvLabel } from '../../../../world/lvm';
 import type { BlockDevice } from '../../../../world/storage';
@@ -31,14 +32,20 @@ export function rowsOf(row: Row, level: Level): Row[] {
   const { vg, devices } = group;
   if (level === 'lv' || level === 'seg')
     return (row.lv ? [row.lv] : vg.lvs).flatMap((lv) =>
-      level === 'lv' ? [{ group, lv }] : lv.segments.map((area) => ({ group, lv, area })),
+      level === 'lv'
+        ? [{ group, lv }]
+        : segmentsOf(lv).flatMap(({ areas }) => areas.slice(0, 1).map((area) => ({ group, lv, area }))),
     );
   return (row.pv ? [row.pv] : vg.pvs).flatMap((pv): Row[] => {
     const whole = { group, pv, device: devices.get(pv.uuid) };
     if (level === 'pv') return [whole];
     return [...usedAreas(vg, pv), ...freeAreas(vg, pv)]
       .sort((a, b) => a.start - b.start)
-      .map((area) => ({ ...whole, area, lv: vg.lvs.find(({ segments }) => segments.includes(area)) }))
+      .map((area) => ({
+        ...whole,
+        area,
+        lv: vg.lvs.flatMap((lv) => [...subVolumesOf(lv), lv]).find(({ segments }) => segments.includes(area)),
+      }))
       .filter(({ lv }) => !row.lv || lv === row.lv);
   });
 }
