@@ -3,7 +3,7 @@ import { startWorld } from '../../src/lab/worlds/worlds';
 import type { World } from '../../src/world/world';
 import { INSTALL, machinesOf, TWO_NODE_CLUSTER } from './machines';
 
-const PANIC = "systemd-run --on-active=1 sh -c 'echo c > /proc/sysrq-trigger'";
+const PANIC = "nohup sh -c 'sleep 1; echo c > /proc/sysrq-trigger' &> /dev/null &";
 
 let plain: World;
 let cluster: World;
