@@ -26,35 +26,52 @@ export interface DrbdMetadata {
   state: Exclude<DiskState, 'Diskless'>;
   /** The peer's data is known to be outdated, so it won't be promoted. */
   peerOutdated?: true;
+  /** The same for the peers of further connections, by name. */
+  othersOutdated?: string[];
   outOfSync: number;
   /** The device size last agreed with the peer. */
   size?: number;
 }
 
-/** A resource's state in one machine's kernel. */
-export interface DrbdResource {
+/** One volume's connection to one other host. */
+export interface DrbdConnection {
+  peerName: string;
+  /** The peer is configured without a disk. */
+  isPeerClient?: true;
+  /** Absent: StandAlone. */
+  link?: { local: Endpoint; remote: Endpoint; discardsData: boolean };
+  /** The last known state of the peer, while the connection appears to be up. */
+  peer?: { machine: string; resource: string; connection?: string; session: number; role: DrbdRole; disk: DiskState };
+  sync?: DrbdSync;
+  /** State of the fence-peer handler. */
+  fencing?: 'running' | 'failed';
+  /** The states last written to the kernel log. */
+  logged: Record<string, string>;
+}
+
+/** One volume of a resource in one machine's kernel, with its first connection. All volumes of a resource have the same role. */
+export interface DrbdResource extends DrbdConnection {
   name: string;
+  /** Absent: 0. */
+  volume?: number;
   minor: number;
   role: DrbdRole;
   /** Promoted by being opened, and demoted when closed. */
   isAutoPromoted?: true;
+  /** Configured without a disk. */
+  isClient?: true;
   /** The options of all sections, including handlers, as last passed to the kernel. */
   options: Record<string, string>;
   disk?: DrbdDisk;
   /** The generation that applications on the primary have seen. No other generation may replace it. */
   exposed?: string;
-  peerName: string;
-  /** Absent: StandAlone. */
-  link?: { local: Endpoint; remote: Endpoint; discardsData: boolean };
-  /** The last known state of the peer, while the connection appears to be up. */
-  peer?: { machine: string; resource: string; session: number; role: DrbdRole; disk: DiskState };
-  sync?: DrbdSync;
-  /** State of the fence-peer handler. */
-  fencing?: 'running' | 'failed';
+  /** The connections to a third host and further ones. */
+  others?: DrbdConnection[];
+  /** With such connections: the hosts known to lack the current generation, and whether it had quorum at the last change. */
+  behind?: string[];
+  wasQuorate?: boolean;
   /** KiB. */
   counters: { sent: number; received: number; written: number; read: number };
-  /** The states last written to the kernel log. */
-  logged: Record<string, string>;
 }
 
 export interface DrbdDisk {

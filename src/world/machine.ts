@@ -124,7 +124,7 @@ export interface Machine {
   kdump?: KdumpState;
   /** Present once dlm_controld has run in this boot. */
   dlm?: DlmState;
-  /** DRBD resources by name. */
+  /** The volumes of DRBD resources: volume 0 by the resource's name, the others as `r0/1`. */
   drbd?: Record<string, DrbdResource>;
   /** Present while corosync-qdevice runs. */
   qdevice?: QdeviceState;

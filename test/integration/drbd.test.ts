@@ -48,6 +48,20 @@ beforeAll(async () => {
 }, 60_000);
 
 describe('DRBD', { timeout: 60_000 }, () => {
+  it('carries a volume group, which is never activated on the disk below', async () => {
+    const { run, attempt } = labOf(mirrored);
+    await run(
+      'node1',
+      'dnf -y install lvm2; drbdadm primary r0; pvcreate -y /dev/drbd0 && vgcreate top /dev/drbd0 && lvcreate -L100M -n a top && vgchange -an top && drbdadm secondary r0',
+    );
+    const { stderr } = await attempt('node2', 'dnf -y install lvm2; lvmdevices --adddev /dev/vdb; vgchange -ay top');
+    expect(stderr).toContain('Device or resource busy');
+    await run(
+      'node2',
+      'drbdadm primary r0 && lvmdevices --adddev /dev/drbd0 && vgchange -ay top && test -b /dev/top/a',
+    );
+  });
+
   it('has no timer while nothing happens', () => {
     expect(mirrored.queue.filter(({ type }) => type.startsWith('drbd'))).toEqual([]);
   });

@@ -1,7 +1,9 @@
 import { cancelEvent, type EventHandlers, isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
+import type { Endpoint } from '../../world/drbd';
 import type { World } from '../../world/world';
 import { negotiate, SPLIT_BRAIN } from './handshake';
+import { compare } from './metadata';
 import { progress, startResync } from './resync';
 import {
   type Address,
@@ -10,7 +12,9 @@ import {
   callHandler,
   dial,
   endThread,
+  facesOf,
   isAttached,
+  isLeading,
   partnerOf,
   publish,
   type Side,
@@ -18,8 +22,9 @@ import {
   sideAt,
   sidesOn,
   timerOf,
+  volumesOf,
 } from './side';
-import { diskState, isDrbd9, usesFencing } from './states';
+import { connectionsOf, diskState, isDrbd9, isPeerOutdated, setPeerOutdated, usesFencing } from './states';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -34,7 +39,9 @@ const HANDSHAKE_MS = 500;
 
 /** Has the fence-peer handler make sure that the peer won't go on with its own copy. */
 export function fencePeer(side: Side): void {
-  side.resource.fencing = callHandler(side, 'fence-peer') ? 'running' : 'failed';
+  const [leader = side] = volumesOf(side);
+  if (isLeading(side)) side.connection.fencing = callHandler(side, 'fence-peer') ? 'running' : 'failed';
+  else if (leader.connection.fencing) side.connection.fencing = leader.connection.fencing;
 }
 
 const FENCED: Readonly<Record<number, string>> = {
@@ -47,47 +54,60 @@ const FENCED: Readonly<Record<number, string>> = {
 /** The handler has ended. That it couldn't reach the peer is enough only for a copy that knows itself up to date. */
 export function peerFenced(side: Side, status: number): void {
   const { resource } = side;
-  if (resource.fencing !== 'running') return;
+  if (side.connection.fencing !== 'running') return;
   const meaning = status === 5 && diskState(resource) !== 'UpToDate' ? undefined : FENCED[status];
   say(
     side,
     'connection',
     meaning ? `fence-peer helper returned ${status} (${meaning})` : `fence-peer helper broken, returned ${status}`,
   );
-  resource.fencing = 'failed';
-  if (meaning && resource.disk) {
-    delete resource.fencing;
-    resource.disk.meta.peerOutdated = true;
-    if (resource.disk.meta.state === 'Consistent') resource.disk.meta.state = 'UpToDate';
+  for (const { resource: volume, connection } of volumesOf(side)) {
+    connection.fencing = 'failed';
+    if (!meaning || !volume.disk) continue;
+    delete connection.fencing;
+    setPeerOutdated(volume, connection, true);
+    if (volume.disk.meta.state === 'Consistent') volume.disk.meta.state = 'UpToDate';
   }
   publish(side);
 }
 
 /** Goes on without the peer, and waits for it. */
 export function losePeer(side: Side): void {
-  const { resource } = side;
-  if (resource.peer) {
-    delete resource.peer;
-    delete resource.sync;
+  const { resource, connection } = side;
+  if (connection.peer) {
+    delete connection.peer;
+    delete connection.sync;
     cancelEvent(side.world, timerOf(side, 'silence').key);
     say(side, 'connection', 'Connection closed');
-    if (resource.role === 'Primary' && usesFencing(resource) && !resource.disk?.meta.peerOutdated) fencePeer(side);
+    if (
+      resource.role === 'Primary' &&
+      usesFencing(resource) &&
+      !connection.isPeerClient &&
+      !isPeerOutdated(resource, connection)
+    )
+      fencePeer(side);
   }
   publish(side);
 }
+
+/** The volumes and connections of a resource share their socket. */
+export const listensAt = (side: Side, { address, port }: Endpoint): boolean =>
+  volumesOf(side)
+    .flatMap(facesOf)
+    .some(({ connection: { link } }) => link?.local.address === address && link.local.port === port);
 
 /** Goes on without the peer, and doesn't listen for it any more. */
 export function standAlone(side: Side): void {
   const {
     machine: { network },
-    resource,
+    connection,
   } = side;
-  const local = resource.link?.local;
+  const local = connection.link?.local;
+  delete connection.link;
   const at = network.sockets.findIndex(
     ({ process, address, port }) => process === '' && address === local?.address && port === local.port,
   );
-  if (at >= 0) network.sockets.splice(at, 1);
-  delete resource.link;
+  if (at >= 0 && local && !listensAt(side, local)) network.sockets.splice(at, 1);
   losePeer(side);
   if (local) endThread(side, 'receiver');
 }
@@ -99,7 +119,7 @@ export function meet(a: Side, b: Side): void {
     for (const side of [a, b]) {
       say(side, 'device', terms, ALERT);
       if (terms === SPLIT_BRAIN) callHandler(side, 'split-brain');
-      standAlone(side);
+      for (const volume of volumesOf(side)) standAlone(volume);
     }
     return;
   }
@@ -109,21 +129,35 @@ export function meet(a: Side, b: Side): void {
     [a, b],
     [b, a],
   ] as const) {
-    const { resource } = side;
-    resource.peer = { ...addressOf(other), session, role: other.resource.role, disk: diskState(other.resource) };
-    delete resource.fencing;
+    const { resource, connection } = side;
+    connection.peer = { ...addressOf(other), session, role: other.resource.role, disk: diskState(other.resource) };
+    delete connection.fencing;
+    delete resource.behind;
     Object.assign(resource.counters, { sent: 0, received: 0 });
-    if (resource.link) resource.link.discardsData = false;
+    if (connection.link) connection.link.discardsData = false;
     if (!isAttached(side) || size === undefined) continue;
     const { meta } = side.resource.disk;
-    if (meta.peerOutdated && !resync)
+    if (isPeerOutdated(resource, connection) && !resync)
       for (const handler of ['unfence-peer', 'after-resync-target']) callHandler(side, handler);
-    delete meta.peerOutdated;
+    setPeerOutdated(resource, connection, false);
     meta.size = size;
-    if (!resync && meta.state !== 'Inconsistent') meta.state = 'UpToDate';
+    // A third copy that is away may be newer than both.
+    const isSure =
+      diskState(other.resource) === 'UpToDate' ||
+      connectionsOf(resource).every(({ peer, isPeerClient }) => peer || isPeerClient);
+    if (!resync && meta.state !== 'Inconsistent' && isSure) meta.state = 'UpToDate';
   }
   if (resync) startResync(resync.source, resync.target, resync.isFull ? size : 0);
   else publish(a);
+}
+
+/** A copy that has just got new data passes it on to its other peers. */
+export function catchUp(side: Side): void {
+  for (const face of side.resource.others ? facesOf(side) : []) {
+    const other = partnerOf(face);
+    if (!isAttached(face) || !isAttached(other) || face.connection.sync) continue;
+    if (compare(face.resource.disk.meta, other.resource.disk.meta) !== 'same') meet(face, other);
+  }
 }
 
 /** Nobody polls: whenever the network changes, each side looks whether a timer has to run. */
@@ -131,8 +165,9 @@ function review(world: World): void {
   const names = Object.values(plain(world.machines)).flatMap(({ name, drbd, power }) =>
     drbd && power !== 'paused' ? name : [],
   );
-  for (const side of names.flatMap((name) => sidesOn(world, world.machines[name]))) {
-    const { peer, options } = side.resource;
+  for (const side of names.flatMap((name) => sidesOn(world, world.machines[name])).flatMap(facesOf)) {
+    const { options } = side.resource;
+    const { peer } = side.connection;
     const timer = timerOf(side, peer ? 'silence' : 'dial');
     if (peer ? partnerOf(side) : !dial(side)) cancelEvent(world, timer.key);
     else if (!isPending(world, timer.key)) {
@@ -147,7 +182,7 @@ export const handlers: EventHandlers = {
   'drbd.dialled'(world, address) {
     const side = sideAt(world, address);
     const other = side && dial(side);
-    if (!side || !other || side.resource.peer || other.resource.peer) return;
+    if (!side || !other || side.connection.peer || other.connection.peer) return;
     for (const each of [side, other])
       say(
         each,
@@ -158,13 +193,16 @@ export const handlers: EventHandlers = {
   },
   'drbd.silence'(world, address) {
     const side = sideAt(world, address);
-    if (!side?.resource.peer || partnerOf(side)) return;
+    if (!side?.connection.peer || partnerOf(side)) return;
     say(side, 'connection', 'PingAck did not arrive in time.', 3);
     losePeer(side);
     review(world);
   },
   'drbd.progress'(world, payload) {
     const side = sideAt(world, payload);
-    if (side) progress(side, payload.seconds);
+    if (!side) return;
+    progress(side, payload.seconds);
+    const target = side.connection.sync ? undefined : partnerOf(side);
+    if (target) catchUp(target);
   },
 };

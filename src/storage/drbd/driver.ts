@@ -4,32 +4,36 @@ import type { World } from '../../world/world';
 import { type Access, type BlockDriver, type IoFailure, ioFailure, type Place, readRange, writeRange } from '../io';
 import type { Range } from '../medium';
 import { weightOf } from '../space';
-import { diverge, KIB } from './metadata';
-import { demote, dropDisk, isSilent, promotionDenial } from './requests';
+import { closeGeneration, diverge, KIB } from './metadata';
+import { dropDisk, isSilent } from './requests';
+import { demote, promotionDenial } from './roles';
 import {
   type Attached,
+  facesOf,
   isAttached,
   isOpen,
   lowerOf,
   partnerOf,
+  partnersOf,
   publish,
   type Side,
   say,
   sideAt,
   sidesOn,
   sizeOf,
+  volumesOf,
 } from './side';
 import { diskState, hasGoodData, hasQuorum, isDrbd9, suspension } from './states';
 
 const sideOf = ({ world, machine, device }: Place<'drbd'>) =>
   sideAt(world, { machine: machine.name, resource: device.backing.resource });
-const copiesOf = (side: Side) => [side, partnerOf(side)].filter(isAttached);
+const copiesOf = (side: Side) => [side, ...partnersOf(side)].filter(isAttached);
 
 /** The nearest copy that is up to date and answers. */
 function goodCopy(side: Side | undefined, access: Access): Attached | undefined {
   const isGood = (each: Side | undefined): each is Attached =>
     isAttached(each) && diskState(each.resource) === 'UpToDate' && !ioFailure(lowerOf(each), access);
-  return isGood(side) ? side : [side && partnerOf(side)].find(isGood);
+  return isGood(side) ? side : side && partnersOf(side).find(isGood);
 }
 
 /** A secondary can't be opened, unless DRBD 9 could promote it for the opener. */
@@ -46,7 +50,42 @@ function amountOf({ start, end }: Range, old: readonly Extent[], written: readon
   return 4 * Math.ceil((end - start + Math.max(0, weight(written) - weight(old))) / (4 * KIB));
 }
 
-/** A write is on both copies when it returns. While the peer is silent it waits; once that is given up, the bitmap notes it. */
+/** A copy that only a third host still reaches learns from that one that it is missing writes. Gives whether there was one. */
+function outdateFarCopies(side: Side): boolean {
+  const near = [side, ...partnersOf(side)].map(({ machine }) => machine.name);
+  const far = partnersOf(side)
+    .flatMap(partnersOf)
+    .filter(isAttached)
+    .filter(({ machine, resource }) => !near.includes(machine.name) && diskState(resource) === 'UpToDate');
+  for (const copy of far) {
+    copy.resource.disk.meta.state = 'Outdated';
+    publish(copy);
+  }
+  return far.length > 0;
+}
+
+/** Whenever another copy begins to miss writes, those that get them begin a generation of their own. */
+function noteMissedWrite(side: Side, amount: number): void {
+  const { world, machine, resource } = side;
+  const absent = facesOf(side)
+    .filter((face) => !face.connection.isPeerClient && !isAttached(partnerOf(face)))
+    .map(({ connection }) => connection.peerName);
+  if (!resource.disk && !resource.isClient) absent.push(machine.hostname);
+  const [lead, ...rest] = copiesOf(side)
+    .map((copy) => copy.resource.disk.meta)
+    .filter(({ state }) => state === 'UpToDate');
+  if (!lead || absent.length === 0) return;
+  if (resource.others) {
+    if (outdateFarCopies(side) || absent.some((name) => !resource.behind?.includes(name))) closeGeneration(lead);
+    resource.behind = absent;
+  }
+  diverge(world, lead);
+  lead.outOfSync = Math.min(sizeOf(side), lead.outOfSync + amount);
+  for (const meta of rest)
+    Object.assign(meta, { current: lead.current, base: lead.base && { ...lead.base }, history: [...lead.history] });
+}
+
+/** A write is on all copies when it returns. While the peer is silent it waits; once that is given up, the bitmap notes it. */
 export const driver: BlockDriver<'drbd'> = {
   failure(place, access) {
     const side = sideOf(place);
@@ -67,7 +106,8 @@ export const driver: BlockDriver<'drbd'> = {
   write(place, range, extents) {
     const side = sideOf(place) as Side;
     const amount = amountOf(range, driver.read(place, range), extents);
-    if (side.resource.role === 'Secondary') Object.assign(side.resource, { role: 'Primary', isAutoPromoted: true });
+    if (side.resource.role === 'Secondary')
+      for (const { resource } of volumesOf(side)) Object.assign(resource, { role: 'Primary', isAutoPromoted: true });
     for (const copy of copiesOf(side)) {
       const { counters } = copy.resource;
       if (copy !== side) {
@@ -79,11 +119,7 @@ export const driver: BlockDriver<'drbd'> = {
         dropDisk(copy);
       } else counters.written += amount;
     }
-    const [alone, second] = copiesOf(side).map(({ resource }) => resource.disk.meta);
-    if (alone && !second) {
-      diverge(side.world, alone);
-      alone.outOfSync = Math.min(sizeOf(side), alone.outOfSync + amount);
-    }
+    noteMissedWrite(side, amount);
     publish(side);
   },
 };

@@ -37,7 +37,7 @@ function victimByPolicy(sides: readonly [Attached, Attached]): Attached | undefi
 
 function resolveSplitBrain(sides: readonly [Attached, Attached]): Attached | undefined {
   const automatic = victimByPolicy(sides);
-  const victim = automatic ?? only(sides.filter(({ resource }) => resource.link?.discardsData));
+  const victim = automatic ?? only(sides.filter(({ connection }) => connection.link?.discardsData));
   const how = automatic ? `${sides.filter(isPrimary).length} primaries, automatically` : 'manually';
   for (const side of sides) {
     callHandler(side, 'initial-split-brain');

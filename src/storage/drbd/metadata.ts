@@ -33,6 +33,12 @@ export function diverge(world: World, meta: DrbdMetadata): void {
 const ancestors = ({ base, history }: DrbdMetadata) =>
   [...(base ? [base.uuid] : []), ...history].filter((uuid) => uuid !== JUST_CREATED);
 
+/** Lets `diverge` begin yet another generation. */
+export function closeGeneration(meta: DrbdMetadata): void {
+  meta.history = ancestors(meta).slice(0, HISTORY_LENGTH);
+  delete meta.base;
+}
+
 /** Both copies hold the source's data now. */
 export function converge(source: DrbdMetadata, target: DrbdMetadata): void {
   const history = ancestors(source).slice(0, HISTORY_LENGTH);

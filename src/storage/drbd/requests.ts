@@ -1,64 +1,53 @@
 import { listen } from '../../network/sockets';
-import type { DrbdDisk, DrbdResource } from '../../world/drbd';
+import type { DrbdConnection, DrbdDisk, DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { writeContent } from '../io';
 import { addDevices, removeDevices } from '../udev';
-import { fencePeer, losePeer, meet, standAlone } from './connection';
+import { listensAt, losePeer, meet, standAlone } from './connection';
+import type { Outcome } from './denials';
 import { converge, diverge, JUST_CREATED, layoutOf } from './metadata';
 import { showProc } from './proc';
 import { proceed, startResync, startVerify } from './resync';
-import { endThread, isAttached, isOpen, logStates, lowerOf, partnerOf, publish, type Side, say, sizeOf } from './side';
+import { demote } from './roles';
 import {
-  allowsTwoPrimaries,
+  endThread,
+  facesOf,
+  isAttached,
+  isOpen,
+  logStates,
+  lowerOf,
+  partnerOf,
+  partnersOf,
+  publish,
+  type Side,
+  say,
+  sizeOf,
+  volumesOf,
+} from './side';
+import {
+  connectionsOf,
   deviceName,
   diskState,
   hasGoodData,
-  hasQuorum,
   isDrbd9,
+  isPeerOutdated,
+  keyOf,
+  setPeerOutdated,
   statesOf,
   usesFencing,
 } from './states';
 
-/** Why the kernel declines a request: changes of state have negative numbers. */
-export const DENIALS = {
-  twoPrimaries: [-1, 'Multiple primaries not allowed by config'],
-  noGoodData: [-2, 'Need access to UpToDate data'],
-  noLocalDisk: [-4, 'Can not resync without local disk'],
-  noRemoteDisk: [-5, 'Can not resync without remote disk'],
-  connected: [-6, 'Refusing to be Outdated while Connected'],
-  peerNotOutdated: [-7, 'Refusing to be Primary while peer is not outdated'],
-  resyncing: [-8, 'Can not start OV/resync since it is already active'],
-  refusedByPeer: [-10, 'State change was refused by peer node'],
-  diskless: [-11, 'Device is diskless, the requested operation requires a disk'],
-  open: [-12, 'Device is held open by someone'],
-  noAlgorithm: [-14, 'Need a verify algorithm to start online verify'],
-  noConnection: [-15, 'Need a connection to start verify or resync'],
-  noQuorum: [-25, 'No quorum'],
-  addressTaken: [102, 'Local address(port) already in use.'],
-  noLower: [104, 'Can not open backing device.'],
-  tooSmall: [111, 'Low.dev. smaller than requested DRBD-dev. size.'],
-  primaryDiscards: [123, '--discard-my-data not allowed when primary.'],
-  hasLink: [125, 'Device has a net-config (use disconnect first)'],
-  resizeInResync: [130, 'Resize not allowed during resync.'],
-  resizeWithoutPrimary: [131, 'Need one Primary node to resize.'],
-  paused: [134, 'Sync-pause flag is already set'],
-  notPaused: [135, 'Sync-pause flag is already cleared'],
-  otherData: [150, 'Can only attach to the data we lost last (see kernel log).'],
-  notAlone: [151, 'Need to be StandAlone'],
-  minorTaken: [161, 'Minor or volume exists already (delete it first)'],
-} as const;
-
-export type Denial = keyof typeof DENIALS;
-/** `blocked`: ask again, as the peer is silent or being fenced. Nothing: it is done, and to be published. */
-export type Outcome = Denial | 'blocked' | void;
-
 const DRBD_MAJOR = 147;
 
 /** The peer has to agree to most requests. */
-export const isSilent = (side: Side): boolean => !!side.resource.peer && !partnerOf(side);
+export const isSilent = (side: Side): boolean => facesOf(side).some((face) => face.connection.peer && !partnerOf(face));
 
-export function create(world: World, machine: Machine, given: Pick<DrbdResource, 'name' | 'minor' | 'peerName'>): Side {
+export function create(
+  world: World,
+  machine: Machine,
+  given: Pick<DrbdResource, 'name' | 'volume' | 'minor' | 'peerName'>,
+): Side {
   const resource: DrbdResource = {
     ...given,
     role: 'Secondary',
@@ -66,10 +55,13 @@ export function create(world: World, machine: Machine, given: Pick<DrbdResource,
     counters: { sent: 0, received: 0, written: 0, read: 0 },
     logged: {},
   };
-  const { name, minor } = resource;
+  const { name, minor, volume = 0 } = resource;
+  const key = keyOf(resource);
+  const sibling = Object.values(machine.drbd ?? {}).find((each) => each.name === name);
+  resource.role = sibling?.role ?? resource.role;
   resource.logged = statesOf(resource);
   machine.drbd ??= {};
-  machine.drbd[name] = resource;
+  machine.drbd[key] = resource;
   addDevices(world, machine, [
     {
       name: deviceName(resource),
@@ -77,13 +69,16 @@ export function create(world: World, machine: Machine, given: Pick<DrbdResource,
       major: DRBD_MAJOR,
       minor,
       size: 0,
-      backing: { driver: 'drbd', resource: name },
+      backing: { driver: 'drbd', resource: key },
       below: [],
-      links: [`drbd/by-res/${name}/0`],
+      links: [`drbd/by-res/${name}/${volume}`],
     },
   ]);
-  return { world, machine, resource };
+  return { world, machine, resource, connection: resource };
 }
+
+const knowsPeersOutdated = (resource: DrbdResource) =>
+  connectionsOf(resource).every((connection) => connection.isPeerClient || isPeerOutdated(resource, connection));
 
 export function attach(side: Side, disk: DrbdDisk): Outcome {
   const { resource } = side;
@@ -92,11 +87,13 @@ export function attach(side: Side, disk: DrbdDisk): Outcome {
   if (resource.exposed && resource.exposed !== meta.current && !hasGoodData(resource)) return 'otherData';
   // With fencing a copy doesn't presume that nothing has happened while it was away.
   if (meta.state === 'UpToDate' || meta.state === 'Consistent')
-    meta.state = usesFencing(resource) && !meta.peerOutdated ? 'Consistent' : 'UpToDate';
+    meta.state = usesFencing(resource) && !knowsPeersOutdated({ ...resource, disk }) ? 'Consistent' : 'UpToDate';
   if (resource.exposed && resource.exposed !== meta.current) meta.state = 'Inconsistent';
   resource.disk = disk;
-  const other = partnerOf(side);
-  if (other) meet(side, other);
+  for (const face of facesOf(side)) {
+    const other = partnerOf(face);
+    if (other) meet(face, other);
+  }
 }
 
 export function dropDisk(side: Side): void {
@@ -106,113 +103,98 @@ export function dropDisk(side: Side): void {
     say(side, 'device', `${outOfSync} KB (${Math.ceil(outOfSync / 4)} bits) marked out-of-sync by on disk bit-map.`);
   }
   delete side.resource.disk;
-  delete side.resource.sync;
-  delete partnerOf(side)?.resource.sync;
+  for (const { connection } of [...facesOf(side), ...partnersOf(side)]) delete connection.sync;
 }
 
 /** Whether a primary would be left without good data if this side's copy went. */
-function isNeeded({ resource: { role, peer } }: Side): boolean {
-  return (role === 'Primary' || peer?.role === 'Primary') && peer?.disk !== 'UpToDate';
+function isNeeded({ resource }: Side): boolean {
+  const peers = connectionsOf(resource).map(({ peer }) => peer);
+  return (
+    [resource, ...peers].some((each) => each?.role === 'Primary') && !peers.some((peer) => peer?.disk === 'UpToDate')
+  );
 }
 
 export function detach(side: Side): Outcome {
   return isNeeded(side) ? 'noGoodData' : dropDisk(side);
 }
 
-export function connect({ machine, resource }: Side, link: NonNullable<DrbdResource['link']>): Outcome {
+export function connect(side: Side, link: NonNullable<DrbdConnection['link']>): Outcome {
+  const { machine, resource, connection } = side;
   if (link.discardsData && resource.role === 'Primary') return 'primaryDiscards';
-  if (resource.link) return isDrbd9(machine) ? 'hasLink' : 'addressTaken';
-  if (!listen(machine, { protocol: 'tcp', ...link.local, process: '', pid: 0, unit: null })) return 'addressTaken';
-  resource.link = link;
+  if (connection.link) return isDrbd9(machine) ? 'hasLink' : 'addressTaken';
+  if (
+    !listensAt(side, link.local) &&
+    !listen(machine, { protocol: 'tcp', ...link.local, process: '', pid: 0, unit: null })
+  )
+    return 'addressTaken';
+  connection.link = link;
+}
+
+/** Whether it is a primary whose only good data is at the other end of this connection. */
+function dependsOnPeer({ resource, connection }: Side): boolean {
+  const rest = connectionsOf(resource).filter(({ peerName }) => peerName !== connection.peerName);
+  return (
+    resource.role === 'Primary' &&
+    diskState(resource) !== 'UpToDate' &&
+    !rest.some(({ peer }) => peer?.disk === 'UpToDate')
+  );
 }
 
 /** Who parts from a primary in good order marks its own copy as outdated: DRBD 8 only with fencing. */
 export function disconnect(side: Side, isLeaving = false): Outcome {
   const other = partnerOf(side);
-  const both = other ? [side.resource, other.resource] : [];
-  if (both.some((each) => each.role === 'Primary' && diskState(each) !== 'UpToDate')) return 'noGoodData';
-  const [primary, secondary] = ['Primary', 'Secondary'].map(
-    (role) => both.find((each) => each.role === role)?.disk?.meta,
+  const both = other ? [side, other] : [];
+  if (both.some(dependsOnPeer)) return 'noGoodData';
+  const [primary, secondary] = ['Primary', 'Secondary'].map((role) =>
+    both.filter(isAttached).find((each) => each.resource.role === role),
   );
   if (primary && secondary && (usesFencing(side.resource) || (isLeaving && isDrbd9(side.machine)))) {
-    primary.peerOutdated = true;
-    if (secondary.state === 'UpToDate') secondary.state = 'Outdated';
+    setPeerOutdated(primary.resource, primary.connection, true);
+    const { meta } = secondary.resource.disk;
+    if (meta.state === 'UpToDate') meta.state = 'Outdated';
   }
   standAlone(side);
   if (other) losePeer(other);
 }
 
-/** What stands against becoming primary. Changes nothing. */
-export function promotionDenial(side: Side): Denial | undefined {
-  const { resource } = side;
-  const other = partnerOf(side);
-  if (resource.peer?.role === 'Primary' && !allowsTwoPrimaries(resource)) return 'twoPrimaries';
-  if (other && isOpen(other) && !allowsTwoPrimaries(resource)) return 'refusedByPeer';
-  if (!hasGoodData(resource)) return 'noGoodData';
-  if (!hasQuorum(resource)) return 'noQuorum';
-  return usesFencing(resource) && statesOf(resource).pdsk === 'DUnknown' ? 'peerNotOutdated' : undefined;
-}
-
-export function promote(side: Side, isForced = false): Outcome {
-  const { world, resource } = side;
-  delete resource.isAutoPromoted;
-  if (resource.role === 'Primary') return;
-  const denial = promotionDenial(side);
-  if (denial === 'twoPrimaries' || denial === 'refusedByPeer' || (denial && !resource.disk)) return denial;
-  if (denial && !isForced) {
-    if (resource.peer || (denial !== 'peerNotOutdated' && diskState(resource) !== 'Consistent')) return denial;
-    if (!resource.fencing) fencePeer(side);
-    if (resource.fencing === 'running') return 'blocked';
-    delete resource.fencing;
-    return denial;
-  }
-  resource.role = 'Primary';
-  if (!denial || !isAttached(side)) return;
-  const { meta } = side.resource.disk;
-  say(side, 'resource', 'Forced to consider local data as UpToDate!', 4);
-  meta.state = 'UpToDate';
-  diverge(world, meta);
-  const other = partnerOf(side);
-  if (isAttached(other)) startResync(side, other);
-  else if (usesFencing(resource) || !hasQuorum(resource)) meta.peerOutdated = true;
-}
-
-export function demote(side: Side): Outcome {
-  if (side.resource.role === 'Primary' && isOpen(side)) return 'open';
-  side.resource.role = 'Secondary';
-  delete side.resource.isAutoPromoted;
-  delete side.resource.fencing;
-}
-
 export function down(side: Side): Outcome {
-  const { world, machine, resource } = side;
+  const { world, machine } = side;
   if (isOpen(side)) return 'open';
+  const volumes = volumesOf(side);
   demote(side);
   publish(side);
-  const denial = disconnect(side, true);
-  if (denial) return denial;
-  dropDisk(side);
+  for (const face of volumes.flatMap(facesOf)) {
+    const denial = disconnect(face, true);
+    if (denial) return denial;
+  }
+  for (const volume of volumes) dropDisk(volume);
   publish(side);
-  endThread(side, 'worker');
-  removeDevices(world, machine, [deviceName(resource)]);
-  delete machine.drbd?.[resource.name];
+  endThread(volumes[0] ?? side, 'worker');
+  removeDevices(
+    world,
+    machine,
+    volumes.map(({ resource }) => deviceName(resource)),
+  );
+  for (const { resource } of volumes) delete machine.drbd?.[keyOf(resource)];
   showProc(world, machine);
 }
 
-export function outdate({ resource: { disk, peer, role } }: Side): Outcome {
+export function outdate({ resource }: Side): Outcome {
+  const { disk, role } = resource;
   if (!disk) return 'diskless';
-  if (peer) return 'connected';
+  if (connectionsOf(resource).some(({ peer }) => peer)) return 'connected';
   if (role === 'Primary') return 'noGoodData';
   if (disk.meta.state !== 'Inconsistent') disk.meta.state = 'Outdated';
 }
 
 /** Gives up a copy, to have all of it sent again. */
-export function invalidate(side: Side | undefined): Outcome {
-  if (!side) return 'noConnection';
+export function invalidate(asked: Side | undefined): Outcome {
+  if (!asked) return 'noConnection';
+  const side = [asked, ...facesOf(asked)].find(({ connection }) => connection.peer?.disk === 'UpToDate') ?? asked;
   if (!isAttached(side)) return 'noLocalDisk';
-  const { sync, role, disk } = side.resource;
+  const { role, disk } = side.resource;
   const other = partnerOf(side);
-  if (sync) return 'resyncing';
+  if (side.connection.sync) return 'resyncing';
   if (other ? diskState(other.resource) !== 'UpToDate' : role === 'Primary') return 'noGoodData';
   if (isAttached(other)) startResync(other, side, sizeOf(side));
   else Object.assign(disk.meta, { state: 'Inconsistent', outOfSync: sizeOf(side) });
@@ -223,15 +205,15 @@ export function verify(side: Side): Outcome {
   if (!other) return 'noConnection';
   if (!side.resource.options['verify-alg']) return 'noAlgorithm';
   if (!isAttached(side) || !isAttached(other)) return side.resource.disk ? 'noRemoteDisk' : 'noLocalDisk';
-  return side.resource.sync ? 'resyncing' : startVerify(side, other);
+  return side.connection.sync ? 'resyncing' : startVerify(side, other);
 }
 
 export function pauseResync(side: Side, pauses: boolean): Outcome {
   const other = partnerOf(side);
-  if (!other || !side.resource.sync?.state.startsWith('Sync')) return pauses ? 'noConnection' : 'notPaused';
-  if ((side.resource.sync.pausedBy === 'user') === pauses) return pauses ? 'paused' : 'notPaused';
+  if (!other || !side.connection.sync?.state.startsWith('Sync')) return pauses ? 'noConnection' : 'notPaused';
+  if ((side.connection.sync.pausedBy === 'user') === pauses) return pauses ? 'paused' : 'notPaused';
   for (const each of [side, other]) {
-    const { sync } = each.resource;
+    const { sync } = each.connection;
     if (sync && pauses) sync.pausedBy = each === side ? 'user' : 'peer';
     else delete sync?.pausedBy;
     proceed(each);
@@ -242,23 +224,26 @@ export function pauseResync(side: Side, pauses: boolean): Outcome {
 export function newGeneration(side: Side, clearsBitmap: boolean): Outcome {
   if (!isAttached(side)) return 'diskless';
   const { meta } = side.resource.disk;
-  const other = partnerOf(side)?.resource.disk?.meta;
-  const skipsResync = clearsBitmap && meta.current === JUST_CREATED && other?.current === JUST_CREATED;
-  if (side.resource.link && !skipsResync) return 'notAlone';
+  const others = partnersOf(side).flatMap(({ resource }) => resource.disk?.meta ?? []);
+  const skipsResync =
+    clearsBitmap && others.length > 0 && [meta, ...others].every(({ current }) => current === JUST_CREATED);
+  if (connectionsOf(side.resource).some(({ link }) => link) && !skipsResync) return 'notAlone';
   diverge(side.world, meta);
-  if (other) converge(meta, other);
-  else if (clearsBitmap) meta.outOfSync = 0;
+  for (const other of others) converge(meta, other);
+  if (clearsBitmap) meta.outOfSync = 0;
 }
 
-/** Takes up the room that both lower devices have gained. Internal metadata moves to their new ends. */
+/** Takes up the room that all lower devices have gained. Internal metadata moves to their new ends. */
 export function resize(side: Side): Outcome {
-  const other = partnerOf(side);
-  if (!isAttached(side) || !isAttached(other)) return other ? 'diskless' : 'noConnection';
-  if (side.resource.sync) return 'resizeInResync';
-  const [source, target] = other.resource.role === 'Primary' ? [other, side] : [side, other];
-  if (source.resource.role !== 'Primary') return 'resizeWithoutPrimary';
+  const faces = facesOf(side).filter(({ connection }) => !connection.isPeerClient);
+  const all = [side, ...faces.map(partnerOf)];
+  if (all.includes(undefined)) return 'noConnection';
+  if (!all.every(isAttached)) return 'diskless';
+  if (faces.some(({ connection }) => connection.sync)) return 'resizeInResync';
+  const source = all.find(({ resource }) => resource.role === 'Primary');
+  if (!source) return 'resizeWithoutPrimary';
   const old = sizeOf(side);
-  for (const each of [side, other]) {
+  for (const each of all) {
     const { disk } = each.resource;
     const lower = lowerOf(each);
     if (!lower) return 'noLower';
@@ -267,7 +252,10 @@ export function resize(side: Side): Outcome {
     if (metaOffset !== disk.metaOffset) writeContent(lower, null, disk.metaOffset);
     Object.assign(disk, { room, metaOffset });
   }
-  const size = Math.min(side.resource.disk.room, other.resource.disk.room);
-  for (const { resource } of [side, other]) resource.disk.meta.size = size;
-  if (size > old) startResync(source, target, size - old);
+  const size = Math.min(...all.map(({ resource }) => resource.disk.room));
+  for (const { resource } of all) resource.disk.meta.size = size;
+  for (const face of size > old ? facesOf(source).filter(isAttached) : []) {
+    const target = partnerOf(face);
+    if (isAttached(target)) startResync(face, target, size - old);
+  }
 }

@@ -1,7 +1,7 @@
 import { schedule } from '../../kernel/events';
 import { readQuantity } from '../../machine/quantity';
 import { ioFailure, readRange, writeRange } from '../io';
-import { converge, KIB } from './metadata';
+import { compare, converge, KIB } from './metadata';
 import {
   type Address,
   type Attached,
@@ -43,7 +43,7 @@ function rateOf({ resource: { options } }: Side): number {
 
 /** Lets the side that leads a resync or a verify go on with it. */
 export function proceed(side: Side): void {
-  const { sync } = side.resource;
+  const { sync } = side.connection;
   if (sync?.state !== 'SyncSource' && sync?.state !== 'VerifyS') return;
   const seconds = Math.min(60, Math.ceil(sync.total / sync.rate / MOST_STEPS));
   schedule(
@@ -63,22 +63,22 @@ export function startResync(source: Attached, target: Attached, least = 0): void
   const total = Math.min(from.size ?? 0, Math.max(least, from.outOfSync, to.outOfSync));
   Object.assign(from, { state: 'UpToDate', outOfSync: total });
   Object.assign(to, { state: 'Inconsistent', outOfSync: total });
-  source.resource.sync = { state: 'SyncSource', ...course(target, total) };
-  target.resource.sync = { state: 'SyncTarget', ...course(target, total) };
+  source.connection.sync = { state: 'SyncSource', ...course(target, total) };
+  target.connection.sync = { state: 'SyncTarget', ...course(target, total) };
   callHandler(target, 'before-resync-target');
   publish(source);
   for (const side of [source, target])
     say(
       side,
       'device',
-      `Began resync as ${side.resource.sync?.state} (will sync ${total} KB [${Math.ceil(total / 4)} bits set]).`,
+      `Began resync as ${side.connection.sync?.state} (will sync ${total} KB [${Math.ceil(total / 4)} bits set]).`,
     );
   proceed(source);
 }
 
 export function startVerify(source: Side, target: Side): void {
-  source.resource.sync = { state: 'VerifyS', ...course(source, sizeOf(source)) };
-  target.resource.sync = { state: 'VerifyT', ...course(source, sizeOf(source)) };
+  source.connection.sync = { state: 'VerifyS', ...course(source, sizeOf(source)) };
+  target.connection.sync = { state: 'VerifyT', ...course(source, sizeOf(source)) };
   say(source, 'device', 'Starting Online Verify from sector 0');
   proceed(source);
 }
@@ -87,6 +87,8 @@ const wholeOf = (side: Side) => ({ start: 0, end: sizeOf(side) * KIB });
 
 /** The contents cross at the end, all at once: until then the target is Inconsistent and nobody reads it. */
 function endResync(source: Attached, target: Attached): void {
+  // With three copies another source may have been quicker.
+  if (compare(source.resource.disk.meta, target.resource.disk.meta) === 'older') return;
   writeRange(lowerOf(target), wholeOf(source), readRange(lowerOf(source), wholeOf(source)));
   converge(source.resource.disk.meta, target.resource.disk.meta);
   callHandler(target, 'after-resync-target');
@@ -106,7 +108,7 @@ function endVerify(source: Attached, target: Attached): void {
 }
 
 export function progress(source: Side, seconds: number): void {
-  const { sync } = source.resource;
+  const { sync } = source.connection;
   const target = partnerOf(source);
   if (!sync || sync.pausedBy || sync.state === 'SyncTarget' || !isAttached(source)) return;
   if (!isAttached(target) || ioFailure(lowerOf(source), 'read') || ioFailure(lowerOf(target), 'write')) {
@@ -114,6 +116,12 @@ export function progress(source: Side, seconds: number): void {
     return;
   }
   const isResync = sync.state === 'SyncSource';
+  if (isResync && source.resource.disk.meta.state === 'Inconsistent') {
+    // It has met a newer copy, and will pass that on.
+    for (const side of [source, target]) delete side.connection.sync;
+    publish(source);
+    return;
+  }
   const done = Math.min(sync.left, sync.rate * seconds);
   const left = sync.left - done;
   source.resource.counters.read += done;
@@ -125,14 +133,14 @@ export function progress(source: Side, seconds: number): void {
   const took = Math.max(1, Math.round((source.world.now - sync.began) / 1000));
   for (const side of [source, target]) {
     if (isResync) side.resource.disk.meta.outOfSync = left;
-    Object.assign(side.resource.sync ?? {}, { left, rate: rateOf(isResync ? target : source) });
+    Object.assign(side.connection.sync ?? {}, { left, rate: rateOf(isResync ? target : source) });
     if (left > 0) continue;
     say(
       side,
       'device',
       `${isResync ? 'Resync' : 'Online verify'} done (total ${took} sec; paused 0 sec; ${Math.floor(sync.total / took)} K/sec)`,
     );
-    delete side.resource.sync;
+    delete side.connection.sync;
   }
   if (left === 0) (isResync ? endResync : endVerify)(source, target);
   publish(source);

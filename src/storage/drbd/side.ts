@@ -2,7 +2,7 @@ import { plain } from '../../kernel/plain';
 import { kernelLog } from '../../machine/log';
 import { addProcess } from '../../machine/systemd/processes';
 import { connect } from '../../network/reach';
-import type { DrbdDisk, DrbdResource } from '../../world/drbd';
+import type { DrbdConnection, DrbdDisk, DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { deviceNamed, isInUse } from '../devices';
@@ -10,13 +10,24 @@ import { type Place, placeOf, writeContent } from '../io';
 import { changeDevice } from '../udev';
 import { diverge, KIB } from './metadata';
 import { showProc } from './proc';
-import { deviceName, diskState, isDrbd9, oldConnectionState, statesOf } from './states';
+import {
+  connectionsOf,
+  deviceName,
+  diskState,
+  hasQuorum,
+  isDrbd9,
+  isFirst,
+  keyOf,
+  oldConnectionState,
+  statesOf,
+} from './states';
 
-/** One of the two sides of a resource. Changing it needs drafts. */
+/** One host's side of a volume, facing one peer. Changing it needs drafts. */
 export interface Side {
   readonly world: World;
   readonly machine: Machine;
   readonly resource: DrbdResource;
+  readonly connection: DrbdConnection;
 }
 
 export type Attached = Side & { readonly resource: { disk: DrbdDisk } };
@@ -26,20 +37,47 @@ export const isAttached = (side: Side | undefined): side is Attached => side?.re
 export interface Address {
   machine: string;
   resource: string;
+  /** The peer's name; absent for the first connection. */
+  connection?: string;
 }
 
-export const addressOf = ({ machine, resource }: Side): Address => ({ machine: machine.name, resource: resource.name });
-export const timerOf = ({ machine, resource }: Side, what: string) => ({
-  key: `drbd:${what}:${machine.name}:${resource.name}`,
+export const addressOf = ({ machine, resource, connection }: Side): Address => ({
   machine: machine.name,
+  resource: keyOf(resource),
+  ...(!isFirst(resource, connection) && { connection: connection.peerName }),
+});
+export const timerOf = (side: Side, what: string) => ({
+  key: ['drbd', what, ...Object.values(addressOf(side))].join(':'),
+  machine: side.machine.name,
 });
 
+/** A machine's volumes, each facing its first peer. */
 export function sidesOn(world: World, machine: Machine | undefined): Side[] {
-  return machine ? Object.values(machine.drbd ?? {}).map((resource) => ({ world, machine, resource })) : [];
+  if (!machine) return [];
+  return Object.values(machine.drbd ?? {}).map((resource) => ({ world, machine, resource, connection: resource }));
 }
 
+/** The same volume, facing each of its peers. */
+export const facesOf = (side: Side): Side[] =>
+  connectionsOf(side.resource).map((connection) => ({ ...side, connection }));
+
+/** All volumes of the same resource by number, facing the same peer. */
+export function volumesOf({ world, machine, resource, connection }: Side): Side[] {
+  return sidesOn(world, machine)
+    .filter((side) => side.resource.name === resource.name)
+    .flatMap((side) => facesOf(side).find((face) => face.connection.peerName === connection.peerName) ?? [])
+    .sort((a, b) => (a.resource.volume ?? 0) - (b.resource.volume ?? 0));
+}
+
+/** The first volume speaks for the resource and its connections. */
+export const isLeading = (side: Side): boolean => (volumesOf(side)[0] ?? side).resource.volume === side.resource.volume;
+
 export function sideAt(world: World, address: Address): Side | undefined {
-  return sidesOn(world, world.machines[address.machine]).find(({ resource }) => resource.name === address.resource);
+  const side = sidesOn(world, world.machines[address.machine]).find(
+    ({ resource }) => keyOf(resource) === address.resource,
+  );
+  if (!side || address.connection === undefined) return side;
+  return facesOf(side).find(({ connection }) => connection.peerName === address.connection);
 }
 
 export const lowerOf = ({ world, machine, resource }: Attached): Place | undefined =>
@@ -47,38 +85,45 @@ export const lowerOf = ({ world, machine, resource }: Attached): Place | undefin
 export const sizeOf = ({ machine, resource }: Side): number =>
   (deviceNamed(machine, deviceName(resource))?.size ?? 0) / KIB;
 
-export function isOpen({ machine, resource }: Side): boolean {
-  const device = deviceNamed(machine, deviceName(resource));
-  return !!device && isInUse(machine, device);
+/** Whether any volume of the resource is open. */
+export function isOpen(side: Side): boolean {
+  return volumesOf(side).some(({ machine, resource }) => {
+    const device = deviceNamed(machine, deviceName(resource));
+    return !!device && isInUse(machine, device);
+  });
 }
 
 /** Who answers this side's call, and expects it. */
-export function dial({ world, machine, resource: { link } }: Side): Side | undefined {
+export function dial({ world, machine, resource, connection: { link } }: Side): Side | undefined {
   const answer = link && connect(world, machine.name, link.remote.address, link.remote.port, 'tcp');
   if (!link || answer?.kind !== 'connected' || answer.machine === machine.name) return undefined;
-  return sidesOn(world, world.machines[answer.machine]).find(
-    ({ resource }) =>
-      resource.link?.local.port === link.remote.port && resource.link.remote.address === link.local.address,
-  );
+  return sidesOn(world, world.machines[answer.machine])
+    .filter((other) => other.resource.volume === resource.volume)
+    .flatMap(facesOf)
+    .find(
+      ({ connection }) =>
+        connection.link?.local.port === link.remote.port && connection.link.remote.address === link.local.address,
+    );
 }
 
 /** The other side, while the connection really stands. Either may have opened it, so one open firewall is enough. */
 export function partnerOf(side: Side): Side | undefined {
-  const { peer } = side.resource;
+  const { peer } = side.connection;
   const other = peer && sideAt(side.world, peer);
-  return other && other.resource.peer?.session === peer?.session && (dial(side) || dial(other)) ? other : undefined;
+  return other && other.connection.peer?.session === peer?.session && (dial(side) || dial(other)) ? other : undefined;
 }
+
+/** The other sides of all connections that stand. */
+export const partnersOf = (side: Side): Side[] => facesOf(side).flatMap((face) => partnerOf(face) ?? []);
 
 export const ALERT = 1;
 
-export function say(
-  { world, machine, resource }: Side,
-  about: 'resource' | 'connection' | 'device',
-  text: string,
-  priority?: number,
-): void {
-  const { name, peerName } = resource;
-  const device = `${isDrbd9(machine) ? `drbd ${name}/0` : 'block'} ${deviceName(resource)}`;
+export function say(side: Side, about: 'resource' | 'connection' | 'device', text: string, priority?: number): void {
+  if (about !== 'device' && !isLeading(side)) return;
+  const { world, machine, resource } = side;
+  const { name, volume = 0 } = resource;
+  const { peerName } = side.connection;
+  const device = `${isDrbd9(machine) ? `drbd ${name}/${volume}` : 'block'} ${deviceName(resource)}`;
   const who =
     about === 'device' ? device : `drbd ${name}${about === 'connection' && isDrbd9(machine) ? ` ${peerName}` : ''}`;
   kernelLog(world, machine.name, `${who}: ${text}`, priority);
@@ -94,10 +139,17 @@ export function callHandler(side: Side, handler: string): boolean {
   const { world, machine, resource } = side;
   say(side, 'connection', `helper command: /sbin/drbdadm ${handler}`);
   if (!resource.options[handler]) return false;
-  const argv = ['/usr/sbin/drbdadm', handler, resource.name];
+  const argv = ['/usr/sbin/drbdadm', handler, keyOf(resource)];
   const unit = '-.slice';
   const helper = machine.processes[addProcess(world, machine, { command: argv.join(' '), unit, ppid: 2 })];
-  if (helper) helper.execute = { unit, argv, env: { HOME: '/', PATH: '/usr/sbin:/usr/bin' }, cwd: '/', user: 'root' };
+  if (helper)
+    helper.execute = {
+      unit,
+      argv,
+      env: { HOME: '/', PATH: '/usr/sbin:/usr/bin', DRBD_PEER: side.connection.peerName },
+      cwd: '/',
+      user: 'root',
+    };
   return true;
 }
 
@@ -112,35 +164,49 @@ function saveMetadata({ world, machine, resource: { disk } }: Side): void {
 
 /** `passing`: states on the way, which only the log sees. False: none has changed. */
 export function logStates(side: Side, passing: Record<string, string> = {}): boolean {
-  const { machine, resource } = side;
+  const { machine, resource, connection } = side;
   const states = {
-    ...statesOf(resource),
+    ...statesOf(resource, connection),
     ...(!isDrbd9(machine) && { conn: oldConnectionState(resource), repl: 'Off' }),
     ...passing,
   };
-  const changed = Object.entries(states).filter(([name, state]) => resource.logged[name] !== state);
-  if (changed.length === 0) return false;
+  const { logged } = connection;
+  const differing = Object.entries(states).filter(([name, state]) => logged[name] !== state);
+  if (differing.length === 0) return false;
+  connection.logged = states;
+  // What several volumes or connections share is told by the first.
+  const toldElsewhere = [
+    ...(isLeading(side) ? [] : ['role', 'conn', 'peer']),
+    ...(isFirst(resource, connection) ? [] : ['role', 'disk']),
+  ];
+  const changed = differing.filter(([name]) => !toldElsewhere.includes(name));
+  if (changed.length === 0) return true;
   const first = changed[0]?.[0];
   const about = first === 'role' ? 'resource' : first === 'conn' || first === 'peer' ? 'connection' : 'device';
-  const text = changed.map(([name, state]) => `${name}( ${resource.logged[name]} -> ${state} ) `).join('');
+  const text = changed.map(([name, state]) => `${name}( ${logged[name]} -> ${state} ) `).join('');
   say(side, about, isDrbd9(machine) ? text.trimEnd() : text);
-  resource.logged = states;
   return true;
 }
 
-function publishOwn(side: Side, other: Side | undefined): void {
+function publishOwn(side: Side): void {
   const { world, machine, resource } = side;
   const { disk, peer, role } = resource;
-  if (peer && other) Object.assign(peer, { role: other.resource.role, disk: diskState(other.resource) });
+  const disks = [disk];
+  for (const face of facesOf(side)) {
+    const other = partnerOf(face)?.resource;
+    if (other) Object.assign(face.connection.peer ?? {}, { role: other.role, disk: diskState(other) });
+    disks.push(other?.disk);
+  }
+  if (resource.others) resource.wasQuorate = hasQuorum(resource);
   // DRBD 8 doesn't wait for the first write.
   if (disk?.meta.state === 'UpToDate' && role === 'Primary' && !peer && !isDrbd9(machine)) diverge(world, disk.meta);
-  const good = [disk, other?.resource.disk].find((each) => each?.meta.state === 'UpToDate');
+  const good = disks.find((each) => each?.meta.state === 'UpToDate');
   if (role === 'Secondary') delete resource.exposed;
   else if (good) resource.exposed = good.meta.current;
   saveMetadata(side);
-  const known = disk ?? other?.resource.disk;
+  const known = disks.find(Boolean);
   const size = known ? (known.meta.size ?? known.room) : sizeOf(side);
-  if (logStates(side) || size !== sizeOf(side))
+  if (facesOf(side).filter((face) => logStates(face)).length > 0 || size !== sizeOf(side))
     changeDevice(world, machine, deviceName(resource), {
       size: size * KIB,
       below: disk ? [...new Set([disk.device, disk.metaDevice])] : [],
@@ -148,9 +214,7 @@ function publishOwn(side: Side, other: Side | undefined): void {
   showProc(world, machine);
 }
 
-/** Ends every change: the peer, the metadata on the disk, the log, udev and /proc learn of it. */
+/** Ends every change: the peers, the metadata on the disk, the log, udev and /proc learn of it. */
 export function publish(side: Side): void {
-  const other = partnerOf(side);
-  publishOwn(side, other);
-  if (other) publishOwn(other, side);
+  for (const volume of volumesOf(side)) for (const each of [volume, ...partnersOf(volume)]) publishOwn(each);
 }

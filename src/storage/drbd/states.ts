@@ -1,42 +1,82 @@
 import { profileOf } from '../../machine/distribution/profile';
-import type { DiskState, DrbdResource } from '../../world/drbd';
+import type { DiskState, DrbdConnection, DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 
 /** Whether the machine's module is DRBD 9; otherwise it is 8.4. */
 export const isDrbd9 = (machine: Machine): boolean => profileOf(machine).drbd.version.startsWith('9.');
 
 export const deviceName = ({ minor }: { readonly minor: number }): string => `drbd${minor}`;
+/** Its key in the machine's `drbd`. */
+export const keyOf = ({ name, volume }: Pick<DrbdResource, 'name' | 'volume'>): string =>
+  volume ? `${name}/${volume}` : name;
+export const connectionsOf = (resource: DrbdResource): DrbdConnection[] => [resource, ...(resource.others ?? [])];
+export const isFirst = (resource: DrbdResource, { peerName }: DrbdConnection): boolean =>
+  peerName === resource.peerName;
 export const diskState = ({ disk }: DrbdResource): DiskState => disk?.meta.state ?? 'Diskless';
 export const hasGoodData = (resource: DrbdResource): boolean =>
-  diskState(resource) === 'UpToDate' || resource.peer?.disk === 'UpToDate';
+  diskState(resource) === 'UpToDate' || connectionsOf(resource).some(({ peer }) => peer?.disk === 'UpToDate');
 export const usesFencing = ({ options: { fencing = 'dont-care' } }: DrbdResource): boolean => fencing !== 'dont-care';
 export const allowsTwoPrimaries = ({ options }: DrbdResource): boolean => options['allow-two-primaries'] === 'yes';
 
-/** One of two is no majority, unless the other has left in good order. */
-export const hasQuorum = ({ options: { quorum = 'off' }, peer, disk }: DrbdResource): boolean =>
-  quorum === 'off' || quorum === '1' || !!peer || !!disk?.meta.peerOutdated;
+export function isPeerOutdated(resource: DrbdResource, connection: DrbdConnection): boolean {
+  const meta = resource.disk?.meta;
+  return !!(isFirst(resource, connection) ? meta?.peerOutdated : meta?.othersOutdated?.includes(connection.peerName));
+}
+
+export function setPeerOutdated(resource: DrbdResource, connection: DrbdConnection, isOutdated: boolean): void {
+  const meta = resource.disk?.meta;
+  if (!meta) return;
+  if (!isFirst(resource, connection)) {
+    const rest = (meta.othersOutdated ?? []).filter((name) => name !== connection.peerName);
+    meta.othersOutdated = isOutdated ? [...rest, connection.peerName] : rest;
+  } else if (isOutdated) meta.peerOutdated = true;
+  else delete meta.peerOutdated;
+}
+
+/**
+ * Hosts with a disk vote, except those that have left in good order. Diskless ones break a tie, but only to keep quorum: a stale
+ * copy must not gain it with their help.
+ */
+export function hasQuorum(resource: DrbdResource): boolean {
+  const { quorum = 'off' } = resource.options;
+  if (quorum === 'off') return true;
+  const hosts = [
+    { isClient: !!resource.isClient, isPresent: true },
+    ...connectionsOf(resource)
+      .filter((connection) => connection.peer || connection.isPeerClient || !isPeerOutdated(resource, connection))
+      .map(({ peer, isPeerClient }) => ({ isClient: !!isPeerClient, isPresent: !!peer })),
+  ];
+  const count = (areClients: boolean) => {
+    const all = hosts.filter(({ isClient }) => isClient === areClients);
+    return { all: all.length, present: all.filter(({ isPresent }) => isPresent).length };
+  };
+  const [voters, clients] = [count(false), count(true)];
+  const needed =
+    quorum === 'majority' ? Math.floor(voters.all / 2) + 1 : Math.min(voters.all, Number(quorum) || voters.all);
+  const isTied = quorum === 'majority' && 2 * voters.present === voters.all;
+  return voters.present >= needed || (isTied && !!resource.wasQuorate && 2 * clients.present > clients.all);
+}
 
 /** Why requests wait. */
 export function suspension(resource: DrbdResource): 'no' | 'fencing' | 'quorum' {
   const {
     role,
-    fencing,
     options: { fencing: policy, 'on-no-quorum': onNoQuorum },
   } = resource;
   if (role === 'Secondary') return 'no';
-  if (fencing && policy === 'resource-and-stonith') return 'fencing';
+  if (policy === 'resource-and-stonith' && connectionsOf(resource).some(({ fencing }) => fencing)) return 'fencing';
   return hasQuorum(resource) || onNoQuorum === 'io-error' ? 'no' : 'quorum';
 }
 
-/** All states of a resource, by the names that the kernel's log has for them. */
-export function statesOf(resource: DrbdResource) {
-  const { role, link, peer, sync, disk } = resource;
+/** All states of a volume and one of its connections, by the names that the kernel's log has for them. */
+export function statesOf(resource: DrbdResource, connection: DrbdConnection = resource) {
+  const { link, peer, sync } = connection;
   return {
-    role,
+    role: resource.role,
     conn: peer ? 'Connected' : link ? 'Connecting' : 'StandAlone',
     peer: peer?.role ?? 'Unknown',
     disk: diskState(resource),
-    pdsk: peer?.disk ?? (disk?.meta.peerOutdated ? 'Outdated' : 'DUnknown'),
+    pdsk: peer?.disk ?? (isPeerOutdated(resource, connection) ? 'Outdated' : 'DUnknown'),
     repl: sync?.pausedBy ? `Paused${sync.state.slice(0, 5)}` : (sync?.state ?? (peer ? 'Established' : 'Off')),
   };
 }

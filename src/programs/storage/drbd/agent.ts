@@ -1,13 +1,16 @@
 import { agentLog } from '../../../agents/ocf/agent-log';
 import { setAttribute } from '../../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../../pacemaker/executor/agent';
-import { demote, down, type Outcome, promote } from '../../../storage/drbd/requests';
-import type { Side } from '../../../storage/drbd/side';
-import { statesOf } from '../../../storage/drbd/states';
+import type { Outcome } from '../../../storage/drbd/denials';
+import { down } from '../../../storage/drbd/requests';
+import { demote, promote } from '../../../storage/drbd/roles';
+import { type Side, sidesOn, volumesOf } from '../../../storage/drbd/side';
+import { connectionsOf, hasQuorum, isDrbd9, statesOf } from '../../../storage/drbd/states';
 import { CommandError } from '../../kit/errors';
-import { CONFIG_FILE, type Plan, plansFor, readConfig } from './config';
+import { CONFIG_FILE, readConfig } from './config';
 import { loadDrbd } from './module';
-import { adjust, ask, type Result, sideFor } from './steps';
+import { type Plan, plansFor } from './plans';
+import { adjust, ask, type Result } from './steps';
 
 const RUN_MS = 100;
 /** The agent tries until the operation's time is up. */
@@ -23,6 +26,15 @@ function caught<T>(work: () => T): T | CommandError {
   }
 }
 
+/** From 0 up: consistent only, good at a peer only, good but alone, good. */
+function rankOf({ resource }: Side): number {
+  const { role, disk } = statesOf(resource);
+  const peers = connectionsOf(resource).map((connection) => statesOf(resource, connection).pdsk);
+  if (role === 'Secondary' && !hasQuorum(resource)) return -1;
+  if (disk === 'UpToDate') return role === 'Secondary' && peers.every((state) => state === 'DUnknown') ? 2 : 3;
+  return peers.includes('UpToDate') ? 1 : disk === 'Consistent' ? 0 : -1;
+}
+
 /** One action of ocf:linbit:drbd. */
 class Action {
   readonly name: string;
@@ -34,7 +46,7 @@ class Action {
   }
 
   get side(): Side | undefined {
-    return sideFor(this.call.world, this.call.machine, this);
+    return sidesOn(this.call.world, this.call.machine).find(({ resource }) => resource.name === this.name);
   }
 
   /** It has a logger of its own, which names it also when it is run by hand. */
@@ -63,13 +75,11 @@ class Action {
     return result;
   }
 
-  /** The better its data, the more a node wants to be promoted: consistent only, good at the peer only, good but alone, good. */
+  /** The better its data, the more a node wants to be promoted. Its worst volume counts. */
   #score(): AgentResult {
     const { world, machine, resource, parameters } = this.call;
     const { side } = this;
-    const { role, disk, pdsk } = side ? statesOf(side.resource) : {};
-    const good = role === 'Secondary' && pdsk === 'DUnknown' ? 2 : 3;
-    const rank = disk === 'UpToDate' ? good : pdsk === 'UpToDate' ? 1 : disk === 'Consistent' ? 0 : -1;
+    const rank = side ? Math.min(...volumesOf(side).map(rankOf)) : -1;
     const score = Number((parameters.adjust_master_score ?? '0 10 1000 10000').split(/\s+/)[rank]);
     if (machine.pacemaker)
       setAttribute(
@@ -84,10 +94,10 @@ class Action {
 
   /** What is wrong with the clone that it runs in. */
   #misconfiguration(): string | undefined {
-    const { parameters, action } = this.call;
+    const { parameters, action, machine } = this.call;
     const meta = (name: string) => parameters[`CRM_meta_${name.replaceAll('-', '_')}`];
     const limits = [
-      ['clone-max', '-le', 2],
+      ['clone-max', '-le', isDrbd9(machine) ? 32 : 2],
       ['clone-node-max', '=', 1],
       ['master-node-max', '=', 1],
       ['master-max', '-le', 2],
@@ -103,10 +113,12 @@ class Action {
       : undefined;
   }
 
-  #start(plan: Plan): Answer {
+  #start(plans: readonly Plan[]): Answer {
     const { world, machine, scratch, parameters } = this.call;
     if (!loadDrbd(world, machine)) return { rc: OCF.notInstalled, reason: 'Cannot load the drbd module.' };
-    const result = scratch.since ? undefined : caught(() => adjust(world, machine, plan));
+    const result = scratch.since
+      ? undefined
+      : caught(() => plans.map((plan) => adjust(world, machine, plan)).find(Boolean));
     if (result === 'blocked') return AGAIN;
     if (result) {
       this.#report('adjust', result);
@@ -115,7 +127,9 @@ class Action {
     // The peer may have newer data: give it a moment before asking to be promoted.
     scratch.since ??= String(world.now);
     const isPatient = world.now < Number(scratch.since) + 1000 * Number(parameters.wfc_timeout ?? 5);
-    return isPatient && !this.side?.resource.peer ? AGAIN : this.#score();
+    return isPatient && !(this.side && connectionsOf(this.side.resource).every(({ peer }) => peer))
+      ? AGAIN
+      : this.#score();
   }
 
   #stop(): Answer {
@@ -143,12 +157,12 @@ class Action {
     const isChecked = action === 'start' || (action === 'monitor' && !this.side);
     const reason = this.name === '' ? 'No resource name specified!' : isChecked && this.#misconfiguration();
     if (reason && action !== 'stop') return { rc: OCF.notConfigured, reason };
-    const plan = caught(() => plansFor(machine, readConfig(machine, this.file), this.name)[0] as Plan);
-    if (plan instanceof CommandError) return this.#withoutConfiguration(plan);
+    const plans = caught(() => plansFor(machine, readConfig(machine, this.file), this.name));
+    if (plans instanceof CommandError) return this.#withoutConfiguration(plans);
     switch (action) {
       case 'start':
       case 'reload':
-        return this.#start(plan);
+        return this.#start(plans);
       case 'stop':
         return this.#stop();
       case 'promote': {

@@ -1,6 +1,7 @@
 import { baseName, look, normalizePath, parentPath, readFileIfThere } from '../../../machine/files';
 import { isIpv4 } from '../../../network/addresses';
 import { fnmatch } from '../../../shell/fnmatch';
+import { isDrbd9 } from '../../../storage/drbd/states';
 import type { Endpoint } from '../../../world/drbd';
 import type { Machine } from '../../../world/machine';
 import { refuse } from '../../kit/errors';
@@ -12,23 +13,43 @@ export const CONFIG_FILE = '/etc/drbd.conf';
 /** Options by section. */
 export type Sections = Record<string, Record<string, string>>;
 
+export interface Volume {
+  readonly number: number;
+  /** The minor number. */
+  device: number;
+  /** `none` on a diskless host. */
+  disk: string;
+  'meta-disk': string;
+}
+
 /** An `on` section, with what it inherits from its resource. */
 export interface Host {
   name: string;
   place: string;
-  /** The minor number. */
-  device: number;
-  disk: string;
-  'meta-disk': string;
   address: Endpoint;
+  volumes: Volume[];
+}
+
+/** A host as one end of a connection, which may have an address of its own. */
+export interface End {
+  readonly name: string;
+  readonly address?: Endpoint;
 }
 
 export interface ResourceConfig {
   readonly name: string;
   readonly place: string;
   readonly hosts: readonly Host[];
+  /** Each connects all of its hosts with one another. */
+  readonly meshes: readonly (readonly End[])[];
   readonly sections: Sections;
 }
+
+/** The volumes that a section has described so far, by number. */
+type Volumes = Map<number, Partial<Volume>>;
+type HostSection = Pick<Host, 'name' | 'place'> & { address?: Endpoint; readonly volumes: Volumes };
+
+export const isClient = ({ disk }: Volume): boolean => disk === 'none';
 
 export interface Config {
   readonly path: string;
@@ -78,31 +99,37 @@ function readMinor(tokens: Tokens): number {
   return Number(/drbd(\d+)$/.exec(name)?.[1] ?? tokens.fail('no minor given nor device name contains a minor number'));
 }
 
-function readVolume(tokens: Tokens, host: Partial<Host>, keyword: string): boolean {
+function readVolume(tokens: Tokens, volumes: Volumes, sections: Sections, keyword: string, number = 0): boolean {
   if (keyword === 'volume') {
-    if (tokens.integer() !== 0) tokens.fail('only volume 0 is simulated: make another resource of this one');
-    return tokens.block('device | disk | meta-disk | }', (word) => word !== keyword && readVolume(tokens, host, word));
+    const own = tokens.integer();
+    return tokens.block(
+      'device | disk | meta-disk | }',
+      (word) => word !== keyword && readVolume(tokens, volumes, sections, word, own),
+    );
   }
-  if (keyword === 'device') host.device = readMinor(tokens);
-  else if (keyword === 'disk') host.disk = tokens.string();
-  else if (/^(flexible-)?meta-disk$/.test(keyword)) host['meta-disk'] = tokens.string();
+  if (keyword === 'disk' && tokens.peek() === '{') return readSection(tokens, sections, keyword);
+  const volume = { ...volumes.get(number) };
+  if (keyword === 'device') volume.device = readMinor(tokens);
+  else if (keyword === 'disk') volume.disk = tokens.string();
+  else if (/^(flexible-)?meta-disk$/.test(keyword)) volume['meta-disk'] = tokens.string();
   else return false;
+  volumes.set(number, volume);
   return tokens.end();
 }
 
-function readHost(tokens: Tokens): Partial<Host> {
-  const host: Partial<Host> = { name: tokens.string(), place: tokens.place };
+function readHost(tokens: Tokens, sections: Sections): HostSection {
+  const host: HostSection = { name: tokens.string(), place: tokens.place, volumes: new Map() };
   tokens.block(IN_HOST, (keyword) => {
     if (keyword === 'address') host.address = readAddress(tokens);
     else if (keyword === 'node-id') tokens.integer();
-    else return readVolume(tokens, host, keyword);
+    else return readVolume(tokens, host.volumes, sections, keyword);
     return tokens.end();
   });
   return host;
 }
 
-/** DRBD 9's `connection` and `connection-mesh`. Between two hosts they can only name addresses and options. */
-function readConnection(tokens: Tokens, hosts: readonly Partial<Host>[], sections: Sections): true {
+/** DRBD 9's `connection` and `connection-mesh`. Their options hold for the whole resource. */
+function readConnection(tokens: Tokens, hosts: readonly HostSection[], sections: Sections, ends: End[]): true {
   return tokens.block('host | net | }', (keyword) => {
     if (keyword !== 'host' && keyword !== 'hosts') return readSection(tokens, sections, keyword);
     do {
@@ -110,41 +137,66 @@ function readConnection(tokens: Tokens, hosts: readonly Partial<Host>[], section
       const host =
         hosts.find((each) => each.name === name) ??
         tokens.fail(`a hostname ("${name}") is given with a "host" keyword, and no matching host section`);
-      if (tokens.takes('address')) host.address = readAddress(tokens);
-      if (host.address && tokens.takes('port')) host.address.port = tokens.integer();
+      let address = tokens.takes('address') ? readAddress(tokens) : host.address;
+      if (address && tokens.takes('port')) address = { ...address, port: tokens.integer() };
+      if (address) host.address ??= address;
+      ends.push({ name, ...(address && { address }) });
     } while (!tokens.takes(';'));
     return true;
   });
 }
 
-function readResource(tokens: Tokens): ResourceConfig {
-  const name = tokens.string();
-  if (name in Object.prototype || !/^[\w.+-]+$/.test(name)) tokens.fail(`invalid resource name '${name}'`);
-  const { place } = tokens;
-  const sections: Sections = {};
-  const shared: Partial<Host> = {};
-  const own: Partial<Host>[] = [];
-  tokens.block(IN_RESOURCE, (keyword) => {
-    if (/^connection(-mesh)?$/.test(keyword)) return readConnection(tokens, own, sections);
-    if (keyword !== 'on') return readSection(tokens, sections, keyword) || readVolume(tokens, shared, keyword);
-    if (own.length === 2) tokens.fail(`in resource ${name}: only two hosts are simulated`);
-    own.push(readHost(tokens));
-    return true;
-  });
-  const hosts = own.map((host) => ({ ...shared, ...host }));
-  const missing = hosts.flatMap((host) =>
-    ['device', 'disk', 'meta-disk', 'address']
-      .filter((key) => !(key in host))
-      .map((key) => `${host.place}: in resource ${name}, on ${host.name} { ... }: '${key}' keyword missing.`),
+/** Gives a host what it inherits. Refuses if something is still missing. */
+function completed(resource: string, host: HostSection, shared: Volumes, numbers: readonly number[]): Host {
+  const volumes = numbers.map((number) => ({ number, ...shared.get(number), ...host.volumes.get(number) }));
+  const lacks = volumes.flatMap((volume) =>
+    ['device', 'disk', ...(volume.disk === 'none' ? [] : ['meta-disk'])].filter((key) => !(key in volume)),
+  );
+  const missing = [...new Set(lacks), ...(host.address ? [] : ['address'])].map(
+    (key) => `${host.place}: in resource ${resource}, on ${host.name} { ... }: '${key}' keyword missing.`,
   );
   if (missing.length > 0) refuse(missing.join('\n'), BAD_CONFIG);
-  return { name, place, hosts: hosts as Host[], sections };
+  return { ...host, volumes } as Host;
+}
+
+function readResource(tokens: Tokens, mostHosts: number): ResourceConfig {
+  const name = tokens.string();
+  if (name === '__proto__' || !/^[\w.+-]+$/.test(name)) tokens.fail(`invalid resource name '${name}'`);
+  const { place } = tokens;
+  const sections: Sections = {};
+  const shared: Volumes = new Map();
+  const own: HostSection[] = [];
+  const meshes: End[][] = [];
+  tokens.block(IN_RESOURCE, (keyword) => {
+    if (/^connection(-mesh)?$/.test(keyword)) {
+      const ends: End[] = [];
+      meshes.push(ends);
+      return readConnection(tokens, own, sections, ends);
+    }
+    if (keyword !== 'on')
+      return readSection(tokens, sections, keyword) || readVolume(tokens, shared, sections, keyword);
+    if (own.length === mostHosts) tokens.fail(`in resource ${name}:\n\tToo many 'on <host> { ... }' sections.`);
+    own.push(readHost(tokens, sections));
+    return true;
+  });
+  const numbers = [
+    ...new Set([shared, ...own.map(({ volumes }) => volumes)].flatMap((volumes) => [...volumes.keys()])),
+  ];
+  const hosts = own.map((host) =>
+    completed(name, host, shared, numbers.length > 0 ? numbers.sort((a, b) => a - b) : [0]),
+  );
+  if (meshes.length === 0 && hosts.length > 2)
+    refuse(
+      `${place}: in resource ${name}:\n\tUse explicit 'connection' sections with more than two 'on' sections.`,
+      BAD_CONFIG,
+    );
+  return { name, place, hosts, meshes: meshes.length > 0 ? meshes : [hosts], sections };
 }
 
 function claimsOf({ name, place, hosts }: ResourceConfig): [what: string, place: string][] {
-  const ofHost = ({ name: host, device, disk, address }: Host) => [
-    `device-minor 'device-minor:${host}:${device}'`,
-    `disk 'disk:${host}:${disk}'`,
+  const ofHost = ({ name: host, volumes, address }: Host) => [
+    ...volumes.map(({ device }) => `device-minor 'device-minor:${host}:${device}'`),
+    ...volumes.filter((volume) => !isClient(volume)).map(({ disk }) => `disk 'disk:${host}:${disk}'`),
     `IP '${address.address}:${address.port}'`,
   ];
   return [
@@ -176,7 +228,7 @@ export function readConfig(machine: Machine, path: string): Config {
     );
     for (let keyword = tokens.next(); keyword !== ''; keyword = tokens.next()) {
       if (keyword === 'include') for (const included of includedFiles(machine, tokens)) files.add(included);
-      else if (keyword === 'resource') config.resources.push(readResource(tokens));
+      else if (keyword === 'resource') config.resources.push(readResource(tokens, isDrbd9(machine) ? 32 : 2));
       else if (keyword === 'common') tokens.block(IN_RESOURCE, (word) => readSection(tokens, config.common, word));
       else if (keyword === 'global') readSection(tokens, config.common, keyword, [keyword]);
       else tokens.unexpected('global | common | resource | skip | include');
@@ -189,29 +241,4 @@ export function readConfig(machine: Machine, path: string): Config {
     claimed.set(what, place);
   }
   return config;
-}
-
-/** A resource as it is meant for one machine. */
-export interface Plan extends ResourceConfig {
-  readonly own: Host;
-  readonly peer: Host | undefined;
-  readonly options: Readonly<Record<string, string>>;
-}
-
-/** The resources of a name, or `all`, that have an `on` section with the machine's `uname -n`. */
-export function plansFor({ hostname }: Machine, { common, resources }: Config, name: string): Plan[] {
-  if (resources.length === 0) refuse('no resources defined!');
-  const plans = resources.flatMap((resource) => {
-    const own = resource.hosts.find((host) => host.name === hostname);
-    if (!own || !['all', resource.name, `${resource.name}/0`].includes(name)) return [];
-    const options = Object.assign({}, ...Object.values(common), ...Object.values(resource.sections));
-    return { ...resource, own, peer: resource.hosts.find((host) => host !== own), options };
-  });
-  return plans.length > 0
-    ? plans
-    : refuse(
-        name === 'all'
-          ? `WARN: no normal resources defined for this host (${hostname})!?`
-          : `'${name}' not defined in your config (for this host).`,
-      );
 }

@@ -2,22 +2,25 @@ import { normalizePath } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { peerFenced } from '../../../storage/drbd/connection';
 import { showGenerations } from '../../../storage/drbd/metadata';
-import { type Side, say } from '../../../storage/drbd/side';
+import { facesOf, type Side, say, sideAt } from '../../../storage/drbd/side';
 import { isDrbd9 } from '../../../storage/drbd/states';
+import type { World } from '../../../world/world';
 import { attempt, refuse } from '../../kit/errors';
 import { type Option, optionList, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
-import { CONFIG_FILE, type Plan, plansFor, readConfig } from './config';
+import { CONFIG_FILE, isClient, readConfig } from './config';
 import { createMetadata, wipeMetadata } from './drbdmeta';
 import { needRoot, QUERIES, request, SETUP_OPTIONS, showAll } from './drbdsetup';
 import { dumpCommon, dumpResource } from './dump';
 import { loadDrbd, needModule } from './module';
 import { expectedOf, HANDLERS, optionsOf } from './options';
+import { type Plan, plansFor } from './plans';
 import {
   adjust,
   ask,
   attach,
   connect,
+  isResourceWide,
   knownSide,
   NO_METADATA,
   openLower,
@@ -150,12 +153,22 @@ const COMMANDS = new Map<string, Command>([
 /** As the kernel calls it: runs a handler of a resource, and tells the kernel how that ended. */
 async function runHandler(process: Process, handler: string, name: string): Promise<number> {
   needRoot(process);
-  const { options, minor, peerName } =
-    sideFor(process.world, process.machine, { name })?.resource ?? refuse(`${name}: No such resource`, 10);
-  const env = { ...process.env, DRBD_RESOURCE: name, DRBD_MINOR: String(minor), DRBD_VOLUME: '0', DRBD_PEER: peerName };
+  const find = (world: World) => {
+    const side = sideAt(world, { machine: process.machineName, resource: name.replace(/\/0$/, '') });
+    return side && (facesOf(side).find(({ connection }) => connection.peerName === process.env.DRBD_PEER) ?? side);
+  };
+  const { resource, connection } = find(process.world) ?? refuse(`${name}: No such resource`, 10);
+  const { options, minor, volume = 0 } = resource;
+  const env = {
+    ...process.env,
+    DRBD_RESOURCE: resource.name,
+    DRBD_MINOR: `${minor}`,
+    DRBD_VOLUME: `${volume}`,
+    DRBD_PEER: connection.peerName,
+  };
   const status = await process.run(['/bin/sh', '-c', options[handler] ?? ''], { env });
-  process.transact((world, machine) => {
-    const side = sideFor(world, machine, { name });
+  process.transact((world) => {
+    const side = find(world);
     if (side) say(side, 'connection', `helper command: /sbin/drbdadm ${handler} exit code ${status}`);
     if (side && handler === 'fence-peer') peerFenced(side, status);
   });
@@ -188,7 +201,9 @@ async function run(process: Process, given: ParsedArgs): Promise<number | void> 
   }
   if (isAll && verb === 'dump') await stdout.write(dumpCommon(config));
   let status = 0;
-  for (const plan of plans)
+  const isMeant = (plan: Plan, at: number) =>
+    isResourceWide(verb) ? plan.name !== plans[at - 1]?.name : !(isClient(plan.own) && /^(attach|\w+-md)$/.test(verb));
+  for (const plan of plans.filter(isMeant))
     status = Math.max(status, await attempt(process, () => command(process, overridden(plan, given), given, verb)));
   return status;
 }

@@ -6,7 +6,7 @@ import type { Content } from '../../../world/medium';
 import { refuse } from '../../kit/errors';
 import { at } from '../storage-utils/access';
 import { RawDevice } from '../storage-utils/raw-device';
-import type { Plan } from './config';
+import type { Plan } from './plans';
 import { formatOf, metaFailure, openLower } from './steps';
 
 type Lower = ReturnType<typeof openLower>;

@@ -1,6 +1,6 @@
 import { live, type Process } from '../../../shell/process';
-import { type Side, sidesOn } from '../../../storage/drbd/side';
-import { deviceName, isDrbd9 } from '../../../storage/drbd/states';
+import { addressOf, isLeading, type Side, sideAt, sidesOn } from '../../../storage/drbd/side';
+import { connectionsOf, deviceName, isDrbd9 } from '../../../storage/drbd/states';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { refuse, tool } from '../../kit/errors';
@@ -8,7 +8,7 @@ import { optionList, type ParsedArgs } from '../../kit/options';
 import { patiently } from '../storage-utils/access';
 import { needModule } from './module';
 import { objectsOf, shortStates, status } from './status';
-import { ask, DrbdsetupError, isRequest, REQUESTS, type Result, sideFor } from './steps';
+import { ask, DrbdsetupError, isRequest, isResourceWide, REQUESTS, type Result, sideFor } from './steps';
 
 export const SETUP_OPTIONS = optionList(
   '--force, --overwrite-data-of-peer',
@@ -35,11 +35,12 @@ type Query = (process: Process, side: Side, given: ParsedArgs) => Promise<void>;
 /** Nobody waits for a side that has stopped calling. */
 const waiting =
   (forResync: boolean): Query =>
-  async (process, { resource: { name, options } }, given) => {
-    const seconds = Number(given.value('wfc-timeout') ?? options['wfc-timeout']);
-    const isOver = ({ machines }: World) => {
-      const { link, peer, sync } = machines[process.machineName]?.drbd?.[name] ?? {};
-      return !link || (peer && !(forResync && sync)) || undefined;
+  async (process, side, given) => {
+    const seconds = Number(given.value('wfc-timeout') ?? side.resource.options['wfc-timeout']);
+    const isOver = (world: World) => {
+      const resource = sideAt(world, addressOf(side))?.resource;
+      const connections = resource ? connectionsOf(resource) : [];
+      return connections.every(({ link, peer, sync }) => !link || (peer && !(forResync && sync))) || undefined;
     };
     if (!(await process.until(isOver, seconds > 0 ? 1000 * seconds : undefined))) refuse('', 5);
   };
@@ -62,7 +63,9 @@ function sidesNamed({ world, machine }: Process, object: string): Side[] {
 }
 
 export async function showAll(process: Process, given: ParsedArgs): Promise<void> {
-  const shown = sidesNamed(process, 'all').map((side) => status(side, given.has('verbose'), given.has('statistics')));
+  const shown = sidesNamed(process, 'all')
+    .filter(isLeading)
+    .map((side) => status(side, given.has('verbose'), given.has('statistics')));
   await process.stdout.write(
     shown.join('') || (isDrbd9(process.machine) ? '# No currently configured DRBD found.\n' : ''),
   );
@@ -103,7 +106,9 @@ const run = tool<string>(
     const sides = sidesNamed(process, named ?? refuse("Missing argument 'resource'", 20));
     if (sides.length === 0 && verb !== 'down') refuse(`${named}: No such resource`, 10);
     try {
-      for (const side of sides) {
+      for (const side of isResourceWide(verb)
+        ? sides.filter((each, at) => each.resource.name !== sides[at - 1]?.resource.name)
+        : sides) {
         await QUERIES.get(verb)?.(process, side, given);
         if (!isRequest(verb)) continue;
         await request(process, (world, machine) => {

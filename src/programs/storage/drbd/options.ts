@@ -13,7 +13,7 @@ const SECTIONS = new Map(
   Object.entries({
     global: 'usage-count=yes|no|ask udev-always-use-vnr? minor-count# dialog-refresh% disable-ip-verification?',
     options:
-      'auto-promote? quorum=off|majority|all|1|2 on-no-quorum=io-error|suspend-io on-no-data-accessible=io-error cpu-mask',
+      'auto-promote? quorum=off|majority|all|1|2|3|4 on-no-quorum=io-error|suspend-io on-no-data-accessible=io-error cpu-mask',
     net: `protocol=A|B|C allow-two-primaries? ${FENCING} cram-hmac-alg shared-secret verify-alg csums-alg data-integrity-alg
       after-sb-0pri=disconnect|discard-younger-primary|discard-older-primary|discard-zero-changes|discard-least-changes
       after-sb-1pri=disconnect|consensus|discard-secondary after-sb-2pri=disconnect rr-conflict=disconnect transport=tcp

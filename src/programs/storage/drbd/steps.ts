@@ -1,36 +1,58 @@
 import { holdsAddress } from '../../../network/interfaces';
 import { deviceNamed, findDevice, isBusy } from '../../../storage/devices';
+import { DENIALS, type Denial, type Outcome } from '../../../storage/drbd/denials';
 import { layoutOf } from '../../../storage/drbd/metadata';
 import * as kernel from '../../../storage/drbd/requests';
-import { partnerOf, publish, type Side, sideAt } from '../../../storage/drbd/side';
-import { deviceName, isDrbd9 } from '../../../storage/drbd/states';
+import { demote, promote } from '../../../storage/drbd/roles';
+import { facesOf, partnerOf, publish, type Side, sideAt } from '../../../storage/drbd/side';
+import { deviceName, isDrbd9, keyOf, statesOf } from '../../../storage/drbd/states';
 import { readContent } from '../../../storage/io';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { CommandError, refuse } from '../../kit/errors';
-import type { Plan } from './config';
+import { isClient } from './config';
+import type { Peer, Plan } from './plans';
 import { BAD_CONFIG } from './tokens';
 
 /** Whether an option was given. */
 type Flags = (name: string) => boolean;
 
+type Request = (side: Side) => Outcome;
+
+const firstOutcome = (sides: readonly Side[], request: Request) => sides.map(request).find(Boolean);
+const toEachPeer =
+  (request: Request): Request =>
+  (side) =>
+    firstOutcome(facesOf(side), request);
+const toEachCopy =
+  (request: Request): Request =>
+  (side) =>
+    firstOutcome(
+      facesOf(side).filter(({ connection }) => !connection.isPeerClient),
+      request,
+    );
+
+/** Commands that are about a resource as a whole, and not about each of its volumes. */
+export const isResourceWide = (verb: string): boolean =>
+  /^(primary|secondary|down|status|role|cstate|dump)$/.test(verb);
+
 /** What can be asked of a resource that the kernel has, by drbdsetup and drbdadm alike. */
 export const REQUESTS = {
-  primary: (side, has) => kernel.promote(side, has('force')),
-  secondary: kernel.demote,
+  primary: (side, has) => promote(side, has('force')),
+  secondary: demote,
   down: kernel.down,
   detach: kernel.detach,
-  disconnect: (side) => kernel.disconnect(side),
+  disconnect: toEachPeer((side) => kernel.disconnect(side)),
   outdate: kernel.outdate,
   invalidate: kernel.invalidate,
-  'invalidate-remote': (side) => kernel.invalidate(partnerOf(side)),
-  verify: kernel.verify,
+  'invalidate-remote': toEachCopy((side) => kernel.invalidate(partnerOf(side))),
+  verify: toEachCopy(kernel.verify),
   resize: kernel.resize,
-  'pause-sync': (side) => kernel.pauseResync(side, true),
-  'resume-sync': (side) => kernel.pauseResync(side, false),
-  'resume-io': ({ resource }) => void delete resource.fencing,
+  'pause-sync': toEachCopy((side) => kernel.pauseResync(side, true)),
+  'resume-sync': toEachCopy((side) => kernel.pauseResync(side, false)),
+  'resume-io': toEachPeer(({ connection }) => void delete connection.fencing),
   'new-current-uuid': (side, has) => kernel.newGeneration(side, has('clear-bitmap')),
-} satisfies Record<string, (side: Side, has: Flags) => kernel.Outcome>;
+} satisfies Record<string, (side: Side, has: Flags) => Outcome>;
 
 export const isRequest = (verb: string): verb is keyof typeof REQUESTS => Object.hasOwn(REQUESTS, verb);
 
@@ -61,8 +83,8 @@ export class DrbdsetupError extends CommandError {
   }
 }
 
-function denied(machine: Machine, verb: string, subject: Subject, denial: kernel.Denial): DrbdsetupError {
-  const [code, text] = kernel.DENIALS[denial];
+function denied(machine: Machine, verb: string, subject: Subject, denial: Denial): DrbdsetupError {
+  const [code, text] = DENIALS[denial];
   return new DrbdsetupError(
     machine,
     verb,
@@ -75,16 +97,19 @@ function denied(machine: Machine, verb: string, subject: Subject, denial: kernel
 /** A refusal is given, not thrown: what the kernel did before it stays done. */
 export type Result = CommandError | 'blocked' | undefined;
 
-export function ask(side: Side, verb: string, request: (side: Side) => kernel.Outcome): Result {
+export function ask(side: Side, verb: string, request: (side: Side) => Outcome): Result {
   const outcome = kernel.isSilent(side) ? 'blocked' : request(side);
   if (outcome === 'blocked') return outcome;
-  if (side.machine.drbd?.[side.resource.name]) publish(side);
+  publish(side);
   return outcome ? denied(side.machine, verb, side.resource, outcome) : undefined;
 }
 
 const subjectOf = ({ name, own }: Plan): Subject => ({ name, minor: own.device });
-export const sideFor = (world: World, machine: Machine, { name }: { readonly name: string }): Side | undefined =>
-  sideAt(world, { machine: machine.name, resource: name });
+export const sideFor = (
+  world: World,
+  machine: Machine,
+  volume: { readonly name: string; readonly volume?: number },
+): Side | undefined => sideAt(world, { machine: machine.name, resource: keyOf(volume) });
 
 export function knownSide(world: World, machine: Machine, plan: Plan, verb: string): Side {
   const side = sideFor(world, machine, plan);
@@ -157,23 +182,50 @@ export function attach(side: Side, plan: Plan): Result {
   );
 }
 
-function linkOf({ world, machine }: Side, { name, place, own, peer }: Plan, discardsData: boolean) {
+function linkOf({ world, machine }: Side, { name, place, own }: Plan, peer: Peer | undefined, discardsData: boolean) {
   if (!peer)
     refuse(
       `${place}: in resource ${name}:\n\tMissing section 'on <PEER> { ... }'.\nresource ${name}: cannot configure network without knowing my peer.`,
       BAD_CONFIG,
     );
-  if (!holdsAddress(world, machine, own.address.address))
+  if (!holdsAddress(world, machine, peer.local.address))
     refuse(
-      `${own.place}: in resource ${name}, on ${own.name}:\n\tIP ${own.address.address} not found on this host.`,
+      `${own.place}: in resource ${name}, on ${own.name}:\n\tIP ${peer.local.address} not found on this host.`,
       BAD_CONFIG,
     );
-  return { local: { ...own.address }, remote: { ...peer.address }, discardsData };
+  return { local: { ...peer.local }, remote: { ...peer.remote }, discardsData };
 }
 
+/** A host that was renamed in the file is still the only peer. */
+const peerOf = ({ connection }: Side, { peers }: Plan) =>
+  peers.length === 1 ? peers[0] : peers.find(({ name }) => name === connection.peerName);
+
+/** Connects to the peers that it stands alone from. It is a mistake if there is none. */
 export function connect(side: Side, plan: Plan, discardsData = false): Result {
-  if (!side.resource.link) side.resource.options = { ...plan.options };
-  return ask(side, 'connect', () => kernel.connect(side, linkOf(side, plan, discardsData)));
+  const alone = facesOf(side).filter(({ connection }) => !connection.link);
+  if (alone.length > 0) side.resource.options = { ...plan.options };
+  return ask(side, 'connect', () =>
+    firstOutcome(alone.length > 0 ? alone : [side], (face) =>
+      kernel.connect(face, linkOf(face, plan, peerOf(face, plan), discardsData)),
+    ),
+  );
+}
+
+/** Gives a volume the connections that the plan has and it lacks, and tells it who has no disk. */
+function enrol(side: Side, plan: Plan): void {
+  const { resource } = side;
+  for (const { name } of plan.peers.length > 1 ? plan.peers : []) {
+    if (facesOf(side).some(({ connection }) => connection.peerName === name)) continue;
+    const connection = { peerName: name, logged: {} };
+    connection.logged = statesOf(resource, connection);
+    resource.others = [...(resource.others ?? []), connection];
+  }
+  for (const face of facesOf(side)) {
+    if (peerOf(face, plan)?.isClient) face.connection.isPeerClient = true;
+    else delete face.connection.isPeerClient;
+  }
+  if (isClient(plan.own)) resource.isClient = true;
+  else delete resource.isClient;
 }
 
 /** Brings the kernel into line with the configuration. `isNew`: it is a mistake if it has the disk already. */
@@ -181,19 +233,24 @@ export function adjust(world: World, machine: Machine, plan: Plan, isNew = false
   const subject = subjectOf(plan);
   const known = sideFor(world, machine, plan);
   if (!known && deviceNamed(machine, deviceName(subject))) return denied(machine, 'new-minor', subject, 'minorTaken');
-  const side = known ?? kernel.create(world, machine, { ...subject, peerName: plan.peer?.name ?? '' });
+  const { volume, peers } = plan;
+  const side =
+    known ?? kernel.create(world, machine, { ...subject, ...(volume && { volume }), peerName: peers[0]?.name ?? '' });
   const { resource } = side;
   resource.options = { ...plan.options };
-  const hasMoved =
-    resource.link && JSON.stringify(resource.link) !== JSON.stringify(linkOf(side, plan, resource.link.discardsData));
+  enrol(side, plan);
+  const moved = facesOf(side).filter((face) => {
+    const { link } = face.connection;
+    return link && JSON.stringify(link) !== JSON.stringify(linkOf(face, plan, peerOf(face, plan), link.discardsData));
+  });
   const steps = [
-    () => hasMoved && ask(side, 'disconnect', REQUESTS.disconnect),
+    () => moved.length > 0 && ask(side, 'disconnect', () => firstOutcome(moved, (face) => kernel.disconnect(face))),
     () =>
       resource.disk &&
       resource.disk.device !== findDevice(machine, plan.own.disk)?.name &&
       ask(side, 'detach', kernel.detach),
-    () => (isNew || !resource.disk) && attach(side, plan),
-    () => !resource.link && connect(side, plan),
+    () => (isNew || !resource.disk) && !resource.isClient && attach(side, plan),
+    () => facesOf(side).some(({ connection }) => !connection.link) && connect(side, plan),
   ];
   for (const step of steps) {
     const result = step();
