@@ -98,6 +98,8 @@ export interface Lun {
 export interface Acl {
   /** The initiator's name. */
   wwn: string;
+  /** targetcli shows ACLs with the same tag as one, and keeps them alike. */
+  tag?: string;
   attributes: Settings;
   auth: Settings;
   luns: MappedLun[];

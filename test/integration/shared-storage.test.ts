@@ -174,6 +174,21 @@ describe('GFS2', { timeout: 60_000 }, () => {
   });
 });
 
+describe('ACLs with one tag', { timeout: 60_000 }, () => {
+  it('change together, and are saved with it', async () => {
+    const { run } = machinesOf(san);
+    const acls = 'targetcli /iscsi/iqn.2023-02.com.example:blocks/tpg1/acls';
+    await run(
+      'node4',
+      `for n in 1 2; do ${acls} tag iqn.2023-02.com.example:node$n.init front; done; ${acls}/front delete 2`,
+    );
+    await run('node4', 'targetcli saveconfig; targetctl clear; targetctl restore');
+    expect(await run('node4', `${acls} untag iqn.2023-02.com.example:node2.init; ${acls} ls . 1`)).toMatch(
+      /front \.+ \[Mapped LUNs: 2\]\n.*node2\.init \.+ \[Mapped LUNs: 2\]\n.*node3\.init \.+ \[Mapped LUNs: 3\]/,
+    );
+  });
+});
+
 describe('multipathd', { timeout: 60_000 }, () => {
   let mapped: World;
 

@@ -44,10 +44,10 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   'resource-agents': 'sfex_init sfex_stat',
   dlm: 'dlm_stonith',
   'gfs2-utils': 'glocktop',
-  lvm2: `lvmdump lvmpolld lvmsadc lvmsar vgconvert vgimportclone vgmerge vgmknodes vgsplit lvm2-lvmpolld.service
+  lvm2: `lvmdump lvmpolld lvmsadc lvmsar vgconvert vgmerge vgmknodes vgsplit lvm2-lvmpolld.service
     lvm2-monitor.service`,
   'device-mapper': 'blkdeactivate dmeventd dmstats dm-event.service',
-  'device-mapper-multipath': 'kpartx mpathpersist',
+  'device-mapper-multipath': 'kpartx',
   'iscsi-initiator-utils': 'iscsistart iscsiuio iscsi-init.service iscsi-onboot.service iscsiuio.service',
   targetcli: 'targetclid targetclid.service',
   sg3_utils: `rescan-scsi-bus.sh sg_dd sg_format sg_logs sg_luns sg_map sg_modes sg_opcodes sg_readcap sg_requests sg_reset sg_rtpg
@@ -95,7 +95,7 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   iperf3: 'iperf3',
   ipvsadm: 'ipvsadm ipvsadm.service',
   keepalived: 'keepalived keepalived.service',
-  'kexec-tools': 'kdumpctl kexec kdump.service',
+  'kexec-tools': 'kexec',
   logrotate: 'logrotate',
   make: 'make',
   mdadm: 'mdadm mdmonitor.service',

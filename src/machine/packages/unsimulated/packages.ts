@@ -24,7 +24,7 @@ export const UNSIMULATED_PACKAGES = `
   iftop initscripts inotify-tools iotop ipa-client ipa-server ipcalc iperf3 iptables-utils iptraf-ng ipvsadm
   irqbalance iscsi-initiator-utils-iscsiuio isns-utils java-1.8.0-openjdk java-11-openjdk java-11-openjdk-devel java-17-openjdk
   java-17-openjdk-devel java-17-openjdk-headless java-21-openjdk keepalived kernel-devel kernel-headers kernel-modules-extra
-  kernel-tools kexec-tools keyutils kmod-kvdo kpartx kpatch krb5-server krb5-workstation ksh langpacks-en langpacks-ko ldirectord
+  kernel-tools keyutils kmod-kvdo kpartx kpatch krb5-server krb5-workstation ksh langpacks-en langpacks-ko ldirectord
   lftp libguestfs-tools libguestfs-tools-c libiscsi libiscsi-utils libknet1-plugins-all libqb-devel libreswan libtool
   libvirt-daemon-config-network libvirt-daemon-driver-qemu libvirt-nss libxml2-devel libxslt linuxptp lksctp-tools lldpad lldpd llvm
   lm_sensors logrotate logwatch lshw lsyncd ltrace lvm2-dbusd lvm2-libs lynx lz4 lzop m4 make man-pages mariadb-backup

@@ -3,6 +3,7 @@ import { ACL_ATTRIBUTES, AUTH, isOn } from '../../../servers/lio/settings';
 import { discard, LioError } from '../../../servers/lio/state';
 import { createAcl, createLun, deleteAcl, indexes, mapLun, normalWwn } from '../../../servers/lio/targets';
 import type { Acl, PortalGroup, Settings } from '../../../world/lio';
+import { aclsNamed, nameOf, sharedWith, tagCommands } from './acl-tags';
 import { backstoreFor } from './backstores';
 import { backstorePaths, lunNumber } from './luns';
 import { type Context, infoCommand, integer, kernelGroup, type Node, truth } from './node';
@@ -33,7 +34,7 @@ function aclNode(context: Context, group: PortalGroup, folder: string, acl: Acl)
   const isOwnChap = isOn(group, 'authentication') && !isOn(group, 'generate_node_acls');
   const chap = isOwnChap ? `${chapKind(acl.auth)} auth, ` : isOn(group, 'authentication') ? 'auth via tpg, ' : '';
   return {
-    name: acl.wwn,
+    name: nameOf(acl),
     summary: `${chap}Mapped LUNs: ${acl.luns.length}`,
     healthy: isOwnChap ? hasSecrets(acl.auth) : undefined,
     children: () =>
@@ -48,7 +49,10 @@ function aclNode(context: Context, group: PortalGroup, folder: string, acl: Acl)
       auth: kernelGroup('attribute', AUTH, acl.auth),
     },
     commands: {
-      info: infoCommand(context, () => savedSecrets('chap', acl.auth), ['wwns:', acl.wwn]),
+      info: infoCommand(context, () => savedSecrets('chap', acl.auth), [
+        'wwns:',
+        ...aclsNamed(group, nameOf(acl)).map(({ wwn }) => wwn),
+      ]),
       create: {
         parameters: 'mapped_lun tpg_lun_or_backstore [write_protect]',
         help: 'Shows this initiator a LUN of the TPG, under a number of its own.',
@@ -90,8 +94,13 @@ export function aclsNode(context: Context, group: PortalGroup, folder: string): 
   return {
     name: 'acls',
     summary: `ACLs: ${group.acls.length}`,
-    children: () => group.acls.map((acl) => aclNode(context, group, folder, acl)),
+    children: () =>
+      group.acls.flatMap((acl) => {
+        const members = aclsNamed(group, nameOf(acl));
+        return members[0]?.wwn === acl.wwn ? sharedWith(aclNode(context, group, folder, acl), acl, members) : [];
+      }),
     commands: {
+      ...tagCommands(group),
       create: {
         parameters: 'wwn [add_mapped_luns]',
         help: 'Lets an initiator in, by the name in its /etc/iscsi/initiatorname.iscsi, and maps all LUNs to it.',

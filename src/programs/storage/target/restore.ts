@@ -111,6 +111,7 @@ function restoreBackstore(work: Work, entry: Entry): void {
 
 function restoreAcl(work: Work, group: PortalGroup, entry: Entry): void {
   const acl = createAcl(group, textOf(entry.node_wwn));
+  if (entry.tag) acl.tag = textOf(entry.tag);
   fill(work, acl.attributes, ACL_ATTRIBUTES, entry.attributes);
   fillSecrets(acl.auth, 'chap', entry);
   each(work, entry.mapped_luns, 'mapped_lun', ['tpg_lun', 'index'], ({ index, tpg_lun, write_protect, alias }) => {

@@ -65,11 +65,12 @@ export const savedPortal = ({ address, port }: Portal): object => ({
   port,
 });
 
-const savedAcl = ({ wwn, attributes, auth, luns }: Acl) => ({
+const savedAcl = ({ wwn, tag, attributes, auth, luns }: Acl) => ({
   attributes: numbers(ACL_ATTRIBUTES, attributes),
   ...savedSecrets('chap', auth),
   mapped_luns: luns.map(savedMapping),
   node_wwn: wwn,
+  ...(tag !== undefined && { tag }),
 });
 
 export function savedGroup(group: PortalGroup): object {

@@ -2,8 +2,6 @@
 export const FALLBACK_COMMANDS: ReadonlyMap<string, RegExp> = new Map([
   ['enable_iser', /\/portals\/[^/]+$/],
   ['enable_offload', /\/portals\/[^/]+$/],
-  ['tag', /\/acls$/],
-  ['untag', /\/acls$/],
   ['info', /./],
   ['status', /./],
   ['refresh', /./],
