@@ -161,7 +161,7 @@ export function catchUp(side: Side): void {
 }
 
 /** Nobody polls: whenever the network changes, each side looks whether a timer has to run. */
-function review(world: World): void {
+export function review(world: World): void {
   const names = Object.values(plain(world.machines)).flatMap(({ name, drbd, power }) =>
     drbd && power !== 'paused' ? name : [],
   );

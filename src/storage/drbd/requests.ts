@@ -4,7 +4,7 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { writeContent } from '../io';
 import { addDevices, removeDevices } from '../udev';
-import { listensAt, losePeer, meet, standAlone } from './connection';
+import { listensAt, losePeer, meet, review, standAlone } from './connection';
 import type { Outcome } from './denials';
 import { converge, diverge, JUST_CREATED, layoutOf } from './metadata';
 import { showProc } from './proc';
@@ -122,12 +122,12 @@ export function connect(side: Side, link: NonNullable<DrbdConnection['link']>): 
   const { machine, resource, connection } = side;
   if (link.discardsData && resource.role === 'Primary') return 'primaryDiscards';
   if (connection.link) return isDrbd9(machine) ? 'hasLink' : 'addressTaken';
-  if (
-    !listensAt(side, link.local) &&
-    !listen(machine, { protocol: 'tcp', ...link.local, process: '', pid: 0, unit: null })
-  )
+  const isListening = listensAt(side, link.local);
+  if (!isListening && !listen(machine, { protocol: 'tcp', ...link.local, process: '', pid: 0, unit: null }))
     return 'addressTaken';
   connection.link = link;
+  // Without a new socket the network hasn't changed, so nothing else would make it dial.
+  if (isListening) review(side.world);
 }
 
 /** Whether it is a primary whose only good data is at the other end of this connection. */
