@@ -146,17 +146,14 @@ function readConnection(tokens: Tokens, hosts: readonly HostSection[], sections:
   });
 }
 
-/** Gives a host what it inherits. Refuses if something is still missing. */
-function completed(resource: string, host: HostSection, shared: Volumes, numbers: readonly number[]): Host {
-  const volumes = numbers.map((number) => ({ number, ...shared.get(number), ...host.volumes.get(number) }));
-  const lacks = volumes.flatMap((volume) =>
-    ['device', 'disk', ...(volume.disk === 'none' ? [] : ['meta-disk'])].filter((key) => !(key in volume)),
+/** What a host still lacks when it has all that it inherits. */
+function omissions(resource: string, { name, place, address, volumes }: Host): string[] {
+  const keys = volumes.flatMap((volume) =>
+    ['device', 'disk', ...(isClient(volume) ? [] : ['meta-disk'])].filter((key) => !(key in volume)),
   );
-  const missing = [...new Set(lacks), ...(host.address ? [] : ['address'])].map(
-    (key) => `${host.place}: in resource ${resource}, on ${host.name} { ... }: '${key}' keyword missing.`,
+  return [...new Set(keys), ...(address ? [] : ['address'])].map(
+    (key) => `${place}: in resource ${resource}, on ${name} { ... }: '${key}' keyword missing.`,
   );
-  if (missing.length > 0) refuse(missing.join('\n'), BAD_CONFIG);
-  return { ...host, volumes } as Host;
 }
 
 function readResource(tokens: Tokens, mostHosts: number): ResourceConfig {
@@ -182,9 +179,13 @@ function readResource(tokens: Tokens, mostHosts: number): ResourceConfig {
   const numbers = [
     ...new Set([shared, ...own.map(({ volumes }) => volumes)].flatMap((volumes) => [...volumes.keys()])),
   ];
-  const hosts = own.map((host) =>
-    completed(name, host, shared, numbers.length > 0 ? numbers.sort((a, b) => a - b) : [0]),
-  );
+  const volumesOf = ({ volumes }: HostSection) =>
+    (numbers.length > 0 ? numbers : [0])
+      .toSorted((a, b) => a - b)
+      .map((number) => ({ number, ...shared.get(number), ...volumes.get(number) }));
+  const hosts = own.map((host) => ({ ...host, volumes: volumesOf(host) }) as Host);
+  const missing = hosts.flatMap((host) => omissions(name, host));
+  if (missing.length > 0) refuse(missing.join('\n'), BAD_CONFIG);
   if (meshes.length === 0 && hosts.length > 2)
     refuse(
       `${place}: in resource ${name}:\n\tUse explicit 'connection' sections with more than two 'on' sections.`,
