@@ -55,6 +55,15 @@ describe('sbd', { timeout: 60_000 }, () => {
     expect(boots(lab, 'node1') - before).toBe(resets);
   });
 
+  it('shows the start timeout that a delayed start needs', async () => {
+    const { run } = machinesOf(cluster);
+    await run(
+      'node1',
+      'd=/etc/systemd/system/sbd.service.d; mkdir $d; printf "[Service]\\nTimeoutSec=150\\n" > $d/t.conf',
+    );
+    expect(await run('node1', 'systemctl daemon-reload; systemctl show sbd')).toContain('TimeoutStartUSec=2min 30s\n');
+  });
+
   it('refuses to wait for a Pacemaker that it does not watch', async () => {
     const { run } = await started('SBD_OPTS="-P -P"');
     expect(await run('node1', 'journalctl -u sbd')).toContain('Set SBD_PACEMAKER=yes');

@@ -37,6 +37,14 @@ export function left(ms: number): string {
   return `${roughSpan(ms)} left`;
 }
 
+/** `1min 30s`; null is no limit. */
+export function timespan(ms: number | null): string {
+  if (ms === null || !Number.isFinite(ms)) return 'infinity';
+  const parts = { h: ms / 3_600_000, min: (ms / 60_000) % 60, s: (ms / 1000) % 60, ms: ms % 1000 };
+  const shown = Object.entries(parts).filter(([, count]) => count >= 1);
+  return shown.map(([unit, count]) => `${Math.floor(count)}${unit}`).join(' ') || '0';
+}
+
 /** Colours that systemd's tools use on a terminal. */
 export const ansi = {
   green: '\u001b[0;1;32m',

@@ -1,9 +1,10 @@
 import { enablementOf, presetOf } from '../../../machine/enablement';
 import { type DependencyKind, dependents, graphOf } from '../../../machine/systemd/dependencies';
 import { descriptionOf, loadedUnit, loadStateOf, serviceType, unitDefinition } from '../../../machine/systemd/state';
+import { startTimeout, stopTimeout } from '../../../machine/systemd/timeouts';
 import { unitType } from '../../../machine/unitfile';
 import type { Process } from '../../../shell/process';
-import { timestamp, unixTime } from './format';
+import { timespan, timestamp, unixTime } from './format';
 import { needsReload } from './reload';
 import { controlGroup } from './status';
 
@@ -23,6 +24,11 @@ export function unitProperties(process: Process, unit: string): [string, string]
     properties.push(
       ['Type', serviceType(definition)],
       ['Restart', definition.last('Service', 'Restart') ?? 'no'],
+      [
+        'TimeoutStartUSec',
+        timespan(startTimeout(definition, serviceType(definition) === 'oneshot' ? null : undefined)),
+      ],
+      ['TimeoutStopUSec', timespan(stopTimeout(definition))],
       ['RemainAfterExit', definition.flag('Service', 'RemainAfterExit', false) ? 'yes' : 'no'],
       ['MainPID', String(state?.mainPid ?? 0)],
       ['ControlPID', String(state?.controlPid ?? 0)],
