@@ -1,10 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { executionDate, simulationReport } from '../../src/pacemaker/scheduler/graph/report';
 import type { GraphAction } from '../../src/pacemaker/scheduler/graph/transition';
 import { runScheduler, type SchedulerResult } from '../../src/pacemaker/scheduler/index';
-import { unpack } from '../../src/pacemaker/scheduler/unpack';
+import { executionDate, simulationReport } from '../../src/pacemaker/scheduler/simulation/report';
 import type { Element } from '../../src/world/xml';
 import { parseXml } from '../../src/xml/parse';
 import type { ConformanceResult } from './recording';
@@ -72,22 +71,27 @@ function withoutErrors(summary: string, errors: string): string {
     .join('\n');
 }
 
-function compareCase(xml: string, expected: Record<Verdict, string>): Map<Verdict, string> {
+export function compareCase(xml: string, expected: Record<Verdict, string>): Map<Verdict, string> {
   const differences = new Map<Verdict, string>();
   const cib = parseXml(xml);
   const now = executionDate(cib) ?? RECORDED;
   let result: SchedulerResult;
   try {
-    result = runScheduler(cib, now, { recordScores: true });
+    result = runScheduler(cib, now);
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
     return new Map((['scores', 'graph', 'summary'] as const).map((verdict) => [verdict, text]));
   }
-  note(differences, 'scores', scoreLines(expected.scores), [...result.scores].sort());
+  note(
+    differences,
+    'scores',
+    scoreLines(expected.scores),
+    result.placement.report({ scores: true, utilization: false }).sort(),
+  );
   note(differences, 'graph', expectedGraph(parseXml(expected.graph)), actualGraph(result));
   let summary: string;
   try {
-    summary = simulationReport(cib, unpack(cib, now), result, now);
+    summary = simulationReport(result, now);
   } catch (error) {
     summary = error instanceof Error ? error.message : String(error);
   }
@@ -153,7 +157,7 @@ function withoutNamed(attributes: Readonly<Record<string, string>>): Record<stri
   return Object.fromEntries(Object.entries(attributes).filter(([name]) => !named.includes(name)));
 }
 
-function expectedGraph(graph: Element): string[] {
+export function expectedGraph(graph: Element): string[] {
   const lines: string[] = [];
   for (const synapse of graph.children) {
     const actions = synapse.children.find((child) => child.name === 'action_set')?.children ?? [];
@@ -174,7 +178,7 @@ function expectedGraph(graph: Element): string[] {
   return lines.sort();
 }
 
-function actualGraph(result: SchedulerResult): string[] {
+export function actualGraph(result: SchedulerResult): string[] {
   const lines: string[] = [];
   for (const synapse of result.transition.synapses) {
     for (const action of synapse.actions) {

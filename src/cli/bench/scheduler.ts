@@ -5,9 +5,8 @@ import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
-import { simulationReport } from '../../pacemaker/scheduler/graph/report';
 import { runScheduler } from '../../pacemaker/scheduler/index';
-import { unpack } from '../../pacemaker/scheduler/unpack';
+import { simulationReport } from '../../pacemaker/scheduler/simulation/report';
 import { parseXml } from '../../xml/parse';
 import { haveCrmSimulate, processesMs, profileMs } from './crm-simulate';
 import { type Figure, median } from './figure';
@@ -54,8 +53,9 @@ function suiteFigures(suite: string, real: boolean): Figure[] {
   const whole = rounds(wallMs, () => {
     for (const text of texts.values()) {
       const cib = parseXml(text);
-      const result = runScheduler(cib, NOW, { recordScores: true });
-      simulationReport(cib, unpack(cib, NOW), result, NOW);
+      const result = runScheduler(cib, NOW);
+      result.placement.report({ scores: true, utilization: false });
+      simulationReport(result, NOW);
     }
   });
   const name = `scheduler, ${texts.size} cases`;

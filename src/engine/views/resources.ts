@@ -1,10 +1,9 @@
 import { agentName } from '../../pacemaker/display/agent-name';
-import { primitivesOf } from '../../pacemaker/scheduler/model/resource';
+import type { Cluster } from '../../pacemaker/scheduler/model/cluster';
+import type { Node, Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
 import { parseRole, Role } from '../../pacemaker/scheduler/model/role';
-import type { Node, Resource } from '../../pacemaker/scheduler/model/types';
-import type { WorkingSet } from '../../pacemaker/scheduler/model/working-set';
-import { unpack } from '../../pacemaker/scheduler/unpack';
-import { parametersOf } from '../../pacemaker/scheduler/values/resource-meta';
+import { isActive, isPromotable, isRemote, primitivesOf } from '../../pacemaker/scheduler/model/tree';
+import { readStatus } from '../../pacemaker/scheduler/state';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import type { ClusterHold, IdleState, MachineView, PlaceState, ResourceView } from './view';
@@ -32,50 +31,48 @@ const cibStates = new WeakMap<Element, CibState>();
 function readCib(cib: Element, now: number): CibState {
   const known = cibStates.get(cib);
   if (known) return known;
-  const ws = unpack(cib, now);
-  const cibState = { resources: ws.resources.flatMap((top) => withMembers(ws, top)), hold: holdOf(ws) };
+  const cluster = readStatus(cib, now);
+  const cibState = { resources: cluster.resources.flatMap((top) => withMembers(cluster, top)), hold: holdOf(cluster) };
   cibStates.set(cib, cibState);
   return cibState;
 }
 
-function holdOf(ws: WorkingSet): ClusterHold {
-  const { maintenanceMode, stonithEnabled, haveWatchdog, stopAllResources, quorumPolicy } = ws.options;
+function holdOf(cluster: Cluster): ClusterHold {
+  const { maintenanceMode, stonithEnabled, haveWatchdog, stopAllResources, noQuorumPolicy } = cluster.options;
   if (maintenanceMode) return 'maintenance';
-  if (ws.resources.length === 0) return null;
-  if (stonithEnabled && !haveWatchdog && !ws.haveFenceDevice) return 'no-fencing';
-  if (!ws.quorate && quorumPolicy !== 'ignore') return 'no-quorum';
+  if (cluster.resources.length === 0) return null;
+  if (stonithEnabled && !haveWatchdog && !cluster.hasFenceDevice) return 'no-fencing';
+  if (!cluster.hasQuorum && noQuorumPolicy !== 'ignore') return 'no-quorum';
   return stopAllResources ? 'stop-all' : null;
 }
 
 /** A resource, followed by its members if it is a group. */
-function withMembers(ws: WorkingSet, top: Resource): CibResource[] {
+function withMembers(cluster: Cluster, top: Resource): CibResource[] {
   if (top.meta.get('internal_rsc') === 'true') return [];
-  if (top.orphan && top.running.length === 0) return [];
-  if (top.variant !== 'group') return [cibResource(ws, top, null)];
-  return [cibResource(ws, top, null), ...top.children.map((member) => cibResource(ws, member, top.id))];
+  if (top.orphan && !isActive(top)) return [];
+  if (top.kind !== 'group') return [cibResource(cluster, top, null)];
+  return [cibResource(cluster, top, null), ...top.children.map((member) => cibResource(cluster, member, top.id))];
 }
 
-function cibResource(ws: WorkingSet, resource: Resource, parent: string | null): CibResource {
-  const primitives = [...primitivesOf(resource)];
+function cibResource(cluster: Cluster, resource: Resource, parent: string | null): CibResource {
+  const primitives = primitivesOf(resource);
   const [first] = primitives;
-  const single = resource.variant === 'primitive' ? resource : resource.variant === 'clone' ? first : undefined;
-  const nodes: Node[] = [];
-  for (const each of primitives) for (const node of each.running) if (!nodes.includes(node)) nodes.push(node);
-  const failed = ws.failedOperations.some(({ element }) => {
-    const name = (element.attributes.operation_key ?? '').replace(/_[a-z_]+_\d+$/, '');
-    return primitives.some(({ historyName }) => withoutInstance(historyName) === withoutInstance(name));
-  });
+  const single = resource.kind === 'primitive' ? resource : resource.kind === 'clone' ? first : undefined;
+  const nodes = [...new Set(primitives.flatMap(({ status }) => status.activeOn))];
+  const failed = cluster.failures.some((failure) =>
+    primitives.some(({ baseId }) => baseId === failure.resource.baseId),
+  );
   return {
     id: resource.id,
-    kind: resource.variant,
+    kind: resource.kind,
     parent,
-    agent: single && !(resource.variant === 'clone' && resource.clone?.ofGroup) ? agentName(single) : null,
-    address: single ? (parametersOf(ws, single, null).get('ip') ?? null) : null,
+    agent: single && resource.children[0]?.kind !== 'group' ? agentName(single.agent) : null,
+    address: single ? (cluster.parameters(single, null).get('ip') ?? null) : null,
     isFenceDevice: first?.isFenceDevice ?? false,
-    promotable: resource.promotable,
+    promotable: resource.kind === 'clone' && resource.promotable,
     parts: partsOf(resource),
     places: nodes.map((node) => {
-      const active = primitives.filter(({ running }) => running.includes(node));
+      const active = primitives.filter(({ status }) => status.activeOn.includes(node));
       return {
         node: node.name,
         host: hostOf(node),
@@ -88,17 +85,16 @@ function cibResource(ws: WorkingSet, resource: Resource, parent: string | null):
 }
 
 function hostOf(node: Node): string | null {
-  if (!node.isRemote) return null;
-  const host = node.connection?.container?.running[0] ?? node.connection?.running[0];
+  if (!isRemote(node)) return null;
+  const host = node.connection?.container?.status.activeOn[0] ?? node.connection?.status.activeOn[0];
   return host && host !== node ? (hostOf(host) ?? host.name) : '';
 }
 
-const withoutInstance = (id: string): string => id.replace(/:\d+$/, '');
-const isManaged = ({ managed }: Resource): boolean => managed;
+const isManaged = ({ unmanaged }: Resource): boolean => !unmanaged;
 
 function partsOf(resource: Resource): string[] {
-  const below = resource.variant === 'clone' ? (resource.children[0]?.children ?? []) : resource.children;
-  return resource.variant === 'primitive' ? [] : below.map(({ id }) => withoutInstance(id));
+  const below = resource.kind === 'clone' ? (resource.children[0]?.children ?? []) : resource.children;
+  return resource.kind === 'bundle' ? [] : below.map(({ baseId }) => baseId);
 }
 
 function idleState(primitives: readonly Resource[], failed: boolean): IdleState {
@@ -107,16 +103,15 @@ function idleState(primitives: readonly Resource[], failed: boolean): IdleState 
   return failed ? 'failed' : 'stopped';
 }
 
-function stateOn(resource: Resource, node: Node): PlaceState {
+function stateOn(resource: Primitive, node: Node): PlaceState {
   if (resource.blocked) return 'blocked';
-  if (resource.failed) return 'failed';
-  if (resource.pendingTask === 'start' || resource.pendingTask === 'promote' || resource.pendingTask === 'migrate_from')
-    return 'starting';
-  if (resource.pendingTask === 'stop' || resource.pendingTask === 'demote' || resource.pendingTask === 'migrate_to')
-    return 'stopping';
+  if (resource.status.failed) return 'failed';
+  const pending = resource.status.pending?.entry.task ?? '';
+  if (['start', 'promote', 'migrate_from'].includes(pending)) return 'starting';
+  if (['stop', 'demote', 'migrate_to'].includes(pending)) return 'stopping';
   if (!node.online && node.unclean) return 'lost';
-  if (resource.role === Role.Promoted) return 'promoted';
-  return resource.top.promotable ? 'unpromoted' : 'started';
+  if (resource.status.role === Role.Promoted) return 'promoted';
+  return isPromotable(resource) ? 'unpromoted' : 'started';
 }
 
 /** When several parts run on one node, the state shown is the first of these that applies. */

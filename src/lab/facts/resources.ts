@@ -1,7 +1,8 @@
-import { primitivesOf } from '../../pacemaker/scheduler/model/resource';
+import { agentName } from '../../pacemaker/display/agent-name';
+import type { Primitive } from '../../pacemaker/scheduler/model/resource';
 import { Role } from '../../pacemaker/scheduler/model/role';
-import type { Resource } from '../../pacemaker/scheduler/model/types';
-import { unpack } from '../../pacemaker/scheduler/unpack';
+import { primitivesOf } from '../../pacemaker/scheduler/model/tree';
+import { readStatus } from '../../pacemaker/scheduler/state';
 import type { Element } from '../../world/xml';
 
 /** One primitive according to the CIB. A clone's instances are merged under the primitive's id. */
@@ -24,10 +25,10 @@ const cache = new WeakMap<Element, Readonly<Record<string, ResourceFacts>>>();
 export function resourceFacts(cib: Element, now: number): Readonly<Record<string, ResourceFacts>> {
   let facts = cache.get(cib);
   if (!facts) {
-    const instances = new Map<string, Resource[]>();
-    for (const resource of unpack(cib, now).resources)
+    const instances = new Map<string, Primitive[]>();
+    for (const resource of readStatus(cib, now).resources)
       for (const primitive of primitivesOf(resource)) {
-        const id = primitive.xml.attributes.id ?? primitive.id;
+        const id = primitive.baseId;
         instances.set(id, [...(instances.get(id) ?? []), primitive]);
       }
     facts = Object.fromEntries([...instances].map(([id, each]) => [id, factsOf(each)]));
@@ -36,16 +37,16 @@ export function resourceFacts(cib: Element, now: number): Readonly<Record<string
   return facts;
 }
 
-function factsOf(instances: readonly Resource[]): ResourceFacts {
-  const [first] = instances as [Resource, ...Resource[]];
-  const nodesOf = (chosen: readonly Resource[]) =>
-    [...new Set(chosen.flatMap((instance) => instance.running.map((node) => node.name)))].sort();
+function factsOf(instances: readonly Primitive[]): ResourceFacts {
+  const [first] = instances as [Primitive, ...Primitive[]];
+  const nodesOf = (chosen: readonly Primitive[]) =>
+    [...new Set(chosen.flatMap((instance) => instance.status.activeOn.map((node) => node.name)))].sort();
   return {
-    agent: [first.class, first.provider, first.type].filter((part) => part !== null && part !== '').join(':'),
+    agent: agentName(first.agent),
     running: nodesOf(instances),
-    promoted: nodesOf(instances.filter((instance) => instance.role === Role.Promoted)),
-    failed: instances.some((instance) => instance.failed),
-    managed: instances.every((instance) => instance.managed),
+    promoted: nodesOf(instances.filter((instance) => instance.status.role === Role.Promoted)),
+    failed: instances.some((instance) => instance.status.failed),
+    managed: instances.every((instance) => !instance.unmanaged),
     meta: Object.fromEntries([...first.meta].sort()),
   };
 }

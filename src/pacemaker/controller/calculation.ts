@@ -8,7 +8,9 @@ import type { PacemakerMachine } from '../peers';
 import { runScheduler } from '../scheduler';
 import { resourceChanges, transitionSummary } from '../scheduler/graph/summary';
 import type { Transition } from '../scheduler/graph/transition';
-import type { WorkingSet } from '../scheduler/model/working-set';
+import { logLine } from '../scheduler/log-lines';
+import type { Finding } from '../scheduler/model/findings';
+import type { Plan } from '../scheduler/plan';
 import { saveInput } from './saved-inputs';
 
 /** What the designated controller gets to know. */
@@ -25,8 +27,7 @@ export interface Calculation {
 type Outcome = 'input' | 'warn' | 'error';
 
 /** Warnings that make a calculation one "with warnings": what is said of nodes that are or will be fenced, and for them. */
-const GRAVE =
-  /^(Cluster node .* (is unclean|will be fenced)|Scheduling node .* for fencing|Node .* is unclean|\S+ on \S+ is unrunnable)/;
+const GRAVE: readonly Finding['kind'][] = ['fencing', 'fencing-scheduled', 'fencing-impossible', 'node-offline'];
 
 const LEVELS = { input: 'notice', warn: 'warning', error: 'error' } as const;
 const WORDS: Readonly<Record<Outcome, string>> = { input: '', warn: ' (with warnings)', error: ' (with errors)' };
@@ -39,20 +40,23 @@ function withPanic({ pacemaker }: PacemakerMachine, cib: Element): Element {
 
 export function calculate(world: World, dc: PacemakerMachine, configured: Element): Calculation {
   const cib = withPanic(dc, configured);
-  const { transition, workingSet } = runScheduler(withoutComments(cib), world.epoch + world.now, { isDaemon: true });
-  for (const message of workingSet.messages) say(world, dc, 'schedulerd', message.level, message.text);
-  logActions(world, dc, workingSet);
+  const { cluster, plan, transition, findings } = runScheduler(withoutComments(cib), world.epoch + world.now, {
+    isDaemon: true,
+  });
+  const found = findings();
+  for (const line of found.map(logLine)) if (line) say(world, dc, 'schedulerd', line.level, line.text);
+  logActions(world, dc, plan);
   return {
     transition,
-    source: keepInput(world, dc, cib, outcomeOf(workingSet)),
-    changes: resourceChanges(workingSet).map(({ change, resource, details }) => `${change} ${resource} ${details}`),
-    recheckBy: workingSet.recheckBy,
+    source: keepInput(world, dc, cib, outcomeOf(found)),
+    changes: resourceChanges(plan).map(({ change, resource, details }) => `${change} ${resource} ${details}`),
+    recheckBy: cluster.recheckAt() ?? 0,
   };
 }
 
-function outcomeOf({ messages }: WorkingSet): Outcome {
-  if (messages.some((message) => message.level === 'error')) return 'error';
-  return messages.some((message) => message.level === 'warning' && GRAVE.test(message.text)) ? 'warn' : 'input';
+function outcomeOf(findings: readonly Finding[]): Outcome {
+  if (findings.some((finding) => logLine(finding)?.level === 'error')) return 'error';
+  return findings.some(({ kind }) => GRAVE.includes(kind)) ? 'warn' : 'input';
 }
 
 function keepInput(world: World, dc: PacemakerMachine, cib: Element, outcome: Outcome): string {
@@ -64,9 +68,9 @@ function keepInput(world: World, dc: PacemakerMachine, cib: Element, outcome: Ou
 }
 
 /** The daemon goes on in the columns of its earlier lines. */
-function logActions(world: World, dc: PacemakerMachine, workingSet: WorkingSet): void {
+function logActions(world: World, dc: PacemakerMachine, plan: Plan): void {
   const columns = { resource: 5, details: 5, ...dc.pacemaker.summaryColumns };
-  for (const line of transitionSummary(workingSet, columns))
+  for (const line of transitionSummary(plan, columns))
     say(world, dc, 'schedulerd', 'notice', line.replace(/^ {2}\* /, 'Actions: '));
   dc.pacemaker.summaryColumns = columns;
 }

@@ -1,8 +1,6 @@
-import type { Resource } from '../scheduler/model/types';
+import type { Agent } from '../scheduler/model/history';
 
 /** `ocf:heartbeat:IPaddr2`, `stonith:fence_xvm` */
-export function agentName(resource: Pick<Resource, 'class' | 'provider' | 'type'>): string {
-  return resource.provider === null
-    ? `${resource.class}:${resource.type}`
-    : `${resource.class}:${resource.provider}:${resource.type}`;
+export function agentName(agent: Agent): string {
+  return agent.provider === null ? `${agent.class}:${agent.type}` : `${agent.class}:${agent.provider}:${agent.type}`;
 }

@@ -1,6 +1,6 @@
-import { isActive } from '../scheduler/actions/resource-action';
+import type { Node, Resource } from '../scheduler/model/resource';
 import { Role } from '../scheduler/model/role';
-import type { Node, Resource } from '../scheduler/model/types';
+import { isActive } from '../scheduler/model/tree';
 import { agentName } from './agent-name';
 
 /** Which of the primitives are counted. */
@@ -19,14 +19,14 @@ interface BriefOptions {
 export function briefLines(resources: readonly Resource[], options: BriefOptions): string[] {
   const agents = new Map<string, { total: number; nodes: Map<string, number> }>();
   for (const resource of resources) {
-    if (resource.variant !== 'primitive') continue;
-    if (resource.orphan && resource.role === Role.Stopped) continue;
-    const agent = agentName(resource);
+    if (resource.kind !== 'primitive') continue;
+    if (resource.orphan && resource.status.role === Role.Stopped) continue;
+    const agent = agentName(resource.agent);
     const counts = agents.get(agent) ?? { total: 0, nodes: new Map<string, number>() };
     agents.set(agent, counts);
     counts.total++;
-    if (!isActive(resource, true)) continue;
-    for (const node of resource.running) {
+    if (!isActive(resource)) continue;
+    for (const node of resource.status.activeOn) {
       if (options.only && !options.only(node)) continue;
       counts.nodes.set(node.name, (counts.nodes.get(node.name) ?? 0) + 1);
     }

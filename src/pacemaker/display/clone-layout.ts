@@ -1,10 +1,8 @@
-import { rcText } from '../exit-status';
-import { isActive } from '../scheduler/actions/resource-action';
-import { primitivesOf } from '../scheduler/model/resource';
+import type { Cluster } from '../scheduler/model/cluster';
+import type { Clone, Node, Resource } from '../scheduler/model/resource';
 import { Role } from '../scheduler/model/role';
-import type { Node, Resource } from '../scheduler/model/types';
-import type { WorkingSet } from '../scheduler/model/working-set';
-import { maskedProbeStatus } from '../scheduler/unpack/history-failure';
+import { activeNodes, currentRole, isActive, primitivesOf } from '../scheduler/model/tree';
+import { failedProbeText } from './failed-probe';
 import { compareNames } from './natural-order';
 
 interface CloneView {
@@ -26,18 +24,17 @@ interface CloneLayout {
 /** A node, and the label of the list that it stands in. */
 type Entry = readonly [label: string, node: Node];
 
-const membersOf = (instance: Resource): Resource[] => [...primitivesOf(instance)];
-const nodesOf = (resource: Resource): Node[] => [...new Set(membersOf(resource).flatMap(({ running }) => running))];
-const isPromoted = (instance: Resource): boolean => membersOf(instance).some(({ role }) => role === Role.Promoted);
+const isPromoted = (instance: Resource): boolean => currentRole(instance) === Role.Promoted;
 
 /** Whether a node's name says all there is to say about an instance. */
 function isUneventful(instance: Resource): boolean {
-  const nodes = nodesOf(instance);
+  const nodes = activeNodes(instance);
   return (
     nodes.length === 1 &&
     nodes.every(({ online }) => online) &&
-    membersOf(instance).every(
-      (member) => isActive(member) && member.managed && !(member.failed || member.orphan || member.pendingTask),
+    primitivesOf(instance).every(
+      (member) =>
+        isActive(member) && !(member.unmanaged || member.status.failed || member.orphan || member.status.pending),
     )
   );
 }
@@ -50,8 +47,9 @@ function listsOf(entries: readonly Entry[]): string[] {
   });
 }
 
-function runningEntries(clone: Resource, instances: readonly Resource[], target: Role): Entry[] {
-  const under = (label: string, some: readonly Resource[]) => some.flatMap(nodesOf).map((node): Entry => [label, node]);
+function runningEntries(clone: Clone, instances: readonly Resource[], target: Role): Entry[] {
+  const under = (label: string, some: readonly Resource[]) =>
+    some.flatMap(activeNodes).map((node): Entry => [label, node]);
   const unpromoted = target === Role.Unpromoted ? 'Unpromoted (target-role)' : 'Unpromoted';
   const others = instances.filter((instance) => !isPromoted(instance));
   return [
@@ -61,38 +59,38 @@ function runningEntries(clone: Resource, instances: readonly Resource[], target:
 }
 
 /** Nodes that could take an instance, while the clone has fewer sound ones than it should. */
-function vacantEntries(ws: WorkingSet, clone: Resource, view: CloneView): Entry[] {
-  if (clone.children.filter(isUneventful).length >= (clone.clone?.max ?? 0)) return [];
-  const allowed = ws.nodes.filter((node) => clone.allowed[node.index]);
+function vacantEntries(cluster: Cluster, clone: Clone, view: CloneView): Entry[] {
+  if (clone.children.filter(isUneventful).length >= clone.cloneMax) return [];
+  const allowed = cluster.options.symmetricCluster ? cluster.nodes.filter((node) => node.knownFrom === 0) : [];
   // In an opt-in cluster a clone may be allowed nowhere. It is then stopped wherever it has been probed.
-  const probed = (node: Node) => membersOf(clone).some((member) => member.known.has(node));
+  const probed = (node: Node) => primitivesOf(clone).some((member) => member.status.knownOn.has(node));
   // What was left unmanaged on a node that shut down cleanly is listed as stopped as well.
-  const occupied = nodesOf(clone).filter(({ online, unclean }) => online || unclean || clone.managed);
+  const occupied = activeNodes(clone).filter(({ online, unclean }) => online || unclean || !clone.unmanaged);
   const stopped = view.target === Role.Stopped ? 'Stopped (disabled)' : 'Stopped';
-  return (allowed.length > 0 ? allowed : ws.nodes.filter(probed))
+  return (allowed.length > 0 ? allowed : cluster.nodes.filter(probed))
     .filter((node) => !occupied.includes(node) && (view.only?.(node) ?? true))
     .map((node): Entry => {
-      const probe = maskedProbeStatus(ws, clone, node);
-      return [probe === null ? stopped : `Stopped (${rcText(probe)})`, node];
+      const probe = failedProbeText(clone, node);
+      return [probe === null ? stopped : `Stopped (${probe})`, node];
     })
     .sort(([a], [b]) => compareNames(a, b));
 }
 
 /** How `instances`, which are those of `clone` that were asked for, are shown. */
-export function cloneLayout(ws: WorkingSet, clone: Resource, instances: Resource[], view: CloneView): CloneLayout {
-  const active = instances.filter((instance) => isActive(instance, false));
+export function cloneLayout(cluster: Cluster, clone: Clone, instances: Resource[], view: CloneView): CloneLayout {
+  const active = instances.filter((instance) => isActive(instance));
   if (view.cloneDetail || clone.unique) {
     const showsStopped = (instance: Resource) =>
-      (view.cloneDetail || !instance.orphan) && (view.inactive || instance.variant === 'primitive');
+      (view.cloneDetail || !instance.orphan) && (view.inactive || instance.kind === 'primitive');
     return { spelledOut: instances.filter((each) => active.includes(each) || showsStopped(each)), nodeLists: [] };
   }
-  // An instance that is being stopped no longer counts as active, but it is listed among the inactive ones.
-  const isStopping = (instance: Resource) => view.inactive && instance.pendingTask === 'stop';
+  const isBusy = (instance: Resource) =>
+    view.inactive && instance.kind === 'primitive' && instance.status.pending !== null;
   return {
-    spelledOut: instances.filter((each) => (active.includes(each) ? !isUneventful(each) : isStopping(each))),
+    spelledOut: instances.filter((each) => (active.includes(each) ? !isUneventful(each) : isBusy(each))),
     nodeLists: listsOf([
       ...runningEntries(clone, active.filter(isUneventful), view.target),
-      ...(view.inactive ? vacantEntries(ws, clone, view) : []),
+      ...(view.inactive ? vacantEntries(cluster, clone, view) : []),
     ]),
   };
 }

@@ -1,5 +1,5 @@
-import type { Node } from '../scheduler/model/types';
-import type { WorkingSet } from '../scheduler/model/working-set';
+import type { Cluster } from '../scheduler/model/cluster';
+import type { Node } from '../scheduler/model/resource';
 
 /** How healthy a node is by its `#health…` attributes: the worst of them. */
 export function nodeHealth(node: Node): 'green' | 'yellow' | 'red' {
@@ -20,10 +20,10 @@ export function nodeStatus(node: Node, showHealth = true): string {
     return node.pending ? 'UNCLEAN (pending)' : 'UNCLEAN (offline)';
   }
   if (node.pending) return 'pending';
-  if (node.standbyOnFail && node.online) return 'standby (on-fail)';
+  if (node.standby === 'on-fail' && node.online) return 'standby (on-fail)';
   if (node.standby) {
     if (!node.online) return 'OFFLINE (standby)';
-    return node.running.length > 0 ? 'standby (with active resources)' : 'standby';
+    return node.active.length > 0 ? 'standby (with active resources)' : 'standby';
   }
   if (node.maintenance) return node.online ? 'maintenance' : 'OFFLINE (maintenance)';
   if (node.online) {
@@ -34,26 +34,26 @@ export function nodeStatus(node: Node, showHealth = true): string {
 }
 
 function kindPrefix(node: Node): string {
-  if (node.isGuest) return 'Guest';
-  return node.isRemote ? 'Remote' : '';
+  if (node.kind === 'guest') return 'Guest';
+  return node.kind === 'remote' ? 'Remote' : '';
 }
 
 /** The lines of the node list (without its heading): nodes with something to say one a line, the others in lists. */
 export function nodeListLines(
-  ws: WorkingSet,
+  cluster: Cluster,
   options: { hosts?: boolean; only?: (node: Node) => boolean } = {},
 ): string[] {
   const lines: string[] = [];
   const lists = new Map<string, string[]>();
-  for (const node of ws.sortedNodes) {
+  for (const node of cluster.nodes) {
     if (options.only && !options.only(node)) continue;
-    const status = nodeStatus(node, ws.options.healthStrategy !== 'none');
+    const status = nodeStatus(node, cluster.options.nodeHealthStrategy !== 'none');
     const name = options.hosts ? nodeDisplayName(node) : node.name;
     const prefix = kindPrefix(node);
     if (status === 'online' || status === 'OFFLINE') {
       const list = prefix + (status === 'online' ? 'Online' : 'OFFLINE');
       // A guest that is down is part of the container's state.
-      if (node.isGuest && status === 'OFFLINE') continue;
+      if (node.kind === 'guest' && status === 'OFFLINE') continue;
       const names = lists.get(list);
       if (names) names.push(name);
       else lists.set(list, [name]);
@@ -70,6 +70,6 @@ export function nodeListLines(
 
 /** A guest is shown with the host that its container runs on: `guest@host`. */
 export function nodeDisplayName(node: Node): string {
-  const host = node.isGuest ? node.connection?.container?.running[0] : null;
+  const host = node.kind === 'guest' ? node.connection?.container?.status.activeOn[0] : null;
   return host ? `${node.name}@${host.name}` : node.name;
 }

@@ -1,13 +1,11 @@
-import { rcText } from '../exit-status';
-import { isActive } from '../scheduler/actions/resource-action';
-import { primitivesOf } from '../scheduler/model/resource';
+import type { Cluster } from '../scheduler/model/cluster';
+import type { Bundle, Clone, Group, Node, Primitive, Resource } from '../scheduler/model/resource';
 import { parseRole, Role, roleName } from '../scheduler/model/role';
-import type { Node, Resource } from '../scheduler/model/types';
-import type { WorkingSet } from '../scheduler/model/working-set';
-import { maskedProbeStatus } from '../scheduler/unpack/history-failure';
+import { isActive, isPromotable, primitivesOf } from '../scheduler/model/tree';
 import { agentName } from './agent-name';
 import { briefLines } from './brief-text';
 import { cloneLayout } from './clone-layout';
+import { failedProbeText } from './failed-probe';
 
 /** How much of the resources is shown. */
 export interface ResourceTextOptions {
@@ -42,23 +40,23 @@ const configuredRole = (resource: Resource): Role =>
 /** Told to be stopped, or (of a promotable clone) not to be promoted. */
 export function isDisabled(resource: Resource): boolean {
   const target = parseRole(resource.meta.get('target-role'));
-  return target === Role.Stopped || (target === Role.Unpromoted && resource.top.promotable);
+  return target === Role.Stopped || (target === Role.Unpromoted && isPromotable(resource));
 }
 
 /** What stands in brackets after a primitive's state. */
-function flagsOf(resource: Resource, node: Node | null): string[] {
+function flagsOf(resource: Primitive, node: Node | null): string[] {
   const flags: string[] = [];
   if (node && !node.online && node.unclean) flags.push('UNCLEAN');
-  if (node && node === resource.lockNode) flags.push('LOCKED');
-  if (resource.pendingTask === 'monitor') flags.push('Monitoring');
+  if (node && node === resource.status.lock?.node) flags.push('LOCKED');
+  if (resource.status.pending?.entry.task === 'monitor') flags.push('Monitoring');
   const target = configuredRole(resource);
   if (target === Role.Stopped) flags.push('disabled');
-  else if (target === Role.Unpromoted && resource.top.promotable && resource.role > Role.Unpromoted) {
+  else if (target === Role.Unpromoted && isPromotable(resource) && resource.status.role > Role.Unpromoted) {
     flags.push('target-role:Unpromoted');
   }
   if (resource.blocked) flags.push('blocked');
-  else if (!resource.managed) flags.push('unmanaged');
-  if (resource.failureIgnored) flags.push('failure ignored');
+  else if (resource.unmanaged) flags.push('unmanaged');
+  if (resource.status.failureIgnored) flags.push('failure ignored');
   return flags;
 }
 
@@ -69,65 +67,47 @@ export function printedName(resource: Resource): string {
 
 /** One line for a primitive: name, agent, state, node and flags; `here`: in a list of what runs on one node, which isn't named. */
 export function primitiveLine(
-  ws: WorkingSet,
-  resource: Resource,
+  resource: Primitive,
   name = printedName(resource),
   at: Node | 'here' | null = null,
 ): string {
-  const node =
-    at === 'here'
-      ? null
-      : (at ??
-        (resource.running.length === 1
-          ? (resource.running[0] ?? null)
-          : resource.running.length === 0
-            ? (resource.pendingNode ?? resource.lockNode)
-            : null));
-  let text = `${name}\t(${agentName(resource)}):\t`;
+  const { activeOn, failed, role, pending, lock } = resource.status;
+  const only = activeOn.length > 1 ? null : (activeOn[0] ?? pending?.node ?? lock?.node ?? null);
+  const node = at === 'here' ? null : (at ?? only);
+  let text = `${name}\t(${agentName(resource.agent)}):\t`;
   if (resource.orphan) text += ' ORPHANED';
-  if (resource.failed && resource.role > Role.Unpromoted) text += ` FAILED ${roleName(resource.role)}`;
-  else if (resource.failed) text += ' FAILED';
-  else text += ` ${PENDING[resource.pendingTask ?? ''] ?? roleName(shownRole(resource))}`;
-  const probe = resource.role === Role.Stopped ? maskedProbeStatus(ws, resource, node) : null;
-  if (probe !== null) text += ` (${rcText(probe)}) `;
+  if (failed) text += role === Role.Promoted ? ' FAILED Promoted' : ' FAILED';
+  else text += ` ${PENDING[pending?.entry.task ?? ''] ?? roleName(role)}`;
+  const probe = role === Role.Stopped ? failedProbeText(resource, node) : null;
+  if (probe !== null) text += ` (${probe}) `;
   if (node) text += ` ${node.name}`;
-  const flags = flagsOf(resource, at === 'here' ? null : (node ?? resource.lockNode));
-  if (flags.length > 0) text += ` (${flags.join(', ')})`;
-  if (!node && at !== 'here' && resource.running.length > 1)
-    text += ` [ ${resource.running.map((each) => each.name).join(' ')} ]`;
+  text += listedFlags(flagsOf(resource, at === 'here' ? null : (node ?? lock?.node ?? null)));
+  if (!node && at !== 'here' && activeOn.length > 1) text += ` [ ${activeOn.map((each) => each.name).join(' ')} ]`;
   return text;
-}
-
-/** Unpromoted is said of promotable clones' instances, and only of those; pending starts show what they lead to. */
-export function shownRole(resource: Resource): Role {
-  const { promotable } = resource.top;
-  if (resource.role === Role.Unpromoted && !promotable) return Role.Started;
-  if (resource.role === Role.Started && promotable) return Role.Unpromoted;
-  return resource.role === Role.Unknown ? Role.Stopped : resource.role;
 }
 
 /** Lines of a resource with what it holds, each as depth and text. */
 export function resourceLines(
-  ws: WorkingSet,
+  cluster: Cluster,
   resource: Resource,
   options: ResourceTextOptions,
   depth = 0,
 ): [number, string][] {
-  switch (resource.variant) {
+  switch (resource.kind) {
     case 'primitive':
-      return [[depth, primitiveLine(ws, resource)]];
+      return [[depth, primitiveLine(resource)]];
     case 'group':
-      return groupLines(ws, resource, options, depth);
+      return groupLines(cluster, resource, options, depth);
     case 'clone':
-      return cloneLines(ws, resource, options, depth);
+      return cloneLines(cluster, resource, options, depth);
     case 'bundle':
-      return bundleLines(ws, resource, options, depth);
+      return bundleLines(cluster, resource, options, depth);
   }
 }
 
 function collectiveFlags(resource: Resource, extra: string[]): string {
   const flags = [...extra];
-  if (!resource.managed) flags.push('unmanaged');
+  if (resource.unmanaged) flags.push('unmanaged');
   if (isDisabled(resource)) flags.push('disabled');
   return listedFlags(flags);
 }
@@ -147,78 +127,79 @@ function belowNamed(resource: Resource, options: ResourceTextOptions): ResourceT
 /** Active, but on none of the nodes that are looked at. */
 export function runsElsewhere(resource: Resource, only: ((node: Node) => boolean) | undefined): boolean {
   if (!only) return false;
-  const nodes = [...primitivesOf(resource)].flatMap((primitive) => primitive.running);
+  const nodes = primitivesOf(resource).flatMap((primitive) => primitive.status.activeOn);
   return nodes.length > 0 && !nodes.some(only);
 }
 
-function groupLines(ws: WorkingSet, group: Resource, options: ResourceTextOptions, depth: number): [number, string][] {
-  const number = group.instance === null ? '' : group.id.slice(group.id.lastIndexOf(':'));
-  const name = group.instance === null ? group.id : group.id.slice(0, -number.length) + number;
-  const inactive = options.inactive ? 0 : group.children.filter((child) => !isActive(child, true)).length;
+function groupLines(cluster: Cluster, group: Group, options: ResourceTextOptions, depth: number): [number, string][] {
+  const inactive = options.inactive ? 0 : group.children.filter((child) => !isActive(child)).length;
   const note = inactive === 0 ? [] : [`${inactive} member${inactive === 1 ? '' : 's'} inactive`];
-  const lines: [number, string][] = [[depth, `Resource Group: ${name}${collectiveFlags(group, note)}:`]];
+  const lines: [number, string][] = [[depth, `Resource Group: ${group.id}${collectiveFlags(group, note)}:`]];
   const below = belowNamed(group, options);
   if (options.brief) {
     for (const line of briefLines(group.children, { inactive: true })) lines.push([depth + 1, line]);
     return lines;
   }
   for (const child of group.children) {
-    if (!options.inactive && !isActive(child, true)) continue;
+    if (!options.inactive && !isActive(child)) continue;
     if (!isWanted(child, below) || runsElsewhere(child, options.only)) continue;
-    lines.push(...resourceLines(ws, child, below, depth + 1));
+    lines.push(...resourceLines(cluster, child, below, depth + 1));
   }
   return lines;
 }
 
-function cloneLines(ws: WorkingSet, clone: Resource, options: ResourceTextOptions, depth: number): [number, string][] {
+function cloneLines(cluster: Cluster, clone: Clone, options: ResourceTextOptions, depth: number): [number, string][] {
   const kinds = [...(clone.promotable ? ['promotable'] : []), ...(clone.unique ? ['unique'] : [])];
-  const title = `Clone Set: ${clone.id} [${clone.clone?.childXml.attributes.id}]${collectiveFlags(clone, kinds)}:`;
+  const title = `Clone Set: ${clone.id} [${clone.children[0]?.baseId}]${collectiveFlags(clone, kinds)}:`;
   const below = belowNamed(clone, options);
   const instances = clone.children.filter((each) => isWanted(each, below) && !runsElsewhere(each, options.only));
-  const { spelledOut, nodeLists } = cloneLayout(ws, clone, instances, { ...options, target: configuredRole(clone) });
+  const { spelledOut, nodeLists } = cloneLayout(cluster, clone, instances, {
+    ...options,
+    target: configuredRole(clone),
+  });
   return [
     [depth, title],
-    ...spelledOut.flatMap((instance) => resourceLines(ws, instance, { ...options, named: undefined }, depth + 1)),
+    ...spelledOut.flatMap((instance) => resourceLines(cluster, instance, { ...options, named: undefined }, depth + 1)),
     ...nodeLists.map((text): [number, string] => [depth + 1, text]),
   ];
 }
 
 /** An implied resource is found by its own name, an instance by its clone's too. */
 function isReplicaPart(part: Resource, options: ResourceTextOptions): boolean {
-  return isWanted(part, options) || (part.parent?.isClone === true && options.named?.(part.parent) === true);
+  return isWanted(part, options) || (part.parent?.kind === 'clone' && options.named?.(part.parent) === true);
 }
 
 function bundleLines(
-  ws: WorkingSet,
-  bundle: Resource,
+  cluster: Cluster,
+  bundle: Bundle,
   options: ResourceTextOptions,
   depth: number,
 ): [number, string][] {
-  const data = bundle.bundle;
-  if (!data) return [];
   const flags: string[] = [];
   if (bundle.unique) flags.push('unique');
   // That it is disabled is said of its parts only.
-  if (!bundle.managed) flags.push('unmanaged');
-  const several = data.replicas.length > 1;
-  const header = `Container bundle${several ? ' set' : ''}: ${bundle.id} [${data.image}]${listedFlags(flags)}:`;
+  if (bundle.unmanaged) flags.push('unmanaged');
+  const several = bundle.replicas.length > 1;
+  const header = `Container bundle${several ? ' set' : ''}: ${bundle.id} [${bundle.image}]${listedFlags(flags)}:`;
   const lines: [number, string][] = [[depth, header]];
   const below = belowNamed(bundle, options);
-  for (const replica of data.replicas) {
+  for (const [number, replica] of bundle.replicas.entries()) {
     if (runsElsewhere(replica.container, options.only)) continue;
     if (options.bundleDetail || below.named) {
-      const parts = [replica.ip, replica.child, replica.container, replica.remote].filter((part) => part !== null);
+      const parts = [replica.ip, replica.instance, replica.container, replica.connection].filter(
+        (part) => part !== null,
+      );
       const shown = parts.filter((part) => isReplicaPart(part, below));
-      if (several && shown.length > 0) lines.push([depth + 1, `Replica[${replica.offset}]`]);
-      for (const part of shown) lines.push(...resourceLines(ws, part, below, depth + 2));
+      if (several && shown.length > 0) lines.push([depth + 1, `Replica[${number}]`]);
+      for (const part of shown) lines.push(...resourceLines(cluster, part, below, depth + 2));
       continue;
     }
     // A replica shows as its bundled instance, found where its container is.
-    const shown = replica.child ?? replica.container;
-    const node = replica.container.running[0] ?? null;
-    let name = replica.remote ? replica.remote.id : replica.container.id;
-    if (replica.ipAddress !== null) name += ` (${replica.ipAddress})`;
-    lines.push([depth + 1, primitiveLine(ws, shown, name, node ?? 'here')]);
+    const shown = replica.instance ?? replica.container;
+    const node = replica.container.status.activeOn[0] ?? null;
+    let name = replica.connection ? replica.connection.id : replica.container.id;
+    if (replica.address !== null) name += ` (${replica.address})`;
+    lines.push([depth + 1, primitiveLine(shown, name, node ?? 'here')]);
   }
   return lines;
 }

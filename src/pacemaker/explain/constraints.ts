@@ -1,13 +1,11 @@
 import type { Element } from '../../world/xml';
 import { descendant } from '../../xml/walk';
-import type { ScoreTerm } from '../scheduler/model/score-terms';
-import type { Resource } from '../scheduler/model/types';
-import type { WorkingSet } from '../scheduler/model/working-set';
-import { isTrue } from '../scheduler/values/interval';
+import type { Cluster } from '../scheduler/model/cluster';
+import type { Resource } from '../scheduler/model/resource';
 import type { ConstraintView } from './explanation';
 
 /** Ids by which constraints may speak of a resource: its own, those of what holds it and of what it holds, its tags. */
-function namesOf(ws: WorkingSet, resource: Resource): Set<string> {
+function namesOf(cluster: Cluster, resource: Resource): Set<string> {
   const names = new Set<string>();
   const add = (id: string) => {
     names.add(id);
@@ -21,37 +19,26 @@ function namesOf(ws: WorkingSet, resource: Resource): Set<string> {
     }
   };
   below(resource);
-  for (const [tag, members] of ws.tags) if (members.some((member) => names.has(member))) names.add(tag);
+  for (const { attributes, children } of descendant(cluster.cib, 'configuration', 'tags')?.children ?? [])
+    if (children.some((member) => names.has(member.attributes.id ?? ''))) names.add(attributes.id ?? '');
   return names;
 }
 
-/** Terms of location rules, which the scheduler knows by the rule, by their constraint. */
-export function byConstraint(ws: WorkingSet, terms: readonly ScoreTerm[]): ScoreTerm[] {
-  return terms.map((term) => {
-    if (term.kind !== 'location') return term;
-    const owner = (descendant(ws.cib, 'configuration', 'constraints')?.children ?? []).find(
-      ({ name, children }) =>
-        name === 'rsc_location' && children.some((child) => child.name === 'rule' && child.attributes.id === term.from),
-    );
-    return { ...term, from: owner?.attributes.id ?? term.from };
-  });
-}
-
 /** The configured constraints that touch a resource, in their order. */
-export function constraintsOf(ws: WorkingSet, resource: Resource): ConstraintView[] {
-  const names = namesOf(ws, resource);
-  return (descendant(ws.cib, 'configuration', 'constraints')?.children ?? []).flatMap((xml) => {
+export function constraintsOf(cluster: Cluster, resource: Resource): ConstraintView[] {
+  const names = namesOf(cluster, resource);
+  return (descendant(cluster.cib, 'configuration', 'constraints')?.children ?? []).flatMap((xml) => {
     const sets = xml.children.filter((child) => child.name === 'resource_set');
     if (sets.length > 0) return setConstraint(xml, sets, names);
     switch (xml.name) {
       case 'rsc_location':
-        return location(ws, xml, names, resource);
+        return location(cluster, xml, names, resource);
       case 'rsc_colocation':
         return colocation(xml, names);
       case 'rsc_order':
         return order(xml, names);
       case 'rsc_ticket':
-        return ticket(ws, xml, names);
+        return ticket(cluster, xml, names);
       default:
         return [];
     }
@@ -65,10 +52,10 @@ function setConstraint(xml: Element, sets: readonly Element[], names: ReadonlySe
   return [{ kind: 'set', id: xml.attributes.id ?? '', of, sets: members }];
 }
 
-function location(ws: WorkingSet, xml: Element, names: ReadonlySet<string>, resource: Resource): ConstraintView[] {
+function location(cluster: Cluster, xml: Element, names: ReadonlySet<string>, resource: Resource): ConstraintView[] {
   const { id = '', rsc, node, score, role } = xml.attributes;
   const pattern = xml.attributes['rsc-pattern'];
-  const concerns = rsc !== undefined ? names.has(rsc) : pattern !== undefined && hasLocation(ws, resource, xml);
+  const concerns = rsc !== undefined ? names.has(rsc) : pattern !== undefined && hasLocation(cluster, resource, xml);
   if (!concerns) return [];
   const base = { kind: 'location' as const, id, resource: rsc ?? pattern ?? '' };
   const isPromoted = (text: string | undefined) => /^(promoted|master)$/i.test(text ?? '');
@@ -85,10 +72,9 @@ function location(ws: WorkingSet, xml: Element, names: ReadonlySet<string>, reso
 }
 
 /** Patterns were matched by the scheduler already. */
-function hasLocation(ws: WorkingSet, resource: Resource, xml: Element): boolean {
-  const rules = xml.children.map((child) => child.attributes.id);
-  return ws.locations.some(
-    (each) => each.resource.root === resource.root && (each.id === xml.attributes.id || rules.includes(each.id)),
+function hasLocation(cluster: Cluster, resource: Resource, xml: Element): boolean {
+  return cluster.constraints.locations.some(
+    (each) => each.resource.top === resource.top && each.source === xml.attributes.id,
   );
 }
 
@@ -125,9 +111,9 @@ function order(xml: Element, names: ReadonlySet<string>): ConstraintView[] {
   return [{ kind: 'order', id, first, firstAction, then, thenAction, optional }];
 }
 
-function ticket(ws: WorkingSet, xml: Element, names: ReadonlySet<string>): ConstraintView[] {
+function ticket(cluster: Cluster, xml: Element, names: ReadonlySet<string>): ConstraintView[] {
   const { id = '', rsc = '', ticket: name = '' } = xml.attributes;
   if (!names.has(rsc)) return [];
-  const state = ws.tickets.get(name);
-  return [{ kind: 'ticket', id, ticket: name, granted: !!state && isTrue(String(state.granted)) && !state.standby }];
+  const state = cluster.tickets.get(name);
+  return [{ kind: 'ticket', id, ticket: name, granted: !!state && state.granted && !state.standby }];
 }

@@ -186,6 +186,26 @@ describe('an explanation', () => {
     expect(why({ resources: dummy('vip', {}, need), options })).toEqual({ is: 'no-capacity' });
   });
 
+  it('of a restart names the action that it follows', () => {
+    const history = { node1: ran('vip', 'start') };
+    const constraints = '<rsc_order id="o" first="web" then="vip"/>';
+    const { outcome } = explain({
+      resources: dummy('vip', { 'resource-stickiness': '1' }) + dummy('web'),
+      constraints,
+      history,
+    });
+    expect(outcome.restart).toEqual({ by: 'ordering', other: 'web', task: 'start' });
+  });
+
+  it('of one whose stop has failed says why its node is fenced', () => {
+    const { outcome } = explain({
+      resources: `${dummy('vip')}<primitive id="f" class="stonith" type="fence_xvm"/>`,
+      options: { 'stonith-enabled': 'true' },
+      history: { node2: ran('vip', 'stop', 1) },
+    });
+    expect(outcome.fencings).toEqual([{ node: 'node2', by: 'failure', resource: 'vip' }]);
+  });
+
   it('of nothing at all is null', () => {
     expect(explainResource(testCib({}), NOW, 'ghost')).toBeNull();
   });

@@ -2,7 +2,13 @@
  * Why a resource is where it is, or why it isn't anywhere: data, for whoever puts it into words. Nothing here is prose,
  * and nothing is decided here that the scheduler hasn't decided.
  */
-import type { ExplainedScore, ScoreTerm } from '../scheduler/model/score-terms';
+import type { ScoreTerm } from '../scheduler/placement/terms';
+
+export interface ExplainedScore {
+  readonly node: string;
+  readonly score: number;
+  readonly terms: readonly ScoreTerm[];
+}
 
 /** What keeps a node from running any resource; `unknown-node`: in an opt-in cluster nothing allows it there. */
 export type Obstacle =
@@ -76,11 +82,7 @@ export type Why =
       readonly instances: readonly { readonly node: string; readonly promoted: boolean }[];
       readonly most: number;
       readonly idle: readonly RuledOut[];
-      readonly promotion: {
-        readonly node: string;
-        readonly score: number;
-        readonly terms: readonly ScoreTerm[];
-      } | null;
+      readonly promotion: ExplainedScore | null;
     }
   /** The cluster doesn't touch it. */
   | {
@@ -119,6 +121,18 @@ export type Why =
   | { readonly is: 'no-capacity' }
   | { readonly is: 'unknown'; readonly reason: string | null };
 
+/** Why a resource that is well has to stop and start: its parameters have changed, or it comes after an action. */
+export type Restart =
+  | { readonly by: 'definition' }
+  | { readonly by: 'ordering'; readonly other: string; readonly task: string };
+
+/** A node of the resource that has to be fenced. `resource` is the one whose failure asks for it. */
+export interface Fencing {
+  readonly node: string;
+  readonly by: 'loss' | 'failure' | 'request' | 'ticket' | 'quorum';
+  readonly resource: string | null;
+}
+
 export interface Outcome {
   /** The resource that the reason is of: of a group, its first member that isn't as it should be. */
   readonly about: string;
@@ -131,6 +145,8 @@ export interface Outcome {
   readonly pending: string | null;
   readonly failed: boolean;
   readonly why: Why;
+  readonly restart: Restart | null;
+  readonly fencings: readonly Fencing[];
 }
 
 export type ConstraintView =
@@ -176,8 +192,7 @@ export interface PlannedAction {
   readonly task: string;
   readonly node: string | null;
   readonly possible: boolean;
-  /** The scheduler's own token: `node availability`, `no quorum`. */
-  readonly reason: string | null;
+
   /** The resource whose action must come first and can't. */
   readonly blockedBy: string | null;
 }

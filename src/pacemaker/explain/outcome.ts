@@ -1,120 +1,83 @@
-import { findTask } from '../scheduler/actions/resource-action';
-import { canRunResources } from '../scheduler/model/node';
-import { OrderKind } from '../scheduler/model/order-kind';
-import { primitivesOf } from '../scheduler/model/resource';
-import { parseRole, Role } from '../scheduler/model/role';
+/** Where a resource is and why, or why it isn't anywhere. */
+
+import type { SchedulerResult } from '../scheduler/index';
+import type { Cluster } from '../scheduler/model/cluster';
+import type { Primitive, Resource } from '../scheduler/model/resource';
+import { Role } from '../scheduler/model/role';
 import { INFINITY } from '../scheduler/model/score';
-import type { ScoreTerm, ScoreTerms } from '../scheduler/model/score-terms';
-import type { Action, Node, Resource } from '../scheduler/model/types';
-import type { WorkingSet } from '../scheduler/model/working-set';
-import { byConstraint } from './constraints';
-import type { Choice, Failure, NodeScore, Obstacle, Outcome, RuledOut, Why } from './explanation';
+import { primitivesOf, recordedName } from '../scheduler/model/tree';
+import type { ScoreTerm } from '../scheduler/placement/terms';
+import { fencingsOf, restartOf, whyBlocked } from './actions';
+import type { NodeScore, Outcome, RuledOut, Why } from './explanation';
 import { failCountsOf, failuresOf } from './failures';
+import { choiceOf, nodeScores, promotionScore, ruledOutOf, sameTerm } from './scores';
 
-/** What keeps a node from running anything; null: nothing. */
-function obstacleOf(node: Node): Obstacle | null {
-  if (canRunResources(node)) return null;
-  if (node.unclean) return 'unclean';
-  if (!node.online) return 'offline';
-  if (node.pending) return 'pending';
-  if (node.shutdown) return 'shutdown';
-  if (node.standbyOnFail) return 'standby-on-fail';
-  return node.standby ? 'standby' : 'maintenance';
-}
+const isActive = ({ status }: Primitive): boolean => status.activeOn.length > 0;
 
-/** The scores of a resource on all nodes that may ever run it. */
-export function nodeScores(ws: WorkingSet, explain: ScoreTerms, resource: Resource): NodeScore[] {
-  const scores = new Map(explain.scoresOf(resource).map((each) => [each.node, each]));
-  const chosen = new Set([...primitivesOf(resource)].map(({ assignedTo }) => assignedTo?.name));
-  const running = new Set([...primitivesOf(resource)].flatMap((each) => each.running.map(({ name }) => name)));
-  return ws.sortedNodes
-    .filter((node) => !node.isRemote || (scores.get(node.name)?.score ?? -INFINITY) > -INFINITY)
-    .map((node) => {
-      const found = scores.get(node.name);
-      return {
-        node: node.name,
-        score: found?.score ?? null,
-        terms: byConstraint(ws, found?.terms ?? []),
-        obstacle: obstacleOf(node) ?? (found ? null : 'unknown-node'),
-        running: running.has(node.name),
-        chosen: chosen.has(node.name),
-      };
-    });
-}
-
-/** Where it is and why, or why it isn't. */
-export function outcomeOf(ws: WorkingSet, explain: ScoreTerms, resource: Resource): Outcome {
-  if (resource.variant === 'clone' || resource.variant === 'bundle') {
-    const instances = [...primitivesOf(resource)].filter(({ assignedTo, running }) => assignedTo || running.length > 0);
-    const [first] = primitivesOf(resource);
-    if (first && instances.length > 0 && !holdOf(ws, first)) return cloneOutcome(ws, explain, resource, instances);
-    return first ? primitiveOutcome(ws, explain, first, resource) : nothing(resource);
+export function outcomeOf(result: SchedulerResult, resource: Resource): Outcome {
+  const { cluster, plan } = result;
+  const primitives = primitivesOf(resource);
+  const [first] = primitives;
+  if (!first) return outcome(result, resource, [], { is: 'unknown', reason: null });
+  if (resource.kind === 'clone' || resource.kind === 'bundle') {
+    const instances = primitives.filter((each) => plan.target(each).node || isActive(each));
+    if (instances.length > 0 && !holdOf(cluster, first))
+      return outcome(result, resource, instances, whyOfClone(result, resource, instances));
+    return outcome(result, resource, [first], whyOf(result, first, resource));
   }
-  const members = [...primitivesOf(resource)];
-  const wrong = members.find((member) => member.blocked || member.failed) ?? members.find((member) => !isUp(member));
-  const about = wrong ?? members[0];
-  return about ? primitiveOutcome(ws, explain, about) : nothing(resource);
+  const about =
+    primitives.find(({ blocked, status }) => blocked || status.failed) ??
+    primitives.find((member) => !isActive(member) || !plan.target(member).node) ??
+    first;
+  return outcome(result, about, [about], whyOf(result, about, about));
 }
 
-const isUp = (resource: Resource): boolean =>
-  resource.running.length > 0 && resource.assignedTo !== null && resource.nextRole !== Role.Stopped;
-
-const plain = (resource: Resource): string => (resource.unique ? resource.id : resource.id.replace(/:\d+$/, ''));
-
-function nothing(resource: Resource): Outcome {
-  const why: Why = { is: 'unknown', reason: null };
-  return { about: resource.id, running: [], promoted: false, next: null, pending: null, failed: false, why };
-}
-
-function primitiveOutcome(ws: WorkingSet, explain: ScoreTerms, resource: Resource, clone?: Resource): Outcome {
+function outcome(result: SchedulerResult, about: Resource, primitives: readonly Primitive[], why: Why): Outcome {
+  const statuses = primitives.map(({ status }) => status);
   return {
-    about: plain(clone ?? resource),
-    running: resource.running.map(({ name }) => name),
-    promoted: resource.role === Role.Promoted,
-    next: resource.nextRole === Role.Stopped ? null : (resource.assignedTo?.name ?? null),
-    pending: resource.pendingTask,
-    failed: resource.failed,
-    why: whyOf(ws, explain, resource, clone ?? resource),
+    about: recordedName(about),
+    running: [...new Set(statuses.flatMap(({ activeOn }) => activeOn.map(({ name }) => name)))],
+    promoted: statuses.some(({ role }) => role === Role.Promoted),
+    next: primitives.flatMap((each) => result.plan.target(each).node?.name ?? [])[0] ?? null,
+    pending: statuses.flatMap(({ pending }) => pending?.entry.task ?? [])[0] ?? null,
+    failed: statuses.some(({ failed }) => failed),
+    why,
+    restart: restartOf(result, primitives),
+    fencings: fencingsOf(result, primitives),
   };
 }
 
-function whyOf(ws: WorkingSet, explain: ScoreTerms, resource: Resource, owner: Resource): Why {
-  const stopped = resource.running.length === 0;
+function whyOf(result: SchedulerResult, resource: Primitive, owner: Resource): Why {
+  const { cluster, plan } = result;
   const disabled = disabledBy(resource);
-  if (stopped && disabled) return disabled;
-  const held = holdOf(ws, resource);
-  if (held) return held;
-  if (disabled) return disabled;
-  if (ws.options.stopAllResources) return { is: 'stop-all' };
-  if (resource.nextRole === Role.Stopped && FAILURE_REASONS.includes(resource.nextRoleReason ?? ''))
-    return { is: 'stopped-by-failure', failure: failuresOf(ws, resource)[0] ?? null };
-  const scores = nodeScores(ws, explain, resource);
-  if (!resource.assignedTo || resource.nextRole === Role.Stopped) return whyNowhere(ws, resource, owner, scores);
-  const start = findTask(resource, 'start', resource.assignedTo);
-  if (start && !start.runnable) return whyNotStarted(ws, resource, start);
-  const group = resource.parent?.variant === 'group' && resource.parent.groupColocated ? resource.parent : null;
-  const at = group?.children.indexOf(resource) ?? 0;
-  const before = group?.children[at - 1];
-  if (group && before)
-    return { is: 'member', node: resource.assignedTo.name, before: plain(before), group: plain(group) };
-  return { is: 'placed', choice: choiceOf(resource, resource.assignedTo, scores) };
+  if (disabled && !isActive(resource)) return disabled;
+  const overriding = holdOf(cluster, resource) ?? disabled;
+  if (overriding) return overriding;
+  if (cluster.options.stopAllResources) return { is: 'stop-all' };
+  if (resource.status.roleLimit === Role.Stopped)
+    return { is: 'stopped-by-failure', failure: failuresOf(cluster, resource)[0] ?? null };
+  const scores = nodeScores(result, resource);
+  const { node } = result.placement.of(resource);
+  if (!node) return whyNowhere(cluster, owner, scores);
+  const start = plan.find(resource, 'start');
+  if (start?.blocked.holds) return whyBlocked(result, start);
+  const { parent } = resource;
+  const before = parent?.kind === 'group' && parent.colocated && parent.children[parent.children.indexOf(resource) - 1];
+  if (before) return { is: 'member', node: node.name, before: recordedName(before), group: recordedName(parent) };
+  return { is: 'placed', choice: choiceOf(node, scores) };
 }
 
-/** Why a resource has Stopped as its next role after a failure, in the scheduler's words. */
-const FAILURE_REASONS: readonly string[] = ['on-fail=stop', 'failure', 'demote with on-fail=block'];
-
 /** What makes the cluster leave a resource alone, whatever else is configured. */
-function holdOf(ws: WorkingSet, resource: Resource): Why | null {
-  const { stonithEnabled, haveWatchdog, maintenanceMode } = ws.options;
+function holdOf(cluster: Cluster, resource: Primitive): Why | null {
+  const { unmanaged, status } = resource;
   if (resource.orphan && resource.parent === null) return { is: 'orphan' };
-  if (resource.blocked) return { is: 'blocked', failure: failuresOf(ws, resource)[0] ?? null };
-  if (maintenanceMode) return { is: 'unmanaged', by: 'maintenance-mode', on: '' };
-  if (stonithEnabled && !haveWatchdog && !ws.haveFenceDevice) return { is: 'no-fencing' };
-  if (resource.managed) return null;
-  const node = resource.running.find(({ maintenance }) => maintenance);
-  if (node) return { is: 'unmanaged', by: 'node-maintenance', on: node.name };
-  const by = resource.meta.get('maintenance') !== undefined && resource.maintenance ? 'maintenance' : 'is-managed';
-  return { is: 'unmanaged', by, on: plain(holderOf(resource, by) ?? resource) };
+  if (resource.blocked) return { is: 'blocked', failure: failuresOf(cluster, resource)[0] ?? null };
+  if (cluster.options.maintenanceMode) return { is: 'unmanaged', by: 'maintenance-mode', on: '' };
+  if (cluster.options.stonithEnabled && !cluster.hasFenceDevice) return { is: 'no-fencing' };
+  if (unmanaged === 'node-maintenance')
+    return { is: 'unmanaged', by: unmanaged, on: status.activeOn.find(({ maintenance }) => maintenance)?.name ?? '' };
+  if (unmanaged !== 'maintenance' && unmanaged !== 'is-managed') return null;
+  return { is: 'unmanaged', by: unmanaged, on: recordedName(holderOf(resource, unmanaged) ?? resource) };
 }
 
 /** The resource, of this one and those that hold it, whose own configuration has a meta attribute. */
@@ -127,201 +90,56 @@ function holderOf(resource: Resource, name: string): Resource | null {
 }
 
 function disabledBy(resource: Resource): Why | null {
-  if (parseRole(resource.meta.get('target-role')) !== Role.Stopped) return null;
+  if (resource.targetRole !== Role.Stopped) return null;
   const holder = holderOf(resource, 'target-role');
-  return { is: 'disabled', on: holder && plain(holder) };
+  return { is: 'disabled', on: holder && recordedName(holder) };
 }
 
-/** All nodes that can't be chosen, each with what rules it out. */
-function ruledOutOf(scores: readonly NodeScore[]): RuledOut[] {
-  return scores.flatMap(({ node, obstacle, score, terms }): RuledOut[] => {
-    if (obstacle) return [{ node, obstacle, term: null }];
-    if (score === null || score >= 0) return [];
-    const term = terms.find(({ value }) => value <= -INFINITY) ?? lowest(terms);
-    return [{ node, obstacle: null, term }];
-  });
-}
-
-const lowest = (terms: readonly ScoreTerm[]): ScoreTerm | null =>
-  [...terms].sort((a, b) => a.value - b.value)[0] ?? null;
-
-const sameTerm = (a: ScoreTerm, b: ScoreTerm): boolean => a.kind === b.kind && a.from === b.from && a.other === b.other;
-
-function whyNowhere(ws: WorkingSet, resource: Resource, owner: Resource, scores: readonly NodeScore[]): Why {
+function whyNowhere(cluster: Cluster, owner: Resource, scores: readonly NodeScore[]): Why {
   const ruledOut = ruledOutOf(scores);
-  const usable = ruledOut.filter(({ obstacle }) => obstacle === null);
-  const [first] = usable;
-  if (usable.length + ruledOut.length > 0 && ruledOut.length === scores.length && !first)
-    return { is: 'no-node', ruledOut };
-  // A node that could be chosen by its score wasn't.
-  if (ruledOut.length < scores.length && ws.options.placement !== 'default') return { is: 'no-capacity' };
-  if (!first) return unknown(resource);
-  const { term } = first;
-  if (!term || !usable.every((each) => each.term && sameKind(each.term, term))) return { is: 'ruled-out', ruledOut };
+  const terms = ruledOut.filter(({ obstacle }) => obstacle === null).map(({ term }) => term);
+  const [term] = terms;
+  if (terms.length === 0) return { is: 'no-node', ruledOut };
+  if (terms.some((each) => each?.kind === 'utilization')) return { is: 'no-capacity' };
+  if (!term || !terms.every((each) => each && sameKind(each, term))) return { is: 'ruled-out', ruledOut };
   switch (term.kind) {
     case 'failures':
     case 'failed-operation':
-      return { is: 'failures', counts: failCountsOf(ws, owner), ruledOut };
+      return { is: 'failures', counts: failCountsOf(cluster, owner), ruledOut };
     case 'hard-failure':
-      return failureEverywhere(failuresOf(ws, owner)[0] ?? null);
+      return { is: 'hard-failure', failure: failuresOf(cluster, owner)[0] ?? null };
     case 'colocation':
     case 'group':
-      if (usable.every((each) => each.term && sameTerm(each.term, term)) && term.other !== null)
-        return { is: 'without-primary', other: term.other, constraint: term.kind === 'group' ? null : term.from };
-      return { is: 'ruled-out', ruledOut };
-    case 'target-role':
-      return { is: 'unknown', reason: term.from };
+      if (term.other === null || !terms.every((each) => each && sameTerm(each, term)))
+        return { is: 'ruled-out', ruledOut };
+      return { is: 'without-primary', other: term.other, constraint: term.from };
     default:
-      break;
+      return { is: 'banned', term, ruledOut };
   }
-  return { is: 'banned', term, ruledOut };
-}
-
-/** Exit statuses that say that no attempt anywhere will do: wrong arguments, nothing installed, wrong configuration … */
-const HARD: readonly number[] = [2, 3, 4, 5, 6];
-
-/** A failure that forbids all nodes: by its nature, or since on-fail=stop says so. */
-function failureEverywhere(failure: Failure | null): Why {
-  const isHard = failure === null || HARD.includes(failure.rc);
-  return isHard ? { is: 'hard-failure', failure } : { is: 'stopped-by-failure', failure };
 }
 
 const sameKind = (a: ScoreTerm, b: ScoreTerm): boolean =>
   a.kind === b.kind || (FAILURES.includes(a.kind) && FAILURES.includes(b.kind));
 const FAILURES: readonly ScoreTerm['kind'][] = ['failures', 'failed-operation'];
 
-const unknown = (resource: Resource): Why => tokenOf(resource.nextRoleReason);
-
-/** It has a node, but its start can't be done. */
-function whyNotStarted(ws: WorkingSet, resource: Resource, start: Action): Why {
-  if (start.reason === 'no quorum' || start.reason === 'quorum freeze')
-    return { is: 'no-quorum', policy: ws.options.quorumPolicy };
-  const blocker = blockerOf(start);
-  if (blocker?.isFencing || blocker?.task === 'stonith')
-    return { is: 'waits-for-fencing', node: blocker.node?.name ?? '' };
-  if (blocker?.resource)
-    return { is: 'waits-for', other: plain(blocker.resource.root), task: PLAIN_TASK[blocker.task] ?? blocker.task };
-  return whyNotFreed(start) ?? tokenOf(start.reason ?? resource.nextRoleReason);
-}
-
-/** Its own actions that must come first: probes on all nodes, and the stop where it is thought to be active. */
-function whyNotFreed(start: Action): Why | null {
-  for (const { action: first, kind } of start.inputs) {
-    if (first.runnable || first.resource !== start.resource || (kind & OrderKind.RunnableLeft) === 0) continue;
-    const node = first.node?.name ?? '';
-    if (first.task === 'stop' && first.node?.unclean) return { is: 'waits-for-fencing', node };
-    if (first.task === 'monitor') return { is: 'waits-for-probe', node };
-  }
-  return null;
-}
-
-/** Events of collective resources stand for what they end. */
-const PLAIN_TASK: Readonly<Record<string, string>> = {
-  running: 'start',
-  stopped: 'stop',
-  promoted: 'promote',
-  demoted: 'demote',
-};
-
-/** What the scheduler's own token says: `unrunnable web start`, `colocation with web`. */
-function tokenOf(reason: string | null): Why {
-  if (reason !== null && /^unrunnable (clone-)?one-or-more:/.test(reason)) return { is: 'waits-for-enough' };
-  const [, first, task] = /^unrunnable (\S+) (\w+)$/.exec(reason ?? '') ?? [];
-  if (first !== undefined && task !== undefined)
-    return { is: 'waits-for', other: first.replace(/:\d+$/, ''), task: PLAIN_TASK[task] ?? task };
-  const [, other] = /^colocation with (\S+)$/.exec(reason ?? '') ?? [];
-  if (other !== undefined) return { is: 'without-primary', other: other.replace(/:\d+$/, ''), constraint: null };
-  return { is: 'unknown', reason };
-}
-
-/** The action of another resource (or a fencing) that must come first and can't: found up the chain of orderings. */
-export function blockerOf(action: Action, seen = new Set<Action>()): Action | null {
-  seen.add(action);
-  for (const { action: first, kind } of action.inputs) {
-    if (first.runnable || seen.has(first) || (kind & OrderKind.RunnableLeft) === 0) continue;
-    if (first.isFencing || (first.resource && first.resource.root !== action.resource?.root)) return first;
-    const further = blockerOf(first, seen);
-    if (further) return further;
-  }
-  return null;
-}
-
-/** Why this node: what it has that the next best one lacks. */
-function choiceOf(resource: Resource, node: Node, scores: readonly NodeScore[]): Choice {
-  const ruledOut = ruledOutOf(scores);
-  const own = scores.find((each) => each.node === node.name);
-  const rivals = scores.filter(
-    (each) => each.node !== node.name && each.obstacle === null && each.score !== null && each.score >= 0,
-  );
-  const rival = rivals.sort((a, b) => (b.score ?? 0) - (a.score ?? 0))[0];
-  const base = { node: node.name, ruledOut };
-  if (!rival || !own) {
-    // The same term rules out all other usable nodes: that is what holds it here.
-    const usable = ruledOut.filter(({ obstacle }) => obstacle === null);
-    const term = usable[0]?.term ?? null;
-    const shared = term !== null && usable.every((each) => each.term && sameTerm(each.term, term));
-    if (shared && (term.kind === 'colocation' || term.kind === 'group'))
-      return { ...base, by: 'terms', terms: [term], rival: null };
-    return { ...base, by: 'only', terms: [], rival: null };
-  }
-  const difference = (own.score ?? 0) - (rival.score ?? 0);
-  if (difference > 0) return { ...base, by: 'terms', terms: decisiveTerms(own, rival), rival: rival.node };
-  const stays = resource.running.includes(node);
-  return { ...base, by: stays ? 'stays' : 'equal', terms: [], rival: rival.node };
-}
-
-/** What is for `own` and against `rival`, the weightiest first; of a term against the rival the sign stays. */
-function decisiveTerms(own: NodeScore, rival: NodeScore): ScoreTerm[] {
-  const found: { term: ScoreTerm; weight: number }[] = [];
-  for (const term of own.terms) {
-    const there = rival.terms.find((each) => sameTerm(each, term))?.value ?? 0;
-    if (term.value > there) found.push({ term, weight: term.value - there });
-  }
-  for (const term of rival.terms) {
-    if (own.terms.some((each) => sameTerm(each, term)) || term.value >= 0) continue;
-    found.push({ term, weight: -term.value });
-  }
-  return found
-    .sort((a, b) => b.weight - a.weight)
-    .slice(0, 2)
-    .map(({ term }) => term);
-}
-
-function cloneOutcome(ws: WorkingSet, explain: ScoreTerms, clone: Resource, instances: readonly Resource[]): Outcome {
+function whyOfClone(result: SchedulerResult, clone: Resource, instances: readonly Primitive[]): Why {
   const nodes = new Map<string, boolean>();
-  const running = new Set<string>();
-  for (const instance of instances) {
-    for (const node of instance.running) running.add(node.name);
-    const node = instance.assignedTo;
-    if (node) nodes.set(node.name, (nodes.get(node.name) ?? false) || instance.nextRole === Role.Promoted);
-  }
-  const idle = nodeScores(ws, explain, clone)
+  for (const { node, role } of instances.map((each) => result.plan.target(each)))
+    if (node) nodes.set(node.name, nodes.get(node.name) === true || role === Role.Promoted);
+  const idle = nodeScores(result, clone)
     .filter(({ node }) => !nodes.has(node))
     .map(({ node, obstacle, terms, score }): RuledOut => {
       const term = score !== null && score < 0 ? (terms.find(({ value }) => value <= -INFINITY) ?? null) : null;
       return { node, obstacle, term };
     });
-  return {
-    about: clone.id,
-    running: [...running],
-    promoted: instances.some(({ role }) => role === Role.Promoted),
-    next: [...nodes.keys()][0] ?? null,
-    pending: instances.find(({ pendingTask }) => pendingTask !== null)?.pendingTask ?? null,
-    failed: instances.some(({ failed }) => failed),
-    why: {
-      is: 'clone',
-      instances: [...nodes].map(([node, promoted]) => ({ node, promoted })),
-      most: clone.clone?.max ?? nodes.size,
-      idle,
-      promotion: promotionOf(explain, clone),
-    },
-  };
-}
-
-/** The instance that is promoted, and its score. */
-function promotionOf(explain: ScoreTerms, clone: Resource) {
   const promoted = clone.children.find((child) =>
-    [...primitivesOf(child)].some((each) => each.nextRole === Role.Promoted),
+    primitivesOf(child).some((each) => result.plan.target(each).role === Role.Promoted),
   );
-  return promoted ? explain.promotionOf(promoted) : null;
+  return {
+    is: 'clone',
+    instances: [...nodes].map(([node, promoted]) => ({ node, promoted })),
+    most: clone.kind === 'clone' ? clone.cloneMax : nodes.size,
+    idle,
+    promotion: promoted ? promotionScore(result, promoted) : null,
+  };
 }

@@ -5,11 +5,9 @@ import type { Element } from '../../world/xml';
 import { liveCib } from '../cib/live';
 import { say } from '../journal';
 import type { PacemakerMachine } from '../peers';
-import type { Resource } from '../scheduler/model/types';
-import { applyNodeCriteria } from '../scheduler/place/location';
-import { unpack } from '../scheduler/unpack';
-import { unpackConstraints } from '../scheduler/unpack/constraints';
-import { parametersOf } from '../scheduler/values/resource-meta';
+import { Role } from '../scheduler/model/role';
+import { startingScores } from '../scheduler/placement/starting-scores';
+import { readCluster } from '../scheduler/state';
 import { unixMs } from '../time';
 
 /** The fencer's state, which is made when it is needed first. */
@@ -54,25 +52,19 @@ function hasDevices(element: Element): boolean {
 }
 
 function readDevices(cib: Element, now: number): ConfiguredDevice[] {
-  const ws = unpack(cib, now);
-  unpackConstraints(ws);
-  applyNodeCriteria(ws);
-  const devices: ConfiguredDevice[] = [];
-  const visit = (resource: Resource): void => {
-    for (const child of resource.children) visit(child);
-    if (!resource.isFenceDevice || resource.children.length > 0) return;
-    if (resource.meta.get('target-role')?.toLowerCase() === 'stopped') return;
-    const allowed = ws.nodes.filter((node) => (resource.allowed[node.index]?.score ?? -1) >= 0);
-    devices.push({
-      id: resource.id.replace(/:\d+$/, ''),
-      agent: resource.xml.attributes.type ?? '',
-      parameters: Object.fromEntries(parametersOf(ws, resource, null)),
+  const cluster = readCluster(cib, now);
+  const scores = startingScores(cluster);
+  return cluster.all.flatMap((resource) => {
+    if (resource.kind !== 'primitive' || !resource.isFenceDevice || resource.targetRole === Role.Stopped) return [];
+    const allowed = cluster.nodes.filter((node) => (scores[resource.index]?.on(node) ?? -1) >= 0);
+    return {
+      id: resource.baseId,
+      agent: resource.agent.type,
+      parameters: Object.fromEntries(cluster.parameters(resource, null)),
       unfencing: resource.meta.get('provides') === 'unfencing',
       nodes: new Set(allowed.map((node) => node.name)),
-    });
-  };
-  for (const resource of ws.resources) visit(resource);
-  return devices;
+    };
+  });
 }
 
 const equal = (first: Readonly<Record<string, string>>, second: Readonly<Record<string, string>>): boolean =>

@@ -3,10 +3,9 @@ import { describe, expect, it } from 'vitest';
 import type { Element } from '../../world/xml';
 import { parseXml } from '../../xml/parse';
 import { byId, copyElement } from '../../xml/walk';
-import { simulate } from './graph/simulate';
 import { runScheduler } from './index';
-import { primitivesOf } from './model/resource';
 import { Role } from './model/role';
+import { primitivesOf } from './model/tree';
 import {
   type Change,
   change,
@@ -17,7 +16,8 @@ import {
   randomCluster,
   resourceId,
 } from './random-cluster';
-import { unpack } from './unpack';
+import { simulate } from './simulation/simulate';
+import { readStatus } from './state';
 
 const NOW = Date.UTC(2024, 2, 1, 12);
 /** Decisions after which a cluster that is left alone must have come to rest. */
@@ -31,14 +31,15 @@ interface Places {
 
 function placesOf(cib: Element): Places {
   const places: Places = { active: new Map(), promoted: new Map() };
-  for (const resource of unpack(cib, NOW).resources)
+  for (const resource of readStatus(cib, NOW).resources)
     for (const primitive of primitivesOf(resource)) {
       const id = primitive.xml.attributes.id as string;
       const counts = places.active.get(id) ?? new Map<string, number>();
-      for (const node of primitive.running) counts.set(node.name, (counts.get(node.name) ?? 0) + 1);
+      for (const node of primitive.status.activeOn) counts.set(node.name, (counts.get(node.name) ?? 0) + 1);
       places.active.set(id, counts);
       const promoted = places.promoted.get(id) ?? new Set<string>();
-      if (primitive.role === Role.Promoted) for (const node of primitive.running) promoted.add(node.name);
+      if (primitive.status.role === Role.Promoted)
+        for (const node of primitive.status.activeOn) promoted.add(node.name);
       places.promoted.set(id, promoted);
     }
   return places;
@@ -49,10 +50,10 @@ function rest(cluster: RandomCluster, start: Element, failures: readonly string[
   let cib = start;
   let left = failures;
   for (let decision = 0; decision < PATIENCE; decision++) {
-    const { graph } = runScheduler(cib, NOW);
-    if (graph.transition.synapses.every((synapse) => synapse.actions.every(({ kind }) => kind === 'pseudo_event')))
+    const { transition } = runScheduler(cib, NOW);
+    if (transition.synapses.every((synapse) => synapse.actions.every(({ kind }) => kind === 'pseudo_event')))
       return cib;
-    const result = simulate(cib, graph, NOW, { failures: left });
+    const result = simulate(cib, transition, NOW, { failures: left });
     // All that is left waits for something impossible, as the monitor of a start that is blocked does: the real 2.1.5
     // says "An invalid transition was produced" and stays where it is too.
     if (!result.complete && !result.lines.some((line) => line.startsWith('Resource'))) return cib;

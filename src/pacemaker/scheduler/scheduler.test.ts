@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { parseXml } from '../../xml/parse';
-import { simulationReport } from './graph/report';
 import { transitionSummary } from './graph/summary';
 import { runScheduler } from './index';
-import { unpack } from './unpack';
+import { simulationReport } from './simulation/report';
 
 const NOW = Date.UTC(2024, 2, 1, 12);
 const DUMMY = 'class="ocf" provider="pacemaker" type="Dummy"';
@@ -47,7 +46,7 @@ function ran(id: string, task: 'start' | 'monitor', rc: number): string {
 }
 
 const summary = (cluster: Cluster): string[] =>
-  transitionSummary(runScheduler(cib(cluster), NOW).workingSet).map((line) => line.trim().replace(/\s+/g, ' '));
+  transitionSummary(runScheduler(cib(cluster), NOW).plan).map((line) => line.trim().replace(/\s+/g, ' '));
 
 describe('the scheduler', () => {
   it('spreads resources: the node with fewer of them first, then by name', () => {
@@ -130,7 +129,7 @@ describe('the scheduler', () => {
     const before = cib({
       resources: `<group id="g">${primitive('a')}${primitive('b')}</group><clone id="c">${primitive('d')}</clone>`,
     });
-    const report = simulationReport(before, unpack(before, NOW), runScheduler(before, NOW), NOW);
+    const report = simulationReport(runScheduler(before, NOW), NOW);
     expect(report).toContain('Revised Cluster Status:');
     expect(report.split('Revised')[1]).toContain('Started: [ node1 node2 node3 ]');
   });

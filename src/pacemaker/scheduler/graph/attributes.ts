@@ -1,86 +1,92 @@
-import type { Action, Resource } from '../model/types';
-import type { WorkingSet } from '../model/working-set';
-import { HOST_NAME, hostOfContainer } from '../values/connection-address';
-import { parametersOf } from '../values/resource-meta';
+/** What an action of the graph tells its agent: parameters, and `CRM_meta_…` variables. */
 
-/** The `attributes` of an action in the graph: what the executor and the agent are told. */
-export function graphAttributes(ws: WorkingSet, action: Action): Record<string, string> {
-  const meta = new Map<string, string>();
-  const { resource, node } = action;
-  for (const [name, value] of action.meta) setMeta(meta, name, value);
-  if (resource) {
-    for (let holder: Resource | null = resource; holder; holder = holder.parent)
-      addResourceMeta(meta, holder, resource);
-  } else if (action.task === 'stonith' && node) {
-    // Fence agents may look at the target's attributes.
-    for (const [name, value] of node.attributes) setMeta(meta, name, value, true);
+import type { Node, Primitive, Resource } from '../model/resource';
+import { cloneOf, homeOf } from '../model/tree';
+import type { Plan } from '../plan';
+import { type Action, operationOf } from '../plan/action';
+import { ADDRESS_OF_HOST } from '../state/configuration/bundle';
+
+type Attributes = Record<string, string>;
+
+const metaNames = new Map<string, string>();
+
+function metaName(name: string): string {
+  let full = metaNames.get(name);
+  if (full === undefined) {
+    full = `CRM_meta_${name.replaceAll('-', '_')}`;
+    metaNames.set(name, full);
   }
-  if ((!action.pseudo || action.isFencing) && node) {
-    meta.set('CRM_meta_on_node', node.name);
-    meta.set('CRM_meta_on_node_uuid', node.id);
-  }
-  addGuestMeta(meta, action);
-  const result: Record<string, string> = {};
-  for (const name of [...meta.keys()].sort()) result[name] = meta.get(name) ?? '';
-  // Of collectives only where the action is somewhere, which their events aren't.
-  if (resource && (resource.variant === 'primitive' || node)) {
-    const parameters = parametersOf(ws, resource, node);
-    // Names that can't be XML attributes aren't passed this way.
-    for (const name of [...parameters.keys()].sort()) if (!/^\d/.test(name)) result[name] = parameters.get(name) ?? '';
-  }
-  for (const [name, value] of action.extra) result[name] = value;
-  if (resource?.variant === 'primitive') addBundleFacts(result, resource);
-  return result;
+  return full;
 }
 
-/** What is inside a bundle is told its replica's address; a connection without one, where the container is. */
-function addBundleFacts(result: Record<string, string>, resource: Resource): void {
-  const address = resource.meta.get('external-ip');
-  if (address !== undefined) result.pcmk_external_ip = address;
-  const host = result.addr === HOST_NAME ? hostOfContainer(resource) : undefined;
-  if (host !== undefined) result.addr = host;
+/** Whether the action belongs to the time before resources move: it uses the connection and host that there are now. */
+export function isOnTheWayDown(action: Action): boolean {
+  const task = action.operation === 'notify' ? action.meta?.notify_operation : operationOf(action);
+  return task === 'stop' || task === 'demote' || task === 'cancel' || task === 'migrate_to' || task === 'migrate_from';
 }
 
-function setMeta(meta: Map<string, string>, name: string, value: string, keep = false): void {
-  // What the cluster itself generates (fail counts of operations, for one) isn't passed on.
-  if (/[#:]/.test(name)) return;
-  const key = `CRM_meta_${name.replaceAll('-', '_')}`;
-  if (!keep || !meta.has(key)) meta.set(key, value);
+export function attributesOf(plan: Plan, action: Action, hasNode: boolean): Attributes {
+  const { resource, node, meta } = action;
+  const attributes: Attributes = {};
+  if (resource) addSettings(plan, action, resource, attributes);
+  else if (action.operation === 'stonith' && node)
+    for (const [name, value] of node.attributes) if (!/[#:]/.test(name)) attributes[metaName(name)] = value;
+  for (const name in meta) attributes[metaName(name)] = meta[name] as string;
+  if (node && hasNode) {
+    attributes.CRM_meta_on_node = node.name;
+    attributes.CRM_meta_on_node_uuid = node.id;
+  }
+  return attributes;
 }
 
-const DOWN = ['stop', 'stopped', 'demote', 'demoted'];
-const UP = ['start', 'running', 'monitor', 'promote', 'promoted'];
+function addSettings(plan: Plan, action: Action, resource: Resource, attributes: Attributes): void {
+  const { cluster } = plan;
+  const { node, intervalMs } = action;
+  const task = intervalMs > 0 ? action.task : action.operation === 'notified' ? 'notify' : operationOf(action);
+  const operation = cluster.operation(resource, task, intervalMs, node);
+  if (resource.kind === 'primitive') {
+    // A name that begins with a digit cannot be that of an XML attribute.
+    for (const [name, value] of cluster.parameters(resource, node)) if (!/^\d/.test(name)) attributes[name] = value;
+    if (resource.remoteNode && attributes.addr === ADDRESS_OF_HOST) addAddress(plan, resource, attributes);
+  }
+  for (const [name, value] of operation.parameters) attributes[name] = value;
+  for (const [name, value] of operation.meta) attributes[metaName(name)] = value;
+  addCloneSettings(resource, attributes);
+  if (resource.kind !== 'primitive') return;
+  const guest = resource.meta.get('remote-node');
+  if (guest !== undefined) attributes.CRM_meta_remote_node = guest;
+  if (resource.container) attributes.CRM_meta_container = resource.container.id;
+  if (node?.kind === 'guest') addHost(plan, action, node, attributes);
+}
 
-/** Inside a guest: where the guest itself is at that time, which agents may need for their attributes. */
-function addGuestMeta(meta: Map<string, string>, action: Action): void {
-  const container = action.node?.isGuest ? action.node.connection?.container : null;
-  if (!container) return;
-  const task =
-    action.task === 'notify' || action.task === 'notified' ? (action.meta.get('notify_operation') ?? '') : action.task;
-  const host = DOWN.includes(task) ? (container.running[0] ?? null) : UP.includes(task) ? container.assignedTo : null;
+/** A bundle's connection goes to the host that its container is placed on. */
+function addAddress(plan: Plan, { container }: Primitive, attributes: Attributes): void {
+  const host = container && (plan.target(container).node ?? homeOf(container));
+  if (host) attributes.addr = host.name;
+}
+
+function addCloneSettings(resource: Resource, attributes: Attributes): void {
+  const clone = cloneOf(resource);
+  if (!clone) return;
+  if (resource.instance !== null && resource.kind === 'primitive')
+    attributes.CRM_meta_clone = String(resource.instance);
+  attributes.CRM_meta_clone_max = String(clone.cloneMax);
+  attributes.CRM_meta_clone_node_max = String(clone.cloneNodeMax);
+  attributes.CRM_meta_globally_unique = String(clone.unique);
+  attributes.CRM_meta_notify = String(clone.notify);
+  if (!clone.promotable) return;
+  attributes.CRM_meta_promoted_max = attributes.CRM_meta_master_max = String(clone.promotedMax);
+  attributes.CRM_meta_promoted_node_max = attributes.CRM_meta_master_node_max = String(clone.promotedNodeMax);
+}
+
+const TOLD_THE_HOST = new Set(['start', 'stop', 'promote', 'demote', 'monitor', 'notify']);
+
+function addHost(plan: Plan, action: Action, guest: Node, attributes: Attributes): void {
+  const machine = guest.connection?.container;
+  if (!machine || !TOLD_THE_HOST.has(operationOf(action))) return;
+  const host = isOnTheWayDown(action) ? homeOf(machine) : plan.target(machine).node;
   if (!host) return;
+  attributes.CRM_meta_physical_host = host.name;
   const target = action.resource?.meta.get('container-attribute-target');
-  if (target !== undefined) setMeta(meta, 'container-attribute-target', target);
-  setMeta(meta, 'physical-host', host.name);
-}
-
-function addResourceMeta(meta: Map<string, string>, holder: Resource, resource: Resource): void {
-  if (holder.variant === 'primitive') {
-    if (holder.parent && holder.instance !== null && resource === holder) setMeta(meta, 'clone', holder.instance);
-    const guest = holder.meta.get('remote-node');
-    if (guest !== undefined) setMeta(meta, 'remote-node', guest);
-    if (holder.container) setMeta(meta, 'container', holder.container.id);
-  } else if (holder.clone) {
-    const { clone } = holder;
-    setMeta(meta, 'globally-unique', holder.unique ? 'true' : 'false');
-    setMeta(meta, 'notify', holder.notify ? 'true' : 'false');
-    setMeta(meta, 'clone-max', String(clone.max));
-    setMeta(meta, 'clone-node-max', String(clone.nodeMax));
-    if (holder.promotable) {
-      setMeta(meta, 'promoted-max', String(clone.promotedMax));
-      setMeta(meta, 'promoted-node-max', String(clone.promotedNodeMax));
-      setMeta(meta, 'master-max', String(clone.promotedMax));
-      setMeta(meta, 'master-node-max', String(clone.promotedNodeMax));
-    }
-  }
+  if (target !== undefined) attributes.CRM_meta_container_attribute_target = target;
 }

@@ -1,283 +1,133 @@
-import { operationKey } from '../actions/key';
-import { newestFirstActions } from '../actions/resource-action';
-import { OrderKind } from '../model/order-kind';
-import type { Action, Input, Resource } from '../model/types';
-import type { WorkingSet } from '../model/working-set';
-import { createNotifications } from '../order/notify';
-import { graphAttributes } from './attributes';
+/** Turns a plan into the transition graph: the actions that will run, each with those that it waits for. */
+
+import type { Node, Resource } from '../model/resource';
+import { INFINITY } from '../model/score';
+import { historyAlias, homeOf } from '../model/tree';
+import type { Plan } from '../plan';
+import { type Action, keyOf, type Ordering, operationOf } from '../plan/action';
+import { isLeftAlone } from '../plan/obstacles';
+import { END, phaseOf } from '../plan/phases';
+import { attributesOf, isOnTheWayDown } from './attributes';
+import { aliasKey, graphPrimitive } from './names';
 import type { GraphAction, Synapse, Transition } from './transition';
 
-/** Tasks that go to the controller itself, not to a resource's executor. */
-const CONTROLLER_TASKS = new Set(['stonith', 'do_shutdown', 'clear_failcount', 'lrm_delete']);
+const CLUSTER_TASKS = new Set(['stonith', 'do_shutdown', 'clear_failcount', 'lrm_delete']);
 
-export interface Graph {
-  transition: Transition;
-  workingSet: WorkingSet;
-  /** Synapses by the action they run. */
-  actions: Map<Action, GraphAction>;
-  byId: Map<number, Action>;
+export function isInGraph(
+  { cluster }: Plan,
+  { required, shown, blocked, resource, task, intervalMs }: Action,
+): boolean {
+  if (blocked.holds || !(required.holds || shown.holds)) return false;
+  // An unmanaged resource is still watched.
+  return !resource || intervalMs > 0 || task === 'probe' || !isLeftAlone(cluster, resource);
 }
 
-/** The transition graph: every action that is needed and possible, with those it waits for. */
-export function createGraph(ws: WorkingSet, transitionId: number): Graph {
-  const { options } = ws;
-  const attributes: Record<string, string> = {
-    'cluster-delay': options.clusterDelay,
-    'stonith-timeout': options.raw.get('stonith-timeout') ?? '60s',
-    'failed-stop-offset': 'INFINITY',
-    'failed-start-offset': options.startFailureIsFatal ? 'INFINITY' : '1',
-    'batch-limit': options.batchLimit,
-    transition_id: String(transitionId),
+export function transitionOf(plan: Plan): Transition {
+  const listed: Action[] = [];
+  const add = (actions: readonly Action[]): void => {
+    for (let at = actions.length - 1; at >= 0; at--)
+      if (isInGraph(plan, actions[at] as Action)) listed.push(actions[at] as Action);
   };
-  if (options.migrationLimit !== null && options.migrationLimit > 0)
-    attributes['migration-limit'] = String(options.migrationLimit);
-  if (ws.recheckBy > 0) attributes['recheck-by'] = String(ws.recheckBy);
-  const graph: Graph = {
-    transition: { attributes, synapses: [] },
-    workingSet: ws,
-    actions: new Map(),
-    byId: new Map(),
+  const list = (resource: Resource): void => {
+    if (resource.kind !== 'group') for (const part of partsInOrder(resource)) list(part);
+    if (resource.kind !== 'bundle') add(plan.actionsOf(resource));
+    if (resource.kind === 'group') for (const member of resource.children) list(member);
   };
-  for (const resource of ws.resources) addResource(ws, graph, resource);
-  for (const action of newestFirstActions(ws)) {
-    // A blocked stop on a node that is leaving would block the shutdown for ever: it is only worth a warning.
-    addAction(ws, graph, action);
-  }
-  return graph;
+  for (const resource of plan.resources) list(resource);
+  add(plan.actions.filter(({ resource }) => !resource || resource.kind === 'bundle'));
+
+  const entries = new Array<GraphAction | undefined>(plan.actions.length + 1);
+  for (const action of listed) entries[action.id] = graphAction(plan, action);
+  const synapses = listed.map((action, id): Synapse => {
+    const inputs = action.inputs
+      .flatMap((ordering) => entries[ordering.first.id] ?? (stalls(ordering) ? graphAction(plan, ordering.first) : []))
+      .sort((a, b) => a.id - b.id)
+      .filter((input, at, all) => input.id !== all[at - 1]?.id);
+    return { id, priority: priorityOf(action), actions: [entries[action.id] as GraphAction], inputs };
+  });
+  return { attributes: graphAttributes(plan), synapses };
 }
 
-/** Collective events come before their members in a group, after their instances in a clone. */
-function addResource(ws: WorkingSet, graph: Graph, resource: Resource): void {
-  const own = (): void => {
-    for (let i = resource.actions.length - 1; i >= 0; i--) {
-      const action = resource.actions[i];
-      if (action) addAction(ws, graph, action);
-    }
-  };
-  switch (resource.variant) {
-    case 'primitive':
-      own();
-      break;
-    case 'group':
-      own();
-      for (const child of resource.children) addResource(ws, graph, child);
-      break;
-    case 'clone':
-      createNotifications(ws, resource);
-      for (const child of resource.children) addResource(ws, graph, child);
-      own();
-      break;
-    case 'bundle': {
-      // A bundle's own events come with the rest.
-      const data = resource.bundle;
-      if (data?.child) addResource(ws, graph, data.child);
-      for (const replica of data?.replicas ?? []) {
-        if (replica.ip) addResource(ws, graph, replica.ip);
-        addResource(ws, graph, replica.container);
-        if (replica.remote) addResource(ws, graph, replica.remote);
-      }
-      break;
-    }
-  }
+/** Whether an action that is not in the graph is waited for all the same. */
+function stalls({ first, next, implies }: Ordering): boolean {
+  if (!first.required.holds || implies.length === 0) return false;
+  // The end of a phase, or a threshold, does without the members that are blocked.
+  return !implies.includes('closes') && !(first.blocked.holds && next.task === 'running');
 }
 
-/** Whether an action is carried out: needed, possible, on a usable node, of a managed resource. */
-function belongs(action: Action): boolean {
-  if (!action.runnable) return false;
-  if (action.optional && !action.printAlways) return false;
-  const { resource, node } = action;
-  // Of unmanaged resources only monitors, and the cancellation of recurring ones.
-  if (resource && !resource.managed && action.task !== 'monitor' && (action.meta.get('interval') ?? '0') === '0')
-    return false;
-  if (action.pseudo || ['stonith', 'do_shutdown', 'lrm_delete'].includes(action.task)) return true;
-  if (!node) return false;
-  if (node.isGuest && !node.remoteRequiresReset) return true;
-  return node.online;
+function partsInOrder(resource: Resource): readonly Resource[] {
+  if (resource.kind !== 'bundle' || !resource.clone) return resource.children;
+  return [resource.clone, ...resource.children.filter((part) => part !== resource.clone)];
 }
 
-function addAction(ws: WorkingSet, graph: Graph, action: Action): void {
-  if (!action.inputsMerged) {
-    mergeInputs(action);
-    action.inputsMerged = true;
-  }
-  if (action.addedToGraph || !belongs(action)) return;
-  action.addedToGraph = true;
-  const entry = graphAction(ws, action, true);
-  graph.actions.set(action, entry);
-  graph.byId.set(action.id, action);
-  let priority = action.resource ? action.resource.configuredPriority : 0;
-  if (action.priority > priority) priority = action.priority;
-  const synapse: Synapse = {
-    id: graph.transition.synapses.length,
-    priority: priority > 0 ? priority : null,
-    actions: [entry],
-    inputs: [],
-  };
-  graph.transition.synapses.push(synapse);
-  for (const input of action.inputs) {
-    if (!inputBelongs(action, input)) continue;
-    input.inGraph = true;
-    synapse.inputs.push(graphAction(ws, input.action, false));
-  }
-}
-
-/** One link for each pair of actions, its kinds combined. */
-function mergeInputs(action: Action): void {
-  action.inputs.sort((a, b) => a.action.id - b.action.id);
-  const merged: Input[] = [];
-  for (const input of action.inputs) {
-    const last = merged[merged.length - 1];
-    if (last && last.action === input.action) {
-      last.kind |= input.kind;
-    } else merged.push(input);
-  }
-  action.inputs = merged;
-}
-
-const WEAK = OrderKind.Optional | OrderKind.ImpliesFirstPrinted | OrderKind.ImpliesThenPrinted;
-/** A migration that turned into a restart is not waited for. */
-const FOR_MIGRATION = OrderKind.ImpliesFirstMigratable | OrderKind.PseudoLeft;
-
-/** Whether an action waits for that input when it is carried out. */
-export function inputBelongs(action: Action, input: Input): boolean {
-  const first = input.action;
-  const { kind } = input;
-  if (kind === OrderKind.None) return false;
-  if (!first.runnable && (kind & ~WEAK) === 0 && !first.pseudo) return false;
-  if (!first.runnable && kind & OrderKind.OneOrMore) return false;
-  if (kind & OrderKind.ApplyFirstNonMigratable && first.migrateRunnable) return false;
-  if (kind === OrderKind.Optional && first.migrateRunnable && first.key.endsWith('_stop_0')) return false;
-  if (kind === OrderKind.Load) {
-    let node = action.node;
-    if (action.resource && action.task === 'migrate_to') node = action.resource.assignedTo;
-    // Only where the capacity is taken.
-    if (action.resource && first.node !== node) return false;
-    if (!action.resource && first.node !== action.node) return false;
-    if (first.optional) return false;
-  } else if (kind === OrderKind.AntiColocation) {
-    if (first.node && action.node && first.node !== action.node) return false;
-    if (first.optional) return false;
-  } else if (
-    first.resource &&
-    first.resource !== action.resource &&
-    first.resource.failed &&
-    !first.resource.managed &&
-    first.key.endsWith('_stop_0') &&
-    action.resource?.isClone
-  ) {
-    return false;
-  } else if (first.optional && !first.printAlways && !first.addedToGraph && !belongs(first)) {
-    return false;
-  }
-  // What is needed but impossible is waited for all the same, and for ever: a blocked start's monitor never runs. So is what
-  // is possible but left to others, an unmanaged resource's start.
-  return first.runnable || first.addedToGraph || (!first.optional && (kind & ~(WEAK | FOR_MIGRATION)) !== 0);
-}
-
-function nameWithout(resource: Resource): string {
-  return resource.xml.attributes.id ?? resource.id;
-}
-
-/** An action as the graph's elements give it; in full, or as a reference. */
-function graphAction(ws: WorkingSet, action: Action, full: boolean): GraphAction {
-  const { resource, node } = action;
-  let kind: GraphAction['kind'] = 'rsc_op';
-  if (action.pseudo) kind = 'pseudo_event';
-  else if (CONTROLLER_TASKS.has(action.task)) kind = 'crm_event';
-  const extra: Record<string, string> = {};
-  let key = action.key;
-  if (resource?.cloneName != null) {
-    const { cloneName } = resource;
-    if (action.task === 'notify') {
-      key = `${cloneName}_${action.meta.get('notify_type')}_notify_${action.meta.get('notify_operation')}_0`;
-    } else {
-      key = operationKey(cloneName, action.cancelTask ?? action.task, action.intervalMs);
-    }
-    extra.internal_operation_key = action.key;
-  }
-  if (action.task === 'lrm_delete') extra.mode = 'cib';
-  // What is locked to its node stays so, as the controller notes in the history.
-  if (full && !action.pseudo && resource && resource.lockTime > 0 && resource.lockNode === node)
-    extra['shutdown-lock'] = String(resource.lockTime);
-  const needsNode = (!action.pseudo || action.isFencing) && node !== null;
-  if (needsNode && node?.isRemote && kind === 'rsc_op') {
-    const router = connectionHost(action);
-    if (router) extra.router_node = router;
-  } else if (needsNode && node?.isRemote && action.task !== 'stonith') {
-    const router = connectionHost(action);
-    if (router) extra.router_node = router;
-  }
-  const primitive = resource && !action.pseudo && full ? primitiveOf(resource) : null;
+function graphAttributes({ cluster }: Plan): Record<string, string> {
+  const { configured, startFailureIsFatal } = cluster.options;
+  const migrationLimit = configured.get('migration-limit');
+  const recheck = cluster.recheckAt();
   return {
-    kind,
-    id: action.id,
-    operation: action.task,
-    operationKey: key,
-    node: needsNode && node ? node.name : null,
-    nodeUuid: needsNode && node ? node.id : null,
-    primitive,
-    attributes: full ? graphAttributes(ws, action) : {},
-    ...(full && needsNode ? downedNodes(action) : {}),
-    extra,
+    'cluster-delay': configured.get('cluster-delay') ?? '60s',
+    'stonith-timeout': configured.get('stonith-timeout') ?? '60s',
+    'failed-stop-offset': 'INFINITY',
+    'failed-start-offset': startFailureIsFatal ? 'INFINITY' : '1',
+    'batch-limit': configured.get('batch-limit') ?? '0',
+    transition_id: '0',
+    ...(Number(migrationLimit) > 0 ? { 'migration-limit': migrationLimit as string } : {}),
+    ...(recheck ? { 'recheck-by': String(recheck) } : {}),
   };
 }
 
-/**
- * A shutdown takes its node down, a fencing (but by `on`) its node with the guests there, the stop of a connection the
- * remote node, unless it is the end of a migration.
- */
-function downedNodes(action: Action): { downed?: string[] } {
-  const { node, resource, task } = action;
-  if (!node) return {};
-  if (task === 'do_shutdown') return { downed: [node.id] };
-  if (task === 'stonith') {
-    const operation = action.meta.get('stonith_action');
-    if (operation !== 'off' && operation !== 'reboot') return {};
-    const guests = node.running.filter((connection) => connection.isRemoteNode && connection.container);
-    return { downed: [node.id, ...guests.map((guest) => guest.id)] };
-  }
-  if (!resource?.isRemoteNode || task !== 'stop') return {};
-  const migrates = action.inputs.some(
-    (input) => input.action.resource === resource && input.action.task === 'migrate_from',
-  );
-  return migrates ? {} : { downed: [resource.id] };
+/** The end of a clone's phase, and the notifications after it, are worth finishing even if the transition is aborted. */
+function priorityOf({ resource, task, meta, operation }: Action): number | null {
+  if (!resource) return null;
+  const phase = phaseOf(task);
+  const endsPhase = resource.kind !== 'group' && phase !== undefined && task === END[phase];
+  if (endsPhase || (operation !== null && meta?.notify_type === 'post')) return INFINITY;
+  return resource.priority > 0 ? resource.priority : null;
 }
 
-/** How the executor shall call the resource: instances of anonymous clones by the clone's name, unless there are too many. */
-function primitiveOf(resource: Resource): GraphAction['primitive'] {
-  const { class: standard, provider, type, cloneName } = resource;
-  if (resource.unique && !(resource.orphan && cloneName !== null))
-    return { id: resource.id, longId: null, class: standard, provider, type };
-  if (resource.orphan && cloneName !== null)
-    return { id: cloneName, longId: resource.id, class: standard, provider, type };
-  const id = nameWithout(resource);
+function graphAction(plan: Plan, action: Action): GraphAction {
+  const { id, resource, pseudo } = action;
+  const operation = operationOf(action);
+  const kind = pseudo ? 'pseudo_event' : CLUSTER_TASKS.has(operation) ? 'crm_event' : 'rsc_op';
+  const node = pseudo && operation !== 'stonith' ? null : action.node;
+  const recorded = historyAlias(resource);
+  const extra: Record<string, string> = {};
+  if (recorded) extra.internal_operation_key = keyOf(action);
+  const router = node && kind === 'rsc_op' ? routerOf(plan, action, node) : null;
+  if (router) extra.router_node = router.name;
+  if (operation === 'lrm_delete') extra.mode = 'cib';
+  const lock = resource?.kind === 'primitive' && operation === 'stop' ? resource.status.lock : null;
+  if (lock && lock.node === node) extra['shutdown-lock'] = String(lock.since);
   return {
     id,
-    longId: cloneName !== null && cloneName !== id ? cloneName : resource.id,
-    class: standard,
-    provider,
-    type,
+    kind,
+    operation,
+    operationKey: recorded ? aliasKey(action, recorded) : keyOf(action),
+    node: node?.name ?? null,
+    nodeUuid: node?.id ?? null,
+    primitive: resource?.kind === 'primitive' && !pseudo ? graphPrimitive(resource) : null,
+    attributes: attributesOf(plan, action, node !== null),
+    extra,
+    downed: node && downedBy(plan, action, node),
   };
 }
 
-/** The member that hosts the connection through which an action on a remote node goes, at the time the action runs. */
-export function connectionHost(action: Action): string | null {
-  const { node } = action;
-  const connection = node?.connection;
-  if (!node || !connection) return null;
-  const began = connection.partialMigrationTarget ?? connection.running[0] ?? null;
-  const ended = connection.assignedTo;
-  if (!began) return ended?.name ?? null;
-  if (!ended) return began.name;
-  if (began === ended) return began.name;
-  // On the move: what stops there goes through the old host, all else through the new one.
-  const early =
-    ['cancel', 'stop', 'demote', 'migrate_from', 'migrate_to'].includes(action.task) ||
-    (action.task === 'notify' && ['stop', 'demote'].includes(action.meta.get('notify_operation') ?? ''));
-  if (early) {
-    return connection.partialMigrationTarget && connection.partialMigrationSource
-      ? connection.partialMigrationSource.name
-      : (connection.running[0]?.name ?? began.name);
+/** The cluster node that passes an action on to a remote or guest node: the one that holds the connection by then. */
+function routerOf(plan: Plan, action: Action, { connection }: Node): Node | null {
+  if (!connection) return null;
+  const before = homeOf(connection);
+  const after = plan.target(connection).node;
+  const isEarly = isOnTheWayDown(action) && !connection.status.partialMigration;
+  return isEarly ? (before ?? after) : (after ?? before);
+}
+
+function downedBy(plan: Plan, { operation, task, resource, meta }: Action, node: Node): string[] | null {
+  if (operation === 'do_shutdown') return [node.id];
+  if (operation === 'stonith') {
+    if (meta?.stonith_action === 'on') return null;
+    const guests = node.active.flatMap(({ remoteNode }) => (remoteNode?.kind === 'guest' ? remoteNode.id : []));
+    return [node.id, ...guests];
   }
-  return ended.name;
+  if (task !== 'stop' || resource?.kind !== 'primitive' || !resource.remoteNode) return null;
+  return plan.migrations.has(resource) ? null : [resource.remoteNode.id];
 }

@@ -23,10 +23,13 @@ export interface RuleContext {
   matches?: readonly string[];
   /** Told of each moment (unix seconds) at which the result may change. */
   onChange?: (time: number) => void;
+  /** Follows a rule's `id-ref`. */
+  resolve?: (rule: Element) => Element;
 }
 
 /** A rule holds when all (boolean-op=and, the default) or any of its expressions hold. */
-export function ruleHolds(rule: Element, context: RuleContext): boolean {
+export function ruleHolds(reference: Element, context: RuleContext): boolean {
+  const rule = context.resolve?.(reference) ?? reference;
   const any = rule.attributes['boolean-op']?.toLowerCase() === 'or';
   let empty = true;
   for (const expression of rule.children) {
@@ -76,13 +79,14 @@ function roleHolds(expression: Element, context: RuleContext): boolean {
   return expression.attributes.operation === 'ne' && !equal;
 }
 
-function expand(text: string, matches: readonly string[] | undefined): string {
+/** Fills in `%0` to `%9`. */
+export function expandMatches(text: string, matches: readonly string[] | undefined): string {
   return matches ? text.replace(/%(\d)/g, (_, digit: string) => matches[Number(digit)] ?? '') : text;
 }
 
 function attributeHolds(expression: Element, context: RuleContext): boolean {
   const { operation } = expression.attributes;
-  const name = expand(expression.attributes.attribute ?? '', context.matches);
+  const name = expandMatches(expression.attributes.attribute ?? '', context.matches);
   const actual = context.attributes?.get(name);
   if (operation === 'defined') return actual !== undefined;
   if (operation === 'not_defined') return actual === undefined;

@@ -1,5 +1,5 @@
 import type { NodeScore, ResourceExplanation } from '../../../pacemaker/explain/index';
-import type { ScoreTerm } from '../../../pacemaker/scheduler/model/score-terms';
+import type { ScoreTerm } from '../../../pacemaker/scheduler/placement/terms';
 import type { WhyMessages } from './messages';
 import { shortNode, termValue } from './sentence';
 

@@ -1,5 +1,5 @@
-import type { Obstacle } from '../../../pacemaker/explain/index';
-import type { TermKind } from '../../../pacemaker/scheduler/model/score-terms';
+import type { Fencing, Obstacle } from '../../../pacemaker/explain/index';
+import type { TermKind } from '../../../pacemaker/scheduler/placement/terms';
 import type { Catalog } from '../../messages/catalog';
 
 const list = (names: readonly string[]): string =>
@@ -107,6 +107,15 @@ const en = {
     wishes: (node: string, other: string) => `${node} scores below zero, for the sake of ${other}`,
     other: (node: string) => `${node} scores below zero`,
   } satisfies Record<Obstacle | string, (node: string, from: string) => string>,
+  redefined: 'It is to restart, since its parameters have changed.',
+  restartsAfter: (other: string, task: string) => `It is to restart, since it comes after the ${task} of ${other}.`,
+  fenced: {
+    loss: (node: string) => `${node} has to be fenced, since the cluster has lost contact with it.`,
+    failure: (node: string, resource: string) => `${node} has to be fenced, since ${resource} has failed there.`,
+    request: (node: string) => `${node} has to be fenced, since that was requested.`,
+    ticket: (node: string) => `${node} has to be fenced, since a ticket with loss-policy=fence was lost.`,
+    quorum: (node: string) => `${node} has to be fenced, since it has no quorum (no-quorum-policy=suicide).`,
+  } satisfies Record<Fencing['by'], (node: string, resource: string) => string>,
   alsoOut: (reasons: string) => `${reasons.replace(/^it /, 'It ')}.`,
   leaving: (reasons: string) => `It is to stop where it can’t stay: ${reasons}.`,
   better: (reasons: string) => `Where it scores more it can’t run now: ${reasons}.`,
@@ -164,11 +173,10 @@ const en = {
     'clone-max': () => 'clone-max',
     'clone-node-max': () => 'node full',
     promotion: () => 'promotion score',
-    clone: () => 'what the clone shares',
+    utilization: () => 'no capacity',
     'multiple-active': () => 'active on several nodes',
     orphan: () => 'not configured',
     remote: () => 'not for remote nodes',
-    other: () => 'other',
   } satisfies Record<TermKind, (from: string, other: string) => string>,
   constraints: 'Constraints',
   noConstraints: 'None touches it. This makes one:',
@@ -305,6 +313,15 @@ const ko: WhyMessages = {
     wishes: (node, other) => `${node}: ${other} 때문에 0점 미만`,
     other: (node) => `${node}: 0점 미만`,
   },
+  redefined: '매개변수가 바뀌어서 다시 시작할 예정입니다.',
+  restartsAfter: (other, task) => `${other} 리소스의 ${task} 다음에 와야 해서 다시 시작할 예정입니다.`,
+  fenced: {
+    loss: (node) => `${node} 노드는 클러스터와 연락이 끊겨서 펜싱해야 합니다.`,
+    failure: (node, resource) => `${node} 노드는 ${resource} 리소스가 그곳에서 실패해서 펜싱해야 합니다.`,
+    request: (node) => `${node} 노드는 요청에 따라 펜싱해야 합니다.`,
+    ticket: (node) => `${node} 노드는 loss-policy=fence인 티켓을 잃어서 펜싱해야 합니다.`,
+    quorum: (node) => `${node} 노드는 정족수가 없어서 펜싱해야 합니다(no-quorum-policy=suicide).`,
+  },
   alsoOut: (reasons) => `제외된 노드가 있습니다(${reasons}).`,
   leaving: (reasons) => `머물 수 없는 노드에서는 정지할 예정입니다(${reasons}).`,
   better: (reasons) => `점수가 더 높은 노드는 지금 쓸 수 없습니다(${reasons}).`,
@@ -361,11 +378,10 @@ const ko: WhyMessages = {
     'clone-max': () => 'clone-max',
     'clone-node-max': () => '노드가 다 참',
     promotion: () => '승격 점수',
-    clone: () => '클론 공통',
+    utilization: () => '용량 부족',
     'multiple-active': () => '여러 노드에서 실행 중',
     orphan: () => '구성에 없음',
     remote: () => '원격 노드 제외',
-    other: () => '그 밖',
   },
   constraints: '제약',
   noConstraints: '관련된 제약이 없습니다. 이렇게 만듭니다:',

@@ -7,7 +7,7 @@ import type {
   RuledOut,
   Why,
 } from '../../../pacemaker/explain/index';
-import type { ScoreTerm } from '../../../pacemaker/scheduler/model/score-terms';
+import type { ScoreTerm } from '../../../pacemaker/scheduler/placement/terms';
 import type { WhyMessages } from './messages';
 
 const INFINITY = 1_000_000;
@@ -46,8 +46,17 @@ export function describePlacement(explanation: ResourceExplanation, t: WhyMessag
   const clause = isRecovering ? failureClause(explanation, t) : reasonClause(explanation, outcome.why, t);
   const where = locationText(explanation, t);
   const more = otherExclusions(explanation, outcome.why, t);
-  const sentence = [clause === null ? t.plain(where) : t.because(where, clause), more].filter(Boolean).join(' ');
+  const sentence = [clause === null ? t.plain(where) : t.because(where, clause), ...upheavals(outcome, t), more]
+    .filter(Boolean)
+    .join(' ');
   return { sentence, remedy: remedyOf(explanation, outcome.why, t) };
+}
+
+/** Explains a restart, and the fencing of the resource's nodes. */
+function upheavals({ restart, fencings }: Outcome, t: WhyMessages): string[] {
+  const fenced = fencings.map(({ by, node, resource }) => t.fenced[by](shortNode(node), resource ?? ''));
+  if (!restart) return fenced;
+  return [...fenced, restart.by === 'definition' ? t.redefined : t.restartsAfter(restart.other, restart.task)];
 }
 
 /** For a resource that is being recovered in place, the reason is its latest failure. */

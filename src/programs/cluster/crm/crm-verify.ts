@@ -9,8 +9,8 @@ import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { optionList } from '../../kit/options';
-import { configErrors, hasWarnings, stateErrors } from './config-problems';
-import { configMessages, messageLine } from './messages';
+import { verify } from './config-problems';
+import { messageLine } from './messages';
 import { type Source, schemaReport } from './schema-report';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
@@ -97,16 +97,16 @@ export const crmVerify: Program = defineTool({
       tool.complain(
         'Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)\n',
       );
-    const { workingSet: ws } = isValid ? runScheduler(tool.modernize(cib), tool.now) : { workingSet: null };
-    const messages = ws ? [...configMessages(ws), ...configErrors(ws)] : [];
-    if (verbose)
-      for (const message of [...messages, ...(ws ? stateErrors(ws) : [])]) tool.complain(messageLine(message));
+    const { messages, verdict } = isValid
+      ? verify(runScheduler(tool.modernize(cib), tool.now))
+      : { messages: [], verdict: 'errors' };
+    if (verbose) for (const message of messages) tool.complain(messageLine(message));
     const more = verbose ? '' : '\n-V may provide more details';
-    if (!isValid || messages.some((message) => message.level === 'error' && !message.state)) {
+    if (verdict === 'errors') {
       tool.error(`Errors found during check: config not valid${more}`);
       return EX.config;
     }
-    if (ws && (messages.some((message) => !message.state) || hasWarnings(ws))) {
+    if (verdict === 'warnings') {
       tool.error(`Warnings found during check: config may not be valid${more}`);
       return EX.config;
     }

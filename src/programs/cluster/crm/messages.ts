@@ -1,4 +1,5 @@
-import type { WorkingSet } from '../../../pacemaker/scheduler/model/working-set';
+import { logLine } from '../../../pacemaker/scheduler/log-lines';
+import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { Tool } from './tool';
 
 /** A line of the log about a configuration. */
@@ -7,26 +8,26 @@ export interface ConfigMessage {
   /** Function that complains, as the log names it. */
   source: string;
   text: string;
-  /** It tells of the cluster's state, not of its configuration. */
-  state?: boolean;
 }
 
-const NO_FENCING: readonly string[] = [
-  'Resource start-up disabled since no STONITH resources have been defined',
-  'Either configure some or disable STONITH with the stonith-enabled option',
-  'NOTE: Clusters with shared data need STONITH to ensure data integrity',
-];
-
 /** What is wrong or doubtful about a configuration. */
-export function configMessages(ws: WorkingSet): ConfigMessage[] {
-  const found: ConfigMessage[] = ws.messages.map(({ source = 'unpack_resources', ...message }) => ({
-    ...message,
-    source,
-  }));
-  const told = found.some((message) => message.text === NO_FENCING[0]);
-  if (!told && ws.options.stonithEnabled && !ws.haveFenceDevice && !ws.options.haveWatchdog)
-    found.push(...NO_FENCING.map((text) => ({ level: 'error' as const, source: 'unpack_resources', text })));
-  return found;
+export function configMessages(cluster: Cluster): ConfigMessage[] {
+  return cluster.findings.flatMap((finding) =>
+    finding.kind === 'configuration' ? { level: finding.level, source: finding.origin, text: finding.message } : [],
+  );
+}
+
+function hardFailures({ findings }: Cluster): ConfigMessage[] {
+  return findings.flatMap((finding) => {
+    if (finding.kind !== 'hard-failure') return [];
+    const line = logLine(finding);
+    if (line?.level !== 'error') return [];
+    return {
+      level: line.level,
+      source: 'unpack_rsc_op',
+      text: `${line.text}| rc=${finding.entry.exit} id=${finding.entry.id}`,
+    };
+  });
 }
 
 export function messageLine({ level, source, text }: ConfigMessage): string {
@@ -34,7 +35,7 @@ export function messageLine({ level, source, text }: ConfigMessage): string {
 }
 
 /** The log of the unpacking, which goes to stderr when PCMK_stderr asks for it. */
-export function printMessages(tool: Tool, ws: WorkingSet): void {
+export function printMessages(tool: Tool, cluster: Cluster): void {
   if (tool.process.env.PCMK_stderr !== '1') return;
-  for (const message of configMessages(ws)) tool.complain(messageLine(message));
+  for (const message of [...configMessages(cluster), ...hardFailures(cluster)]) tool.complain(messageLine(message));
 }

@@ -1,7 +1,5 @@
 import { FEATURE_SET } from '../../../pacemaker/cib/version';
 import type { GraphAction, Transition } from '../../../pacemaker/scheduler/graph/transition';
-import type { Action } from '../../../pacemaker/scheduler/model/types';
-import type { WorkingSet } from '../../../pacemaker/scheduler/model/working-set';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
 import { element } from '../../../xml/new';
@@ -49,47 +47,4 @@ export function graphXml(transition: Transition): string {
     ]);
   });
   return formatXml(element('transition_graph', { ...transition.attributes }, synapses));
-}
-
-function dotName(action: Action): string {
-  const name = dotKey(action);
-  return action.node === null ? name : `${name} ${action.node.name}`;
-}
-
-function dotKey({ task, key, resource, node, isFencing }: Action): string {
-  const start = `stonith-${node?.name}-`;
-  if (isFencing && key.startsWith(start)) return `stonith '${key.slice(start.length)}'`;
-  if (task === 'do_shutdown') return task;
-  if (task === 'cancel') return `Cancel ${key}`;
-  // An instance goes by the name that its history has.
-  const plain = resource?.cloneName;
-  return resource && plain && key.startsWith(`${resource.id}_`) ? plain + key.slice(resource.id.length) : key;
-}
-
-/** What is done is green, what can't be done red, what needn't be done blue; events are written in orange. */
-function dotStyle(action: Action): string {
-  const font = action.pseudo ? 'orange' : 'black';
-  if (action.addedToGraph) return `style=bold color="green" fontcolor="${font}"`;
-  const color = action.optional ? 'blue' : 'red';
-  return `style=dashed color="${color}" fontcolor="${font}"`;
-}
-
-/** The graph in Graphviz' language; `all`: with actions that needn't be done. */
-export function graphDot(ws: WorkingSet, all: boolean): string {
-  const shown = ws.actions.filter((action) => all || action.addedToGraph || !action.optional);
-  const visible = new Set(shown);
-  let text = ' digraph "g" {\n';
-  for (const action of shown) text += `"${dotName(action)}" [ ${dotStyle(action)}]\n`;
-  const seen = new Set<string>();
-  for (const action of shown)
-    for (const input of action.inputs) {
-      if (!visible.has(input.action)) continue;
-      const bold = input.inGraph && action.addedToGraph;
-      if (!bold && !all && (action.optional || input.action.optional)) continue;
-      if (!bold && action.addedToGraph && input.action.addedToGraph && !all) continue;
-      const line = `"${dotName(input.action)}" -> "${dotName(action)}" [ style = ${bold ? 'bold' : 'dashed'}]\n`;
-      if (!seen.has(line)) text += line;
-      seen.add(line);
-    }
-  return `${text}}\n`;
 }

@@ -3,11 +3,13 @@ import { withoutUtf16 } from '../../../machine/utf16';
 import { CibError } from '../../../pacemaker/cib/errors';
 import { isValidCib } from '../../../pacemaker/cib/schema';
 import { readXmlFile } from '../../../pacemaker/cib/xml-file';
-import { executionDate, warningLines } from '../../../pacemaker/scheduler/graph/report';
-import { simulate } from '../../../pacemaker/scheduler/graph/simulate';
+import { warningLines } from '../../../pacemaker/display/cluster-text';
+import { graphDot } from '../../../pacemaker/scheduler/graph/dot';
 import { transitionSummary } from '../../../pacemaker/scheduler/graph/summary';
 import { runScheduler } from '../../../pacemaker/scheduler/index';
-import { unpack } from '../../../pacemaker/scheduler/unpack';
+import { executionDate } from '../../../pacemaker/scheduler/simulation/report';
+import { simulate } from '../../../pacemaker/scheduler/simulation/simulate';
+import { readStatus } from '../../../pacemaker/scheduler/state';
 import { formatMoment, parseIso8601 } from '../../../pacemaker/scheduler/values/iso8601';
 import type { ProgramTable } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
@@ -17,8 +19,9 @@ import { harmless, optionList, unsimulated } from '../../kit/options';
 import { printMessages } from '../crm/messages';
 import { schemaReport, unknownSchemaReport } from '../crm/schema-report';
 import { defineTool, EX, type Tool, ToolError } from '../crm/tool';
-import { graphDot, graphXml } from './graph-text';
+import { graphXml } from './graph-text';
 import { applyModifications } from './modify';
+import { privateChangeLines } from './private-changes';
 import { profile } from './profile';
 import { sectionXml } from './report-xml';
 import { stateLines, stateXml } from './status';
@@ -191,16 +194,14 @@ const crmSimulate = defineTool({
     /** Each reading of a CIB tells what time it is read for. */
     const tellMoment = () => sections.say(momentLine);
     tellMoment();
-    const before = unpack(original, now);
+    const before = readStatus(original, now);
     if ((original.attributes['validate-with'] ?? 'none') === 'none')
       tool.complain(
         'Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)\n',
       );
     printMessages(tool, before);
     sections.say(...warningLines(before));
-    sections.add('Current cluster status:', stateLines(tool, before, true), () =>
-      stateXml('cluster_status', tool, before),
-    );
+    sections.add('Current cluster status:', stateLines(tool, before), () => stateXml('cluster_status', tool, before));
     const { cib, lines } = modified ? applyModifications(tool, before) : { cib: original, lines: [] };
     if (modified) {
       sections.add(
@@ -213,20 +214,23 @@ const crmSimulate = defineTool({
     save(tool, 'save-input', formatXml(cib));
     save(tool, 'save-output', formatXml(cib));
     if (!respond) return EX.ok;
-    const result = runScheduler(cib, now, { recordScores: scores, showUtilization: utilization });
-    if (modified) printMessages(tool, result.workingSet);
+    const result = runScheduler(cib, now);
+    if (modified) printMessages(tool, result.cluster);
     save(tool, 'save-graph', graphXml(result.transition));
-    save(tool, 'save-dotfile', graphDot(result.workingSet, args.has('all-actions')));
+    save(tool, 'save-dotfile', graphDot(result.plan, args.has('all-actions')));
     const figures = [...(scores ? ['allocations'] : []), ...(utilization ? ['utilizations'] : [])].join('_');
-    if (scores || utilization) sections.add('', [...result.workingSet.notices, ...result.scores], figures, true);
-    sections.add('Transition Summary:', transitionSummary(result.workingSet), 'actions');
+    if (scores || utilization) {
+      const notes = args.has('quiet') ? [] : privateChangeLines(result.cluster);
+      sections.add('', [...notes, ...result.placement.report({ scores, utilization })], figures, true);
+    }
+    sections.add('Transition Summary:', transitionSummary(result.plan), 'actions');
     if (!carryOut) return EX.ok;
-    const simulation = simulate(cib, result.graph, now, { failures: args.values('op-fail'), clock: tool.now });
+    const simulation = simulate(cib, result.transition, now, { failures: args.values('op-fail'), clock: tool.now });
     sections.add('Executing Cluster Transition:', simulation.lines, 'transition');
     tellMoment();
-    const after = unpack(simulation.cib, now);
+    const after = readStatus(simulation.cib, now, { pending: false });
     printMessages(tool, after);
-    sections.add('Revised Cluster Status:', stateLines(tool, after, false), () =>
+    sections.add('Revised Cluster Status:', stateLines(tool, after), () =>
       stateXml('revised_cluster_status', tool, after),
     );
     save(tool, 'save-output', formatXml(simulation.cib));

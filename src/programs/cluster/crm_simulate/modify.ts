@@ -1,19 +1,18 @@
+import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
+import type { Resource } from '../../../pacemaker/scheduler/model/resource';
 import {
   childOf,
   countFailure,
   countUpdate,
   recordResult,
-  writeHistories,
-} from '../../../pacemaker/scheduler/graph/simulate-history';
-import type { Resource } from '../../../pacemaker/scheduler/model/types';
-import type { WorkingSet } from '../../../pacemaker/scheduler/model/working-set';
+} from '../../../pacemaker/scheduler/simulation/status-writer';
 import type { Element } from '../../../world/xml';
 import { copyElement } from '../../../xml/walk';
 import type { Tool } from '../crm/tool';
 
 /** The changes that the options ask for before the transition: the new CIB, and what was done, a line each. */
-export function applyModifications(tool: Tool, ws: WorkingSet): { cib: Element; lines: string[] } {
-  const cib = copyElement(ws.cib);
+export function applyModifications(tool: Tool, cluster: Cluster): { cib: Element; lines: string[] } {
+  const cib = copyElement(cluster.cib);
   const lines: string[] = [];
   const { args } = tool;
   const quorum = args.value('quorum');
@@ -60,7 +59,7 @@ export function applyModifications(tool: Tool, ws: WorkingSet): { cib: Element; 
     lines.push(`Activating ticket ${ticket}`);
     setTicket(cib, ticket, { standby: 'false' });
   }
-  for (const operation of args.values('op-inject')) injectOperation(tool, ws, cib, operation, lines);
+  for (const operation of args.values('op-inject')) injectOperation(tool, cluster, cib, operation, lines);
   return { cib, lines };
 }
 
@@ -82,7 +81,6 @@ function setNode(cib: Element, name: string, attributes: Record<string, string>)
   }
   if (Object.keys(attributes).length > 0) {
     Object.assign(state.attributes, attributes, { 'crm-debug-origin': 'crm_simulate' });
-    writeHistories(state);
     countUpdate(cib);
   }
   return state;
@@ -119,7 +117,7 @@ function setTicket(cib: Element, id: string, attributes: Record<string, string>)
 }
 
 /** `RESOURCE_OPERATION_INTERVAL@NODE=RC`: the result of an operation that wasn't expected. */
-function injectOperation(tool: Tool, ws: WorkingSet, cib: Element, spec: string, lines: string[]): void {
+function injectOperation(tool: Tool, cluster: Cluster, cib: Element, spec: string, lines: string[]): void {
   lines.push(`Injecting ${spec} into the configuration`);
   const match = /^(.+)_([a-z]+(?:_to|_from)?)_(\d+)@([^=]+)=(\d+)$/.exec(spec);
   if (!match) {
@@ -127,48 +125,29 @@ function injectOperation(tool: Tool, ws: WorkingSet, cib: Element, spec: string,
     return;
   }
   const [, resource = '', task = '', milliseconds = '0', node = '', status = '0'] = match;
-  // An orphan isn't configured: its history says which agent it has.
-  const known = knownResource(ws, resource);
-  const primitive = known && (findPrimitive(cib, resource.replace(/:\d+$/, '')) ?? known.xml);
-  if (!primitive) {
+  // An instance of a clone goes by its number, or by the name that its history has.
+  const isRecordedSo = (each: Resource) =>
+    each.kind === 'primitive' && each.status.histories.some(({ id }) => id === resource);
+  const primitive = cluster.resource(resource) ?? cluster.all.find(isRecordedSo);
+  if (primitive?.kind !== 'primitive') {
     tool.complain(`Invalid resource name: ${resource}\n`);
     return;
   }
   const state = setNode(cib, node, {});
-  const interval = Number(milliseconds);
-  const rc = Number(status);
-  // A probe that finds nothing running is no failure.
-  if (rc !== 0 && !(task === 'monitor' && interval === 0 && rc === 7))
-    lines.push(...countFailure(state, { name: resource, task, interval, now: tool.now }));
-  const { class: standard = '', provider = null, type = '' } = primitive.attributes;
-  recordResult(cib, state, {
-    names: [resource],
-    agent: { id: resource, class: standard, provider, type },
-    base: resource,
+  const result = {
+    name: resource,
+    agent: primitive.agent,
     task,
-    interval,
-    notification: null,
-    rc,
-    target: 0,
+    intervalMs: Number(milliseconds),
+    attributes: {},
+    injected: true,
+    exit: Number(status),
+    expected: 0,
     reason: 'Simulated action result',
-    seconds: Math.floor(tool.now / 1000),
-    more: {},
-  });
-}
-
-/** Instances of clones go by their numbers, or by the name that their histories have. */
-function knownResource(ws: WorkingSet, name: string): Resource | null {
-  const exact = ws.resourceById.get(name);
-  if (exact) return exact;
-  for (const resource of ws.resourceById.values()) if (resource.cloneName === name) return resource;
-  return null;
-}
-
-function findPrimitive(element: Element, id: string): Element | null {
-  if (element.name === 'primitive' && element.attributes.id === id) return element;
-  for (const each of element.children) {
-    const found = findPrimitive(each, id);
-    if (found) return found;
-  }
-  return null;
+    time: Math.floor(tool.now / 1000),
+  };
+  // A probe that finds nothing running is no failure.
+  const isAbsent = task === 'monitor' && result.intervalMs === 0 && result.exit === 7;
+  if (result.exit !== 0 && !isAbsent) lines.push(...countFailure(state, result));
+  recordResult(cib, state, result);
 }

@@ -37,11 +37,11 @@ export function profile(tool: Tool, directory: string): number {
 }
 
 /** Scores of the decision; null for what isn't a CIB. */
-function decide(tool: Tool, file: string, recordScores: boolean): readonly string[] | null {
+function decide(tool: Tool, file: string, scores: boolean): readonly string[] | null {
   const { process } = tool;
   try {
     const text = readXmlFile(process.machine, normalizePath(file, process.cwd), process.credentials);
-    return runScheduler(parseXml(text, { comments: true }), tool.now, { recordScores }).scores;
+    return runScheduler(parseXml(text, { comments: true }), tool.now).placement.report({ scores, utilization: false });
   } catch (error) {
     if (error instanceof FileError || error instanceof XmlError) return null;
     throw error;

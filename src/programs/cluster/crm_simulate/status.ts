@@ -1,5 +1,5 @@
-import { statusLines } from '../../../pacemaker/scheduler/graph/report';
-import type { WorkingSet } from '../../../pacemaker/scheduler/model/working-set';
+import { statusLines } from '../../../pacemaker/display/cluster-text';
+import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { Element } from '../../../world/xml';
 import type { StatusView } from '../crm/crm-mon/facts';
 import { failureLine, shownFailures } from '../crm/crm-mon/failures';
@@ -9,9 +9,9 @@ import { statusXml } from '../crm/crm-mon/xml';
 import { xml } from '../crm/output';
 import type { Tool } from '../crm/tool';
 
-function viewOf(tool: Tool, ws: WorkingSet, sections: readonly Section[]): StatusView {
+function viewOf(tool: Tool, cluster: Cluster, sections: readonly Section[]): StatusView {
   return {
-    ws,
+    cluster,
     now: tool.now,
     sections: new Set(sections),
     launcher: null,
@@ -28,15 +28,15 @@ function viewOf(tool: Tool, ws: WorkingSet, sections: readonly Section[]): Statu
 }
 
 /** Below the nodes and resources, on demand: node attributes (-A) and fail counts (-c), as crm_mon has them. */
-function extraLines(tool: Tool, ws: WorkingSet): string[] {
+function extraLines(tool: Tool, cluster: Cluster): string[] {
   const { args } = tool;
-  const view = { ...viewOf(tool, ws, ['failures']), detail: true };
+  const view = { ...viewOf(tool, cluster, ['failures']), detail: true };
   const failures = args.has('show-failcounts')
     ? shownFailures(view).map((each) => `  * ${failureLine(view, each)}`)
     : [];
   const blocks = [
-    ...(args.has('show-attrs') ? [attributeBlock(viewOf(tool, ws, ['attributes']))] : []),
-    ...(args.has('show-failcounts') ? historyBlocks(viewOf(tool, ws, ['failcounts'])) : []),
+    ...(args.has('show-attrs') ? [attributeBlock(viewOf(tool, cluster, ['attributes']))] : []),
+    ...(args.has('show-failcounts') ? historyBlocks(viewOf(tool, cluster, ['failcounts'])) : []),
     failures.length > 0 ? ['Failed Resource Actions:', ...failures] : [],
   ];
   return blocks.flatMap(([title, ...lines]) =>
@@ -44,14 +44,14 @@ function extraLines(tool: Tool, ws: WorkingSet): string[] {
   );
 }
 
-/** The section about the cluster's state, without its heading; `orphans`: those that aren't active too. */
-export function stateLines(tool: Tool, ws: WorkingSet, orphans: boolean): string[] {
-  return [...statusLines(ws, '', orphans).slice(1), ...extraLines(tool, ws)];
+/** The section about the cluster's state, without its heading. */
+export function stateLines(tool: Tool, cluster: Cluster): string[] {
+  return [...statusLines(cluster), ...extraLines(tool, cluster)];
 }
 
-export function stateXml(name: string, tool: Tool, ws: WorkingSet): Element {
+export function stateXml(name: string, tool: Tool, cluster: Cluster): Element {
   const sections: Section[] = ['nodes', 'resources'];
   if (tool.args.has('show-attrs')) sections.push('attributes');
   if (tool.args.has('show-failcounts')) sections.push('failcounts', 'failures');
-  return xml(name, {}, statusXml(viewOf(tool, ws, sections)));
+  return xml(name, {}, statusXml(viewOf(tool, cluster, sections)));
 }

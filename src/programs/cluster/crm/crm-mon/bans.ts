@@ -1,5 +1,5 @@
+import type { Node } from '../../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../../pacemaker/scheduler/model/role';
-import type { Node } from '../../../../pacemaker/scheduler/model/types';
 import { isShown, type StatusView } from './facts';
 
 /** A location constraint that keeps a resource off a node. */
@@ -14,12 +14,12 @@ export interface Ban {
 /** All bans, from the last of the configuration to the first. */
 export function bans(view: StatusView): Ban[] {
   const found: Ban[] = [];
-  for (const constraint of [...view.ws.locations].reverse()) {
+  for (const constraint of [...view.cluster.constraints.locations].reverse()) {
     if (!isShown(view, constraint.resource)) continue;
-    for (const { node, score } of constraint.nodes) {
+    for (const [node, score] of constraint.scores) {
       if (score >= 0) continue;
       found.push({
-        id: constraint.id,
+        id: constraint.rule ?? constraint.source,
         resource: constraint.resource.id,
         node,
         score,

@@ -1,16 +1,15 @@
-import { isDisabled, runsElsewhere } from '../../../../pacemaker/display/resource-text';
-import { isActive } from '../../../../pacemaker/scheduler/actions/resource-action';
-import { primitivesOf } from '../../../../pacemaker/scheduler/model/resource';
-import { Role } from '../../../../pacemaker/scheduler/model/role';
-import type { Node, Resource } from '../../../../pacemaker/scheduler/model/types';
-import type { WorkingSet } from '../../../../pacemaker/scheduler/model/working-set';
+import { instanceCounts } from '../../../../pacemaker/display/cluster-text';
+import { runsElsewhere } from '../../../../pacemaker/display/resource-text';
+import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
+import type { Node, Resource } from '../../../../pacemaker/scheduler/model/resource';
+import { isActive, isFullyActive, isRemote } from '../../../../pacemaker/scheduler/model/tree';
 import { ctime } from '../../../../pacemaker/time';
 import type { FencingRecord } from '../../../../world/fencing';
 import type { Section } from './sections';
 
 /** Everything that a display is made from. */
 export interface StatusView {
-  ws: WorkingSet;
+  cluster: Cluster;
   /** Unix ms of the display. */
   now: number;
   sections: ReadonlySet<Section>;
@@ -51,42 +50,24 @@ export interface SummaryFacts {
 }
 
 /** Nodes whose controllers report different feature sets (or none) make a mixed-version partition. */
-function isMixed(ws: WorkingSet): boolean {
+function isMixed(cluster: Cluster): boolean {
   const sets = new Set<string>();
-  for (const node of ws.nodes) {
-    if (node.isRemote || !node.online) continue;
+  for (const node of cluster.nodes) {
+    if (isRemote(node) || !node.online) continue;
     sets.add(node.attributes.get('#feature-set') ?? '');
   }
   return sets.size > 1;
 }
 
-/** Orphans count as long as they are active. */
-export function isCounted(primitive: Resource): boolean {
-  return !primitive.orphan || primitive.role !== Role.Stopped;
-}
-
-function count(ws: WorkingSet): { resources: number } {
-  let resources = 0;
-  for (const top of ws.resources) for (const primitive of primitivesOf(top)) if (isCounted(primitive)) resources++;
-  return { resources };
-}
-
-function disabledCount(ws: WorkingSet): number {
-  let disabled = 0;
-  for (const top of ws.resources)
-    for (const primitive of primitivesOf(top)) if (isCounted(primitive) && isDisabled(primitive)) disabled++;
-  return disabled;
-}
-
 export function summaryFacts(view: StatusView): SummaryFacts {
-  const { ws } = view;
-  const { attributes } = ws.cib;
+  const { cluster } = view;
+  const { attributes } = cluster.cib;
   return {
-    stack: ws.options.raw.get('cluster-infrastructure') ?? 'unknown',
-    dc: ws.dcNode,
-    dcVersion: ws.options.raw.get('dc-version') ?? 'unknown',
-    quorate: ws.quorate,
-    mixed: isMixed(ws),
+    stack: cluster.options.configured.get('cluster-infrastructure') ?? 'unknown',
+    dc: cluster.dc,
+    dcVersion: cluster.options.configured.get('dc-version') ?? 'unknown',
+    quorate: cluster.hasQuorum,
+    mixed: isMixed(cluster),
     lastUpdate: ctime(view.now),
     lastChange: {
       time: attributes['cib-last-written'] ?? '',
@@ -94,16 +75,14 @@ export function summaryFacts(view: StatusView): SummaryFacts {
       client: attributes['update-client'] ?? '',
       origin: attributes['update-origin'] ?? '',
     },
-    nodes: ws.nodes.length,
-    resources: count(ws).resources,
-    disabled: disabledCount(ws),
-    blocked: ws.blockedResources,
+    nodes: cluster.nodes.length,
+    ...instanceCounts(cluster),
   };
 }
 
 /** Nodes in the order of the display. */
 export function shownNodes(view: StatusView): Node[] {
-  return view.ws.sortedNodes.filter((node) => view.onlyNodes === null || view.onlyNodes.has(node.name));
+  return view.cluster.nodes.filter((node) => view.onlyNodes === null || view.onlyNodes.has(node.name));
 }
 
 /** Whether a resource, or one that holds it or that it holds, was asked for. */
@@ -114,11 +93,7 @@ export function isShown(view: StatusView, resource: Resource): boolean {
   const below = (each: Resource): boolean => names(each).some((name) => wanted.has(name)) || each.children.some(below);
   if (below(resource)) return true;
   for (let at = resource.parent; at; at = at.parent) if (names(at).some((name) => wanted.has(name))) return true;
-  return (
-    resource.bundle?.replicas.some((replica) =>
-      [replica.ip, replica.child, replica.container, replica.remote].some((part) => part && below(part)),
-    ) === true
-  );
+  return false;
 }
 
 /** Whether the resource's own name was asked for. */
@@ -138,13 +113,13 @@ export function nodeFilter(view: StatusView): ((node: Node) => boolean) | undefi
  * there, only those that aren't wholly active.
  */
 export function listedResources(view: StatusView): Resource[] {
-  return view.ws.resources.filter((resource) => {
+  return view.cluster.resources.filter((resource) => {
     // Connections to guests are nodes to a reader, resources to a program.
     if (resource.meta.get('internal_rsc') === 'true' && !view.internal && !view.detail) return false;
-    const active = isActive(resource, false);
+    const active = isActive(resource);
     if (resource.orphan && !active) return false;
     if (!view.inactive && !active) return false;
-    if (view.byNode && isActive(resource, true)) return false;
+    if (view.byNode && isFullyActive(resource)) return false;
     if (active && runsElsewhere(resource, nodeFilter(view))) return false;
     return isShown(view, resource);
   });
@@ -152,5 +127,5 @@ export function listedResources(view: StatusView): Resource[] {
 
 /** With details `node1 (1)`, where the id tells anything. */
 export function nodeLabel(view: StatusView, node: Node): string {
-  return view.detail && !node.isGuest && node.id !== node.name ? `${node.name} (${node.id})` : node.name;
+  return view.detail && node.kind !== 'guest' && node.id !== node.name ? `${node.name} (${node.id})` : node.name;
 }

@@ -1,7 +1,7 @@
 import { rcText } from '../../../../pacemaker/exit-status';
-import type { FailedOperation } from '../../../../pacemaker/scheduler/model/working-set';
+import { Exit } from '../../../../pacemaker/scheduler/model/history';
+import type { Failure } from '../../../../pacemaker/scheduler/model/resource';
 import { ctime, readableDuration } from '../../../../pacemaker/time';
-import type { Element } from '../../../../world/xml';
 import type { StatusView } from './facts';
 
 /** Names of operation statuses. */
@@ -26,23 +26,14 @@ export function statusText(code: string): string {
 }
 
 /** Failures of the shown nodes and resources, where the node is there to be asked. */
-export function shownFailures(view: StatusView): FailedOperation[] {
-  return view.ws.failedOperations.filter(({ element, node }) => {
-    if (isAbsence(element) || !node.online || (view.onlyNodes && !view.onlyNodes.has(node.name))) return false;
+export function shownFailures(view: StatusView): Failure[] {
+  return view.cluster.failures.filter(({ entry, node }) => {
+    // To a reader this is no failure, even where the scheduler takes it for one.
+    const isRejectedProbe = entry.task === 'monitor' && entry.intervalMs === 0 && entry.exit === Exit.InvalidArguments;
+    if (isRejectedProbe || (view.onlyNodes && !view.onlyNodes.has(node.name))) return false;
     // Here what holds the resource doesn't count.
-    return view.onlyResources?.has(resourceOf(operationKey(element))) ?? true;
+    return view.onlyResources?.has(resourceOf(entry.key)) ?? true;
   });
-}
-
-/** A probe that finds that a resource can't be there at all is no failure to a reader. */
-function isAbsence({ attributes }: Element): boolean {
-  const { operation, interval = '0', 'rc-code': rc, 'op-status': status } = attributes;
-  return operation === 'monitor' && interval === '0' && (rc === '5' || rc === '2' || status === '7');
-}
-
-/** Old histories name an operation by its id only. */
-export function operationKey(element: Element): string {
-  return element.attributes.operation_key ?? element.attributes.id ?? '';
 }
 
 /** `vip` of `vip_monitor_10000`. */
@@ -51,9 +42,9 @@ export function resourceOf(key: string): string {
 }
 
 /** A failed operation in a sentence; with details as a list of values. */
-export function failureLine(view: StatusView, { element, node }: FailedOperation): string {
-  const { attributes } = element;
-  const key = operationKey(element);
+export function failureLine(view: StatusView, { entry, node }: Failure): string {
+  const { attributes } = entry.xml;
+  const { key } = entry;
   const rc = Number.parseInt(attributes['rc-code'] ?? '0', 10) || 0;
   const status = attributes['op-status'] ?? '0';
   const reason = attributes['exit-reason'] ?? '';

@@ -1,5 +1,5 @@
 import { nodeHealth, nodeStatus } from '../../../../pacemaker/display/node-text';
-import type { Node } from '../../../../pacemaker/scheduler/model/types';
+import type { Node } from '../../../../pacemaker/scheduler/model/resource';
 import { isoTime } from '../../../../pacemaker/time';
 import { escapeText } from '../../../../xml/format';
 import { counted } from '../../../kit/text';
@@ -65,12 +65,12 @@ function nodes(view: StatusView): string {
 /** Whether it is online, then what else is to be said of it. */
 function conditionSpans(view: StatusView, node: Node): string {
   const span = (kind: string, text: string) => `<span class="${kind}"> ${text}</span>`;
-  if (node.unclean || node.pending || node.standbyOnFail)
+  if (node.unclean || node.pending || node.standby === 'on-fail')
     return span(node.online ? 'online' : 'offline', nodeStatus(node));
   let text = node.online ? span('online', 'online') : span('offline', 'OFFLINE');
-  const health = view.ws.options.healthStrategy === 'none' ? 'green' : nodeHealth(node);
+  const health = view.cluster.options.nodeHealthStrategy === 'none' ? 'green' : nodeHealth(node);
   if (node.standby) {
-    text += span('standby', node.running.length > 0 ? '(in standby, with active resources)' : '(in standby)');
+    text += span('standby', node.active.length > 0 ? '(in standby, with active resources)' : '(in standby)');
   } else if (node.maintenance) text += span('maint', '(in maintenance mode)');
   else if (health !== 'green') text += span(`health_${health}`, `(health is ${health.toUpperCase()})`);
   return text;

@@ -2,9 +2,8 @@ import { CibError } from '../../../../pacemaker/cib/errors';
 import { mayUseCluster } from '../../../../pacemaker/cib/live';
 import { PACEMAKER_VERSION } from '../../../../pacemaker/cib/version';
 import { hasPacemaker, isFencerStarting } from '../../../../pacemaker/peers';
-import type { WorkingSet } from '../../../../pacemaker/scheduler/model/working-set';
-import { unpack } from '../../../../pacemaker/scheduler/unpack';
-import { unpackConstraints } from '../../../../pacemaker/scheduler/unpack/constraints';
+import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
+import { readStatus } from '../../../../pacemaker/scheduler/state';
 import { readInterval } from '../../../../pacemaker/scheduler/values/interval';
 import { isoTime } from '../../../../pacemaker/time';
 import type { Process, Program } from '../../../../shell/process';
@@ -126,19 +125,18 @@ function expandTag(cib: Element, name: string | undefined): ReadonlySet<string> 
 }
 
 /** Nodes go by their names; tags hold their ids. */
-function nodeNames(ws: WorkingSet, named: ReadonlySet<string> | null): ReadonlySet<string> | null {
+function nodeNames(cluster: Cluster, named: ReadonlySet<string> | null): ReadonlySet<string> | null {
   if (named === null) return null;
-  return new Set([...named].map((name) => ws.nodeById.get(name)?.name ?? name));
+  return new Set([...named].map((name) => cluster.nodes.find(({ id }) => id === name)?.name ?? name));
 }
 
 function viewOf(tool: Tool, cib: Element, sections: ReadonlySet<Section>): StatusView {
   const { args, process } = tool;
   const { machine } = process;
-  const ws = unpack(cib, tool.now);
   // Only then are constraints read at all; a lost ticket that fences or freezes shows in the lists above too.
-  if (sections.has('bans') || sections.has('tickets')) unpackConstraints(ws);
+  const cluster = readStatus(cib, tool.now, { ticketLoss: sections.has('bans') || sections.has('tickets') });
   return {
-    ws,
+    cluster,
     now: tool.now,
     sections,
     launcher: tool.isLive ? launcherState(machine) : null,
@@ -150,7 +148,7 @@ function viewOf(tool: Tool, cib: Element, sections: ReadonlySet<Section>): Statu
     brief: args.has('brief'),
     detail: args.has('show-detail'),
     timing: args.has('timing-details') || tool.isXml,
-    onlyNodes: nodeNames(ws, expandTag(cib, args.value('node'))),
+    onlyNodes: nodeNames(cluster, expandTag(cib, args.value('node'))),
     onlyResources: expandTag(cib, args.value('resource')),
   };
 }
@@ -200,7 +198,7 @@ async function showOnce(tool: Tool, sections: ReadonlySet<Section>): Promise<num
     tool.complain(
       'Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)\n',
     );
-  printMessages(tool, view.ws);
+  printMessages(tool, view.cluster);
   if (args.has('simple-status')) {
     const launcher = view.launcher ? statusText({ ...view, sections: new Set() }) : '';
     const line = simpleStatus(view);

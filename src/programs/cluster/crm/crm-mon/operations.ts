@@ -1,6 +1,5 @@
+import type { Node, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { INFINITY } from '../../../../pacemaker/scheduler/model/score';
-import type { Node, Resource } from '../../../../pacemaker/scheduler/model/types';
-import { failCount } from '../../../../pacemaker/scheduler/values/fail-count';
 import type { Element } from '../../../../world/xml';
 import { descendant } from '../../../../xml/walk';
 import { isShown, type StatusView } from './facts';
@@ -57,8 +56,8 @@ function shownOperations(history: Element): ShownOperation[] {
 
 /** Resource histories of a node in the order of the CIB; those without anything to show are left out. */
 export function nodeHistory(view: StatusView, node: Node): ShownHistory[] {
-  const { ws } = view;
-  const state = descendant(ws.cib, 'status')?.children.find(
+  const { cluster } = view;
+  const state = descendant(cluster.cib, 'status')?.children.find(
     (child) => child.name === 'node_state' && child.attributes.uname === node.name,
   );
   const resources = state ? descendant(state, 'lrm', 'lrm_resources') : undefined;
@@ -69,7 +68,7 @@ export function nodeHistory(view: StatusView, node: Node): ShownHistory[] {
     const listed = view.sections.has('operations');
     const id = listed && resource && !resource.unique ? historyId.replace(/:\d+$/, '') : historyId;
     const operations = shownOperations(history);
-    const counts = resource ? failCount(ws, resource, node) : { count: 0, lastFailure: 0 };
+    const counts = resource ? cluster.failCount(resource, node) : { count: 0, lastFailure: 0 };
     if (operations.length === 0 && counts.count === 0) return [];
     const migrationThreshold = resource?.migrationThreshold ?? INFINITY;
     return [{ id, resource, migrationThreshold, failCount: counts.count, lastFailure: counts.lastFailure, operations }];
@@ -78,11 +77,7 @@ export function nodeHistory(view: StatusView, node: Node): ShownHistory[] {
 
 /** The resource that a history belongs to; instances of anonymous clones share one. */
 export function findResource(view: StatusView, id: string): Resource | null {
-  const exact = view.ws.resourceById.get(id);
-  if (exact) return exact;
-  const plain = id.replace(/:\d+$/, '');
-  for (const [key, resource] of view.ws.resourceById) if (key.replace(/:\d+$/, '') === plain) return resource;
-  return null;
+  return view.cluster.resource(id) ?? view.cluster.instancesOf(id.replace(/:\d+$/, ''))[0] ?? null;
 }
 
 /** Instances of a clone share their history: a number in what was asked for doesn't matter here. */
@@ -90,8 +85,8 @@ export function isHistoryShown(view: StatusView, history: ShownHistory): boolean
   const { onlyResources } = view;
   if (onlyResources === null || !history.resource) return true;
   // Of a bundle everything is listed as soon as anything of it was asked for.
-  const { root } = history.resource;
-  if (root.variant === 'bundle') return isShown(view, root);
+  const { top } = history.resource;
+  if (top.kind === 'bundle') return isShown(view, top);
   const plain = new Set([...onlyResources].flatMap((name) => [name, name.replace(/:\d+$/, '')]));
   return isShown({ ...view, onlyResources: plain }, history.resource);
 }

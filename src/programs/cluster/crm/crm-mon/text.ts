@@ -1,16 +1,16 @@
 import { briefLines } from '../../../../pacemaker/display/brief-text';
+import { instanceCounts } from '../../../../pacemaker/display/cluster-text';
 import { nodeListLines, nodeStatus } from '../../../../pacemaker/display/node-text';
 import { primitiveLine, resourceLines } from '../../../../pacemaker/display/resource-text';
 import { rcText } from '../../../../pacemaker/exit-status';
 import { hashOrder } from '../../../../pacemaker/hash-order';
-import { primitivesOf } from '../../../../pacemaker/scheduler/model/resource';
-import type { Node, Resource } from '../../../../pacemaker/scheduler/model/types';
+import type { Node, Resource } from '../../../../pacemaker/scheduler/model/resource';
+import { isRemote } from '../../../../pacemaker/scheduler/model/tree';
 import { ctime, isoTime } from '../../../../pacemaker/time';
 import { counted } from '../../../kit/text';
 import { bans } from './bans';
 import { connectivity } from './connectivity';
 import {
-  isCounted,
   isNamed,
   isShown,
   listedResources,
@@ -94,24 +94,24 @@ function summaryBlocks(view: StatusView): string[][] {
   }
   const blocks = lines.length > 0 ? [['Cluster Summary:', ...lines]] : [];
   if (view.sections.has('options')) {
-    if (view.ws.options.maintenanceMode)
+    if (view.cluster.options.maintenanceMode)
       blocks.push([
         '              *** Resource management is DISABLED ***',
         '  The cluster will not attempt to start, stop or recover services',
       ]);
-    else if (view.ws.options.stopAllResources)
+    else if (view.cluster.options.stopAllResources)
       blocks.push(['    *** Resource management is DISABLED ***', '  The cluster will keep all resources stopped']);
   }
   return blocks;
 }
 
 function kindOf(node: Node): string {
-  return node.isGuest ? 'GuestNode' : node.isRemote ? 'RemoteNode' : 'Node';
+  return node.kind === 'guest' ? 'GuestNode' : isRemote(node) ? 'RemoteNode' : 'Node';
 }
 
 function fullName(view: StatusView, node: Node): string {
-  if (view.detail && node.isGuest) {
-    const host = node.connection?.container?.running[0];
+  if (view.detail && node.kind === 'guest') {
+    const host = node.connection?.container?.status.activeOn[0];
     return `${node.name}@${host?.name ?? ''}`;
   }
   return nodeLabel(view, node);
@@ -124,14 +124,14 @@ function nodeBlock(view: StatusView): string[] {
     return ['Node List:', ...lines];
   }
   const shown = new Set(shownNodes(view));
-  const lines = nodeListLines(view.ws, { only: (node: Node) => shown.has(node) });
+  const lines = nodeListLines(view.cluster, { only: (node: Node) => shown.has(node) });
   return ['Node List:', ...lines.map((line) => bullet(1, line))];
 }
 
 /** `Node node1 (1): online, feature set 3.16.1` */
 function nodeHead(view: StatusView, node: Node): string {
   const set = node.attributes.get('#feature-set');
-  const feature = node.isRemote || !node.online || !view.detail ? '' : `, feature set ${set ?? '<3.15.1'}`;
+  const feature = isRemote(node) || !node.online || !view.detail ? '' : `, feature set ${set ?? '<3.15.1'}`;
   return `${kindOf(node)} ${fullName(view, node)}: ${nodeStatus(node)}${feature}`;
 }
 
@@ -142,10 +142,10 @@ const isInternal = (resource: Resource): boolean => resource.meta.get('internal_
 function nodesWithResources(view: StatusView): string[] {
   const lines = ['Node List:'];
   for (const node of shownNodes(view)) {
-    if (view.brief && node.running.length === 0) continue;
+    if (view.brief && node.active.length === 0) continue;
     lines.push(bullet(1, `${nodeHead(view, node)}:`));
     lines.push(bullet(2, 'Resources:'));
-    const resources = node.running.filter((resource) => isShown(view, resource));
+    const resources = node.active.filter((resource) => isShown(view, resource));
     if (view.brief) {
       lines.push(...briefLines(resources, { inactive: false, unnamed: true }).map((line) => bullet(3, line)));
       continue;
@@ -154,7 +154,7 @@ function nodesWithResources(view: StatusView): string[] {
       // Connections to guests are nodes to a reader.
       if (isInternal(resource) && !view.internal && !view.detail) continue;
       const description = resource.xml.attributes.description;
-      const line = primitiveLine(view.ws, resource, undefined, 'here');
+      const line = primitiveLine(resource, undefined, 'here');
       lines.push(bullet(3, description === undefined ? line : `${line} ${description}`));
     }
   }
@@ -176,11 +176,13 @@ function resourceBlocks(view: StatusView): string[][] {
   const brief = view.brief && !view.byNode;
   if (brief)
     lines.push(
-      ...briefLines(view.ws.resources, { inactive: view.inactive, only: options.only }).map((line) => bullet(1, line)),
+      ...briefLines(view.cluster.resources, { inactive: view.inactive, only: options.only }).map((line) =>
+        bullet(1, line),
+      ),
     );
   for (const resource of listedResources(view)) {
-    if (brief && resource.variant === 'primitive') continue;
-    for (const [depth, text] of resourceLines(view.ws, resource, options)) lines.push(bullet(depth + 1, text));
+    if (brief && resource.kind === 'primitive') continue;
+    for (const [depth, text] of resourceLines(view.cluster, resource, options)) lines.push(bullet(depth + 1, text));
   }
   if (lines.length === 0) {
     const none = view.byNode ? 'No inactive resources' : view.inactive ? 'No resources' : 'No active resources';
@@ -197,7 +199,9 @@ export function attributeBlock(view: StatusView): string[] {
     lines.push(bullet(1, `Node: ${fullName(view, node)}:`));
     for (const name of names) {
       const value = node.attributes.get(name) ?? '';
-      lines.push(bullet(2, `${name.padEnd(32)}\t: ${value.padEnd(10)}${connectivity(view.ws, node, name, value)}`));
+      lines.push(
+        bullet(2, `${name.padEnd(32)}\t: ${value.padEnd(10)}${connectivity(view.cluster, node, name, value)}`),
+      );
     }
   }
   return lines.length > 0 ? ['Node Attributes:', ...lines] : [];
@@ -229,9 +233,9 @@ export function historyBlocks(view: StatusView): string[][] {
 
 /** Nodes in the order of the status section. */
 export function historyNodes(view: StatusView): Node[] {
-  const status = view.ws.cib.children.find((child) => child.name === 'status');
+  const status = view.cluster.cib.children.find((child) => child.name === 'status');
   return (status?.children ?? []).flatMap((state) => {
-    const node = view.ws.nodeByName.get(state.attributes.uname ?? '');
+    const node = view.cluster.node(state.attributes.uname ?? '');
     if (!node?.online || (view.onlyNodes && !view.onlyNodes.has(node.name))) return [];
     return [node];
   });
@@ -268,9 +272,9 @@ function failureBlock(view: StatusView): string[] {
 }
 
 function ticketBlock(view: StatusView): string[] {
-  const lines = hashOrder([...view.ws.tickets.values()], (ticket) => ticket.id).map((ticket) => {
+  const lines = hashOrder([...view.cluster.tickets.values()], (ticket) => ticket.id).map((ticket) => {
     const state = `${ticket.granted ? 'granted' : 'revoked'}${ticket.standby ? ' [standby]' : ''}`;
-    const last = ticket.lastGranted > 0 ? ` last-granted="${ctime(ticket.lastGranted * 1000)}"` : '';
+    const last = ticket.lastGranted ? ` last-granted="${ctime(ticket.lastGranted * 1000)}"` : '';
     return `  * ${ticket.id}: ${state}${last}`;
   });
   return lines.length > 0 ? ['Tickets:', ...lines] : [];
@@ -286,23 +290,22 @@ function banBlock(view: StatusView): string[] {
 
 /** One line for monitoring systems, and the exit status that goes with it. */
 export function simpleStatus(view: StatusView): string {
-  const { ws } = view;
+  const { cluster } = view;
   const problems: string[] = [];
   let online = 0;
   let standby = 0;
   let maintenance = 0;
-  for (const node of ws.sortedNodes) {
+  for (const node of cluster.nodes) {
     if (node.standby && node.online) standby++;
     else if (node.maintenance && node.online) maintenance++;
     else if (node.online) online++;
     else problems.push(`offline node: ${node.name}`);
   }
-  if (problems.length > 0 || !ws.dcNode) {
-    const noDc = ws.dcNode ? '' : `No DC${problems.length > 0 ? ', ' : ''}`;
+  if (problems.length > 0 || !cluster.dc) {
+    const noDc = cluster.dc ? '' : `No DC${problems.length > 0 ? ', ' : ''}`;
     return `CLUSTER WARN: ${noDc}${problems.join(' ')}\n`;
   }
-  let resources = 0;
-  for (const top of ws.resources) for (const primitive of primitivesOf(top)) if (isCounted(primitive)) resources++;
+  const { resources } = instanceCounts(cluster);
   let text = `CLUSTER OK: ${counted(online, 'node')} online`;
   if (standby > 0) text += `, ${counted(standby, 'standby node')}`;
   if (maintenance > 0) text += `, ${counted(maintenance, 'maintenance node')}`;

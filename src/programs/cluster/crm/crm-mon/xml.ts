@@ -1,19 +1,18 @@
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import { nodeHealth } from '../../../../pacemaker/display/node-text';
-import { printedName, runsElsewhere, shownRole } from '../../../../pacemaker/display/resource-text';
+import { printedName, runsElsewhere } from '../../../../pacemaker/display/resource-text';
 import { rcText } from '../../../../pacemaker/exit-status';
 import { hashOrder } from '../../../../pacemaker/hash-order';
-import { isActive } from '../../../../pacemaker/scheduler/actions/resource-action';
-import { primitivesOf } from '../../../../pacemaker/scheduler/model/resource';
+import type { Bundle, Clone, Node, Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { Role, roleName } from '../../../../pacemaker/scheduler/model/role';
-import type { Node, Resource } from '../../../../pacemaker/scheduler/model/types';
+import { isFullyActive, isRemote } from '../../../../pacemaker/scheduler/model/tree';
 import { ctime, isoTime } from '../../../../pacemaker/time';
 import type { Element } from '../../../../world/xml';
 import { xml } from '../output';
 import { bans } from './bans';
 import { expectedScore } from './connectivity';
 import { isNamed, isShown, listedResources, nodeFilter, type StatusView, shownNodes, summaryFacts } from './facts';
-import { operationKey, shownFailures, statusText } from './failures';
+import { shownFailures, statusText } from './failures';
 import { fenceEvent, sortHistory } from './fencing';
 import { isHistoryShown, nodeHistory, type ShownHistory } from './operations';
 import { hasSummary } from './sections';
@@ -51,14 +50,14 @@ export function statusXml(view: StatusView): Element[] {
   if (sections.has('operations') || sections.has('failcounts')) elements.push(...history(view));
   if (sections.has('failures')) elements.push(...failures(view));
   elements.push(...fencing(view));
-  if (sections.has('tickets') && view.ws.tickets.size > 0) elements.push(tickets(view));
+  if (sections.has('tickets') && view.cluster.tickets.size > 0) elements.push(tickets(view));
   if (sections.has('bans')) elements.push(...banList(view));
   return elements;
 }
 
 function summary(view: StatusView): Element {
   const facts = summaryFacts(view);
-  const { options } = view.ws;
+  const { options } = view.cluster;
   const children: Element[] = [];
   if (view.sections.has('stack')) children.push(xml('stack', { type: facts.stack }));
   if (view.sections.has('dc')) {
@@ -94,11 +93,11 @@ function summary(view: StatusView): Element {
       xml('cluster_options', {
         'stonith-enabled': String(options.stonithEnabled),
         'symmetric-cluster': String(options.symmetricCluster),
-        'no-quorum-policy': options.quorumPolicy,
+        'no-quorum-policy': options.noQuorumPolicy,
         'maintenance-mode': String(options.maintenanceMode),
         'stop-all-resources': String(options.stopAllResources),
-        'stonith-timeout-ms': String(options.stonithTimeout),
-        'priority-fencing-delay-ms': String(options.priorityFencingDelay),
+        'stonith-timeout-ms': String(options.stonithTimeoutMs),
+        'priority-fencing-delay-ms': String(options.priorityFencingDelay * 1000),
       }),
     );
   }
@@ -110,22 +109,22 @@ function nodeXml(view: StatusView, node: Node): Element {
     name: node.name,
     id: node.id,
     online: String(node.online),
-    standby: String(node.standby),
-    standby_onfail: String(node.standbyOnFail),
+    standby: String(node.standby !== null),
+    standby_onfail: String(node.standby === 'on-fail'),
     maintenance: String(node.maintenance),
     pending: String(node.pending),
-    unclean: String(node.unclean),
-    health: view.ws.options.healthStrategy === 'none' ? 'green' : nodeHealth(node),
-    feature_set: node.isRemote || !node.online ? undefined : (node.attributes.get('#feature-set') ?? '<3.15.1'),
-    shutdown: String(node.shutdown),
+    unclean: String(node.unclean !== null),
+    health: view.cluster.options.nodeHealthStrategy === 'none' ? 'green' : nodeHealth(node),
+    feature_set: isRemote(node) || !node.online ? undefined : (node.attributes.get('#feature-set') ?? '<3.15.1'),
+    shutdown: String(node.shuttingDown),
     expected_up: String(node.expectedUp),
     is_dc: String(node.isDc),
-    resources_running: String(node.running.length),
-    type: node.isRemote ? 'remote' : 'member',
-    id_as_resource: node.isGuest ? node.connection?.container?.id : undefined,
+    resources_running: String(node.active.length),
+    type: isRemote(node) ? 'remote' : 'member',
+    id_as_resource: node.kind === 'guest' ? node.connection?.container?.id : undefined,
   });
   if (view.byNode) {
-    for (const resource of node.running) if (isShown(view, resource)) element.children.push(primitiveXml(resource));
+    for (const resource of node.active) if (isShown(view, resource)) element.children.push(primitiveXml(resource));
   }
   return element;
 }
@@ -145,33 +144,34 @@ const PENDING: Readonly<Record<string, string>> = {
   monitor: 'Monitoring',
 };
 
-function primitiveXml(resource: Resource): Element {
-  const starting = resource.startPending && resource.role === Role.Started && !resource.failed;
-  const pending = resource.pendingTask === null || starting ? undefined : PENDING[resource.pendingTask];
-  const locked = resource.lockNode && resource.running.length === 0 ? resource.lockNode.name : undefined;
+function primitiveXml(resource: Primitive): Element {
+  const { status } = resource;
+  const starting = status.startPending && status.role === Role.Started && !status.failed;
+  const pending = starting ? undefined : PENDING[status.pending?.entry.task ?? ''];
+  const locked = status.activeOn.length === 0 ? status.lock?.node.name : undefined;
   return xml(
     'resource',
     {
       id: printedName(resource),
-      resource_agent: agentName(resource),
-      role: starting ? 'Starting' : roleName(shownRole(resource)),
+      resource_agent: agentName(resource.agent),
+      role: starting ? 'Starting' : roleName(status.role),
       target_role: targetRole(resource),
-      active: String(isActive(resource, true)),
+      active: String(isFullyActive(resource)),
       orphaned: String(resource.orphan),
       blocked: String(resource.blocked),
-      managed: String(resource.managed),
-      failed: String(resource.failed),
-      failure_ignored: String(resource.failureIgnored),
-      nodes_running_on: String(resource.running.length),
+      managed: String(!resource.unmanaged),
+      failed: String(status.failed),
+      failure_ignored: String(status.failureIgnored),
+      nodes_running_on: String(status.activeOn.length),
       pending,
       locked_to: locked,
     },
-    resource.running.map((node) => xml('node', { name: node.name, id: node.id, cached: String(node.online) })),
+    status.activeOn.map((node) => xml('node', { name: node.name, id: node.id, cached: String(node.online) })),
   );
 }
 
 export function resourceXml(view: StatusView, resource: Resource): Element {
-  switch (resource.variant) {
+  switch (resource.kind) {
     case 'primitive':
       return primitiveXml(resource);
     case 'group':
@@ -202,55 +202,56 @@ function groupXml(view: StatusView, group: Resource): Element {
     {
       id: group.id,
       number_resources: String(group.children.length),
-      managed: String(group.managed),
+      managed: String(!group.unmanaged),
       disabled: disabled(group),
     },
     shownChildren(view, group),
   );
 }
 
-function cloneXml(view: StatusView, clone: Resource): Element {
-  const any = (test: (primitive: Resource) => boolean) => [...primitivesOf(clone)].some(test);
+function cloneXml(view: StatusView, clone: Clone): Element {
   return xml(
     'clone',
     {
       id: clone.id,
       multi_state: String(clone.promotable),
       unique: String(clone.unique),
-      managed: String(clone.managed),
+      managed: String(!clone.unmanaged),
       disabled: disabled(clone),
-      failed: String(clone.failed),
-      failure_ignored: String(any((primitive) => primitive.failureIgnored) && clone.failureIgnored),
+      // Only primitives are ever marked so, here and in bundles.
+      failed: 'false',
+      failure_ignored: 'false',
       target_role: targetRole(clone),
     },
     shownChildren(view, clone),
   );
 }
 
-function bundleXml(view: StatusView, bundle: Resource): Element {
-  const data = bundle.bundle;
-  const replicas = data?.replicas ?? [];
+function bundleXml(view: StatusView, bundle: Bundle): Element {
   return xml(
     'bundle',
     {
       id: bundle.id,
-      type: data?.agent,
-      image: data?.image,
+      type: bundle.runtime,
+      image: bundle.image,
       unique: String(bundle.unique),
-      managed: String(bundle.managed),
-      failed: String(bundle.failed),
+      managed: String(!bundle.unmanaged),
+      failed: 'false',
     },
-    replicas.flatMap((replica) => {
+    bundle.replicas.flatMap((replica, number) => {
       if (runsElsewhere(replica.container, nodeFilter(view))) return [];
-      const parts = [replica.ip, replica.child, replica.container, replica.remote].filter((part) => part !== null);
+      const parts = [replica.ip, replica.instance, replica.container, replica.connection].filter(
+        (part) => part !== null,
+      );
       const shown = parts.filter(
-        (part) => isNamed(view, bundle) || isNamed(view, part) || (part.parent?.isClone && isNamed(view, part.parent)),
+        (part) =>
+          isNamed(view, bundle) || isNamed(view, part) || (part.parent?.kind === 'clone' && isNamed(view, part.parent)),
       );
       if (shown.length === 0) return [];
       return [
         xml(
           'replica',
-          { id: String(replica.offset) },
+          { id: String(number) },
           shown.map((part) => primitiveXml(part)),
         ),
       ];
@@ -266,7 +267,7 @@ function attributes(view: StatusView): Element[] {
       xml('attribute', {
         name,
         value: node.attributes.get(name) ?? '',
-        expected: expectedScore(view.ws, node, name)?.toString(),
+        expected: expectedScore(view.cluster, node, name)?.toString(),
       }),
     );
     return [xml('node', { name: node.name }, children)];
@@ -327,13 +328,13 @@ function failures(view: StatusView): Element[] {
     xml(
       'failures',
       {},
-      shown.map(({ element, node }) => {
-        const facts = element.attributes;
+      shown.map(({ entry, node }) => {
+        const facts = entry.xml.attributes;
         const rc = Number.parseInt(facts['rc-code'] ?? '0', 10) || 0;
         const changed = Number.parseInt(facts['last-rc-change'] ?? '0', 10) || 0;
         return xml('failure', {
           // Old histories have no key.
-          [facts.operation_key === undefined ? 'id' : 'op_key']: operationKey(element),
+          [facts.operation_key === undefined ? 'id' : 'op_key']: entry.key,
           node: node.name,
           exitstatus: rcText(rc),
           exitreason: facts['exit-reason'] ?? 'none',
@@ -363,12 +364,12 @@ function tickets(view: StatusView): Element {
   return xml(
     'tickets',
     {},
-    hashOrder([...view.ws.tickets.values()], (ticket) => ticket.id).map((ticket) =>
+    hashOrder([...view.cluster.tickets.values()], (ticket) => ticket.id).map((ticket) =>
       xml('ticket', {
         id: ticket.id,
         status: ticket.granted ? 'granted' : 'revoked',
         standby: String(ticket.standby),
-        'last-granted': ticket.lastGranted > 0 ? ctime(ticket.lastGranted * 1000) : undefined,
+        'last-granted': ticket.lastGranted ? ctime(ticket.lastGranted * 1000) : undefined,
       }),
     ),
   );

@@ -1,4 +1,5 @@
-import type { Resource } from '../../../../pacemaker/scheduler/model/types';
+import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
+import { isPromotable } from '../../../../pacemaker/scheduler/model/tree';
 import { parseBoolean } from '../../../../pacemaker/scheduler/values/interval';
 
 /** What the configuration says that keeps a resource from running, in lines. */
@@ -6,7 +7,7 @@ export function checkLines(resource: Resource, id: string): string[] {
   const lines: string[] = [];
   const role = resource.meta.get('target-role')?.toLowerCase();
   if (role === 'stopped') lines.push(`Configuration specifies '${id}' should remain stopped`);
-  else if (resource.top.promotable && (role === 'unpromoted' || role === 'slave'))
+  else if (isPromotable(resource) && (role === 'unpromoted' || role === 'slave'))
     lines.push(`Configuration specifies '${id}' should not be promoted`);
   if (isUnmanaged(resource)) lines.push(`Configuration prevents cluster from stopping or starting unmanaged '${id}'`);
   return lines;

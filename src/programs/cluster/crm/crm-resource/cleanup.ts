@@ -1,43 +1,38 @@
 import { clearFailures, deleteHistory } from '../../../../pacemaker/controller/action';
 import { hashValues } from '../../../../pacemaker/hash-order';
 import { partition, partitionDc } from '../../../../pacemaker/peers';
-import { primitivesOf } from '../../../../pacemaker/scheduler/model/resource';
-import type { Resource } from '../../../../pacemaker/scheduler/model/types';
+import type { Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
+import { isRemote, primitivesOf, recordedName } from '../../../../pacemaker/scheduler/model/tree';
 import { parseInterval } from '../../../../pacemaker/scheduler/values/interval';
 import { counted } from '../../../kit/text';
 import { EX, type Tool } from '../tool';
 import { checkLines } from './check';
-import { type Context, configuredId } from './context';
+import type { Context } from './context';
 
 /** From a request to the controller's answer. */
 const ANSWER_TIME = 40;
 
 /** Every instance of a clone counts: each has its history on nodes of its own. */
-function primitives(context: Context): Resource[] {
-  const { resource, ws, tool } = context;
-  const tops = resource ? [tool.args.has('force') ? resource : resource.top] : ws.resources;
-  return tops.flatMap((top) => [...primitivesOf(top)]);
-}
-
-/** The name in histories and fail counts. Only instances of a unique clone have their number in it. */
-function recordedName(primitive: Resource): string {
-  return primitive.unique ? primitive.historyName : configuredId(primitive);
+function primitives(context: Context): Primitive[] {
+  const { resource, cluster, tool } = context;
+  const tops = resource ? [tool.args.has('force') ? resource : resource.top] : cluster.resources;
+  return tops.flatMap(primitivesOf);
 }
 
 /** Nodes on which a resource is cleaned up: the named one, else those that know it, else all. */
-function nodesOf(context: Context, primitive: Resource): string[] {
+function nodesOf(context: Context, primitive: Primitive): string[] {
   const wanted = context.tool.args.value('node');
-  if (wanted !== undefined) return context.ws.nodeByName.has(wanted) ? [wanted] : [];
-  const known = context.ws.nodes.filter((node) => primitive.known.has(node));
-  const nodes = known.length > 0 ? hashValues(known, (node) => node.id) : context.ws.nodes;
-  return nodes.filter((node) => !node.isRemote).map((node) => node.name);
+  if (wanted !== undefined) return context.cluster.node(wanted) ? [wanted] : [];
+  const known = context.cluster.nodes.filter((node) => primitive.status.knownOn.has(node));
+  const nodes = known.length > 0 ? hashValues(known, (node) => node.id) : context.cluster.nodes;
+  return nodes.filter((node) => !isRemote(node)).map((node) => node.name);
 }
 
 /** Without a running cluster nothing can be cleaned up: the tool tells what it would do. */
 function dryRun(context: Context): number {
-  const { tool, ws } = context;
+  const { tool, cluster } = context;
   const wanted = tool.args.value('node');
-  const nodes = ws.nodes.filter((node) => !node.isRemote && (wanted === undefined || node.name === wanted));
+  const nodes = cluster.nodes.filter((node) => !isRemote(node) && (wanted === undefined || node.name === wanted));
   for (const primitive of primitives(context))
     for (const node of nodes)
       tool.complain(`Dry run: skipping clean-up of ${primitive.id} on ${node.name} due to CIB_file\n`);
@@ -53,8 +48,8 @@ function isMeant(context: Context, operationKey: string, resource: string): bool
 }
 
 function hasFailed(context: Context, resource: string, nodeName: string): boolean {
-  return context.ws.failedOperations.some(
-    ({ node, element }) => node.name === nodeName && isMeant(context, element.attributes.operation_key ?? '', resource),
+  return context.cluster.failures.some(
+    ({ node, entry }) => node.name === nodeName && isMeant(context, entry.key, resource),
   );
 }
 
@@ -113,8 +108,8 @@ async function cleanUpAll(context: Context): Promise<void> {
   const requests = new Requests(tool);
   const wanted = tool.args.value('node');
   for (const id of new Set(primitives(context).map(recordedName))) {
-    for (const node of context.ws.nodes) {
-      if (node.isRemote || (wanted !== undefined && node.name !== wanted)) continue;
+    for (const node of context.cluster.nodes) {
+      if (isRemote(node) || (wanted !== undefined && node.name !== wanted)) continue;
       if (forget(context, node.name, id, hasFailed(context, id, node.name))) requests.add();
     }
   }

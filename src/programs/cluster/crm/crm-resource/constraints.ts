@@ -1,6 +1,5 @@
+import type { Location } from '../../../../pacemaker/scheduler/model/constraints';
 import { scoreText } from '../../../../pacemaker/scheduler/model/score';
-import type { LocationConstraint } from '../../../../pacemaker/scheduler/model/types';
-import { unpackConstraints } from '../../../../pacemaker/scheduler/unpack/constraints';
 import type { Element } from '../../../../world/xml';
 import { descendant } from '../../../../xml/walk';
 import { xml } from '../output';
@@ -12,7 +11,7 @@ interface Walk {
   /** All constraints, in their order. */
   all: readonly Element[];
   /** Location constraints with the nodes that their rules come to. */
-  locations: readonly LocationConstraint[];
+  locations: readonly Location[];
   recursive: boolean;
   visited: Set<string>;
   /** What XML output collects. */
@@ -25,14 +24,13 @@ function line(walk: Walk, depth: number, text: string): void {
 
 /** Colocations and locations of a resource, recursively with --stack. */
 export function showConstraints(context: Context, recursive: boolean): number {
-  const { tool, resource, ws } = context;
+  const { tool, resource, cluster } = context;
   if (!resource) return EX.usage;
-  const section = descendant(ws.cib, 'configuration', 'constraints');
-  unpackConstraints(ws);
+  const section = descendant(cluster.cib, 'configuration', 'constraints');
   const walk: Walk = {
     tool,
     all: section?.children ?? [],
-    locations: ws.locations,
+    locations: cluster.constraints.locations,
     recursive,
     visited: new Set(),
     found: [],
@@ -50,10 +48,10 @@ function locations(walk: Walk, id: string, depth: number): void {
   // The one configured last comes first.
   const own = walk.locations.filter((each) => each.resource.id === id).toReversed();
   if (own.length > 0) line(walk, depth, 'Locations:');
-  for (const location of own)
-    for (const { node, score } of location.nodes) {
-      line(walk, depth + 1, `Node ${node.name} (score=${scoreText(score)}, id=${location.id}, rsc=${id})`);
-      walk.found.push(xml('rsc_location', { node: node.name, rsc: id, id: location.id, score: scoreText(score) }));
+  for (const { source, rule, scores } of own)
+    for (const [node, score] of scores) {
+      line(walk, depth + 1, `Node ${node.name} (score=${scoreText(score)}, id=${rule ?? source}, rsc=${id})`);
+      walk.found.push(xml('rsc_location', { node: node.name, rsc: id, id: rule ?? source, score: scoreText(score) }));
     }
 }
 

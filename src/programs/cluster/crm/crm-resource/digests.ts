@@ -1,6 +1,5 @@
-import type { Node } from '../../../../pacemaker/scheduler/model/types';
-import { digestParameters, parameterDigest } from '../../../../pacemaker/scheduler/values/digest';
-import { historyEntries } from '../../../../pacemaker/scheduler/values/node-history';
+import type { Node } from '../../../../pacemaker/scheduler/model/resource';
+import { parameterDigest } from '../../../../pacemaker/scheduler/state/status/digests';
 import { xml } from '../output';
 import { EX, ToolError } from '../tool';
 import { type Context, fail } from './context';
@@ -10,6 +9,8 @@ function namesIn(list: string | undefined): Set<string> {
   return new Set((list ?? '').trim().split(/\s+/));
 }
 
+const UNIMPLEMENTED = 3;
+
 /** What counts as private on a node that has no history of the resource. */
 const PRIVATE: ReadonlySet<string> = new Set(['passwd', 'password']);
 
@@ -18,13 +19,14 @@ const PRIVATE: ReadonlySet<string> = new Set(['passwd', 'password']);
  * private or can't be reloaded is known from the node's history.
  */
 export function showDigests(context: Context): number {
-  const { tool, ws, resource, id } = context;
+  const { tool, cluster, resource, id } = context;
   if (!resource) return EX.usage;
   const name = tool.args.value('node');
   if (name === undefined) throw new ToolError('Must supply a node name with -N', EX.usage);
-  const node: Node | undefined = ws.nodeByName.get(name);
+  const node: Node | undefined = cluster.node(name);
   if (!node) return fail(`Node '${name}' not found`, EX.noSuch);
-  const all = digestParameters(ws, resource, node, 'start', 0);
+  if (resource.kind !== 'primitive') return fail('', UNIMPLEMENTED);
+  const all = cluster.digestParameters(resource, 'start', 0, node);
   for (const operand of tool.args.operands) {
     const [parameter = '', ...value] = operand.split('=');
     all.set(parameter, value.join('='));
@@ -32,7 +34,7 @@ export function showDigests(context: Context): number {
   const kinds: { type: string; text: string; parameters: Map<string, string> }[] = [
     { type: 'all', text: 'all parameters', parameters: all },
   ];
-  const entries = historyEntries(ws, node, resource.historyName);
+  const entries = node.histories.find((history) => history.resource.baseId === resource.baseId)?.xml.children ?? [];
   const entry = entries.find((each) => each.attributes['op-digest'] !== undefined) ?? entries[0];
   const filtered = (keep: (parameter: string) => boolean) => new Map([...all].filter(([parameter]) => keep(parameter)));
   const secret = entry ? namesIn(entry.attributes['op-secure-params']) : PRIVATE;

@@ -1,28 +1,28 @@
 import { reportFailure } from '../../../../pacemaker/executor/failure';
 import { partition } from '../../../../pacemaker/peers';
 import { EX } from '../tool';
-import { type Context, configuredId, fail } from './context';
+import { type Context, fail } from './context';
 
 /** The controller's answer takes so long. */
 const ANSWER_TIME = 40;
 
 /** `--fail`: tells the cluster that a resource failed on a node. */
 export async function failResource(context: Context): Promise<number> {
-  const { tool, resource, ws } = context;
+  const { tool, resource, cluster } = context;
   if (!resource) return EX.usage;
   const name = tool.args.value('node');
   if (name === undefined) {
     tool.error('Must supply a node name with -N');
     return EX.usage;
   }
-  if (!ws.nodeByName.has(name)) return fail(`Node '${name}' not found`, EX.noSuch);
-  if (resource.variant !== 'primitive') {
+  if (!cluster.node(name)) return fail(`Node '${name}' not found`, EX.noSuch);
+  if (resource.kind !== 'primitive') {
     tool.error(`Resource ${context.id} is not a primitive`);
     return EX.usage;
   }
   const { process } = tool;
-  const id = configuredId(resource);
-  const { class: standard, provider, type } = resource;
+  const id = resource.baseId;
+  const { class: standard, provider, type } = resource.agent;
   process.transact((world) => {
     const target = partition(world, process.machineName).find((peer) => peer.pacemaker.nodeName === name);
     if (target) reportFailure(world, target, id, { class: standard, provider, type });

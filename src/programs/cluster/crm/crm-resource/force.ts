@@ -4,15 +4,14 @@ import { ocfEnvironment, script, scriptCommand } from '../../../../agents/ocf/sc
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import type { AgentCall, AgentResult } from '../../../../pacemaker/executor/agent';
 import { rcText } from '../../../../pacemaker/exit-status';
-import { isActive } from '../../../../pacemaker/scheduler/actions/resource-action';
-import type { Resource } from '../../../../pacemaker/scheduler/model/types';
-import type { WorkingSet } from '../../../../pacemaker/scheduler/model/working-set';
-import { parametersOf } from '../../../../pacemaker/scheduler/values/resource-meta';
+import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
+import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
+import { isActive } from '../../../../pacemaker/scheduler/model/tree';
 import { exitText } from '../exit-codes';
 import { xml, xmlText } from '../output';
 import { EX, type Tool, ToolError } from '../tool';
 import { isKnownAgent } from './agents';
-import { type Context, configuredId } from './context';
+import type { Context } from './context';
 
 const ACTIONS: Readonly<Record<string, string>> = {
   'force-start': 'start',
@@ -41,8 +40,8 @@ interface Subject {
 }
 
 /** Parameters as an agent gets them, meta attributes among them. */
-function environmentOf(ws: WorkingSet, resource: Resource): Record<string, string> {
-  const own = parametersOf(ws, resource, null);
+function environmentOf(cluster: Cluster, resource: Resource): Record<string, string> {
+  const own = cluster.parameters(resource, null);
   const meta = [...resource.meta].map(([name, value]) => [`CRM_meta_${name.replaceAll('-', '_')}`, value]);
   return { ...Object.fromEntries(meta), ...Object.fromEntries(own) };
 }
@@ -57,29 +56,29 @@ function overridesOf(tool: Tool): [string, string][] {
 
 /** `--validate`, `--force-start` and their kin: an agent's action on this machine, past the cluster. */
 export async function force(context: Context, command: string): Promise<number> {
-  const { tool, resource: named, ws } = context;
+  const { tool, resource: named, cluster } = context;
   if (!named) return EX.usage;
-  const clone = named.isClone || (named.parent?.isClone ?? false) ? named.top : null;
-  if (clone && UNSAFE.includes(command) && !tool.args.has('force') && isActive(clone, false)) {
+  const clone = [named, named.parent].find((each) => each?.kind === 'clone');
+  if (clone && UNSAFE.includes(command) && !tool.args.has('force') && isActive(clone)) {
     tool.error(`It is not safe to ${ACTIONS[command]} ${named.id} here: the cluster claims it is already active`);
     tool.error(`Try setting target-role=Stopped first or specifying the force option`);
     tool.error('Error performing operation: Operation not safe');
     return EX.unsafe;
   }
-  const resource = named.isClone ? (named.children[0] ?? named) : named;
-  if (resource.variant !== 'primitive') {
+  const resource = named.kind === 'clone' ? (named.children[0] ?? named) : named;
+  if (resource.kind !== 'primitive') {
     tool.report(`Sorry, the ${command} option doesn't support group resources`);
     tool.error(`Error performing operation: ${exitText(UNIMPLEMENTED)}`);
     return UNIMPLEMENTED;
   }
-  const { class: standard, provider, type } = resource;
+  const { class: standard, provider, type } = resource.agent;
   return execute(tool, command, {
     named: context.id,
-    id: configuredId(resource),
+    id: resource.baseId,
     class: standard,
     provider,
     type,
-    parameters: environmentOf(ws, resource),
+    parameters: environmentOf(cluster, resource),
   });
 }
 

@@ -55,7 +55,7 @@ async function withCib(tool: Tool, command: string): Promise<number> {
   const optional = OPTIONAL_RESOURCE.includes(command) || (command === 'clear' && tool.args.has('expired'));
   const context = openContext(tool, !optional, EXACT.includes(command));
   const { id, resource } = context;
-  if (WHOLE.includes(command) && /:\d+$/.test(id) && resource?.top.isClone && !resource.unique)
+  if (WHOLE.includes(command) && /:\d+$/.test(id) && resource?.top.kind === 'clone' && !resource.unique)
     fail(`Cannot operate on clone resource instance '${id}'`, 2);
   switch (command) {
     case 'list':

@@ -1,11 +1,9 @@
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import { primitiveLine, resourceLines } from '../../../../pacemaker/display/resource-text';
-import { isActive } from '../../../../pacemaker/scheduler/actions/resource-action';
-import { primitivesOf } from '../../../../pacemaker/scheduler/model/resource';
+import type { Node, Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../../pacemaker/scheduler/model/role';
-import type { Node, Resource } from '../../../../pacemaker/scheduler/model/types';
-import type { WorkingSet } from '../../../../pacemaker/scheduler/model/working-set';
-import { activeSpan } from '../../../../pacemaker/scheduler/unpack/history-order';
+import { activeNodes, isActive, primitivesOf } from '../../../../pacemaker/scheduler/model/tree';
+import { readEntries, sinceStart } from '../../../../pacemaker/scheduler/state/status/entries';
 import { ctime } from '../../../../pacemaker/time';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
@@ -19,7 +17,7 @@ import { type Context, fail } from './context';
 
 function viewOf(context: Context): StatusView {
   return {
-    ws: context.ws,
+    cluster: context.cluster,
     now: context.tool.now,
     sections: new Set(),
     launcher: null,
@@ -36,17 +34,17 @@ function viewOf(context: Context): StatusView {
 }
 
 function shown(context: Context): Resource[] {
-  return context.ws.resources.filter(
-    (resource) => resource.meta.get('internal_rsc') !== 'true' && (!resource.orphan || isActive(resource, false)),
+  return context.cluster.resources.filter(
+    (resource) => resource.meta.get('internal_rsc') !== 'true' && (!resource.orphan || isActive(resource)),
   );
 }
 
 /** Lines without the node's name or the list of several, as `crm_resource --list` has them. */
-function withoutNode(line: string, resource: Resource): string {
+function withoutNode(line: string, resource: Primitive): string {
   if (!line.includes('\t(')) return line;
-  if (resource.running.length > 1) return line.replace(/ \[ .* \]/, '');
-  if (resource.running.length !== 1) return line;
-  const name = resource.running[0]?.name ?? '';
+  if (resource.status.activeOn.length > 1) return line.replace(/ \[ .* \]/, '');
+  if (resource.status.activeOn.length !== 1) return line;
+  const name = resource.status.activeOn[0]?.name ?? '';
   return line.replace(new RegExp(`^(.*\\):\\t .*?) ${name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}`), '$1');
 }
 
@@ -55,7 +53,7 @@ function described({ xml: { attributes } }: Resource): string {
 }
 
 export function list(context: Context): number {
-  const { tool, ws } = context;
+  const { tool, cluster } = context;
   if (tool.isXml) {
     const view = viewOf(context);
     tool.elements.push(
@@ -71,8 +69,8 @@ export function list(context: Context): number {
   const resources = shown(context);
   if (resources.length === 0) tool.print('  * No resources\n');
   for (const resource of resources)
-    for (const [depth, line] of resourceLines(ws, resource, { inactive: true })) {
-      const primitive = resource.variant === 'primitive' ? resource : memberOf(resource, line);
+    for (const [depth, line] of resourceLines(cluster, resource, { inactive: true })) {
+      const primitive = resource.kind === 'primitive' ? resource : memberOf(resource, line);
       tool.print(
         `${'  '.repeat(depth + 1)}* ${primitive ? withoutNode(line, primitive) + described(primitive) : line}\n`,
       );
@@ -81,20 +79,20 @@ export function list(context: Context): number {
 }
 
 /** The primitive that a line of a group or bundle is about. */
-function memberOf(resource: Resource, line: string): Resource | undefined {
+function memberOf(resource: Resource, line: string): Primitive | undefined {
   const name = line.split('\t')[0];
-  for (const replica of resource.bundle?.replicas ?? []) {
-    if (name?.startsWith(replica.remote?.id ?? replica.container.id)) return replica.container;
+  for (const replica of resource.kind === 'bundle' ? resource.replicas : []) {
+    if (name?.startsWith(replica.connection?.id ?? replica.container.id)) return replica.container;
   }
-  return [...primitivesOf(resource)].find((each) => each.id === name || each.id.replace(/:\d+$/, '') === name);
+  return primitivesOf(resource).find((each) => each.id === name || each.id.replace(/:\d+$/, '') === name);
 }
 
 /** `--list-raw`: every primitive's name, orphans' too. */
 export function listRaw(context: Context): number {
-  const { tool, ws } = context;
+  const { tool, cluster } = context;
   const ids: string[] = [];
-  for (const top of ws.resources) {
-    const instances = top.bundle ? top.bundle.child : top;
+  for (const top of cluster.resources) {
+    const instances = top.kind === 'bundle' ? top.clone : top;
     const primitives = [...bundleParts(top), ...(instances ? primitivesOf(instances) : [])];
     for (const primitive of primitives) ids.push(primitive.id);
   }
@@ -113,8 +111,8 @@ export function listRaw(context: Context): number {
 
 /** What a bundle implies besides the instances. */
 function bundleParts(bundle: Resource): Resource[] {
-  return (bundle.bundle?.replicas ?? []).flatMap((replica) =>
-    [replica.container, replica.ip, replica.remote].filter((part) => part !== null),
+  return (bundle.kind === 'bundle' ? bundle.replicas : []).flatMap((replica) =>
+    [replica.container, replica.ip, replica.connection].filter((part) => part !== null),
   );
 }
 
@@ -123,12 +121,16 @@ export function locate(context: Context): number {
   if (!resource) return EX.usage;
   const places: { node: string; promoted: boolean }[] = [];
   const whole =
-    resource.isClone || id !== resource.id ? (resource.isClone ? resource : (resource.parent ?? resource)) : resource;
+    resource.kind === 'clone' || id !== resource.id
+      ? resource.kind === 'clone'
+        ? resource
+        : (resource.parent ?? resource)
+      : resource;
   for (const primitive of primitivesOf(whole)) {
-    if (whole !== resource && !resource.isClone && primitive.id.replace(/:\d+$/, '') !== id) continue;
-    for (const node of primitive.running)
+    if (whole !== resource && resource.kind !== 'clone' && primitive.id.replace(/:\d+$/, '') !== id) continue;
+    for (const node of primitive.status.activeOn)
       if (!places.some((place) => place.node === node.name))
-        places.push({ node: node.name, promoted: primitive.role === Role.Promoted });
+        places.push({ node: node.name, promoted: primitive.status.role === Role.Promoted });
   }
   places.reverse();
   if (tool.isXml) {
@@ -150,9 +152,9 @@ export function locate(context: Context): number {
 
 /** The state in a line, then the configuration. */
 export function queryXml(context: Context, raw: boolean): number {
-  const { tool, ws, resource } = context;
+  const { tool, cluster, resource } = context;
   if (!resource) return EX.usage;
-  const source = raw ? resource.originalXml : resource.xml;
+  const source = raw ? resource.written : resource.xml;
   // An instance's own configuration says which one it is.
   const number: Record<string, string> = resource.instance === null ? {} : { clone: String(resource.instance) };
   const text = formatXml({ ...source, attributes: { ...source.attributes, ...number } });
@@ -161,8 +163,8 @@ export function queryXml(context: Context, raw: boolean): number {
     tool.elements.push(config);
     return EX.ok;
   }
-  const lines = resourceLines(ws, resource, { inactive: !resource.isClone });
-  const state = resource.variant === 'primitive' ? lines : lines.slice(1);
+  const lines = resourceLines(cluster, resource, { inactive: resource.kind !== 'clone' });
+  const state = resource.kind === 'primitive' ? lines : lines.slice(1);
   for (const [, line] of state) tool.print(`${line}\n`);
   tool.print(`Resource XML:\n${text}`);
   return EX.ok;
@@ -170,38 +172,35 @@ export function queryXml(context: Context, raw: boolean): number {
 
 /** History entries as `--list-operations` has them. */
 export function listOperations(context: Context): number {
-  const { tool, ws, resource } = context;
+  const { tool, cluster, resource } = context;
   const node = tool.args.value('node');
-  const status = ws.cib.children.find((child) => child.name === 'status');
+  const status = cluster.cib.children.find((child) => child.name === 'status');
   const found: Element[] = [];
   for (const state of status?.children ?? []) {
     if (node !== undefined && state.attributes.uname !== node) continue;
     const resources = state.children.find((child) => child.name === 'lrm')?.children[0]?.children ?? [];
     for (const history of resources) {
       const owner =
-        ws.resourceById.get(history.attributes.id ?? '') ?? anyInstance(context, history.attributes.id ?? '');
+        cluster.resource(history.attributes.id ?? '') ?? cluster.instancesOf(history.attributes.id ?? '')[0];
       if (
-        !owner ||
+        owner?.kind !== 'primitive' ||
         (context.id !== '' &&
           owner !== resource &&
           owner.id.replace(/:\d+$/, '') !== context.id &&
           owner.id !== context.id)
       )
         continue;
-      const entries = history.children.toSorted(
-        (first, second) => Number(first.attributes['call-id'] ?? 0) - Number(second.attributes['call-id'] ?? 0),
-      );
-      const shown = tool.args.has('list-operations') ? activeEntries(entries) : entries;
-      for (const entry of shown)
+      const entries = readEntries(history);
+      for (const { xml: entry } of tool.args.has('list-operations') ? sinceStart(entries) : entries)
         if (tool.isXml) found.push(operationXml(owner, entry.attributes, state.attributes.uname ?? ''));
-        else tool.print(`${operationLine(ws, owner, entry.attributes, state.attributes.uname ?? '')}\n`);
+        else tool.print(`${operationLine(owner, entry.attributes, state.attributes.uname ?? '')}\n`);
     }
   }
   if (found.length > 0) tool.elements.push(xml('operations', {}, found));
   return EX.ok;
 }
 
-function operationXml(resource: Resource, facts: Readonly<Record<string, string>>, node: string): Element {
+function operationXml(resource: Primitive, facts: Readonly<Record<string, string>>, node: string): Element {
   const changed = Number.parseInt(facts['last-rc-change'] ?? '0', 10);
   return xml('operation', {
     op: facts.operation_key ?? facts.id,
@@ -210,60 +209,44 @@ function operationXml(resource: Resource, facts: Readonly<Record<string, string>
     rc: facts['rc-code'],
     status: statusText(facts['op-status'] ?? '0'),
     rsc: resource.id.replace(/:\d+$/, ''),
-    agent: agentName(resource),
+    agent: agentName(resource.agent),
     'last-rc-change': changed > 0 ? ctime(changed * 1000) : undefined,
     'exec-time': changed > 0 ? (facts['exec-time'] ?? '0') : undefined,
   });
 }
 
-/** What is in force: of a resource that was started and not stopped since, what was recorded from then on. */
-function activeEntries(entries: readonly Element[]): Element[] {
-  const { start, stop } = activeSpan(entries);
-  return entries.filter((_, index) => !(start < stop && index <= stop) && index >= start);
-}
-
-function anyInstance(context: Context, id: string): Resource | undefined {
-  for (const [key, resource] of context.ws.resourceById) if (key.replace(/:\d+$/, '') === id) return resource;
-  return undefined;
-}
-
-function operationLine(
-  ws: WorkingSet,
-  resource: Resource,
-  facts: Readonly<Record<string, string>>,
-  node: string,
-): string {
+function operationLine(resource: Primitive, facts: Readonly<Record<string, string>>, node: string): string {
   const changed = Number.parseInt(facts['last-rc-change'] ?? '0', 10);
   const when = changed > 0 ? `, last-rc-change='${ctime(changed * 1000)}', exec=${facts['exec-time'] ?? '0'}ms` : '';
   const op = `${facts.operation_key ?? facts.id} (node=${node}, call=${facts['call-id']}, rc=${facts['rc-code']}${when})`;
-  const state = primitiveLine(ws, resource, resource.id.replace(/:\d+$/, ''), 'here');
+  const state = primitiveLine(resource, resource.id.replace(/:\d+$/, ''), 'here');
   return `${state}${described(resource)}: ${op}: ${statusText(facts['op-status'] ?? '0')}`;
 }
 
 /** Why resources run or don't: one with -r, those of a node with -N, or all. */
 export function why(context: Context): number {
-  const { tool, resource, id, ws } = context;
+  const { tool, resource, id, cluster } = context;
   const name = tool.args.value('node');
-  const node = name === undefined ? null : (ws.nodeByName.get(name) ?? null);
+  const node = name === undefined ? null : (cluster.node(name) ?? null);
   if (name !== undefined && !node) fail(`Node '${name}' not found`, EX.noSuch);
   if (resource) {
-    const running = node ? resource.running.includes(node) : isActive(resource, false);
+    const running = node ? activeNodes(resource).includes(node) : isActive(resource);
     if (tool.isXml) {
       const facts = node ? { running_on: running ? node.name : undefined } : { running: String(running) };
       tool.elements.push(xml('reason', facts, [checkXml(resource)]));
     } else tool.print(reasonText(resource, id, running, node));
     return EX.ok;
   }
-  const listed = node ? node.running : ws.resources.filter((top) => top.meta.get('internal_rsc') !== 'true');
+  const listed = node ? node.active : cluster.resources.filter((top) => top.meta.get('internal_rsc') !== 'true');
   if (tool.isXml) {
     const elements = listed.map((each) => {
-      const running = node !== null || isActive(each, false);
+      const running = node !== null || isActive(each);
       return xml('resource', { id: each.id, running: String(running), host: node?.name }, [checkXml(each)]);
     });
     tool.elements.push(xml('reason', {}, [xml('resources', {}, elements)]));
     return EX.ok;
   }
-  for (const each of listed) tool.print(reasonText(each, each.id, node !== null || isActive(each, false), node));
+  for (const each of listed) tool.print(reasonText(each, each.id, node !== null || isActive(each), node));
   return EX.ok;
 }
 
@@ -274,7 +257,7 @@ function reasonsOf(resource: Resource): { id: string; stopped: boolean; unmanage
     id: top.id,
     stopped: top.meta.get('target-role')?.toLowerCase() === 'stopped',
     unmanaged: isUnmanaged(top),
-    lock: top.lockNode?.name ?? null,
+    lock: (top.kind === 'primitive' && top.status.lock?.node.name) || null,
   };
 }
 

@@ -1,7 +1,7 @@
 import { addDuration, DateError, parseDuration } from '../../../../pacemaker/duration';
-import { primitivesOf } from '../../../../pacemaker/scheduler/model/resource';
+import type { Node, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../../pacemaker/scheduler/model/role';
-import type { Node, Resource } from '../../../../pacemaker/scheduler/model/types';
+import { primitivesOf } from '../../../../pacemaker/scheduler/model/tree';
 import { isoTime } from '../../../../pacemaker/time';
 import type { Element } from '../../../../world/xml';
 import { element } from '../../../../xml/new';
@@ -10,17 +10,19 @@ import { EX, type Tool, ToolError } from '../tool';
 import { type Context, fail } from './context';
 
 function nodeNamed(context: Context, name: string): Node {
-  const node = context.ws.nodeByName.get(name);
+  const node = context.cluster.node(name);
   if (!node) fail(`Node '${name}' not found`, EX.noSuch);
   return node;
 }
+
+const isPromotableClone = (resource: Resource): boolean => resource.kind === 'clone' && resource.promotable;
 
 /** Where a resource is active; for promotable clones where it is promoted, when that is asked for. */
 function places(resource: Resource, promotedOnly: boolean): Node[] {
   const nodes: Node[] = [];
   for (const primitive of primitivesOf(resource)) {
-    if (promotedOnly && primitive.role !== Role.Promoted) continue;
-    for (const node of primitive.running) if (!nodes.includes(node)) nodes.push(node);
+    if (promotedOnly && primitive.status.role !== Role.Promoted) continue;
+    for (const node of primitive.status.activeOn) if (!nodes.includes(node)) nodes.push(node);
   }
   return nodes;
 }
@@ -108,16 +110,16 @@ function banHere(context: Context, resource: Resource): number {
   const { tool } = context;
   const promoted = tool.args.has('promoted');
   let nodes = places(resource, promoted);
-  if (nodes.length !== 1 && resource.promotable && !promoted) {
+  if (nodes.length !== 1 && isPromotableClone(resource) && !promoted) {
     const promotedNodes = places(resource, true);
     if (promotedNodes.length === 1) nodes = promotedNodes;
   }
   const [node] = nodes;
   if (!node || nodes.length !== 1) {
     const count = nodes.length;
-    const more = resource.promotable ? ` (promoted in ${places(resource, true).length})` : '';
+    const more = isPromotableClone(resource) ? ` (promoted in ${places(resource, true).length})` : '';
     throw new ToolError(
-      `Resource '${context.id}' not moved: active in ${count} locations${more}.\nTo prevent '${context.id}' from running on a specific location, specify a node.${resource.promotable ? `\nTo prevent '${context.id}' from being promoted at a specific location, specify a node and the --promoted option.` : ''}`,
+      `Resource '${context.id}' not moved: active in ${count} locations${more}.\nTo prevent '${context.id}' from running on a specific location, specify a node.${isPromotableClone(resource) ? `\nTo prevent '${context.id}' from being promoted at a specific location, specify a node and the --promoted option.` : ''}`,
       EX.usage,
     );
   }
@@ -133,7 +135,7 @@ export function move(context: Context): number {
   const promoted = tool.args.has('promoted');
   const present = places(resource, promoted);
   if (present.length === 1 && present[0] === node && !tool.args.has('force')) {
-    if (!resource.promotable || promoted)
+    if (!isPromotableClone(resource) || promoted)
       throw new ToolError('Error performing operation: Requested item already exists', EX.exists);
   }
   const end = endOfLife(tool);

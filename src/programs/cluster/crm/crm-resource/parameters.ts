@@ -1,6 +1,5 @@
-import { primitivesOf } from '../../../../pacemaker/scheduler/model/resource';
-import type { Resource } from '../../../../pacemaker/scheduler/model/types';
-import { unpackConstraints } from '../../../../pacemaker/scheduler/unpack/constraints';
+import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
+import { activeNodes } from '../../../../pacemaker/scheduler/model/tree';
 import type { Element } from '../../../../world/xml';
 import { element } from '../../../../xml/new';
 import { xml, xmlText } from '../output';
@@ -36,7 +35,7 @@ function findPairs(owner: Element, set: string, name: string, deep: boolean): Fo
 
 /** The topmost configured resource (clone, group) of a resource. */
 function cloneAbove(resource: Resource): Resource | null {
-  for (let at = resource.parent; at; at = at.parent) if (at.isClone) return at;
+  for (let at = resource.parent; at; at = at.parent) if (at.kind === 'clone') return at;
   return null;
 }
 
@@ -47,9 +46,9 @@ export function getParameter(context: Context): number {
   const value = tool.args.has('meta')
     ? resource.meta.get(name)
     : tool.args.has('utilization')
-      ? numberText(resource.utilization?.get(name))
+      ? numberText(resource.utilization.get(name))
       : parameter(resource, name);
-  if (new Set([...primitivesOf(resource)].flatMap(({ running }) => running)).size > 1)
+  if (activeNodes(resource).length > 1)
     tool.report(`${resource.id} is active on more than one node, returning the default value for ${name}`);
   if (value === undefined) tool.report(`Attribute '${name}' not found for '${resource.id}'`);
   else showValue(tool, 'attributes', name, value);
@@ -106,16 +105,16 @@ function targetOf(
   const set = setName(tool);
   const clone = cloneAbove(own);
   const top = clone ?? own;
-  const all = findPairs(top.originalXml, set, name, true).filter(
+  const all = findPairs(top.written, set, name, true).filter(
     (each) => each.set === (tool.args.value('set-name') ?? each.set),
   );
-  const ownId = own.originalXml.attributes.id;
+  const ownId = own.written.attributes.id;
   const mine = all.find((each) => each.owner === ownId) ?? null;
   if (tool.args.has('force') || !tool.args.has('meta')) return { target: own, found: mine };
   if (all.length > 1) listAmbiguous(tool, name, all);
-  if (own.isClone) {
+  if (own.kind === 'clone') {
     const child = all.find((each) => each.owner !== ownId);
-    const holder = child && own.children.find((each) => each.originalXml.attributes.id === child.owner);
+    const holder = child && own.children.find((each) => each.written.attributes.id === child.owner);
     if (child && holder) {
       tool.inform(
         `A value for '${name}' already exists in child '${child.owner}', performing ${verb} on that instead of '${ownId}'\n`,
@@ -125,7 +124,7 @@ function targetOf(
     return { target: own, found: mine };
   }
   if (clone && !mine) {
-    const cloneId = clone.originalXml.attributes.id;
+    const cloneId = clone.written.attributes.id;
     tool.inform(`Performing ${verb} of '${name}' on '${cloneId}', the parent of '${ownId}'\n`);
     return { target: clone, found: all.find((each) => each.owner === cloneId) ?? null };
   }
@@ -134,7 +133,7 @@ function targetOf(
 
 function store(context: Context, target: Resource, name: string, value: string, found: FoundPair | null): void {
   const { tool } = context;
-  const owner = target.originalXml;
+  const owner = target.written;
   const ownerId = owner.attributes.id ?? '';
   if (found) {
     const pairId = found.pair.attributes.id ?? '';
@@ -164,22 +163,23 @@ export function setParameter(context: Context): number {
   if (!resource) return EX.usage;
   if (!isConfigured(tool, resource)) return fail('', EX.noSuch);
   const isRecursive = tool.args.has('recursive') && tool.args.has('meta');
-  if (isRecursive) unpackConstraints(context.ws);
   const reached = new Set([resource]);
   for (const each of reached) {
     for (const { member, found } of inMembers(tool, each, name)) store(context, member, name, value, found);
     const { target, found } = targetOf({ ...context, resource: each }, name, 'update');
     store(context, target, name, value, found);
-    if (isRecursive) for (const { dependent, score } of target.withThis) if (score > 0) reached.add(dependent);
+    if (!isRecursive) continue;
+    for (const { dependent, primary, score } of context.cluster.constraints.colocations)
+      if (primary === target && score > 0) reached.add(dependent);
   }
   return EX.ok;
 }
 
 /** What is done to a meta attribute of a group is also done to its members that have a value of their own. */
 function inMembers(tool: Tool, resource: Resource, name: string): { member: Resource; found: FoundPair }[] {
-  if (resource.variant !== 'group' || tool.args.has('force') || !tool.args.has('meta')) return [];
+  if (resource.kind !== 'group' || tool.args.has('force') || !tool.args.has('meta')) return [];
   return resource.children.flatMap((member) => {
-    const [found] = findPairs(member.originalXml, setName(tool), name, false);
+    const [found] = findPairs(member.written, setName(tool), name, false);
     return found ? [{ member, found }] : [];
   });
 }

@@ -1,9 +1,9 @@
 import { runScheduler } from '../../../../pacemaker/scheduler';
-import { isActive } from '../../../../pacemaker/scheduler/actions/resource-action';
-import { simulate } from '../../../../pacemaker/scheduler/graph/simulate';
-import type { Resource } from '../../../../pacemaker/scheduler/model/types';
-import type { WorkingSet } from '../../../../pacemaker/scheduler/model/working-set';
-import { unpack } from '../../../../pacemaker/scheduler/unpack';
+import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
+import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
+import { isActive } from '../../../../pacemaker/scheduler/model/tree';
+import { simulate } from '../../../../pacemaker/scheduler/simulation/simulate';
+import { readStatus } from '../../../../pacemaker/scheduler/state';
 import { readInterval } from '../../../../pacemaker/scheduler/values/interval';
 import { element } from '../../../../xml/new';
 import { EX, type Tool } from '../tool';
@@ -15,29 +15,29 @@ const LOOK_EVERY = 2000;
 const OPERATION_TIMEOUT = 20_000;
 
 /** What is active: groups by their members, as one restarted in the middle stops those behind it. */
-function activeIds(ws: WorkingSet): string[] {
+function activeIds(cluster: Cluster): string[] {
   const ids: string[] = [];
   const collect = (resource: Resource): void => {
-    if (resource.variant === 'group') resource.children.forEach(collect);
-    else if (isActive(resource, false)) ids.push(resource.id);
+    if (resource.kind === 'group') resource.children.forEach(collect);
+    else if (isActive(resource)) ids.push(resource.id);
   };
-  ws.resources.forEach(collect);
+  cluster.resources.forEach(collect);
   return ids;
 }
 
 /** What would be active after everything that the scheduler wants. */
 function activeAfter(tool: Tool): string[] {
   const cib = tool.readCib();
-  const { graph } = runScheduler(cib, tool.now);
-  return activeIds(unpack(simulate(cib, graph, tool.now).cib, tool.now));
+  const { transition } = runScheduler(cib, tool.now);
+  return activeIds(readStatus(simulate(cib, transition, tool.now).cib, tool.now));
 }
 
 const without = (first: readonly string[], second: readonly string[]) => first.filter((id) => !second.includes(id));
 
 /** The longest time that one of these resources' operations of that name may take. */
-function longest(ws: WorkingSet, ids: readonly string[], operation: string): number {
+function longest(cluster: Cluster, ids: readonly string[], operation: string): number {
   const times = ids.flatMap((id) => {
-    const operations = ws.resourceById.get(id)?.xml.children.find((child) => child.name === 'operations');
+    const operations = cluster.resource(id)?.xml.children.find((child) => child.name === 'operations');
     const own = operations?.children.find((each) => each.attributes.name === operation);
     return readInterval(own?.attributes.timeout) ?? OPERATION_TIMEOUT;
   });
@@ -54,16 +54,16 @@ class Wait {
 
   async until(verb: string, operation: string, open: (active: string[]) => string[]): Promise<string[]> {
     const { tool } = this;
-    let ws = unpack(tool.readCib(), tool.now);
-    let ids = open(activeIds(ws));
+    let cluster = readStatus(tool.readCib(), tool.now);
+    let ids = open(activeIds(cluster));
     while (ids.length > 0) {
       tool.print(`Waiting for ${ids.length} resources to ${verb}:\n${ids.map((id) => ` * ${id}\n`).join('')}`);
       const before = ids.length;
-      for (let time = this.left ?? longest(ws, ids, operation); time > 0 && ids.length > 0; time -= LOOK_EVERY) {
+      for (let time = this.left ?? longest(cluster, ids, operation); time > 0 && ids.length > 0; time -= LOOK_EVERY) {
         await tool.process.sleep(LOOK_EVERY);
         if (this.left !== null) this.left -= LOOK_EVERY;
-        ws = unpack(tool.readCib(), tool.now);
-        ids = open(activeIds(ws));
+        cluster = readStatus(tool.readCib(), tool.now);
+        ids = open(activeIds(cluster));
       }
       if (ids.length === before) return ids;
     }
@@ -73,22 +73,22 @@ class Wait {
 
 /** The clone, for an instance of one; else the resource itself. */
 function subjectOf(resource: Resource): Resource {
-  for (let at = resource.parent; at; at = at.parent) if (at.isClone && !at.unique) return at;
+  for (let at = resource.parent; at; at = at.parent) if (at.kind === 'clone' && !at.unique) return at;
   return resource;
 }
 
 /** `--restart`: stops it by its target role, waits, and takes that back. */
 export async function restart(context: Context): Promise<number> {
-  const { tool, resource, id, ws } = context;
+  const { tool, resource, id, cluster } = context;
   if (!resource) return EX.usage;
-  if (!isActive(resource, false)) return fail(`${id} is not running anywhere and so cannot be restarted`, EX.noSuch);
+  if (!isActive(resource)) return fail(`${id} is not running anywhere and so cannot be restarted`, EX.noSuch);
   if (!isConfigured(tool, resource)) {
     tool.complain(`Could not set target-role for ${id}: No such device or address (6)\n`);
     return fail('', EX.noSuch);
   }
-  const subject = subjectOf(resource).originalXml;
+  const subject = subjectOf(resource).written;
   const name = subject.attributes.id ?? id;
-  const running = activeIds(ws);
+  const running = activeIds(cluster);
   const role = new TargetRole(tool, subject.name, name, targetRoleOf(resource));
   role.stop();
   const remaining = activeAfter(tool);
@@ -109,7 +109,7 @@ function incomplete(tool: Tool, what: string, ids: readonly string[]): number {
 
 /** The pair that sets a resource's own target role, where it has one. */
 function targetRoleOf(resource: Resource): { set: string; id: string; value: string } | null {
-  for (const set of subjectOf(resource).originalXml.children) {
+  for (const set of subjectOf(resource).written.children) {
     const pair = set.children.find((each) => each.attributes.name === 'target-role');
     if (set.name === 'meta_attributes' && pair)
       return { set: set.attributes.id ?? '', id: pair.attributes.id ?? '', value: pair.attributes.value ?? '' };

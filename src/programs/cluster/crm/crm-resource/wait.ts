@@ -1,7 +1,7 @@
 import { liveCib } from '../../../../pacemaker/cib/live';
 import { hasPacemaker } from '../../../../pacemaker/peers';
 import { runScheduler } from '../../../../pacemaker/scheduler';
-import type { Action } from '../../../../pacemaker/scheduler/model/types';
+import { type Action, keyOf, operationOf, runs } from '../../../../pacemaker/scheduler/plan/action';
 import { readInterval } from '../../../../pacemaker/scheduler/values/interval';
 import { withoutComments } from '../../../../xml/parse';
 import { EX, type Tool } from '../tool';
@@ -12,13 +12,13 @@ const LOOK_EVERY = 2000;
 
 /** Something that the cluster will do or is doing: what the scheduler wants, notifications left out. */
 function isPending(action: Action): boolean {
-  return !action.optional && !action.pseudo && action.runnable && action.task !== 'notify';
+  return runs(action) && !action.pseudo && operationOf(action) !== 'notify';
 }
 
 /** What the scheduler would have done of the CIB as it is; null while there is none. */
 function pendingActions(tool: Tool): Action[] | null {
   const cib = liveCib(tool.process.machine);
-  return cib ? runScheduler(withoutComments(cib), tool.now).actions.filter(isPending) : null;
+  return cib ? runScheduler(withoutComments(cib), tool.now).plan.actions.filter(isPending) : null;
 }
 
 /**
@@ -49,7 +49,7 @@ function notConnected(tool: Tool): number {
 function giveUp(tool: Tool, pending: readonly Action[]): number {
   if (pending.length > 0) tool.complain('Pending actions:\n');
   for (const action of pending)
-    tool.complain(`\tAction ${action.id}: ${action.key}${action.node ? `\ton ${action.node.name}` : ''}\n`);
+    tool.complain(`\tAction ${action.id}: ${keyOf(action)}${action.node ? `\ton ${action.node.name}` : ''}\n`);
   tool.complain('Error performing operation: Timeout occurred\n');
   return EX.timeout;
 }

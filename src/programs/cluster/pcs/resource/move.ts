@@ -1,7 +1,8 @@
 import { readFile, removeFileIfThere, writeFile } from '../../../../machine/files';
 import { findSection } from '../../../../pacemaker/cib/sections';
 import { runScheduler } from '../../../../pacemaker/scheduler';
-import { simulate } from '../../../../pacemaker/scheduler/graph/simulate';
+import { runs } from '../../../../pacemaker/scheduler/plan/action';
+import { simulate } from '../../../../pacemaker/scheduler/simulation/simulate';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
 import { parseXml } from '../../../../xml/parse';
@@ -219,15 +220,15 @@ async function crmResourceOn(pcs: Pcs, cib: Element, argv: string[], resource: s
 function outcome(pcs: Pcs, cib: Element, resource: Element) {
   const { world } = pcs.process;
   const now = world.epoch + world.now;
-  const { actions, graph } = runScheduler(cib, now);
+  const { plan, transition } = runScheduler(cib, now);
   const own = new Set(primitivesOf(resource).map(idOf));
-  const done = actions.filter((each) => each.resource && !each.optional && each.runnable && !each.pseudo);
+  const done = plan.actions.filter((each) => each.resource && runs(each) && !each.pseudo);
   const busy = done.filter((each) => ['start', 'stop', 'promote', 'demote', 'migrate_to'].includes(each.task));
-  const isOwn = (each: (typeof busy)[number]) => own.has(each.resource?.originalXml.attributes.id ?? '');
+  const isOwn = (each: (typeof busy)[number]) => own.has(each.resource?.baseId ?? '');
   return {
     moves: busy.some(isOwn),
-    others: [...new Set(busy.filter((each) => !isOwn(each)).map((each) => each.resource?.root.id ?? ''))],
-    after: simulate(cib, graph, now).cib,
+    others: [...new Set(busy.filter((each) => !isOwn(each)).map((each) => each.resource?.top.id ?? ''))],
+    after: simulate(cib, transition, now).cib,
   };
 }
 

@@ -1,5 +1,6 @@
 import { findSection } from '../../../../pacemaker/cib/sections';
 import { runScheduler } from '../../../../pacemaker/scheduler';
+import { runs } from '../../../../pacemaker/scheduler/plan/action';
 import { textInput } from '../../../../shell/bound';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
@@ -37,12 +38,12 @@ const MOVES: readonly string[] = ['start', 'migrate_from', 'promote'];
 /** Where the resources would go if nothing kept them, of those that would go somewhere. */
 function relocations(pcs: Pcs, cib: Element, resources: readonly Element[]): Relocation[] {
   const { world } = pcs.process;
-  const { actions } = runScheduler(withoutStickiness(cib, resources), world.epoch + world.now);
+  const { actions } = runScheduler(withoutStickiness(cib, resources), world.epoch + world.now).plan;
   const wanted = new Set(resources.flatMap(primitivesOf).map(idOf));
   const found = new Map<string, string>();
-  for (const { resource, task, node, optional, runnable, pseudo } of actions) {
-    const id = resource?.originalXml.attributes.id ?? '';
-    if (optional || !runnable || pseudo || !node || !MOVES.includes(task) || !wanted.has(id)) continue;
+  for (const { resource, task, node, pseudo } of actions.filter(runs)) {
+    const id = resource?.baseId ?? '';
+    if (pseudo || !node || !MOVES.includes(task) || !wanted.has(id)) continue;
     found.set(id, node.name);
   }
   return [...wanted].flatMap((id) => {

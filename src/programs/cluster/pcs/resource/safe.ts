@@ -1,4 +1,5 @@
 import { runScheduler } from '../../../../pacemaker/scheduler';
+import { operationOf, runs } from '../../../../pacemaker/scheduler/plan/action';
 import { textInput } from '../../../../shell/bound';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
@@ -26,12 +27,12 @@ async function forecast(pcs: Pcs, cib: Element, strict: boolean): Promise<Foreca
   await pcs.flush();
   const input = textInput(process, formatXml(cib));
   const { stdout } = await process.capture(['crm_simulate', '--simulate', '--xml-pipe'], { stdin: input });
-  const { actions } = runScheduler(cib, process.world.epoch + process.world.now);
-  const done = actions.filter((each) => each.resource && !each.optional && each.runnable && !each.pseudo);
+  const { actions } = runScheduler(cib, process.world.epoch + process.world.now).plan;
+  const done = actions.filter((each) => each.resource && runs(each) && !each.pseudo);
   const tasks = new Map<string, Set<string>>();
-  for (const { resource, task } of done) {
-    const id = resource?.originalXml.attributes.id ?? '';
-    tasks.set(id, (tasks.get(id) ?? new Set()).add(task));
+  for (const action of done) {
+    const id = action.resource?.baseId ?? '';
+    tasks.set(id, (tasks.get(id) ?? new Set()).add(operationOf(action)));
   }
   const counts = (set: ReadonlySet<string>) =>
     strict

@@ -1,7 +1,8 @@
 import { createPatch } from '../../../../pacemaker/cib/patch';
-import { deviceDigests } from '../../../../pacemaker/scheduler/actions/device-digests';
-import { unpack } from '../../../../pacemaker/scheduler/unpack';
-import { digestParameters, digestTask, parameterDigest } from '../../../../pacemaker/scheduler/values/digest';
+import { deviceDigests } from '../../../../pacemaker/scheduler/plan/device-digests';
+import { readStatus } from '../../../../pacemaker/scheduler/state';
+import { digestTask, parameterDigest } from '../../../../pacemaker/scheduler/state/status/digests';
+import { readEntry } from '../../../../pacemaker/scheduler/state/status/entries';
 import type { Element } from '../../../../world/xml';
 import { childNamed, copyElement, walk } from '../../../../xml/walk';
 import { plural } from '../../../kit/text';
@@ -98,22 +99,20 @@ async function unfence(
 
 /** Makes the status look as if the device had been started, and the nodes unfenced, with its new disks: so nothing restarts. */
 function renewDigests(cib: Element, id: string, now: number): void {
-  const ws = unpack(copyElement(cib), now);
-  const device = ws.resourceById.get(id);
+  const cluster = readStatus(copyElement(cib), now);
+  const device = cluster.resource(id);
   for (const state of childNamed(cib, 'status')?.children ?? []) {
-    const node = ws.nodeByName.get(state.attributes.uname ?? '');
-    if (!node || !device) continue;
-    const { all, secure } = deviceDigests(ws, node);
+    const node = cluster.node(state.attributes.uname ?? '');
+    if (!node || device?.kind !== 'primitive') continue;
+    const { all, secure } = deviceDigests(cluster, node);
     for (const { name, attributes, children } of walk(state)) {
       if (attributes.name === '#digests-all') attributes.value = all;
       if (attributes.name === '#digests-secure') attributes.value = secure;
       if (name !== 'lrm_resource' || attributes.id !== id) continue;
-      for (const { attributes: entry } of children) {
-        const interval = Number(entry.interval) || 0;
-        entry['op-digest'] = parameterDigest(
-          digestParameters(ws, device, node, digestTask(entry.operation ?? '', interval), interval),
+      for (const entry of children.map(readEntry))
+        entry.xml.attributes['op-digest'] = parameterDigest(
+          cluster.digestParameters(device, digestTask(entry), entry.intervalMs, node),
         );
-      }
     }
   }
 }

@@ -1,0 +1,100 @@
+/** What the plan does with a resource, and why: read off the causes that the solver has recorded. */
+
+import { changesOf } from '../scheduler/graph/changes';
+import type { SchedulerResult } from '../scheduler/index';
+import type { Primitive, Resource } from '../scheduler/model/resource';
+import { primitivesOf, recordedName } from '../scheduler/model/tree';
+import type { Action } from '../scheduler/plan/action';
+import type { Fencing, PlannedAction, Restart, Why } from './explanation';
+
+const TASKS: readonly string[] = ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
+
+/** The milestones of a group or clone stand for the task that they end. */
+const PLAIN_TASK: Readonly<Record<string, string>> = {
+  running: 'start',
+  stopped: 'stop',
+  promoted: 'promote',
+  demoted: 'demote',
+};
+
+/** As people name it: a member of a group by itself, an instance by its clone. */
+const nameOf = (resource: Resource): string => (resource.instance === null ? resource : resource.top).id;
+
+/** Follows the causes of a blocked action until they lead to another resource, or end. */
+function originOf(action: Action): Action {
+  const seen = new Set<Action>();
+  let current = action;
+  for (;;) {
+    const { cause } = current.blocked;
+    if (!cause || !('other' in cause) || seen.has(cause.other)) return current;
+    seen.add(current);
+    current = cause.other;
+    const isForeign = current.resource?.top !== action.resource?.top;
+    if (isForeign || (current.resource !== action.resource && current.resource?.kind === 'primitive')) return current;
+  }
+}
+
+/** Why an action cannot be carried out. */
+export function whyBlocked({ cluster }: SchedulerResult, action: Action): Why {
+  const origin = originOf(action);
+  const { resource, task, blocked } = origin;
+  const node = origin.node?.name ?? '';
+  if (!resource) return origin.node ? { is: 'waits-for-fencing', node } : { is: 'waits-for-enough' };
+  if (resource !== action.resource && origin.resource?.top !== action.resource?.top)
+    return { is: 'waits-for', other: nameOf(resource), task: PLAIN_TASK[task] ?? task };
+  if (blocked.cause?.kind === 'no-quorum' || blocked.cause?.kind === 'quorum-freeze')
+    return { is: 'no-quorum', policy: cluster.options.noQuorumPolicy };
+  if (task === 'probe') return { is: 'waits-for-probe', node };
+  if (origin.node?.unclean) return { is: 'waits-for-fencing', node };
+  if (resource !== action.resource)
+    return { is: 'waits-for', other: recordedName(resource), task: PLAIN_TASK[task] ?? task };
+  return { is: 'unknown', reason: blocked.cause?.kind ?? null };
+}
+
+/** What the scheduler wants to do with a resource, or would if it could. */
+export function plannedFor(result: SchedulerResult, resource: Resource): PlannedAction[] {
+  return primitivesOf(resource).flatMap((primitive) =>
+    result.plan
+      .actionsOf(primitive)
+      .filter(({ task, required, pseudo }) => TASKS.includes(task) && required.holds && !pseudo)
+      .map((action) => {
+        const why = action.blocked.holds ? whyBlocked(result, action) : null;
+        const blockedBy = why?.is === 'waits-for' ? why.other : null;
+        return {
+          resource: primitive.id,
+          task: action.task,
+          node: action.node?.name ?? null,
+          possible: !why,
+          blockedBy,
+        };
+      }),
+  );
+}
+
+/** Why a resource that is well is stopped and started on its node. */
+export function restartOf({ plan }: SchedulerResult, primitives: readonly Primitive[]): Restart | null {
+  const change = changesOf(plan).find(({ verb, resource }) => verb === 'Restart' && primitives.includes(resource));
+  const cause = change?.cause;
+  if (cause?.kind === 'definition-changed') return { by: 'definition' };
+  if (!cause || !('other' in cause) || !cause.other.resource) return null;
+  const { resource, task } = cause.other;
+  return { by: 'ordering', other: nameOf(resource), task: PLAIN_TASK[task] ?? task };
+}
+
+/** The nodes to be fenced on which a resource counts as active. */
+export function fencingsOf({ plan }: SchedulerResult, primitives: readonly Primitive[]): Fencing[] {
+  return [...plan.unclean].flatMap(([node, cause]): Fencing[] => {
+    if (!primitives.some(({ status }) => status.activeOn.includes(node))) return [];
+    if (cause.kind === 'resource-failed')
+      return [{ node: node.name, by: 'failure', resource: recordedName(cause.resource) }];
+    const by =
+      cause.kind === 'requested'
+        ? 'request'
+        : cause.kind === 'ticket-lost'
+          ? 'ticket'
+          : cause.kind === 'no-quorum'
+            ? 'quorum'
+            : 'loss';
+    return [{ node: node.name, by, resource: null }];
+  });
+}

@@ -1,0 +1,55 @@
+/** Promotion scores as the agents report them, in node attributes. */
+
+import type { Clone, Node, Primitive, Resource } from '../model/resource';
+import { INFINITY, parseScore } from '../model/score';
+import { primitivesOf } from '../model/tree';
+import type { Board } from './board';
+import { source } from './terms';
+
+/**
+ * Whether the agent's score for a node counts for an instance: it is known to be active or stopped there, or nothing is
+ * known of it. That an anonymous instance is stopped on a node is known of all its twins.
+ */
+function isKnownOn(board: Board, primitive: Primitive, node: Node): boolean {
+  const { activeOn, knownOn } = primitive.status;
+  if (activeOn.length + knownOn.size === 0 || activeOn.includes(node) || knownOn.has(node)) return true;
+  const twins = primitive.unique ? [] : board.cluster.instancesOf(primitive.baseId).flatMap(primitivesOf);
+  return (
+    twins.some(({ status }) => status.knownOn.has(node)) && !twins.some(({ status }) => status.activeOn.includes(node))
+  );
+}
+
+function agentScoreText(board: Board, primitive: Primitive, node: Node): string | undefined {
+  if (!isKnownOn(board, primitive, node) || board.sheet(primitive).scoreOn(node) < 0) return undefined;
+  const container = node.connection?.container;
+  const onHost = container && primitive.meta.get('container-attribute-target') === 'host';
+  const attributes = (onHost ? container.status.activeOn[0] : node)?.attributes;
+  const name = primitive.status.histories.at(-1)?.id ?? primitive.id;
+  return (
+    attributes?.get(`master-${name}`) ?? (primitive.unique ? undefined : attributes?.get(`master-${primitive.baseId}`))
+  );
+}
+
+/** What the agent has said of a node; the members of a group add up. Undefined if it has said nothing. */
+export function agentScore(board: Board, instance: Resource, node: Node): number | undefined {
+  const texts = primitivesOf(instance).flatMap((primitive) => agentScoreText(board, primitive, node) ?? []);
+  return texts.length === 0 ? undefined : texts.reduce((sum, text) => sum + parseScore(text), 0);
+}
+
+/** Instances would rather run where they could be promoted. */
+export function addAgentScores(board: Board, clone: Clone): void {
+  for (const instance of clone.children) {
+    const sheet = board.sheet(instance).add(source('promotion'), (node) => {
+      const score = board.isUsable(node) ? (agentScore(board, instance, node) ?? 0) : 0;
+      return score > 0 ? score : undefined;
+    });
+    board.write(instance, sheet);
+  }
+}
+
+/** An instance that is more fit for promotion chooses its node earlier. */
+export function bestAgentScore(board: Board, instance: Resource): number {
+  if (instance.parent?.kind !== 'clone' || !instance.parent.promotable) return -INFINITY;
+  const nodes = board.sheet(instance).candidates.filter((node) => board.isUsable(node));
+  return Math.max(-INFINITY, ...nodes.map((node) => agentScore(board, instance, node) ?? 0));
+}

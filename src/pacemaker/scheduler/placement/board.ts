@@ -1,0 +1,163 @@
+import type { Cluster } from '../model/cluster';
+import type { Node, Primitive, Resource } from '../model/resource';
+import { Role } from '../model/role';
+import { primitivesOf } from '../model/tree';
+import { Links } from './links';
+import type { Assignment } from './placement';
+import type { Moment } from './report';
+import type { ScoreSheet } from './score-sheet';
+import { startingScores } from './starting-scores';
+import type { Score } from './terms';
+
+/** Gives a resource its turn, unless it has had it or is having it. */
+export type Settle = (resource: Resource) => void;
+
+export const NOWHERE: Assignment = { node: null, role: Role.Stopped };
+
+/** What has been decided so far. Resources are placed one at a time, and each sees the decisions before it. */
+export class Board {
+  readonly links: Links;
+  /** What the score report is made of. */
+  readonly moments: Moment[] = [];
+  readonly promotionScores = new Map<Resource, Score>();
+  /** The instances of each clone in the order of their claim to a node or, once that is decided, to promotion. */
+  readonly rankings = new Map<Resource, readonly Resource[]>();
+  /** Resources whose turn has begun and not ended. */
+  readonly waiting = new Set<Resource>();
+  /** Clones, groups and bundles whose turn is over. */
+  readonly finished = new Set<Resource>();
+  readonly #sheets: ScoreSheet[];
+  readonly #assignments = new Map<Primitive, Assignment>();
+  readonly #tenants: Primitive[][];
+  readonly #free: Map<string, number>[];
+
+  constructor(readonly cluster: Cluster) {
+    this.links = new Links(cluster);
+    this.#sheets = startingScores(cluster);
+    this.#tenants = cluster.nodes.map(() => []);
+    this.#free = cluster.nodes.map((node) => new Map(node.capacity));
+  }
+
+  sheet(resource: Resource): ScoreSheet {
+    return this.#sheets[resource.index] as ScoreSheet;
+  }
+
+  write(resource: Resource, sheet: ScoreSheet): void {
+    this.#sheets[resource.index] = sheet;
+  }
+
+  /** Changes the sheets of a resource and of all its parts. */
+  writeAll(resource: Resource, change: (sheet: ScoreSheet) => ScoreSheet): void {
+    this.write(resource, change(this.sheet(resource)));
+    for (const child of resource.children) this.writeAll(child, change);
+  }
+
+  isSettled(resource: Resource): boolean {
+    return resource.kind === 'primitive' ? this.#assignments.has(resource) : this.finished.has(resource);
+  }
+
+  assignment(primitive: Primitive): Assignment | undefined {
+    return this.#assignments.get(primitive);
+  }
+
+  /** A bundle is where its containers are. */
+  nodesOf(resource: Resource): Node[] {
+    const parts = resource.kind === 'bundle' ? resource.replicas.map((each) => each.container) : primitivesOf(resource);
+    return [...new Set(parts.flatMap((part) => this.#assignments.get(part)?.node ?? []))];
+  }
+
+  /** Null if it has no node, or several. */
+  nodeOf(resource: Resource): Node | null {
+    if (resource.kind === 'primitive') return this.#assignments.get(resource)?.node ?? null;
+    const nodes = this.nodesOf(resource);
+    return nodes.length === 1 ? (nodes[0] as Node) : null;
+  }
+
+  /** The role that it is to have: the highest of its parts. Before its turn, only a limit to the role is known. */
+  roleOf(resource: Resource): Role {
+    if (resource.kind === 'primitive') return this.#assignments.get(resource)?.role ?? roleLimit(resource);
+    return Math.max(Role.Unknown, ...resource.children.map((child) => this.roleOf(child))) as Role;
+  }
+
+  assign(primitive: Primitive, assignment: Assignment): void {
+    this.#assignments.set(primitive, assignment);
+    if (!assignment.node) return;
+    this.#tenants[assignment.node.index]?.push(primitive);
+    this.#consume(assignment.node, primitive, 1);
+    this.moments.push({ kind: 'assignment', resource: primitive, node: assignment.node });
+  }
+
+  setRole(primitive: Primitive, role: Role): void {
+    const node = this.nodeOf(primitive);
+    if (node) this.#assignments.set(primitive, { node, role });
+  }
+
+  /** Takes a decision back, so that the resource can have another turn. */
+  revoke(primitive: Primitive): void {
+    const node = this.nodeOf(primitive);
+    this.#assignments.delete(primitive);
+    if (!node) return;
+    this.#tenants[node.index] = this.tenants(node).filter((each) => each !== primitive);
+    this.#consume(node, primitive, -1);
+  }
+
+  /** The primitives that have been placed on a node, in that order. */
+  tenants(node: Node): readonly Primitive[] {
+    return this.#tenants[node.index] as Primitive[];
+  }
+
+  freeCapacity(node: Node): ReadonlyMap<string, number> {
+    return this.#free[node.index] as Map<string, number>;
+  }
+
+  /** A remote or guest node comes up once its connection has a place, unless it has to be fenced first. */
+  isOnline(node: Node): boolean {
+    return node.online || (node.connection !== null && this.nodeOf(node.connection) !== null);
+  }
+
+  isLeaving(node: Node): boolean {
+    if (node.shuttingDown || !node.connection) return node.shuttingDown;
+    const assignment = this.#assignments.get(node.connection);
+    return assignment !== undefined && assignment.role <= Role.Stopped;
+  }
+
+  isUnclean(node: Node): boolean {
+    const { unclean, unseen, connection } = node;
+    if (!unclean || !unseen || !connection) return unclean !== null;
+    return connection.status.failed || this.nodeOf(connection) === null;
+  }
+
+  /** With fencing enabled and nothing to fence with, the cluster touches no resource. */
+  isLeftAlone(resource: Resource): boolean {
+    return resource.unmanaged !== null || (this.cluster.options.stonithEnabled && !this.cluster.hasFenceDevice);
+  }
+
+  /** Whether a node can take resources at all. */
+  isUsable(node: Node): boolean {
+    return this.isOnline(node) && !node.standby && !node.maintenance && !this.isLeaving(node) && !this.isUnclean(node);
+  }
+
+  /** Whether a node would do for a resource with these scores. */
+  isOpen(sheet: ScoreSheet, node: Node): boolean {
+    return sheet.scoreOn(node) >= 0 && this.isUsable(node);
+  }
+
+  hasOpenNode(sheet: ScoreSheet): boolean {
+    return this.cluster.nodes.some((node) => this.isOpen(sheet, node));
+  }
+
+  #consume(node: Node, primitive: Primitive, times: number): void {
+    const free = this.#free[node.index] as Map<string, number>;
+    for (const [name, amount] of primitive.utilization) {
+      const left = free.get(name);
+      if (left !== undefined) free.set(name, left - times * amount);
+    }
+  }
+}
+
+/** The highest role that `target-role` and failures leave a primitive; Unknown if there is no limit. */
+export function roleLimit({ targetRole, status, remoteNode }: Primitive): Role {
+  if (remoteNode?.shuttingDown) return Role.Stopped;
+  if (targetRole === null || status.roleLimit === null) return targetRole ?? status.roleLimit ?? Role.Unknown;
+  return Math.min(targetRole, status.roleLimit) as Role;
+}

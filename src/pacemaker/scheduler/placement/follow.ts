@@ -1,0 +1,151 @@
+/** Colocation, from the primary to the dependent: what a resource's scores owe to the place of another. */
+
+import type { Bundle, Clone, Node, Resource } from '../model/resource';
+import { Role } from '../model/role';
+import { INFINITY } from '../model/score';
+import { cloneOf, primitivesOf } from '../model/tree';
+import type { Board } from './board';
+import type { Link } from './links';
+import { rankNodes } from './node-choice';
+import type { ScoreSheet } from './score-sheet';
+import { standingOf } from './starting-scores';
+import { type Source, source } from './terms';
+import { placeOf } from './wishes';
+
+export const linkSource = (link: Link): Source =>
+  source(link.implied ?? 'colocation', link.source || null, link.primary.baseId);
+
+const isBlocked = (resource: Resource): boolean => primitivesOf(resource).some((each) => each.blocked);
+
+/** What a link asks of its dependent, given the decisions so far. */
+export type Pull =
+  /** To be with one primitive, or apart from it. */
+  | { readonly kind: 'beside'; readonly primary: Resource }
+  /** To be on one of these nodes. */
+  | { readonly kind: 'among'; readonly nodes: readonly Node[] }
+  /** An interleaved instance has no counterpart. */
+  | { readonly kind: 'impossible' };
+
+export function pullsOf(board: Board, link: Link, dependent: Resource, primary = link.primary): Pull[] {
+  if (!board.isSettled(primary)) return [];
+  const onParts = (parts: readonly Resource[]) => parts.flatMap((part) => pullsOf(board, link, dependent, part));
+  const isMandatory = link.score >= INFINITY;
+  switch (primary.kind) {
+    case 'primitive':
+      return [{ kind: 'beside', primary }];
+    case 'group':
+      // A mandatory dependent needs the whole group, which the last member stands for.
+      if (primary.colocated) return onParts(isMandatory ? primary.children.slice(-1) : primary.children.slice(0, 1));
+      return isMandatory ? [] : onParts(primary.children);
+    default: {
+      if (isInterleaved(link, primary)) {
+        const counterpart = counterpartOf(board, dependent, primary);
+        return counterpart ? onParts([counterpart]) : isMandatory ? [{ kind: 'impossible' }] : [];
+      }
+      const instances = (primary.kind === 'clone' && board.rankings.get(primary)) || instancesOf(primary);
+      if (!isMandatory) return onParts(instances);
+      const hosts = instances.filter((instance) => !isBlocked(instance) && hasRole(board, primary, instance, link));
+      return [{ kind: 'among', nodes: hosts.flatMap((instance) => board.nodeOf(instance) ?? []) }];
+    }
+  }
+}
+
+const instancesOf = (resource: Clone | Bundle): readonly Resource[] =>
+  resource.kind === 'clone' ? resource.children : resource.replicas.map(({ container }) => container);
+
+/** The role of a bundle's replica is that of the primitive in its container. */
+function hasRole(board: Board, primary: Clone | Bundle, instance: Resource, { primaryRole }: Link): boolean {
+  if (primary.kind === 'clone' || primaryRole !== Role.Promoted) return true;
+  const inside = primary.replicas.find(({ container }) => container === instance)?.instance;
+  return !!inside && board.roleOf(inside) === Role.Promoted;
+}
+
+function isInterleaved({ dependent }: Link, primary: Clone | Bundle): boolean {
+  if (primary.kind === 'bundle') return dependent.kind === 'clone' || dependent.kind === 'bundle';
+  if (dependent.kind === 'bundle') return false;
+  return dependent.kind === 'clone' && dependent.interleave && dependent.cloneNodeMax === primary.cloneNodeMax;
+}
+
+/** The instance of the primary on the dependent's node, or else on the best of its nodes that has one. */
+function counterpartOf(board: Board, dependent: Resource, primary: Clone | Bundle): Resource | undefined {
+  const hosts = new Map<Node | null, Resource>();
+  for (const instance of [...instancesOf(primary)].reverse())
+    if (!isBlocked(instance)) hosts.set(board.nodeOf(instance), instance);
+  const own = board.nodeOf(dependent);
+  if (own) return hosts.get(own);
+  const sheet = board.sheet(dependent);
+  const best = rankNodes(board, sheet, null).find((node) => hosts.has(node));
+  return best && hosts.get(best);
+}
+
+/** Whether the primary has the role that the link names. */
+export const playsRole = (board: Board, link: Link, primary: Resource): boolean =>
+  link.primaryRole === Role.Unknown || link.primaryRole === board.roleOf(primary);
+
+/** Whether the link is about the role of an instance that is placed already, and not about its place. */
+export const concernsRole = (link: Link, dependent: Resource): boolean =>
+  link.dependentRole >= Role.Unpromoted && cloneOf(dependent)?.promotable === true;
+
+export function following(board: Board, start: ScoreSheet, link: Link, dependent: Resource): ScoreSheet {
+  if (isAboutRoleOfClone(link)) return board.isSettled(link.primary) ? followingRole(board, start, link) : start;
+  const why = linkSource(link);
+  let sheet = start;
+  for (const pull of pullsOf(board, link, dependent)) {
+    if (pull.kind === 'impossible') return sheet.admit(why, () => -INFINITY);
+    if (pull.kind === 'among') {
+      sheet = confined(sheet, why, new Map(pull.nodes.map((node) => [node, 0])));
+      continue;
+    }
+    if (!playsRole(board, link, pull.primary)) continue;
+    // Before its turn a resource has no role: a link for one of its roles then repels it, but does not attract it.
+    const hasRole = link.dependentRole === board.roleOf(dependent);
+    if (link.dependentRole !== Role.Unknown && hasRole === link.score < 0) continue;
+    const next = beside(sheet, link, board.nodeOf(pull.primary));
+    if (Math.abs(link.score) >= INFINITY || board.hasOpenNode(next)) sheet = next;
+  }
+  return sheet;
+}
+
+export const isAboutRoleOfClone = ({ primary, primaryRole }: Link): boolean =>
+  primary.kind === 'clone' && primary.promotable && primaryRole !== Role.Unknown;
+
+/** The nodes of the primary's instances that have the role that the link names, and those instances. */
+export function hostsInRole(board: Board, link: Link): [Node, Resource][] {
+  return link.primary.children.flatMap((instance): [Node, Resource][] => {
+    const host = board.nodeOf(instance);
+    return host && playsRole(board, link, instance) ? [[host, instance]] : [];
+  });
+}
+
+/** A mandatory dependent of a role takes over the score of the instance that it joins. */
+function followingRole(board: Board, start: ScoreSheet, link: Link): ScoreSheet {
+  const why = linkSource(link);
+  const hosts = hostsInRole(board, link);
+  if (link.score < INFINITY)
+    return hosts.reduce(
+      (sheet, [host]) =>
+        sheet.add(why, (node) => (placeOf(node, link) === placeOf(host, link) ? link.score : undefined)),
+      start,
+    );
+  if (link.dependentRole === Role.Promoted && link.primaryRole === Role.Promoted) return start;
+  const scoreOf = (instance: Resource, host: Node) =>
+    board.isLeftAlone(instance) ? standingOf(host) : board.sheet(primitivesOf(instance)[0] ?? instance).scoreOn(host);
+  return confined(start, why, new Map(hosts.map(([host, instance]) => [host, scoreOf(instance, host)])));
+}
+
+/** Bans all nodes but the hosts, which gain their amounts. A host that was no candidate is listed as banned. */
+function confined(sheet: ScoreSheet, why: Source, hosts: ReadonlyMap<Node, number>): ScoreSheet {
+  return sheet.admit(why, (node) => {
+    if (sheet.on(node) !== undefined) return hosts.get(node) ?? -INFINITY;
+    return hosts.has(node) ? -INFINITY : undefined;
+  });
+}
+
+function beside(sheet: ScoreSheet, link: Link, host: Node | null): ScoreSheet {
+  const why = linkSource(link);
+  if (!host) return link.score < 0 ? sheet : sheet.add(why, () => -link.score);
+  const place = placeOf(host, link);
+  const isNear = (node: Node) => placeOf(node, link) === place;
+  if (link.score >= INFINITY) return sheet.ban(why, (node) => !isNear(node));
+  return sheet.add(why, (node) => (isNear(node) ? link.score : undefined));
+}

@@ -1,0 +1,37 @@
+import type { Cluster } from '../model/cluster';
+import { Board, NOWHERE } from './board';
+import type { Placement } from './placement';
+import { capacityLine, momentLines } from './report';
+import { connectionsAmong, turnOrder } from './turn-order';
+import { Turns } from './turns';
+
+/** Decides on a node and a role for each resource: see docs/scheduler-placement.md. */
+export function place(cluster: Cluster): Placement {
+  const board = new Board(cluster);
+  const order = turnOrder(board);
+  const { settle } = new Turns(board);
+  for (const resource of [...connectionsAmong(order), ...order]) settle(resource);
+  return {
+    order,
+    of: (primitive) => board.assignment(primitive) ?? NOWHERE,
+    nodesOf: (resource) => board.nodesOf(resource),
+    placedOn: (node) => [...board.tenants(node)].reverse(),
+    scoreOn: (resource, node) => board.sheet(resource).on(node),
+    candidates: (resource) => board.sheet(resource).candidates,
+    isOnline: (node) => board.isOnline(node),
+    isLeaving: (node) => board.isLeaving(node),
+    scoresOf: (resource) => {
+      const sheet = board.sheet(resource);
+      return sheet.candidates.map((node) => sheet.explain(node));
+    },
+    promotionScoreOf: (instance) => board.promotionScores.get(instance) ?? null,
+    report: ({ scores, utilization }) => {
+      const nodes = utilization ? cluster.nodes : [];
+      return [
+        ...nodes.map((node) => capacityLine('Original', node, node.capacity)),
+        ...board.moments.filter(({ kind }) => (kind === 'assignment' ? utilization : scores)).flatMap(momentLines),
+        ...nodes.map((node) => capacityLine('Remaining', node, board.freeCapacity(node))),
+      ];
+    },
+  };
+}

@@ -1,0 +1,66 @@
+/** The order in which the instances of a clone, or the containers of a bundle, choose their nodes. */
+
+import type { Node, Resource } from '../model/resource';
+import { activeNodes, primitivesOf } from '../model/tree';
+import type { Board } from './board';
+import type { Link } from './links';
+import { byCriteria, type Comparison, compareText, higher, remembered } from './ranking';
+import { ScoreSheet } from './score-sheet';
+import { source } from './terms';
+import { hasInfluence, wishOf, withWishes } from './wishes';
+
+const isStaying = (board: Board, node: Node | null): boolean => !!node && board.isOnline(node) && !node.shuttingDown;
+const hasFailed = (instance: Resource): boolean => primitivesOf(instance).some(({ status }) => status.failed);
+
+/** How well an instance's node suits it and all that its clone is colocated with. */
+function comfort(board: Board, instance: Resource, home: Node): number {
+  const clone = instance.parent as Resource;
+  const { primaries, dependents } = board.links;
+  if (primaries.of(clone).length + dependents.of(clone).length === 0) return 0;
+  const here = ScoreSheet.blank(board.cluster.nodes).admit(source('node'), (node) =>
+    node === home ? node.score : undefined,
+  );
+  const heard = (partner: Resource, link: Link) => wishOf(board, partner, link, 'dependents', new Set());
+  const above = primaries.of(clone).flatMap((link) => heard(link.primary, link));
+  const below = dependents
+    .of(clone)
+    .flatMap((link) => (hasInfluence(link, instance) ? heard(link.dependent, link) : []));
+  const sheet = withWishes(board, here, above, { drops: 'onward' });
+  return withWishes(board, sheet, below, { drops: 'none', keepsNodes: true }).scoreOn(home);
+}
+
+export const byNumber: Comparison<Resource> = (a, b) =>
+  (a.instance ?? 0) - (b.instance ?? 0) || compareText(a.id, b.id);
+
+/** Instances that can stay where they are come first, so that no other takes their node. */
+export function byClaim(
+  board: Board,
+  priorityOf: (instance: Resource) => number,
+  load: (node: Node) => number = () => 0,
+): Comparison<Resource> {
+  const nodesOf = remembered(activeNodes);
+  const homeOf = remembered((instance: Resource) => {
+    const [node] = nodesOf(instance);
+    return node && board.sheet(instance).scoreOn(node) >= 0 ? node : null;
+  });
+  const usableHome = (instance: Resource): Node | null => {
+    const home = homeOf(instance);
+    return home && board.isUsable(home) ? home : null;
+  };
+  const comfortOf = remembered((instance: Resource) => comfort(board, instance, homeOf(instance) as Node));
+  const atHome = byCriteria<Resource>(
+    higher((instance) => -load(homeOf(instance) as Node)),
+    higher((instance) => !hasFailed(instance)),
+    higher(comfortOf),
+  );
+  return byCriteria(
+    (a, b) => (nodesOf(a).length > 0 && nodesOf(b).length > 0 ? nodesOf(a).length - nodesOf(b).length : 0),
+    higher((instance) => nodesOf(instance).length === 0 || homeOf(instance) !== null),
+    higher(priorityOf),
+    higher((instance) => homeOf(instance) !== null),
+    higher((instance) => instance.kind !== 'primitive' || isStaying(board, homeOf(instance))),
+    higher((instance) => usableHome(instance) !== null),
+    (a, b) => (usableHome(a) ? atHome(a, b) : 0),
+    byNumber,
+  );
+}

@@ -1,0 +1,66 @@
+/** Which node a resource takes, once its scores are final. */
+
+import type { Node, Primitive } from '../model/resource';
+import { INFINITY } from '../model/score';
+import { homeOf } from '../model/tree';
+import { hashOrder } from '../values/hash-order';
+import type { Board } from './board';
+import { byCriteria, type Comparison, compareText, higher, ranked } from './ranking';
+import type { ScoreSheet } from './score-sheet';
+
+/** The node that leads in more kinds of capacity comes first. */
+export function byFreeCapacity(board: Board): Comparison<Node> {
+  return (a, b) => {
+    const [ours, theirs] = [board.freeCapacity(a), board.freeCapacity(b)];
+    let lead = 0;
+    for (const name of new Set([...ours.keys(), ...theirs.keys()]))
+      lead += Math.sign((theirs.get(name) ?? 0) - (ours.get(name) ?? 0));
+    return lead;
+  };
+}
+
+/** Where the criteria leave the choice open, it depends on the order in which the real tool's hash table lists the nodes. */
+export function inHashOrder(nodes: readonly Node[]): Node[] {
+  const byId = new Map(nodes.map((node) => [node.id, node]));
+  return hashOrder([...byId.keys()]).flatMap((id) => byId.get(id) ?? []);
+}
+
+function byPreference(board: Board, sheet: ScoreSheet, current: Node | null): Comparison<Node> {
+  const score = higher((node: Node) => (board.isUsable(node) ? sheet.scoreOn(node) : -INFINITY));
+  const name = (a: Node, b: Node) => compareText(a.name, b.name);
+  const load = higher((node: Node) => -board.tenants(node).length);
+  const stay = higher((node: Node) => node === current);
+  switch (board.cluster.options.placementStrategy) {
+    case 'minimal':
+      return byCriteria(score, name);
+    case 'balanced':
+      return byCriteria(score, byFreeCapacity(board), load, stay, name);
+    default:
+      return byCriteria(score, load, stay, name);
+  }
+}
+
+/** The candidates, best first. */
+export const rankNodes = (board: Board, sheet: ScoreSheet, current: Node | null): Node[] =>
+  ranked(sheet.candidates, byPreference(board, sheet, current));
+
+/** `favourite` is taken if no node scores higher. */
+export function chooseNode(board: Board, primitive: Primitive, favourite: Node | null): Node | null {
+  const sheet = board.sheet(primitive);
+  const current = homeOf(primitive);
+  const compare = byPreference(board, sheet, current);
+  const candidates = sheet.candidates;
+  if (candidates.length === 0) return null;
+  const best =
+    board.cluster.options.placementStrategy === 'balanced'
+      ? (ranked(inHashOrder(candidates), compare)[0] as Node)
+      : candidates.reduce((leader, node) => (compare(node, leader) < 0 ? node : leader));
+  const top = sheet.scoreOn(best);
+  const isAsGood = (node: Node | null): node is Node =>
+    !!node && board.isOpen(sheet, node) && sheet.scoreOn(node) >= top;
+  if (isAsGood(favourite)) return favourite;
+  // The instances of a unique clone spread out again when a node returns.
+  const spreads = primitive.parent?.kind === 'clone' && primitive.parent.unique;
+  if (top > 0 && !spreads && isAsGood(current)) return current;
+  return top >= 0 && (board.isUsable(best) || best.kind === 'guest') ? best : null;
+}

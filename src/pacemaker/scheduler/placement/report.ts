@@ -1,0 +1,49 @@
+/** The lines that `crm_simulate` prints for `--show-scores` and `--show-utilization`. */
+
+import type { Node, Primitive, Resource } from '../model/resource';
+import { scoreText } from '../model/score';
+import { hashOrder } from '../values/hash-order';
+import type { ScoreSheet } from './score-sheet';
+
+/** A point in the course of placement that the report shows. */
+export type Moment =
+  | { readonly kind: 'scores'; readonly turn: Resource; readonly sheets: readonly (readonly [Resource, ScoreSheet])[] }
+  | { readonly kind: 'assignment'; readonly resource: Primitive; readonly node: Node }
+  | { readonly kind: 'promotion'; readonly instance: Resource; readonly node: Node | null; readonly score: number };
+
+const PREFIXES: Record<Resource['kind'], string> = {
+  primitive: 'pcmk__primitive_assign',
+  group: 'pcmk__group_assign',
+  clone: 'pcmk__clone_allocate',
+  bundle: 'pcmk__bundle_allocate',
+};
+
+const amounts = (values: ReadonlyMap<string, number>): string =>
+  hashOrder([...values.keys()])
+    .reverse()
+    .map((name) => ` ${name}=${values.get(name)}`)
+    .join('');
+
+export const capacityLine = (
+  when: 'Original' | 'Remaining',
+  node: Node,
+  capacity: ReadonlyMap<string, number>,
+): string => `${when}: ${node.name} capacity:${amounts(capacity)}`;
+
+export function momentLines(moment: Moment): string[] {
+  switch (moment.kind) {
+    case 'scores':
+      return moment.sheets.flatMap(([resource, sheet]) =>
+        (resource.orphan ? [] : sheet.candidates).map(
+          (node) =>
+            `${PREFIXES[moment.turn.kind]}: ${resource.id} allocation score on ${node.name}: ${scoreText(sheet.scoreOn(node))}`,
+        ),
+      );
+    case 'promotion':
+      return [`${moment.instance.id} promotion score on ${moment.node?.name ?? 'none'}: ${scoreText(moment.score)}`];
+    case 'assignment': {
+      const { resource, node } = moment;
+      return [`pcmk__finalize_assignment: ${resource.id} utilization on ${node.name}:${amounts(resource.utilization)}`];
+    }
+  }
+}

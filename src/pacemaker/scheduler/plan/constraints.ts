@@ -1,0 +1,91 @@
+/** The orderings that configured constraints ask for. */
+
+import type { Colocation, Ordering, PairOrdering } from '../model/constraints';
+import type { Resource } from '../model/resource';
+import { Role } from '../model/role';
+import { INFINITY } from '../model/score';
+import type { Action, Implication } from './action';
+import { type Draft, step } from './draft';
+
+/** A milestone that can be passed as soon as `count` of its inputs can run. */
+export interface Threshold {
+  readonly milestone: Action;
+  readonly count: number;
+}
+
+function implicationsOf(ordering: Ordering): readonly Implication[] {
+  const { kind, direction } = ordering;
+  const [first, next] =
+    ordering.form === 'pair' ? [ordering.first, ordering.next] : [ordering.first[0], ordering.next[0]];
+  if (kind !== 'Mandatory') {
+    const dependent = direction === 'reverse' ? first : next;
+    if (kind === 'Serialize') return ['insists'];
+    if (dependent?.resource.meta.get('restart-type') !== 'restart') return [];
+    return direction === 'reverse' ? ['yields'] : ['triggers'];
+  }
+  if (direction === 'one-way') return ['defers'];
+  if (direction === 'reverse') return ['yields'];
+  return first?.task === 'start' || first?.task === 'promote' ? ['triggers', 'gates'] : ['triggers'];
+}
+
+function thresholdName(ordering: Ordering): string | null {
+  if (ordering.form === 'any-of') return `one-or-more:${ordering.set}`;
+  return ordering.minimum > 0 && ordering.direction !== 'reverse' ? `clone-one-or-more:${ordering.source}` : null;
+}
+
+export function addThresholds(draft: Draft): void {
+  for (const ordering of draft.cluster.constraints.orderings) {
+    const name = thresholdName(ordering);
+    if (name) draft.event(null, name, null, true);
+  }
+}
+
+export function orderConstraints(draft: Draft): Threshold[] {
+  const thresholds: Threshold[] = [];
+  // Of several constraints between the same two steps only the first counts, even if a later one is stronger.
+  const seen = new Set<string>();
+  const isNew = ({ first, next }: PairOrdering): boolean =>
+    seen.size < seen.add(`${first.resource.id} ${first.task} ${next.resource.id} ${next.task}`).size;
+  for (const ordering of draft.cluster.constraints.orderings) {
+    const options = { source: ordering.source };
+    const milestone = draft.find(null, thresholdName(ordering) ?? '');
+    const isPair = ordering.form === 'pair';
+    const implies = implicationsOf(ordering);
+    if (!milestone) {
+      if (isPair && isNew(ordering)) draft.order(ordering.first, ordering.next, implies, options);
+      continue;
+    }
+    const firsts = isPair
+      ? ordering.first.resource.children.map((each) => step(each, ordering.first.task))
+      : ordering.first;
+    for (const first of firsts) draft.order(first, milestone, ['closes'], options);
+    for (const next of isPair ? [ordering.next] : ordering.next)
+      draft.order(milestone, next, [...implies, 'gates'], options);
+    thresholds.push({ milestone, count: isPair ? ordering.minimum : 1 });
+  }
+  for (const colocation of draft.cluster.constraints.colocations)
+    if (colocation.score <= -INFINITY) orderAntiColocation(draft, colocation);
+  return thresholds;
+}
+
+/** The operations by which a resource leaves a role, and those by which it takes it up. */
+function passages(role: Role): { readonly out: readonly string[]; readonly into: readonly string[] } {
+  if (role === Role.Promoted) return { out: ['demote'], into: ['promote'] };
+  return role === Role.Unpromoted
+    ? { out: ['stop', 'promote'], into: ['start', 'demote'] }
+    : { out: ['stop'], into: ['start'] };
+}
+
+/** Resources that must not share a node don't do so for a moment either. */
+function orderAntiColocation(
+  draft: Draft,
+  { source, dependent, dependentRole, primary, primaryRole }: Colocation,
+): void {
+  const makeWay = (leaving: Resource, from: Role, coming: Resource, to: Role) => {
+    for (const out of passages(from).out)
+      for (const into of passages(to).into)
+        draft.order(step(leaving, out), step(coming, into), [], { source, sameNode: true });
+  };
+  makeWay(dependent, dependentRole, primary, primaryRole);
+  makeWay(primary, primaryRole, dependent, dependentRole);
+}

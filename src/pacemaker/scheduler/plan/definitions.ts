@@ -1,0 +1,99 @@
+/** What follows where the configuration is no longer what a resource was started or is monitored with. */
+
+import type { HistoryEntry } from '../model/history';
+import type { History, Node, Primitive } from '../model/resource';
+import { Role } from '../model/role';
+import { cloneOf, historyAlias } from '../model/tree';
+import type { Cause } from './action';
+import type { Draft } from './draft';
+import { clearFailCount } from './history';
+import { cancel } from './monitors';
+import { unfenceAgain } from './unfencing';
+
+const CHANGED: Cause = { kind: 'definition-changed' };
+const OBSOLETE: Cause = { kind: 'obsolete' };
+
+/** The one-time operations whose entries tell which parameters a resource runs with. */
+const TELLING = new Set(['start', 'monitor', 'promote', 'migrate_from']);
+
+export function addDefinitionChanges(draft: Draft): void {
+  for (const node of draft.cluster.nodes)
+    if (node.maintenance || (node.online && !node.unclean && !node.standby && !node.shuttingDown))
+      for (const history of node.histories)
+        for (const resource of subjectsOf(draft, history)) review(draft, resource, history);
+}
+
+/** A history that has a number, or names another agent, concerns every instance that goes by its name. */
+function subjectsOf({ cluster }: Draft, { resource, id, entries, agentChanged }: History): readonly Primitive[] {
+  if (entries.length === 0) return [];
+  if (!agentChanged && !/:\d+$/.test(id)) return [resource];
+  return cluster
+    .instancesOf(resource.baseId)
+    .filter((each) => each.id === id || historyAlias(each) === id) as Primitive[];
+}
+
+function review(draft: Draft, resource: Primitive, { node, agentChanged, sinceStart }: History): void {
+  const isActive = resource.status.activeOn.includes(node);
+  if (resource.orphan) {
+    // The history of an anonymous instance belongs to the whole clone.
+    if (cloneOf(resource)?.unique !== false) deleteHistory(draft, resource, node);
+    return;
+  }
+  if (agentChanged) {
+    unfenceAgain(draft, resource, node, 'device-redefined');
+    if (isActive) draft.operation(resource, 'stop', node, OBSOLETE);
+    deleteHistory(draft, resource, node);
+    if (isActive) restart(draft, resource, OBSOLETE);
+  }
+  for (const entry of isActive ? sinceStart : []) {
+    const changed =
+      entry.intervalMs > 0 ? reviewMonitor(draft, resource, node, entry) : reviewStart(draft, resource, node, entry);
+    if (changed && draft.cluster.failCount(resource, node).count > 0) clearFailCount(draft, resource, node, CHANGED);
+  }
+}
+
+/** The start is enough: it brings the stop with it. */
+function restart(draft: Draft, resource: Primitive, cause: Cause): void {
+  draft.operation(resource, 'start', draft.target(resource).node, cause);
+}
+
+export function deleteHistory(draft: Draft, resource: Primitive, node: Node): void {
+  if (!resource.status.failed && node.online && !node.unclean) draft.operation(resource, 'delete', node, OBSOLETE);
+}
+
+/** Gives whether the definition has changed, as does `reviewStart`. */
+function reviewMonitor(draft: Draft, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
+  const { cluster } = draft;
+  const { task, intervalMs } = entry;
+  const inMaintenance = resource.maintenance || node.maintenance;
+  const op = resource.operations.find((op) => op.enabled && op.task === task && op.intervalMs === intervalMs);
+  if (inMaintenance || !op) {
+    if (inMaintenance || cluster.options.stopOrphanActions)
+      cancel(draft.operation(resource, task, node, null, intervalMs), entry.callId);
+    return !inMaintenance;
+  }
+  const change = cluster.definitionChange(resource, node, entry);
+  if (change === 'none' || change === 'private') return false;
+  const isStillWanted = (op.role === Role.Stopped) !== (draft.target(resource).node === node);
+  if (isStillWanted) draft.operation(resource, task, node, CHANGED, intervalMs);
+  return true;
+}
+
+function reviewStart(draft: Draft, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
+  if (!TELLING.has(entry.task)) return false;
+  const change = draft.cluster.definitionChange(resource, node, entry);
+  if (change === 'none' || change === 'private') return false;
+  const canReload = change !== 'restart' && entry.xml.attributes['op-restart-digest'] !== undefined;
+  unfenceAgain(draft, resource, node, canReload ? 'device-reloaded' : 'device-changed');
+  if (!canReload) restart(draft, resource, CHANGED);
+  else if (resource.status.startPending) draft.operation(resource, 'stop', node, CHANGED);
+  else if (!resource.status.failed && !resource.unmanaged) draft.operation(resource, 'reload-agent', node, CHANGED);
+  return true;
+}
+
+/** A resource that is stopped or demoted anyway needs no reload. */
+export function dropNeedlessReloads(draft: Draft): void {
+  for (const { task, resource, required } of draft.actions)
+    if (task === 'reload-agent' && ['stop', 'demote'].some((each) => draft.find(resource, each)?.required.holds))
+      required.cause = null;
+}

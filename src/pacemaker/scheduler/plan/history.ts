@@ -1,0 +1,104 @@
+/** The actions that the status section asks for, wherever resources are placed. */
+
+import type { Demand, History, Node, Primitive } from '../model/resource';
+import type { Action, Cause } from './action';
+import { type Draft, step } from './draft';
+import { fencingOf, stonith } from './fencing';
+
+const CAUSES: Readonly<Record<Demand['cause'], Cause>> = {
+  failure: { kind: 'failure' },
+  migration: { kind: 'failure' },
+  container: { kind: 'failure' },
+  'failure-expired': { kind: 'obsolete' },
+  'reconnect-interval': { kind: 'obsolete' },
+  'parameters-changed': { kind: 'definition-changed' },
+  orphan: { kind: 'obsolete' },
+  'shutdown-lock-expired': { kind: 'obsolete' },
+};
+
+/** Fencing for one of these causes is numbered among the actions of the history that has brought it about. */
+const FOUND_IN_HISTORY = new Set(['resource-failed', 'active-there', 'ticket-lost']);
+
+const isLate = ({ cause, entry }: Demand): boolean =>
+  cause === 'orphan' || (cause === 'parameters-changed' && !entry?.id.endsWith('_last_failure_0'));
+
+/** Running monitors get actions that are not required, so that orderings can call for them again. */
+export function addHistoryActions(draft: Draft): void {
+  const { cluster } = draft;
+  const nodes = inStatusOrder(draft);
+  for (const node of nodes)
+    if (node.unclean && !FOUND_IN_HISTORY.has(node.unclean.kind) && node.kind === 'cluster' && !node.unseen)
+      noteFencing(draft, node);
+  for (const node of nodes) for (const history of node.histories) addActionsOf(draft, history);
+  for (const demand of cluster.demands) if (!isLate(demand)) meet(draft, demand);
+  for (const node of nodes) if (node.unclean?.kind === 'ticket-lost') noteFencing(draft, node);
+}
+
+/** Cluster nodes come first, since the others are known only through their connections. */
+function inStatusOrder({ cluster }: Draft): Node[] {
+  const states = cluster.cib.children.find((each) => each.name === 'status')?.children ?? [];
+  const nodes = new Set(states.flatMap((state) => cluster.node(state.attributes.uname ?? '') ?? []));
+  return [...new Set([...nodes, ...cluster.nodes])].sort((a, b) => Number(!!a.connection) - Number(!!b.connection));
+}
+
+/** Gives the action its number. Whether it can be carried out is decided later. */
+function noteFencing(draft: Draft, node: Node): void {
+  if (node.kind !== 'guest' && draft.cluster.canFence(node))
+    stonith(draft, node, draft.cluster.options.stonithAction, draft.unclean.get(node) ?? null);
+}
+
+function addActionsOf(draft: Draft, { resource, node, monitors, failure }: History): void {
+  const demands = resource.status.demands.filter((each) => each.node === node && !isLate(each));
+  for (const demand of demands) if (demand.task === 'clear-failcount') meet(draft, demand);
+  for (const { task, intervalMs } of monitors) draft.operation(resource, task, node, null, intervalMs);
+  for (const each of [node, resource.remoteNode]) {
+    const cause = each?.unclean;
+    if (cause && 'resource' in cause && cause.resource === resource && cause.kind !== 'ticket-lost')
+      noteFencing(draft, each);
+  }
+  if (failure?.onFail === 'reconnect' && resource.remoteNode?.unclean) noteFencing(draft, resource.remoteNode);
+  for (const demand of demands) meet(draft, demand);
+}
+
+function meet(draft: Draft, { resource, task, node, cause }: Demand): void {
+  if (task === 'clear-failcount') clearFailCount(draft, resource, node, CAUSES[cause]);
+  else if (task === 'clear-history') draft.event(resource, 'lrm_delete', node, false).required.assert(CAUSES[cause]);
+  else if (cause !== 'container' || resource.status.activeOn.includes(node))
+    draft.operation(resource, task, node, CAUSES[cause]);
+}
+
+export function clearFailCount(draft: Draft, resource: Primitive, node: Node, cause: Cause): Action {
+  const action = draft.event(resource, 'clear_failcount', node, false);
+  action.meta = { op_no_wait: 'true' };
+  action.required.assert(cause);
+  if (!draft.placement.isOnline(node) && node.kind !== 'guest') action.blocked.assert({ kind: 'node-offline' });
+  return action;
+}
+
+/** Failures are forgotten where a resource's parameters have changed since, or the resource is gone. */
+export function clearObsoleteFailures(draft: Draft): void {
+  const { cluster } = draft;
+  const orphans = cluster.resources.filter((each) => each.orphan && each.kind === 'primitive') as Primitive[];
+  for (const node of cluster.nodes)
+    for (const orphan of orphans)
+      if (draft.placement.isOnline(node) && cluster.failCount(orphan, node).count > 0)
+        clearFailCount(draft, orphan, node, CAUSES.orphan);
+}
+
+export function orderCleanUps(draft: Draft, resource: Primitive): void {
+  for (const clear of draft.all(resource, 'clear_failcount')) {
+    if (resource.orphan) draft.order(clear, step(resource, 'stop'));
+    if (!resource.remoteNode) continue;
+    draft.order(clear, step(resource, 'start'));
+    // The failure is what keeps the cluster from connecting again before the node is fenced.
+    const fencing = resource.reconnectIntervalMs > 0 && draft.unclean.has(resource.remoteNode);
+    if (fencing && draft.cluster.canFence(resource.remoteNode))
+      draft.link(fencingOf(draft, resource.remoteNode), clear);
+  }
+  for (const deletion of draft.all(resource, 'delete')) {
+    draft.order(step(resource, 'stop'), deletion);
+    draft.order(deletion, step(resource, 'start'));
+  }
+  for (const reload of draft.all(resource, 'reload-agent'))
+    for (const task of ['stop', 'demote']) draft.order(reload, step(resource, task));
+}

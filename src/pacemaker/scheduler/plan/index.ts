@@ -1,0 +1,92 @@
+/** The third stage: the actions that lead from the cluster's state to its placement. See docs/scheduler-actions.md. */
+
+import type { Cluster } from '../model/cluster';
+import type { Node, Resource } from '../model/resource';
+import { primitivesOf } from '../model/tree';
+import type { Placement } from '../placement/placement';
+import { hashOrder } from '../values/hash-order';
+import { addThresholds, orderConstraints } from './constraints';
+import { addDefinitionChanges, dropNeedlessReloads } from './definitions';
+import { Draft } from './draft';
+import { addNodeActions, orderNodeActions } from './fencing';
+import { addHistoryActions, clearObsoleteFailures, orderCleanUps } from './history';
+import { drawConclusions } from './implications';
+import { interleave } from './interleave';
+import { addMigration, orderMigrations, settleMigrations } from './migration';
+import { addMilestones, phasesOf } from './milestones';
+import { addMonitors, orderMonitors } from './monitors';
+import { addNotifications } from './notifications';
+import { orderBundleProbes, orderProbes, orderProbesBeforeRestarts, orderProbesLikeStops } from './probe-orderings';
+import { addProbes } from './probes';
+import { findStrandedNodes, orderRemoteActions } from './remote';
+import { addRoleChanges } from './roles';
+import { orderStructure } from './structure';
+import { addUnfencing, orderUnfencing } from './unfencing';
+import { addLoadMilestones, breakLoadLoops, orderLoad } from './utilization';
+
+/** All actions, those that are blocked or not required included, each with the causes of that. */
+export type Plan = Pick<
+  Draft,
+  'cluster' | 'placement' | 'resources' | 'actions' | 'actionsOf' | 'all' | 'find' | 'target' | 'migrations' | 'unclean'
+>;
+
+/** `isDaemon`: the running scheduler takes nodes in the order of a hash table, where the tools sort them. */
+export function plan(cluster: Cluster, placement: Placement, { isDaemon = false } = {}): Plan {
+  const draft = new Draft(cluster, placement, isDaemon ? byHash : (nodes) => nodes);
+  const primitives = cluster.resources.flatMap(primitivesOf);
+
+  // The order of these steps gives the actions their numbers.
+  addHistoryActions(draft);
+  addThresholds(draft);
+  for (const resource of primitives) {
+    addUnfencing(draft, resource);
+    addLoadMilestones(draft, resource);
+  }
+  addDefinitionChanges(draft);
+  const probeSubstitutes = addProbes(draft);
+  clearObsoleteFailures(draft);
+  for (const resource of draft.resources) addActions(draft, resource);
+  findStrandedNodes(draft);
+  const nodeActions = addNodeActions(draft);
+
+  const thresholds = orderConstraints(draft);
+  for (const resource of cluster.resources) orderStructure(draft, resource);
+  for (const resource of primitives)
+    for (const order of [orderUnfencing, orderLoad, orderCleanUps, orderProbes, orderMonitors]) order(draft, resource);
+  for (const resource of cluster.resources) if (resource.kind === 'bundle') orderBundleProbes(draft, resource);
+  for (const [first, next] of probeSubstitutes) draft.order(first, next);
+  orderRemoteActions(draft);
+  orderNodeActions(draft, nodeActions);
+  orderMigrations(draft);
+  orderProbesLikeStops(draft);
+  interleave(draft);
+  orderProbesBeforeRestarts(draft);
+
+  drawConclusions(draft, thresholds);
+  dropNeedlessReloads(draft);
+  settleMigrations(draft);
+  breakLoadLoops(draft);
+  for (const resource of cluster.all)
+    if (resource.kind === 'clone' && resource.notify) addNotifications(draft, resource);
+  return draft;
+}
+
+function addActions(draft: Draft, resource: Resource): void {
+  if (resource.kind === 'primitive') {
+    addRoleChanges(draft, resource);
+    addMonitors(draft, resource);
+    addMigration(draft, resource);
+    return;
+  }
+  const phases = phasesOf(resource);
+  const inner = resource.kind === 'bundle' ? resource.clone : null;
+  for (const child of resource.children) if (child !== inner) addActions(draft, child);
+  addMilestones(draft, resource, phases.slice(0, 2));
+  if (inner) addActions(draft, inner);
+  addMilestones(draft, resource, phases.slice(2));
+}
+
+function byHash(nodes: readonly Node[]): Node[] {
+  const byId = new Map(nodes.map((node) => [node.id, node]));
+  return hashOrder([...byId.keys()]).map((id) => byId.get(id) as Node);
+}

@@ -1,0 +1,84 @@
+/** Live migration: its operations, their place among the orderings, and when it gives way to stop and start. */
+
+import type { Primitive } from '../model/resource';
+import { homeOf } from '../model/tree';
+import { type Action, type Cause, dropInputs } from './action';
+import { type Draft, step } from './draft';
+import { isPartOf } from './phases';
+import { canMigrate } from './roles';
+import { Fact, type Rule } from './solver';
+
+export function addMigration(draft: Draft, resource: Primitive): void {
+  const source = homeOf(resource);
+  const target = draft.target(resource).node;
+  if (!source || !target || !canMigrate(draft, resource, target)) return;
+  const stop = draft.operation(resource, 'stop', source, null);
+  const start = draft.operation(resource, 'start', target, null);
+  const tasks = resource.status.partialMigration ? ['migrate_from'] : ['migrate_to', 'migrate_from'];
+  const steps = tasks.map((task) => {
+    const action = draft.operation(resource, task, task === 'migrate_to' ? source : target, { kind: 'placement' });
+    // Recorded as pending, so that a transition that is aborted half-way knows of it.
+    const isSet = draft.cluster.operation(resource, task, 0, source).meta.has('record-pending');
+    const pending: Record<string, string> =
+      task === 'migrate_to' && !resource.remoteNode && !isSet ? { record_pending: 'true' } : {};
+    action.meta = { migrate_source: source.name, migrate_target: target.name, ...pending };
+    return action;
+  });
+  draft.migrations.set(resource, { steps, stop, start, ruledOut: new Fact() });
+}
+
+/** Where a resource's start or stop waits for something, its migration waits for it too. */
+const ANALOGIES = new Set(['start start', 'promote start', 'stop stop', 'demote stop']);
+
+export function orderMigrations(draft: Draft): void {
+  if (draft.migrations.size === 0) return;
+  for (const { first, next } of draft.declarations.slice()) {
+    const migration = next.resource && draft.migrations.get(next.resource);
+    if (!migration || !first.resource || !ANALOGIES.has(`${first.task} ${next.task}`)) continue;
+    if (isPartOf(next.resource, first.resource)) continue;
+    const departure = migration.steps[0] as Action;
+    if (departure.task === 'migrate_from' && next.task === 'start') continue;
+    draft.order(step(first.resource, first.task), departure);
+    if (first.task === 'start')
+      for (const arrival of draft.all(first.resource, 'migrate_from')) draft.link(arrival, departure);
+  }
+  for (const [resource, { steps, stop, start }] of draft.migrations) {
+    for (const probe of draft.all(resource, 'probe')) draft.link(probe, steps[0] as Action);
+    const arrival = steps.at(-1) as Action;
+    draft.link(steps[0] as Action, arrival);
+    draft.link(arrival, stop);
+    draft.link(arrival, start);
+  }
+}
+
+/** A migration happens as a whole or not at all. */
+export function migrationRules(draft: Draft): Rule<Cause>[] {
+  return [...draft.migrations.values()].flatMap(({ steps, stop, start, ruledOut }) => [
+    ...[...steps, stop, start].map((other) => ({
+      when: [other.blocked],
+      conclude: ruledOut,
+      cause: { kind: 'blocked', other, source: null } as const,
+    })),
+    ...steps.map(({ blocked }) => ({
+      when: [ruledOut],
+      conclude: blocked,
+      cause: { kind: 'no-migration', other: stop, source: null } as const,
+    })),
+  ]);
+}
+
+/** After a migration the resource runs on its target, so its start there is only a milestone. */
+export function settleMigrations(draft: Draft): void {
+  for (const { start, ruledOut } of draft.migrations.values()) start.pseudo = !ruledOut.holds;
+  // An optional ordering is about a resource's going down, which one that migrates never does.
+  const stops = new Set([...draft.migrations.values()].flatMap(({ stop, ruledOut }) => (ruledOut.holds ? [] : stop)));
+  for (const action of stops.size > 0 ? draft.actions : [])
+    if (action.resource && !(action.resource as Primitive).remoteNode)
+      dropInputs(action, ({ first, implies, sameNode }) => stops.has(first) && implies.length === 0 && !sameNode);
+  // A departure waits for another resource's arrival instead of that one's start or stop, which come later.
+  for (const { steps } of draft.migrations.values())
+    dropInputs(steps[0] as Action, ({ first }) => {
+      const other = first.resource && draft.migrations.get(first.resource);
+      return !!other && !other.ruledOut.holds && (first === other.start || first === other.stop);
+    });
+}

@@ -1,0 +1,134 @@
+/** The milestones of groups, clones and bundles, and how they follow the actions that they stand for. */
+
+import type { Collective, Node, Resource } from '../model/resource';
+import { isPromotable } from '../model/tree';
+import type { Action, Cause } from './action';
+import type { Draft } from './draft';
+import { END, notificationTasks, type Phase, phaseOf } from './phases';
+import { Fact, type Solver } from './solver';
+
+const MEMBERS: Cause = { kind: 'members' };
+
+export function phasesOf(resource: Collective): readonly Phase[] {
+  const promotable = resource.kind === 'bundle' ? resource.clone?.promotable : isPromotable(resource);
+  if (!promotable) return ['start', 'stop'];
+  return resource.kind === 'group' ? ['start', 'stop', 'demote', 'promote'] : ['start', 'stop', 'promote', 'demote'];
+}
+
+export function addMilestones(draft: Draft, resource: Collective, phases: readonly Phase[]): void {
+  for (const phase of phases) {
+    for (const task of [phase, END[phase]]) draft.event(resource, task, null, true);
+    if (resource.kind !== 'clone' || !resource.notify) continue;
+    notificationTasks(phase).forEach((task, at) => {
+      describeNotification(draft.event(resource, task, null, true), phase, at < 2 ? 'pre' : 'post');
+    });
+  }
+}
+
+/** `task` is such as `confirmed-post_notify_running`. */
+export function describeNotification(milestone: Action, phase: Phase, type: 'pre' | 'post'): void {
+  const [keyType = '', keyOperation = ''] = milestone.task.split('_notify_');
+  milestone.operation = keyType === type ? 'notify' : 'notified';
+  milestone.meta = {
+    notify_type: type,
+    notify_operation: phase,
+    notify_key_type: keyType,
+    notify_key_operation: keyOperation,
+  };
+}
+
+/** The parts that a collective resource's phase consists of. A bundle runs if its containers do. */
+export function partsIn(resource: Collective, phase: Phase): readonly Resource[] {
+  if (resource.kind !== 'bundle') return resource.children;
+  if (phase === 'promote' || phase === 'demote') return resource.clone?.children ?? [];
+  return resource.replicas.map((replica) => replica.container);
+}
+
+/**
+ * What others see of an action. A clone or bundle shows only what its instances do: it is required if one of them is,
+ * and blocked if none can run.
+ */
+export class Appearances {
+  readonly #needs = new Map<Action, Map<Node | null, Fact<Cause>>>();
+  readonly #obstacles = new Map<Action, Fact<Cause>>();
+
+  constructor(
+    private readonly draft: Draft,
+    private readonly solver: Solver<Cause>,
+  ) {}
+
+  /** Ties a milestone's own facts to its members'. */
+  define(milestone: Action): void {
+    const members = this.#membersOf(milestone);
+    if (!members) return;
+    const { solver } = this;
+    solver.addTally(
+      members.map((each) => each.required),
+      1,
+      milestone.required,
+      MEMBERS,
+    );
+    if (milestone.resource?.kind !== 'group')
+      solver.addTally([this.obstacle(milestone)], 1, milestone.blocked, MEMBERS);
+    else if (phaseOf(milestone.task) !== milestone.task)
+      solver.addTally(
+        members.map((each) => each.blocked),
+        1,
+        milestone.blocked,
+        MEMBERS,
+      );
+  }
+
+  /** As seen from a node, only the instances on that node count. */
+  need(action: Action, from: Node | null): Fact<Cause> {
+    if (!isReplicated(action.resource)) return action.required;
+    const byNode = this.#needs.get(action) ?? new Map<Node | null, Fact<Cause>>();
+    this.#needs.set(action, byNode);
+    let fact = byNode.get(from);
+    if (!fact) {
+      fact = new Fact();
+      byNode.set(from, fact);
+      const members = this.#membersOf(action, from ?? undefined) ?? [];
+      this.solver.addTally(
+        members.map((each) => each.required),
+        1,
+        fact,
+        MEMBERS,
+      );
+    }
+    return fact;
+  }
+
+  obstacle(action: Action): Fact<Cause> {
+    if (!isReplicated(action.resource)) return action.blocked;
+    let fact = this.#obstacles.get(action);
+    if (!fact) {
+      fact = new Fact();
+      this.#obstacles.set(action, fact);
+      const members = this.#membersOf(action) ?? [];
+      this.solver.addTally(
+        members.map((each) => each.blocked),
+        members.length,
+        fact,
+        MEMBERS,
+      );
+    }
+    return fact;
+  }
+
+  #membersOf({ resource, task }: Action, node?: Node): Action[] | null {
+    const phase = phaseOf(task);
+    if (!resource || resource.kind === 'primitive' || !phase) return null;
+    const { draft } = this;
+    return partsIn(resource, phase).flatMap(
+      (part) =>
+        (part.kind === 'primitive'
+          ? draft.find(part, phase, node)
+          : draft.find(part, task.endsWith(END[phase]) ? END[phase] : phase)) ?? [],
+    );
+  }
+}
+
+export function isReplicated(resource: Resource | null): resource is Exclude<Collective, { kind: 'group' }> {
+  return resource?.kind === 'clone' || resource?.kind === 'bundle';
+}

@@ -1,0 +1,62 @@
+/** The `CRM_meta_notify_…` variables: what the instances of a clone are, and what is about to happen to them. */
+
+import type { Clone, Node, Primitive } from '../model/resource';
+import { Role } from '../model/role';
+import { homeOf, primitivesOf } from '../model/tree';
+import type { Draft } from './draft';
+import { END } from './phases';
+
+type Entry = readonly [Primitive, Node | null];
+
+const BY_ROLE: Readonly<Record<string, (role: Role) => boolean>> = {
+  active: (role) => role > Role.Stopped,
+  inactive: (role) => role <= Role.Stopped,
+  promoted: (role) => role === Role.Promoted,
+  master: (role) => role === Role.Promoted,
+  unpromoted: (role) => role === Role.Unpromoted,
+  slave: (role) => role === Role.Unpromoted,
+};
+
+/** An empty list is one space. */
+const list = (words: readonly string[]): string => words.join(' ') || ' ';
+
+export function notificationVariables(draft: Draft, clone: Clone): Record<string, string> {
+  const instances = primitivesOf(clone).toSorted((a, b) => (a.id < b.id ? -1 : 1));
+  const variables: Record<string, string> = {};
+  const put = (name: string, entries: readonly Entry[]) => {
+    variables[`notify_${name}_resource`] = list(entries.map(([instance]) => instance.id));
+    if (name !== 'inactive') variables[`notify_${name}_uname`] = list(entries.flatMap(([, node]) => node?.name ?? []));
+  };
+  for (const [name, fits] of Object.entries(BY_ROLE))
+    put(
+      name,
+      instances.filter((each) => fits(each.status.role)).map((each) => [each, homeOf(each)]),
+    );
+  for (const phase of Object.keys(END))
+    put(
+      phase,
+      instances.flatMap((instance): Entry[] => {
+        const action = draft
+          .all(instance, phase)
+          .find(
+            ({ required, blocked, node }) =>
+              node && required.holds && (!blocked.holds || (phase === 'stop' && node.unclean)),
+          );
+        return action ? [[instance, action.node]] : [];
+      }),
+    );
+  const { nodes } = draft.cluster;
+  const exclusive = draft.cluster.constraints.locations.filter(
+    (each) => each.resource === clone && each.discovery === 'exclusive',
+  );
+  const available = draft.placement
+    .candidates(clone)
+    .filter((node) => exclusive.length === 0 || exclusive.some((each) => each.scores.has(node)));
+  variables.notify_available_uname = list(draft.inTurn(available).map((node) => node.name));
+  variables.notify_all_uname = list(nodes.map((node) => node.name));
+  if (instances[0]?.meta.get('container-attribute-target') === 'host') {
+    const hostOf = (node: Node) => (node.connection?.container && homeOf(node.connection.container)) || node;
+    variables.notify_all_hosts = list(nodes.map((node) => hostOf(node).name));
+  }
+  return variables;
+}

@@ -1,0 +1,46 @@
+/** What blocks an operation by itself, whatever it is ordered after. */
+
+import type { Cluster } from '../model/cluster';
+import type { Node, Primitive, Resource } from '../model/resource';
+import { Role } from '../model/role';
+import type { Assignment, Placement } from '../placement/placement';
+import type { Cause } from './action';
+
+interface Situation {
+  readonly cluster: Cluster;
+  readonly placement: Placement;
+  target(primitive: Primitive): Assignment;
+}
+
+/** The operations that a resource's `requires` applies to. */
+const ACTIVATING = new Set(['start', 'promote', 'migrate_to', 'migrate_from']);
+
+/** With fencing enabled and no device to do it, nothing could be recovered safely, so nothing is touched. */
+export function isLeftAlone({ options, hasFenceDevice }: Cluster, resource: Resource): boolean {
+  return resource.unmanaged !== null || (resource.kind === 'primitive' && options.stonithEnabled && !hasFenceDevice);
+}
+
+export function obstacleTo(situation: Situation, resource: Primitive, task: string, node: Node | null): Cause | null {
+  const { cluster, placement } = situation;
+  if (!node) return { kind: 'not-planned' };
+  // A guest that is down for now can be reached as soon as its machine runs.
+  if (!placement.isOnline(node) && (node.kind !== 'guest' || node.needsReset)) return { kind: 'node-offline' };
+  if (node.pending) return { kind: 'node-pending' };
+  if (task === 'stop' && isLeftAlone(cluster, resource)) return { kind: 'unmanaged' };
+  if (!ACTIVATING.has(task) || resource.requires === 'nothing')
+    return node.kind === 'guest' && node.unclean && !cluster.canFence(node) ? { kind: 'node-unclean' } : null;
+  if (cluster.hasQuorum) return null;
+  const { role, activeOn } = resource.status;
+  switch (cluster.options.noQuorumPolicy) {
+    case 'stop':
+      return { kind: 'no-quorum' };
+    case 'demote':
+      return role >= Role.Unpromoted ? null : { kind: 'no-quorum' };
+    case 'freeze': {
+      const isUp = activeOn.some((each) => each.online || each.unclean);
+      return isUp && situation.target(resource).role <= role ? null : { kind: 'quorum-freeze' };
+    }
+    default:
+      return null;
+  }
+}

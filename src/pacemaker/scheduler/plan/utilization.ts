@@ -1,0 +1,46 @@
+/** Where capacity counts, what leaves a node does so before anything comes to it. */
+
+import type { Node, Primitive } from '../model/resource';
+import type { Action } from './action';
+import type { Draft } from './draft';
+
+const nameOf = (node: Node): string => `load_stopped_${node.name}`;
+
+const counts = ({ cluster }: Draft, resource: Primitive): boolean =>
+  cluster.options.placementStrategy !== 'default' && resource.utilization.size > 0 && !resource.unmanaged;
+
+export function addLoadMilestones(draft: Draft, resource: Primitive): void {
+  if (!counts(draft, resource)) return;
+  for (const node of [...resource.status.activeOn, ...draft.inTurn(draft.placement.candidates(resource))])
+    draft.event(null, nameOf(node), node, true).required.assert({ kind: 'routine' });
+}
+
+export function orderLoad(draft: Draft, resource: Primitive): void {
+  if (!counts(draft, resource)) return;
+  for (const node of resource.status.activeOn) {
+    const milestone = draft.find(null, nameOf(node));
+    if (milestone) draft.order({ resource, task: 'stop' }, milestone, ['insists'], { sameNode: true });
+  }
+  for (const start of draft.all(resource, 'start')) {
+    const milestone = start.node && draft.find(null, nameOf(start.node));
+    if (!milestone) continue;
+    for (const action of [start, ...draft.all(resource, 'migrate_to')]) draft.link(milestone, action);
+  }
+}
+
+/** Resources that swap nodes by migration would wait for each other for ever: one of them doesn't wait for room. */
+export function breakLoadLoops(draft: Draft): void {
+  for (const { steps } of draft.migrations.values()) {
+    const departure = steps[0] as Action;
+    const at = departure.inputs.findIndex(({ first }) => !first.resource && first.task.startsWith('load_stopped_'));
+    const ordering = departure.inputs[at];
+    if (ordering && waitsFor(ordering.first, departure)) departure.inputs.splice(at, 1);
+  }
+}
+
+function waitsFor(action: Action, earlier: Action): boolean {
+  const reached = new Set([action]);
+  for (const { inputs } of reached)
+    for (const { first } of inputs) if (first.required.holds && !first.blocked.holds) reached.add(first);
+  return reached.has(earlier);
+}

@@ -1,0 +1,91 @@
+/** Carries a transition out on a copy of the CIB, as `crm_simulate -S` does. Every action succeeds unless told not to. */
+
+import type { Element } from '../../../world/xml';
+import { copyElement } from '../../../xml/walk';
+import type { GraphAction, Synapse, Transition } from '../graph/transition';
+import { INFINITY } from '../model/score';
+import { countFailure, hasHistory, hasHistoryOn, nodeState, recordResult, takeDown } from './status-writer';
+
+export interface SimulationOptions {
+  /** `RESOURCE_OPERATION_INTERVAL@NODE=EXIT` for each operation that is to fail. */
+  readonly failures?: readonly string[];
+  /** The time of the results in milliseconds, if that is not the moment that the transition was planned for. */
+  readonly clock?: number;
+}
+
+export interface Simulation {
+  readonly cib: Element;
+  readonly lines: readonly string[];
+  /** False if actions were left that wait for each other. */
+  readonly complete: boolean;
+}
+
+export function simulate(
+  input: Element,
+  transition: Transition,
+  now: number,
+  options: SimulationOptions = {},
+): Simulation {
+  const cib = copyElement(input);
+  const lines: string[] = [];
+  const time = Math.floor((options.clock ?? now) / 1000);
+  const done = new Set<GraphAction>();
+  let aborted = false;
+  let waiting: readonly Synapse[] = transition.synapses;
+  for (let before = -1; waiting.length !== before; ) {
+    before = waiting.length;
+    waiting = waiting.filter(({ priority, inputs, actions }) => {
+      if ((aborted && (priority ?? 0) < INFINITY) || !inputs.every((each) => done.has(each))) return true;
+      for (const action of actions) {
+        if (perform(input, cib, action, lines, time, options.failures ?? [])) done.add(action);
+        else aborted = true;
+      }
+      return false;
+    });
+  }
+  return { cib, lines, complete: aborted || waiting.length === 0 };
+}
+
+/** Gives whether the action has succeeded. */
+function perform(
+  input: Element,
+  cib: Element,
+  action: GraphAction,
+  lines: string[],
+  time: number,
+  failures: readonly string[],
+): boolean {
+  const { kind, operation, operationKey, node, primitive, attributes } = action;
+  const where = node === null ? '' : ` on ${node}`;
+  const state = () => nodeState(cib, node ?? '', action.nodeUuid ?? '');
+  if (kind === 'pseudo_event') {
+    lines.push(`  * Pseudo action:   ${operationKey}${where}`);
+  } else if (operation === 'stonith') {
+    lines.push(`  * Fencing ${node} (${attributes.CRM_meta_stonith_action})`);
+    if (attributes.CRM_meta_stonith_action !== 'on') takeDown(cib, state(), 'simulate_fencing_action');
+  } else if (kind === 'crm_event') {
+    lines.push(`  * Cluster action:  ${operation}${primitive ? ` for ${primitive.id}` : ''}${where}`);
+  } else if (primitive) {
+    const intervalMs = Number(attributes.CRM_meta_interval ?? 0);
+    const { id, longId } = primitive;
+    const shown = hasHistory(input, id) ? id : (longId ?? id);
+    const name = longId !== null && !hasHistoryOn(state(), id) && hasHistoryOn(state(), longId) ? longId : id;
+    lines.push(
+      `  * Resource action: ${shown.padEnd(15)} ${operation}${intervalMs > 0 ? `=${intervalMs}` : ''}${where}`,
+    );
+    if (operation === 'delete') return true;
+    const prefixes = [primitive.id, primitive.longId].map((id) => `${id}_${operation}_${intervalMs}@${node}=`);
+    const failure = failures.find((spec) => prefixes.some((prefix) => spec.startsWith(prefix)));
+    const expected = Number(attributes.CRM_meta_op_target_rc ?? 0);
+    const exit = failure === undefined ? expected : Number.parseInt(failure.slice(failure.indexOf('=') + 1), 10) || 0;
+    const reason = failure === undefined ? '' : 'User-injected result';
+    const result = { name, agent: primitive, task: operation, intervalMs, attributes, exit, expected, reason, time };
+    if (failure !== undefined) {
+      lines.push(`Pretending action ${action.id} failed with rc=${exit}`);
+      if (exit !== 0) lines.push(...countFailure(state(), result).map((line) => `  * ${line}`));
+    }
+    recordResult(cib, state(), result);
+    return failure === undefined;
+  }
+  return true;
+}

@@ -1,0 +1,156 @@
+/** Writes into a CIB what the nodes would have written. The CIB is changed in place. */
+
+import type { Element } from '../../../world/xml';
+import { element } from '../../../xml/new';
+import { descendant } from '../../../xml/walk';
+import { FEATURE_SET } from '../../cib/version';
+import type { Agent } from '../model/history';
+import { parameterDigest } from '../state/status/digests';
+
+/** The result of one operation. */
+export interface Result {
+  /** The id of the resource's history. */
+  readonly name: string;
+  readonly agent: Agent;
+  readonly task: string;
+  readonly intervalMs: number;
+  /** What the agent was given. */
+  readonly attributes: Readonly<Record<string, string>>;
+  readonly exit: number;
+  readonly expected: number;
+  readonly reason: string;
+  /** Unix seconds. */
+  readonly time: number;
+  /** Made up by `--op-inject`: it has no digest, and a failure leaves only one entry. */
+  readonly injected?: boolean;
+}
+
+/** The first child of that name, which is made if there is none. */
+export function childOf(parent: Element, name: string, attributes: Record<string, string> = {}): Element {
+  let child = parent.children.find((each) => each.name === name);
+  if (!child) {
+    child = element(name, attributes);
+    parent.children.push(child);
+  }
+  return child;
+}
+
+function childWithId(parent: Element, name: string, id: string): Element {
+  let child = parent.children.find((each) => each.attributes.id === id);
+  if (!child) {
+    child = element(name, { id });
+    parent.children.push(child);
+  }
+  return child;
+}
+
+export function countUpdate(cib: Element): void {
+  cib.attributes.num_updates = String((Number.parseInt(cib.attributes.num_updates ?? '0', 10) || 0) + 1);
+}
+
+export function nodeState(cib: Element, name: string, id: string): Element {
+  const status = childOf(cib, 'status');
+  let state = status.children.find((each) => each.name === 'node_state' && each.attributes.uname === name);
+  if (!state) {
+    state = element('node_state', { id, uname: name });
+    status.children.push(state);
+    countUpdate(cib);
+  }
+  return state;
+}
+
+/** A node that has left in good order, or was fenced, has neither history nor transient attributes. */
+export function takeDown(cib: Element, state: Element, origin: string): void {
+  Object.assign(state.attributes, {
+    in_ccm: 'false',
+    crmd: 'offline',
+    join: 'down',
+    expected: 'down',
+    'crm-debug-origin': origin,
+  });
+  countUpdate(cib);
+  for (const part of ['lrm', 'transient_attributes']) {
+    if (state.children.some((child) => child.name === part)) countUpdate(cib);
+    state.children = state.children.filter((child) => child.name !== part);
+  }
+}
+
+export function hasHistoryOn(state: Element, name: string): boolean {
+  return descendant(state, 'lrm', 'lrm_resources')?.children.some((each) => each.attributes.id === name) ?? false;
+}
+
+/** Whether any node has a history under that name. */
+export function hasHistory(cib: Element, name: string): boolean {
+  return descendant(cib, 'status')?.children.some((state) => hasHistoryOn(state, name)) ?? false;
+}
+
+function historyOf(state: Element, { name, agent }: Result): Element {
+  const resources = childOf(childOf(state, 'lrm', { id: state.attributes.id ?? '' }), 'lrm_resources');
+  // Where the name is there twice, neither is taken to be the one.
+  const isAmbiguous = resources.children.filter(({ attributes }) => attributes.id === name).length > 1;
+  const history = isAmbiguous ? element('lrm_resource', { id: name }) : childWithId(resources, 'lrm_resource', name);
+  if (isAmbiguous) resources.children.push(history);
+  Object.assign(history.attributes, { class: agent.class }, agent.provider && { provider: agent.provider }, {
+    type: agent.type,
+  });
+  return history;
+}
+
+/** The entries that a result replaces: a failure is kept in a second one, which later successes leave alone. */
+function entryIds(task: string, { name, intervalMs, attributes, exit, expected, injected }: Result): string[] {
+  if (task === 'notify')
+    return [`${name}_${attributes.CRM_meta_notify_type}_notify_${attributes.CRM_meta_notify_operation}_0`];
+  const own = intervalMs > 0 || task.startsWith('migrate_') ? `${name}_${task}_${intervalMs}` : `${name}_last_0`;
+  return exit === expected ? [own] : [...(injected ? [] : [own]), `${name}_last_failure_0`];
+}
+
+export function recordResult(cib: Element, state: Element, result: Result): void {
+  const { name, intervalMs, attributes, exit, expected } = result;
+  const history = historyOf(state, result);
+  // After a reload the resource is as if it had been started with the new parameters.
+  const task = result.task.startsWith('reload') ? 'start' : result.task;
+  const callId = Math.max(0, ...history.children.map((entry) => Number(entry.attributes['call-id']) || 0)) + 1;
+  const key = `${callId}:-1:${expected}:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx`;
+  const digested = Object.entries(attributes).filter(
+    ([each]) => !each.startsWith('CRM_meta_') || (intervalMs > 0 && each === 'CRM_meta_timeout'),
+  );
+  const ends = task.startsWith('migrate_') && {
+    migrate_source: attributes.CRM_meta_migrate_source ?? '',
+    migrate_target: attributes.CRM_meta_migrate_target ?? '',
+  };
+  const entry = {
+    operation_key: `${name}_${task}_${intervalMs}`,
+    operation: task,
+    'crm-debug-origin': 'crm_simulate',
+    crm_feature_set: FEATURE_SET,
+    'transition-key': key,
+    'transition-magic': `0:${exit};${key}`,
+    'exit-reason': result.reason,
+    'call-id': String(callId),
+    'rc-code': String(exit),
+    'op-status': '0',
+    interval: String(intervalMs),
+    'last-rc-change': String(result.time),
+    'exec-time': '0',
+    'queue-time': '0',
+    ...ends,
+    ...(!result.injected && { 'op-digest': parameterDigest(new Map(digested)) }),
+  };
+  for (const id of entryIds(task, result)) Object.assign(childWithId(history, 'lrm_rsc_op', id).attributes, entry);
+  countUpdate(cib);
+}
+
+/** Raises the fail count of an operation and notes the time. Gives what `crm_simulate` says of that. */
+export function countFailure(state: Element, { name, task, intervalMs, time }: Result): string[] {
+  const id = state.attributes.id ?? '';
+  const set = childOf(childOf(state, 'transient_attributes', { id }), 'instance_attributes', { id });
+  const inject = (prefix: string, shown: string, value: (old: number) => number): string => {
+    const attribute = `${prefix}-${name}#${task}_${intervalMs}`;
+    const pair =
+      set.children.find((each) => each.attributes.name === attribute) ??
+      childWithId(set, 'nvpair', `${set.attributes.id}-${attribute.replace(/[#:]/g, '.')}`);
+    Object.assign(pair.attributes, { name: attribute, value: String(value(Number(pair.attributes.value) || 0)) });
+    return `Injecting attribute ${attribute}=${shown} into /node_state '${id}'`;
+  };
+  return [inject('fail-count', 'value++', (old) => old + 1), inject('last-failure', String(time), () => time)];
+}

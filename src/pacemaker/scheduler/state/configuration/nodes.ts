@@ -1,0 +1,106 @@
+import type { Element } from '../../../../world/xml';
+import { compareNames } from '../../../display/natural-order';
+import type { ClusterOptions } from '../../model/options';
+import type { Node } from '../../model/resource';
+import { parseScore } from '../../model/score';
+import { amounts, childrenNamed, type Draft, layered, type Reader } from '../reader';
+
+export type NodeDraft = Draft<Node> & { attributes: Map<string, string> };
+
+const KIND_ATTRIBUTE = { cluster: 'cluster', ping: 'cluster', remote: 'remote', guest: 'container' };
+
+/** The nodes, as configured and as connections add to them. All begin as offline and unseen. */
+export class NodeList {
+  readonly #nodes: NodeDraft[] = [];
+  readonly #byName = new Map<string, NodeDraft>();
+  readonly #byId = new Map<string, NodeDraft>();
+
+  constructor(
+    private readonly reader: Reader,
+    private readonly options: ClusterOptions,
+  ) {
+    for (const xml of childrenNamed(reader.section('nodes'), 'node')) {
+      const { id, uname = id, type } = xml.attributes;
+      if (id !== undefined && uname !== undefined)
+        this.#add(id, uname, type === 'remote' || type === 'ping' ? type : 'cluster', xml);
+    }
+  }
+
+  get count(): number {
+    return this.#nodes.length;
+  }
+
+  named(name: string | undefined): NodeDraft | undefined {
+    return name === undefined ? undefined : this.#byName.get(name.toLowerCase());
+  }
+
+  /** The node that a `node_state` is about. */
+  of({ attributes: { id = '', uname } }: Element): NodeDraft | undefined {
+    return this.#byId.get(id) ?? this.named(uname);
+  }
+
+  /** A remote node needs no entry in the `nodes` section. */
+  remote(name: string, knownFrom = 0): NodeDraft {
+    const known = this.named(name);
+    if (known) return known;
+    const node = Object.assign(this.#add(name, name, 'remote'), { knownFrom });
+    // Until the CIB has an entry for it, rules and colocations find no name on it.
+    const hasStatus = childrenNamed(this.reader.cib, 'status')[0]?.children.some(
+      ({ attributes }) => attributes.uname === name,
+    );
+    if (!hasStatus)
+      for (const attribute of ['#uname', '#id', '#is_dc', '#cluster-name']) node.attributes.delete(attribute);
+    return node;
+  }
+
+  setKind(node: NodeDraft, kind: Node['kind']): void {
+    node.kind = kind;
+    node.attributes.set('#kind', KIND_ATTRIBUTE[kind]);
+  }
+
+  /** Puts them in their order and numbers them. */
+  sorted(): NodeDraft[] {
+    this.#nodes.sort((a, b) => compareNames(a.name, b.name));
+    for (const [index, node] of this.#nodes.entries()) node.index = index;
+    return this.#nodes;
+  }
+
+  #add(id: string, name: string, kind: Node['kind'], xml?: Element): NodeDraft {
+    const { reader } = this;
+    const isDc = id === reader.cib.attributes['dc-uuid'];
+    const builtIn = { '#uname': name, '#id': id, '#kind': KIND_ATTRIBUTE[kind], '#is_dc': String(isDc) };
+    const attributes = layered(Object.entries(builtIn), reader.values(xml, 'instance_attributes'));
+    const clusterName = this.options.configured.get('cluster-name');
+    if (clusterName !== undefined) attributes.set('#cluster-name', clusterName);
+    const node: NodeDraft = {
+      index: this.#nodes.length,
+      id,
+      name,
+      kind,
+      connection: null,
+      attributes,
+      capacity: amounts(reader.values(xml, 'utilization')),
+      score: parseScore(xml?.attributes.score),
+      knownFrom: 0,
+      isDc,
+      online: false,
+      pending: false,
+      unclean: null,
+      unseen: true,
+      standby: null,
+      maintenance: false,
+      shuttingDown: false,
+      expectedUp: false,
+      probesEnabled: true,
+      needsReset: false,
+      fenced: false,
+      toldMaintenance: false,
+      active: [],
+      histories: [],
+    };
+    this.#nodes.push(node);
+    if (!this.named(name)) this.#byName.set(name.toLowerCase(), node);
+    this.#byId.set(id, node);
+    return node;
+  }
+}

@@ -1,0 +1,110 @@
+import type { Element } from '../../../../world/xml';
+import type { Location } from '../../model/constraints';
+import type { Node, Resource } from '../../model/resource';
+import { parseRole, Role } from '../../model/role';
+import { INFINITY, parseScore } from '../../model/score';
+import { expandMatches, ruleHolds } from '../../values/rule';
+import type { Configuration } from '../configuration';
+import { childrenNamed } from '../reader';
+import type { References } from './references';
+
+interface Subject {
+  readonly resource: Resource;
+  readonly role: string | undefined;
+  /** Of `rsc-pattern`, for `%1` and the like in rules. */
+  readonly matches?: readonly string[];
+}
+
+/** POSIX character classes, which JavaScript lacks. */
+const CLASSES: Readonly<Record<string, string>> = {
+  digit: '0-9',
+  alpha: 'a-zA-Z',
+  alnum: 'a-zA-Z0-9',
+  lower: 'a-z',
+  upper: 'A-Z',
+};
+
+function matching({ reader, tree }: Configuration, { attributes }: Element, pattern: string): Subject[] {
+  const isInverted = pattern.startsWith('!');
+  let expression: RegExp;
+  try {
+    expression = new RegExp(
+      pattern.slice(Number(isInverted)).replace(/\[:(\w+):\]/g, (all, name: string) => CLASSES[name] ?? all),
+    );
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    const message = `Ignoring constraint '${attributes.id}' because rsc-pattern has invalid value '${pattern}'`;
+    reader.complain('error', 'unpack_simple_location', message);
+    return [];
+  }
+  return tree.outermost.flatMap((resource) => {
+    const matches = expression.exec(resource.id);
+    return (matches === null) === isInverted ? [{ resource, role: attributes.role, matches: matches ?? [] }] : [];
+  });
+}
+
+function subjectsOf(configuration: Configuration, references: References, xml: Element): Subject[] {
+  const { rsc, 'rsc-pattern': pattern, role } = xml.attributes;
+  if (pattern !== undefined) return matching(configuration, xml, pattern);
+  if (rsc !== undefined)
+    return (references.named(xml, rsc, 'unpack_location_tags') ?? []).map((resource) => ({ resource, role }));
+  return (references.sets(xml) ?? []).flatMap(({ members, attributes }) =>
+    members.map((resource) => ({ resource, role: attributes.role })),
+  );
+}
+
+function ruleScores(
+  { reader, options, definitions }: Configuration,
+  nodes: readonly Node[],
+  rule: Element,
+  { resource, matches }: Subject,
+): Map<Node, number> {
+  const { score, 'score-attribute': attribute = '' } = rule.attributes;
+  const scores = new Map<Node, number>();
+  for (const node of nodes) {
+    const { attributes } = node;
+    const facts = {
+      attributes,
+      meta: resource.meta,
+      parameters: definitions.parameters(resource, node),
+      matches: matches ?? [],
+    };
+    if (!ruleHolds(rule, reader.ruleContext(facts))) continue;
+    const host =
+      resource.meta.get('container-attribute-target') === 'host'
+        ? node.connection?.container?.status.activeOn[0]
+        : null;
+    const text = score ?? (host ?? node).attributes.get(expandMatches(attribute, matches));
+    scores.set(node, text === undefined ? -INFINITY : parseScore(text, options.healthScores));
+  }
+  return scores;
+}
+
+/** An instance has to run unpromoted before it can be promoted, so only the promoted role can be singled out. */
+const restriction = (role: string | undefined): Role =>
+  parseRole(role) === Role.Promoted ? Role.Promoted : Role.Unknown;
+
+export function readLocation(
+  configuration: Configuration,
+  references: References,
+  nodes: readonly Node[],
+  xml: Element,
+): Location[] {
+  const { id: source = '', node: name, score, 'resource-discovery': asked } = xml.attributes;
+  const discovery = asked === 'never' || asked === 'exclusive' ? asked : 'always';
+  const rules = childrenNamed(xml, 'rule').map((rule) => configuration.reader.resolve(rule));
+  const node = configuration.nodes.named(name);
+  return subjectsOf(configuration, references, xml).flatMap((subject): Location[] => {
+    const common = { source, resource: subject.resource, discovery } as const;
+    if (node && score !== undefined) {
+      const scores = new Map([[node, parseScore(score, configuration.options.healthScores)]]);
+      return [{ ...common, rule: null, role: restriction(subject.role), scores }];
+    }
+    return rules.map((rule) => ({
+      ...common,
+      rule: rule.attributes.id ?? null,
+      role: restriction(rule.attributes.role),
+      scores: ruleScores(configuration, nodes, rule, subject),
+    }));
+  });
+}

@@ -1,0 +1,123 @@
+import type { Element } from '../../../../world/xml';
+import type { Ordering, Step } from '../../model/constraints';
+import type { Resource } from '../../model/resource';
+import { parseScore } from '../../model/score';
+import { parseBoolean } from '../../values/interval';
+import { deprecated } from '../configuration/deprecations';
+import type { Reader } from '../reader';
+import { endOf, neighbours, product, type References, type ResourceSet } from './references';
+
+type Attributes = ResourceSet['attributes'];
+type Manner = Pick<Ordering, 'source' | 'kind'> & { readonly symmetrical: boolean };
+type Pair = readonly [first: Step, next: Step];
+
+const OPPOSITE: Readonly<Record<string, string>> = {
+  start: 'stop',
+  stop: 'start',
+  promote: 'demote',
+  demote: 'promote',
+};
+const KINDS = ['Mandatory', 'Optional', 'Serialize'] as const;
+
+/** A set may override what its constraint says. `score` is the older way to give the kind. */
+function mannerOf(source: string, { kind, score, symmetrical }: Attributes, outer?: Manner): Manner {
+  const byScore = score === undefined ? undefined : parseScore(score) === 0 ? 'Optional' : 'Mandatory';
+  const chosen = KINDS.find((each) => each === kind) ?? byScore ?? outer?.kind ?? 'Mandatory';
+  return {
+    source,
+    kind: chosen,
+    symmetrical: chosen !== 'Serialize' && (parseBoolean(symmetrical) ?? outer?.symmetrical ?? true),
+  };
+}
+
+function checkManner(reader: Reader, { id, kind, symmetrical }: Attributes): void {
+  if (kind !== undefined && !KINDS.some((each) => each === kind))
+    reader.complain(
+      'error',
+      'get_ordering_type',
+      `Resetting 'kind' for constraint ${id} to 'Mandatory' because '${kind}' is not valid`,
+    );
+  if (kind === 'Serialize' && parseBoolean(symmetrical))
+    reader.complain(
+      'warning',
+      'get_ordering_symmetry',
+      `Ignoring symmetrical for '${id}' because not valid with kind of 'Serialize'`,
+    );
+}
+
+const steps = (resources: readonly Resource[], task = 'start'): Step[] =>
+  resources.map((resource) => ({ resource, task }));
+const undone = ({ resource, task }: Step): Step => ({ resource, task: OPPOSITE[task] ?? task });
+
+function forward({ source, kind, symmetrical }: Manner, pairs: readonly Pair[], minimum = 0): Ordering[] {
+  const direction = symmetrical ? 'forward' : 'one-way';
+  return pairs.map(([first, next]) => ({ form: 'pair', source, kind, direction, first, next, minimum }));
+}
+
+function reverse({ source, kind, symmetrical }: Manner, pairs: readonly Pair[]): Ordering[] {
+  return (symmetrical ? pairs : []).map(([first, next]) => ({
+    form: 'pair',
+    source,
+    kind,
+    direction: 'reverse',
+    first: undone(next),
+    next: undone(first),
+    minimum: 0,
+  }));
+}
+
+function within(set: ResourceSet, outer: Manner): Ordering[] {
+  const manner = mannerOf(outer.source, set.attributes, outer);
+  const members = steps(set.members, set.attributes.action);
+  // Any two may be in a transition without those between them.
+  if (manner.kind === 'Serialize')
+    return forward(
+      manner,
+      members.flatMap((step, index) => product([step], members.slice(index + 1))),
+    );
+  const pairs = set.sequential ? neighbours(members) : [];
+  return [...forward(manner, pairs), ...reverse(manner, pairs)];
+}
+
+/** A set is ordered against the next through its end member only if it says that it is sequential, not by default. */
+const facing = (set: ResourceSet, end: 'first' | 'last'): readonly Resource[] =>
+  set.attributes.sequential === undefined ? set.members : endOf(set, end);
+
+function between(before: ResourceSet, after: ResourceSet, manner: Manner): Ordering[] {
+  const { action, id = '', 'require-all': requireAll } = before.attributes;
+  const pairs = product(steps(facing(before, 'last'), action), steps(facing(after, 'first'), after.attributes.action));
+  if (parseBoolean(requireAll) !== false) return [...forward(manner, pairs), ...reverse(manner, pairs)];
+  const { source, kind, symmetrical } = manner;
+  const [first, next] = [steps(before.members, action), steps(after.members, after.attributes.action)];
+  return [
+    { form: 'any-of', source, kind, direction: symmetrical ? 'forward' : 'one-way', set: id, first, next },
+    ...reverse(manner, pairs),
+  ];
+}
+
+export function readOrdering(reader: Reader, references: References, xml: Element): Ordering[] {
+  const { attributes } = xml;
+  const manner = mannerOf(attributes.id ?? '', attributes);
+  checkManner(reader, attributes);
+  const sets = references.sets(xml);
+  if (sets)
+    return sets.flatMap((set, index) => {
+      const before = sets[index - 1];
+      return [...within(set, manner), ...(before ? between(before, set, manner) : [])];
+    });
+
+  const firsts = references.side(xml, 'first', 'unpack_order_tags');
+  const nexts = firsts && references.side(xml, 'then', 'unpack_order_tags');
+  const task = attributes['first-action'];
+  const pairs = product(steps(firsts ?? [], task), steps(nexts ?? [], attributes['then-action'] ?? task));
+  const requireAll = parseBoolean(attributes['require-all']);
+  if (requireAll !== null)
+    reader.complain(
+      'warning',
+      'get_minimum_first_instances',
+      deprecated('require-all in ordering constraints', 'clone-min clone meta-attribute'),
+    );
+  const [only] = firsts?.length === 1 ? firsts : [];
+  const minimum = only?.kind === 'clone' ? only.cloneMin || Number(requireAll === false) : 0;
+  return [...forward(manner, pairs, minimum), ...reverse(manner, pairs)];
+}

@@ -1,0 +1,82 @@
+/** The scheduler's first stage: a CIB, read into a `Cluster`. */
+
+import type { Element } from '../../../world/xml';
+import type { Cluster } from '../model/cluster';
+import type { Constraints } from '../model/constraints';
+import { readConfiguration } from './configuration';
+import { readConstraints } from './constraints';
+import { applyTicketLoss, readTickets } from './constraints/tickets';
+import { Reader } from './reader';
+import { readStatusSection } from './status';
+import { definitionChange, digestParameters } from './status/digests';
+import { Ledger } from './status/ledger';
+import { updateLocks } from './status/locks';
+import { checkSafeguards } from './status/safeguards';
+import { applyFailCounts } from './status/thresholds';
+
+export interface ReadOptions {
+  /** The CIB is a running cluster's. In a saved one, a change of private parameters alone is taken for blanked passwords. */
+  readonly live?: boolean;
+}
+
+function read(cib: Element, nowMs: number, { live = false }: ReadOptions): [Cluster, Ledger] {
+  const reader = new Reader(cib, Math.floor(nowMs / 1000));
+  const configuration = readConfiguration(reader);
+  const { options, tree, definitions } = configuration;
+  const ledger = new Ledger(configuration, !live);
+  checkSafeguards(ledger);
+  readStatusSection(ledger);
+  const nodes = configuration.nodes.sorted();
+  const tickets = readTickets(configuration);
+  let constraints: Constraints | undefined;
+
+  const cluster: Cluster = {
+    cib,
+    now: reader.now,
+    options,
+    hasQuorum: ledger.hasQuorum,
+    hasFenceDevice: ledger.hasFenceDevice,
+    usesUnfencing: tree.usesUnfencing,
+    dc: nodes.find((node) => node.isDc) ?? null,
+    nodes,
+    resources: tree.outermost,
+    all: tree.all,
+    get constraints() {
+      constraints ??= readConstraints(configuration, nodes, tickets);
+      return constraints;
+    },
+    tickets,
+    failures: ledger.failures,
+    bans: ledger.bans,
+    demands: ledger.demands,
+    findings: reader.findings,
+    node: (name) => configuration.nodes.named(name),
+    resource: (id) => tree.byId.get(id),
+    instancesOf: (baseId) => tree.byBaseId.get(baseId) ?? [],
+    parameters: (resource, node) => definitions.parameters(resource, node),
+    operation: (resource, task, intervalMs, node) => definitions.operation(resource, task, intervalMs, node),
+    definitionChange: (resource, node, entry) => definitionChange(definitions, resource, node, entry, !live),
+    digestParameters: (resource, task, intervalMs, node) =>
+      digestParameters(definitions, resource, task, intervalMs, node),
+    failCount: (resource, node) => ledger.failCounts.of(resource, node),
+    canFence: (node) => ledger.canFence(node),
+    recheckAt: () => reader.recheckAt,
+  };
+  return [cluster, ledger];
+}
+
+/** The cluster as status displays show it: without what fail counts and, unless asked for, lost tickets are about to cause. */
+export function readStatus(cib: Element, nowMs: number, { ticketLoss = false, pending = true } = {}): Cluster {
+  const [cluster, ledger] = read(cib, nowMs, {});
+  if (!pending) for (const each of cluster.all) if (each.kind === 'primitive') ledger.status(each).pending = null;
+  if (ticketLoss) for (const dependency of cluster.constraints.tickets) applyTicketLoss(ledger, dependency);
+  return cluster;
+}
+
+export function readCluster(cib: Element, nowMs: number, options: ReadOptions = {}): Cluster {
+  const [cluster, ledger] = read(cib, nowMs, options);
+  for (const dependency of cluster.constraints.tickets) applyTicketLoss(ledger, dependency);
+  applyFailCounts(ledger, cluster.nodes);
+  updateLocks(ledger);
+  return cluster;
+}

@@ -1,0 +1,105 @@
+import type { Element } from '../../../world/xml';
+import { descendant } from '../../../xml/walk';
+import type { Finding } from '../model/findings';
+import { parseScore } from '../model/score';
+import { type RuleContext, rulesHold } from '../values/rule';
+
+/** A value of the model while it is being put together. None of these leaves `state/`. */
+export type Draft<T> = { -readonly [K in keyof T]: T[K] };
+
+export const NO_VALUES: ReadonlyMap<string, string> = new Map();
+
+export const childrenNamed = (element: Element | undefined, name: string): Element[] =>
+  element?.children.filter((child) => child.name === name) ?? [];
+
+/** A CIB at a moment in time: its sections, references and attribute sets, and what reading them has brought up. */
+export class Reader {
+  readonly findings: Finding[] = [];
+  recheckAt: number | null = null;
+  #byId: Map<string, Element> | null = null;
+  readonly #told = new Set<string>();
+
+  constructor(
+    readonly cib: Element,
+    /** Unix seconds. */
+    readonly now: number,
+  ) {}
+
+  section(name: string): Element | undefined {
+    return descendant(this.cib, 'configuration', name);
+  }
+
+  /** Notes a moment at which the same CIB will read differently. */
+  readonly changesAt = (time: number): void => {
+    if (time > this.now && time < (this.recheckAt ?? Number.POSITIVE_INFINITY)) this.recheckAt = time;
+  };
+
+  /** Each problem is told once, however many instances or nodes it is met for. */
+  complain(level: 'error' | 'warning', origin: string, message: string): void {
+    if (this.#told.has(message)) return;
+    this.#told.add(message);
+    this.findings.push({ kind: 'configuration', level, origin, message });
+  }
+
+  /** What an `id-ref` stands for; any other element stands for itself. */
+  resolve(element: Element): Element {
+    const reference = element.attributes['id-ref'];
+    if (reference === undefined) return element;
+    this.#byId ??= indexById(descendant(this.cib, 'configuration'), new Map());
+    return this.#byId.get(`${element.name} ${reference}`) ?? element;
+  }
+
+  ruleContext(facts: Partial<RuleContext> = {}): RuleContext {
+    return { ...facts, now: this.now, onChange: this.changesAt, resolve: (rule) => this.resolve(rule) };
+  }
+
+  /**
+   * The pairs of an element's sets of one kind (`meta_attributes`, `utilization` …) whose rules hold. Where several name
+   * an option, the set called `preferred` wins, then the one with the highest score.
+   */
+  values(
+    parent: Element | undefined,
+    kind: string,
+    facts?: Partial<RuleContext>,
+    preferred?: string,
+  ): ReadonlyMap<string, string> {
+    const sets = childrenNamed(parent, kind).map((set) => this.resolve(set));
+    if (sets.length === 0) return NO_VALUES;
+    const rank = ({ attributes }: Element): number =>
+      preferred !== undefined && attributes.id === preferred ? Number.MAX_SAFE_INTEGER : parseScore(attributes.score);
+    const values = new Map<string, string>();
+    const context = this.ruleContext(facts);
+    for (const set of sets.reverse().sort((a, b) => rank(b) - rank(a))) {
+      if (!rulesHold(set, context)) continue;
+      for (const pair of (descendant(set, 'attributes') ?? set).children) {
+        if (pair.name !== 'nvpair') continue;
+        const { name, value } = pair.attributes['id-ref']
+          ? { ...this.resolve(pair).attributes, ...pair.attributes }
+          : pair.attributes;
+        if (name !== undefined && value !== undefined && value !== '#default' && !values.has(name))
+          values.set(name, value);
+      }
+    }
+    return values;
+  }
+}
+
+function indexById(element: Element | undefined, index: Map<string, Element>): Map<string, Element> {
+  for (const child of element?.children ?? []) {
+    const key = `${child.name} ${child.attributes.id}`;
+    if (!index.has(key)) index.set(key, child);
+    indexById(child, index);
+  }
+  return index;
+}
+
+/** Several layers of values as one; the first layer to name an option wins. */
+export function layered(...layers: Iterable<readonly [string, string]>[]): Map<string, string> {
+  const values = new Map<string, string>();
+  for (const layer of layers) for (const [name, value] of layer) if (!values.has(name)) values.set(name, value);
+  return values;
+}
+
+export function amounts(values: ReadonlyMap<string, string>): Map<string, number> {
+  return new Map([...values].map(([name, value]) => [name, Number.parseInt(value, 10) || 0]));
+}

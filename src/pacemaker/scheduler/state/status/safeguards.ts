@@ -1,0 +1,14 @@
+import type { Ledger } from './ledger';
+
+const NO_DEVICE = [
+  'Resource start-up disabled since no STONITH resources have been defined',
+  'Either configure some or disable STONITH with the stonith-enabled option',
+  'NOTE: Clusters with shared data need STONITH to ensure data integrity',
+];
+
+/** Notes it if the cluster lacks what it needs to act at all: quorum, and a way to fence. */
+export function checkSafeguards({ configuration: { reader, options }, hasQuorum, hasFenceDevice }: Ledger): void {
+  if (!hasQuorum && options.noQuorumPolicy !== 'ignore') reader.findings.push({ kind: 'no-quorum' });
+  if (options.stonithEnabled && !hasFenceDevice)
+    for (const message of NO_DEVICE) reader.complain('error', 'unpack_resources', message);
+}
