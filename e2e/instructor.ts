@@ -62,8 +62,9 @@ export class Instructor {
     await this.page.getByRole('menuitem', { name: format }).click();
   }
 
-  async link(): Promise<string> {
+  async link({ withSolutions = false } = {}): Promise<string> {
     await this.saveAs('Link');
+    if (withSolutions) await this.page.getByLabel('Student edition').uncheck();
     const link = await this.page.getByRole('textbox', { name: 'Link for students' }).inputValue();
     await this.page.keyboard.press('Escape');
     return link;

@@ -2,9 +2,10 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { bytesOf } from '../lab/format/files';
 import { labJsonSchema } from '../lab/format/json-schema';
-import { packLink, packZip } from '../lab/format/pack';
+import { packLink, packZip, SAFE_LINK_LENGTH } from '../lab/format/pack';
 import { LabError, problemText } from '../lab/format/problem';
 import { labKey, readLab } from '../lab/format/read-lab';
+import { studentEdition } from '../lab/format/student-edition';
 import { TEMPLATES } from '../lab/format/templates';
 import { reviewLab } from '../lab/prover/check';
 import { parseArguments } from './arguments';
@@ -57,13 +58,11 @@ export function newLab(args: readonly string[]): number {
   return 0;
 }
 
-/** Messengers truncate longer URLs. */
-const LINK_MAX = 60_000;
-
 export async function packLab(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     output: { type: 'string', short: 'o' },
     link: { type: 'string' },
+    'student-edition': { type: 'boolean', default: false },
     ...LANGUAGE,
   });
   const [folder, language] = [onlyFolder('pack', positionals), languageOf(values.language)];
@@ -71,19 +70,20 @@ export async function packLab(args: readonly string[]): Promise<number> {
   if (link !== undefined && !/^(https?|file):\/\//.test(link))
     throw new CliError(`--link takes the address of the students' page, not "${link}"`);
   try {
-    const files = readLabFiles(folder);
+    const full = readLabFiles(folder);
     // The page that opens the lab only has the course's labs.
-    const problems = await reviewLab(files, { find: (id) => labCatalogue().lab(id) });
+    const problems = await reviewLab(full, { find: (id) => labCatalogue().lab(id) });
     if (problems.length > 0) throw new LabError(problems);
+    const files = values['student-edition'] ? studentEdition(full) : full;
     if (link === undefined || output !== undefined) {
-      const path = output ?? `${readLab(null, files).id}.zip`;
+      const path = output ?? `${readLab(null, files).id}${values['student-edition'] ? '-student' : ''}.zip`;
       writeFileSync(path, packZip(files));
       process.stdout.write(`${path}: ${labKey(files)}\n`);
     }
     if (link !== undefined) {
       const address = `${link.replace(/#.*/, '')}#${packLink(files)}`;
       process.stdout.write(`${address}\n`);
-      if (address.length > LINK_MAX)
+      if (address.length > SAFE_LINK_LENGTH)
         process.stderr.write(`The link has ${address.length} characters and may be cut on its way: a zip is safer.\n`);
     }
     return 0;

@@ -40,7 +40,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
       'lab list [--labs DIR] [--json]',
       'lab new FOLDER [--template NAME]',
       'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--only DEMANDS] [--strict] [--json]',
-      'lab pack FOLDER [--output FILE] [--link PAGE]',
+      'lab pack FOLDER [--output FILE] [--link PAGE] [--student-edition]',
       'lab serve FOLDER [--host ADDRESS] [--port N]',
     ],
     does: 'lists, makes, proves, packs and serves labs',
@@ -56,15 +56,18 @@ serve shows a folder's lab in the page, as it is at each reload.
   --student NAME   proves the lab with that student's values of its variables
   --output FILE    the zip; default ID.zip
   --link PAGE      prints a link to the page at that address, with the lab in it
+  --student-edition
+                   packs the lab without its solutions; the default zip is ID-student.zip
   --language ko    prints errors, and field descriptions for editors, in Korean`,
     run: async (args) => (await import('./lab')).labCommand(args),
   },
   package: {
-    synopsis: ['package scorm|cmi5 LAB [-o FILE]'],
+    synopsis: ['package scorm|cmi5 LAB [-o FILE] [--student-edition]'],
     does: 'packs a lab and the page for an LMS',
     help: `LAB is a lab of the course, a folder or a zip; scorm is SCORM 1.2.
 
-  -o, --output FILE  default ID-scorm.zip or ID-cmi5.zip`,
+  -o, --output FILE  default ID-scorm.zip or ID-cmi5.zip
+  --student-edition  leaves out the lab's solutions`,
     run: async (args) => (await import('./package')).packageCommand(args),
   },
   serve: {

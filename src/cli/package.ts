@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { FILE_LIST, lmsPackage, STANDARDS } from '../lab/format/lms-package';
 import { LabError } from '../lab/format/problem';
 import { readLab } from '../lab/format/read-lab';
+import { studentEdition } from '../lab/format/student-edition';
 import { reviewLab } from '../lab/prover/check';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
@@ -13,7 +14,10 @@ import { PAGE } from './serve';
 
 /** `quorate package`: a lab and the page as a zip for an LMS. */
 export async function packageCommand(args: readonly string[]): Promise<number> {
-  const { values, positionals } = parseArguments(args, { output: { type: 'string', short: 'o' } });
+  const { values, positionals } = parseArguments(args, {
+    output: { type: 'string', short: 'o' },
+    'student-edition': { type: 'boolean', default: false },
+  });
   const [named, name, extra] = positionals;
   const standard = STANDARDS.find((each) => each === named);
   if (!standard || name === undefined || extra !== undefined)
@@ -24,10 +28,14 @@ export async function packageCommand(args: readonly string[]): Promise<number> {
     const files = await locate(name, course).read();
     const problems = await reviewLab(files, { find: (id) => course.lab(id) });
     if (problems.length > 0) throw new LabError(problems);
-    const lab = readLab(null, files);
+    const lab = readLab(null, values['student-edition'] ? studentEdition(files) : files);
     const path = values.output ?? `${lab.id}-${standard}.zip`;
-    await writeFile(path, await lmsPackage(standard, lab, (file) => readFile(join(PAGE, file))));
+    const zip = await lmsPackage(standard, lab, (file) => readFile(join(PAGE, file)));
+    await writeFile(path, zip);
     process.stdout.write(`${path}\n`);
+    process.stderr.write(
+      `The LMS must allow uploads of ${Math.ceil(zip.length / 1e6)} MB; PHP's default limit is 2 MB.\n`,
+    );
     return 0;
   } catch (error) {
     if (error instanceof Error && 'syscall' in error) throw new CliError(error.message);

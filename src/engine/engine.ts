@@ -1,8 +1,10 @@
 import { recordReached } from '../lab/grading/reached';
+import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../lab/locks';
 import type { World } from '../world/world';
 import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
 import type { EngineContext } from './context';
+import { keepSpentTries } from './labs/answer';
 import { labHostOf } from './labs/lab-host';
 import { LabSession } from './labs/lab-session';
 import { replaceWorld, resetLab, switchLab } from './labs/lab-switching';
@@ -23,6 +25,7 @@ import { Projector } from './views/projector';
 import { publicViewOf } from './views/public-view';
 import { Publisher } from './views/publisher';
 import type { BranchName, Speed } from './views/view';
+import { visibleHistory } from './views/visible-history';
 import { StartWorlds } from './worlds/start-worlds';
 
 export interface EngineOptions {
@@ -162,10 +165,12 @@ export class Engine implements EngineContext {
     branch: TimelineBranch | null = null,
   ): void {
     const { factory, labs } = this.#options;
+    const left = this.#simulation && why === 'replaced' ? this.world : null;
     if (this.#simulation) this.terminals.dropAll(why, this.lab, world.lab?.id ?? null);
     this.#simulation = factory.run(world, labHostOf(this));
     this.timeline.begin(this.#simulation, origin, branch);
     this.timeline.log.write({ kind: 'language', language: this.#language });
+    if (left) keepSpentTries(this, left);
     const id = labs.labs.find((lab) => lab.id === world.lab?.id)?.id ?? null;
     if (id === null) this.labSession.close();
     this.#labToLoad = id === this.labSession.lab?.id ? null : id;
@@ -197,6 +202,7 @@ export class Engine implements EngineContext {
   openTerminal(terminal: number, machine: string, columns: number, rows: number): Promise<void> {
     return this.act(() => {
       if (this.world.machines[machine]?.power !== 'running') throw new Error(`${machine} is not running`);
+      if (isTerminalLocked(this.world, machine)) throw new LockedError('host');
       this.terminals.open(this.timeline.log, terminal, machine, columns, rows);
     });
   }
@@ -243,6 +249,7 @@ export class Engine implements EngineContext {
 
   /** Injects a fault, forking first if the past is displayed. Returns null on success, or else the reason. */
   async fault(request: FaultRequest): Promise<string | null> {
+    if (isLocked(this.world, 'faults')) return new LockedError('faults').message;
     if (this.timeline.shown) await this.fork();
     return this.act(() => {
       const before = this.world;
@@ -300,6 +307,7 @@ export class Engine implements EngineContext {
 
   /** Explains a resource's placement in the displayed world. Null if there is no cluster or no such resource. */
   async explain(resource: string): Promise<ResourceAnswer | null> {
+    requireUnlocked(this.world, 'why');
     const { explainPlacement: answerWhy } = await import('./views/explanations');
     const world = this.displayedWorld;
     return answerWhy(world, this.projector.machines(world), resource);
@@ -307,6 +315,7 @@ export class Engine implements EngineContext {
 
   /** Explains each partition's quorum in the displayed world. */
   async quorum(options: Readonly<Record<string, string | null>>): Promise<QuorumAnswer[]> {
+    requireUnlocked(this.world, 'why');
     const { explainQuorum: answerQuorum } = await import('./views/explanations');
     return answerQuorum(this.displayedWorld, options);
   }
@@ -367,6 +376,6 @@ export class Engine implements EngineContext {
   }
 
   #publish(): void {
-    this.#publisher.publish(this.world.history, () => publicViewOf(this));
+    this.#publisher.publish(visibleHistory(this.world), () => publicViewOf(this));
   }
 }

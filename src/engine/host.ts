@@ -1,5 +1,8 @@
+import { requireUnlocked } from '../lab/locks';
 import type { Engine, EngineOptions } from './engine';
+import { answer } from './labs/answer';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
+import { visibleHistories } from './views/visible-history';
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 
@@ -66,7 +69,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     undo: done(() => engine.undo()),
     look: ({ branch, time }) => done(() => engine.look(branch, time))(),
     fork: done(() => engine.fork()),
-    courses: async () => engine.timeline.histories(engine.world),
+    courses: async () => visibleHistories(engine.world, engine.timeline.histories(engine.world)),
     glance: async ({ branch, time }) => (await import('./timeline/view-at')).snapshotAt(engine, branch, time),
     share: async () => (await import('./replay/shared-run')).shareRun(engine),
     replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),
@@ -87,7 +90,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.remove': async ({ lab }) => (await importedLabs()).remove(lab),
     'lab.files': async ({ lab }) => engine.labSession.catalogue.files?.(lab) ?? {},
     'lab.handout': async ({ path }) => engine.labSession.lab?.handout?.(engine.world, path) ?? null,
-    'lab.answer': async ({ goal, text }) => (await import('./labs/answer')).answer(engine, goal, text),
+    'lab.answer': ({ goal, text }) => answer(engine, goal, text),
     pulse: async () => null,
     save: () => engine.save(),
     'lab.text': async ({ language }) => {
@@ -101,8 +104,12 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
         await engine.look('present', null);
         if (trial !== null) await engine.labSession.playTrial(engine.world, trial);
       })(),
-    'stress.world': () => engine.act(() => engine.simulation.closed()),
+    'stress.world': async () => {
+      requireUnlocked(engine.world, 'stress');
+      return engine.act(() => engine.simulation.closed());
+    },
     async 'stress.watch'({ world, scenario }) {
+      requireUnlocked(engine.world, 'stress');
       await engine.look('present', null);
       await (await import('./stress/replay')).playScenario(engine, world, scenario);
       return null;

@@ -56,10 +56,10 @@ export interface Requests {
   'chapter.open': { params: { chapter: string }; answer: null };
   /** Switches to another lab: its saved world, or its start world. */
   'lab.open': { params: { lab: string }; answer: null };
-  /** Imports and opens a lab. Answers its id, or why it can't run. `student` is the name that seeds its variables. */
+  /** Imports and opens a lab. Answers its id, or why it can't run. `student` names the learner, and seeds the variables. */
   'lab.add': {
     params: { files: LabFiles; student?: string };
-    answer: { lab: string | null; problems: readonly Problem[] };
+    answer: { lab: string | null; problems: readonly Problem[]; isOtherLearner?: boolean };
   };
   /** Lists the labs imported in earlier visits. */
   'lab.recall': { params: null; answer: null };

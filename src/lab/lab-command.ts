@@ -3,7 +3,7 @@ import type { Process, Program } from '../shell/process';
 import type { World } from '../world/world';
 import type { Translated } from './format/schema';
 import { recordAnswer } from './grading/answers';
-import { countdown, type DisplayedGoal, HIDDEN, isConcealed, type LabDisplay } from './grading/display';
+import { countdown, type DisplayedGoal, HIDDEN, isConcealed, type LabDisplay, triesLeft } from './grading/display';
 import type { Verdict } from './grading/goals';
 import type { Hint } from './grading/hints';
 import { isScored, scoreOf } from './grading/score';
@@ -39,6 +39,15 @@ const messages = {
   noHint: { ko: '지금은 이 목표에 힌트가 필요하지 않습니다.\n', en: 'This goal needs no hint now.\n' },
   noHintAvailable: { ko: '드릴 수 있는 힌트가 없습니다.\n', en: 'There is no hint to be had.\n' },
   noQuestion: { ko: 'lab: 그런 질문이 없습니다: ', en: 'lab: there is no such question: ' },
+  answered: {
+    ko: 'lab: 이미 정답을 맞힌 질문입니다.\n',
+    en: 'lab: this question has already been answered correctly\n',
+  },
+  noTries: {
+    ko: 'lab: 이 질문에는 더 이상 답할 수 없습니다.\n',
+    en: 'lab: there are no tries left for this question\n',
+  },
+  triesLeft: { ko: '남은 횟수', en: 'Tries left' },
   timeUp: {
     ko: '시간이 끝났습니다. 그 순간의 상태로 채점했습니다.\n',
     en: 'Time is up: the machines were graded as they were then.\n',
@@ -120,9 +129,13 @@ function verdictText({ goal: id, verdict, reason }: Verdict, display: LabDisplay
   if (goal && isConcealed(goal, verdict, display)) return `${mark} ${HIDDEN[language]}\n`;
   const head = `${mark} ${goal?.text[language] ?? id}\n`;
   if (verdict === 'met') return head;
-  const how =
-    goal?.question && !display.isOver ? `    lab answer ${id} ${goal.question.choices.join('|') || '…'}\n` : '';
-  return `${head}    ${reason[language]}\n${how}`;
+  const lines = [reason[language]];
+  if (goal?.question && !display.isOver) {
+    const left = triesLeft(goal, display);
+    if (left > 0) lines.push(`lab answer ${id} ${goal.question.choices.join('|') || '…'}`);
+    if (Number.isFinite(left)) lines.push(`${messages.triesLeft[language]}: ${left}`);
+  }
+  return head + lines.map((line) => `    ${line}\n`).join('');
 }
 
 async function grade(process: Process, host: LabHost): Promise<number> {
@@ -143,12 +156,19 @@ async function grade(process: Process, host: LabHost): Promise<number> {
 async function answer(process: Process, host: LabHost, goal: string): Promise<number> {
   const { language } = host;
   const display = displayOf(host, process.world);
-  if (!display.goals.some(({ id, question }) => id === goal && question))
-    return fail(process, `${messages.noQuestion[language]}${goal}\n`, 1);
+  const asked = display.goals.find(({ id, question }) => id === goal && question);
+  if (!asked) return fail(process, `${messages.noQuestion[language]}${goal}\n`, 1);
   if (display.isOver) return fail(process, `lab: ${messages.timeUp[language]}`, 1);
-  process.transact((world) => recordAnswer(world, goal, process.argv.slice(3).join(' ')));
-  const verdict = (await host.grade()).find((each) => each.goal === goal) as Verdict;
-  await process.stdout.write(verdictText(verdict, display, language));
+  const judge = async () => (await host.grade()).find((each) => each.goal === goal) as Verdict;
+  const text = process.argv.slice(3).join(' ');
+  // A latched goal stays met, so its verdict would say nothing about another answer.
+  if (asked.latched && display.answers?.[goal] !== text.trim() && (await judge()).verdict === 'met')
+    return fail(process, messages.answered[language], 1);
+  if (triesLeft(asked, display) <= 0 && (await judge()).verdict !== 'met')
+    return fail(process, messages.noTries[language], 1);
+  process.transact((world) => recordAnswer(world, asked, text));
+  const verdict = await judge();
+  await process.stdout.write(verdictText(verdict, displayOf(host, process.world), language));
   return verdict.verdict === 'met' ? 0 : 1;
 }
 

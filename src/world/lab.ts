@@ -1,5 +1,8 @@
 import type { Millis } from './time';
 
+/** An aid that a lab can withhold. */
+export type Lock = 'faults' | 'host' | 'hints' | 'diagnosis' | 'why' | 'causes' | 'stress';
+
 /** The student's progress in the lab that this world belongs to. */
 export interface LabProgress<World> {
   /** Lab id, e.g. `cluster-lab`. */
@@ -10,6 +13,10 @@ export interface LabProgress<World> {
   seed?: number;
   /** The latest answer to each question, by goal id. */
   answers?: Record<string, string>;
+  /** Every answer so far to each question with limited tries, by goal id. */
+  tries?: Record<string, string[]>;
+  /** Kept in the world, so that locks hold before the lab's files are loaded, and in every fork. */
+  locked?: Lock[];
   /** When the time limit ends. */
   deadline?: Millis;
   /** The world at the deadline. Once set, it is graded instead of the current one. */

@@ -50,7 +50,7 @@ export function summaries(folder: string): Summary[] {
     .map((name) => {
       const { id, exercise, title, world, ...rest } = parseOnce(readFileSync(join(folder, name, 'lab.yaml'), 'utf8'));
       const prepared =
-        ['after', 'variables', 'files', 'faults', 'minutes'].some((field) => field in rest) ||
+        ['after', 'variables', 'files', 'faults', 'minutes', 'locked'].some((field) => field in rest) ||
         existsSync(join(folder, name, 'before.sh'));
       return { id, exercise, title, world, prepared };
     });

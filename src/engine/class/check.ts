@@ -31,6 +31,8 @@ export type GradedBy =
 export interface VerifiedResult {
   readonly verdicts: readonly Verdict[];
   readonly score: Score;
+  /** What each goal has earned, by its id. */
+  readonly points: Readonly<Record<string, number>>;
   /** Null if the lab has none, or a required goal is open. */
   readonly exam: ExamResult | null;
   readonly elapsed: Millis;
@@ -54,9 +56,13 @@ export async function checkResult(
   stage: Stage,
   { regrade = false }: CheckOptions = {},
 ): Promise<VerifiedResult> {
-  if (result.lab !== readLab(null, files).id) throw new RefusalError('other-lab', result.lab);
+  const { id, locked } = readLab(null, files);
+  if (result.lab !== id) throw new RefusalError('other-lab', result.lab);
   if (sealed(result).seal !== result.seal) throw new RefusalError('edited');
   const basis = gradingBasisOf(result, files, await courseLabFiles(stage, result.lab));
+  const unlocked = locked.filter((lock) => !result.locked?.includes(lock));
+  if (unlocked.length > 0 && basis.kind !== 'released' && !regrade)
+    throw new RefusalError('locked', unlocked.join(', '));
   if (basis.kind === 'current') return grade(result, await verify(result, files, stage));
   if (basis.kind === 'released') {
     // Also before regrading: a run that no longer reproduces would get a wrong grade under any goals.
@@ -110,6 +116,7 @@ async function replayResult(
 ): Promise<ReplayedResult> {
   const { run } = result;
   if (!run?.start.lab || labIdOf(run.start.lab) !== result.lab) throw new RefusalError('start');
+  if (run.start.shared) throw new RefusalError('shared');
   const stage = await stageWithLab(general, run.start.lab, files);
   const made = await reproduceRun(run, result.worldPrint, {
     ...options,
@@ -127,6 +134,7 @@ async function grade(result: Result, replayed: ReplayedResult, gradedBy?: Graded
   return {
     verdicts,
     score: scoreOf(lab.goals, verdicts, lab.trials, exam),
+    points: Object.fromEntries(lab.goals.map((goal) => [goal.id, scoreOf([goal], verdicts).points])),
     exam: exam?.passed && exam.faults.length === 0 ? null : exam,
     elapsed: world.now - observer.startedAt,
     steps: observer.steps,

@@ -3,6 +3,7 @@ import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
+import { studentEdition } from '../../lab/format/student-edition';
 import { labCatalogue } from '../labs/catalogue';
 import { releaseOf } from '../replay/input-log';
 import { stageOf } from '../replay/stage';
@@ -60,6 +61,7 @@ const answers = {
     const { verdicts, run } = readAs(resultSchema, text);
     return { ...outcome, recorded: { verdicts, steps: run ? typedSteps(run) : [] } };
   },
+  studentEdition: async (files: LabFiles) => studentEdition(files),
   sheets: async (files: LabFiles, names: readonly string[]) => {
     const lab = readLab(null, files);
     return names.map((name) => sheetOf(lab, name));

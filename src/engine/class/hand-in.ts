@@ -31,11 +31,18 @@ interface Candidate {
 }
 
 /** The present work as a result. With `rehearsed` it is replayed here first, which also makes it shorter. */
-export async function handIn(engine: Engine, stage: Stage, name: string, rehearsed: boolean): Promise<HandedIn> {
-  const candidates = await candidatesOf(engine, stage, name);
+export async function handIn(
+  engine: Engine,
+  stage: Stage,
+  name: string,
+  rehearsed: boolean,
+  sender?: string,
+): Promise<HandedIn> {
+  const candidates = await candidatesOf(engine, stage, name, sender);
   const [best] = candidates as [Candidate];
   const { run, lab } = best.result;
   if (!run?.start.lab || labIdOf(run.start.lab) !== lab) return handed(best, { reason: 'start', about: '' });
+  if (run.start.shared) return handed(best, { reason: 'shared', about: '' });
   if (!rehearsed) return handed(best, null);
   const limit = watchdog();
   const failed: HandedIn[] = [];
@@ -59,7 +66,7 @@ const handed = ({ result, score }: Candidate, refused: Refusal | null): HandedIn
  * Work that began before an update changed its lab was done for two revisions, so it may be handed in for either. The one with
  * the better grade comes first.
  */
-async function candidatesOf(engine: Engine, stage: Stage, name: string): Promise<Candidate[]> {
+async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?: string): Promise<Candidate[]> {
   const { world, closed, run } = await engine.act(() => ({
     world: engine.world,
     closed: engine.simulation.closed(),
@@ -84,6 +91,8 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string): Promise
       lab: labIdOf(lab.id),
       labPrint: labPrint(files),
       revision: labRevision(files),
+      locked: world.lab?.locked,
+      sender,
       ...recordOutcome(verdicts),
       worldPrint: printOf(closed),
       run,

@@ -4,6 +4,8 @@ export type RefusalReason =
   | 'other-lab'
   | 'altered-lab'
   | 'start'
+  | 'shared'
+  | 'locked'
   | 'patch'
   | 'log'
   | 'verdicts'

@@ -1,3 +1,4 @@
+import { LockedError } from '../../lab/locks';
 import { downloads } from '../downloads/status';
 import { ReplayError, type ReplayObserver } from '../replay/player';
 import { type ReproduceOptions, type Reproduction, reproduce } from '../replay/reproduce';
@@ -16,6 +17,7 @@ export async function reproduceRun<Observer extends ReplayObserver>(
   try {
     return await reproduce(momentOf(run), { ...options, isRecordedWorld: (world) => printOf(world) === worldPrint });
   } catch (error) {
+    if (error instanceof LockedError) throw new RefusalError('locked', error.lock);
     throw error instanceof ReplayError ? new RefusalError('log', error.message) : error;
   }
 }

@@ -1,6 +1,7 @@
 import { LabError } from '../../lab/format/problem';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
+import { changeLearner } from '../labs/learners';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage';
@@ -20,7 +21,8 @@ function answersOf(importedLabs: ImportedLabs, factory: SimulationFactory) {
   };
   return {
     lab: async () => engine.lab,
-    handIn: (name: string, rehearsed: boolean) => handIn(engine, stage, name, rehearsed),
+    learner: (name: string, previous?: string) => changeLearner(engine, name, previous),
+    handIn: (name: string, rehearsed: boolean, sender: string) => handIn(engine, stage, name, rehearsed, sender),
     resume: (code: string) => orRefused(() => resume(engine, stage, code)),
     record: () => orRefused(async () => ({ code: await recordLecture(engine, stage) })),
     follow: (code: string) =>

@@ -25,6 +25,10 @@ export const resultSchema = z.object({
   labPrint: short,
   /** The revision of the lab that the verdicts refer to. */
   revision: z.optional(short),
+  /** The aids that were locked while the student worked. Most of them leave no trace in the log. */
+  locked: z.optional(z.array(short)),
+  /** Tells students of the same name apart: a random id of their browser. */
+  sender: z.optional(short),
   ...outcomeSchema.shape,
   worldPrint: short,
   /** Checksum of everything else. It shows a careless edit, but anybody can compute it again. */

@@ -56,7 +56,7 @@ const leg = z.object({
 const LEGS_MAX = 2_000;
 
 export const runSchema = z.object({
-  start: z.object({ lab: z.nullable(z.string()), world: z.string(), seed: count }),
+  start: z.object({ lab: z.nullable(z.string()), world: z.string(), seed: count, shared: z.optional(z.boolean()) }),
   legs: z.array(leg).check(z.minLength(1), z.maxLength(LEGS_MAX)),
 });
 

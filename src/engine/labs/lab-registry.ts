@@ -67,9 +67,17 @@ export function portOf(loaded: LoadedLab): LabPort {
     goals: displayOf(loaded.lab).goals,
     trials: displayOf(loaded.lab).trials,
     display(world) {
-      const { seed, answers, deadline, handedIn } = world.lab ?? {};
+      const { seed, answers, tries, deadline, handedIn } = world.lab ?? {};
       const lab = loaded.variantFor(world);
-      return { ...displayOf(lab), machines: lab.machines, seed, answers, deadline, isOver: handedIn !== undefined };
+      return {
+        ...displayOf(lab),
+        machines: lab.machines,
+        seed,
+        answers,
+        tries,
+        deadline,
+        isOver: handedIn !== undefined,
+      };
     },
     handout: (world, path) => loaded.variantFor(world).handouts.find(({ from }) => from === path)?.content,
     text: (language, world) => loaded.text(language, world),

@@ -48,7 +48,7 @@ export async function replaceWorld(
     const saved = await persistence.progress.find(lab);
     const undo = saved ? [...saved.undo, { label, world: saved.world, moment: saved.moment }] : [];
     await persistence.restore(engine.lab);
-    await engine.act(() => persistence.switchLab(engine.lab, { undo, exam: null }));
+    await engine.act(() => persistence.switchLab(engine.lab, { undo, exam: null, learner: saved?.learner }));
   }
   engine.install(world, origin, 'replaced', branch);
 }

@@ -3,6 +3,7 @@ import { LabError } from '../../lab/format/problem';
 import { studentSeed } from '../../lab/format/variables';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
+import { changeLearner } from '../labs/learners';
 import type { LabRegistryPort, LabSummary } from '../ports';
 import type { Requests } from '../protocol';
 import type { StoredData, WorldStore } from './world-store';
@@ -47,13 +48,7 @@ export class ImportedLabs {
         return existing ? null : (await engine.startWorlds.of(id, '', seed)).world;
       });
       await engine.openLab(lab);
-      // Another student has used this computer. Their world is kept as an undo step.
-      if (seed !== undefined && (engine.world.lab?.seed ?? seed) !== seed) {
-        const { world, start } = await engine.startWorlds.of(lab, '', seed);
-        await engine.replace(world, 'reset', { start });
-        engine.persistence.setExam(null);
-      }
-      return { lab, problems: [] };
+      return { lab, problems: [], ...((await changeLearner(engine, student ?? '')) && { isOtherLearner: true }) };
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       return { lab: null, problems: error.problems };

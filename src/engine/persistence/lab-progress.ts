@@ -3,6 +3,9 @@ import type { LabState, StoredData, WorldStore } from './world-store';
 
 const keyOf = (lab: string | null): `lab/${string}` => `lab/${lab ?? ''}`;
 
+/** The name under which a learner's work is kept while somebody else works in the lab. */
+export const slotOf = (lab: string | null, learner: number): string => `${lab ?? ''}#${learner}`;
+
 /**
  * The state of every lab that isn't open, and the marks of all labs. Held in memory too, since storage may be
  * unavailable.
@@ -43,6 +46,11 @@ export class LabProgress {
     // A failed write is repeated with the next world, and Autosave reports storage errors.
     if (this.#marksRead && this.#mayWrite()) void this.#store.write({ marks: this.#marks }).catch(() => {});
     return true;
+  }
+
+  /** Forgets that a lab was ever completed. */
+  clearMark(lab: string): void {
+    this.#marks = Object.fromEntries(Object.entries(this.#marks).filter(([id]) => id !== lab));
   }
 
   put(lab: string | null, state: LabState): void {

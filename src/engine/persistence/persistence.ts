@@ -6,7 +6,7 @@ import type { Moment } from '../replay/input-log';
 import { type Checkpoint, Checkpoints } from '../timeline/checkpoints';
 import type { LabView, SavingView } from '../views/view';
 import { Autosave } from './autosave';
-import { LabProgress } from './lab-progress';
+import { LabProgress, slotOf } from './lab-progress';
 import type { SavePoint } from './save-point';
 import { serializeWorld } from './world-size';
 import type { LabState, WorldStore } from './world-store';
@@ -43,9 +43,11 @@ export class Persistence {
   readonly progress: LabProgress;
   readonly checkpoints = new Checkpoints();
   readonly #options: PersistenceOptions;
+  /** Whose work the open lab holds; see `LabState`. */
+  learner: number | undefined;
   #exam: ExamResult | null = null;
-  /** The newest undo step and exam result in the store; undefined until they have been read. */
-  #storedExtras: readonly [Checkpoint | null, ExamResult | null] | undefined;
+  /** The newest undo step, exam result and learner in the store; undefined until they have been read. */
+  #storedExtras: readonly [Checkpoint | null, ExamResult | null, number?] | undefined;
   #extrasWrite: 'pending' | 'done' | 'failed' = 'done';
   /** Wall-clock time from which the extras may be written. */
   #extrasDue = 0;
@@ -114,16 +116,22 @@ export class Persistence {
     const asStep = (state: LabState | null) =>
       state ? [{ label: 'other tab', world: state.world, moment: state.moment }] : [];
     const [open, theirLab] = [closedWorld().lab?.id ?? null, world.lab?.id ?? null];
+    const findOwn = async (lab: string | null, learner?: number) => {
+      const state = await progress.find(lab);
+      if (state?.learner === undefined || learner === undefined || state.learner === learner) return state;
+      progress.put(slotOf(lab, state.learner), state);
+      return null;
+    };
     const ours = progress.takeAll();
     progress.put(theirLab, { world, moment, undo: [], exam: null, ...(extras?.lab === theirLab && extras) });
     for (const [lab, state] of ours) {
       if (lab !== open && this.#modifiedLabs.has(lab))
-        progress.put(lab, { ...state, undo: [...asStep(await progress.find(lab)), ...state.undo] });
+        progress.put(lab, { ...state, undo: [...asStep(await findOwn(lab, state.learner)), ...state.undo] });
     }
-    const theirs = await progress.find(open);
+    const theirs = await findOwn(open, this.learner);
     if (this.#modifiedLabs.has(open) || checkpoints.newest !== this.#baseline) checkpoints.prepend(asStep(theirs));
     else if (theirs) {
-      this.#adoptExtras(theirs);
+      this.#adoptExtras({ ...theirs, learner: theirs.learner ?? this.learner });
       adopt(theirs);
     }
   }
@@ -144,7 +152,8 @@ export class Persistence {
       this.#options.onUndoRestored(extras.undo);
       this.#exam ??= extras.exam;
       this.#baseline = extras.undo.at(-1) ?? null;
-      this.#storedExtras = [this.#baseline, extras.exam];
+      this.learner ??= extras.learner;
+      this.#storedExtras = [this.#baseline, extras.exam, extras.learner];
     }
     this.#options.changed();
   }
@@ -168,12 +177,14 @@ export class Persistence {
       undo: this.checkpoints.all,
       exam: this.#exam,
       moment: this.#options.moment(),
+      learner: this.learner,
     });
     if (this.checkpoints.newest !== this.#baseline) this.#modifiedLabs.add(from);
     this.#adoptExtras(to);
   }
 
-  #adoptExtras({ undo, exam }: Omit<LabState, 'world'>): void {
+  #adoptExtras({ undo, exam, learner }: Omit<LabState, 'world'>): void {
+    this.learner = learner;
     this.checkpoints.replace(undo);
     this.#baseline = this.checkpoints.newest;
     this.setExam(exam);
@@ -192,18 +203,18 @@ export class Persistence {
   }
 
   #hasUnsavedExtras(): boolean {
-    const [newest = null, exam = null] = this.#storedExtras ?? [];
-    return newest !== this.checkpoints.newest || exam !== this.#exam;
+    const [newest = null, exam = null, learner] = this.#storedExtras ?? [];
+    return newest !== this.checkpoints.newest || exam !== this.#exam || learner !== this.learner;
   }
 
   async #writeExtras(lab: string | null): Promise<void> {
     const { newest, all } = this.checkpoints;
     if (!this.#storedExtras || !this.autosave.mayWrite || !this.#hasUnsavedExtras()) return;
     const before = this.#storedExtras;
-    this.#storedExtras = [newest, this.#exam];
+    this.#storedExtras = [newest, this.#exam, this.learner];
     this.#extrasWrite = 'pending';
     try {
-      await this.#options.store.write({ beside: { lab, undo: all, exam: this.#exam } });
+      await this.#options.store.write({ beside: { lab, undo: all, exam: this.#exam, learner: this.learner } });
       this.#extrasWrite = 'done';
     } catch (error) {
       // Autosave reports storage errors.

@@ -13,6 +13,8 @@ export interface LabState {
   readonly exam: ExamResult | null;
   /** The input log that leads to the world; absent if none was kept. */
   readonly moment?: Moment;
+  /** The seed of the name whose work this is; absent if no link or LMS has named a learner. */
+  readonly learner?: number;
 }
 
 /** The input log that leads to the saved world. */
@@ -33,7 +35,7 @@ export interface StoredData {
   /** The list of imported labs. Each lab's files are under `files/ID`. */
   shelf: readonly LabSummary[];
   [files: `files/${string}`]: LabFiles;
-  /** The state of a lab that isn't open. */
+  /** The state of a lab that isn't open, and under `lab/ID#LEARNER` that of a learner who has left this computer. */
   [lab: `lab/${string}`]: LabState;
 }
 

@@ -1,6 +1,7 @@
 import { recordAnswer } from '../../lab/grading/answers';
 import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
+import { isTerminalLocked, LockedError, requireUnlocked } from '../../lab/locks';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { LabPort, Language, SimulationPort } from '../ports';
@@ -90,7 +91,7 @@ export class Player {
     return this.#options.pacing !== 'recorded';
   }
 
-  /** Plays the branch up to its moment. Throws ReplayError. */
+  /** Plays the branch up to its moment. Throws ReplayError, or LockedError if it uses what the lab locks. */
   async play(): Promise<void> {
     for (const entry of this.#to.branch.entries.slice(0, this.#to.entries)) {
       if (entry.deed.kind === 'hold') continue;
@@ -140,11 +141,14 @@ export class Player {
         void (await import('../terminals/page-loads')).beginVisit(this.simulation, action.visit);
         break;
       case 'fault':
+        requireUnlocked(this.#world, 'faults');
         runtime.transact((world) => injectFault(world, action.request));
         break;
-      case 'answer':
-        runtime.transact((world) => recordAnswer(world, action.goal, action.text));
+      case 'answer': {
+        const goal = this.#options.lab?.goals.find(({ id }) => id === action.goal);
+        if (goal) runtime.transact((world) => recordAnswer(world, goal, action.text));
         break;
+      }
       case 'language':
         this.#language = action.language;
     }
@@ -172,6 +176,7 @@ export class Player {
     if (!terminal) throw new ReplayError(`terminal ${action.terminal} was never opened`);
     switch (action.kind) {
       case 'keys':
+        if (isTerminalLocked(this.#world, terminal.opening.machine)) throw new LockedError('host');
         terminal.port.input(action.data);
         break;
       case 'size':

@@ -62,7 +62,7 @@ function timelineObserver(): ReplayObserver & { readonly branch: TimelineBranch 
   return { branch, onSimulation: ({ runtime }) => branch.continueWith(runtime) };
 }
 
-/** The same run in a lab that this engine has. An imported lab gets a new key with every edit, even of its text. */
+/** The same run, marked as shared, in a lab that this engine has. An imported lab gets a new key with every edit, even of its text. */
 function inKnownLab(moment: Moment, engine: Engine): Moment {
   const known = (key: string) => {
     const keys = engine.labSession.catalogue.labs.map(({ id }) => id).filter((id) => labIdOf(id) === labIdOf(key));
@@ -73,7 +73,7 @@ function inKnownLab(moment: Moment, engine: Engine): Moment {
   const moved = (origin: Origin): Origin => {
     if ('from' in origin) return { ...origin, from: inKnownLab(origin.from, engine) };
     if ('world' in origin || origin.start.lab === null) return origin;
-    return { start: { ...origin.start, lab: known(origin.start.lab) } };
+    return { start: { ...origin.start, lab: known(origin.start.lab), shared: true } };
   };
   return { ...moment, branch: { ...moment.branch, origin: moved(moment.branch.origin) } };
 }

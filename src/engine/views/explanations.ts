@@ -7,6 +7,7 @@ import type { World } from '../../world/world';
 import type { Decision, QuorumAnswer, ResourceAnswer } from '../protocol';
 import { leadingCibs } from './resources';
 import type { MachineView } from './view';
+import { visibleHistory } from './visible-history';
 
 /** How many of the newest decisions are returned. */
 const DECISIONS_MAX = 12;
@@ -59,7 +60,7 @@ function decisionsAbout(world: World, explanation: ResourceExplanation): Decisio
   for (let at = world.history.length - 1; at >= 0 && found.length < DECISIONS_MAX; at--) {
     const entry = world.history[at];
     if (!entry || !concerns(entry, names)) continue;
-    found.push({ entry, causes: causesOf(world, entry.id).slice(1, CAUSES_MAX + 1) });
+    found.push({ entry, causes: causesOf({ history: visibleHistory(world) }, entry.id).slice(1, CAUSES_MAX + 1) });
   }
   return found;
 }

@@ -1,5 +1,9 @@
+import { isLocked } from '../../lab/locks';
 import type { EngineContext } from '../context';
 import type { PublicView } from './view';
+
+const NO_REPAIRS: PublicView['repairs'] = [];
+const NO_LOCKS: PublicView['locked'] = [];
 
 /** Collects everything that the page displays. */
 export function publicViewOf(engine: EngineContext): PublicView {
@@ -17,7 +21,8 @@ export function publicViewOf(engine: EngineContext): PublicView {
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),
-    repairs: projector.repairs(world),
+    repairs: isLocked(engine.world, 'faults') ? NO_REPAIRS : projector.repairs(world),
+    locked: engine.world.lab?.locked ?? NO_LOCKS,
     dangers: world.watch?.standing ?? [],
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
     past: timeline.past,

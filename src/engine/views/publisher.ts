@@ -1,4 +1,4 @@
-import type { World } from '../../world/world';
+import type { HistoryEntry } from '../../world/history';
 import type { WallClock } from '../clock/wall-clock';
 import type { EngineNotice } from '../protocol';
 import { diffViews, type PublicView } from './view';
@@ -34,7 +34,7 @@ export class Publisher {
     this.skipThrottle();
   }
 
-  publish(history: World['history'], buildView: () => PublicView): void {
+  publish(history: readonly HistoryEntry[], buildView: () => PublicView): void {
     const now = this.#wallClock.now();
     this.pending = now - this.#publishedAt < VIEW_MS;
     if (this.pending) return;
@@ -48,7 +48,7 @@ export class Publisher {
     this.#emit({ kind: 'view', diff });
   }
 
-  #newHistory(history: World['history']) {
+  #newHistory(history: readonly HistoryEntry[]) {
     const restart = this.#historyRestart;
     const newest = history.at(-1)?.id ?? -1;
     if (!restart && newest === this.#historySent) return null;

@@ -4,6 +4,7 @@ import type { Block } from '../../network/blocks';
 import type { Danger } from '../../world/danger';
 import type { LinkFault } from '../../world/fault';
 import type { HistoryEntry } from '../../world/history';
+import type { Lock } from '../../world/lab';
 import type { Power } from '../../world/machine';
 import type { Millis } from '../../world/time';
 import type { Marks } from '../persistence/marks';
@@ -192,6 +193,8 @@ export interface PublicView {
   readonly blocks: readonly Block[];
   /** For each thing that is broken, including the network, the fault request that repairs it. */
   readonly repairs: readonly Fault[];
+  /** The aids that the open lab withholds. */
+  readonly locked: readonly Lock[];
   /** Current violations of cluster safety, such as one address on two nodes. They appear in the history too. */
   readonly dangers: readonly Danger[];
   readonly undo: UndoView | null;
@@ -220,6 +223,7 @@ export interface ViewDiff {
   faults?: readonly FaultView[];
   blocks?: readonly Block[];
   repairs?: readonly Fault[];
+  locked?: readonly Lock[];
   dangers?: readonly Danger[];
   undo?: UndoView | null;
   past?: PastView | null;
@@ -254,6 +258,7 @@ const WHOLE_PARTS = [
   'faults',
   'blocks',
   'repairs',
+  'locked',
   'dangers',
   'undo',
   'past',
@@ -317,6 +322,7 @@ export const EMPTY_VIEW: PublicView = {
   faults: [],
   blocks: [],
   repairs: [],
+  locked: [],
   dangers: [],
   undo: null,
   past: null,

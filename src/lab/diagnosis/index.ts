@@ -1,6 +1,7 @@
 import type { World } from '../../world/world';
 import { clustersOf, machineOfNode } from '../facts/clusters';
 import { primitivesIn } from '../facts/primitives';
+import { isLocked } from '../locks';
 import type { Cause, Symptom } from './cause';
 import { connectionCauses } from './connection';
 import { fencingCauses } from './fencing';
@@ -12,9 +13,10 @@ export type { Cause, CauseKind, Command, Symptom } from './cause';
 
 /**
  * The causes of a symptom, the most direct first. Empty if the symptom isn't there or nothing is known to explain it.
- * Experiments run on copies of the world.
+ * Also empty if the lab locks the diagnosis. Experiments run on copies of the world.
  */
 export async function diagnose(world: World, symptom: Symptom): Promise<Cause[]> {
+  if (isLocked(world, 'diagnosis')) return [];
   const causes = await causesOf(world, symptom);
   return [...new Map(causes.map((cause) => [cause.text.en, cause])).values()];
 }

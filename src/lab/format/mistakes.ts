@@ -251,6 +251,24 @@ export const FIELDS = {
       ['질문이 아닌 목표에 choices가 있습니다.', 'answer 검사를 추가하거나 choices를 지웁니다.'],
       ['there are choices, but no question', 'add a check with answer, or take choices out'],
     ),
+  triesWithoutQuestion: () =>
+    say(
+      ['질문이 아닌 목표에 tries가 있습니다.', 'answer 검사를 추가하거나 tries를 지웁니다.'],
+      ['there are tries, but no question', 'add a check with answer, or take tries out'],
+    ),
+  lockedTerminal: (machine: string) =>
+    say(
+      [`${machine} 터미널이 잠겨 있어 학생이 입력할 수 없습니다.`, '다른 머신을 쓰거나 locked에서 host를 지웁니다.'],
+      [
+        `students can't type on ${machine}, whose terminal is locked`,
+        'use another machine, or take host out of locked',
+      ],
+    ),
+  studentEdition: () =>
+    say(
+      ['풀이가 없는 학생용 사본입니다.', '강사용 원본 실습을 사용합니다.'],
+      ['this is a student edition, which has no solutions', "use the instructor's full lab"],
+    ),
   hiddenQuestion: () =>
     say(
       ['숨긴 질문에는 답할 수 없습니다.', 'hidden을 지웁니다.'],

@@ -1,3 +1,4 @@
+import type { Lock } from '../../world/lab';
 import type { Pattern } from '../expressions/pattern';
 import type { Formula, Predicate } from '../expressions/predicate';
 import type { LabFiles } from './files';
@@ -35,7 +36,7 @@ export interface Goal {
   readonly hidden: boolean;
   readonly guard: boolean;
   /** Null if the goal is not a question. Without choices, the answer is free text. */
-  readonly question: { readonly choices: readonly string[] } | null;
+  readonly question: { readonly choices: readonly string[]; readonly tries?: number } | null;
 }
 
 export interface HintLadder {
@@ -87,6 +88,9 @@ export interface Lab {
   readonly handouts: readonly (HandoutFile & { readonly content: string })[];
   readonly faults: readonly ActionFile[];
   readonly minutes: number | null;
+  readonly locked: readonly Lock[];
+  /** A copy for students, which has no solutions. */
+  readonly isStudentEdition: boolean;
   /** Markdown. */
   readonly text: Translated;
   readonly solutions: readonly Script[];

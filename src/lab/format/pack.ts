@@ -9,6 +9,8 @@ import { LabError, type Mistake, problemIn } from './problem';
 /** Packs a lab as a zip or as the fragment of a URL. */
 
 const LINK = 'labzip';
+/** The longest message that Discord takes. Mail and other messengers cut links somewhat later. */
+export const SAFE_LINK_LENGTH = 2_000;
 const CHUNK_BYTES = 4096;
 /** Minimum size of an entry in a zip's central directory. */
 const ENTRY_BYTES = 46;

@@ -38,15 +38,17 @@ export function readLab(name: string | null, files: LabFiles, seed = 1): Lab {
   checkSizes(files);
   if (files['lab.yaml'] === undefined) throw new LabError([absent('lab.yaml', files)]);
   const problems = TEXTS.flatMap((path) => (files[path]?.trim() ? [] : absent(path, files)));
-  if (!Object.keys(files).some((path) => SOLUTION.test(path))) problems.push(absent('solution.sh', files));
+  let lab: Lab | undefined;
   try {
-    const lab = assemble(name, files, seed, problems);
-    if (problems.length === 0) return lab;
+    lab = assemble(name, files, seed, problems);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     problems.unshift(...error.problems);
   }
-  throw new LabError(problems);
+  if (!lab?.isStudentEdition && !Object.keys(files).some((path) => SOLUTION.test(path)))
+    problems.push(absent('solution.sh', files));
+  if (!lab || problems.length > 0) throw new LabError(problems);
+  return lab;
 }
 
 function checkSizes(files: LabFiles): void {
@@ -93,6 +95,8 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     machines: file.machines,
     faults: file.faults ?? [],
     minutes: file.minutes ?? null,
+    locked: file.locked ?? [],
+    isStudentEdition: file.edition === 'student',
     handouts: readHandouts(file, { files, source, values }, problems),
     text: { ko: filled(files['ko.md'] ?? '', values), en: filled(files['en.md'] ?? '', values) },
     ...new Compiler(source, problems).compile(file),

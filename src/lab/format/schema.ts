@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
+import { LOCKS } from '../locks';
 import { LIMITS } from './limits';
 
 /** The schema of `lab.yaml`. Editors and error messages take each field's description from here. */
@@ -233,6 +234,11 @@ const goal = z.strictObject({
     'It is met at the start and must still be at the end, such as "keep the data". Its weight is 0 by default.',
     '데이터 보존처럼 처음부터 이루어져 있고 끝까지 지켜야 하는 목표입니다. 기본 배점은 0입니다.',
   ),
+  tries: optional(
+    z.int().check(z.minimum(1), z.maximum(100)),
+    'How many answers the question takes; default any number. Undo and reset give none back.',
+    '질문에 답할 수 있는 횟수입니다. 기본값은 무제한입니다. 되돌리거나 초기화해도 횟수는 돌아오지 않습니다.',
+  ),
   choices: optional(
     list(word, 2),
     'Answers to choose one from, each up to 64 characters.',
@@ -447,6 +453,16 @@ export const labSchema = z.strictObject({
     z.number().check(z.positive(), z.maximum(LIMITS.seconds / 60)),
     'A time limit on the simulated clock: the machines are graded as they are when it ends.',
     '시뮬레이션 시계 기준의 제한 시간(분)입니다. 끝나는 순간의 상태로 채점합니다.',
+  ),
+  locked: optional(
+    list(z.enum(LOCKS)),
+    `Aids that students can't use: ${LOCKS.join(', ')}.`,
+    `학생이 쓸 수 없게 잠글 기능입니다: ${LOCKS.join(', ')}`,
+  ),
+  edition: optional(
+    z.literal('student'),
+    'Marks a copy without solutions. It is written when the lab is packed for students.',
+    '풀이를 뺀 사본이라는 표시입니다. 학생용으로 묶을 때 자동으로 기록됩니다.',
   ),
   goals: field(list(goal, 1), 'What students are to reach.', '학생이 이루어야 할 목표입니다.'),
   hints: optional(list(hint), 'Help for each goal.', '목표별 힌트입니다.'),

@@ -13,7 +13,7 @@ export interface DisplayedGoal {
   readonly hidden?: boolean;
   /** Met from the start, and to be kept so. */
   readonly guard?: boolean;
-  readonly question?: { readonly choices: readonly string[] } | null;
+  readonly question?: { readonly choices: readonly string[]; readonly tries?: number } | null;
 }
 
 /** The displayed state of a lab in one student's world. */
@@ -24,6 +24,8 @@ export interface LabDisplay {
   /** The seed of the student's variables, if the lab has any. */
   readonly seed?: number;
   readonly answers?: Readonly<Record<string, string>>;
+  /** The answers so far to each question with limited tries. */
+  readonly tries?: Readonly<Record<string, readonly string[]>>;
   /** Simulated time at which the time limit ends. */
   readonly deadline?: number;
   readonly isOver?: boolean;
@@ -37,6 +39,13 @@ export const HIDDEN: Translated = { ko: '숨겨진 목표', en: 'A hidden goal' 
 /** Whether a goal's text and failure reason are still hidden from the student. */
 export const isConcealed = (goal: DisplayedGoal, verdict: string, display: LabDisplay): boolean =>
   goal.hidden === true && verdict !== 'met' && !display.isOver;
+
+/** Infinity if the question takes any number of answers. */
+export const triesLeft = (
+  { id, question }: Pick<DisplayedGoal, 'id' | 'question'>,
+  { tries }: Pick<LabDisplay, 'tries'>,
+): number =>
+  (question?.tries ?? Number.POSITIVE_INFINITY) - (tries && Object.hasOwn(tries, id) ? (tries[id]?.length ?? 0) : 0);
 
 /** Formats milliseconds as `12:05`. */
 export function countdown(ms: number): string {

@@ -33,7 +33,7 @@ const lab: Program = async (process) => {
     await process.stderr.write('lab: a script can only say: lab answer GOAL TEXT\n');
     return 2;
   }
-  process.transact((world) => recordAnswer(world, goal, words.join(' ')));
+  process.transact((world) => recordAnswer(world, { id: goal }, words.join(' ')));
   return 0;
 };
 

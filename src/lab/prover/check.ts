@@ -1,4 +1,5 @@
 import type { LabFiles } from '../format/files';
+import { FIELDS } from '../format/mistakes';
 import { LabError, type Problem } from '../format/problem';
 import { readLab } from '../format/read-lab';
 import { labWorld } from '../worlds/lab-world';
@@ -39,6 +40,7 @@ export async function checkLab(files: LabFiles | Promise<LabFiles>, options: Che
   let stage: keyof typeof TITLES = 'read';
   try {
     const { lab, start, problems } = await begin(await files, options);
+    if (lab.isStudentEdition) throw new LabError([lab.source.problem(['edition'], FIELDS.studentEdition())]);
     stage = 'review';
     log.format = lab.format;
     // The review came with format 2, but no page opens a lab whose checks are too expensive.

@@ -2,7 +2,7 @@ import type { World } from '../../world/world';
 import { ExpressionLimitError, PredicateError } from '../expressions/predicate';
 import { ANY } from '../expressions/syntax-tree';
 import { worldFacts } from '../facts/world-facts';
-import { unknown } from '../format/mistakes';
+import { FIELDS, unknown } from '../format/mistakes';
 import type { Behaviour, Check, Lab } from '../format/model';
 import { LabError, lineAt, type Mistake, MistakeError, type Place, type Problem, problemIn } from '../format/problem';
 import { doubtsOf, TEXTS } from '../format/reading/doubts';
@@ -11,12 +11,19 @@ import type { Path } from '../format/reading/source';
 import { machinesOf } from '../grading/actions';
 import { probeBudget, runProbe } from '../grading/checks';
 import { isReference } from '../grading/machine-references';
+import { isTerminalLocked } from '../locks';
 import type { FindLab } from '../worlds/lab-world';
 
 /** Finds probable mistakes in a lab that can be read and started. */
 export async function review(lab: Lab, start: World, find: FindLab): Promise<Problem[]> {
   const names = [...unknownMachines(lab, start), ...unknownFacts(lab, start)];
-  const found = [...names, ...doubtsOf(lab), ...(await deadLinks(lab, find)), ...(await excesses(lab, start))];
+  const found = [
+    ...names,
+    ...lockedTerminals(lab, start),
+    ...doubtsOf(lab),
+    ...(await deadLinks(lab, find)),
+    ...(await excesses(lab, start)),
+  ];
   // Students can ask for hints at once, so their conditions must work in the start world.
   if (names.length === 0) found.push(...failures(lab, start, ([list]) => list === 'hints'));
   return [
@@ -108,6 +115,20 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
       );
     }),
   ];
+}
+
+/** The prover types anywhere, so it would accept a solution that students can't enter. */
+function lockedTerminals({ machines, solutions, hints, source }: Lab, start: World): Problem[] {
+  const uses = [
+    ...machines.map((machine, at) => ({ machine, place: () => source.place(['machines', at]) })),
+    ...hints.map(({ command: { machine }, at }) => ({ machine, place: () => source.place(['hints', at, 'command']) })),
+    ...solutions.flatMap(({ file, steps }) =>
+      steps.map(({ machine, line }) => ({ machine, place: () => ({ file, line }) })),
+    ),
+  ];
+  return uses
+    .filter(({ machine }) => isTerminalLocked(start, machine))
+    .map(({ machine, place }) => ({ ...place(), ...FIELDS.lockedTerminal(machine) }));
 }
 
 async function deadLinks({ files }: Lab, find: FindLab): Promise<Problem[]> {

@@ -33,11 +33,16 @@ export async function labWorld(
   dependents: readonly string[] = [],
 ): Promise<World> {
   const lab = template.variant(seed);
-  const { source, after, minutes } = lab;
+  const { source, after, minutes, locked } = lab;
   const base = await placed(source.place([after === null ? 'world' : 'after']), () =>
     after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
-  const progress = { id: lab.id, reached: {}, ...(lab.values.size > 0 && { seed }) };
+  const progress = {
+    id: lab.id,
+    reached: {},
+    ...(lab.values.size > 0 && { seed }),
+    ...(locked.length > 0 && { locked: [...locked] }),
+  };
   const world = { ...(await applySetup(lab, base)), lab: progress };
   if (minutes === null) return world;
   const timed = new Sandbox({ ...world, lab: { ...progress, deadline: world.now + Math.ceil(minutes * 60_000) } });
@@ -71,6 +76,7 @@ async function solvedWorld(id: string, seed: number, find: FindLab, dependents: 
   if (dependents.includes(id)) throw new MistakeError(FIELDS.circle([...dependents, id]));
   try {
     const lab = (await find(id)).variant(seed);
+    if (lab.isStudentEdition) throw new MistakeError(FIELDS.studentEdition());
     const sandbox = new Sandbox(await labWorld(lab, seed, find, [...dependents, id]));
     await runScript(sandbox, lab.solutions[0] as Script);
     return sandbox.world;

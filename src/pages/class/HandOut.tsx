@@ -12,6 +12,7 @@ import { type ClassLab, showFailure } from './state';
 export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Printout) => void }) {
   const words = useMessages(classMessages);
   const [names, setNames] = useState('');
+  const [isStudentEdition, setStudentEdition] = useState(true);
   const [packing, setPacking] = useState<{ share: number; abort: AbortController } | null>(null);
 
   const pack = async (standard: Standard) => {
@@ -19,7 +20,12 @@ export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Print
     const abort = new AbortController();
     const read = (path: string) =>
       fetchFile(path, async (body) => new Uint8Array(await body.arrayBuffer()), abort.signal);
-    await lmsPackage(standard, lab, read, (done, of) => setPacking({ share: done / of, abort })).then(
+    const make = async () => {
+      const files = isStudentEdition ? await askOnce('studentEdition', lab.files) : lab.files;
+      return lmsPackage(standard, { ...lab, files }, read, (done, of) => setPacking({ share: done / of, abort }));
+    };
+    setPacking({ share: 0, abort });
+    await make().then(
       (zip) => download(`${lab.id}-${standard}.zip`, zip, 'application/zip'),
       (error: Error) => abort.signal.aborted || showFailure(new Error(words.notPacked(error.message))),
     );
@@ -36,6 +42,10 @@ export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Print
   return (
     <>
       <h2>{words.handOut}</h2>
+      <label className="class-option">
+        <input type="checkbox" checked={isStudentEdition} onChange={() => setStudentEdition(!isStudentEdition)} />{' '}
+        {words.studentEdition}
+      </label>
       <div className="class-buttons">
         {STANDARDS.map((standard) => (
           <button key={standard} type="button" className="button" onClick={() => void pack(standard)}>

@@ -15,7 +15,16 @@ function submission(name: string, points: number, runId = name, date = ''): Subm
     source: 'file',
     text: '',
     label: { name, date, lab: '', release: '0.2.0' },
-    verified: { verdicts, score, exam: null, elapsed: 0, steps: [], runId, otherValues: false },
+    verified: {
+      verdicts,
+      score,
+      points: { a: Number(points > 0), b: Number(points > 1) },
+      exam: null,
+      elapsed: 0,
+      steps: [],
+      runId,
+      otherValues: false,
+    },
   };
 }
 

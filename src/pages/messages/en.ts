@@ -5,6 +5,8 @@ export const en = {
     loading: 'Starting the lab…',
     more: 'Menu',
     close: 'Close',
+    locked: 'This is locked in this lab.',
+    faultsLocked: 'This lab locks faults, cables and power buttons. Use the terminals.',
     cancel: 'Cancel',
     copy: 'Copy',
     copied: 'Copied',

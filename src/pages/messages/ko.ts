@@ -6,6 +6,8 @@ export const ko: Messages = {
     loading: '랩을 시작하는 중입니다…',
     more: '메뉴',
     close: '닫기',
+    locked: '이 실습에서는 잠겨 있습니다.',
+    faultsLocked: '이 실습에서는 장애 주입, 케이블, 전원 버튼이 잠겨 있습니다. 터미널을 사용하십시오.',
     cancel: '취소',
     copy: '복사',
     copied: '복사했습니다',

@@ -16,6 +16,7 @@ export async function followAddress(): Promise<void> {
   if (address.has('labzip') || address.has('laburl')) await (await import('./lab/import-lab')).openAddress(address);
   const student = address.get('student');
   if (student) (await import('../class/student/name')).useName.setState({ name: student });
+  if (student && address.has('lab')) await (await import('../class/student/learner')).nameLearner(student);
   if (address.has('lms')) await (await import('../class/student/lms-link')).joinLms();
   const lecture = address.get('follow');
   if (lecture) await (await import('../class/student/following')).follow(lecture);

@@ -24,7 +24,11 @@ export class Compiler {
     const isBehavioural = (check: CheckFile) => BEHAVIOURS.some((name) => check[name] !== undefined);
     return {
       hasHints:
-        Boolean(file.hints?.length) || (!file.unaided && file.goals.some(({ checks }) => checks.some(isBehavioural))),
+        !file.locked?.includes('hints') &&
+        (Boolean(file.hints?.length) ||
+          (!file.unaided &&
+            !file.locked?.includes('diagnosis') &&
+            file.goals.some(({ checks }) => checks.some(isBehavioural)))),
       goals: file.goals.map((goal, at) => {
         if (ids.indexOf(goal.id) < at) this.#note(['goals', at, 'id'], FIELDS.sameId(goal.id));
         return this.#goal(goal, ['goals', at]);
@@ -50,6 +54,7 @@ export class Compiler {
   #goal(goal: GoalFile, path: Path): Goal {
     const isQuestion = goal.checks.some(({ answer }) => answer !== undefined);
     if (goal.choices && !isQuestion) this.#note([...path, 'choices'], FIELDS.noQuestion());
+    if (goal.tries && !isQuestion) this.#note([...path, 'tries'], FIELDS.triesWithoutQuestion());
     if (goal.hidden && isQuestion) this.#note([...path, 'hidden'], FIELDS.hiddenQuestion());
     if (goal.guard && (goal.latched ?? isQuestion)) this.#note([...path, 'guard'], FIELDS.latchedGuard());
     return {
@@ -62,7 +67,9 @@ export class Compiler {
       guard: goal.guard ?? false,
       partial: goal.partial ?? false,
       hidden: goal.hidden ?? false,
-      question: isQuestion ? { choices: goal.choices?.map(String) ?? [] } : null,
+      question: isQuestion
+        ? { choices: goal.choices?.map(String) ?? [], ...(goal.tries && { tries: goal.tries }) }
+        : null,
       settling: this.#optional(goal.settling, [...path, 'settling']),
       checks: goal.checks.flatMap((check, at) => {
         const place = [...path, 'checks', at];

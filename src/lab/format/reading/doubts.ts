@@ -31,7 +31,8 @@ function ofFields({ source, goals, exam, values }: Lab): Problem[] {
   return problems;
 }
 
-function ofHints({ source, goals, hints }: Lab): Problem[] {
+function ofHints({ source, goals, hints, locked }: Lab): Problem[] {
+  if (locked.includes('hints')) return [];
   if (hints.length === 0 && source.valueAt(['unaided']) === true) return [];
   return [
     ...goals.flatMap(({ id, hidden, guard, checks }, at) => {

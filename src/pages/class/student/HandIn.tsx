@@ -30,13 +30,15 @@ interface Made extends HandedIn {
 
 function Form() {
   const words = useMessages(classroomMessages).handIn;
-  const { name } = useName();
+  const { name, id } = useName();
   const [made, setMade] = useState<Made | 'making' | null>(null);
   const make = async () => {
     if (made === 'making') return;
     setMade('making');
     const { actions } = useSession.getState();
-    const handed = await askClass('handIn', name, true).catch(showError);
+    // The store is only written on a change, and the name may be from an earlier release.
+    useName.setState({ id });
+    const handed = await askClass('handIn', name, true, id).catch(showError);
     setMade(handed ? { ...handed, name, actions } : null);
   };
   return (

@@ -2,10 +2,10 @@ import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { HandedIn } from '../../../engine/class/hand-in';
 import { showError } from '../../shared/state/actions';
-import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { useImportState } from '../../student/lab/import-state';
 import { askClass } from './ask';
+import { nameLearner } from './learner';
 
 /** The interface that the frame of a SCORM or cmi5 package offers the page inside it, as `quorateLms`. */
 export interface LmsFrame {
@@ -18,8 +18,8 @@ export interface LmsFrame {
   changed(): void;
 }
 
-/** Who worked last in each lab, in this browser. */
-const useLearners = create<Record<string, string>>()(persist(() => ({}), { name: 'quorate.learners' }));
+/** Who worked last in each lab, as releases before 0.3.0 noted it. Now the saved work names its learner. */
+const useLearners = create<Record<string, string | undefined>>()(persist(() => ({}), { name: 'quorate.learners' }));
 
 /** Starts reporting the open lab to the LMS. */
 export async function joinLms(): Promise<void> {
@@ -27,13 +27,14 @@ export async function joinLms(): Promise<void> {
   if (!frame || useImportState.getState().problems.length > 0) return;
   const lab = await askClass('lab');
   if (!lab?.includes('@')) return;
-  // Another learner may have used this computer.
-  const before = useLearners.getState()[lab] ?? frame.learner;
-  if (before !== frame.learner) await engine().ask('reset', null);
-  useLearners.setState({ [lab]: frame.learner });
+  const previous = useLearners.getState()[lab];
+  if (previous !== undefined) {
+    await nameLearner(frame.learner, previous);
+    useLearners.setState({ [lab]: undefined });
+  }
   if (frame.code) await askClass('resume', frame.code).catch(showError);
   const isOpen = () => useSession.getState().view.lab?.id === lab;
-  frame.ready(async (rehearsed) => (isOpen() ? askClass('handIn', frame.learner, rehearsed) : null));
+  frame.ready(async (rehearsed) => (isOpen() ? askClass('handIn', frame.learner, rehearsed, 'lms') : null));
   let told = '';
   useSession.subscribe(({ view }) => {
     const verdicts = view.lab?.verdicts.map(({ verdict, credit }) => verdict === 'met' || credit || 0).join() ?? '';

@@ -1,5 +1,14 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 
-/** The student's name for results, as last typed or as given in a link. */
-export const useName = create<{ name: string }>()(persist(() => ({ name: '' }), { name: 'quorate.hand-in' }));
+interface Sender {
+  /** As last typed, or as given in a link. */
+  readonly name: string;
+  /** Random, so that the class page can tell a second result of this student from a namesake's. */
+  readonly id: string;
+}
+
+const randomId = () => [...crypto.getRandomValues(new Uint32Array(2))].map((part) => part.toString(36)).join('');
+
+/** Who hands in results from this browser. */
+export const useName = create<Sender>()(persist(() => ({ name: '', id: randomId() }), { name: 'quorate.hand-in' }));

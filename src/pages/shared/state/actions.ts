@@ -1,5 +1,6 @@
 import type { FaultRequest, PowerAction, Requests } from '../../../engine/protocol';
 import type { Speed } from '../../../engine/views/view';
+import { getMessages } from '../../messages';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
 import { requestPrediction } from './predictions';
@@ -16,7 +17,12 @@ const inject = async (request: FaultRequest) => (await engine().ask('fault', req
 
 /** Injects a fault, or first opens the prediction form if the student has turned that on. */
 async function fault(request: FaultRequest): Promise<'asked' | 'done' | 'refused'> {
-  if (requestPrediction(request, useSession.getState().view)) return 'asked';
+  const { view } = useSession.getState();
+  if (view.locked.includes('faults')) {
+    useSession.setState({ notice: getMessages().app.faultsLocked });
+    return 'refused';
+  }
+  if (requestPrediction(request, view)) return 'asked';
   return (await inject(request)) ? 'done' : 'refused';
 }
 

@@ -5,8 +5,8 @@ export function askForPersistence(): void {
   const stop = useSession.subscribe(({ view }) => {
     if (view.undo === null || view.saving.state !== 'saved') return;
     stop();
-    void navigator.storage
-      ?.persist?.()
+    // On plain http there is no `navigator.storage`, and nothing is persistent.
+    void Promise.resolve(navigator.storage?.persist?.())
       .then((persistent) => useSession.setState({ mayPurge: !persistent }))
       .catch(() => {});
   });

@@ -2,7 +2,9 @@ import { lazy, type MouseEvent, Suspense, useEffect, useRef, useState } from 're
 import type { Offer } from '../../../shell/tty';
 import { useMessages } from '../../messages';
 import { act } from '../state/actions';
+import { useLocked } from '../state/locks';
 import { useSession } from '../state/session';
+import { LockedNote } from '../ui/LockedNote';
 import { terminalOf } from './pool';
 
 const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu')).TerminalMenu }));
@@ -11,7 +13,18 @@ const PasteDialog = lazy(async () => ({ default: (await import('./PasteDialog'))
 
 const touchScreen = matchMedia('(pointer: coarse)');
 
-export function TerminalPanel({ machine, visible }: { machine: string; visible: boolean }) {
+interface Props {
+  readonly machine: string;
+  readonly visible: boolean;
+}
+
+export function TerminalPanel(props: Props) {
+  const isHost = useSession(({ view }) => view.machines[props.machine]?.kind === 'hypervisor');
+  return useLocked('host') && isHost ? <LockedNote /> : <Terminal {...props} />;
+}
+
+function Terminal({ machine, visible }: Props) {
+  const areFaultsLocked = useLocked('faults');
   const t = useMessages();
   const panel = useRef<HTMLDivElement>(null);
   const power = useSession((session) => session.view.machines[machine]?.power);
@@ -55,7 +68,7 @@ export function TerminalPanel({ machine, visible }: { machine: string; visible: 
           <span>
             {power === 'off' || power === 'crashed' ? t.terminal.off(machine) : t.terminal.notRunning(machine)}
           </span>
-          {power === 'off' && (
+          {power === 'off' && !areFaultsLocked && (
             <button type="button" className="button" onClick={() => act.power(machine, 'on')}>
               {t.terminal.powerOn}
             </button>

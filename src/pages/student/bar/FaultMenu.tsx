@@ -1,5 +1,6 @@
 import { lazy, Suspense, useRef, useState } from 'react';
 import { useMessages } from '../../messages';
+import { useLocked } from '../../shared/state/locks';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { BoltIcon } from '../../shared/ui/icons';
@@ -11,6 +12,7 @@ const Prediction = lazy(() => import('../faults/Prediction'));
 export function FaultMenu() {
   const t = useMessages();
   const faults = useSession((session) => session.view.repairs.length);
+  const isLocked = useLocked('faults');
   const button = useRef<HTMLButtonElement>(null);
   const [at, setAt] = useState<{ x: number; y: number } | null>(null);
   const close = () => {
@@ -35,7 +37,8 @@ export function FaultMenu() {
         aria-haspopup="dialog"
         aria-expanded={at !== null}
         aria-label={t.faults.menu}
-        title={faults > 0 ? t.faults.inForce(faults) : t.faults.none}
+        disabled={isLocked}
+        title={isLocked ? t.app.locked : faults > 0 ? t.faults.inForce(faults) : t.faults.none}
         onClick={() => (at && !prediction ? close() : open())}
       >
         <BoltIcon />
@@ -46,7 +49,7 @@ export function FaultMenu() {
         {prediction ? (
           <Prediction key={prediction.number} fault={prediction.fault} at={positionBelowButton()} />
         ) : (
-          at && <FaultPanel at={at} close={close} />
+          at && !isLocked && <FaultPanel at={at} close={close} />
         )}
       </Suspense>
     </>

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
+import { triesLeft } from '../../../lab/grading/display';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
@@ -15,7 +16,8 @@ export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: 
   const [text, setText] = useState(given);
   // The stored answer can also change through a terminal command or undo.
   useEffect(() => setText(given), [given]);
-  const isClosed = isMet || lab.isOver === true;
+  const left = triesLeft(goal, lab);
+  const isClosed = isMet || lab.isOver === true || left <= 0;
   const choices = [...new Set(goal.question?.choices)];
   return (
     <form
@@ -59,7 +61,7 @@ export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: 
         {t.answer}
       </button>
       <p className="answer-wrong" aria-live="polite">
-        {given !== '' && !isMet && t.wrong(given)}
+        {given !== '' && !isMet && t.wrong(given)} {!isMet && Number.isFinite(left) && t.triesLeft(left)}
       </p>
     </form>
   );

@@ -6,6 +6,7 @@ import { fetchLab } from '../../shared/files/fetch-lab';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
+import { clearScreens } from '../../shared/terminals/clear-screens';
 import { clearUrlFragment, useImportState } from './import-state';
 
 /** Reads a lab and has the engine add and open it. Validation problems go to the import state. */
@@ -14,8 +15,9 @@ async function importLab(read: () => LabFiles | Promise<LabFiles>, student?: str
   useSession.setState({ exam: null, preparing: true });
   useImportState.setState({ isOpening: true, problems: [] });
   try {
-    const { problems } = await engine().ask('lab.add', { files: await read(), student });
+    const { problems, isOtherLearner } = await engine().ask('lab.add', { files: await read(), student });
     useImportState.setState({ problems });
+    if (isOtherLearner) clearScreens();
   } catch (error) {
     if (error instanceof LabError) useImportState.setState({ problems: error.problems });
     else showError(error);

@@ -76,7 +76,18 @@ function allCommands(t: Messages, session: Session): Command[] {
     run,
     group: OPEN_MENU_TITLE[language],
   }));
-  return [...machines, ...resources, ...power, ...clock, ...places, ...labs, ...faults, ...layout, ...settings];
+  const mayInject = !view.locked.includes('faults');
+  return [
+    ...machines,
+    ...resources,
+    ...(mayInject ? power : []),
+    ...clock,
+    ...places,
+    ...labs,
+    ...(mayInject ? faults : []),
+    ...layout,
+    ...settings,
+  ];
 }
 
 /** Returns the commands that contain every word of the query. Those that start with its first word come first. */

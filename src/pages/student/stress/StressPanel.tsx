@@ -1,7 +1,9 @@
 import { useState } from 'react';
 import { summarize } from '../../../lab/stress/summary';
 import { useMessages } from '../../messages';
+import { useLocked } from '../../shared/state/locks';
 import { clockText } from '../../shared/time-text';
+import { LockedNote } from '../../shared/ui/LockedNote';
 import { Findings } from './Findings';
 import { Matrix } from './Matrix';
 import { stressMessages } from './messages';
@@ -14,6 +16,7 @@ export default function StressPanel() {
   const { phase, world, scenarios, results, error } = useStress();
   const [pairs, setPairs] = useState(false);
   const [selected, select] = useState<string | null>(null);
+  if (useLocked('stress')) return <LockedNote />;
   const isRunning = phase === 'running';
   const summary = summarize((scenarios ?? []).flatMap(({ id }) => results.get(id) ?? []));
   const result = results.get(selected ?? '');

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { causesOf } from '../../../kernel/history';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
+import { useLocked } from '../../shared/state/locks';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
@@ -14,6 +15,8 @@ export function Causes({ entry, history }: { entry: HistoryEntry; history: reado
   const epoch = useSession((session) => session.view.clock.epoch);
   const language = useSettings((settings) => settings.language);
   const causes = useMemo(() => causesOf({ history }, entry.id).slice(1), [history, entry]);
+  const { app } = useMessages();
+  if (useLocked('causes')) return <p className="event-because">{app.locked}</p>;
   if (causes.length === 0) return <p className="event-because">{t.noCause}</p>;
   return (
     <ol className="event-causes">

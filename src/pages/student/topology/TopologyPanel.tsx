@@ -2,9 +2,11 @@ import { lazy, Suspense, useCallback, useEffect, useLayoutEffect, useMemo, useRe
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { groupByPartition, partitionCount } from '../../shared/state/cluster';
+import { useLocked } from '../../shared/state/locks';
 import { summarizeResources } from '../../shared/state/resource-summary';
 import { useSession } from '../../shared/state/session';
 import { ListIcon } from '../../shared/ui/icons';
+import { LockedNote } from '../../shared/ui/LockedNote';
 import { PopupMenu } from '../../shared/ui/PopupMenu';
 import { DiskRail } from '../disks/DiskRail';
 import { PlaybackBar } from '../lab/PlaybackBar';
@@ -38,6 +40,7 @@ export function TopologyPanel() {
   const selection = useSession((session) => session.selection);
   const selected = selection !== null && 'machine' in selection ? selection.machine : null;
   const resource = selection?.kind === 'resource' ? selection.resource : null;
+  const isWhyLocked = useLocked('why');
   const hasDangers = useSession((session) => session.view.dangers.length > 0);
   const empty = useSession((session) => Object.keys(session.view.machines).length === 0);
   return (
@@ -69,7 +72,8 @@ export function TopologyPanel() {
         <Diagram selected={selected} resource={resource} showList={() => setAsList(true)} onCut={setCut} />
       )}
       {selected !== null && <MachineDetails machine={selected} />}
-      {resource !== null && (
+      {isWhyLocked && (resource !== null || selection?.kind === 'quorum') && <LockedNote />}
+      {resource !== null && !isWhyLocked && (
         <Suspense>
           <WhyPanel resource={resource} />
         </Suspense>
@@ -79,7 +83,7 @@ export function TopologyPanel() {
           <DiskPanel id={selection.disk} />
         </Suspense>
       )}
-      {selection?.kind === 'quorum' && (
+      {selection?.kind === 'quorum' && !isWhyLocked && (
         <Suspense>
           <QuorumPanel />
         </Suspense>

@@ -1,6 +1,7 @@
 import { bytesOf, contentOf, filesOf, type LabFiles } from '../../../lab/format/files';
 import { unpackLink } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
+import { textAt } from '../lab-yaml';
 import { studioMessages } from '../messages';
 import { showErrorNotice, showNotice } from '../notices';
 import { sandbox, stopRecording } from '../sandbox-client';
@@ -15,6 +16,8 @@ export async function importDraft(source: LabFiles | Promise<LabFiles>): Promise
     const files = await source;
     const isLab = 'lab.yaml' in files;
     if (!isLab && !('index.json' in files)) return showErrorNotice(getMessages(studioMessages).noLab);
+    if (isLab && textAt(files['lab.yaml'], 'edition') === 'student')
+      return showErrorNotice(getMessages(studioMessages).isStudentEdition);
     await stopRecording();
     await beginDraft(isLab ? files : fromKillercoda(files));
     if (!isLab) showNotice(getMessages(studioMessages).converted);

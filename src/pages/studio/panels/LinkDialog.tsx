@@ -1,5 +1,8 @@
 import { useMemo, useState } from 'react';
-import { packLink } from '../../../lab/format/pack';
+import type { LabFiles } from '../../../lab/format/files';
+import { packLink, SAFE_LINK_LENGTH } from '../../../lab/format/pack';
+import { LabError } from '../../../lab/format/problem';
+import { studentEdition } from '../../../lab/format/student-edition';
 import { useMessages } from '../../messages';
 import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -7,25 +10,50 @@ import { useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
 
-/** Mail and chat applications start truncating links at about this length. */
-const SAFE_LENGTH = 8_000;
+const linkTo = (page: string, files: LabFiles) => new URL(`./${page}#${packLink(files)}`, location.href).href;
 
-/** Shows a link to the student page that embeds the whole lab. */
+/** Null while the lab can't be read. */
+function editionOf(files: LabFiles): LabFiles | null {
+  try {
+    return studentEdition(files);
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    return null;
+  }
+}
+
+/** Shows a link to the student page that embeds the lab, with or without its solutions. */
 export function LinkDialog({ close }: { close: () => void }) {
   const t = useMessages(studioMessages);
   const { app } = useMessages();
   const files = useDraft((draft) => draft.files);
   const { proof, problems } = useChecks();
-  const link = useMemo(() => new URL(`./#${packLink(files)}`, location.href).href, [files]);
+  const [wantsEdition, setWantsEdition] = useState(true);
+  const edition = useMemo(() => (wantsEdition ? editionOf(files) : null), [files, wantsEdition]);
+  const link = useMemo(() => linkTo('', edition ?? files), [edition, files]);
+  const classLink = useMemo(() => linkTo('class.html', files), [files]);
   const [copied, setCopied] = useState(false);
   const warnings = [
     problems.length > 0 ? t.linkProblems : (proof?.files !== files || proof.state !== 'holds') && t.linkUnproved,
-    link.length > SAFE_LENGTH && t.linkLong(link.length),
+    link.length > SAFE_LINK_LENGTH && t.linkLong(link.length),
     /^(localhost|127\.|\[::1\])/.test(location.hostname) && t.linkLocal,
   ];
   return (
     <Dialog title={t.link} close={close}>
-      <p>{t.linkHolds}</p>
+      <p>{edition ? t.linkHoldsEdition : t.linkHolds}</p>
+      <p>
+        <label>
+          <input
+            type="checkbox"
+            checked={edition !== null}
+            onChange={() => {
+              setWantsEdition(!wantsEdition);
+              setCopied(false);
+            }}
+          />{' '}
+          {t.studentEdition}
+        </label>
+      </p>
       <input className="field" readOnly aria-label={t.link} value={link} onFocus={({ target }) => target.select()} />
       {warnings.map(
         (warning) =>
@@ -36,7 +64,7 @@ export function LinkDialog({ close }: { close: () => void }) {
           ),
       )}
       <div className="dialog-buttons">
-        <a className="button" href={link.replace('#', 'class.html#')} target="_blank" rel="noreferrer">
+        <a className="button" href={classLink} target="_blank" rel="noreferrer">
           {t.forClass}
         </a>
         <a className="button" href={link} target="_blank" rel="noreferrer">

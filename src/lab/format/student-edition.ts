@@ -1,0 +1,28 @@
+import type { LabFiles } from './files';
+import type { Script } from './model';
+import { readLab } from './read-lab';
+import { Source } from './reading/source';
+import type { LabFile } from './schema';
+
+const GIVES_AWAY = /^(solution[a-z0-9-]*\.sh|wrong\/.*)$/;
+
+/**
+ * A copy of a lab to hand out: without solutions, near misses, symptoms, locked hints and the author's comments. It has the
+ * same revision, so the full lab grades its results. Throws LabError.
+ */
+export function studentEdition(files: LabFiles): LabFiles {
+  const { locked, handouts, before } = readLab(null, files);
+  const { symptoms, hints, ...lab } = new Source(files['lab.yaml'] ?? '').value as LabFile;
+  const isKept = (path: string) => !GIVES_AWAY.test(path) || handouts.some(({ from }) => from === path);
+  return {
+    ...Object.fromEntries(Object.entries(files).filter(([path]) => isKept(path))),
+    'lab.yaml': JSON.stringify({ ...lab, ...(!locked.includes('hints') && { hints }), edition: 'student' }),
+    ...(before && { 'before.sh': withoutComments(files['before.sh'] ?? '', before) }),
+  };
+}
+
+/** A line of a heredoc may look like a comment, and stays. */
+function withoutComments(text: string, { steps }: Script): string {
+  const lines = text.split('\n');
+  return steps.flatMap(({ line, command }) => lines.slice(line - 1, line - 1 + command.split('\n').length)).join('\n');
+}
