@@ -157,7 +157,7 @@ function withoutNamed(attributes: Readonly<Record<string, string>>): Record<stri
   return Object.fromEntries(Object.entries(attributes).filter(([name]) => !named.includes(name)));
 }
 
-export function expectedGraph(graph: Element): string[] {
+function expectedGraph(graph: Element): string[] {
   const lines: string[] = [];
   for (const synapse of graph.children) {
     const actions = synapse.children.find((child) => child.name === 'action_set')?.children ?? [];
@@ -178,7 +178,7 @@ export function expectedGraph(graph: Element): string[] {
   return lines.sort();
 }
 
-export function actualGraph(result: SchedulerResult): string[] {
+function actualGraph(result: SchedulerResult): string[] {
   const lines: string[] = [];
   for (const synapse of result.transition.synapses) {
     for (const action of synapse.actions) {
