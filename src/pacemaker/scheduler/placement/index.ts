@@ -1,5 +1,6 @@
 import type { Cluster } from '../model/cluster';
 import { Board, NOWHERE } from './board';
+import { rankNodes } from './node-choice';
 import type { Placement } from './placement';
 import { capacityLine, momentLines } from './report';
 import { connectionsAmong, turnOrder } from './turn-order';
@@ -18,6 +19,7 @@ export function place(cluster: Cluster): Placement {
     placedOn: (node) => [...board.tenants(node)].reverse(),
     scoreOn: (resource, node) => board.sheet(resource).on(node),
     candidates: (resource) => board.sheet(resource).candidates,
+    ranking: (resource) => rankNodes(board, board.sheet(resource), null),
     isOnline: (node) => board.isOnline(node),
     isLeaving: (node) => board.isLeaving(node),
     scoresOf: (resource) => {

@@ -23,6 +23,8 @@ export interface Placement {
   scoreOn(resource: Resource, node: Node): number | undefined;
   /** The nodes that have a score for a resource, banned ones included, by name. */
   candidates(resource: Resource): readonly Node[];
+  /** The same, best first. */
+  ranking(resource: Resource): readonly Node[];
   /** Whether a node is to be up: a remote or guest node is once its connection is placed, a cluster node if it is online. */
   isOnline(node: Node): boolean;
   /** Whether a node is to go down: it was asked to, or it is a remote or guest node whose connection has no place. */

@@ -84,7 +84,7 @@ function orderAntiColocation(
   const makeWay = (leaving: Resource, from: Role, coming: Resource, to: Role) => {
     for (const out of passages(from).out)
       for (const into of passages(to).into)
-        draft.order(step(leaving, out), step(coming, into), [], { source, sameNode: true });
+        draft.order(step(leaving, out), step(coming, into), ['insists'], { source, sameNode: true });
   };
   makeWay(dependent, dependentRole, primary, primaryRole);
   makeWay(primary, primaryRole, dependent, dependentRole);

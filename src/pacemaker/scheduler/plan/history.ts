@@ -43,7 +43,7 @@ function inStatusOrder({ cluster }: Draft): Node[] {
 
 /** Gives the action its number. Whether it can be carried out is decided later. */
 function noteFencing(draft: Draft, node: Node): void {
-  if (node.kind !== 'guest' && draft.cluster.canFence(node))
+  if (node.kind !== 'guest' && draft.unclean.has(node) && draft.cluster.canFence(node))
     stonith(draft, node, draft.cluster.options.stonithAction, draft.unclean.get(node) ?? null);
 }
 
@@ -63,8 +63,11 @@ function addActionsOf(draft: Draft, { resource, node, monitors, failure }: Histo
 function meet(draft: Draft, { resource, task, node, cause }: Demand): void {
   if (task === 'clear-failcount') clearFailCount(draft, resource, node, CAUSES[cause]);
   else if (task === 'clear-history') draft.event(resource, 'lrm_delete', node, false).required.assert(CAUSES[cause]);
-  else if (cause !== 'container' || resource.status.activeOn.includes(node))
-    draft.operation(resource, task, node, CAUSES[cause]);
+  else if (cause !== 'container' || resource.status.activeOn.includes(node)) {
+    const action = draft.operation(resource, task, node, CAUSES[cause]);
+    // A node's maintenance does not undo the demand, though nothing is done about it.
+    if (resource.unmanaged === 'node-maintenance') action.required.assert(CAUSES[cause]);
+  }
 }
 
 export function clearFailCount(draft: Draft, resource: Primitive, node: Node, cause: Cause): Action {

@@ -64,7 +64,7 @@ function visit(draft: Draft, resource: Resource, node: Node, consider: (resource
 function representative(draft: Draft, { children }: Clone, node: Node): Resource | undefined {
   return (
     children.find((each) => activeNodes(each).includes(node)) ??
-    children.find((each) => primitivesOf(each).some((part) => draft.target(part).node === node)) ??
+    children.find((each) => `${draft.placement.nodesOf(each).map(({ id }) => id)}` === node.id) ??
     children[0]
   );
 }

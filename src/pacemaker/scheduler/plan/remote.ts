@@ -82,7 +82,7 @@ export function orderRemoteActions(draft: Draft): void {
       for (const stop of draft.all(action.resource, 'stop'))
         if (stop.node !== action.node) draft.order(step(connection, 'start'), stop);
     const place = PLACES[state][kind];
-    if (place === 'before') draft.order(action, step(connection, 'stop'), container ? [] : ['yields']);
+    if (place === 'before') draft.order(action, step(connection, 'stop'), container ? ['insists'] : ['yields']);
     else if (place) draft.order(step(connection, 'start'), action, place === 'anew' ? ANEW : ['gates']);
   }
 }
