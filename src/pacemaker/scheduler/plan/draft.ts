@@ -21,7 +21,8 @@ export interface OrderOptions {
 }
 
 /** An ordering as it was asked for. Migrations and probes get theirs by analogy with these. */
-export interface Declaration extends OrderOptions {
+export interface Declaration {
+  readonly sameNode: boolean;
   readonly first: End;
   readonly next: End;
 }
@@ -36,6 +37,10 @@ export interface Migration {
 
 const NONE: readonly Action[] = [];
 
+const NO_OPTIONS: OrderOptions = {};
+
+const slotOf = (resource: Resource | null): number => (resource ? resource.index + 1 : 0);
+
 export class Draft {
   readonly actions: Action[] = [];
   readonly declarations: Declaration[] = [];
@@ -44,7 +49,8 @@ export class Draft {
   readonly unclean = new Map<Node, FencingCause>();
   /** The outermost resources, in the order in which their actions are numbered and listed. */
   readonly resources: readonly Resource[];
-  readonly #byResource = new Map<Resource | null, { all: Action[]; byTask: Map<string, Action[]> }>();
+  /** At `slotOf(resource)`. */
+  readonly #byResource: ({ all: Action[]; byTask: Map<string, Action[]> } | undefined)[];
   readonly #revised = new Map<Primitive, Assignment>();
 
   constructor(
@@ -53,6 +59,7 @@ export class Draft {
     /** The order in which nodes have their turn where nothing else decides it. */
     readonly inTurn: (nodes: readonly Node[]) => readonly Node[],
   ) {
+    this.#byResource = new Array(cluster.all.length + 1).fill(undefined);
     this.resources = cluster.options.placementStrategy === 'default' ? cluster.resources : placement.order;
     // A remote node that has never been seen is in order as soon as it can be connected to.
     for (const node of cluster.nodes)
@@ -71,18 +78,21 @@ export class Draft {
 
   /** In the order of creation. */
   actionsOf(resource: Resource | null): readonly Action[] {
-    return this.#byResource.get(resource)?.all ?? NONE;
+    return this.#byResource[slotOf(resource)]?.all ?? NONE;
   }
 
   all(resource: Resource | null, task: string): readonly Action[] {
-    return this.#byResource.get(resource)?.byTask.get(task) ?? NONE;
+    return this.#byResource[slotOf(resource)]?.byTask.get(task) ?? NONE;
   }
 
   /** The latest such action; without `node`, on any. */
   find(resource: Resource | null, task: string, node?: Node | null, intervalMs = 0): Action | undefined {
-    return this.all(resource, task).findLast(
-      (action) => action.intervalMs === intervalMs && (node === undefined || action.node === node),
-    );
+    const actions = this.all(resource, task);
+    for (let at = actions.length - 1; at >= 0; at--) {
+      const action = actions[at] as Action;
+      if (action.intervalMs === intervalMs && (node === undefined || action.node === node)) return action;
+    }
+    return undefined;
   }
 
   /** An agent's operation, created if it is new. With a cause it is required. */
@@ -116,8 +126,8 @@ export class Draft {
   }
 
   /** Orders all that two ends stand for. What waits for a collective resource waits until that has finished. */
-  order(first: End, next: End, implies: readonly Implication[] = [], options: OrderOptions = {}): void {
-    this.declarations.push({ first, next, ...options });
+  order(first: End, next: End, implies: readonly Implication[] = [], options = NO_OPTIONS): void {
+    this.declarations.push({ first, next, sameNode: options.sameNode === true });
     const nexts = this.resolve(next);
     if (nexts.length === 0) return;
     const found = this.resolve(first);
@@ -163,10 +173,10 @@ export class Draft {
       inputs: [],
     };
     this.actions.push(action);
-    let own = this.#byResource.get(resource);
+    let own = this.#byResource[slotOf(resource)];
     if (!own) {
       own = { all: [], byTask: new Map() };
-      this.#byResource.set(resource, own);
+      this.#byResource[slotOf(resource)] = own;
     }
     own.all.push(action);
     const same = own.byTask.get(task);

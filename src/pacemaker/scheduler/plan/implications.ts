@@ -152,11 +152,12 @@ function viewpoint(draft: Draft, { resource, task, node }: Action): Node | null 
 function withMembers(draft: Draft, action: Action, exempt?: Fact<Cause>): [Action, Fact<Cause> | undefined][] {
   const { resource, task } = action;
   if (!resource || resource.kind === 'primitive' || !isPhase(task)) return [[action, exempt]];
-  const members = partsIn(resource, 'start').flatMap((part) => draft.find(part, task) ?? []);
-  return [
-    [action, exempt],
-    ...members.flatMap((member) => withMembers(draft, member, isReplicated(resource) ? member.blocked : exempt)),
-  ];
+  const all: ReturnType<typeof withMembers> = [[action, exempt]];
+  for (const part of partsIn(resource, 'start')) {
+    const member = draft.find(part, task);
+    if (member) all.push(...withMembers(draft, member, isReplicated(resource) ? member.blocked : exempt));
+  }
+  return all;
 }
 
 /** What must be with a resource that cannot start cannot start either. */
@@ -191,7 +192,8 @@ function rulesOf(draft: Draft, appearances: Appearances, action: Action) {
     const { first, implies, source } = ordering;
     if (implies.length === 0 || isInterleaved(ordering)) continue;
     if (isRepetition(ordering)) continue;
-    const firstRequired = appearances.need(first, viewpoint(draft, action));
+    const isNeedSeen = implies.includes('triggers') || implies.includes('closes');
+    const firstRequired = isNeedSeen ? appearances.need(first, viewpoint(draft, action)) : first.required;
     const firstBlocked = appearances.obstacle(first);
     const reached = withMembers(draft, action);
     for (const implication of implies)

@@ -117,15 +117,14 @@ export class Appearances {
   }
 
   #membersOf({ resource, task }: Action, node?: Node): Action[] | null {
+    if (!resource || resource.kind === 'primitive') return null;
     const phase = phaseOf(task);
-    if (!resource || resource.kind === 'primitive' || !phase) return null;
+    if (!phase) return null;
     const { draft } = this;
-    return partsIn(resource, phase).flatMap(
-      (part) =>
-        (part.kind === 'primitive'
-          ? draft.find(part, phase, node)
-          : draft.find(part, task.endsWith(END[phase]) ? END[phase] : phase)) ?? [],
-    );
+    const ofGroups = task.endsWith(END[phase]) ? END[phase] : phase;
+    return partsIn(resource, phase)
+      .map((part) => (part.kind === 'primitive' ? draft.find(part, phase, node) : draft.find(part, ofGroups)))
+      .filter((action) => action !== undefined);
   }
 }
 

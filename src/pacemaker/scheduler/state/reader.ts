@@ -1,5 +1,5 @@
 import type { Element } from '../../../world/xml';
-import { descendant } from '../../../xml/walk';
+import { childNamed, descendant } from '../../../xml/walk';
 import type { Finding } from '../model/findings';
 import { parseScore } from '../model/score';
 import { type RuleContext, rulesHold } from '../values/rule';
@@ -50,7 +50,7 @@ export class Reader {
   }
 
   ruleContext(facts: Partial<RuleContext> = {}): RuleContext {
-    return { ...facts, now: this.now, onChange: this.changesAt, resolve: (rule) => this.resolve(rule) };
+    return { now: this.now, onChange: this.changesAt, resolve: (rule) => this.resolve(rule), ...facts };
   }
 
   /**
@@ -68,10 +68,10 @@ export class Reader {
     const rank = ({ attributes }: Element): number =>
       preferred !== undefined && attributes.id === preferred ? Number.MAX_SAFE_INTEGER : parseScore(attributes.score);
     const values = new Map<string, string>();
-    const context = this.ruleContext(facts);
-    for (const set of sets.reverse().sort((a, b) => rank(b) - rank(a))) {
-      if (!rulesHold(set, context)) continue;
-      for (const pair of (descendant(set, 'attributes') ?? set).children) {
+    if (sets.length > 1) sets.reverse().sort((a, b) => rank(b) - rank(a));
+    for (const set of sets) {
+      if (childNamed(set, 'rule') && !rulesHold(set, this.ruleContext(facts))) continue;
+      for (const pair of (childNamed(set, 'attributes') ?? set).children) {
         if (pair.name !== 'nvpair') continue;
         const { name, value } = pair.attributes['id-ref']
           ? { ...this.resolve(pair).attributes, ...pair.attributes }

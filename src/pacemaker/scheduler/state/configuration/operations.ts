@@ -29,7 +29,7 @@ const ON_FAIL: Readonly<Record<string, OnFail>> = {
 function configuredFor(resource: Resource, task: string, intervalMs: number): ConfiguredOperation | null {
   if (resource.kind !== 'primitive') return null;
   const named = (name: string) => resource.operations.filter((op) => op.task === name && op.intervalMs === intervalMs);
-  const matches = [...named(task), ...(task.startsWith('migrate_') ? named('migrate') : [])];
+  const matches = task.startsWith('migrate_') ? [...named(task), ...named('migrate')] : named(task);
   return matches.find((op) => op.enabled) ?? matches[0] ?? null;
 }
 

@@ -20,7 +20,9 @@ export function parameterDigest(parameters: Parameters): string {
   let attributes = '';
   for (const name of [...parameters.keys()].sort())
     attributes += ` ${name}="${escapeAttribute(parameters.get(name) ?? '')}"`;
-  const digest = digests.get(attributes) ?? md5(` <parameters${attributes}/>\n`);
+  const known = digests.get(attributes);
+  if (known) return known;
+  const digest = md5(` <parameters${attributes}/>\n`);
   if (digests.size >= DIGESTS_KEPT) digests.clear();
   digests.set(attributes, digest);
   return digest;
@@ -44,8 +46,9 @@ export function digestParameters(
   node: Node,
 ): Map<string, string> {
   const operation = definitions.operation(resource, task, intervalMs, node);
-  const all = [...definitions.parameters(resource, node), ...operation.parameters];
-  const parameters = new Map(all.filter(([name]) => !NOT_DIGESTED.test(name)));
+  const parameters = new Map<string, string>();
+  for (const layer of [definitions.parameters(resource, node), operation.parameters])
+    for (const [name, value] of layer) if (!NOT_DIGESTED.test(name)) parameters.set(name, value);
   const host = resource.container?.status.activeOn[0];
   if (host && parameters.get('addr') === ADDRESS_OF_HOST) parameters.set('addr', host.name);
   if (intervalMs > 0) parameters.set('CRM_meta_timeout', String(operation.timeoutMs));

@@ -12,8 +12,15 @@ function integer(text: string | undefined): number | null {
 /** A transition key is `ACTION:TRANSITION:EXPECTED_EXIT:CONTROLLER`. */
 const transitionKey = (xml: Element): string[] => xml.attributes['transition-key']?.split(':') ?? [];
 
+/** Without splitting the key, since every entry of the status section comes through here. */
+function expectedExit(key: string): number | null {
+  const at = key.indexOf(':', key.indexOf(':') + 1) + 1;
+  return at > 0 ? integer(key.slice(at, at + 8)) : null;
+}
+
 export function readEntry(xml: Element): HistoryEntry {
-  const { id = '', operation_key: key = id, operation: task = '', ...attributes } = xml.attributes;
+  const { attributes } = xml;
+  const { id = '', operation_key: key = id, operation: task = '' } = attributes;
   return {
     xml,
     id,
@@ -22,7 +29,7 @@ export function readEntry(xml: Element): HistoryEntry {
     intervalMs: integer(attributes.interval) ?? 0,
     callId: integer(attributes['call-id']) ?? -1,
     exit: integer(attributes['rc-code']) ?? 0,
-    expected: integer(transitionKey(xml)[2]),
+    expected: expectedExit(attributes['transition-key'] ?? ''),
     execution: integer(attributes['op-status']) ?? Execution.Done,
     changedAt: integer(attributes['last-rc-change']),
   };
@@ -53,11 +60,13 @@ export function compareAge(a: HistoryEntry, b: HistoryEntry, sameNode = true): n
 
 /** Oldest first. Of two entries for the same call, the one that is written first counts as the newer. */
 export function readEntries(recorded: Element): HistoryEntry[] {
-  return childrenNamed(recorded, 'lrm_rsc_op').map(readEntry).reverse().sort(compareAge);
+  const entries = childrenNamed(recorded, 'lrm_rsc_op').map(readEntry);
+  return entries.length > 1 ? entries.reverse().sort(compareAge) : entries;
 }
 
 /** The entries of the resource's present run on the node. */
 export function sinceStart(entries: readonly HistoryEntry[]): readonly HistoryEntry[] {
+  if (entries.length === 1 && entries[0]?.task !== 'stop') return entries;
   const stop = entries.findLastIndex(({ task, execution }) => task === 'stop' && execution === Execution.Done);
   // Only the last one-off operation is kept, so the start itself may have been overwritten.
   const start = [

@@ -89,12 +89,14 @@ export function readHistory(ledger: Ledger, xml: Element, node: Node, elsewhere:
   if (entries.length === 0 && !(ledger.configuration.options.shutdownLock && xml.attributes['shutdown-lock'])) return;
   const resource = ownerOf(ledger, xml, node);
   const recorded = agentOf(xml);
+  const { agent } = resource;
   const history: Draft<History> = {
     resource,
     node,
     id: xml.attributes.id ?? '',
     xml,
-    agentChanged: (['class', 'provider', 'type'] as const).some((part) => recorded[part] !== resource.agent[part]),
+    agentChanged:
+      recorded.class !== agent.class || recorded.provider !== agent.provider || recorded.type !== agent.type,
     entries,
     sinceStart: sinceStart(entries),
     monitors: [],

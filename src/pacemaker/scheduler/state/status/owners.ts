@@ -8,11 +8,11 @@ import { isConnectionAgent } from '../configuration/resource-options';
 import type { Draft } from '../reader';
 import type { Ledger } from './ledger';
 
-/** The nodes that an instance is taken for: where any member of it is active, or has an operation pending. */
-function claims(instance: Resource): Node[] {
-  return primitivesOf(instance).flatMap(({ status }) =>
-    status.activeOn.length === 0 && status.pending ? [status.pending.node] : status.activeOn,
-  );
+/** The node that an instance is taken for: where any member of it is active, or has an operation pending. */
+function claim(instance: Resource): Node | undefined {
+  if (instance.kind === 'primitive') return instance.status.activeOn[0] ?? instance.status.pending?.node;
+  const claimant = instance.children.find(claim);
+  return claimant && claim(claimant);
 }
 
 /**
@@ -27,11 +27,11 @@ function anonymousInstance(
 ): Primitive | undefined {
   const member = (instance: Resource | null | undefined) =>
     instance ? primitivesOf(instance).find((each) => each.baseId === baseId) : undefined;
-  const present = clone.children.filter((instance) => claims(instance)[0] === node).map(member);
+  const present = clone.children.filter((instance) => claim(instance) === node).map(member);
   if (present.length > 0)
     return present.find((each) => each?.status.activeOn.length === 0) ?? member(tree.addInstance(clone, true));
 
-  const vacant = member(clone.children.find((each) => !each.blocked && claims(each).length === 0));
+  const vacant = member(clone.children.find((each) => !each.blocked && !claim(each)));
   // What needs no fencing may start elsewhere at once, and must not share its number with what the lost node has.
   // With an instance for every node there is no such elsewhere.
   const isLost = clone.cloneMax !== nodes.count && node.kind !== 'guest' && (!node.online || node.unclean);
@@ -54,8 +54,8 @@ function orphanOf(ledger: Ledger, recorded: Element): Primitive {
 export function ownerOf(ledger: Ledger, recorded: Element, node: Node): Primitive {
   const { tree } = ledger.configuration;
   const id = recorded.attributes.id ?? '';
-  const baseId = id.replace(/:\d+$/, '');
-  const first = tree.byId.get(`${baseId}:0`);
+  const baseId = id.includes(':') ? id.replace(/:\d+$/, '') : id;
+  const first = tree.byBaseId.get(baseId)?.[0];
   const clone = first?.kind === 'primitive' && !first.unique ? cloneOf(first) : null;
   let owner = tree.byId.get(id);
   if (clone?.parent?.kind === 'bundle')
