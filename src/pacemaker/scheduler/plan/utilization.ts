@@ -30,7 +30,7 @@ export function orderLoad(draft: Draft, resource: Primitive): void {
 
 /** Resources that swap nodes by migration would wait for each other for ever: one of them doesn't wait for room. */
 export function breakLoadLoops(draft: Draft): void {
-  for (const { steps } of draft.migrations.values()) {
+  for (const { steps } of [...draft.migrations.values()].reverse()) {
     const departure = steps[0] as Action;
     const at = departure.inputs.findIndex(({ first }) => !first.resource && first.task.startsWith('load_stopped_'));
     const ordering = departure.inputs[at];
