@@ -61,7 +61,7 @@ function runningEntries(clone: Clone, instances: readonly Resource[], target: Ro
 /** Nodes that could take an instance, while the clone has fewer sound ones than it should. */
 function vacantEntries(cluster: Cluster, clone: Clone, view: CloneView): Entry[] {
   if (clone.children.filter(isUneventful).length >= clone.cloneMax) return [];
-  const allowed = cluster.options.symmetricCluster ? cluster.nodes.filter((node) => node.knownFrom === 0) : [];
+  const allowed = cluster.options.symmetricCluster ? cluster.nodes.filter((node) => !node.implied) : [];
   // In an opt-in cluster a clone may be allowed nowhere. It is then stopped wherever it has been probed.
   const probed = (node: Node) => primitivesOf(clone).some((member) => member.status.knownOn.has(node));
   // What was left unmanaged on a node that shut down cleanly is listed as stopped as well.

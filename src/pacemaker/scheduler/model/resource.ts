@@ -39,11 +39,8 @@ export interface Node {
   readonly capacity: ReadonlyMap<string, number>;
   /** The `score` of its `node` element. */
   readonly score: number;
-  /**
-   * The `index` of the first resource that is aware of it, and so has it as a candidate in a symmetric cluster: 0, except
-   * for the nodes of bundles and of orphaned connections.
-   */
-  readonly knownFrom: number;
+  /** Not listed among the nodes, and known only from a bundle or an orphaned connection. */
+  readonly implied: boolean;
   readonly isDc: boolean;
   readonly online: boolean;
   /** A member whose controller has not joined yet. If it is `online`, it is also in standby. */

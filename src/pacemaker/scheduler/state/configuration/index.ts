@@ -33,7 +33,7 @@ export function readConfiguration(reader: Reader): Configuration {
   for (const xml of elements) {
     const resource = tree.addConfigured(xml);
     if (resource?.kind === 'bundle')
-      for (const { connection } of resource.replicas) if (connection) nodes.remote(connection.id, connection.index);
+      for (const { connection } of resource.replicas) if (connection) nodes.remote(connection.id, true);
   }
   tree.outermost.sort((a, b) => b.priority - a.priority);
 
@@ -62,7 +62,7 @@ export function putInContainer(
 
 /** Ties a connection resource to the node of its name. */
 export function connect({ nodes, definitions }: Configuration, connection: Draft<Primitive>): void {
-  const node = nodes.remote(connection.id, connection.index + 1);
+  const node = nodes.remote(connection.id, true);
   node.connection = connection;
   nodes.setKind(node, connection.container ? 'guest' : 'remote');
   connection.remoteNode = node;

@@ -3,7 +3,7 @@ import { compareNames } from '../../../display/natural-order';
 import type { ClusterOptions } from '../../model/options';
 import type { Node } from '../../model/resource';
 import { parseScore } from '../../model/score';
-import { amounts, childrenNamed, type Draft, layered, type Reader } from '../reader';
+import { amounts, childrenNamed, type Draft, type Reader } from '../reader';
 
 export type NodeDraft = Draft<Node> & { attributes: Map<string, string> };
 
@@ -40,17 +40,15 @@ export class NodeList {
   }
 
   /** A remote node needs no entry in the `nodes` section. */
-  remote(name: string, knownFrom = 0): NodeDraft {
-    const known = this.named(name);
-    if (known) return known;
-    const node = Object.assign(this.#add(name, name, 'remote'), { knownFrom });
-    // Until the CIB has an entry for it, rules and colocations find no name on it.
-    const hasStatus = childrenNamed(this.reader.cib, 'status')[0]?.children.some(
-      ({ attributes }) => attributes.uname === name,
-    );
-    if (!hasStatus)
-      for (const attribute of ['#uname', '#id', '#is_dc', '#cluster-name']) node.attributes.delete(attribute);
-    return node;
+  remote(name: string, implied = false): NodeDraft {
+    return this.named(name) ?? Object.assign(this.#add(name, name, 'remote'), { implied });
+  }
+
+  /** Sets the built-in attributes. A remote node that isn't listed among the nodes has none until its state is read. */
+  identify({ attributes, name, id, kind, isDc }: NodeDraft): void {
+    attributes.set('#uname', name).set('#id', id).set('#kind', KIND_ATTRIBUTE[kind]).set('#is_dc', String(isDc));
+    const clusterName = this.options.configured.get('cluster-name');
+    if (clusterName !== undefined) attributes.set('#cluster-name', clusterName);
   }
 
   setKind(node: NodeDraft, kind: Node['kind']): void {
@@ -68,20 +66,16 @@ export class NodeList {
   #add(id: string, name: string, kind: Node['kind'], xml?: Element): NodeDraft {
     const { reader } = this;
     const isDc = id === reader.cib.attributes['dc-uuid'];
-    const builtIn = { '#uname': name, '#id': id, '#kind': KIND_ATTRIBUTE[kind], '#is_dc': String(isDc) };
-    const attributes = layered(Object.entries(builtIn), reader.values(xml, 'instance_attributes'));
-    const clusterName = this.options.configured.get('cluster-name');
-    if (clusterName !== undefined) attributes.set('#cluster-name', clusterName);
     const node: NodeDraft = {
       index: this.#nodes.length,
       id,
       name,
       kind,
       connection: null,
-      attributes,
+      attributes: new Map(reader.values(xml, 'instance_attributes')),
       capacity: amounts(reader.values(xml, 'utilization')),
       score: parseScore(xml?.attributes.score),
-      knownFrom: 0,
+      implied: false,
       isDc,
       online: false,
       pending: false,
@@ -98,6 +92,7 @@ export class NodeList {
       active: [],
       histories: [],
     };
+    if (xml) this.identify(node);
     this.#nodes.push(node);
     if (!this.named(name)) this.#byName.set(name.toLowerCase(), node);
     this.#byId.set(id, node);

@@ -29,6 +29,7 @@ function isReconfigured(ledger: Ledger, resource: Primitive, node: Node, entry: 
 export function hasExpired(ledger: Ledger, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
   const { reader } = ledger.configuration;
   const { failureTimeout } = resource;
+  if (failureTimeout === 0 && !isLastFailure(entry)) return false;
   const clear = (cause: 'failure-expired' | 'reconnect-interval' | 'parameters-changed') =>
     ledger.demand('clear-failcount', resource, node, cause, entry);
   // A missing agent doesn't appear with time.

@@ -64,7 +64,9 @@ const SEVERITY: readonly OnFail[] = [
 ];
 
 const worseOf = (failure: Event | null, event: Event): Event | null =>
-  SEVERITY.indexOf(event.onFail) > SEVERITY.indexOf(failure?.onFail ?? 'ignore') ? event : failure;
+  event.onFail !== 'ignore' && SEVERITY.indexOf(event.onFail) > SEVERITY.indexOf(failure?.onFail ?? 'ignore')
+    ? event
+    : failure;
 
 function roleAfter(role: Role, next: Next): Role {
   if (next === 'same') return role;
@@ -107,10 +109,8 @@ export function advance(state: LocalState, event: Event): LocalState {
       return afterFailure(state, event, row);
     default: {
       const role = roleAfter(state.role, event.reported ?? row.success);
-      const next = isRepaired(state, event, row)
-        ? { ...state, role, failure: null, roleLimit: null }
-        : { ...state, role };
-      return { ...next, failure: worseOf(next.failure, event) };
+      const { failure, roleLimit } = isRepaired(state, event, row) ? UNKNOWN : state;
+      return { role, failure: worseOf(failure, event), lastFailed: state.lastFailed, roleLimit };
     }
   }
 }

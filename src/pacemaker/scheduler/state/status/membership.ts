@@ -46,7 +46,12 @@ const WITHOUT_FENCING: Table = [
 ];
 
 /** Reads the transient attributes, and what any node's attributes ask for. */
-export function readAttributes({ configuration: { reader, options } }: Ledger, node: NodeDraft, state: Element): void {
+export function readAttributes(
+  { configuration: { reader, options, nodes } }: Ledger,
+  node: NodeDraft,
+  state: Element,
+): void {
+  nodes.identify(node);
   const { attributes } = node;
   for (const [name, value] of reader.values(childNamed(state, 'transient_attributes'), 'instance_attributes'))
     attributes.set(name, value);

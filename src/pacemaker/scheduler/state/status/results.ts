@@ -59,12 +59,17 @@ function isUnavailable(entry: HistoryEntry, { top }: Primitive): boolean {
   );
 }
 
+const result = (
+  outcome: Result['outcome'],
+  reported: Role | null = null,
+  rulesOut: Result['rulesOut'] = null,
+): Result => ({
+  outcome,
+  reported,
+  rulesOut,
+});
+
 export function resultOf(entry: HistoryEntry, resource: Primitive): Result {
-  const result = (outcome: Result['outcome'], reported: Role | null = null, rulesOut: Result['rulesOut'] = null) => ({
-    outcome,
-    reported,
-    rulesOut,
-  });
   const { execution, expected } = entry;
   if (isUnavailable(entry, resource)) return result('unavailable', Role.Stopped, 'node');
   if (execution === Execution.Pending) return result('pending');
