@@ -65,8 +65,10 @@ function changesTo(plan: Plan, resource: Primitive): Change[] {
   const { role, activeOn, failed, mustStop } = resource.status;
   // What waits for fencing is reported from the first node that has it, lost or not.
   const waits = resource.requires === 'fencing' || resource.requires === 'unfencing';
-  const from = (waits && !resource.status.partialMigration && activeOn[0]) || homeOf(resource);
   const { node: to, role: nextRole } = plan.target(resource);
+  const { partialMigration } = resource.status;
+  const isFromFirst = partialMigration ? partialMigration.target !== to : waits;
+  const from = (isFromFirst && activeOn[0]) || homeOf(resource);
   if (!from && !to) return [];
   const needed = (task: string) => plan.all(resource, task).findLast((action) => action.required.holds);
   const start = (to && plan.find(resource, 'start', to)) ?? plan.find(resource, 'start');

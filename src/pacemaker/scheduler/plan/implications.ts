@@ -29,9 +29,17 @@ const because = (kind: 'required' | 'blocked' | 'no-migration', other: Action, {
   source,
 });
 
+/** The stop that closes a finished migration is no reason to start the resource anew on the target. */
+const isClosingStop = ({ first: { resource, task, node }, next }: Link): boolean =>
+  task === 'stop' &&
+  resource === next.resource &&
+  resource?.kind === 'primitive' &&
+  resource.status.danglingOn.includes(node as Node);
+
 const MEANINGS: Readonly<Record<Implication, Meaning>> = {
   triggers: (link, draft) => {
     const { first, next, firstRequired, exempt } = link;
+    if (isClosingStop(link)) return stuckStop(link);
     // A resource that migrates is never down, so what depends on it goes on.
     const migration = first.resource && first.resource !== next.resource ? draft.migrations.get(first.resource) : null;
     const when = migration?.start === first ? [firstRequired, migration.ruledOut] : [firstRequired];

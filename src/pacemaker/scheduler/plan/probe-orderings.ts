@@ -15,7 +15,8 @@ function startedAs(resource: Primitive): Resource {
 }
 
 export function orderProbes(draft: Draft, resource: Primitive): void {
-  const probes = draft.all(resource, 'probe');
+  // One without a node only stands in for a probe that is not planned.
+  const probes = draft.all(resource, 'probe').filter(({ node }) => node);
   if (probes.length === 0) return;
   const starts = draft.all(startedAs(resource), 'start');
   const reloads = draft.all(resource, 'reload-agent');

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { statusLines } from '../../display/cluster-text';
+import { runScheduler } from '..';
 import type { Cluster } from '../model/cluster';
 import type { Primitive } from '../model/resource';
 import { dummy, type TestCluster, testCib } from '../testcib';
@@ -132,7 +133,10 @@ describe('fail counts', () => {
 
 describe('an interrupted migration', () => {
   const migrating = (source: string, target: string, ago: number) =>
-    read({ history: { node1: history(source), node2: history(target, { ago }) } });
+    read({
+      resources: dummy('a', { 'resource-stickiness': '1' }),
+      history: { node1: history(source), node2: history(target, { ago }) },
+    });
 
   it('can be completed if only its first half has run', () => {
     const { partialMigration, failed } = statusOf(migrating('start=0 migrate_to=0', 'probe=7', 200));
@@ -145,6 +149,14 @@ describe('an interrupted migration', () => {
       ['Started node2'],
       ['node1'],
     ]);
+  });
+
+  it('is closed by that stop alone', () => {
+    const { transition } = runScheduler(migrating('start=0 migrate_to=0', 'migrate_from=0', 50).cib, NOW);
+    const actions = transition.synapses
+      .flatMap((synapse) => synapse.actions)
+      .filter(({ operation }) => operation !== 'monitor');
+    expect(actions.map(({ operation, node }) => `${operation} ${node}`)).toEqual(['stop node1']);
   });
 
   it('has come to nothing if a later probe of the target finds nothing', () => {
