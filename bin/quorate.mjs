@@ -7,4 +7,9 @@ const command = new URL('../dist-command/main.js', import.meta.url);
 const { main } = existsSync(sources)
   ? await (await import('../tools/bundle.mjs')).load('src/cli/main.ts')
   : await import(command.href);
+// A reader such as `head` has left. 141 is how a shell reports SIGPIPE, which Node ignores.
+process.stdout.on('error', (error) => {
+  if (error.code !== 'EPIPE') throw error;
+  process.exit(141);
+});
 process.exitCode = await main(process.argv.slice(2));

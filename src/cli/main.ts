@@ -14,7 +14,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   run: {
     synopsis: ['run [--world NAME] [--seed N] FILE|-'],
     does: 'plays a transcript in a simulated world',
-    help: `FILE holds a line each of "node1# command", or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
+    help: `Each line of FILE is "node1# command", or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
 {"fault":{"kind":"power","machine":"node2","action":"off"}}. Prints a JSON line a step.
 
   --world NAME  begins in this world: bare (machines just installed), ready (prepared for a cluster), ...
@@ -60,6 +60,21 @@ serve shows a folder's lab in the page, as it is at each reload.
                    packs the lab without its solutions; the default zip is ID-student.zip
   --language ko    prints errors, and field descriptions for editors, in Korean`,
     run: async (args) => (await import('./lab')).labCommand(args),
+  },
+  grade: {
+    synopsis: ['grade LAB RESULT... [--csv|--json] [--regrade] [--limit SECONDS] [--jobs N] [--language ko]'],
+    does: "replays and grades students' results",
+    help: `LAB is a lab of the course, a folder or a zip. RESULT is a code, a result file, any file with codes in it (text, mail,
+.xlsx, zip), a folder of those, or - for standard input.
+Exits with 0 if every result was graded, 1 if one was refused or not verified, and 2 for bad input.
+
+  --csv            prints the class page's CSV
+  --json           prints a JSON line for each result
+  --regrade        grades results of other revisions by this lab's goals
+  --limit SECONDS  time for each replay (default 60)
+  --jobs N         grades so many results at once (default: one a core, at most 4)
+  --language ko    prints in Korean`,
+    run: async (args) => (await import('./grade')).gradeCommand(args),
   },
   package: {
     synopsis: ['package scorm|cmi5 LAB [-o FILE] [--student-edition]'],

@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { type Fault, faultProblem } from '../faults/fault';
 import { injectFault } from '../faults/inject';
 import { decodeText } from '../lab/format/decode';
-import { parseScript, ScriptError } from '../lab/format/script';
+import { parseScript, ScriptError, stepAt } from '../lab/format/script';
 import { startWorld, UnknownWorldError } from '../lab/worlds/worlds';
 import type { Simulation } from '../simulation/simulation';
 import { CliError } from './cli-error';
@@ -53,29 +53,34 @@ function readText(file: string): string {
   }
 }
 
-/** Reads a transcript of JSON lines or of plain `node1# command` lines. Throws CliError with the line. */
+/** Reads a transcript, each line of which is JSON or a plain `node1# command`. Throws CliError with the line. */
 export function readTranscript(file: string): Entry[] {
-  const text = readText(file);
-  const first = text.split('\n').find((line) => line.trim() !== '' && !line.startsWith('# '));
-  if (first === undefined) return [];
-  if (first.trimStart().startsWith('{')) return text.split('\n').flatMap((line, index) => jsonEntry(line, index + 1));
+  const lines = readText(file).split('\n');
+  const entries: Entry[] = [];
+  for (let at = 0; at < lines.length; at++) {
+    const line = (lines[at] as string).trimEnd();
+    if (line.trimStart().startsWith('{')) entries.push(jsonEntry(line, at + 1));
+    else if (!/^(#|# .*|#!.*|)$/.test(line)) {
+      // The lines of a heredoc belong to their command, even if they look like JSON.
+      const length = plainLength(lines, at);
+      for (const { machine, command, user } of parseScript(lines.slice(at, at + length).join('\n')))
+        entries.push({ kind: 'step', node: machine, cmd: command, stdin: '', user, limit: DEFAULT_LIMIT });
+      at += length - 1;
+    }
+  }
+  return entries;
+}
+
+function plainLength(lines: readonly string[], at: number): number {
   try {
-    return parseScript(text).map((step) => ({
-      kind: 'step',
-      node: step.machine,
-      cmd: step.command,
-      stdin: '',
-      user: step.user,
-      limit: DEFAULT_LIMIT,
-    }));
+    return stepAt(lines, at).command.split('\n').length;
   } catch (error) {
     if (error instanceof ScriptError) throw new CliError(error.message);
     throw error;
   }
 }
 
-function jsonEntry(line: string, number: number): Entry[] {
-  if (line.trim() === '' || line.startsWith('# ')) return [];
+function jsonEntry(line: string, number: number): Entry {
   let value: unknown;
   try {
     value = JSON.parse(line);
@@ -85,15 +90,15 @@ function jsonEntry(line: string, number: number): Entry[] {
   const step = z.safeParse(stepSchema, value);
   if (step.success) {
     const { node, cmd, stdin, user, limit } = step.data;
-    return [{ kind: 'step', node, cmd, stdin: stdin ?? '', user: user ?? 'root', limit: limit ?? DEFAULT_LIMIT }];
+    return { kind: 'step', node, cmd, stdin: stdin ?? '', user: user ?? 'root', limit: limit ?? DEFAULT_LIMIT };
   }
   if (typeof value === 'object' && value !== null && 'fault' in value) {
     const problem = faultProblem(value.fault);
     if (problem !== null) throw new CliError(`line ${number}: ${problem}`);
-    return [{ kind: 'fault', fault: value.fault as Fault, line: number }];
+    return { kind: 'fault', fault: value.fault as Fault, line: number };
   }
   const wait = z.safeParse(waitSchema, value);
-  if (wait.success) return [{ kind: 'wait', seconds: wait.data.wait }];
+  if (wait.success) return { kind: 'wait', seconds: wait.data.wait };
   throw new CliError(
     `line ${number}: neither a step {"node","cmd"}, a fault {"fault":{"kind",…}}, nor {"wait":seconds}`,
   );

@@ -8,6 +8,7 @@ import type { World } from '../../world/world';
 import { parseArguments } from '../arguments';
 import { CliError } from '../cli-error';
 import { type Bench, type Figure, median } from './figure';
+import { gradeBench } from './grade';
 import { growthBench } from './growth';
 import { sanBench } from './san';
 import { schedulerBench } from './scheduler';
@@ -91,6 +92,7 @@ const benches: Record<string, Bench> = {
   growth: growthBench,
   san: sanBench,
   stress: stressBench,
+  grade: gradeBench,
   scrub: async () => scrubBench(await runningCluster()),
   save: async () => {
     const simulation = Simulation.ofFork(await runningCluster());

@@ -33,6 +33,7 @@ export interface VerifiedResult {
   readonly score: Score;
   /** What each goal has earned, by its id. */
   readonly points: Readonly<Record<string, number>>;
+  readonly examPoints: number;
   /** Null if the lab has none, or a required goal is open. */
   readonly exam: ExamResult | null;
   readonly elapsed: Millis;
@@ -135,6 +136,7 @@ async function grade(result: Result, replayed: ReplayedResult, gradedBy?: Graded
     verdicts,
     score: scoreOf(lab.goals, verdicts, lab.trials, exam),
     points: Object.fromEntries(lab.goals.map((goal) => [goal.id, scoreOf([goal], verdicts).points])),
+    examPoints: scoreOf([], [], lab.trials, exam).points,
     exam: exam?.passed && exam.faults.length === 0 ? null : exam,
     elapsed: world.now - observer.startedAt,
     steps: observer.steps,

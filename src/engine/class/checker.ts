@@ -5,17 +5,13 @@ import { readLab } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
 import { studentEdition } from '../../lab/format/student-edition';
 import { labCatalogue } from '../labs/catalogue';
-import { releaseOf } from '../replay/input-log';
 import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
 import { FIRST_WORLD } from '../worlds/prebuilt-worlds';
 import { StartWorlds } from '../worlds/start-worlds';
-import { type CheckOptions, checkResult } from './check';
-import { readAs } from './code';
-import { orRefused } from './refusal';
-import { resultSchema } from './result';
+import type { CheckOptions } from './check';
+import { checkText, labelOf } from './check-text';
 import { sheetOf } from './sheet';
-import { typedSteps } from './transcript';
 
 /** A worker of the class page: the simulation without an engine. It never touches the browser's saved work. */
 
@@ -46,21 +42,8 @@ const answers = {
       return { problems: error.problems };
     }
   },
-  /** What a result says about itself. */
-  label: (text: string) =>
-    orRefused(async () => {
-      const result = readAs(resultSchema, text);
-      const { name, date, lab } = result;
-      return { label: { name, date, lab, release: releaseOf(result) } };
-    }),
-  async check(files: LabFiles, text: string, options: CheckOptions) {
-    const outcome = await orRefused(async () => ({
-      verified: await checkResult(readAs(resultSchema, text), files, stage, options),
-    }));
-    if (!('refused' in outcome) || outcome.refused.reason !== 'unverified') return outcome;
-    const { verdicts, run } = readAs(resultSchema, text);
-    return { ...outcome, recorded: { verdicts, steps: run ? typedSteps(run) : [] } };
-  },
+  label: labelOf,
+  check: (files: LabFiles, text: string, options: CheckOptions) => checkText(stage, files, text, options),
   studentEdition: async (files: LabFiles) => studentEdition(files),
   sheets: async (files: LabFiles, names: readonly string[]) => {
     const lab = readLab(null, files);

@@ -29,6 +29,10 @@ test('UTF-16 without a mark is known by its zeros', () => {
   expect(decodeText(Buffer.from('{"a":1}', 'utf16le'))).toBe('{"a":1}');
 });
 
+test('CP949 has the syllables that EUC-KR lacks, from the first to the last', () => {
+  expect(decodeText(Buffer.from('8141208c63b9e62098de20c652', 'hex'))).toBe('갂 똠방 샾 힣');
+});
+
 test('what is no text is refused', () => {
   expect(() => decodeText(Uint8Array.of(0x81, 0xff, 0xff, 0x00))).toThrow(EncodingError);
 });

@@ -1,3 +1,5 @@
+import { decodeCp949 } from './cp949';
+
 /** A file is in no supported encoding. The message is shown to the user. */
 export class EncodingError extends Error {
   override readonly name = 'EncodingError';
@@ -16,10 +18,11 @@ const MARKS: readonly (readonly [encoding: string, mark: readonly number[]])[] =
  */
 export function decodeText(bytes: Uint8Array): string {
   const marked = MARKS.find(([, mark]) => mark.every((byte, at) => bytes[at] === byte));
-  const encodings = marked ? [marked[0]] : [...withoutMark(bytes), 'utf-8', 'euc-kr'];
+  const encodings = marked ? [marked[0]] : [...withoutMark(bytes), 'utf-8', 'cp949'];
   for (const encoding of encodings) {
     try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n');
+      const text = encoding === 'cp949' ? decodeCp949(bytes) : new TextDecoder(encoding, { fatal: true }).decode(bytes);
+      return text.replace(/\r\n?/g, '\n');
     } catch (error) {
       if (!(error instanceof TypeError)) throw error;
     }

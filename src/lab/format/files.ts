@@ -78,13 +78,14 @@ export function tally(): (path: string, size: number) => void {
 /** Decodes the files of a folder or zip, and strips the directories that enclose all of them. Throws LabError. */
 export function filesOf(entries: readonly (readonly [path: string, bytes: Uint8Array])[]): LabFiles {
   const count = tally();
-  const found = entries
+  const listed = entries
     .map(([path, bytes]) => ({ path: path.replaceAll('\\', '/').normalize('NFC'), bytes }))
     .filter(({ path }) => !isLitter(path) && !path.endsWith('/'));
-  for (const { path, bytes } of found) {
+  for (const { path, bytes } of listed) {
     count(path, bytes.length);
     if (path.split('/').includes('..')) throw new LabError([problemIn(path, FILES.outside())]);
   }
+  const found = inLabFolder(listed);
   let outer = '';
   for (const folder of found[0]?.path.split('/').slice(0, -1) ?? []) {
     if (!found.every(({ path }) => path.startsWith(`${outer}${folder}/`))) break;
@@ -99,6 +100,15 @@ export function filesOf(entries: readonly (readonly [path: string, bytes: Uint8A
       return [inner, contentOf(inner, bytes)];
     }),
   );
+}
+
+/** Leaves out what lies beside the folder of the only `lab.yaml`, such as a README. */
+function inLabFolder<Entry extends { readonly path: string }>(entries: Entry[]): Entry[] {
+  // A Killercoda scenario may have any file among its assets.
+  const [main, other] = entries.filter(({ path }) => /(^|\/)(lab\.yaml|index\.json)$/i.test(path));
+  if (!main || other || !/lab\.yaml$/i.test(main.path)) return entries;
+  const folder = main.path.slice(0, -'lab.yaml'.length);
+  return entries.filter(({ path }) => path.startsWith(folder));
 }
 
 /** A hash of all files that does not depend on line ends or packing. For grading, see `labRevision`. */

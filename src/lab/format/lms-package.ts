@@ -71,7 +71,7 @@ function courseStructure({ id, title: { ko, en }, files }: Packed): string {
   <course id="${name}">
     ${about}
   </course>
-  <au id="${name}:lab" moveOn="CompletedOrPassed" launchMethod="AnyWindow">
+  <au id="${name}:lab" moveOn="CompletedAndPassed" launchMethod="AnyWindow">
     ${about}
     <url>${LAUNCH}</url>
   </au>

@@ -1,6 +1,6 @@
-import { gzipSync, strToU8, zipSync } from 'fflate';
+import { gzipSync, strToU8, Zip, ZipDeflate, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { contentOf, labPrint } from './files';
+import { bytesOf, contentOf, labPrint } from './files';
 import { packLink, packZip, unpackLink, unpackZip } from './pack';
 import { LabError } from './problem';
 import { labKey } from './read-lab';
@@ -52,5 +52,29 @@ test('what would unpack to too much is refused before it does', () => {
   expect(() => unpackZip(zipSync({ '../lab.yaml': strToU8('a') }))).toThrow('leads out');
   // It lies about its size.
   bomb.writeUInt32LE(2 ** 20, bomb.lastIndexOf('PK\x01\x02') + 24);
-  expect(() => unpackZip(bomb)).toThrow('more than 8 MB');
+  expect(() => unpackZip(bomb)).toThrow('damaged');
 }, 30_000);
+
+test('a streamed zip, as macOS writes it, may hold a zip-based file', () => {
+  const all = { ...small, 'files/sheet.docx': contentOf('a.zip', zipSync({ 'word/a.png': new Uint8Array(9) })) };
+  const parts: Uint8Array[] = [];
+  const zip = new Zip((_, part) => parts.push(part));
+  for (const [path, content] of Object.entries(all)) {
+    const entry = new ZipDeflate(path, { level: 0 });
+    zip.add(entry);
+    entry.push(bytesOf(content), true);
+  }
+  zip.end();
+  expect(bytesOf(unpackZip(Buffer.concat(parts))['files/sheet.docx'] ?? '')).toEqual(bytesOf(all['files/sheet.docx']));
+});
+
+test('files beside the lab’s folder are left out', () => {
+  expect(
+    unpackZip(
+      zipSync({
+        'README.md': strToU8('Week 3'),
+        week: { small: Object.fromEntries(Object.entries(small).map(([path, text]) => [path, strToU8(text)])) },
+      }),
+    ),
+  ).toEqual(small);
+});

@@ -1,10 +1,10 @@
-import { Gunzip, gzipSync, strFromU8, strToU8, Unzip, UnzipInflate, unzipSync, zipSync } from 'fflate';
+import { Gunzip, gzipSync, strFromU8, strToU8, zipSync } from 'fflate';
 import { RELEASE } from '../../kernel/release';
-import { decodeText, EncodingError } from './decode';
 import { bytesOf, filesOf, fromBase64, isLitter, type LabFiles, tally, toBase64 } from './files';
 import { LIMITS } from './limits';
 import { FILES } from './mistakes';
 import { LabError, type Mistake, problemIn } from './problem';
+import { zipEntries } from './zip';
 
 /** Packs a lab as a zip or as the fragment of a URL. */
 
@@ -12,8 +12,6 @@ const LINK = 'labzip';
 /** The longest message that Discord takes. Mail and other messengers cut links somewhat later. */
 export const SAFE_LINK_LENGTH = 2_000;
 const CHUNK_BYTES = 4096;
-/** Minimum size of an entry in a zip's central directory. */
-const ENTRY_BYTES = 46;
 
 /** The same files give the same bytes. */
 export function packZip(files: LabFiles): Uint8Array<ArrayBuffer> {
@@ -26,52 +24,10 @@ export function packZip(files: LabFiles): Uint8Array<ArrayBuffer> {
 /** `name` identifies the zip in error messages. Throws LabError. */
 export function unpackZip(bytes: Uint8Array, name = 'zip'): LabFiles {
   tally()(name, bytes.length);
-  const damaged = new LabError([problemIn(name, FILES.damaged())]);
   const count = tally();
-  const entries = new Map<string, { readonly size: number; readonly parts: Uint8Array[] }>();
-  let listed = 0;
-  unpacking(name, FILES.damaged(), () => {
-    // The first pass reads only the central directory.
-    unzipSync(bytes, {
-      filter: ({ name: path, originalSize: size }) => {
-        if (++listed > bytes.length / ENTRY_BYTES) throw damaged;
-        if (isLitter(path) || path.endsWith('/')) return false;
-        count(path, size);
-        entries.set(path, { size, parts: [] });
-        return false;
-      },
-    });
-    // The directory may understate sizes, so the unpacked bytes are counted too.
-    const take = bounded(name, LIMITS.bytes);
-    const stream = new Unzip((file) => {
-      const entry = entries.get(file.name);
-      if (!entry) return;
-      file.ondata = (error, part) => {
-        if (error) throw error;
-        entry.parts.push(take(part));
-      };
-      file.start();
-    });
-    stream.register(UnzipInflate);
-    feed(bytes, stream);
-  });
-  return filesOf(
-    [...entries].map(([path, { size, parts }]) => {
-      const content = joined(parts);
-      if (content.length !== size) throw damaged;
-      return [pathOf(path), content];
-    }),
-  );
-}
-
-/** Zips from Windows and macOS do not declare the encoding of names; fflate then returns one character per byte. */
-export function pathOf(name: string): string {
-  try {
-    return /[^\x00-\xff]/.test(name) ? name : decodeText(strToU8(name, true));
-  } catch (error) {
-    if (!(error instanceof EncodingError)) throw error;
-    return name;
-  }
+  const entries = zipEntries(bytes, name).filter(({ path }) => !isLitter(path) && !path.endsWith('/'));
+  for (const { path, size } of entries) count(path, size);
+  return filesOf(entries.map(({ path, read }) => [path, read()]));
 }
 
 /** The URL fragment for a lab. All files share one gzip stream, because they have many words in common. */
@@ -111,7 +67,7 @@ export function gunzip(bytes: Uint8Array, name: string, most: number, damaged: M
 }
 
 /** Feeds small chunks, because data may expand a thousandfold. */
-function feed(bytes: Uint8Array, stream: Gunzip | Unzip): void {
+function feed(bytes: Uint8Array, stream: Gunzip): void {
   for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
     stream.push(bytes.subarray(at, at + CHUNK_BYTES), at + CHUNK_BYTES >= bytes.length);
 }

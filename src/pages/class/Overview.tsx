@@ -2,9 +2,10 @@ import { useMemo } from 'react';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
+import { csvOf } from './csv';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
-import { csvOf, goalSummaryOf, rosterOf } from './roster';
+import { goalSummaryOf, rosterOf } from './roster';
 import { StandingMark, StudentRow } from './StudentRow';
 import { type ClassLab, isChecked, setSubmissions, stop, useClass } from './state';
 

@@ -71,7 +71,7 @@ export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] 
         <td className={verified?.exam?.passed ? 'is-good' : 'is-bad'}>
           {verified?.exam && words.exam(verified.exam.passed)}
         </td>
-        <td className={`roll-notes ${row.copies.length > 0 || row.otherValues ? 'is-warn' : ''}`}>
+        <td className={`roll-notes ${row.copies.length > 0 || row.otherValues || row.hasNamesake ? 'is-warn' : ''}`}>
           {notesOf(row, language)}
         </td>
       </tr>

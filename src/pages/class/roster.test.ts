@@ -1,6 +1,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { csvOf, goalSummaryOf, rosterOf } from './roster';
+import { csvOf } from './csv';
+import { goalSummaryOf, rosterOf } from './roster';
 import { type Submission, submissionsInFile } from './submissions';
 
 const text = { ko: '', en: '' };
@@ -13,12 +14,13 @@ function submission(name: string, points: number, runId = name, date = ''): Subm
   const score = { points, of: 2, passed: points === 2 };
   return {
     source: 'file',
-    text: '',
+    text: `${name} ${points} ${runId}`,
     label: { name, date, lab: '', release: '0.2.0' },
     verified: {
       verdicts,
       score,
       points: { a: Number(points > 0), b: Number(points > 1) },
+      examPoints: 0,
       exam: null,
       elapsed: 0,
       steps: [],
@@ -53,7 +55,24 @@ test.each([
 ])('the name %s stays what it is in a spreadsheet', (name, cell) => {
   const [head, line] = csvOf(goals, rosterOf([submission(name, 1)]), 'ko').split('\r\n');
   expect(head).toMatch(/^\ufeff"이름"/);
-  expect(line).toBe(`${cell},"미완료",1,2,1,0,,0,,"file",,"Quorate 0.2.0",`);
+  expect(line).toBe(`${cell},"미완료",1,2,1,0,,0,,"file",,"Quorate 0.2.0",,0`);
+});
+
+test('namesakes both count; a second result from one browser replaces the first, which keeps no points in the CSV', () => {
+  const from = (sender: string, points: number, date: string): Submission => {
+    const made = submission('A', points, date, date);
+    return { ...made, label: made.label && { ...made.label, sender } };
+  };
+  const local = (hour: number) => new Date(2026, 2, 9, hour, 5).toISOString();
+  const roster = rosterOf([from('x', 1, local(9)), from('y', 2, local(10)), from('x', 0, local(11))]);
+  expect(roster.map(({ superseded, hasNamesake }) => [superseded, hasNamesake])).toEqual([
+    [true, false],
+    [false, true],
+    [false, true],
+  ]);
+  const [, first, second] = csvOf(goals, roster, 'en').split('\r\n');
+  expect(first).toMatch(/^"A","Superseded",,,,,,0,2026-03-09 09:05:00,/);
+  expect(second).toMatch(/^"A","Complete",2,2,1,1,.*Both count/);
 });
 
 test('a zip gives a submission for each code and each file, but none for litter', async () => {
@@ -90,6 +109,6 @@ test('an unverified result shows what it records, and adds nothing to points or 
     { met: 0, of: 1 },
   ]);
   expect(csvOf(goals, roster, 'en').split('\r\n')[2]).toMatch(
-    /^"A","Not verified",,,,,,,.*"Made with release 0\.1\.0, not verified.*"a: met; b: met"$/,
+    /^"A","Not verified",,,,,,,.*"Made with release 0\.1\.0, not verified.*"a: met; b: met",$/,
   );
 });

@@ -18,12 +18,23 @@ export interface Row {
   readonly copies: readonly string[];
   /** Its variables are not those of its name, though other students' are. With one link for the whole class, nobody's would be. */
   readonly otherValues: boolean;
-  /** A later result of that name counts. */
+  /** A later result of the same student counts. */
   readonly superseded: boolean;
+  /** Another result that counts has this name, and nothing shows that it is the same student's. */
+  readonly hasNamesake: boolean;
 }
 
 const nameOf = ({ label }: Submission) => label?.name ?? '';
 const byName = new Intl.Collator('ko', { numeric: true }).compare;
+
+/** A name alone proves nothing: the results must also come from one browser or LMS account, or continue one run. */
+function isSameStudent(a: Submission, b: Submission): boolean {
+  const same = (mine?: string | null, theirs?: string | null) => Boolean(mine) && mine === theirs;
+  return (
+    nameOf(a) === nameOf(b) &&
+    (a.text === b.text || same(a.label?.sender, b.label?.sender) || same(a.verified?.runId, b.verified?.runId))
+  );
+}
 
 function standingOf({ verified, refused }: Submission): Standing {
   if (refused) return refused.reason === 'unverified' ? 'unverified' : 'refused';
@@ -36,7 +47,12 @@ export function rosterOf(submissions: readonly Submission[]): Row[] {
     (a, b) => byName(nameOf(a), nameOf(b)) || byName(a.label?.date ?? '', b.label?.date ?? ''),
   );
   const isByName = submissions.some(({ verified }) => verified?.otherValues === false);
-  return sorted.map((submission, at) => {
+  const counted = sorted.filter(
+    (submission, at) =>
+      submission.verified && !sorted.slice(at + 1).some((later) => later.verified && isSameStudent(submission, later)),
+  );
+  return sorted.map((submission) => {
+    const counts = counted.includes(submission);
     const { verified } = submission;
     const name = nameOf(submission);
     const same = verified?.runId ? sorted.filter((other) => other.verified?.runId === verified.runId) : [];
@@ -47,8 +63,8 @@ export function rosterOf(submissions: readonly Submission[]): Row[] {
       standing: standingOf(submission),
       copies: [...new Set(same.map(nameOf))].filter((other) => other !== name),
       otherValues: isByName && verified?.otherValues === true,
-      superseded:
-        verified !== undefined && sorted.slice(at + 1).some((later) => later.verified && nameOf(later) === name),
+      superseded: verified !== undefined && !counts,
+      hasNamesake: counts && counted.some((other) => other !== submission && nameOf(other) === name),
     };
   });
 }
@@ -78,7 +94,7 @@ export function goalSummaryOf(goals: Goals, roster: readonly Row[]) {
 }
 
 /** What the instructor should know about a row. */
-export function notesOf({ submission, copies, otherValues, superseded }: Row, language: Language): string {
+export function notesOf({ submission, copies, otherValues, superseded, hasNamesake }: Row, language: Language): string {
   const words = classMessages[language];
   const { refused, recorded, verified } = submission;
   const claimed = Object.values(recorded?.verdicts ?? {});
@@ -89,6 +105,7 @@ export function notesOf({ submission, copies, otherValues, superseded }: Row, la
     copies.length > 0 && words.copies(copies.join(', ')),
     otherValues && words.otherValues,
     superseded && words.superseded,
+    hasNamesake && words.namesake,
   ];
   return notes.filter(Boolean).join(' ');
 }
@@ -98,54 +115,4 @@ function gradedByText(by: GradedBy, language: Language): string {
   if (by.kind === 'released') return words.released(by.release);
   if (by.kind === 'equivalent') return words.equivalent;
   return by.lost.length === 0 ? words.regraded : `${words.regraded} ${words.lost(by.lost.join(', '))}`;
-}
-
-/** Starts with a byte order mark, so that Excel reads UTF-8. Unverified verdicts stay out of the numeric columns. */
-export function csvOf(goals: Goals, roster: readonly Row[], language: Language): string {
-  const words = classMessages[language];
-  const { name, standing, points, of, exam, minutes, date, source, notes, release, recorded } = words.columns;
-  const head = [
-    name,
-    standing,
-    points,
-    of,
-    ...goals.map(({ id }) => id),
-    exam,
-    minutes,
-    date,
-    source,
-    notes,
-    release,
-    recorded,
-  ];
-  const lines = roster.map((row) => {
-    const { verified, label, source } = row.submission;
-    const claimed = Object.entries(row.submission.recorded?.verdicts ?? {});
-    const shares = goals
-      .map(({ id }) => verdictOf(row, id))
-      .map((judged) => judged && (judged.verdict === 'met' ? 1 : (judged.credit ?? 0)));
-    return [
-      row.name,
-      words.standings[row.standing],
-      verified?.score.points,
-      verified?.score.of,
-      ...shares,
-      verified?.exam ? words.exam(verified.exam.passed) : '',
-      verified && Math.round(verified.elapsed / 60_000),
-      label?.date,
-      source,
-      notesOf(row, language),
-      label && `Quorate ${label.release}`,
-      claimed.map(([goal, verdict]) => `${goal}: ${words.verdicts[verdict]}`).join('; '),
-    ];
-  });
-  return `\ufeff${[head, ...lines].map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
-}
-
-/** What a spreadsheet would run as a formula, or change as a number or a date, unless an apostrophe stands before it. */
-const NOT_TEXT = /^\s*[=+\-@＝＋－＠]|^[\t\r]|^(?![1-9]\d{0,10}$)\d[\d\s.,:/eE+-]*$/;
-
-function cellOf(value: string | number = ''): string {
-  if (typeof value === 'number' || value === '') return String(value);
-  return `"${NOT_TEXT.test(value) ? "'" : ''}${value.replaceAll('"', '""')}"`;
 }

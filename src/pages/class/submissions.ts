@@ -1,4 +1,3 @@
-import { unzipSync } from 'fflate';
 import type { VerifiedResult } from '../../engine/class/check';
 import { codesIn, TEXT_MAX } from '../../engine/class/code-text';
 import type { Refusal } from '../../engine/class/refusal';
@@ -6,14 +5,22 @@ import type { Step } from '../../engine/class/transcript';
 import type { RecordedOutcome } from '../../engine/replay/outcome';
 import { decodeText, EncodingError } from '../../lab/format/decode';
 import { isLitter } from '../../lab/format/files';
-import { pathOf } from '../../lab/format/pack';
+import { LabError } from '../../lab/format/problem';
+import { isZip, zipEntries } from '../../lab/format/zip';
+import { mailParts, officeText } from './containers';
 
 /** A file or code that was handed in, and what is known about it so far. */
 export interface Submission {
   /** A file's name, or a code's number. */
   readonly source: string;
   readonly text: string;
-  readonly label?: { readonly name: string; readonly date: string; readonly lab: string; readonly release: string };
+  readonly label?: {
+    readonly name: string;
+    readonly date: string;
+    readonly lab: string;
+    readonly release: string;
+    readonly sender?: string;
+  };
   readonly verified?: VerifiedResult;
   readonly refused?: Refusal;
   readonly recorded?: Recorded;
@@ -24,50 +31,82 @@ export interface Recorded extends RecordedOutcome {
   readonly steps: readonly Step[];
 }
 
-const ZIP_MAX = 100_000_000;
-const ZIP_FILES_MAX = 5_000;
+const BYTES_MAX = 100_000_000;
+const FILES_MAX = 5_000;
+/** An LMS's export may hold a student's zip, which holds a mail with an attachment. */
+const DEPTH_MAX = 4;
+
+/** What one file may still unpack to, with everything inside it. */
+interface Budget {
+  bytes: number;
+  files: number;
+}
 
 /** A file without a result still gets a row, so that no student's file is skipped silently. */
 const blank = (source: string): Submission[] => [{ source, text: '' }];
 
-/** A result, or a text with codes in it. */
+const numbered = (source: string, texts: readonly string[]): Submission[] =>
+  texts.map((text, at) => ({ source: texts.length === 1 ? source : `${source} (${at + 1})`, text }));
+
+/** The results and codes in a text, whatever words surround them. */
 export function submissionsInText(source: string, text: string): Submission[] {
-  const codes = /^\s*\{\s*"quorate"/.test(text) ? [] : codesIn(text);
-  if (codes.length <= 1) return [{ source, text: codes[0] ?? text }];
-  return codes.map((code, at) => ({ source: `${source} (${at + 1})`, text: code }));
+  const parts = text.split(/(?=\{\s*"quorate"\s*:)/);
+  const texts = parts.flatMap((part) => {
+    const end = /^\{\s*"quorate"/.test(part) ? endOfObject(part) : 0;
+    return [...(end > 0 ? [part.slice(0, end)] : []), ...codesIn(part.slice(end))];
+  });
+  return numbered(source, texts.length > 0 ? texts : [text]);
 }
 
-/** The same for a file, or for a zip of files such as an LMS exports. */
+/** Where the JSON object that a text begins with ends; the text's length if it is cut off. */
+function endOfObject(text: string): number {
+  let [depth, isInString] = [0, false];
+  for (let at = 0; at < text.length; at++) {
+    const character = text[at];
+    if (character === '\\') at++;
+    else if (character === '"') isInString = !isInString;
+    else if (!isInString && character === '{') depth++;
+    else if (!isInString && character === '}' && --depth === 0) return at + 1;
+  }
+  return text.length;
+}
+
+/** The same for a file: a text, a mail, a spreadsheet, or a zip of those such as an LMS exports. */
 export async function submissionsInFile(source: string, file: Blob): Promise<Submission[]> {
-  if (isLitter(source)) return [];
-  if (file.size > ZIP_MAX) return blank(source);
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return /\.zip$/i.test(source) ? submissionsInZip(source, bytes) : submissionsInBytes(source, bytes);
+  if (file.size > BYTES_MAX) return blank(source);
+  if (isLitter(source.replace(/^.*\//, '')) || source.includes('__MACOSX')) return [];
+  return submissionsInBytes(
+    source,
+    new Uint8Array(await file.arrayBuffer()),
+    { bytes: BYTES_MAX, files: FILES_MAX },
+    0,
+  );
 }
 
-function submissionsInBytes(source: string, bytes: Uint8Array): Submission[] {
+function submissionsInBytes(source: string, bytes: Uint8Array, budget: Budget, depth: number): Submission[] {
+  if (depth > DEPTH_MAX) return blank(source);
   try {
-    return bytes.length > TEXT_MAX ? blank(source) : submissionsInText(source, decodeText(bytes));
+    if (isZip(bytes)) return submissionsInZip(source, bytes, budget, depth);
+    if (bytes.length > TEXT_MAX) return blank(source);
+    const text = decodeText(bytes);
+    const inParts = mailParts(text).flatMap((part) => submissionsInBytes(source, part, budget, depth + 1));
+    // A mail has its text twice, as plain text and as HTML, and a greeting beside its attachment.
+    const found = new Set(inParts.map(({ text }) => text).filter((text) => /^(QR1\.|\{\s*"quorate")/.test(text)));
+    return found.size > 0 ? numbered(source, [...found]) : submissionsInText(source, text);
   } catch (error) {
-    if (!(error instanceof EncodingError)) throw error;
+    if (!(error instanceof EncodingError || error instanceof LabError)) throw error;
     return blank(source);
   }
 }
 
-function submissionsInZip(source: string, bytes: Uint8Array): Submission[] {
-  let [count, sum] = [0, 0];
-  try {
-    const files = unzipSync(bytes, {
-      filter({ name, size, originalSize }) {
-        sum += Math.max(size, originalSize);
-        if (++count > ZIP_FILES_MAX || sum > ZIP_MAX) throw new RangeError('too large');
-        return !name.endsWith('/') && !isLitter(name);
-      },
-    });
-    return Object.entries(files).flatMap(([name, content]) => submissionsInBytes(pathOf(name), content));
-  } catch (error) {
-    // fflate's errors have no class, but a code.
-    if (error instanceof RangeError || (error instanceof Error && 'code' in error)) return blank(source);
-    throw error;
-  }
+function submissionsInZip(source: string, bytes: Uint8Array, budget: Budget, depth: number): Submission[] {
+  const entries = zipEntries(bytes, source).filter(({ path }) => !path.endsWith('/') && !isLitter(path));
+  budget.files -= entries.length;
+  budget.bytes -= entries.reduce((sum, { size }) => sum + size, 0);
+  if (budget.files < 0 || budget.bytes < 0 || entries.length === 0) return blank(source);
+  const document = officeText(entries);
+  if (document !== null) return submissionsInText(source, document);
+  return entries.flatMap(({ path, read }) =>
+    submissionsInBytes(depth === 0 ? path : `${source}/${path}`, read(), budget, depth + 1),
+  );
 }

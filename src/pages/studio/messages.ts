@@ -30,7 +30,7 @@ const en = {
   open: 'Open',
   noLab: 'There is neither a lab.yaml nor a Killercoda index.json in it. Choose the folder of one lab or scenario.',
   converted:
-    'The scenario now runs on node1, a simulated CentOS machine, and both languages have its text. Prove it to see what needs changing.',
+    'The scenario now runs on node1, a simulated CentOS machine. These tasks are left, and are noted in lab.yaml. Then prove it:',
 
   drafts: 'Drafts',
   noDrafts: 'What you write is kept in this browser, and listed here.',
@@ -156,7 +156,7 @@ const ko: StudioMessages = {
   open: '열기',
   noLab: 'lab.yaml도 Killercoda의 index.json도 없습니다. 실습이나 시나리오 하나의 폴더를 선택합니다.',
   converted:
-    '시나리오를 시뮬레이션된 CentOS 머신 node1에서 실행하도록 옮겼고, 두 언어에 같은 글을 넣었습니다. 검증하면 고칠 곳을 알 수 있습니다.',
+    '시나리오를 시뮬레이션된 CentOS 머신 node1에서 실행하도록 옮겼습니다. 남은 작업은 lab.yaml에도 적어 두었습니다. 마친 뒤 검증하십시오.',
 
   drafts: '초안',
   noDrafts: '작성하는 내용은 이 브라우저에 보관되고 여기에 표시됩니다.',

@@ -1,4 +1,4 @@
-import { type Grade, type Lms, LmsError } from './lms';
+import { type Grade, isSettled, type Lms, LmsError } from './lms';
 
 const CMI5 = 'https://w3id.org/xapi/cmi5';
 /** The extension of a statement's result that holds the code. */
@@ -64,8 +64,10 @@ export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
 
   const data = await stateOf<LaunchData>('LMS.LaunchData');
   if (!data) throw new LmsError('there is no LMS.LaunchData');
-  // The standard requires this request. The answer is unused: the page has its own language switch and no sound.
-  await xapi('agents/profile', { profileId: 'cmi5LearnerPreferences', agent });
+  const preferences = await xapi<{ languagePreference?: string }>('agents/profile', {
+    profileId: 'cmi5LearnerPreferences',
+    agent,
+  });
   const state: State = { said: [], ...(await stateOf<State>(STATE)) };
 
   const say = (verb: Verb, result?: object) => {
@@ -90,6 +92,21 @@ export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
     await stateOf(STATE, state);
   };
 
+  const judge = async (isComplete: boolean, score: { scaled: number }, code: string) => {
+    if (state.said.includes('passed') || session.said.includes('failed')) return;
+    const reachesMastery = score.scaled >= (data.masteryScore ?? 0);
+    const extensions = { [RESULT]: code };
+    if (isComplete && reachesMastery) return sayOnce('passed', { success: true, score, extensions });
+    // "failed" may only carry a score below the mastery score. A later session may still pass.
+    await say('failed', {
+      success: false,
+      extensions,
+      ...(!(reachesMastery && data.masteryScore !== undefined) && { score }),
+    });
+    session.said.push('failed');
+    keep();
+  };
+
   if (!session.said.includes('initialized')) {
     await say('initialized');
     session.said.push('initialized');
@@ -102,6 +119,7 @@ export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
     best: state.best ?? null,
     counts: data.launchMode === 'Normal',
     returnTo: data.returnURL ?? null,
+    languages: preferences?.languagePreference?.split(',') ?? [],
     async report({ grade: best, code }, final) {
       const score = {
         scaled: Math.round(best.percent * 100) / 10_000,
@@ -111,17 +129,9 @@ export async function cmi5Session(launch: URLSearchParams): Promise<Lms> {
       };
       await stateOf(STATE, Object.assign(state, { code, best }));
       await say('progressed', { score, extensions: { [RESULT]: code } });
-      if (!best.passed) return;
-      await sayOnce('completed', { completion: true });
-      // "passed" makes the score final, so it is not sent while the learner may still improve.
-      const isLast = final || score.scaled === 1;
-      if (!isLast || state.said.includes('passed') || session.said.includes('failed')) return;
-      const result = { success: score.scaled >= (data.masteryScore ?? 0), score, extensions: { [RESULT]: code } };
-      if (result.success) return sayOnce('passed', result);
-      // A later session may still pass.
-      await say('failed', result);
-      session.said.push('failed');
-      keep();
+      if (best.passed) await sayOnce('completed', { completion: true });
+      if (final || (best.passed && isSettled(best, final))) await judge(best.passed, score, code);
+      return { isResumable: true, isReported: true };
     },
     async end() {
       session.said.push('terminated');

@@ -1,9 +1,10 @@
 import '../../shared/downloads/page-setup';
+import { browserStorage } from '../../shared/state/browser-storage';
 import { applySettings, useSettings } from '../../shared/state/settings';
 import type { LmsFrame } from '../student/lms-link';
 import { refusalText } from '../student/refusal-messages';
 import { cmi5Session, isCmi5 } from './cmi5';
-import { gradeOf, isWorse, type Lms } from './lms';
+import { type Grade, gradeOf, isSettled, isWorse, type Lms, type Receipt } from './lms';
 import { lmsMessages } from './messages';
 import { findScormApi, scormSession } from './scorm';
 import '../../shared/styles/tokens.css';
@@ -13,12 +14,11 @@ import './frame.css';
 /** lms.html, which an LMS launches. It owns the LMS session and shows the student's page in a frame. */
 
 applySettings();
-const { language } = useSettings.getState();
-const words = lmsMessages[language];
+let { language } = useSettings.getState();
+let words = lmsMessages[language];
 const page = document.querySelector('iframe') as HTMLIFrameElement;
 const statusLine = document.querySelector('output') as HTMLOutputElement;
 const finishButton = document.querySelector('button') as HTMLButtonElement;
-finishButton.textContent = words.finish;
 
 function showStatus(text: string, isError = false): void {
   statusLine.textContent = text;
@@ -35,11 +35,27 @@ async function connect(): Promise<Lms | undefined> {
   showStatus(words.none, true);
 }
 
+/** Follows the LMS's language preference, unless this browser has settings of its own. */
+function adoptLanguage({ languages }: Lms): void {
+  const preferred = languages
+    .map((tag) => tag.trim().slice(0, 2).toLowerCase())
+    .find((tag) => tag === 'ko' || tag === 'en');
+  if (!preferred || browserStorage.read(useSettings.persist.getOptions().name ?? '')) return;
+  useSettings.setState({ language: preferred });
+  [language, words] = [preferred, lmsMessages[preferred]];
+}
+
+function standing(grade: Grade | null, final: boolean): string {
+  if (grade?.passed && !isSettled(grade, final)) return words.mayHandIn(grade.percent);
+  return words.reported(grade?.percent ?? 0, grade?.passed ?? false);
+}
+
 function frameFor(lms: Lms): LmsFrame {
   let handIn: Parameters<LmsFrame['ready']>[0] = async () => null;
   let { best, code } = lms;
   /** Not yet accepted by the LMS. */
   let isUnreported = false;
+  let receipt: Receipt = { isResumable: true, isReported: true };
   let ended = false;
   /** Reports are sent one at a time, in order. */
   let queue = Promise.resolve();
@@ -47,17 +63,20 @@ function frameFor(lms: Lms): LmsFrame {
     queue = queue.then(() => (ended ? undefined : send())).catch(fail);
   };
 
-  const report = async (final: boolean) => {
+  const report = async (final: boolean, rehearsed = final): Promise<void> => {
     if (!lms.counts) return showStatus(words.review);
-    const submission = await handIn(final);
+    const submission = await handIn(rehearsed);
     // In these two cases the work is the student's own, and only its replay is in doubt.
     const refused = ['time', 'unverified'].includes(submission?.refused?.reason ?? '') ? null : submission?.refused;
     const improves = submission && !refused && !isWorse(gradeOf(submission.score), best);
     if (improves) [best, code, isUnreported] = [gradeOf(submission.score), submission.code, true];
-    if (best && code && (isUnreported || final) && !ended) await lms.report({ grade: best, code }, final);
+    if (best && code && (isUnreported || final) && !ended) receipt = await lms.report({ grade: best, code }, final);
     isUnreported = false;
+    // A rehearsal drops the times of single keys, which make up most of a code.
+    if (improves && !receipt.isResumable && !rehearsed) return report(final, true);
     if (refused) showStatus(`${words.refused} ${refusalText(refused, language)}`, true);
-    else showStatus(words.reported(best?.percent ?? 0, best?.passed ?? false));
+    else if (!receipt.isReported) showStatus(`${standing(best, final)} ${words.codeTooLong}`, true);
+    else showStatus(standing(best, final));
   };
   const leave = async () => {
     showStatus(words.working);
@@ -86,5 +105,7 @@ function frameFor(lms: Lms): LmsFrame {
 }
 
 const lms = await connect().catch(fail);
+if (lms) adoptLanguage(lms);
+finishButton.textContent = words.finish;
 if (lms) Object.assign(window, { quorateLms: frameFor(lms) });
 page.src = `index.html#${new URLSearchParams({ laburl: 'lab.zip', ...(lms ? { student: lms.learner, lms: '' } : {}) })}`;

@@ -5,6 +5,14 @@ export interface Report {
   readonly code: string;
 }
 
+/** Where the LMS has put a code. */
+export interface Receipt {
+  /** It will be given back at the next launch. */
+  readonly isResumable: boolean;
+  /** The instructor's report has it. */
+  readonly isReported: boolean;
+}
+
 /** A session with a learning management system. Its methods reject with LmsError. */
 export interface Lms {
   readonly learner: string;
@@ -15,8 +23,10 @@ export interface Lms {
   /** False when the learner only browses or reviews. */
   readonly counts: boolean;
   readonly returnTo: string | null;
+  /** The learner's language tags, the preferred one first. */
+  readonly languages: readonly string[];
   /** `final`: the learner hands in. */
-  report(report: Report, final: boolean): Promise<void>;
+  report(report: Report, final: boolean): Promise<Receipt>;
   /** Does the essential work before its first `await`, because the window may be closing. */
   end(): Promise<void>;
 }
@@ -33,6 +43,9 @@ export const gradeOf = ({ points, of, passed }: Score): Grade => ({
   percent: of === 0 ? 100 * Number(passed) : Math.round((10_000 * points) / of) / 100,
   passed,
 });
+
+/** An LMS takes "passed" as final, and Moodle opens the lab only for review after it. So it waits while points can be gained. */
+export const isSettled = ({ percent }: Grade, final: boolean): boolean => final || percent === 100;
 
 /** The best grade is kept, so injecting a fault after the last goal costs no points. */
 export const isWorse = (grade: Grade, than: Grade | null): boolean =>

@@ -4,13 +4,60 @@ import { codesIn } from '../../../engine/class/code-text';
 import { isWorse } from './lms';
 import { scormSession } from './scorm';
 
-test('a code of any length is found in the data of scorm-again, and only the last one', async () => {
+const codeOf = (length: number) => `QR1.${'x'.repeat(length)}.Q`;
+const HALF = { percent: 50, passed: false };
+
+/** An LMS that keeps so many characters of `suspend_data`, silently, and may have no interactions. */
+function limitedLms(suspendMax: number, hasInteractions: boolean) {
+  const data = new Map<string, string>();
+  const yes = () => 'true';
+  const lms = scormSession({
+    LMSInitialize: yes,
+    LMSFinish: yes,
+    LMSCommit: yes,
+    LMSGetLastError: () => '401',
+    LMSGetValue: (element) => data.get(element) ?? '',
+    LMSSetValue(element, value) {
+      if (element.includes('interactions') && !hasInteractions) return 'false';
+      data.set(element, value.slice(0, suspendMax));
+      return 'true';
+    },
+  });
+  return { lms, data };
+}
+
+test('a long code is resumable where the LMS has room; elsewhere the score and the earlier code stay', async () => {
+  const moodle = limitedLms(64_000, true);
+  expect(await moodle.lms.report({ grade: HALF, code: codeOf(9000) }, false)).toEqual({
+    isResumable: true,
+    isReported: true,
+  });
+  const { lms, data } = limitedLms(4096, false);
+  await lms.report({ grade: { percent: 0, passed: false }, code: codeOf(100) }, false);
+  expect(await lms.report({ grade: HALF, code: codeOf(9000) }, false)).toEqual({
+    isResumable: false,
+    isReported: false,
+  });
+  expect([data.get('cmi.core.score.raw'), data.get('cmi.suspend_data')]).toEqual(['50', codeOf(100)]);
+});
+
+test.each([
+  [50, false, 'incomplete'],
+  [50, true, 'passed'],
+  [100, false, 'passed'],
+])('required goals met at %i percent, handed in: %s, is %s', async (percent, final, status) => {
+  const { lms, data } = limitedLms(4096, true);
+  await lms.report({ grade: { percent, passed: true }, code: codeOf(9) }, final);
+  expect(data.get('cmi.core.lesson_status')).toBe(status);
+});
+
+test('the interactions of scorm-again hold a code of any length, and only the last one', async () => {
   const api = new Scorm12API({});
   const lms = scormSession(api);
   for (const length of [100, 9000, 5000, 200]) {
-    const code = `QR1.${'x'.repeat(length)}.Q`;
-    await lms.report({ grade: { percent: 33.33, passed: false }, code }, false);
-    expect(codesIn(api.renderCMIToJSONString())).toEqual([code]);
+    await lms.report({ grade: { percent: 33.33, passed: false }, code: codeOf(length) }, false);
+    const { interactions } = JSON.parse(api.renderCMIToJSONString()).cmi;
+    expect(codesIn(JSON.stringify(interactions))).toEqual([codeOf(length)]);
   }
   await expect(lms.report({ grade: { percent: 101, passed: true }, code: '' }, true)).rejects.toThrow(
     'score.raw: SCORM error',

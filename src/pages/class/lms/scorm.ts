@@ -1,5 +1,5 @@
 import { codesIn, piecesOf } from '../../../engine/class/code-text';
-import { type Lms, LmsError } from './lms';
+import { isSettled, type Lms, LmsError } from './lms';
 
 /** The run-time API of SCORM 1.2. */
 export interface ScormApi {
@@ -10,8 +10,6 @@ export interface ScormApi {
   LMSSetValue(element: string, value: string): unknown;
   LMSGetLastError(): unknown;
 }
-
-const SUSPEND_DATA_MAX = 4096;
 
 /** Searches the enclosing frames, then those around the window that opened them. */
 export function findScormApi(): ScormApi | null {
@@ -46,20 +44,30 @@ export function scormSession(api: ScormApi): Lms {
   // Set now, because browsers restrict what a closing window can send.
   set('core.exit', 'suspend');
 
-  /** This session's interactions. Each long code overwrites them. */
+  const offer = (element: string, value: string) => String(api.LMSSetValue(`cmi.${element}`, value)) === 'true';
+
+  /** The standard promises 4,096 characters, and Moodle takes 64,000. An LMS may refuse more, or cut it off silently. */
+  const suspend = (code: string) => {
+    const earlier = get('suspend_data');
+    if (offer('suspend_data', code) && get('suspend_data') === code) return true;
+    offer('suspend_data', earlier);
+    return false;
+  };
+
+  /** This session's interactions, which each code overwrites. Moodle's report has them and no `suspend_data`, but they are optional. */
   let first: number | undefined;
   let used = 0;
-  const carry = (code: string) => {
-    const fits = code.length <= SUSPEND_DATA_MAX;
-    set('suspend_data', fits ? code : '');
-    const pieces = fits ? [] : piecesOf(code);
+  const record = (code: string) => {
+    first ??= Number(get('interactions._count'));
+    const pieces = piecesOf(code);
     used = Math.max(used, pieces.length);
     for (let at = 0; at < used; at++) {
-      first ??= Number(get('interactions._count'));
-      set(`interactions.${first + at}.id`, `result-${at + 1}`);
-      set(`interactions.${first + at}.type`, 'fill-in');
-      set(`interactions.${first + at}.student_response`, pieces[at] ?? '-');
+      const interaction = `interactions.${first + at}`;
+      if (!offer(`${interaction}.id`, `result-${at + 1}`)) return false;
+      offer(`${interaction}.type`, 'fill-in');
+      if (!offer(`${interaction}.student_response`, pieces[at] ?? '-')) return false;
     }
+    return true;
   };
 
   return {
@@ -68,17 +76,18 @@ export function scormSession(api: ScormApi): Lms {
     best: raw === '' ? null : { percent: Number(raw), passed: status === 'passed' },
     counts,
     returnTo: null,
-    async report({ grade, code }) {
+    languages: [],
+    async report({ grade, code }, final) {
       set('core.score.raw', String(grade.percent));
       // An LMS need not have these two.
-      api.LMSSetValue('cmi.core.score.min', '0');
-      api.LMSSetValue('cmi.core.score.max', '100');
-      set('core.lesson_status', grade.passed ? 'passed' : 'incomplete');
-      try {
-        carry(code);
-      } finally {
-        commit();
-      }
+      offer('core.score.min', '0');
+      offer('core.score.max', '100');
+      const isPassed = grade.passed && (isSettled(grade, final) || get('core.lesson_status') === 'passed');
+      set('core.lesson_status', isPassed ? 'passed' : 'incomplete');
+      const isResumable = suspend(code);
+      const isReported = record(code) || isResumable;
+      commit();
+      return { isResumable, isReported };
     },
     async end() {
       set('core.session_time', timespan(Date.now() - begun));

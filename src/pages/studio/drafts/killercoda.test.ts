@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { checkLab } from '../../../lab/prover/check';
+import { checkLab, reviewLab } from '../../../lab/prover/check';
 import { findBuiltInLab } from '../built-in';
 import { fromKillercoda } from './killercoda';
+import { tasksIn } from './killercoda-tasks';
 
 const details = {
   intro: { text: 'intro.md', background: 'setup.sh' },
@@ -33,7 +34,26 @@ it('makes a lab of a scenario, which is proved', { timeout: 60_000 }, async () =
   expect((await checkLab(files, { find: findBuiltInLab })).findings.filter(({ holds }) => !holds)).toEqual([]);
 });
 
+it('starts a scenario without verify that calls apt, and says what is left to do', async () => {
+  const assets = { host01: [{ file: 'conf*/**/*.*', target: '/srv' }] };
+  const files = fromKillercoda({
+    'index.json': JSON.stringify({
+      title: 'Tour',
+      details: { intro: { background: 'setup.sh' }, steps: [{ text: 'a.md' }], assets },
+    }),
+    'setup.sh': 'set -e\nif true; then sudo apt-get install \\\n  tree; fi\n',
+    'a.md': '`docker ps`{{exec}}',
+    'assets/conf1/sub/a.txt': 'a',
+  });
+  expect(await reviewLab(files, { find: findBuiltInLab })).toEqual([]);
+  expect(files['lab.yaml']).toContain('/srv/conf1/sub/a.txt');
+  expect(tasksIn(files['lab.yaml'] ?? '').join('\n')).toMatch(
+    /^No step has a verify.*\nbefore.sh: .*apt-get.*\nsolution.sh: .*docker.*\n.*Translate/,
+  );
+});
+
 it.each([
+  ['{"title": "a", "details": {"assets": {"h": [{"file": "*a*b*c*", "target": "/"}]}}}', /more than 3 wildcards/],
   ['{', /index\.json:1: .*JSON/],
   ['{"title": "a", "details": {"steps": 1}}', /details\.steps/],
   ['{"title": "a", "details": {"intro": {"text": "lost.md"}}}', /lost\.md/],

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import type { Language } from '../../../engine/ports';
 import { isBinary, type LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import { FILES } from '../../../lab/format/mistakes';
@@ -7,6 +8,7 @@ import { LAB_FORMAT } from '../../../lab/format/schema';
 import { fnmatch } from '../../../shell/fnmatch';
 import { uniqueId, yamlText } from '../lab-yaml';
 import { stepText, withInput } from '../script-text';
+import { asComments, foreignCommandsIn, taskMessages, withoutForeignCommands } from './killercoda-tasks';
 
 /** Scenarios run on a single machine. */
 const MACHINE = 'node1';
@@ -22,9 +24,7 @@ const page = z.object({
   courseData: text,
   code: text,
 });
-/** Limit the wildcards, because each one multiplies the worst-case matching time. */
-const glob = z.string().check(z.refine((pattern) => pattern.split(/\*+/).length <= 4));
-const asset = z.object({ file: glob, target: z.string(), chmod: text });
+const asset = z.object({ file: z.string(), target: z.string(), chmod: text });
 const scenario = z.object({
   title: z.string(),
   description: text,
@@ -59,15 +59,25 @@ function readIndex(source: string): z.infer<typeof scenario> {
   }
 }
 
+/** A lab without a goal can't be read, and so couldn't be previewed or recorded in. */
+const PLACEHOLDER_GOAL = {
+  id: 'placeholder',
+  text: { ko: '임시 목표입니다.', en: 'A placeholder goal.' },
+  checks: [{ holds: 'false', otherwise: { ko: '아직 검사가 없습니다.', en: 'It has no check yet.' } }],
+};
+
+/** Each one multiplies the worst-case matching time. */
+const WILDCARDS_MAX = 3;
+
 const inBothLanguages = (content: string) => ({ ko: content, en: content });
 const script = (commands: readonly string[]) =>
   commands.map((command) => `${stepText({ machine: MACHINE, user: 'root', command })}\n`).join('');
 
 /**
- * Converts a Killercoda scenario: pages become the text, executable code the solution, and each `verify` a goal. Throws
- * LabError.
+ * Converts a Killercoda scenario: pages become the text, executable code the solution, and each `verify` a goal. What is
+ * left to do is written at the top of `lab.yaml`. Throws LabError.
  */
-export function fromKillercoda(files: LabFiles): LabFiles {
+export function fromKillercoda(files: LabFiles, language: Language = 'en'): LabFiles {
   let budget = LIMITS.text;
   const read = (name: string) => {
     const path = resolvePath('', name);
@@ -100,13 +110,31 @@ export function fromKillercoda(files: LabFiles): LabFiles {
   const preparations = [intro, ...steps].flatMap(({ background, courseData, foreground, code }) =>
     [background, courseData, foreground, code].flatMap((name) => (name ? withInput('bash', read(name)) : [])),
   );
-  const handouts = Object.values(assets)
-    .flat()
-    .flatMap((each) => handoutsOf(each, files));
+  const rules = Object.values(assets).flat();
+  const handouts = rules.flatMap((each) => handoutsOf(each, files));
   if (handouts.length > LIMITS.entries) throw importError('details.assets');
   const carried = Object.entries(files).filter(
     ([path]) => handouts.some(({ from }) => from === path) || markdown.includes(`](${path}`),
   );
+  const solution = pages.flatMap(({ commands }) => commands);
+  const t = taskMessages[language];
+  const foreign = (scripts: readonly string[]) => foreignCommandsIn(scripts.join('\n')).join(', ');
+  const [inPreparations, inSolution, inGoals] = [
+    foreign(preparations),
+    foreign(solution),
+    foreign(goals.flatMap(({ checks }) => checks.map(({ probe }) => probe.run))),
+  ];
+  const unchecked = steps.flatMap(({ title: name, verify }, at) => (verify ? [] : (name ?? `${at + 1}`)));
+  const tasks = [
+    goals.length === 0 ? t.noGoal : unchecked.length > 0 && t.unchecked(unchecked.join(', ')),
+    solution.length === 0 && t.noSolution,
+    inPreparations && t.disabled(inPreparations),
+    inSolution && t.foreign('solution.sh', inSolution),
+    inGoals && t.foreign('lab.yaml', inGoals),
+    steps.slice(1).some((step) => step.background ?? step.courseData ?? step.foreground ?? step.code) && t.early,
+    ...rules.map((rule) => handoutsOf(rule, files).length === 0 && t.noAssets(rule.file)),
+    t.translate,
+  ].flatMap((task) => task || []);
   const head = {
     id: uniqueId(title, []),
     format: LAB_FORMAT,
@@ -117,11 +145,17 @@ export function fromKillercoda(files: LabFiles): LabFiles {
   };
   return {
     ...Object.fromEntries(carried),
-    'lab.yaml': yamlText({ ...head, ...(handouts.length > 0 && { files: handouts }), goals }),
+    'lab.yaml':
+      asComments(tasks) +
+      yamlText({
+        ...head,
+        ...(handouts.length > 0 && { files: handouts }),
+        goals: goals.length > 0 ? goals : [PLACEHOLDER_GOAL],
+      }),
     'ko.md': `${markdown}\n`,
     'en.md': `${markdown}\n`,
-    'solution.sh': script(pages.flatMap(({ commands }) => commands)),
-    ...(preparations.length > 0 && { 'before.sh': script(preparations) }),
+    'solution.sh': script(solution),
+    ...(preparations.length > 0 && { 'before.sh': script(preparations.map(withoutForeignCommands)) }),
   };
 }
 
@@ -165,9 +199,20 @@ function convertPage(source: string, file: string): { markdown: string; commands
 function handoutsOf({ file, target, chmod }: z.infer<typeof asset>, files: LabFiles) {
   const folder = target.replace(/^~/, '/root').replace(/\/?$/, '/');
   const mode = chmod?.includes('x') ? '755' : chmod?.match(/^[0-7]{3,4}$/)?.[0];
+  const pattern = file.replace(/(?:\*\*\/|\*)+/g, '*');
+  if (pattern.split('*').length > WILDCARDS_MAX + 1)
+    throw new LabError([
+      problemIn('index.json', {
+        message: {
+          ko: `와일드카드가 ${WILDCARDS_MAX}개를 넘는 패턴입니다: ${file}`,
+          en: `the pattern ${file} has more than ${WILDCARDS_MAX} wildcards`,
+        },
+        cure: { ko: '더 단순한 패턴으로 나누어 씁니다.', en: 'write it as several simpler patterns' },
+      }),
+    ]);
   return Object.entries(files).flatMap(([from, content]) => {
     const name = from.replace(/^assets\//, '');
-    if (name === from || !fnmatch(file.replace(/(?:\*\*\/|\*)+/g, '*'), name)) return [];
+    if (name === from || !fnmatch(pattern, name)) return [];
     return isBinary(content) ? { from } : { from, machine: MACHINE, to: folder + name, mode };
   });
 }

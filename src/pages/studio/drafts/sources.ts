@@ -1,6 +1,7 @@
 import { bytesOf, contentOf, filesOf, type LabFiles } from '../../../lab/format/files';
 import { unpackLink } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
+import { useSettings } from '../../shared/state/settings';
 import { textAt } from '../lab-yaml';
 import { studioMessages } from '../messages';
 import { showErrorNotice, showNotice } from '../notices';
@@ -9,6 +10,7 @@ import { blankLab } from './blank';
 import { beginDraft, openDraft, showFile, updateFiles, useDraft } from './draft';
 import { draftStore } from './draft-store';
 import { fromKillercoda } from './killercoda';
+import { tasksIn } from './killercoda-tasks';
 
 /** Opens a lab or a Killercoda scenario as a new draft, or shows why it can't. */
 export async function importDraft(source: LabFiles | Promise<LabFiles>): Promise<void> {
@@ -18,9 +20,10 @@ export async function importDraft(source: LabFiles | Promise<LabFiles>): Promise
     if (!isLab && !('index.json' in files)) return showErrorNotice(getMessages(studioMessages).noLab);
     if (isLab && textAt(files['lab.yaml'], 'edition') === 'student')
       return showErrorNotice(getMessages(studioMessages).isStudentEdition);
+    const lab = isLab ? files : fromKillercoda(files, useSettings.getState().language);
     await stopRecording();
-    await beginDraft(isLab ? files : fromKillercoda(files));
-    if (!isLab) showNotice(getMessages(studioMessages).converted);
+    await beginDraft(lab);
+    if (!isLab) showNotice([getMessages(studioMessages).converted, ...tasksIn(lab['lab.yaml'] ?? '')].join('\n• '));
   } catch (error) {
     showErrorNotice(error);
   }

@@ -1,0 +1,68 @@
+import { once } from 'node:events';
+import { parentPort, Worker, workerData } from 'node:worker_threads';
+import type { CheckOptions } from '../../engine/class/check';
+import { checkText } from '../../engine/class/check-text';
+import type { LabFiles } from '../../lab/format/files';
+import type { Submission } from '../../pages/class/submissions';
+import { courseStage } from './course-stage';
+
+export interface Task extends CheckOptions {
+  readonly files: LabFiles;
+  readonly text: string;
+}
+
+export type Outcome = Pick<Submission, 'verified' | 'refused' | 'recorded'>;
+
+/** Grades one result at a time. */
+export interface Grader {
+  grade(task: Task): Promise<Outcome>;
+  close(): Promise<unknown>;
+}
+
+/** Has no time limit, because a replay can't be interrupted from within. */
+export function localGrader(): Grader {
+  const stage = courseStage();
+  return { grade: ({ files, text, ...options }) => checkText(stage, files, text, options), close: async () => {} };
+}
+
+const THREAD = 'grading thread';
+
+export const isGradingThread = (): boolean => workerData === THREAD;
+
+export function serveGrading(): number {
+  const grader = localGrader();
+  parentPort?.on('message', async (task: Task) => parentPort?.postMessage(await grader.grade(task)));
+  parentPort?.postMessage('ready');
+  return 0;
+}
+
+/** Grades in a thread, which is replaced when a result crashes it or takes longer than `seconds`. */
+export function threadGrader(seconds: number): Grader {
+  let thread: Worker | undefined;
+  const close = async () => {
+    await thread?.terminate();
+    thread = undefined;
+  };
+  return {
+    close,
+    async grade(task) {
+      if (!thread) {
+        // The thread runs this same command, whether that is the sources' bundle or the installed one.
+        thread = new Worker(process.argv[1] ?? '', { argv: ['grade'], workerData: THREAD });
+        await once(thread, 'message');
+      }
+      const signal = AbortSignal.timeout(Math.ceil(seconds * 1000));
+      try {
+        thread.postMessage(task);
+        return (await once(thread, 'message', { signal }))[0];
+      } catch (error) {
+        if (!(error instanceof Error)) throw error;
+        const isLate = signal.aborted;
+        await close();
+        return {
+          refused: isLate ? { reason: 'time', about: `${seconds} s` } : { reason: 'crash', about: error.message },
+        };
+      }
+    },
+  };
+}

@@ -1,0 +1,40 @@
+import type { Language } from '../../engine/ports';
+import { classMessages } from '../../pages/class/messages';
+import { notesOf, type Row } from '../../pages/class/roster';
+
+/** A name or a file is a student's text, and must not reach the terminal as control characters. */
+const printable = (text: string) => text.replace(/[\x00-\x1f\x7f-\x9f]/g, ' ');
+
+export function textLine(row: Row, language: Language): string {
+  const words = classMessages[language];
+  const { verified, source } = row.submission;
+  const parts = [
+    words.standings[row.standing],
+    verified && `${verified.score.points} / ${verified.score.of}`,
+    verified?.exam && `${words.columns.exam}: ${words.exam(verified.exam.passed)}`,
+  ];
+  const who = row.name === '' ? source : `${row.name} (${source})`;
+  return `${printable(`${who}: ${parts.filter(Boolean).join(', ')}. ${notesOf(row, language)}`).trimEnd()}\n`;
+}
+
+export function jsonLine(row: Row, language: Language): string {
+  const { name, standing, superseded, copies, submission } = row;
+  const { source, label, verified, refused } = submission;
+  const line = {
+    name,
+    source,
+    standing,
+    counts: verified !== undefined && !superseded,
+    points: verified?.score.points ?? null,
+    of: verified?.score.of ?? null,
+    passed: verified?.score.passed ?? false,
+    goals: verified?.verdicts.map(({ goal, verdict }) => ({ id: goal, verdict, points: verified.points[goal] })) ?? [],
+    exam: verified?.exam?.faults.map(({ id, verdict }) => ({ id, verdict })) ?? null,
+    date: label?.date ?? null,
+    release: label?.release ?? null,
+    refused: refused ?? null,
+    copies,
+    notes: notesOf(row, language),
+  };
+  return `${JSON.stringify(line)}\n`;
+}

@@ -1,0 +1,26 @@
+import type { LabFiles } from '../../lab/format/files';
+import { releaseOf } from '../replay/input-log';
+import type { Stage } from '../replay/stage';
+import { type CheckOptions, checkResult } from './check';
+import { readAs } from './code';
+import { orRefused } from './refusal';
+import { resultSchema } from './result';
+import { typedSteps } from './transcript';
+
+/** What a result's file or code says about itself. */
+export const labelOf = (text: string) =>
+  orRefused(async () => {
+    const result = readAs(resultSchema, text);
+    const { name, date, lab, sender } = result;
+    return { label: { name, date, lab, sender, release: releaseOf(result) } };
+  });
+
+/** Grades a result's file or code. One that can't be verified comes with what it records. */
+export async function checkText(stage: Stage, files: LabFiles, text: string, options: CheckOptions) {
+  const outcome = await orRefused(async () => ({
+    verified: await checkResult(readAs(resultSchema, text), files, stage, options),
+  }));
+  if (!('refused' in outcome) || outcome.refused.reason !== 'unverified') return outcome;
+  const { verdicts, run } = readAs(resultSchema, text);
+  return { ...outcome, recorded: { verdicts, steps: run ? typedSteps(run) : [] } };
+}

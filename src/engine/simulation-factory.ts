@@ -1,0 +1,54 @@
+import { seedRandom } from '../kernel/random';
+import { TerminalSession } from '../shell/terminal';
+import { parseWorld } from '../simulation/saved-world';
+import { Simulation, withoutSessions } from '../simulation/simulation';
+import type { World } from '../world/world';
+import type { SimulationFactory, SimulationPort, TerminalEvents, TerminalPort } from './ports';
+
+class EngineSimulation extends Simulation implements SimulationPort {
+  openTerminal(machine: string, columns: number, rows: number, events: TerminalEvents): TerminalPort {
+    return new TerminalSession(this.processes, {
+      machine,
+      columns,
+      rows,
+      output: (data) => events.output(data),
+      offer: (offer) => events.offer(offer),
+    });
+  }
+}
+
+const labCommand = () => import('../lab/lab-command');
+
+/** Simulated ms for which an imported world is run, to check that it works. */
+const TRIAL_MS = 10_000;
+
+/** `fetchWorld` gives a start world that was made with seed 1, by its name or as `lab/ID`, if there is one. */
+export const simulationFactory = (fetchWorld: (name: string) => Promise<World | undefined>): SimulationFactory => ({
+  async fresh(name, seed) {
+    const world = await fetchWorld(name);
+    if (world) return { ...world, random: seedRandom(seed) };
+    return (await import('../lab/worlds/worlds')).startWorld(name, seed);
+  },
+  async labStart(lab, seed) {
+    const world = await fetchWorld(`lab/${lab}`);
+    // A world with per-student variables can't be prebuilt.
+    return world && world.lab?.seed === undefined ? { ...world, random: seedRandom(seed) } : null;
+  },
+  run: (world, lab) =>
+    new EngineSimulation(
+      world,
+      { lab: async (process) => (await labCommand()).labProgram(lab)(process) },
+      { lab: { load: async () => (await labCommand()).labCompleter(lab) } },
+    ),
+  without: withoutSessions,
+  withEarlierDefaults: async (world) => (await import('../simulation/earlier-defaults')).withEarlierDefaults(world),
+  async tryOut(world) {
+    (await import('../simulation/validation/validate-world')).validateWorld(world);
+    const copy = Simulation.ofFork(world);
+    await copy.runtime.run(copy.world.now + TRIAL_MS);
+    for (const [name, { power }] of Object.entries(copy.world.machines)) {
+      if (power === 'running') await copy.command(name, 'true', { limit: TRIAL_MS });
+    }
+  },
+  parse: parseWorld,
+});

@@ -1,0 +1,97 @@
+import { Inflate, strFromU8 } from 'fflate';
+import { decodeText, EncodingError } from './decode';
+import { FILES } from './mistakes';
+import { LabError, problemIn } from './problem';
+
+/**
+ * Reads a zip by its central directory. fflate's `unzipSync` can't stop an entry that unpacks to more than it declares, and its
+ * streaming `Unzip` takes the headers of a zip inside an entry, such as a .docx, for those of the outer one.
+ */
+
+export interface ZipEntry {
+  readonly path: string;
+  /** As declared. `read` never gives more. */
+  readonly size: number;
+  /** Throws LabError. */
+  read(): Uint8Array;
+}
+
+const SIGNATURES = { local: 0x04034b50, entry: 0x02014b50, end: 0x06054b50, end64Locator: 0x07064b50 };
+const [STORED, DEFLATED] = [0, 8];
+const END_BYTES = 22;
+const COMMENT_MAX = 0xffff;
+/** Stands for a number that is in the entry's Zip64 field. */
+const IN_ZIP64 = 0xffffffff;
+/** Data may expand a thousandfold, so it is unpacked in small steps. */
+const CHUNK_BYTES = 4096;
+
+export const isZip = (bytes: Uint8Array): boolean => bytes[0] === 0x50 && bytes[1] === 0x4b && (bytes[2] ?? 9) < 9;
+
+/** `name` identifies the zip in error messages. Throws LabError. */
+export function zipEntries(bytes: Uint8Array, name: string): ZipEntry[] {
+  const damaged = () => new LabError([problemIn(name, FILES.damaged())]);
+  const slice = (at: number, length: number) => {
+    if (at < 0 || at + length > bytes.length) throw damaged();
+    return bytes.subarray(at, at + length);
+  };
+  const number = (at: number, length: number) => slice(at, length).reduceRight((sum, byte) => sum * 256 + byte, 0);
+
+  let end = bytes.length - END_BYTES;
+  while (number(end, 4) !== SIGNATURES.end) if (--end < bytes.length - END_BYTES - COMMENT_MAX) throw damaged();
+  const end64 = end >= 20 && number(end - 20, 4) === SIGNATURES.end64Locator ? number(end - 12, 8) : null;
+  const count = end64 === null ? number(end + 10, 2) : number(end64 + 32, 8);
+  let at = end64 === null ? number(end + 16, 4) : number(end64 + 48, 8);
+
+  const entries: ZipEntry[] = [];
+  while (entries.length < count) {
+    if (number(at, 4) !== SIGNATURES.entry) throw damaged();
+    const [isEncrypted, method] = [number(at + 8, 2) & 1, number(at + 10, 2)];
+    const extra = at + 46 + number(at + 28, 2);
+    const extraEnd = extra + number(at + 30, 2);
+    let zip64 = extra;
+    while (zip64 + 4 <= extraEnd && number(zip64, 2) !== 1) zip64 += 4 + number(zip64 + 2, 2);
+    let wide = 0;
+    const [size = 0, packed = 0, header = 0] = [24, 20, 42].map((field) =>
+      number(at + field, 4) === IN_ZIP64 ? number(zip64 + 4 + 8 * wide++, 8) : number(at + field, 4),
+    );
+    const read = () => {
+      if (number(header, 4) !== SIGNATURES.local || isEncrypted) throw damaged();
+      const data = slice(header + 30 + number(header + 26, 2) + number(header + 28, 2), packed);
+      const content = method === STORED ? data : method === DEFLATED ? inflated(data, size) : null;
+      if (content?.length !== size) throw damaged();
+      return content;
+    };
+    entries.push({ path: pathOf(slice(at + 46, extra - at - 46)), size, read });
+    at = extraEnd + number(at + 32, 2);
+  }
+  return entries;
+}
+
+/** Null if the data is damaged or has more than `size` bytes. */
+function inflated(data: Uint8Array, size: number): Uint8Array | null {
+  const content = new Uint8Array(size);
+  let filled = 0;
+  const stream = new Inflate((part) => {
+    content.set(part, filled);
+    filled += part.length;
+  });
+  try {
+    for (let at = 0; at < data.length; at += CHUNK_BYTES)
+      stream.push(data.subarray(at, at + CHUNK_BYTES), at + CHUNK_BYTES >= data.length);
+  } catch (error) {
+    // fflate's errors have no class, but a code.
+    if (error instanceof RangeError || (error instanceof Error && 'code' in error)) return null;
+    throw error;
+  }
+  return content.subarray(0, filled);
+}
+
+/** Zips from Windows and macOS do not declare the encoding of names. */
+function pathOf(name: Uint8Array): string {
+  try {
+    return decodeText(name);
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+    return strFromU8(name, true);
+  }
+}

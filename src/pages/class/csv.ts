@@ -1,0 +1,65 @@
+import type { Goal, Language } from '../../engine/ports';
+import { classMessages } from './messages';
+import { notesOf, type Row } from './roster';
+
+/**
+ * Starts with a byte order mark, so that Excel reads UTF-8. Only results that count have points, so a column can be summed or
+ * looked up by name.
+ */
+export function csvOf(goals: readonly Pick<Goal, 'id'>[], roster: readonly Row[], language: Language): string {
+  const words = classMessages[language];
+  const { name, standing, points, of, exam, minutes, date, source, notes, release, recorded, examPoints } =
+    words.columns;
+  const head = [
+    name,
+    standing,
+    points,
+    of,
+    ...goals.map(({ id }) => id),
+    exam,
+    minutes,
+    date,
+    source,
+    notes,
+    release,
+    recorded,
+    examPoints,
+  ];
+  const lines = roster.map((row) => {
+    const { verified, label, source } = row.submission;
+    const claimed = Object.entries(row.submission.recorded?.verdicts ?? {});
+    const counted = row.superseded ? undefined : verified;
+    const earned = new Map(Object.entries(counted?.points ?? {}));
+    return [
+      row.name,
+      row.superseded ? words.supersededStanding : words.standings[row.standing],
+      counted?.score.points,
+      counted?.score.of,
+      ...goals.map(({ id }) => earned.get(id)),
+      verified?.exam ? words.exam(verified.exam.passed) : '',
+      verified && Math.round(verified.elapsed / 60_000),
+      label && new Date(label.date),
+      source,
+      notesOf(row, language),
+      label && `Quorate ${label.release}`,
+      claimed.map(([goal, verdict]) => `${goal}: ${words.verdicts[verdict]}`).join('; '),
+      counted?.examPoints,
+    ];
+  });
+  return `\ufeff${[head, ...lines].map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
+}
+
+/** Local time, as the page shows it, in the form that spreadsheets read as a date. */
+function timeText(date: Date): string {
+  if (Number.isNaN(date.getTime())) return '';
+  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace('T', ' ');
+}
+
+/** What a spreadsheet would run as a formula, or change as a number or a date, unless an apostrophe stands before it. */
+const NOT_TEXT = /^\s*[=+\-@＝＋－＠]|^[\t\r]|^(?![1-9]\d{0,10}$)\d[\d\s.,:/eE+-]*$/;
+
+function cellOf(value: string | number | Date = ''): string {
+  if (value instanceof Date) return timeText(value);
+  if (typeof value === 'number' || value === '') return String(value);
+  return `"${NOT_TEXT.test(value) ? "'" : ''}${value.replaceAll('"', '""')}"`;
+}
