@@ -129,7 +129,7 @@ export class Draft {
   order(first: End, next: End, implies: readonly Implication[] = [], options = NO_OPTIONS): void {
     this.declarations.push({ first, next, sameNode: options.sameNode === true });
     const nexts = this.resolve(next);
-    if (nexts.length === 0) return;
+    if (nexts.length === 0 && options.source === undefined) return;
     const found = this.resolve(first);
     for (const each of found.length > 0 ? found : this.#standIn(first as Step)) {
       // What runs on a guest is ordered with the guest's machine through the connection; more could only make a loop.

@@ -59,9 +59,9 @@ function pairs(draft: Draft, ordering: Ordering): [Resource | undefined, Resourc
       .map((each) => [nodeOf(draft, each, now), each]),
   );
   partners.delete(undefined);
-  // An instance without a node goes with the partner on the best of its candidates.
+  // A cloned group without a node goes with the partner on the best of its candidates.
   const spare = (instance: Resource) =>
-    now ? undefined : draft.placement.ranking(instance).find((node) => partners.has(node));
+    now || instance.kind === 'primitive' ? undefined : draft.placement.ranking(instance).find((node) => partners.has(node));
   return instances(ordering.next).map((each) => [partners.get(nodeOf(draft, each, now) ?? spare(each)), each]);
 }
 

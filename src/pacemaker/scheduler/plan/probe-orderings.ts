@@ -99,7 +99,9 @@ function passesOnStart(
   { first: { resource: from }, next: { resource: to }, implies }: Ordering,
   probed: Primitive,
 ): boolean {
-  if (implies.includes('triggers') || (to?.kind === 'clone' && from?.parent === to)) return true;
+  if (implies.includes('triggers')) return true;
+  // What starts on a guest because its machine does is no restart of the whole clone.
+  if (to?.kind === 'clone' && from?.parent === to) return probed.contents.length === 0;
   if (!from || to?.parent !== from || from === probed.parent || to.kind === 'clone') return false;
   if (from.kind !== 'clone' || !from.interleave) return true;
   const { node } = draft.target(probed);
