@@ -14,10 +14,11 @@ import type { GraphAction, Synapse, Transition } from './transition';
 const CLUSTER_TASKS = new Set(['stonith', 'do_shutdown', 'clear_failcount', 'lrm_delete']);
 
 export function isInGraph(
-  { cluster }: Plan,
-  { required, shown, blocked, resource, task, intervalMs }: Action,
+  { cluster, unclean }: Plan,
+  { required, shown, blocked, resource, task, intervalMs, node, pseudo }: Action,
 ): boolean {
   if (blocked.holds || !(required.holds || shown.holds)) return false;
+  if (resource && !pseudo && node?.kind === 'remote' && unclean.has(node) && !CLUSTER_TASKS.has(task)) return false;
   // An unmanaged resource is still watched.
   return !resource || intervalMs > 0 || task === 'probe' || !isLeftAlone(cluster, resource);
 }

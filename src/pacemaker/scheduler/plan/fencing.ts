@@ -156,7 +156,7 @@ function stopByFencing(draft: Draft, resource: Primitive, fencing: Action, node:
     const action = draft.find(resource, task, node);
     if (!action) continue;
     action.pseudo = true;
-    action.blocked.cause = null;
+    if (!resource.unmanaged || resource.blocked) action.blocked.cause = null;
     if (waits && resource.top.kind !== 'bundle') draft.link(fencing, action);
     if (task !== 'stop') continue;
     const whole = draft.find(outermost(resource), 'stop');

@@ -26,8 +26,15 @@ const isLate = ({ cause, entry }: Demand): boolean =>
 export function addHistoryActions(draft: Draft): void {
   const { cluster } = draft;
   const nodes = inStatusOrder(draft);
+  const hasManaged = cluster.all.some((each) => !each.unmanaged);
   for (const node of nodes)
-    if (node.unclean && !FOUND_IN_HISTORY.has(node.unclean.kind) && node.kind === 'cluster' && !node.unseen)
+    if (
+      hasManaged &&
+      node.unclean &&
+      !FOUND_IN_HISTORY.has(node.unclean.kind) &&
+      node.kind === 'cluster' &&
+      !node.unseen
+    )
       noteFencing(draft, node);
   for (const node of nodes) for (const history of node.histories) addActionsOf(draft, history);
   for (const demand of cluster.demands) if (!isLate(demand)) meet(draft, demand);
@@ -63,11 +70,8 @@ function addActionsOf(draft: Draft, { resource, node, monitors, failure }: Histo
 function meet(draft: Draft, { resource, task, node, cause }: Demand): void {
   if (task === 'clear-failcount') clearFailCount(draft, resource, node, CAUSES[cause]);
   else if (task === 'clear-history') draft.event(resource, 'lrm_delete', node, false).required.assert(CAUSES[cause]);
-  else if (cause !== 'container' || resource.status.activeOn.includes(node)) {
-    const action = draft.operation(resource, task, node, CAUSES[cause]);
-    // A node's maintenance does not undo the demand, though nothing is done about it.
-    if (resource.unmanaged === 'node-maintenance') action.required.assert(CAUSES[cause]);
-  }
+  else if (cause !== 'container' || resource.status.activeOn.includes(node))
+    draft.operation(resource, task, node, CAUSES[cause]);
 }
 
 export function clearFailCount(draft: Draft, resource: Primitive, node: Node, cause: Cause): Action {

@@ -4,7 +4,7 @@ import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
 import { activeNodes, primitivesOf } from '../model/tree';
 import { isTrue } from '../values/interval';
-import type { Action, Ordering } from './action';
+import { type Action, isCancellation, type Ordering } from './action';
 import type { Draft } from './draft';
 import { isReplicated, partsIn } from './milestones';
 import { blockActivity } from './monitors';
@@ -61,7 +61,9 @@ function pairs(draft: Draft, ordering: Ordering): [Resource | undefined, Resourc
   partners.delete(undefined);
   // A cloned group without a node goes with the partner on the best of its candidates.
   const spare = (instance: Resource) =>
-    now || instance.kind === 'primitive' ? undefined : draft.placement.ranking(instance).find((node) => partners.has(node));
+    now || instance.kind === 'primitive'
+      ? undefined
+      : draft.placement.ranking(instance).find((node) => partners.has(node));
   return instances(ordering.next).map((each) => [partners.get(nodeOf(draft, each, now) ?? spare(each)), each]);
 }
 
@@ -90,4 +92,6 @@ function withdraw(draft: Draft, resource: Primitive): void {
   draft.revise(resource, { node: null, role: Role.Stopped });
   for (const stop of draft.all(resource, 'stop')) stop.required.assert({ kind: 'placement' });
   blockActivity(draft, resource);
+  for (const action of draft.actionsOf(resource))
+    if (isCancellation(action)) action.blocked.assert({ kind: 'not-planned' });
 }

@@ -68,6 +68,8 @@ export class Appearances {
       milestone.required,
       MEMBERS,
     );
+    // The notifications before a phase of cloned groups go out even if the phase is blocked.
+    if (milestone.task.includes('pre_notify') && members[0]?.resource?.kind === 'group') return;
     if (milestone.resource?.kind !== 'group')
       solver.addTally([this.obstacle(milestone)], 1, milestone.blocked, MEMBERS);
     else if (phaseOf(milestone.task) !== milestone.task)

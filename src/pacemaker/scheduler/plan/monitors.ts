@@ -13,11 +13,8 @@ const FOLLOWS: readonly Implication[] = ['triggers', 'gates'];
 /** Turns the action of a running monitor into its cancellation. */
 export function cancel(monitor: Action, callId?: number): void {
   monitor.operation = 'cancel';
-  monitor.meta = {
-    ...monitor.meta,
-    operation: monitor.task,
-    ...(callId === undefined ? {} : { call_id: String(callId) }),
-  };
+  const call = callId === undefined ? null : { call_id: String(callId) };
+  monitor.meta = { ...call, ...monitor.meta, operation: monitor.task };
   monitor.required.assert({ kind: 'obsolete' });
 }
 
@@ -61,6 +58,7 @@ function monitorActive(draft: Draft, resource: Primitive, op: ConfiguredOperatio
   }
   const isDue = !running || start?.required.holds;
   const monitor = draft.operation(resource, op.task, node, isDue ? NOT_MONITORED : null, op.intervalMs);
+  if (start?.blocked.holds) monitor.blocked.assert({ kind: 'blocked', other: start, source: null });
   if (role === Role.Promoted) monitor.meta = { op_target_rc: String(Exit.Promoted) };
   if (draft.unclean.has(node)) monitor.blocked.assert({ kind: 'node-unclean' });
 }

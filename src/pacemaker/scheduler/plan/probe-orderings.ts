@@ -96,12 +96,14 @@ function undoingsAfter(draft: Draft, resource: Primitive, outputs: ReadonlyMap<A
 /** Whether an ordering can carry the start of the probed resource any further. */
 function passesOnStart(
   draft: Draft,
-  { first: { resource: from }, next: { resource: to }, implies }: Ordering,
+  { first: { resource: from }, next: { resource: to, task }, implies }: Ordering,
   probed: Primitive,
 ): boolean {
   if (implies.includes('triggers')) return true;
   // What starts on a guest because its machine does is no restart of the whole clone.
   if (to?.kind === 'clone' && from?.parent === to) return probed.contents.length === 0;
+  if (to?.kind === 'group' && from?.parent === to) return to.parent !== null || to !== probed.parent;
+  if (to?.kind === 'clone' && from === to) return task === 'running';
   if (!from || to?.parent !== from || from === probed.parent || to.kind === 'clone') return false;
   if (from.kind !== 'clone' || !from.interleave) return true;
   const { node } = draft.target(probed);

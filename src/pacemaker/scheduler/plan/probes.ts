@@ -62,10 +62,12 @@ function visit(draft: Draft, resource: Resource, node: Node, consider: (resource
 
 /** One probe answers for all instances of an anonymous clone. */
 function representative(draft: Draft, { children }: Clone, node: Node): Resource | undefined {
+  const isOnlyOn = (instance: Resource): boolean => {
+    const nodes = new Set(primitivesOf(instance).flatMap((part) => draft.target(part).node ?? []));
+    return nodes.size === 1 && nodes.has(node);
+  };
   return (
-    children.find((each) => activeNodes(each).includes(node)) ??
-    children.find((each) => `${draft.placement.nodesOf(each).map(({ id }) => id)}` === node.id) ??
-    children[0]
+    children.find((each) => activeNodes(each).includes(node)) ?? children.find((each) => isOnlyOn(each)) ?? children[0]
   );
 }
 

@@ -36,6 +36,10 @@ export function addRoleChanges(draft: Draft, resource: Primitive): void {
   }
   if (status.startPending && node) draft.operation(resource, 'start', node, null).shown.assert({ kind: 'pending' });
 
+  // On a node in maintenance a failure still calls for a start, though only the milestones around it are carried out.
+  if (resource.unmanaged === 'node-maintenance' && status.failed && node)
+    draft.operation(resource, 'start', node, null).required.assert({ kind: 'failure' });
+
   const restart = causeOfRestart(draft, resource, node);
   const held = ASCENT[status.role];
   const wanted = ASCENT[role];
