@@ -1,6 +1,7 @@
 /** The order in which the instances of a clone, or the containers of a bundle, choose their nodes. */
 
 import type { Node, Resource } from '../model/resource';
+import { INFINITY } from '../model/score';
 import { activeNodes, primitivesOf } from '../model/tree';
 import type { Board } from './board';
 import type { Link } from './links';
@@ -9,16 +10,17 @@ import { ScoreSheet } from './score-sheet';
 import { source } from './terms';
 import { hasInfluence, wishOf, withWishes } from './wishes';
 
-const isStaying = (board: Board, node: Node | null): boolean => !!node && board.isOnline(node) && !node.shuttingDown;
 const hasFailed = (instance: Resource): boolean => primitivesOf(instance).some(({ status }) => status.failed);
 
 /** How well an instance's node suits it and all that its clone is colocated with. */
 function comfort(board: Board, instance: Resource, home: Node): number {
   const clone = instance.parent as Resource;
   const { primaries, dependents } = board.links;
-  if (primaries.of(clone).length + dependents.of(clone).length === 0) return 0;
+  const isGone = instance.kind === 'primitive' && (!board.isOnline(home) || home.shuttingDown);
+  const standing = isGone ? -INFINITY : home.score;
+  if (primaries.of(clone).length + dependents.of(clone).length === 0) return standing;
   const here = ScoreSheet.blank(board.cluster.nodes).admit(source('node'), (node) =>
-    node === home ? node.score : undefined,
+    node === home ? standing : undefined,
   );
   const heard = (partner: Resource, link: Link) => wishOf(board, partner, link, 'dependents', new Set());
   const above = primaries.of(clone).flatMap((link) => heard(link.primary, link));
@@ -58,9 +60,9 @@ export function byClaim(
     higher((instance) => nodesOf(instance).length === 0 || homeOf(instance) !== null),
     higher(priorityOf),
     higher((instance) => homeOf(instance) !== null),
-    higher((instance) => instance.kind !== 'primitive' || isStaying(board, homeOf(instance))),
+
     higher((instance) => usableHome(instance) !== null),
-    (a, b) => (usableHome(a) ? atHome(a, b) : 0),
+    (a, b) => (homeOf(a) ? atHome(a, b) : 0),
     byNumber,
   );
 }

@@ -131,7 +131,7 @@ export function promote(board: Board, clone: Clone): void {
     const node = board.nodeOf(instance);
     board.moments.push({ kind: 'promotion', instance, node, score: scoreOf(instance) });
     if (!node || scoreOf(instance) < 0) continue;
-    const isEligible = board.isLeftAlone(instance)
+    const isEligible = primitivesOf(instance).some((each) => board.isLeftAlone(each))
       ? board.roleOf(instance) === Role.Promoted
       : promotedOn.length < clone.promotedMax &&
         promotedOn.filter((each) => each === node).length < clone.promotedNodeMax &&

@@ -38,8 +38,6 @@ export function turnOrder(board: Board): readonly Resource[] {
   );
 }
 
-/** Connections go before all else, since they decide which nodes there are; first those that are migrating. */
-export function connectionsAmong(resources: readonly Resource[]): Resource[] {
-  const connections = resources.flatMap((each) => (each.kind === 'primitive' && each.remoteNode ? [each] : []));
-  return connections;
-}
+/** Connections go before all else, since they decide which nodes there are. */
+export const connectionsAmong = (resources: readonly Resource[]): Resource[] =>
+  resources.filter((each) => each.kind === 'primitive' && each.remoteNode);

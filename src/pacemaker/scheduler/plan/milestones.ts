@@ -90,7 +90,9 @@ export class Appearances {
     if (!fact) {
       fact = new Fact();
       byNode.set(from, fact);
-      const members = this.#membersOf(action, from ?? undefined) ?? [];
+      const members = (this.#membersOf(action, from ?? undefined) ?? []).flatMap(
+        (member) => (from && this.#membersOf(member, from)) || member,
+      );
       this.solver.addTally(
         members.map((each) => each.required),
         1,

@@ -100,12 +100,15 @@ function passesOnStart(
   probed: Primitive,
 ): boolean {
   if (implies.includes('triggers')) return true;
-  // What starts on a guest because its machine does is no restart of the whole clone.
-  if (to?.kind === 'clone' && from?.parent === to) return probed.contents.length === 0;
-  if (to?.kind === 'group' && from?.parent === to) return to.parent !== null || to !== probed.parent;
+
+  if (to && from?.parent === to && to.kind !== 'bundle') {
+    // What starts on a guest because its machine does is no restart of the whole group or clone.
+    if (probed.contents.length > 0) return false;
+    return to.kind === 'clone' || to.parent !== null || to !== probed.parent;
+  }
   if (to?.kind === 'clone' && from === to) return task === 'running';
   if (!from || to?.parent !== from || from === probed.parent || to.kind === 'clone') return false;
   if (from.kind !== 'clone' || !from.interleave) return true;
-  const { node } = draft.target(probed);
-  return primitivesOf(to).some((each) => node && draft.target(each).node === node);
+  const target = draft.target(probed).node;
+  return primitivesOf(to).some((each) => target && draft.target(each).node === target);
 }
