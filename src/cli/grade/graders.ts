@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import type { CheckOptions } from '../../engine/class/check';
 import { checkText } from '../../engine/class/check-text';
+import type { Submission } from '../../engine/class/roster/submissions';
 import type { LabFiles } from '../../lab/format/files';
-import type { Submission } from '../../pages/class/submissions';
 import { courseStage } from './course-stage';
 
 export interface Task extends CheckOptions {

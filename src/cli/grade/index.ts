@@ -1,11 +1,11 @@
 import { availableParallelism } from 'node:os';
 import { labelOf } from '../../engine/class/check-text';
+import { csvOf } from '../../engine/class/roster/csv';
+import { rosterOf } from '../../engine/class/roster/roster';
+import type { Submission } from '../../engine/class/roster/submissions';
 import type { Language } from '../../engine/ports';
 import { LabError, problemText } from '../../lab/format/problem';
 import { type Lab, readLab } from '../../lab/format/read-lab';
-import { csvOf } from '../../pages/class/csv';
-import { rosterOf } from '../../pages/class/roster';
-import type { Submission } from '../../pages/class/submissions';
 import { parseArguments } from '../arguments';
 import { CliError } from '../cli-error';
 import { locate } from '../lab';

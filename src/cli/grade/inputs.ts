@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CODE_MARK } from '../../engine/class/code-text';
+import { type Submission, submissionsInFile, submissionsInText } from '../../engine/class/roster/submissions';
 import { isLitter } from '../../lab/format/files';
-import { type Submission, submissionsInFile, submissionsInText } from '../../pages/class/submissions';
 import { CliError } from '../cli-error';
 
 /** The results in the arguments: codes, files, folders, or `-` for standard input. Throws CliError. */

@@ -1,12 +1,12 @@
+import { rosterMessages } from '../../engine/class/roster/messages';
+import { notesOf, type Row } from '../../engine/class/roster/roster';
 import type { Language } from '../../engine/ports';
-import { classMessages } from '../../pages/class/messages';
-import { notesOf, type Row } from '../../pages/class/roster';
 
 /** A name or a file is a student's text, and must not reach the terminal as control characters. */
 const printable = (text: string) => text.replace(/[\x00-\x1f\x7f-\x9f]/g, ' ');
 
 export function textLine(row: Row, language: Language): string {
-  const words = classMessages[language];
+  const words = rosterMessages[language];
   const { verified, source } = row.submission;
   const parts = [
     words.standings[row.standing],

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { refusalText } from '../../engine/class/roster/refusal-messages';
 import { RELEASE } from '../../kernel/release';
 import { problemText } from '../../lab/format/problem';
 import { useMessages } from '../messages';
@@ -10,7 +11,6 @@ import { classMessages } from './messages';
 import { Overview } from './Overview';
 import { type Printout, Sheets } from './Sheets';
 import { showFailure, useClass } from './state';
-import { refusalText } from './student/refusal-messages';
 
 /** The instructor's page: inputs and handouts on the left, the class's results on the right. */
 export function ClassPage() {

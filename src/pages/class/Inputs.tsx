@@ -1,4 +1,5 @@
 import { useRef } from 'react';
+import { submissionsInFile, submissionsInText } from '../../engine/class/roster/submissions';
 import { useMessages } from '../messages';
 import { chosenFiles, listDroppedFiles } from '../shared/files/dropped-files';
 import { useSettings } from '../shared/state/settings';
@@ -6,7 +7,6 @@ import { durationText } from '../shared/time-text';
 import { labAt } from './lab-address';
 import { classMessages } from './messages';
 import { addSubmissions, openLab, setRegrade, setTimeLimit, showFailure, useClass } from './state';
-import { submissionsInFile, submissionsInText } from './submissions';
 import './student/class.css';
 
 const LIMITS_SECONDS = [10, 60, 300, 1800];

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
+import { csvOf } from '../../engine/class/roster/csv';
+import { goalSummaryOf, rosterOf } from '../../engine/class/roster/roster';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
-import { csvOf } from './csv';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
-import { goalSummaryOf, rosterOf } from './roster';
 import { StandingMark, StudentRow } from './StudentRow';
 import { type ClassLab, isChecked, setSubmissions, stop, useClass } from './state';
 

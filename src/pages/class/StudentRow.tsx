@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import type { VerifiedResult } from '../../engine/class/check';
+import { notesOf, type Row, type Standing, verdictOf } from '../../engine/class/roster/roster';
+import type { Recorded } from '../../engine/class/roster/submissions';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
-import { notesOf, type Row, type Standing, verdictOf } from './roster';
 import { type ClassLab, setSubmissions, useClass } from './state';
-import type { Recorded } from './submissions';
 
 const STANDINGS = {
   passed: ['✓', 'is-good'],

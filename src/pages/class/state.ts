@@ -1,11 +1,11 @@
 import { create } from 'zustand';
 import type { CheckerRequests } from '../../engine/class/checker';
 import { orRefused, type Refusal, RefusalError } from '../../engine/class/refusal';
+import type { Submission } from '../../engine/class/roster/submissions';
 import type { LabSummary } from '../../engine/ports';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError, type Problem } from '../../lab/format/problem';
 import { askOnce, Checker } from './checkers';
-import type { Submission } from './submissions';
 
 export type ClassLab = NonNullable<Awaited<ReturnType<CheckerRequests['open']>>['lab']>;
 

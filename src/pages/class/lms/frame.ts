@@ -1,8 +1,8 @@
 import '../../shared/downloads/page-setup';
+import { refusalText } from '../../../engine/class/roster/refusal-messages';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { applySettings, useSettings } from '../../shared/state/settings';
 import type { LmsFrame } from '../student/lms-link';
-import { refusalText } from '../student/refusal-messages';
 import { cmi5Session, isCmi5 } from './cmi5';
 import { type Grade, gradeOf, isSettled, isWorse, type Lms, type Receipt } from './lms';
 import { lmsMessages } from './messages';

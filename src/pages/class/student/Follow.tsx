@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { TEXT_MAX } from '../../../engine/class/code-text';
 import type { Scene } from '../../../engine/class/lecture';
+import { refusalText } from '../../../engine/class/roster/refusal-messages';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { CommandLine } from '../../shared/markdown/CommandLine';
@@ -12,7 +13,6 @@ import { RUN_MAX } from '../../student/timeline/share';
 import { askClass } from './ask';
 import { follow, goToStep, stopFollowing, useFollowing } from './following';
 import { classroomMessages } from './messages';
-import { refusalText } from './refusal-messages';
 import { sceneText } from './scene-text';
 import './class.css';
 

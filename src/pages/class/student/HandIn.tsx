@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { HandedIn } from '../../../engine/class/hand-in';
+import { refusalText } from '../../../engine/class/roster/refusal-messages';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { showError } from '../../shared/state/actions';
@@ -9,7 +10,6 @@ import { copyText } from '../../shared/terminals/clipboard';
 import { askClass } from './ask';
 import { classroomMessages } from './messages';
 import { useName } from './name';
-import { refusalText } from './refusal-messages';
 import './class.css';
 
 /** The work in the open lab as a file or a code for the instructor. */

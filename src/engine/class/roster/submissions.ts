@@ -1,12 +1,12 @@
-import type { VerifiedResult } from '../../engine/class/check';
-import { codesIn, TEXT_MAX } from '../../engine/class/code-text';
-import type { Refusal } from '../../engine/class/refusal';
-import type { Step } from '../../engine/class/transcript';
-import type { RecordedOutcome } from '../../engine/replay/outcome';
-import { decodeText, EncodingError } from '../../lab/format/decode';
-import { isLitter } from '../../lab/format/files';
-import { LabError } from '../../lab/format/problem';
-import { isZip, zipEntries } from '../../lab/format/zip';
+import { decodeText, EncodingError } from '../../../lab/format/decode';
+import { isLitter } from '../../../lab/format/files';
+import { LabError } from '../../../lab/format/problem';
+import { isZip, zipEntries } from '../../../lab/format/zip';
+import type { RecordedOutcome } from '../../replay/outcome';
+import type { VerifiedResult } from '../check';
+import { codesIn, TEXT_MAX } from '../code-text';
+import type { Refusal } from '../refusal';
+import type { Step } from '../transcript';
 import { mailParts, officeText } from './containers';
 
 /** A file or code that was handed in, and what is known about it so far. */

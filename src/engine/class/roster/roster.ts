@@ -1,7 +1,7 @@
-import type { GradedBy } from '../../engine/class/check';
-import type { Goal, Language } from '../../engine/ports';
-import { classMessages } from './messages';
-import { refusalText } from './student/refusal-messages';
+import type { Goal, Language } from '../../ports';
+import type { GradedBy } from '../check';
+import { rosterMessages } from './messages';
+import { refusalText } from './refusal-messages';
 import type { Submission } from './submissions';
 
 type Goals = readonly Pick<Goal, 'id' | 'level' | 'text'>[];
@@ -95,7 +95,7 @@ export function goalSummaryOf(goals: Goals, roster: readonly Row[]) {
 
 /** What the instructor should know about a row. */
 export function notesOf({ submission, copies, otherValues, superseded, hasNamesake }: Row, language: Language): string {
-  const words = classMessages[language];
+  const words = rosterMessages[language];
   const { refused, recorded, verified } = submission;
   const claimed = Object.values(recorded?.verdicts ?? {});
   const notes = [
@@ -111,7 +111,7 @@ export function notesOf({ submission, copies, otherValues, superseded, hasNamesa
 }
 
 function gradedByText(by: GradedBy, language: Language): string {
-  const words = classMessages[language].gradedBy;
+  const words = rosterMessages[language].gradedBy;
   if (by.kind === 'released') return words.released(by.release);
   if (by.kind === 'equivalent') return words.equivalent;
   return by.lost.length === 0 ? words.regraded : `${words.regraded} ${words.lost(by.lost.join(', '))}`;

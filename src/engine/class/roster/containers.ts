@@ -1,5 +1,5 @@
-import { fromBase64 } from '../../lab/format/files';
-import type { ZipEntry } from '../../lab/format/zip';
+import { fromBase64 } from '../../../lab/format/files';
+import type { ZipEntry } from '../../../lab/format/zip';
 
 /** Gets at the text inside the files that results arrive in. */
 

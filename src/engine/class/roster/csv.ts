@@ -1,5 +1,5 @@
-import type { Goal, Language } from '../../engine/ports';
-import { classMessages } from './messages';
+import type { Goal, Language } from '../../ports';
+import { rosterMessages } from './messages';
 import { notesOf, type Row } from './roster';
 
 /**
@@ -7,7 +7,7 @@ import { notesOf, type Row } from './roster';
  * looked up by name.
  */
 export function csvOf(goals: readonly Pick<Goal, 'id'>[], roster: readonly Row[], language: Language): string {
-  const words = classMessages[language];
+  const words = rosterMessages[language];
   const { name, standing, points, of, exam, minutes, date, source, notes, release, recorded, examPoints } =
     words.columns;
   const head = [

@@ -1,6 +1,6 @@
 import { strToU8, type Zippable, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { piecesOf } from '../../engine/class/code-text';
+import { piecesOf } from '../code-text';
 import { submissionsInFile } from './submissions';
 
 const CODE = `QR1.${Array.from({ length: 120 }, (_, at) => `a-${at}`).join('_')}.Q`;
