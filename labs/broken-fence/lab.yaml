@@ -1,6 +1,6 @@
 # Fencing was set up well, and then a password was changed.
 id: broken-fence
-format: 2
+format: 3
 exercise: quorum5
 title:
   ko: 고장 난 펜스 장치

@@ -1,6 +1,6 @@
 # Two nodes that lose each other: both have quorum, and only one may live.
 id: fence-race
-format: 2
+format: 3
 exercise: quorum1
 title:
   ko: 두 노드와 펜싱 경쟁

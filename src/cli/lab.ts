@@ -6,7 +6,7 @@ import { problemText } from '../lab/format/problem';
 import { studentSeed } from '../lab/format/variables';
 import { checkLab } from '../lab/prover/check';
 import { DEMANDS, type Demand } from '../lab/prover/demands';
-import type { Finding } from '../lab/prover/finding';
+import type { Finding, Proof } from '../lab/prover/finding';
 import type { FindLab } from '../lab/worlds/lab-world';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
@@ -32,6 +32,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     json: { type: 'boolean', default: false },
     strict: { type: 'boolean', default: false },
+    'all-mutants': { type: 'boolean', default: false },
     only: { type: 'string', multiple: true },
     labs: { type: 'string' },
     student: { type: 'string' },
@@ -66,9 +67,11 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       find,
       strict: values.strict,
       only,
+      allMutants: values['all-mutants'],
       report: printer('FAIL'),
       warn: printer('warn'),
     });
+    if (!values.json && proof.mutants.of > 0) process.stdout.write(mutantsText(proof.mutants, language));
     good = proof.holds && good;
     const verdict = {
       en: proof.holds ? 'proved' : 'NOT proved',
@@ -90,6 +93,12 @@ function demandsOf(lists: readonly string[]): Demand[] {
       if (!demand) throw new CliError(`--only: there is no demand "${name}"; there are: ${DEMANDS.join(', ')}`);
       return demand;
     });
+}
+
+function mutantsText({ tried, of }: Proof['mutants'], language: 'ko' | 'en'): string {
+  const count = { en: `${tried} of ${of} mutants were tried`, ko: `변형 ${of}개 가운데 ${tried}개를 검증했습니다` };
+  const more = { en: '; --all-mutants tries all', ko: '. 모두 검증하려면 --all-mutants를 씁니다' };
+  return `  note ${count[language]}${tried < of ? more[language] : ''}\n`;
 }
 
 function findingText({ holds, title, detail, problems }: Finding, label: string, language: 'ko' | 'en'): string {

@@ -39,7 +39,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
     synopsis: [
       'lab list [--labs DIR] [--json]',
       'lab new FOLDER [--template NAME]',
-      'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--only DEMANDS] [--strict] [--json]',
+      'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--only DEMANDS] [--all-mutants] [--strict] [--json]',
       'lab pack FOLDER [--output FILE] [--link PAGE] [--student-edition]',
       'lab serve FOLDER [--host ADDRESS] [--port N]',
     ],
@@ -50,7 +50,8 @@ serve shows a folder's lab in the page, as it is at each reload.
   --labs DIR       looks for labs in this folder instead of the course's
   --json           prints a JSON line for each lab
   --only DEMANDS   proves only these, with commas between them: nothing, solution, expressions, omission, near-miss,
-                   hints, exam, symptom, variables
+                   hints, exam, symptom, spelling, harm, typo, variables
+  --all-mutants    tries every mutant of the solutions instead of two of each kind
   --strict         fails on warnings: demands that are newer than the lab's format
   --template NAME  small (default), failover, repair or test
   --student NAME   proves the lab with that student's values of its variables

@@ -4,7 +4,6 @@ import { RELEASE } from '../../src/kernel/release';
 import { readLab } from '../../src/lab/format/read-lab';
 import { releasedRevisions } from '../../src/lab/format/released-revisions';
 import { labRevision } from '../../src/lab/format/revision';
-import { LAB_FORMAT } from '../../src/lab/format/schema';
 import { checkLab } from '../../src/lab/prover/check';
 import published from './course-revisions.json';
 import { MONDAY, pathOf, reworded } from './specimens';
@@ -15,7 +14,8 @@ test.each(course.labs.map(({ id }) => id))('the current revision of %s is kept',
   const files = await course.files(id);
   const kept = releasedRevisions(id).find(({ revision }) => revision === labRevision(files));
   expect(kept?.releases ?? [], 'run: node tools/run.mjs tools/keep-lab-revisions.ts').toContain(RELEASE);
-  expect(readLab(id, files).format).toBe(LAB_FORMAT);
+  // From format 2 on, the proof of its hints is binding.
+  expect(readLab(id, files).format).toBeGreaterThanOrEqual(2);
 });
 
 test.each(Object.entries(published))('every course lab of %s can still be read as it was', (release, labs) => {

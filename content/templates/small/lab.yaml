@@ -1,5 +1,5 @@
 id: small
-format: 2
+format: 3
 title:
   ko: 머신에 이름 붙이기
   en: Name a machine

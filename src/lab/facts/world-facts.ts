@@ -54,6 +54,9 @@ export interface MachineFacts {
     readonly running: boolean;
     readonly permanent: readonly string[];
     readonly runtime: readonly string[];
+    /** Those above are services; these are ports that were opened by number, such as `80/tcp`. */
+    readonly permanentPorts: readonly string[];
+    readonly runtimePorts: readonly string[];
   };
   readonly cluster: ClusterFacts;
   readonly site: SiteFacts;
@@ -141,6 +144,7 @@ interface FileFacts {
   readonly enabled: Readonly<Record<string, boolean>>;
   /** Services allowed by firewalld's permanent configuration. */
   readonly permanent: readonly string[];
+  readonly permanentPorts: readonly string[];
   readonly cluster: Pick<ClusterFacts, 'configured' | 'name' | 'nodes'>;
 }
 
@@ -157,6 +161,7 @@ function fileFacts(machine: Machine): FileFacts {
   const facts = {
     enabled: Object.fromEntries(UNITS.map((unit) => [unit, enablementOf(machine, `${unit}.service`) === 'enabled'])),
     permanent: firewall?.zones[firewall.defaultZone]?.services ?? [],
+    permanentPorts: firewall?.zones[firewall.defaultZone]?.ports ?? [],
     cluster: configuredCluster(machine),
   };
   fileCache.set(root, { packages, mounts, facts });
@@ -169,7 +174,7 @@ const facts = new WeakMap<Machine, MachineFacts>();
 function machineFacts(machine: Machine, now: number): MachineFacts {
   let known = facts.get(machine);
   if (!known) {
-    const { enabled, permanent, cluster } = fileFacts(machine);
+    const { enabled, permanent, permanentPorts, cluster } = fileFacts(machine);
     known = {
       running: machine.power === 'running',
       booting: machine.power === 'booting',
@@ -195,7 +200,7 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
           { active: machine.units[`${unit}.service`]?.active === 'active', enabled: enabled[unit] ?? false },
         ]),
       ),
-      firewall: { ...runtimeFirewall(machine), permanent },
+      firewall: { ...runtimeFirewall(machine), permanent, permanentPorts },
       cluster: clusterFacts(machine, cluster, now),
       site: siteFacts(machine),
       alerts: alertFacts(machine),
@@ -207,9 +212,10 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
   return known;
 }
 
-function runtimeFirewall({ network }: Machine): Pick<MachineFacts['firewall'], 'running' | 'runtime'> {
+function runtimeFirewall({ network }: Machine): Pick<MachineFacts['firewall'], 'running' | 'runtime' | 'runtimePorts'> {
   const state = network.firewall;
-  return { running: state !== null, runtime: [...(state?.zones[state.defaultZone]?.services ?? [])] };
+  const zone = state?.zones[state.defaultZone];
+  return { running: state !== null, runtime: [...(zone?.services ?? [])], runtimePorts: [...(zone?.ports ?? [])] };
 }
 
 function clusterFacts(machine: Machine, conf: FileFacts['cluster'], now: number): ClusterFacts {

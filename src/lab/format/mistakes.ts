@@ -493,3 +493,28 @@ export const PROOFS = {
       [`the right answer isn't among the choices: ${answer}`, 'add it to them'],
     ),
 };
+
+export const MUTANTS = {
+  refused: (by: string, reason: Translated) =>
+    say(
+      [
+        `같은 효과를 내는 풀이가 통과하지 못합니다(${by}): ${reason.ko}`,
+        '표기 대신 동작을 검사합니다. 꼭 써야 하는 id는 본문에 밝히고, 그 밖의 예외는 exempt에 적습니다.',
+      ],
+      [
+        `it has the same effect, but fails ${by}: ${reason.en}`,
+        'check the behaviour, not the spelling; name a required id in the text, or list the change under exempt',
+      ],
+    ),
+  unnoticed: () =>
+    say(
+      [
+        '모든 목표를 이루고 배점이 있는 시험도 통과합니다.',
+        '검사, guard 목표 또는 배점이 있는 시험을 추가합니다. 이 실습에서 해롭지 않다면 exempt에 적습니다.',
+      ],
+      [
+        'it meets every goal and passes the trials that count',
+        'add a check, a guard or a trial with a weight; if it does no harm in this lab, list it under exempt',
+      ],
+    ),
+};

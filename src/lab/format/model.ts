@@ -96,6 +96,8 @@ export interface Lab {
   readonly solutions: readonly Script[];
   /** Plausible attempts that must not pass. */
   readonly nearMisses: readonly Script[];
+  /** Texts by which mutants are left out of the proof. */
+  readonly exempt: readonly string[];
   /** Every expression of `lab.yaml`, with its place there. */
   readonly expressions: readonly { readonly path: Path; readonly formula: Formula; readonly predicate: Predicate }[];
   readonly files: LabFiles;

@@ -103,6 +103,7 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     before,
     solutions,
     nearMisses,
+    exempt: file.exempt ?? [],
     files,
     source,
     variables,

@@ -19,7 +19,7 @@ const PROSE = ['title', 'text', 'otherwise'];
 
 /** Throws LabError. */
 export function gradingDefinition(all: LabFiles): GradingDefinition {
-  const { exercise, edition, hints, unaided, symptoms, files, ...rest } = new Source(all['lab.yaml'] ?? '')
+  const { exercise, edition, hints, unaided, symptoms, exempt, files, ...rest } = new Source(all['lab.yaml'] ?? '')
     .value as LabFile;
   const handouts = files?.filter(({ machine }) => machine !== undefined) ?? [];
   const paths = ['before.sh', rest.world, ...handouts.map(({ from }) => from)];
@@ -48,7 +48,7 @@ export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
 
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
-  // Formats 1 and 2 differ only in what the prover demands.
+  // The formats differ only in what the prover demands.
   const { title, machines, format, goals, exam, ...start } = lab;
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {

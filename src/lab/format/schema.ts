@@ -400,7 +400,7 @@ const handout = z.strictObject({
 });
 
 /** The newest lab format. Raise it when the prover gets a new demand or a field changes its meaning. */
-export const LAB_FORMAT = 2;
+export const LAB_FORMAT = 3;
 
 export const labSchema = z.strictObject({
   id: field(
@@ -475,6 +475,11 @@ export const labSchema = z.strictObject({
     list(trial),
     "Trials that break copies of the student's cluster.",
     '학생 클러스터의 복사본에 장애를 일으키는 시험입니다.',
+  ),
+  exempt: optional(
+    list(z.string().check(z.minLength(1))),
+    'The prover skips each mutant of the solution whose change, as it is printed, contains one of these texts.',
+    '풀이의 변형 가운데, 출력되는 변경 내용에 이 글이 들어 있는 것은 검증하지 않습니다.',
   ),
   symptoms: optional(
     list(symptom),

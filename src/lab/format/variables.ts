@@ -6,7 +6,7 @@ export type Values = ReadonlyMap<string, string>;
 
 export const PLACEHOLDER = /\{\{ ?([A-Za-z]\w{0,40}) ?\}\}/g;
 
-function hash(text: string): number {
+export function hash(text: string): number {
   let sum = 0x811c9dc5;
   for (let at = 0; at < text.length; at++) sum = Math.imul(sum ^ text.charCodeAt(at), 0x01000193);
   return sum >>> 0;

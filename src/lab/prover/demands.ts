@@ -8,6 +8,9 @@ export const DEMANDS = [
   'hints',
   'exam',
   'symptom',
+  'spelling',
+  'harm',
+  'typo',
   'variables',
 ] as const;
 

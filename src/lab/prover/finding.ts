@@ -26,11 +26,15 @@ export interface Proof {
   readonly findings: readonly Finding[];
   /** Unmet demands that are newer than the lab's format. They do not affect `holds`. */
   readonly warnings: readonly Finding[];
+  /** How many mutants of the solutions were tried, and how many there are. */
+  readonly mutants: { readonly tried: number; readonly of: number };
 }
 
 export interface ProofOptions {
   /** Applies every demand, whatever format the lab declares. */
   readonly strict?: boolean;
+  /** Applies the demands of this format also to a lab of an earlier one. */
+  readonly leastFormat?: number;
   /** Proves these demands and no others. */
   readonly only?: readonly Demand[];
   readonly report?: (finding: Finding) => void;
@@ -43,6 +47,7 @@ export class ProofLog {
   format = 1;
   readonly #findings: Finding[] = [];
   readonly #warnings: Finding[] = [];
+  readonly #mutants = { tried: 0, of: 0 };
 
   constructor(readonly options: ProofOptions) {}
 
@@ -57,7 +62,8 @@ export class ProofLog {
 
   /** Whether the demands that came with a lab format are binding for this lab. */
   binds(since: number): boolean {
-    return this.options.strict === true || this.format >= since;
+    const { strict = false, leastFormat = 1 } = this.options;
+    return strict || Math.max(this.format, leastFormat) >= since;
   }
 
   /** `since`: the first lab format that has to meet the demand. */
@@ -67,8 +73,13 @@ export class ProofLog {
     (isWarning ? this.options.warn : this.options.report)?.(finding);
   }
 
+  countMutants(tried: number, of: number): void {
+    this.#mutants.tried += tried;
+    this.#mutants.of += of;
+  }
+
   proofOf(lab: string): Proof {
-    return { lab, holds: this.holds, findings: this.#findings, warnings: this.#warnings };
+    return { lab, holds: this.holds, findings: this.#findings, warnings: this.#warnings, mutants: this.#mutants };
   }
 }
 

@@ -61,7 +61,7 @@ describe('a demand that came with format 2', () => {
   it('is a warning for an older lab', async () => {
     const found = await check('');
     expect([found.holds, failures(found)]).toEqual([true, []]);
-    expect(new Set(found.warnings.map(({ kind }) => kind))).toEqual(new Set(['review', 'hints']));
+    expect(new Set(found.warnings.map(({ kind }) => kind))).toEqual(new Set(['review', 'hints', 'typo']));
   });
 
   it('is an error for a lab that declares that format, or with strict', async () => {
@@ -104,9 +104,15 @@ describe('prover', () => {
   });
 
   it('fails when a step has no effect that anybody notices', async () => {
-    expect(failures(await proof({ 'solution.sh': `${solution}node1# true\n` }))).toEqual([
+    expect(failures(await proof({ 'solution.sh': `${solution}node1# touch /root/other\n` }))).toEqual([
       'leaving out solution.sh:4 is noticed',
     ]);
+  });
+
+  it('accepts steps that only look or wait', async () => {
+    const found = await proof({ 'solution.sh': `node1# ls /etc\n${solution}node1# sleep 20; cat /root/answer\n` });
+    expect(failures(found)).toEqual([]);
+    expect(found.findings.filter(({ demand }) => demand.includes('only looks'))).toHaveLength(2);
   });
 
   it('names the command of a solution that failed, where goals are missed', async () => {

@@ -3,36 +3,41 @@ import { allCommands } from '../../simulation/families';
 import type { World } from '../../world/world';
 import { plainValue } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
-import { HINTS, PROOFS, SCRIPTS, unknown } from '../format/mistakes';
+import { PROOFS, SCRIPTS, unknown } from '../format/mistakes';
 import type { Goal, Lab, Script } from '../format/model';
 import { LabError, type Problem, placed, problemIn } from '../format/problem';
 import type { Translated } from '../format/schema';
 import type { ScriptStep } from '../format/script';
 import { otherSeeds } from '../format/variables';
-import { adviceFor, afterTyping } from '../grading/advice';
 import { failureOf, runProbe } from '../grading/checks';
 import { runTrial } from '../grading/exam';
-import { grade, unmetRequiredGoals, unmetVisibleGoals, type Verdict } from '../grading/goals';
+import { grade, unmetRequiredGoals, type Verdict } from '../grading/goals';
 import { firstOutputLine, Sandbox } from '../grading/sandbox';
-import { latchGoals, settle } from '../grading/settle';
+import { settle } from '../grading/settle';
 import { type FindLab, labWorld } from '../worlds/lab-world';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
+import { followHints, type Way } from './follow-hints';
+import { isInessential } from './inessential';
+import { candidatesOf, type Played, sampleOf } from './mutants/index';
+import { MUTANT_KINDS, type MutantKind } from './mutants/mutant';
+import { tryMutant } from './mutants/verdicts';
+import { aftermath, type Failed, failedTrial, play } from './play';
 import { failures } from './review';
 
 export interface ProverOptions extends ProofOptions {
   readonly seed?: number;
   readonly find: FindLab;
+  /** Tries every mutant of the solutions instead of a sample. */
+  readonly allMutants?: boolean;
   /** Awaited after each part of the proof. What it throws ends the proof. */
   readonly progress?: (done: number, of: number) => void | Promise<void>;
 }
 
-/** A path of more hints than this counts as a loop. */
-const HINTS_MAX = 60;
-
 /**
  * Proves that a lab is solvable and that its grading can fail: the solution meets every goal; doing nothing meets none;
  * leaving out any one step is noticed; near misses don't pass; from each of these, the hints lead to every goal; the exam
- * is survived; promised symptoms are seen; other students' values can be solved too. Throws LabError for what can't be played.
+ * is survived; promised symptoms are seen; mutants of the solution are graded rightly; other students' values can be
+ * solved too. Throws LabError for what can't be played.
  */
 export async function prove(
   general: Lab,
@@ -49,6 +54,7 @@ export async function prove(
     () => prover.hints(prover.start, { ko: '시작 상태', en: 'the start' }),
     ...lab.solutions.flatMap((solution) => prover.partsOf(solution)),
     ...(log.wants('near-miss', 'hints') ? lab.nearMisses : []).map((script) => () => prover.nearMiss(script)),
+    ...MUTANT_KINDS.filter((kind) => log.wants(kind)).map((kind) => () => prover.mutants(kind, options)),
     ...(log.wants('variables') ? otherSeeds(lab.variables, seed) : []).map((other) => async () => {
       // A failure would only be repeated for every other student.
       if (!log.holds) return;
@@ -124,12 +130,14 @@ class Prover {
     const dependent = [
       ...(isFirst && log.wants('expressions') ? [passed((end) => this.#expressions(end))] : []),
       ...(log.wants('omission', 'hints') ? solution.steps : []).map((_, at) =>
-        passed((_end, states) => this.#omission(solution, at, states[at] as World)),
+        passed((_end, states) => this.#omission(solution, at, states)),
       ),
       ...(log.wants('exam') ? [passed((end) => this.#exam(end, isFirst ? '' : ` (${solution.file})`))] : []),
       ...(log.wants('symptom') ? [passed((end) => this.#symptoms(end))] : []),
     ];
-    return dependent.length > 0 || log.wants('solution') ? [() => this.solution(solution), ...dependent] : [];
+    return dependent.length > 0 || log.wants('solution', ...MUTANT_KINDS)
+      ? [() => this.solution(solution), ...dependent]
+      : [];
   }
 
   async solution(script: Script): Promise<void> {
@@ -176,24 +184,27 @@ class Prover {
     );
   }
 
-  async #omission({ file, steps }: Script, at: number, before: World): Promise<void> {
-    const { line, command } = steps[at] as ScriptStep;
+  async #omission({ file, steps }: Script, at: number, states: readonly World[]): Promise<void> {
+    const step = steps[at] as ScriptStep;
+    const { line, command } = step;
+    const [before, after] = states.slice(at) as [World, World];
+    // One line can stand for several machines.
+    const on = steps.some((other) => other !== step && other.line === line) ? ` (${step.machine})` : '';
     const end = await this.#after(before, { file, steps: steps.slice(at + 1) });
-    if (this.log.wants('omission')) await this.#noticed(end, { file, line, command });
-    await this.hints(end, { ko: `${file}:${line} 줄을 뺀 상태`, en: `${file} without line ${line}` });
-  }
-
-  async #noticed(end: World, step: NonNullable<Finding['step']>): Promise<void> {
-    const { file, line, command } = step;
-    const goals = ids((await grade(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
-    if (goals.length === 0) goals.push(...(await this.#failedTrial(end)));
-    this.#find(
-      'omission',
-      `leaving out ${file}:${line} is noticed`,
-      `${file}:${line} 줄을 빼면 알아챕니다`,
-      goals.length > 0 ? [] : [problemIn(file, PROOFS.unnoticed(command), line)],
-      { detail: `by ${goals.join(', ')}`, step, goals },
-    );
+    if (this.log.wants('omission')) {
+      const goals = ids((await grade(this.lab, end)).filter(({ verdict }) => verdict !== 'met'));
+      const isExcused = goals.length === 0 && (await isInessential(step, before, after));
+      if (goals.length === 0 && !isExcused) goals.push(...(await this.#failedTrial(end)));
+      const subject = `${file}:${line}${on}`;
+      this.#find(
+        'omission',
+        isExcused ? `${subject} only looks, waits or cleans up` : `leaving out ${subject} is noticed`,
+        isExcused ? `${subject} 줄은 조회, 대기 또는 정리만 합니다` : `${subject} 줄을 빼면 알아챕니다`,
+        goals.length > 0 || isExcused ? [] : [problemIn(file, PROOFS.unnoticed(command), line)],
+        { detail: isExcused ? '' : `by ${goals.join(', ')}`, step: { file, line, command }, goals },
+      );
+    }
+    await this.hints(end, { ko: `${file}:${line}${on} 줄을 뺀 상태`, en: `${file} without line ${line}${on}` });
   }
 
   async nearMiss(script: Script): Promise<void> {
@@ -221,9 +232,8 @@ class Prover {
 
   /** The id of the first trial that counts and fails, if there is one. */
   async #failedTrial(world: World): Promise<string[]> {
-    for (const trial of this.lab.exam)
-      if (trial.weight !== null && (await runTrial(trial, world)).verdict === 'failed') return [trial.id];
-    return [];
+    const trial = await failedTrial(this.lab, world);
+    return trial ? [trial.id] : [];
   }
 
   async #after(world: World, { file, steps }: Script, failed?: Failed): Promise<World> {
@@ -240,7 +250,7 @@ class Prover {
     if ((await this.#solve(this.lab.solutions[0] as Script)).length > 0) return;
     const way = async (ask: 0 | -1): Promise<Way> => {
       try {
-        return await follow(this.lab, world, ask);
+        return await followHints(this.lab, world, ask);
       } catch (error) {
         // A hint whose command cannot be run must not end the proof of a lab that predates this demand.
         if (!(error instanceof LabError) || this.log.binds(2)) throw error;
@@ -255,6 +265,20 @@ class Prover {
       ways.flatMap(({ stuck }) => stuck ?? []).slice(0, 1),
       { detail: `${Math.max(...ways.map(({ typed }) => typed))} typed`, since: 2 },
     );
+  }
+
+  async mutants(kind: MutantKind, { allMutants, seed = 1 }: ProverOptions): Promise<void> {
+    const solutions: Played[] = [];
+    // Harms are chosen by what runs in the end.
+    for (const [script, states] of this.#played)
+      solutions.push({
+        script,
+        states: kind === 'harm' ? states.with(-1, await aftermath(states.at(-1) as World)) : states,
+      });
+    const candidates = candidatesOf(kind, this.lab, solutions);
+    const chosen = allMutants ? candidates : sampleOf(candidates, seed);
+    for (const candidate of chosen) this.log.add(await tryMutant(kind, this.lab, candidate), 3);
+    this.log.countMutants(chosen.length, candidates.length);
   }
 
   async #exam(solved: World, by: string): Promise<void> {
@@ -330,52 +354,6 @@ function unoffered({ goals, source }: Lab, at: number, end: World): Problem[] {
   return isOffered ? [] : [source.problem(['goals', at, 'choices'], PROOFS.notOffered(given))];
 }
 
-interface Way {
-  /** How many hints were followed. */
-  readonly typed: number;
-  /** Why the hints lead no further; null if every goal is met. */
-  readonly stuck: Problem | null;
-}
-
-/** `ask`: which of the open goals is asked about. */
-async function follow(lab: Lab, start: World, ask: 0 | -1): Promise<Way> {
-  // Ignore the time limit: the detour before the hints may have used it up.
-  let world: World =
-    start.lab?.deadline === undefined
-      ? start
-      : { ...start, lab: { ...start.lab, deadline: undefined, handedIn: undefined } };
-  world = await settle(lab, world);
-  let former = '';
-  for (let typed = 0; ; typed++) {
-    const unmet = await unmetVisibleGoals(lab, world);
-    const open = unmet.at(ask);
-    if (!open) return { typed, stuck: null };
-    const { goal, reason } = open;
-    const { command, ladder } = (await adviceFor(lab, world, goal)) ?? {};
-    // Only undo brings back what a guard without hints protects.
-    const isLost = unmet.some(
-      (each) =>
-        lab.goals.some(({ id, guard }) => guard && id === each.goal) &&
-        !lab.hints.some((hint) => hint.goal === each.goal),
-    );
-    if (!command && isLost) return { typed, stuck: null };
-    if (!command && !ladder) {
-      const last = lab.hints.findLast((each) => each.goal === goal)?.at ?? -1;
-      return { typed, stuck: { ...lab.source.place(['hints', last, 'when']), ...HINTS.noneFits(goal, reason) } };
-    }
-    const place = lab.source.place(ladder ? ['hints', ladder.at, 'command'] : ['hints']);
-    const line = command
-      ? `${command.machine}# ${command.text}`
-      : `${ladder?.command.machine}# ${ladder?.command.type}`;
-    if (!command || line === former || typed === HINTS_MAX)
-      return { typed, stuck: { ...place, ...HINTS.useless(line, goal, reason) } };
-    former = line;
-    world = await placed(place, () => afterTyping(lab, world, command));
-  }
-}
-
-type Failed = (step: ScriptStep, result: CommandResult) => unknown;
-
 const failure = (file: string, { command, line }: Pick<ScriptStep, 'command' | 'line'>, result: CommandResult) =>
   problemIn(file, SCRIPTS.failed(command, result.status, firstOutputLine(result)), line);
 
@@ -383,25 +361,6 @@ const failure = (file: string, { command, line }: Pick<ScriptStep, 'command' | '
 async function isTypo({ stderr }: CommandResult): Promise<boolean> {
   const name = /: (\S+): command not found/.exec(stderr)?.[1];
   return name !== undefined && !Object.hasOwn((await allCommands()).programs, name);
-}
-
-/** Runs a script's steps and returns the world before each and after the last. `failed` is called for failing commands. */
-export async function play(
-  lab: Lab,
-  start: World,
-  steps: readonly ScriptStep[],
-  file = 'solution.sh',
-  failed?: Failed,
-): Promise<World[]> {
-  const copy = new Sandbox(start);
-  const states = [start];
-  for (const step of steps) {
-    const result = await placed({ file, line: step.line }, () => copy.type(step));
-    if (result.status !== 0) await failed?.(step, result);
-    await latchGoals(lab, copy);
-    states.push(copy.world);
-  }
-  return states;
 }
 
 const ids = (verdicts: readonly Verdict[]) => verdicts.map(({ goal }) => goal);

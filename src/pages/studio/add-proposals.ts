@@ -14,14 +14,59 @@ export function addProposals(source: string, chosen: readonly Proposal[], steps:
     ids.push(id);
     return { ...proposal, id };
   });
-  const goals = named.map(({ id, text, settling, checks }) => ({
+  const goals = named.map(({ id, text, settling, checks, invariant }) => ({
     id,
     text,
     ...(settling && { settling }),
-    checks: checks.map(({ holds, otherwise }) => ({ holds, otherwise })),
+    ...(invariant?.guard && { guard: true }),
+    checks: invariant ? [invariant.check] : checks.map(({ holds, otherwise }) => ({ holds, otherwise })),
   }));
   const withGoals = withItems(source, 'goals', goals);
-  return withGoals && withItems(withGoals, 'hints', fieldsOf(source).unaided ? [] : hintsOf(named, steps));
+  return (
+    withGoals &&
+    withItems(
+      withGoals,
+      'hints',
+      fieldsOf(source).unaided ? [] : [...repairsOf(named, steps), ...hintsOf(named, steps)],
+    )
+  );
+}
+
+/** Hints for a step that was typed with a slip. */
+function repairsOf(goals: readonly (Proposal & { id: string })[], steps: readonly Step[]) {
+  return goals.flatMap(({ id, checks }) =>
+    checks.flatMap(({ holds, repair, step }) =>
+      repair && step !== null
+        ? {
+            goal: id,
+            when: `${repair.when} && !${holds}`,
+            nudge: { ko: 'pcs config의 출력을 목표와 비교합니다.', en: 'Compare pcs config with the goal.' },
+            diagnosis: {
+              ko: '리소스는 있지만 설정이 다릅니다.',
+              en: 'The resource exists, but is set up differently.',
+            },
+            command: { machine: (steps[step] as Step).machine, type: repair.command },
+          }
+        : [],
+    ),
+  );
+}
+
+/** What the first two rungs say of a step. The recorder writes an edit in an editor as `cat > FILE`. */
+function wordingOf({ machine, command }: Step) {
+  const [line = ''] = command.replace(/^(?:(?:cd|sleep) \S+; )+/, '').split('\n');
+  const file = /^(?:(?:cat|echo|printf) .*?>+ *|sed -i .* )([\w/.~-]+)(?: <<\S+)?$/.exec(line)?.[1];
+  if (file)
+    return {
+      nudge: { ko: `${machine}에서 ${file} 파일을 살펴봅니다.`, en: `Look at ${file} on ${machine}.` },
+      diagnosis: { ko: `${file} 파일을 편집해야 합니다.`, en: `${file} has to be edited.` },
+    };
+  const commandName = line.match(/^\S+(?: [a-z-]+(?= |$)){0,2}/)?.[0] ?? line;
+  const [tool] = commandName.split(' ');
+  return {
+    nudge: { ko: `${machine}에서 ${tool} 명령을 살펴봅니다.`, en: `Look at what ${tool} can do on ${machine}.` },
+    diagnosis: { ko: `${commandName} 명령이 필요합니다.`, en: `It takes ${commandName}.` },
+  };
 }
 
 /** Builds one hint per solution step. Each applies only once the previous step's effect is present. */
@@ -36,20 +81,16 @@ function hintsOf(goals: readonly (Proposal & { id: string })[], steps: readonly 
     const previous = milestones.findLast(({ step }) => step < milestone.step);
     const open = sameGoal.length > sameStep.length && `!(${sameStep.map(({ holds }) => holds).join(' && ')})`;
     const when = [previous?.holds, open].filter(Boolean).join(' && ');
-    const { machine, command } = steps[milestone.step] as Step;
+    const { machine } = steps[milestone.step] as Step;
     // Include the preceding steps that no goal detects, since they prepare this one.
     const lines = steps
       .slice((previous?.step ?? -1) + 1, milestone.step + 1)
       .filter((step) => step.machine === machine)
       .map((step) => (step.user === 'root' ? step.command : `su - ${step.user} -c ${quoteIfNeeded(step.command)}`));
-    const commandName =
-      command.replace(/^(?:(?:cd|sleep) \S+; )+/, '').match(/^\S+(?: [a-z-]+(?= |$)){0,2}/)?.[0] ?? command;
-    const [tool] = commandName.split(' ');
     return {
       goal: milestone.id,
       ...(when && { when }),
-      nudge: { ko: `${machine}에서 ${tool} 명령을 살펴봅니다.`, en: `Look at what ${tool} can do on ${machine}.` },
-      diagnosis: { ko: `${commandName} 명령이 필요합니다.`, en: `It takes ${commandName}.` },
+      ...wordingOf(steps[milestone.step] as Step),
       command: { machine, type: lines.join('\n') },
     };
   });

@@ -13,11 +13,12 @@ export type Progress = { readonly finding: Finding } | { readonly done: number; 
 export const checker = {
   read: problemsOf,
   review: (files: LabFiles) => reviewLab(files, { find: findBuiltInLab }),
-  prove(files: LabFiles, watcher: MessagePort) {
+  prove(files: LabFiles, watcher: MessagePort, allMutants: boolean) {
     const tell = (progress: Progress) => watcher.postMessage(progress);
     return checkLab(files, {
-      // The studio shows every demand as one to meet, also for a lab of an earlier format.
-      strict: true,
+      // The editor marks what the review finds as errors, whatever the format.
+      leastFormat: 2,
+      allMutants,
       find: findBuiltInLab,
       report: (finding) => tell({ finding }),
       progress: (done, of) => tell({ done, of }),

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import type { LabFiles } from '../../lab/format/files';
 import type { Problem } from '../../lab/format/problem';
-import type { Finding } from '../../lab/prover/finding';
+import type { Finding, Proof } from '../../lab/prover/finding';
 import type { Checker, Progress } from './checker';
 import { onDraftChange, useDraft } from './drafts/draft';
 import { showErrorNotice } from './notices';
@@ -19,6 +19,9 @@ export interface ProofState {
   readonly done: number;
   readonly of: number;
   readonly findings: readonly Finding[];
+  /** These two are known when the proof has ended. */
+  readonly warnings?: Proof['warnings'];
+  readonly mutants?: Proof['mutants'];
 }
 
 interface Checks {
@@ -102,7 +105,7 @@ export function cancelProof(): void {
   updateProof(() => ({ state: 'cancelled' }));
 }
 
-export async function prove(): Promise<void> {
+export async function prove({ allMutants = false } = {}): Promise<void> {
   cancelProof();
   const { files } = useDraft.getState();
   const { calls, end } = startChecker();
@@ -115,9 +118,10 @@ export async function prove(): Promise<void> {
   port1.onmessage = ({ data }: MessageEvent<Progress>) =>
     updateProof(({ findings }) => ('finding' in data ? { findings: [...findings, data.finding] } : data));
   await calls
-    .prove(files, port2)
+    .prove(files, port2, allMutants)
     .then(
-      ({ holds, findings }) => updateProof(() => ({ state: holds ? 'holds' : 'fails', findings })),
+      ({ holds, findings, warnings, mutants }) =>
+        updateProof(() => ({ state: holds ? 'holds' : 'fails', findings, warnings, mutants })),
       showErrorNotice,
     );
   cancelProof();

@@ -80,7 +80,8 @@ const en = {
   noProblems: 'No problems found. Whether the grading works, Prove tells.',
   prove: 'Prove',
   cancel: 'Cancel',
-  noProof: 'Prove plays the solution, leaves out each of its steps in turn, follows the hints and runs the exam.',
+  noProof:
+    'Prove plays the solution, leaves out each of its steps in turn, mutates it, follows the hints and runs the exam.',
   proof: {
     running: () => 'Proving…',
     cancelled: () => 'Cancelled: not proved.',
@@ -88,6 +89,9 @@ const en = {
     fails: (all: number, failed: number) => `Not proved: ${failed} of ${all} demands failed.`,
   },
   proofOutdated: 'The lab has changed since.',
+  mutants: (tried: number, of: number) => `Mutants tried: ${tried} of ${of}.`,
+  allMutants: 'Try all mutants',
+  newerDemands: 'Warnings: these demands are newer than the format in lab.yaml.',
   demand: 'Demand',
   noticedBy: 'Noticed by',
   nobody: 'no goal',
@@ -206,7 +210,7 @@ const ko: StudioMessages = {
   noProblems: '발견된 문제가 없습니다. 채점이 맞는지는 검증으로 확인합니다.',
   prove: '검증',
   cancel: '취소',
-  noProof: '검증을 누르면 풀이를 실행하고, 단계를 하나씩 빼 보고, 힌트를 따라가고, 시험을 치릅니다.',
+  noProof: '검증을 누르면 풀이를 실행하고, 단계를 하나씩 빼거나 바꾸어 보고, 힌트를 따라가고, 시험을 치릅니다.',
   proof: {
     running: () => '검증하는 중입니다…',
     cancelled: () => '취소되어 검증되지 않았습니다.',
@@ -214,6 +218,9 @@ const ko: StudioMessages = {
     fails: (all, failed) => `조건 ${all}개 중 ${failed}개를 만족하지 않습니다.`,
   },
   proofOutdated: '그 뒤로 실습이 바뀌었습니다.',
+  mutants: (tried, of) => `변형 ${of}개 가운데 ${tried}개를 검증했습니다.`,
+  allMutants: '모든 변형 검증',
+  newerDemands: '경고: 다음은 lab.yaml의 format보다 새로운 형식의 조건입니다.',
   demand: '조건',
   noticedBy: '알아채는 목표',
   nobody: '없음',

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../lab/prover/finding';
 import { useMessages, useTranslate } from '../../messages';
-import { cancelProof, useChecks } from '../checks';
+import { cancelProof, prove, useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
 import { Mark, Pane } from './Pane';
@@ -9,6 +9,7 @@ import { LineLink, ProblemList } from './Problems';
 /** The prover's findings, failures first. */
 export function Proof() {
   const t = useMessages(studioMessages);
+  const translate = useTranslate();
   const proof = useChecks((checks) => checks.proof);
   const outdated = useDraft(({ files }) => files !== proof?.files);
   if (!proof)
@@ -17,7 +18,7 @@ export function Proof() {
         <p className="soft">{t.noProof}</p>
       </Pane>
     );
-  const { state, findings, done, of } = proof;
+  const { state, findings, done, of, warnings = [], mutants } = proof;
   const failed = findings.filter(({ holds }) => !holds).length;
   const head = (
     <>
@@ -31,6 +32,12 @@ export function Proof() {
             {t.cancel}
           </button>
         </>
+      )}
+      {mutants && mutants.of > 0 && <span className="soft">{t.mutants(mutants.tried, mutants.of)}</span>}
+      {mutants && mutants.tried < mutants.of && (
+        <button type="button" className="button" onClick={() => prove({ allMutants: true })}>
+          {t.allMutants}
+        </button>
       )}
       {outdated && <span className="is-warn">{t.proofOutdated}</span>}
     </>
@@ -51,6 +58,17 @@ export function Proof() {
           ))}
         </tbody>
       </table>
+      {warnings.length > 0 && (
+        <>
+          <p className="is-warn">{t.newerDemands}</p>
+          {[...warnings.entries()].map(([index, { title, problems }]) => (
+            <div key={index}>
+              {translate(title)}
+              <ProblemList problems={problems} />
+            </div>
+          ))}
+        </>
+      )}
     </Pane>
   );
 }

@@ -13,6 +13,10 @@ export interface Claim {
   readonly opposite?: Translated;
   /** The claim may be only a side effect of what the author intended. */
   readonly minor?: boolean;
+  /** Used if the start has the claim named `subject`: a change to what exists may be a repair, whose cure students must find. */
+  readonly discreet?: { readonly subject: string; readonly name: string; readonly text: Translated };
+  /** Corrects a slip, where typing the solution's step again would be refused. `when` is like `holds`. */
+  readonly repair?: { readonly when: string; readonly command: string };
 }
 
 export const celText = (text: string): string => (/['\\\p{Cc}]/u.test(text) ? JSON.stringify(text) : `'${text}'`);

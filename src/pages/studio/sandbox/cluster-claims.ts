@@ -1,4 +1,6 @@
 import { type ClusterFacts, worldFacts } from '../../../lab/facts/world-facts';
+import { equivalentValues } from '../../../lab/prover/mutants/equivalents';
+import { quoteIfNeeded } from '../../../shell/bash/quote';
 import type { World } from '../../../world/world';
 import type { Element } from '../../../world/xml';
 import { descendant, walk } from '../../../xml/walk';
@@ -13,12 +15,17 @@ export function clusterClaims(world: World, witness: string): Claim[] {
   const configuration = cib && descendant(cib, 'configuration');
   if (!facts || !configuration) return [];
   const subject = `machines${celMember(witness)}.cluster`;
+  const inCib = (xpath: string) => `cib(${celText(witness)}, ${celText(xpath)})`;
   const configured = [
     ...options(configuration),
     ...definitions(configuration),
     ...constraints(configuration),
     ...roles(configuration),
-  ].map((claim) => ({ ...claim, holds: `cib(${celText(witness)}, ${celText(claim.holds)})` }));
+  ].map(({ holds, repair, ...claim }) => ({
+    ...claim,
+    holds: inCib(holds),
+    repair: repair && { ...repair, when: inCib(repair.when) },
+  }));
   return [...configured, ...state(subject, facts)].map((claim) => ({ ...claim, machine: null }));
 }
 
@@ -68,6 +75,18 @@ const having = (attributes: Readonly<Record<string, string | undefined>>) =>
   Object.entries(attributes)
     .map(([name, value = '']) => `[@${name}=${literal(value)}]`)
     .join('');
+
+/** An XPath predicate that accepts every spelling of a setting's value. */
+function spelt(attribute: string, name: string, value: string): string {
+  if (/^pcmk_host_(map|list)$/.test(name))
+    return value
+      .split(/[;, ]+/)
+      .map((entry) => `[contains(concat(" ", translate(@value, ";,", "  "), " "), ${literal(` ${entry} `)})]`)
+      .join('');
+  return `[${[value, ...equivalentValues(name, value)].map((each) => `@${attribute}=${literal(each)}`).join(' or ')}]`;
+}
+
+const pair = (name: string, value: string) => `nvpair${having({ name })}${spelt('value', name, value)}`;
 const pairsIn = (element: Element | undefined) =>
   (element ? [...walk(element)] : [])
     .filter(({ name }) => name === 'nvpair')
@@ -87,7 +106,12 @@ function* options(configuration: Element): Claims {
       if (!AUTOMATIC_OPTIONS.includes(name))
         yield {
           name,
-          holds: `//${section}//nvpair${having({ name, value })}`,
+          holds: `//${section}//${pair(name, value)}`,
+          discreet: {
+            subject: name,
+            name: section,
+            text: { ko: `${ko}이 올바르게 설정되어 있습니다.`, en: `Each ${en} is set correctly.` },
+          },
           text: { ko: `${ko} ${name}의 값은 ${value}입니다.`, en: `The ${en} ${name} is ${value}.` },
           opposite: { ko: `${ko} ${name}=${value} 설정이 없습니다.`, en: `The ${en} ${name} is no longer ${value}.` },
         };
@@ -113,12 +137,30 @@ function* definitions(configuration: Element): Claims {
             en: `The ${kind} ${id} holds ${what}.`,
           },
       opposite: { ko: `${id} 리소스가 없습니다.`, en: `The resource ${id} is gone.` },
+      ...(kind === 'group' && {
+        repair: {
+          when: `//resources${members.map((member) => `[.//primitive${having({ id: member })}]`).join('')}`,
+          command: `pcs resource group add ${id} ${members.join(' ')}`,
+        },
+      }),
+    };
+    const tool = attributes.class === 'stonith' ? 'pcs stonith' : 'pcs resource';
+    const setters: Record<string, string> = {
+      instance_attributes: `${tool} update ${id}`,
+      meta_attributes: `pcs resource meta ${id}`,
+      utilization: `pcs resource utilization ${id}`,
     };
     for (const set of children.filter(({ name }) => /_attributes$|^utilization$/.test(name)))
       for (const { name, value } of pairsIn(set))
         yield {
           name: `${id} ${name}`,
-          holds: `${subject}/${set.name}/nvpair${having({ name, value })}`,
+          holds: `${subject}/${set.name}/${pair(name, value)}`,
+          discreet: {
+            subject: `resource ${id}`,
+            name: `${id} configured`,
+            text: { ko: `${id} 리소스가 올바르게 설정되어 있습니다.`, en: `${id} is configured correctly.` },
+          },
+          repair: { when: subject, command: `${setters[set.name]} ${quoteIfNeeded(`${name}=${value}`)}` },
           text: { ko: `${id}의 ${name} 값은 ${value}입니다.`, en: `${id} has ${name}=${value}.` },
         };
   }
@@ -134,17 +176,27 @@ const ENTRIES: Readonly<Record<string, Claim['text']>> = {
   acl_permission: { ko: 'ACL 권한', en: 'ACL permission' },
 };
 
+/** The same plain order or colocation, written as a set: a further branch of an XPath union. */
+function asSet({ name, attributes }: Element): string {
+  const { id: _id, first, then, rsc, 'with-rsc': withRsc, ...others } = attributes;
+  const [earlier, later] = [first ?? withRsc, then ?? rsc];
+  if (!earlier || Object.values(others).some((value) => value !== 'start' && value !== 'INFINITY')) return '';
+  const score = others.score ? spelt('score', 'score', others.score) : '';
+  return ` | //${name}${score}/resource_set/resource_ref${having({ id: earlier })}/following-sibling::resource_ref${having({ id: later })}`;
+}
+
 /** Matches constraints by their attributes, because students will choose different ids. */
 function* constraints(configuration: Element): Claims {
   for (const element of walk(configuration)) {
     const kind = ENTRIES[element.name];
     if (!kind) continue;
     const { id = element.name, ...attributes } = element.attributes;
+    const { score, ...fixed } = attributes;
     const inSets = [...walk(element)].filter(({ name }) => name === 'resource_ref').map((each) => each.attributes.id);
     const description = [...Object.entries(attributes).map((pair) => pair.join('=')), ...inSets].join(' ');
     yield {
       name: id,
-      holds: `//${element.name}${having(attributes)}${inSets.map((each) => `[*/resource_ref${having({ id: each })}]`).join('')}`,
+      holds: `//${element.name}${having(fixed)}${score ? spelt('score', 'score', score) : ''}${inSets.map((each) => `[*/resource_ref${having({ id: each })}]`).join('')}${asSet(element)}`,
       text: { ko: `${kind.ko}(${description})이 있습니다.`, en: `The ${kind.en} ${description} is there.` },
       opposite: { ko: `${kind.ko}(${description})이 없습니다.`, en: `The ${kind.en} ${description} is gone.` },
     };

@@ -1,5 +1,6 @@
 import { lvmFacts } from '../../../lab/facts/lvm';
 import { type MachineFacts, worldFacts } from '../../../lab/facts/world-facts';
+import { SERVICE_PORTS } from '../../../lab/prover/mutants/equivalents';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { changedFiles } from './changes';
@@ -79,10 +80,15 @@ function* system(subject: string, { hostname, units, cluster, mounted }: Machine
 }
 
 function* network(subject: string, { firewall, addresses, cluster }: MachineFacts): Claims {
+  const allows = (service: string, list: 'permanent' | 'runtime') => {
+    const port = SERVICE_PORTS.get(service);
+    const byName = `${celText(service)} in ${subject}.firewall.${list}`;
+    return port ? `(${byName} || ${celText(port)} in ${subject}.firewall.${list}Ports)` : byName;
+  };
   for (const service of firewall.permanent)
     yield {
       name: `firewall ${service} permanent`,
-      holds: `${celText(service)} in ${subject}.firewall.permanent`,
+      holds: allows(service, 'permanent'),
       text: {
         ko: `방화벽이 ${service} 서비스를 영구히 허용합니다.`,
         en: `The firewall allows ${service} permanently.`,
@@ -95,7 +101,7 @@ function* network(subject: string, { firewall, addresses, cluster }: MachineFact
   for (const service of firewall.runtime)
     yield {
       name: `firewall ${service}`,
-      holds: `${celText(service)} in ${subject}.firewall.runtime`,
+      holds: allows(service, 'runtime'),
       text: { ko: `방화벽이 지금 ${service} 서비스를 허용합니다.`, en: `The firewall allows ${service} now.` },
     };
   for (const [nic, each] of Object.entries(addresses))
@@ -195,7 +201,9 @@ export function fileClaims(before: Machine, after: Machine, typed: string): Clai
   const installed = Object.keys(after.packages).length !== Object.keys(before.packages).length;
   return changedFiles(before, after).flatMap((change): Claim[] => {
     const { path } = change;
-    const minor = !words.some((word) => path === word || path.endsWith(`/${word}`));
+    const minor = !words.some(
+      (word) => path === word || (path.endsWith(`/${word}`) && !Object.hasOwn(after.packages, word)),
+    );
     const createdOrDeleted = change.before === undefined || change.after === undefined;
     if ((GENERATED_PATHS.test(path) && !words.includes(path)) || (minor && installed && createdOrDeleted)) return [];
     const file = `file(${celText(after.name)}, ${celText(path)})`;
@@ -208,14 +216,19 @@ export function fileClaims(before: Machine, after: Machine, typed: string): Clai
           text: { ko: `${path} 파일이 없거나 비어 있습니다.`, en: `${path} is gone or empty.` },
         },
       ];
-    const added = onlyIn(change.after, change.before);
-    const lines = added.length > 0 ? added : onlyIn(change.before, change.after);
+    // An account's number depends on the order in which accounts were made.
+    const added = onlyIn(change.after, change.before).map((line) =>
+      /^\/etc\/(passwd|group)$/.test(path) ? line.replace(/:\d+:(\d+:.*)?$/, ':') : line,
+    );
+    const removed = onlyIn(change.before, change.after);
+    const lines = added.length > 0 ? added : removed;
     const holds = lines.map((line) => `${added.length > 0 ? '' : '!'}${file}.contains(${celText(line)})`).join(' && ');
     const quoted = lines.map((line) => `"${line}"`).join(', ');
+    // Replacing or removing lines may be a repair, whose cure students must find.
     const text =
-      added.length > 0
-        ? { ko: `${path} 파일에 ${quoted} 내용이 있습니다.`, en: `${path} says ${quoted}.` }
-        : { ko: `${path} 파일에 ${quoted} 내용이 없습니다.`, en: `${path} no longer says ${quoted}.` };
+      removed.length > 0
+        ? { ko: `${path} 파일이 올바르게 설정되어 있습니다.`, en: `${path} is set up correctly.` }
+        : { ko: `${path} 파일에 ${quoted} 내용이 있습니다.`, en: `${path} says ${quoted}.` };
     return lines.length > 0 ? [{ ...about, holds, text }] : [];
   });
 }

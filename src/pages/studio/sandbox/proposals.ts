@@ -1,10 +1,11 @@
 import { compilePredicate, holds } from '../../../lab/expressions/predicate';
 import { worldFacts } from '../../../lab/facts/world-facts';
-import type { Translated } from '../../../lab/format/schema';
+import type { CheckFile, Translated } from '../../../lab/format/schema';
 import type { World } from '../../../world/world';
 import type { Step } from '../script-text';
 import type { Claim } from './claim';
 import { clusterClaims } from './cluster-claims';
+import { proposeGuards } from './guards';
 import { fileClaims, machineClaims } from './machine-claims';
 import { afterIdling, runStep } from './recording-to-script';
 
@@ -21,7 +22,10 @@ export interface Proposal {
     readonly otherwise: Translated;
     /** The solution step from which the check holds; null if the solution never satisfies it. */
     readonly step: number | null;
+    readonly repair?: Claim['repair'];
   }[];
+  /** A check that belongs to no one step. `guard`: it passes at the start too. */
+  readonly invariant?: { readonly check: CheckFile; readonly guard: boolean };
 }
 
 /** Enough simulated time for a cluster to act on a command. */
@@ -38,11 +42,14 @@ export async function propose(start: World, present: World, steps: readonly Step
   const typed = steps.map(({ command }) => command).join('\n');
   // Compare against an untouched world, so that changes that happen on their own are not proposed.
   const idle = await afterIdling(start, SETTLE_MS);
-  const seen = newClaims(idle, await afterIdling(present, SETTLE_MS), typed);
-  const { claims, settling } = seen.claims.length > 0 ? seen : newClaims(idle, worldsAfterStep.at(-1) ?? idle, typed);
+  const settled = await afterIdling(present, SETTLE_MS);
+  const seen = newClaims(idle, settled, typed);
+  const end = seen.claims.length > 0 ? settled : (worldsAfterStep.at(-1) ?? idle);
+  const { claims, settling } = end === settled ? seen : newClaims(idle, end, typed);
   const goals = new Map<string, Claim[]>();
   for (const claim of claims) goals.set(claim.text.en, [...(goals.get(claim.text.en) ?? []), claim]);
-  return coverEveryStep([...goals.values()].map((alike) => proposalOf(alike, worldsAfterStep, settling)));
+  const proposals = coverEveryStep([...goals.values()].map((alike) => proposalOf(alike, worldsAfterStep, settling)));
+  return proposals.length > 0 ? [...proposals, ...(await proposeGuards(idle, end, typed))] : [];
 }
 
 function testOf({ holds: source }: Claim): (world: World) => boolean {
@@ -73,7 +80,15 @@ function newClaims(start: World, end: World, typed: string): { claims: Claim[]; 
     const was = start.machines[machine.name];
     return was && runs(machine.name) ? fileClaims(was, machine, typed) : [];
   });
-  const claims = [...after.filter((claim) => !old.has(claim.holds)), ...ended, ...files].filter((claim) => {
+  const existing = new Set(before.map(({ name }) => name));
+  const begun = after
+    .filter((claim) => !old.has(claim.holds))
+    .map(({ discreet, ...claim }) =>
+      discreet && existing.has(discreet.subject)
+        ? { ...claim, name: discreet.name, text: discreet.text, minor: true, repair: undefined }
+        : claim,
+    );
+  const claims = [...begun, ...ended, ...files].filter((claim) => {
     const isTrueIn = testOf(claim);
     return isTrueIn(end) && !isTrueIn(start);
   });
@@ -98,7 +113,7 @@ function proposalOf(alike: readonly Claim[], worldsAfterStep: readonly World[], 
       ko: `${machine ?? '클러스터'}에서 아직 확인되지 않습니다.`,
       en: `That isn't so yet ${machine ? `on ${machine}` : 'in the cluster'}.`,
     };
-    return { holds: claim.holds, otherwise, step: step < worldsAfterStep.length ? step : null };
+    return { holds: claim.holds, otherwise, repair: claim.repair, step: step < worldsAfterStep.length ? step : null };
   });
   return {
     name,

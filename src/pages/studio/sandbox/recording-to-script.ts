@@ -1,9 +1,9 @@
 import { MistakeError } from '../../../lab/format/problem';
 import type { Translated } from '../../../lab/format/schema';
 import { Sandbox } from '../../../lab/grading/sandbox';
+import { worldsDiffer } from '../../../lab/prover/world-difference';
 import type { World } from '../../../world/world';
 import { commentedOut, type Step, stepText } from '../script-text';
-import { worldsDiffer } from './changes';
 import type { RecordedStep } from './recorder';
 
 /** Delays in seconds to try before a step that fails when it runs immediately. */
@@ -44,8 +44,7 @@ export async function afterIdling(world: World, millis: number): Promise<World> 
 }
 
 /**
- * Turns a recording into a script by replaying it as the prover will. The prover requires every step to have an effect,
- * so failed and read-only commands become comments. Steps that need a wait get a `sleep`.
+ * Turns a recording into a script by replaying it as the prover will. Failed and read-only commands become comments. Steps that need a wait get a `sleep`.
  */
 export async function recordingToScript(
   start: World,

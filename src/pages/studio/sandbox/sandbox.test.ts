@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { LabFiles } from '../../../lab/format/files';
 import { problemText } from '../../../lab/format/problem';
+import { readLab } from '../../../lab/format/read-lab';
 import { checkLab } from '../../../lab/prover/check';
+import { labWorld } from '../../../lab/worlds/lab-world';
 import { startWorld } from '../../../lab/worlds/worlds';
 import { TerminalSession } from '../../../shell/terminal';
 import { Simulation } from '../../../simulation/simulation';
@@ -8,7 +11,7 @@ import { addProposals } from '../add-proposals';
 import { findBuiltInLab } from '../built-in';
 import { blankLab } from '../drafts/blank';
 import { stepsOf } from '../script-text';
-import { gradableLab } from './partial-lab';
+import { gradableLab, setupOnlyLab } from './partial-lab';
 import { propose } from './proposals';
 import { Recorder } from './recorder';
 import { recordingToScript } from './recording-to-script';
@@ -101,11 +104,11 @@ describe('recording', { timeout: 60_000 }, () => {
   });
 });
 
-async function proposedLab(world: string, solution: string) {
-  const start = await startWorld(world, 1);
+async function proposedLab(world: string, solution: string, before?: string) {
+  const blank: LabFiles = { ...blankLab(world), ...(before && { 'before.sh': before }) };
+  const start = await labWorld(readLab(null, setupOnlyLab(blank)), 1, findBuiltInLab);
   const steps = stepsOf(solution);
   const advised = (await propose(start, start, steps)).filter((proposal) => proposal.recommended);
-  const blank = blankLab(world);
   const files = {
     ...blank,
     'solution.sh': solution,
@@ -146,6 +149,25 @@ node1# pcs property set stonith-enabled=false`,
     const { findings, holds } = await checkLab(lab.files, { find: findBuiltInLab });
     expect(findings.flatMap(({ problems }) => problems.map((problem) => problemText(problem, 'en')))).toEqual([]);
     expect(holds).toBe(true);
+  });
+
+  it("of a repair don't tell the cure, and are proved with the recorder's looks and clean-ups", async () => {
+    const { files } = await proposedLab(
+      'after-web',
+      `node1# pcs resource update web state=/run/web.state
+node1# cat > /etc/motd <<'EOF'\nopen\nEOF
+node1# pcs resource cleanup
+node1# sleep 20; pcs resource`,
+      'node1# echo closed > /etc/motd; pcs resource update web state=/nowhere/web.state',
+    );
+    const { goals, hints } = readLab(null, files);
+    expect(goals.map(({ text }) => text.en)).toEqual([
+      'web is configured correctly.',
+      'node1: /etc/motd is set up correctly.',
+    ]);
+    expect(hints.at(-1)?.diagnosis.en).toBe('/etc/motd has to be edited.');
+    const { findings } = await checkLab(files, { find: findBuiltInLab });
+    expect(findings.flatMap(({ problems }) => problems.map((problem) => problemText(problem, 'en')))).toEqual([]);
   });
 
   it('are empty after read-only commands', async () => {

@@ -15,7 +15,7 @@ import { LabError, type Mistake } from '../../../lab/format/problem';
 import { readLab } from '../../../lab/format/read-lab';
 import { parseScript, ScriptError } from '../../../lab/format/script';
 import { filled, type Values } from '../../../lab/format/variables';
-import { play } from '../../../lab/prover/prover';
+import { play } from '../../../lab/prover/play';
 import { labWorld } from '../../../lab/worlds/lab-world';
 import { Simulation } from '../../../simulation/simulation';
 import type { World } from '../../../world/world';
@@ -142,7 +142,9 @@ export class Sandbox {
     const asked = new Set(
       this.#lab?.expressions.flatMap(({ path, formula }) => (path[0] === 'goals' ? formula.source : [])),
     );
-    return { steps, proposals: all.filter(({ checks }) => !checks.every(({ holds }) => asked.has(holds))) };
+    const isNew = ({ name, checks, invariant }: Proposal) =>
+      invariant ? !this.#lab?.goals.some(({ id }) => id === name) : checks.some(({ holds }) => !asked.has(holds));
+    return { steps, proposals: all.filter(isNew) };
   }
 
   async test(expression: string): Promise<Test> {

@@ -1,0 +1,54 @@
+import type { World } from '../../world/world';
+import { HINTS } from '../format/mistakes';
+import type { Lab } from '../format/model';
+import { type Problem, placed } from '../format/problem';
+import { adviceFor, afterTyping } from '../grading/advice';
+import { unmetVisibleGoals } from '../grading/goals';
+import { settle } from '../grading/settle';
+
+/** A path of more hints than this counts as a loop. */
+const HINTS_MAX = 60;
+
+export interface Way {
+  /** How many hints were followed. */
+  readonly typed: number;
+  /** Why the hints lead no further; null if every goal is met. */
+  readonly stuck: Problem | null;
+}
+
+/** Types what the last rung of each hint says until every goal is met. `ask`: which of the open goals is asked about. */
+export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<Way> {
+  // Ignore the time limit: the detour before the hints may have used it up.
+  let world: World =
+    start.lab?.deadline === undefined
+      ? start
+      : { ...start, lab: { ...start.lab, deadline: undefined, handedIn: undefined } };
+  world = await settle(lab, world);
+  let former = '';
+  for (let typed = 0; ; typed++) {
+    const unmet = await unmetVisibleGoals(lab, world);
+    const open = unmet.at(ask);
+    if (!open) return { typed, stuck: null };
+    const { goal, reason } = open;
+    const { command, ladder } = (await adviceFor(lab, world, goal)) ?? {};
+    // Only undo brings back what a guard without hints protects.
+    const isLost = unmet.some(
+      (each) =>
+        lab.goals.some(({ id, guard }) => guard && id === each.goal) &&
+        !lab.hints.some((hint) => hint.goal === each.goal),
+    );
+    if (!command && isLost) return { typed, stuck: null };
+    if (!command && !ladder) {
+      const last = lab.hints.findLast((each) => each.goal === goal)?.at ?? -1;
+      return { typed, stuck: { ...lab.source.place(['hints', last, 'when']), ...HINTS.noneFits(goal, reason) } };
+    }
+    const place = lab.source.place(ladder ? ['hints', ladder.at, 'command'] : ['hints']);
+    const line = command
+      ? `${command.machine}# ${command.text}`
+      : `${ladder?.command.machine}# ${ladder?.command.type}`;
+    if (!command || line === former || typed === HINTS_MAX)
+      return { typed, stuck: { ...place, ...HINTS.useless(line, goal, reason) } };
+    former = line;
+    world = await placed(place, () => afterTyping(lab, world, command));
+  }
+}

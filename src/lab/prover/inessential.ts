@@ -1,0 +1,19 @@
+import type { World } from '../../world/world';
+import type { ScriptStep } from '../format/script';
+import { Sandbox } from '../grading/sandbox';
+import { readCommandLine, textOf } from './commands';
+import { worldsDiffer } from './world-difference';
+
+/** These only clear the cluster's records, so no check can tell afterwards whether they were typed. */
+const CLEANUP = /^(pcs (resource|stonith) (cleanup|refresh)|crm_resource .*(--cleanup|--refresh))\b/;
+const LOOK = /^(sleep|crm_mon|pcs status|pcs (resource|stonith)( status)?$)/;
+
+/** Whether a step only looks, waits or cleans up, which a solution may do without any goal noticing. */
+export async function isInessential(step: ScriptStep, before: World, after: World): Promise<boolean> {
+  const commands = readCommandLine(step.command).commands.map(textOf);
+  if (commands.some((text) => CLEANUP.test(text)))
+    return commands.every((text) => CLEANUP.test(text) || LOOK.test(text));
+  const idle = new Sandbox(before);
+  await idle.wait(after.now - before.now);
+  return !worldsDiffer({ ...idle.world, lab: undefined }, { ...after, lab: undefined });
+}

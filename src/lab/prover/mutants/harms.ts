@@ -1,0 +1,96 @@
+import type { World } from '../../../world/world';
+import { type Cluster, clustersOf } from '../../facts/clusters';
+import { type Primitive, primitivesIn } from '../../facts/primitives';
+import { selectedResources } from '../../facts/selected-resources';
+import type { Lab } from '../../format/model';
+import type { ScriptStep } from '../../format/script';
+import { readCommandLine } from '../commands';
+import { type Edit, editsBy, type Mutant, mutantsOf, type Rule } from './mutant';
+
+const OPPOSITES: Readonly<Record<string, string>> = {
+  true: 'false',
+  false: 'true',
+  1: '0',
+  prefers: 'avoids',
+  avoids: 'prefers',
+};
+
+const RULES: readonly Rule[] = [
+  { within: /^pcs property set /, from: /^(.+=)(true|false)$/, to: (_, name, value) => name + OPPOSITES[value] },
+  { within: /^pcs quorum update /, from: /^(.+)=1$/, to: '$1=0' },
+  { within: /^pcs constraint location /, from: /^(prefers|avoids)$/, to: (word) => OPPOSITES[word] as string },
+  {
+    from: /^pcs constraint order (?:start )?([\w.-]+) then (?:start )?([\w.-]+)$/,
+    to: 'pcs constraint order $2 then $1',
+  },
+  {
+    from: /^(pcs constraint colocation add [\w.-]+ with [\w.-]+)(?: (?:score=)?INFINITY)?$/,
+    to: '$1 score=-INFINITY',
+  },
+  { within: /^firewall-cmd .*--add-/, from: /^--permanent$/, to: '' },
+  { from: /^systemctl enable --now (.+)$/, to: 'systemctl start $1' },
+];
+
+/** Each loop stops one short. */
+const shortenedLoops = (line: string): Edit[] =>
+  readCommandLine(line).loops.flatMap((words) =>
+    words.slice(-1).flatMap((last) => {
+      if (words.length > 1) return { ...last, text: '' };
+      const text = last.text.replace(/\{(\d+)\.\.(\d+)\}/, (range, from, to) =>
+        Number(from) < Number(to) ? `{${from}..${to - 1}}` : range,
+      );
+      return text === last.text ? [] : { ...last, text };
+    }),
+  );
+
+function harmsToDevice({ id, parameters }: Primitive): string[] {
+  return ['pcmk_host_map', 'pcmk_host_list'].flatMap((name) => {
+    const separator = name === 'pcmk_host_map' ? /[; ]+/ : /[,; ]+/;
+    const [, ...others] = parameters[name]?.split(separator) ?? [];
+    return others.length > 0
+      ? `pcs stonith update ${id} '${name}=${others.join(name === 'pcmk_host_map' ? ';' : ' ')}'`
+      : [];
+  });
+}
+
+function harmsToResource(lab: Lab, solved: World, { nodes }: Cluster, { id, parents }: Primitive): string[] {
+  const machines = selectedResources(solved, id)[0]?.machines ?? [];
+  if (machines.length === 0) return [];
+  const others = nodes.filter(({ machine }) => !machines.includes(machine.name)).map(({ name }) => name);
+  // Only a trial can tell that a resource has nowhere to go.
+  const isExamined = others.length > 0 && lab.exam.some(({ weight }) => weight !== null);
+  return [
+    `pcs resource disable ${id}`,
+    ...(isExamined ? [`pcs constraint location ${parents[0] ?? id} avoids ${others.join(' ')}`] : []),
+  ];
+}
+
+/** Commands that spoil what the solution worked on. What it never touches is not the lab's subject. */
+function harmsTo(lab: Lab, solved: World, cluster: Cluster, typed: string): string[] {
+  const words = new Set(typed.split(/[\s;'"]+/));
+  const primitives = primitivesIn(cluster.cib);
+  const touched = primitives.filter(({ id }) => words.has(id));
+  const devices = touched.filter((primitive) => primitive.class === 'stonith');
+  const resources = touched.filter((primitive) => primitive.class !== 'stonith');
+  return [
+    ...(/\bpcs stonith (create|update|sbd|level)/.test(typed) ? ['pcs property set stonith-enabled=false'] : []),
+    ...(/\bpcs quorum (update|device add)/.test(typed) ? ['pcs property set no-quorum-policy=ignore'] : []),
+    ...devices.flatMap(harmsToDevice),
+    ...resources.flatMap((primitive) => harmsToResource(lab, solved, cluster, primitive)),
+  ];
+}
+
+/** The solution with a step that does the opposite or too little, or with a harmful command after it. */
+export function harms(lab: Lab, steps: readonly ScriptStep[], solved: World): Mutant[] {
+  const typed = steps.map(({ command }) => command).join('\n');
+  const line = steps.at(-1)?.line ?? 1;
+  const added = clustersOf(solved).flatMap((cluster) => {
+    const machine = cluster.machine.name;
+    return [...new Set(harmsTo(lab, solved, cluster, typed))].map((command) => ({
+      change: `+ ${machine}# ${command}`,
+      at: steps.length,
+      steps: [{ machine, user: 'root', command, line }],
+    }));
+  });
+  return [...mutantsOf(steps, (text) => [...editsBy(RULES, text), ...shortenedLoops(text)]), ...added];
+}

@@ -1,0 +1,48 @@
+import type { World } from '../../../world/world';
+import { walk } from '../../../xml/walk';
+import { clustersOf } from '../../facts/clusters';
+import type { Lab, Script } from '../../format/model';
+import { hash } from '../../format/variables';
+import { harms } from './harms';
+import { renamedIds } from './ids';
+import type { Mutant, MutantKind } from './mutant';
+import { respellings } from './spellings';
+import { typos } from './typos';
+
+/** How many mutants of each kind a lab's proof tries by default. */
+const SAMPLE_SIZE = 2;
+
+/** A solution that passes, with the worlds before each step and the settled one after the last. */
+export interface Played {
+  readonly script: Script;
+  readonly states: readonly World[];
+}
+
+export interface Candidate extends Played {
+  readonly mutant: Mutant;
+}
+
+const idsIn = (world: World) =>
+  new Set(clustersOf(world).flatMap(({ cib }) => [...walk(cib)].flatMap(({ attributes }) => attributes.id ?? [])));
+
+function generate(kind: MutantKind, lab: Lab, { script: { steps }, states }: Played): Mutant[] {
+  if (kind === 'spelling') return [...renamedIds(lab, steps, idsIn(states[0] as World)), ...respellings(steps)];
+  if (kind === 'harm') return harms(lab, steps, states.at(-1) as World);
+  return lab.hasHints ? typos(steps) : [];
+}
+
+/** All mutants of a kind, except those that the lab exempts. */
+export function candidatesOf(kind: MutantKind, lab: Lab, solutions: readonly Played[]): Candidate[] {
+  return solutions.flatMap((played) =>
+    generate(kind, lab, played)
+      .filter(({ change }) => !lab.exempt.some((text) => change.includes(text)))
+      .map((mutant) => ({ ...played, mutant })),
+  );
+}
+
+/** Each is ranked by its own change, so editing one line of a solution doesn't draw a whole new sample. */
+export function sampleOf(candidates: readonly Candidate[], seed: number): Candidate[] {
+  const rank = ({ mutant }: Candidate) => hash(`${seed} ${mutant.change}`);
+  const drawn = candidates.toSorted((one, other) => rank(one) - rank(other)).slice(0, SAMPLE_SIZE);
+  return candidates.filter((candidate) => drawn.includes(candidate));
+}

@@ -1,0 +1,47 @@
+import type { CommandResult } from '../../shell/command';
+import type { World } from '../../world/world';
+import type { Lab } from '../format/model';
+import { placed } from '../format/problem';
+import type { ScriptStep } from '../format/script';
+import { runTrial, type TrialResult } from '../grading/exam';
+import { Sandbox } from '../grading/sandbox';
+import { latchGoals } from '../grading/settle';
+
+export type Failed = (step: ScriptStep, result: CommandResult) => unknown;
+
+/** Runs a script's steps and returns the world before each and after the last. `failed` is called for failing commands. */
+export async function play(
+  lab: Lab,
+  start: World,
+  steps: readonly ScriptStep[],
+  file = 'solution.sh',
+  failed?: Failed,
+): Promise<World[]> {
+  const copy = new Sandbox(start);
+  const states = [start];
+  for (const step of steps) {
+    const result = await placed({ file, line: step.line }, () => copy.type(step));
+    if (result.status !== 0) await failed?.(step, result);
+    await latchGoals(lab, copy);
+    states.push(copy.world);
+  }
+  return states;
+}
+
+/** The first trial that counts and fails. */
+export async function failedTrial(lab: Lab, world: World): Promise<TrialResult | undefined> {
+  for (const trial of lab.exam.filter(({ weight }) => weight !== null)) {
+    const result = await runTrial(trial, world);
+    if (result.verdict === 'failed') return result;
+  }
+  return undefined;
+}
+
+const AFTERMATH_MS = 20_000;
+
+/** The world once the cluster has acted on the last command. Goals may be met before that, so settling isn't enough. */
+export async function aftermath(world: World): Promise<World> {
+  const sandbox = new Sandbox(world);
+  await sandbox.wait(AFTERMATH_MS);
+  return sandbox.world;
+}
