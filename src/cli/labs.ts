@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Catalogue } from '../lab/catalogue';
 import { contentOf, filesOf, isLitter, type LabFiles, tally } from '../lab/format/files';
+import { asTranslated } from '../lab/format/languages';
 import { unpackZip } from '../lab/format/pack';
 import { LabError } from '../lab/format/problem';
 import { Source } from '../lab/format/reading/source';
@@ -36,7 +37,7 @@ function summary(folder: string, id: string) {
   return {
     id,
     exercise: String(file.exercise ?? UNNUMBERED),
-    title: file.title ?? { ko: id, en: id },
+    title: asTranslated(file.title ?? id),
     world: file.world ?? '',
   };
 }

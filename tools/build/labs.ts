@@ -50,9 +50,9 @@ export function summaries(folder: string): Summary[] {
     .map((name) => {
       const { id, exercise, title, world, ...rest } = parseOnce(readFileSync(join(folder, name, 'lab.yaml'), 'utf8'));
       const prepared =
-        ['after', 'variables', 'files', 'faults', 'minutes', 'locked'].some((field) => field in rest) ||
+        ['after', 'topology', 'variables', 'files', 'faults', 'minutes', 'locked'].some((field) => field in rest) ||
         existsSync(join(folder, name, 'before.sh'));
-      return { id, exercise, title, world, prepared };
+      return { id, exercise, title: typeof title === 'string' ? { ko: title, en: title } : title, world, prepared };
     });
   // A letter behind `ex01` and its like: languages sort marks before letters.
   const place = (lab: Summary) => lab.exercise ?? 'z';

@@ -9,6 +9,8 @@ const scripts = import.meta.glob<string>('../../../content/course/stages/*.sh', 
   eager: true,
 });
 
+export const stageNames = Object.keys(scripts).map((path) => path.replace(/.*\/(.+)\.sh$/, 'after-$1'));
+
 /** Stages use seeds below this, which students and chapter ends never get. A reused seed would repeat generated ids. */
 const FIRST_SEED = -1000;
 const SETTLE_MS = 10_000;

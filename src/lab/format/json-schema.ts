@@ -7,6 +7,8 @@ export function labJsonSchema(language: keyof Translated): z.core.JSONSchema.Bas
     target: 'draft-7',
     override: ({ zodSchema, jsonSchema }) => {
       const meaning = meanings.get(zodSchema);
+      // A lab in one language has a plain text in place of both.
+      if (jsonSchema.properties?.ko) Object.assign(jsonSchema, { type: ['object', 'string'] });
       if (meaning) jsonSchema.description = meaning[language];
     },
   });

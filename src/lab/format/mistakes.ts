@@ -20,6 +20,7 @@ export const within = (field: string, { message, cure }: Mistake): Mistake =>
 
 const THINGS = {
   machine: '머신',
+  network: '네트워크',
   goal: '목표',
   field: '필드',
   value: '값',
@@ -235,6 +236,11 @@ export const FIELDS = {
     say(
       [`id(${id})와 폴더 이름(${folder})이 다릅니다.`, '둘을 같게 합니다.'],
       [`id is ${id}, but the folder is ${folder}`, 'give both the same name'],
+    ),
+  noGoals: () =>
+    say(
+      ['아직 목표가 없습니다.', '목표를 씁니다. 스튜디오에서는 풀이를 녹화한 뒤 목표 제안을 누르면 됩니다.'],
+      ['the lab has no goals yet', 'write one; in the studio, record a solution and press Propose goals'],
     ),
   sameId: (id: string) =>
     say(
@@ -477,10 +483,16 @@ export const PROOFS = {
         'add a check that tells it from the solution; if it is right, call it solution-NAME.sh',
       ],
     ),
-  trial: (id: string, detail: Translated) =>
+  trial: (id: string, detail: Translated, state: Translated) =>
     say(
-      [`풀이가 ${id} 시험을 통과하지 못합니다. ${detail.ko}`, 'within을 늘리거나 조건 또는 풀이를 고칩니다.'],
-      [`the solution fails trial ${id}. ${detail.en}`, 'give it longer (within), or fix the condition or the solution'],
+      [
+        `풀이가 ${id} 시험을 통과하지 못합니다. ${detail.ko} 그때의 상태: ${state.ko}`,
+        '시험이나 풀이를 고칩니다. 클러스터가 아직 복구 중이면 within을 늘립니다.',
+      ],
+      [
+        `the solution fails trial ${id}. ${detail.en} At that moment: ${state.en}`,
+        'fix the trial or the solution; if the cluster was still recovering, give it longer (within)',
+      ],
     ),
   symptom: (shows: string, shown: string) =>
     say(
@@ -492,6 +504,22 @@ export const PROOFS = {
       [`정답이 choices에 없습니다: ${answer}`, 'choices에 추가합니다.'],
       [`the right answer isn't among the choices: ${answer}`, 'add it to them'],
     ),
+};
+
+export const TOPOLOGY = {
+  base: () =>
+    say(
+      [
+        'topology는 bare 또는 ready 월드에서만 쓸 수 있습니다.',
+        'world를 둘 중 하나로 하고, 나머지 준비는 before.sh에 씁니다.',
+      ],
+      [
+        'a topology needs the world bare or ready, without after',
+        'choose one of them, and set up the rest in before.sh',
+      ],
+    ),
+  taken: (value: string) =>
+    say([`이미 쓰이는 값입니다: ${value}`, '다른 값을 씁니다.'], [`${value} is already in use`, 'choose another']),
 };
 
 export const MUTANTS = {

@@ -3,7 +3,16 @@ import type { Pattern } from '../expressions/pattern';
 import type { Formula, Predicate } from '../expressions/predicate';
 import type { LabFiles } from './files';
 import type { Path, Source } from './reading/source';
-import type { ActionFile, BehaviourFile, HandoutFile, LabFile, ProbeFile, Translated, VariablesFile } from './schema';
+import type {
+  ActionFile,
+  BehaviourFile,
+  HandoutFile,
+  LabFile,
+  ProbeFile,
+  TopologyFile,
+  Translated,
+  VariablesFile,
+} from './schema';
 import type { ScriptStep } from './script';
 import type { Values } from './variables';
 
@@ -75,6 +84,7 @@ export interface Lab {
   readonly exercise: string | null;
   readonly title: Translated;
   readonly world: string;
+  readonly topology: TopologyFile | null;
   readonly after: string | null;
   /** `before.sh`, which runs before the lab begins. */
   readonly before: Script | null;

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { isBinary, isSource, type LabFiles, labPrint, sizeOf, tally } from './files';
+import { asTranslated, isTranslatedField, textFor } from './languages';
 import { LIMITS } from './limits';
 import { FIELDS, FILES, unknown } from './mistakes';
 import type { Lab, Script } from './model';
@@ -9,8 +10,9 @@ import { doubtsOf, TEXTS } from './reading/doubts';
 import { nearest } from './reading/nearest';
 import { shaped } from './reading/shape';
 import { Source } from './reading/source';
+import { topologyProblems } from './reading/topology';
 import { type LabFile, variablesSchema } from './schema';
-import { parseScript, ScriptError } from './script';
+import { expandRanges, parseScript, ScriptError } from './script';
 import { filled, type Values, valuesOf } from './variables';
 
 export type { Lab, LabFiles };
@@ -37,7 +39,7 @@ export function problemsOf(files: LabFiles): Problem[] {
 export function readLab(name: string | null, files: LabFiles, seed = 1): Lab {
   checkSizes(files);
   if (files['lab.yaml'] === undefined) throw new LabError([absent('lab.yaml', files)]);
-  const problems = TEXTS.flatMap((path) => (files[path]?.trim() ? [] : absent(path, files)));
+  const problems: Problem[] = [];
   let lab: Lab | undefined;
   try {
     lab = assemble(name, files, seed, problems);
@@ -69,6 +71,9 @@ function absent(path: string, files: LabFiles): Problem {
 
 function assemble(name: string | null, files: LabFiles, seed: number, problems: Problem[]): Lab {
   const source = new Source(files['lab.yaml'] ?? '');
+  // A plain title marks a lab in one language, which needs only one text.
+  if (typeof source.valueAt(['title']) !== 'string' || textFor(files, 'en') === '')
+    problems.unshift(...TEXTS.flatMap((path) => (files[path]?.trim() ? [] : absent(path, files))));
   // Errors in the variables are reported below, with the rest of the file.
   const variables = z.safeParse(variablesSchema, source.valueAt(['variables'])).data ?? {};
   const values = valuesOf(variables, seed);
@@ -79,11 +84,26 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     scripts(/^wrong\/.*\.sh$/),
   ];
   const file = shaped(
-    source.mapTexts((text) => filled(text, values)),
+    source.mapTexts((text, path) =>
+      isTranslatedField(path) ? asTranslated(filled(text, values)) : filled(text, values),
+    ),
     source,
   );
   if (name !== null && !name.includes('@') && name !== file.id)
     problems.push(source.problem(['id'], FIELDS.folder(file.id, name)));
+  problems.push(...topologyProblems(file, source));
+  // A machine may itself be called web1-2.
+  const names = new Set([
+    ...file.machines,
+    ...(file.topology?.machines.map((machine) => machine.name) ?? []),
+    ...[before, ...solutions].flatMap((script) => script?.steps.flatMap(({ command }) => command.split(/[\s=]/)) ?? []),
+  ]);
+  const withRanges = (script: Script): Script => {
+    const steps = expandRanges(script.steps, names);
+    const beyond = steps[LIMITS.commands];
+    if (beyond) problems.push(problemIn(script.file, FIELDS.most(String(LIMITS.commands)), beyond.line));
+    return { ...script, steps };
+  };
   let other: { readonly seed: number; readonly lab: Lab } | undefined;
   return {
     id: name ?? file.id,
@@ -91,6 +111,7 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     exercise: file.exercise ?? null,
     title: file.title,
     world: file.world,
+    topology: file.topology ?? null,
     after: file.after ?? null,
     machines: file.machines,
     faults: file.faults ?? [],
@@ -98,11 +119,11 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     locked: file.locked ?? [],
     isStudentEdition: file.edition === 'student',
     handouts: readHandouts(file, { files, source, values }, problems),
-    text: { ko: filled(files['ko.md'] ?? '', values), en: filled(files['en.md'] ?? '', values) },
+    text: { ko: filled(textFor(files, 'ko'), values), en: filled(textFor(files, 'en'), values) },
     ...new Compiler(source, problems).compile(file),
-    before,
-    solutions,
-    nearMisses,
+    before: before && withRanges(before),
+    solutions: solutions.map(withRanges),
+    nearMisses: nearMisses.map(withRanges),
     exempt: file.exempt ?? [],
     files,
     source,

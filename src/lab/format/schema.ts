@@ -399,6 +399,60 @@ const handout = z.strictObject({
   ),
 });
 
+const networkName = z.string().check(z.regex(/^[a-z][a-z0-9-]{0,30}$/));
+
+const topology = z.strictObject({
+  networks: optional(
+    list(
+      z.strictObject({
+        name: field(networkName, "The network's name in lower case.", '소문자로 쓴 네트워크 이름입니다.'),
+        subnet: field(
+          z.string().check(z.regex(/^((25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){3}0\/24$/)),
+          'A /24 subnet, such as 10.20.0.0/24. The host is .1.',
+          '10.20.0.0/24 같은 /24 서브넷입니다. 호스트의 주소는 .1입니다.',
+        ),
+      }),
+      1,
+    ).check(z.maxLength(4)),
+    'The networks besides default, which is on eth0. Default: internal, 192.168.90.0/24.',
+    'eth0의 default 외에 둘 네트워크입니다. 기본값은 internal(192.168.90.0/24)입니다.',
+  ),
+  machines: field(
+    list(
+      z.strictObject({
+        name: machine,
+        networks: optional(
+          list(networkName, 1),
+          'The networks of eth1, eth2 and so on. Default: all.',
+          'eth1, eth2 순서로 연결할 네트워크입니다. 기본값은 전부입니다.',
+        ),
+        number: optional(
+          z.int().check(z.minimum(2), z.maximum(254)),
+          'The last part of its addresses. Default: 11 for the first machine, 12 for the second, and so on.',
+          '주소의 마지막 숫자입니다. 기본값은 첫 머신부터 11, 12 순입니다.',
+        ),
+      }),
+      1,
+    ).check(z.maxLength(16)),
+    'The guests of the hypervisor host.',
+    '하이퍼바이저 host의 가상 머신입니다.',
+  ),
+  disks: optional(
+    list(
+      z.strictObject({
+        size: field(z.string().check(z.regex(/^[1-9]\d{0,3}[MG]$/)), 'Its size: 500M, 2G.', '크기입니다. 예: 500M, 2G'),
+        machines: field(
+          list(machine, 1),
+          'The machines that have it; several share it.',
+          '디스크를 연결할 머신입니다. 여러 대를 쓰면 공유 디스크가 됩니다.',
+        ),
+      }),
+    ).check(z.maxLength(16)),
+    "Empty disks. A machine's first is sdb, its second sdc.",
+    '빈 디스크입니다. 머신마다 sdb, sdc 순서로 이름이 붙습니다.',
+  ),
+});
+
 /** The newest lab format. Raise it when the prover gets a new demand or a field changes its meaning. */
 export const LAB_FORMAT = 3;
 
@@ -423,6 +477,11 @@ export const labSchema = z.strictObject({
     z.string(),
     "A start world (bare, ready, after-first-cluster …), or an exported world in the lab's folder (start.json.gz).",
     '시작 월드(bare, ready, after-first-cluster …) 또는 실습 폴더에 내보낸 월드(start.json.gz)입니다.',
+  ),
+  topology: optional(
+    topology,
+    'Your own machines, networks and disks in place of those of the world bare or ready.',
+    'bare 또는 ready 월드의 머신, 네트워크, 디스크를 직접 정합니다.',
   ),
   after: optional(
     z.string(),
@@ -489,6 +548,7 @@ export const labSchema = z.strictObject({
 });
 
 export type LabFile = z.infer<typeof labSchema>;
+export type TopologyFile = z.infer<typeof topology>;
 export type GoalFile = z.infer<typeof goal>;
 export type BehaviourFile = z.infer<typeof behaviour>;
 export type CheckFile = z.infer<typeof check>;

@@ -67,6 +67,19 @@ export function stepAt(lines: readonly string[], at: number): ScriptStep {
   };
 }
 
+const RANGE_MAX = 32;
+
+/** Repeats a step with a prompt like `node1-3#` for each of those machines, unless that is one of the machines' `names`. */
+export function expandRanges(steps: readonly ScriptStep[], names: ReadonlySet<string> = new Set()): ScriptStep[] {
+  return steps.flatMap((step) => {
+    const [, stem, first = '', last] = /^(.*\D)(\d+)-(\d+)$/.exec(step.machine) ?? [];
+    const length = Number(last) - Number(first) + 1;
+    if (!(length > 1 && length <= RANGE_MAX) || names.has(step.machine)) return step;
+    const numbered = (at: number) => String(Number(first) + at).padStart(first.length, '0');
+    return Array.from({ length }, (_, at) => ({ ...step, machine: stem + numbered(at) }));
+  });
+}
+
 /** Delimiters of the heredocs that a command line opens; `<<` within quotes opens none. */
 function heredocs(command: string): string[] {
   const parts = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|<<<|<<-?\s*(['"]?)([A-Za-z_][A-Za-z0-9_]*)\1/gs;

@@ -10,7 +10,7 @@ import type { Translated } from '../format/schema';
 import type { ScriptStep } from '../format/script';
 import { otherSeeds } from '../format/variables';
 import { failureOf, runProbe } from '../grading/checks';
-import { runTrial } from '../grading/exam';
+import { recordTrial, runTrial } from '../grading/exam';
 import { grade, unmetRequiredGoals, type Verdict } from '../grading/goals';
 import { firstOutputLine, Sandbox } from '../grading/sandbox';
 import { settle } from '../grading/settle';
@@ -23,6 +23,7 @@ import { MUTANT_KINDS, type MutantKind } from './mutants/mutant';
 import { tryMutant } from './mutants/verdicts';
 import { aftermath, type Failed, failedTrial, play } from './play';
 import { failures } from './review';
+import { situationOf } from './situation';
 
 export interface ProverOptions extends ProofOptions {
   readonly seed?: number;
@@ -295,7 +296,11 @@ class Prover {
             problems.push(failure(place.file, { ...action.run, ...place }, result));
         }),
       );
-      if (verdict === 'failed') problems.push({ ...source.place(['exam', at, 'expect']), ...PROOFS.trial(id, detail) });
+      if (verdict === 'failed') {
+        const moments = await placed(source.place(['exam', at, 'do']), () => recordTrial(this.lab, id, solved));
+        const situation = situationOf(solved, moments.at(-1) as World);
+        problems.push({ ...source.place(['exam', at, 'expect']), ...PROOFS.trial(id, detail, situation) });
+      }
       this.#find('exam', `the exam's ${id} is survived${by}`, `${id} 시험을 통과합니다${by}`, problems, {
         detail: detail.en,
         // Format 1 only demands that the first solution survives.

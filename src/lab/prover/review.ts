@@ -108,7 +108,7 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
     ...[...lab.solutions, ...lab.nearMisses].flatMap(({ file, steps }) =>
       steps.flatMap(({ machine, line }) => named(machine, () => ({ file, line }))),
     ),
-    ...TEXTS.flatMap((file) => {
+    ...TEXTS.filter((file) => lab.files[file]?.trim()).flatMap((file) => {
       const text = file === 'ko.md' ? lab.text.ko : lab.text.en;
       return [...text.matchAll(/^```(?:(?:sh|bash|shell|console) +(?:@|on=)?([\w.-]+)|(node\d+)) *$/gm)].flatMap(
         ({ 1: name, 2: bare = '', index }) => named(name ?? bare, () => ({ file, line: lineAt(text, index) })),

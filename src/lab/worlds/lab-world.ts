@@ -14,7 +14,7 @@ import type { Lab, Script } from '../format/model';
 import { LabError, MistakeError, placed } from '../format/problem';
 import { machinesOf, performAction } from '../grading/actions';
 import { firstOutputLine, Sandbox } from '../grading/sandbox';
-import { startWorld, UnknownWorldError, worldNames } from './worlds';
+import { allWorldNames, startWorld, UnknownWorldError } from './worlds';
 
 const SETTLE_MS = 60_000;
 
@@ -50,7 +50,8 @@ export async function labWorld(
   return timed.world;
 }
 
-async function namedWorld({ world: name, files }: Lab, seed: number): Promise<World> {
+async function namedWorld({ world: name, topology, files }: Lab, seed: number): Promise<World> {
+  if (topology) return (await import('./declared-world')).declaredWorld(name, topology, seed);
   try {
     if (!Object.hasOwn(files, name)) return await startWorld(name, seed);
     const bytes = bytesOf(files[name] as string);
@@ -67,7 +68,7 @@ async function namedWorld({ world: name, files }: Lab, seed: number): Promise<Wo
     if (!(error instanceof UnknownWorldError)) throw error;
     const saved = Object.keys(files).filter((path) => /\.json(\.gz)?$/.test(path));
     throw new MistakeError(
-      name.includes('.') ? unknown('file', name, saved) : unknown('start world', name, worldNames),
+      name.includes('.') ? unknown('file', name, saved) : unknown('start world', name, await allWorldNames()),
     );
   }
 }

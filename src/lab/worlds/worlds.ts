@@ -11,11 +11,19 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { assemble, booted, IMAGE_TIME, network } from './assemble';
 import { CHAPTERS, type Chapter } from './chapters';
+import {
+  COURSE_EPOCH,
+  courseHost,
+  DHCP_NIC,
+  defaultNetwork,
+  OPEN_ZONE,
+  readyNode,
+  VIRTUALIZATION,
+  withLabCommand,
+} from './course-machines';
 
-/** Spring 2023, the course's time: Monday 8 May, 09:00 in Seoul. */
-const COURSE_EPOCH = Date.UTC(2023, 4, 8, 0, 0, 0);
 const networks = {
-  default: network('default', 'virbr0', '192.168.122.1/24', 'nat', ['192.168.122.2', '192.168.122.254']),
+  default: defaultNetwork(),
   internal: network('internal', 'virbr1', '192.168.90.1/24', 'none', ['192.168.90.2', '192.168.90.254']),
   storage: network('storage', 'virbr2', '192.168.100.1/24', 'none', null),
 };
@@ -23,27 +31,7 @@ const networks = {
 const NODES = ['node1', 'node2', 'node3', 'node4'];
 
 /** Two NICs as the course has them: eth0 gets its address by DHCP, eth1 has none yet. */
-const courseNics: ImageNic[] = [
-  { name: 'eth0', network: 'default', address: 'dhcp' },
-  { name: 'eth1', network: 'internal', address: 'none' },
-];
-
-/** The course's hypervisor, with a prompt for its Hyper-V slides. */
-function courseHost(environment: readonly string[]): Machine {
-  const host = makeMachine({
-    name: 'host',
-    kind: 'hypervisor',
-    hostname: 'host.example.com',
-    nics: [{ name: 'enp1s0', network: null, address: 'dhcp' }],
-    environment,
-    cpus: 8,
-    memoryMib: 32768,
-    time: IMAGE_TIME,
-  });
-  for (const name of ['pwsh', 'powershell'])
-    writeFile(host, `/usr/local/bin/${name}`, '', { time: IMAGE_TIME, mode: 0o755 }).program = 'pwsh';
-  return host;
-}
+const courseNics: ImageNic[] = [DHCP_NIC, { name: 'eth1', network: 'internal', address: 'none' }];
 
 /** The start of the course: a host without libvirt. */
 function empty(): World {
@@ -52,45 +40,19 @@ function empty(): World {
 
 /** The hypervisor and four freshly installed machines, all running. */
 function bare(): World {
-  const host = courseHost(['libvirt', 'libvirt-client', 'virt-install', 'guestfs-tools']);
+  const host = courseHost(VIRTUALIZATION);
   const nodes = NODES.map((name) => makeMachine({ name, nics: courseNics, autostart: true, time: IMAGE_TIME }));
   return assemble('bare', [host, ...nodes].map(withLabCommand), networks, COURSE_EPOCH);
 }
 
-/** The zone file after `firewall-cmd --permanent --add-service=high-availability`. */
-const OPEN_ZONE = `<?xml version="1.0" encoding="utf-8"?>
-<zone>
-  <short>Public</short>
-  <service name="ssh"/>
-  <service name="dhcpv6-client"/>
-  <service name="cockpit"/>
-  <service name="high-availability"/>
-  <forward/>
-</zone>
-`;
-
 /** `bare` after the chapter "리눅스 구성": addresses, names, packages, firewall and pcsd are there, and no cluster. */
 function ready(): World {
   const world = bare();
-  const lines = NODES.map((name, index) => `192.168.90.1${index + 1}0 ${name}.example.com ${name}`);
-  const nodes = NODES.map((name, index) => {
-    const machine = makeMachine({
-      name,
-      hostname: `${name}.example.com`,
-      nics: [
-        { name: 'eth0', network: 'default', address: 'dhcp' },
-        { name: 'eth1', network: 'internal', address: `192.168.90.1${index + 1}0/24` },
-      ],
-      packages: ['pcs', 'pacemaker', 'firewalld', 'sshpass'],
-      enabled: ['pcsd.service', 'firewalld.service'],
-      users: [{ name: 'hacluster', password: 'centos' }],
-      autostart: true,
-      time: IMAGE_TIME,
-    });
-    writeFile(machine, '/etc/hosts', `127.0.0.1 localhost\n${lines.join('\n')}\n`, { time: IMAGE_TIME });
-    writeFile(machine, '/etc/firewalld/zones/public.xml', OPEN_ZONE, { time: IMAGE_TIME, makeParents: true });
-    return withLabCommand(machine);
-  });
+  const addressOf = (index: number) => `192.168.90.1${index + 1}0`;
+  const hosts = NODES.map((name, index) => ({ name, address: addressOf(index) }));
+  const nodes = NODES.map((name, index) =>
+    readyNode(name, [DHCP_NIC, { name: 'eth1', network: 'internal', address: `${addressOf(index)}/24` }], hosts),
+  );
   const { host } = world.machines;
   return {
     ...world,
@@ -147,13 +109,6 @@ export async function manyNodes(count: number, extraPackages: readonly string[] 
   return booted(assemble('many', machines, { internal }, COURSE_EPOCH), names);
 }
 
-/** Installs the `lab` command. */
-function withLabCommand(machine: Machine): Machine {
-  const file = writeFile(machine, '/usr/local/bin/lab', '', { time: IMAGE_TIME, mode: 0o755, makeParents: true });
-  file.program = 'lab';
-  return machine;
-}
-
 const builders: Record<string, () => World | Promise<World>> = {
   empty: () => booted(empty(), ['host']),
   bare: () => booted(bare(), ['host', ...NODES]),
@@ -176,8 +131,13 @@ const builders: Record<string, () => World | Promise<World>> = {
   ),
 };
 
-/** Names of the start worlds. */
+/** Names of the start worlds that are built by code. */
 export const worldNames: readonly string[] = Object.keys(builders);
+
+/** Also those that the course's explainers begin in. */
+export const allWorldNames = async (): Promise<string[]> => [
+  ...new Set([...worldNames, ...(await import('../course/stages')).stageNames]),
+];
 
 export class UnknownWorldError extends Error {}
 
@@ -200,7 +160,8 @@ export async function startWorld(name: string, seed: number): Promise<World> {
     : (await import('../course/stages')).stageBuilder(name, startWorld);
   let world = cache.get(name);
   if (!world) {
-    if (!builder) throw new UnknownWorldError(`no start world "${name}"; there are: ${worldNames.join(', ')}`);
+    if (!builder)
+      throw new UnknownWorldError(`no start world "${name}"; there are: ${(await allWorldNames()).join(', ')}`);
     world = offerPackages().then(builder).then(withFewInputs);
     cache.set(name, world);
   }

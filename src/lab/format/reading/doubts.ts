@@ -1,4 +1,5 @@
 import { isSource } from '../files';
+import { isTranslatedField } from '../languages';
 import { FIELDS, FILES, HINTS, unknown } from '../mistakes';
 import type { Lab } from '../model';
 import { picturesIn, picturesOf } from '../pictures';
@@ -15,7 +16,7 @@ export function doubtsOf(lab: Lab): Problem[] {
 function ofFields({ source, goals, exam, values }: Lab): Problem[] {
   const problems: Problem[] = [];
   source.mapTexts((text, path) => {
-    if (text.trim() === '' && ['ko', 'en'].includes(String(path.at(-1))))
+    if (text.trim() === '' && (isTranslatedField(path) || ['ko', 'en'].includes(String(path.at(-1)))))
       problems.push(source.problem(path, FIELDS.blank()));
     if (['id', 'title'].includes(String(path[0])) && filled(text, values) !== text)
       problems.push(source.problem(path, FIELDS.constant()));

@@ -84,6 +84,7 @@ function problemsOf(issue: Issue, path: Path, source: Source): Problem[] {
     if (strangers(around, source).some(({ meant }) => meant === field)) return [];
     return [source.problem(around, FIELDS.missing(field, meaning))];
   }
+  if (issue.code === 'too_small' && path.join() === 'goals') return [{ ...source.place(path), ...FIELDS.noGoals() }];
   if (issue.code !== 'unrecognized_keys' && (issue.code !== 'invalid_union' || fields.length === 0)) {
     return [source.problem(path, mistakeOf(issue, value, fields, meaning))];
   }

@@ -94,7 +94,7 @@ export class Source {
   }
 
   /** Maps every string of the value. Aliases are expanded here, so their size is limited here. Throws LabError. */
-  mapTexts(change: (text: string, path: Path) => string): unknown {
+  mapTexts(change: (text: string, path: Path) => unknown): unknown {
     let room = LIMITS.text * 4;
     const map = (part: unknown, path: Path): unknown => {
       room -= 8 + (typeof part === 'string' ? part.length : 0);

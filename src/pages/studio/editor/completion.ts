@@ -115,6 +115,11 @@ const RETRIGGER_KEYS =
 
 function namesAt({ path }: Cursor, source: string, context: Vocabulary): readonly string[] {
   const key = path.findLast((each) => each !== '-') ?? '';
+  if (path[0] === 'topology') {
+    const { topology } = fieldsOf(source) as { topology?: Record<string, unknown> };
+    const declared = path.length > 3 ? topology?.[key] : undefined;
+    return Array.isArray(declared) ? declared.flatMap((each) => (typeof each?.name === 'string' ? each.name : [])) : [];
+  }
   if (/^(?:machines?|powerOff|powerOn|reset|reboot|groups|sides|each|node|on)$/.test(key)) return context.machines;
   if (/^(?:from|to)$/.test(key) && path[0] !== 'files' && path[0] !== 'variables') return context.machines;
   if (key === 'fenceable') return ['all', ...context.machines];

@@ -2,7 +2,7 @@ import type { Path } from './yaml-cursor';
 
 /** The subset of JSON Schema that zod generates for lab.yaml. */
 export interface JsonSchema {
-  readonly type?: string;
+  readonly type?: string | readonly string[];
   readonly description?: string;
   readonly properties?: Readonly<Record<string, JsonSchema>>;
   readonly additionalProperties?: JsonSchema | boolean;

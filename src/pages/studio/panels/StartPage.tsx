@@ -66,7 +66,8 @@ function Drafts() {
       <h2>{t.drafts}</h2>
       {!drafts?.length && <p className="soft">{drafts ? t.noDrafts : t.notKept}</p>}
       {drafts?.map((draft) => {
-        const name = textAt(draft.files['lab.yaml'], 'title', language) || t.newLab;
+        const name =
+          textAt(draft.files['lab.yaml'], 'title', language) || textAt(draft.files['lab.yaml'], 'title') || t.newLab;
         const remove = () =>
           confirm(t.removeFor(name)) &&
           draftStore.remove(draft.key).then(draftStore.list).then(setDrafts, showErrorNotice);

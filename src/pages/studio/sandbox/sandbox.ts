@@ -13,7 +13,7 @@ import type { LabFiles } from '../../../lab/format/files';
 import type { Lab } from '../../../lab/format/model';
 import { LabError, type Mistake } from '../../../lab/format/problem';
 import { readLab } from '../../../lab/format/read-lab';
-import { parseScript, ScriptError } from '../../../lab/format/script';
+import { expandRanges, parseScript, ScriptError } from '../../../lab/format/script';
 import { filled, type Values } from '../../../lab/format/variables';
 import { play } from '../../../lab/prover/play';
 import { labWorld } from '../../../lab/worlds/lab-world';
@@ -110,7 +110,9 @@ export class Sandbox {
       const start = this.#start?.setup === setup ? this.#start.world : await labWorld(bare, SEED, findBuiltInLab);
       const steps =
         script === null || script === 'before.sh' ? [] : parseScript(filled(this.#files[script] ?? '', this.#values));
-      this.#loaded = (await play(this.#lab ?? bare, start, steps)).at(-1) as World;
+      this.#loaded = (
+        await play(this.#lab ?? bare, start, expandRanges(steps, new Set(Object.keys(start.machines))))
+      ).at(-1) as World;
       this.#start = { setup, world: start };
       await this.#engine.replace(this.#loaded, 'reset');
       return null;
@@ -137,7 +139,8 @@ export class Sandbox {
 
   /** Proposes goals for the changes that the draft doesn't check yet. */
   async propose(): Promise<Proposed> {
-    const steps = stepsOf(filled(this.#files['solution.sh'] ?? '', this.#values));
+    const written = stepsOf(filled(this.#files['solution.sh'] ?? '', this.#values));
+    const steps = expandRanges(written, new Set(Object.keys(this.#engine.world.machines)));
     const all = this.#start ? await propose(this.#start.world, this.#engine.world, steps) : [];
     const asked = new Set(
       this.#lab?.expressions.flatMap(({ path, formula }) => (path[0] === 'goals' ? formula.source : [])),

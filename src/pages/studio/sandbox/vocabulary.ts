@@ -1,3 +1,4 @@
+import { stageNames } from '../../../lab/course/stages';
 import { FUNCTIONS } from '../../../lab/expressions/predicate';
 import { worldFacts } from '../../../lab/facts/world-facts';
 import { labJsonSchema } from '../../../lab/format/json-schema';
@@ -15,7 +16,7 @@ export function vocabularyOf(world: World, language: keyof Translated): Omit<Voc
     schema: labJsonSchema(language) as JsonSchema,
     roots: Object.keys(view),
     functions: FUNCTIONS,
-    worlds: worldNames,
+    worlds: [...worldNames, ...stageNames],
     machines: Object.keys(view.machines),
     networks: Object.keys(view.networks),
     cables: machines.flatMap(([name, { networks }]) =>

@@ -1,0 +1,17 @@
+import type { LabFiles } from './files';
+import type { Path } from './reading/source';
+import type { Translated } from './schema';
+
+/** A lab may be written in one language, which is then shown to everyone. */
+
+const TRANSLATED_FIELDS = ['title', 'text', 'otherwise', 'nudge', 'diagnosis'];
+
+export const isTranslatedField = (path: Path): boolean => TRANSLATED_FIELDS.includes(String(path.at(-1)));
+
+export const asTranslated = (text: string | Translated): Translated =>
+  typeof text === 'string' ? { ko: text, en: text } : text;
+
+/** The Markdown for readers of a language: their own, or else the other. */
+export function textFor(files: LabFiles, language: keyof Translated): string {
+  return [`${language}.md`, 'ko.md', 'en.md'].map((path) => files[path]).find((text) => text?.trim()) ?? '';
+}

@@ -1,0 +1,33 @@
+import type { World } from '../../world/world';
+import { clustersOf, shortName } from '../facts/clusters';
+import { primitivesIn } from '../facts/primitives';
+import { selectedResources } from '../facts/selected-resources';
+import { worldFacts } from '../facts/world-facts';
+import type { Translated } from '../format/schema';
+
+/** The machines and the cluster at the end of a failed trial, in one line. `before` tells what a lost machine served. */
+export function situationOf(before: World, world: World): Translated {
+  const parts = Object.values(world.machines)
+    .filter(({ power }) => power !== 'running')
+    .map(({ name }) => {
+      const isTarget = (worldFacts(before).machines[name]?.target.names.length ?? 0) > 0;
+      return {
+        ko: `${name} 중단${isTarget ? '(iSCSI 타깃이므로 디스크도 함께 사라짐)' : ''}`,
+        en: `${name} is down${isTarget ? ', and with it the disks of its iSCSI target' : ''}`,
+      };
+    });
+  const [cluster] = clustersOf(world);
+  if (cluster) {
+    const online = cluster.nodes.flatMap(({ name, online }) => (online ? shortName(name) : [])).join(' ');
+    parts.push({ ko: `온라인: ${online}`, en: `online: ${online}` });
+    if (!cluster.machine.corosync?.quorum.quorate) parts.push({ ko: '정족수 없음', en: 'no quorum' });
+    if (!worldFacts(world).idle) parts.push({ ko: '클러스터가 아직 작업 중', en: 'the cluster is still busy' });
+    for (const { id } of primitivesIn(cluster.cib)) {
+      const { machines = [], failed = false } = selectedResources(world, id)[0] ?? {};
+      const on = machines.join(' ');
+      if (failed) parts.push({ ko: `${id} 실패`, en: `${id} has failed` });
+      else parts.push(on ? { ko: `${id}: ${on}`, en: `${id} on ${on}` } : { ko: `${id} 정지`, en: `${id} is stopped` });
+    }
+  } else parts.push({ ko: '실행 중인 클러스터 없음', en: 'no cluster runs' });
+  return { ko: parts.map(({ ko }) => ko).join('; '), en: parts.map(({ en }) => en).join('; ') };
+}
