@@ -71,8 +71,9 @@ function absent(path: string, files: LabFiles): Problem {
 
 function assemble(name: string | null, files: LabFiles, seed: number, problems: Problem[]): Lab {
   const source = new Source(files['lab.yaml'] ?? '');
-  // A plain title marks a lab in one language, which needs only one text.
-  if (typeof source.valueAt(['title']) !== 'string' || textFor(files, 'en') === '')
+  // The title decides, so that a forgotten translation is still noticed in a lab that has both languages.
+  const isInOneLanguage = typeof source.valueAt(['title']) === 'string';
+  if (!isInOneLanguage || textFor(files, 'en') === '')
     problems.unshift(...TEXTS.flatMap((path) => (files[path]?.trim() ? [] : absent(path, files))));
   // Errors in the variables are reported below, with the rest of the file.
   const variables = z.safeParse(variablesSchema, source.valueAt(['variables'])).data ?? {};
@@ -85,7 +86,7 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
   ];
   const file = shaped(
     source.mapTexts((text, path) =>
-      isTranslatedField(path) ? asTranslated(filled(text, values)) : filled(text, values),
+      isInOneLanguage && isTranslatedField(path) ? asTranslated(filled(text, values)) : filled(text, values),
     ),
     source,
   );
