@@ -2,7 +2,7 @@ import type { ArrayValue, Assignment, Word } from 'unbash';
 import { expandText, expandWords } from './expand';
 import { quoteForReuse, quoteIfNeeded } from './quote';
 import type { Shell } from './shell';
-import { tracePrefix } from './trace';
+import { tracePrefix, writeTrace } from './trace';
 import { asArray, lastIndex, ReadonlyError, type Variable } from './variables';
 import { parseWord } from './words';
 
@@ -120,5 +120,5 @@ export async function traceAssignment(shell: Shell, assignment: Assignment, valu
   const operator = assignment.append ? '+=' : '=';
   const shown =
     assignment.value.type === 'ArrayValue' ? value : /\s/.test(value) ? quoteForReuse(value) : quoteIfNeeded(value);
-  await shell.writeError(`${tracePrefix(shell)}${target}${operator}${shown}\n`);
+  await writeTrace(shell, `${tracePrefix(shell)}${target}${operator}${shown}\n`);
 }

@@ -19,6 +19,7 @@ import { startCoprocess, waitForeground } from './pipeline';
 import { applyRedirects, RedirectFailure } from './redirect';
 import type { Shell } from './shell';
 import { lineOf } from './syntax';
+import { writeTrace } from './trace';
 
 /** Runs a compound command or defines a function. */
 export async function runCompound(shell: Shell, node: Exclude<CommandNode, { type: 'Command' }>): Promise<void> {
@@ -138,7 +139,7 @@ async function runFor(shell: Shell, node: For): Promise<void> {
 }
 
 async function traceLine(shell: Shell, text: string): Promise<void> {
-  if (shell.options.has('xtrace')) await shell.writeError(`${shell.vars.get('PS4') ?? '+ '}${text}\n`);
+  if (shell.options.has('xtrace')) await writeTrace(shell, `${shell.vars.get('PS4') ?? '+ '}${text}\n`);
 }
 
 async function runArithmeticFor(shell: Shell, node: ArithmeticFor): Promise<void> {

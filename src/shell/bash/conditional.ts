@@ -6,7 +6,7 @@ import { expandPattern, expandRegExp, expandText } from './expand';
 import { orderOf } from './glob';
 import { matchesPattern } from './pattern';
 import type { Shell } from './shell';
-import { tracePrefix } from './trace';
+import { tracePrefix, writeTrace } from './trace';
 
 export const UNARY = new Set([
   '-a',
@@ -100,7 +100,7 @@ async function evaluateTest(shell: Shell, node: TestExpression): Promise<boolean
 }
 
 async function trace(shell: Shell, text: string): Promise<void> {
-  if (shell.options.has('xtrace')) await shell.writeError(`${tracePrefix(shell)}[[ ${text} ]]\n`);
+  if (shell.options.has('xtrace')) await writeTrace(shell, `${tracePrefix(shell)}[[ ${text} ]]\n`);
 }
 
 async function evaluateBinary(shell: Shell, node: Extract<TestExpression, { type: 'TestBinary' }>): Promise<boolean> {

@@ -12,7 +12,7 @@ import { waitForeground } from './pipeline';
 import { quoteIfNeeded } from './quote';
 import { applyForGood, applyRedirects, RedirectFailure } from './redirect';
 import type { FunctionDefinition, Shell } from './shell';
-import { tracePrefix } from './trace';
+import { tracePrefix, writeTrace } from './trace';
 import { ReadonlyError } from './variables';
 
 const SPECIAL = new Set([
@@ -155,7 +155,7 @@ async function traceCommand(shell: Shell, invocation: Invocation): Promise<void>
     await traceAssignment(shell, assignment, await expandAssignmentText(shell, assignment));
   }
   const text = invocation.argv.map((word) => (word === '' ? "''" : quoteIfNeeded(word))).join(' ');
-  await shell.writeError(`${tracePrefix(shell)}${text}\n`);
+  await writeTrace(shell, `${tracePrefix(shell)}${text}\n`);
 }
 
 /** Runs a function, a builtin or a program. */
