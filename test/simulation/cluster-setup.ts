@@ -130,7 +130,13 @@ function addFencing(configuration: Configuration, machines: readonly string[]): 
     case 'sbd':
       return [on('node1', 'pcs property set stonith-timeout=120', create('power', 'fence_sbd devices=/dev/vdb'))];
     case 'watchdog':
-      return [on('node1', `pcs property set stonith-watchdog-timeout=${2 * watchdogTimeout(configuration)}`)];
+      // A split may heal before the loser resets itself. It then hears of its own fencing, and must not merely stop Pacemaker.
+      return [
+        on(
+          'node1',
+          `pcs property set fence-reaction=panic stonith-watchdog-timeout=${2 * watchdogTimeout(configuration)}`,
+        ),
+      ];
     case 'scsi': {
       const hosts = `'pcmk_host_list=${machines.map(nodeName).join(' ')}'`;
       return [

@@ -27,9 +27,11 @@ export const usesSbd = ({ fencing }: Configuration) => fencing === 'sbd' || fenc
 export const isTwoNode = (configuration: Configuration) =>
   configuration.nodes === 2 && !usesQuorumDevice(configuration) && configuration.quorum !== 'auto_tie_breaker';
 
-/** Combinations that the tools accept and their documentation supports. */
+/** Combinations that the tools accept and their documentation supports, and that are safe. */
 function isSupported(configuration: Configuration): boolean {
-  const { nodes, quorum, fencing } = configuration;
+  const { nodes, quorum, fencing, fenceAction, noQuorumPolicy } = configuration;
+  // fence_sbd takes a message in the slot for a node that is off: see the README.
+  if (fencing === 'sbd' && fenceAction === 'off' && noQuorumPolicy === 'suicide') return false;
   // node4 is the iSCSI target.
   if (usesSan(configuration) && nodes === 4) return false;
   if (quorum === 'ffsplit' && nodes === 3) return false;
