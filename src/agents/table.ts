@@ -1,4 +1,5 @@
 import type { AgentBehaviour } from '../pacemaker/executor/agent';
+import { withTraces } from './ocf/trace';
 import { withParameterNotices } from './parameter-support';
 
 /** Agents whose actions are simulated, by `class:provider:type`. */
@@ -8,7 +9,8 @@ const agents = new Map<string, AgentBehaviour>();
 
 /** Joins a family's agents. Code, not truth: called when the family is loaded, before a world needs it. */
 export function registerAgents(table: AgentTable): void {
-  for (const [name, behaviour] of Object.entries(table)) agents.set(name, withParameterNotices(name, behaviour));
+  for (const [name, behaviour] of Object.entries(table))
+    agents.set(name, withTraces(withParameterNotices(name, behaviour)));
 }
 
 export function simulatedAgent(name: string): AgentBehaviour | undefined {

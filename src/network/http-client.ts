@@ -22,7 +22,7 @@ export function arriving(
   const machine = world.machines[way.machine];
   const server = responderOf((machine && listenerAt(machine, address, port, 'tcp'))?.process ?? '');
   const host = message.headers.Host ?? hostHeader(target);
-  const tls = server?.tlsPorts?.includes(port) ?? false;
+  const tls = server?.isTls ?? false;
   return { server, request: { ...message, host, path: target.path, tls, address, port, client: way.source } };
 }
 

@@ -34,8 +34,8 @@ export type HttpResponder = (world: World, machine: string, request: HttpRequest
 
 export interface Responder {
   readonly respond?: HttpResponder;
-  /** The server speaks TLS on these ports, with a certificate that it signed itself. */
-  readonly tlsPorts?: readonly number[];
+  /** The server speaks TLS, with a certificate that it signed itself. */
+  readonly isTls?: boolean;
 }
 
 /** Who answers HTTP, by the name of the process that listens: `httpd`, `nginx`. */

@@ -2,6 +2,7 @@ import type { EventHandlers } from '../kernel/events';
 import { logTo } from '../machine/log';
 import type { ServiceTable } from '../machine/service';
 import { endAlert } from './alerts/send';
+import { writeDampened } from './attributes/attributes';
 import { writeCib } from './cib/write';
 import { dispatch } from './controller/action';
 import { hearAttributeChange, hearCibChange } from './controller/changes';
@@ -9,6 +10,7 @@ import { decideElection, describeCluster, onDcTimeout } from './controller/elect
 import { hearFencing } from './controller/fencing';
 import { joinMembers } from './controller/join';
 import { checkLiveness, daemonSuspended, needing } from './controller/liveness';
+import { giveUpOverdue } from './controller/lost-actions';
 import { forgetEvents, hearMembership } from './controller/membership';
 import { hearResult } from './controller/results';
 import { beginShutdown, continueShutdown } from './controller/shutdown';
@@ -16,7 +18,7 @@ import { continueStartup, daemonCommands, forgetDaemons, startDaemons } from './
 import { daemonKilled, outlivePacemakerd, reconnect, trackDaemons } from './controller/subdaemons';
 import { decide, recheck } from './controller/transition';
 import type { Agents } from './executor/agent';
-import { finishOperation, repeatOperation } from './executor/executor';
+import { endDelay, finishOperation, repeatOperation } from './executor/executor';
 import { unlessSteady } from './executor/steady';
 import { configurationChanged, fencerHandlers, fencerMeets } from './fencer/handlers';
 import { hasPacemaker } from './peers';
@@ -85,6 +87,9 @@ export function pacemakerHandlers(agents: Agents): EventHandlers {
     'pacemaker.recurring': unlessSteady(
       needing(['controld', 'execd'], (world, payload) => repeatOperation(world, payload, agents.find)),
     ),
+    'pacemaker.start-delay': needing(['controld', 'execd'], (world, payload) => endDelay(world, payload, agents.find)),
+    'pacemaker.action-timer': needing(['controld'], (world, payload) => giveUpOverdue(world, payload, agents)),
+    'attrd.write': writeDampened,
     'pacemaker.result': hearResult,
     'pacemaker.stop': continueShutdown,
     'pacemaker.reconnect': reconnect,

@@ -1,34 +1,40 @@
+import { entryOf } from '../kernel/records';
 import { logTo } from '../machine/log';
+import { settingsOf } from '../machine/systemd/sysconfig';
 import type { Machine } from '../world/machine';
 import type { PacemakerDaemon } from '../world/pacemaker';
 import type { World } from '../world/world';
-import { appendToLogfile } from './logfile';
+import { appendToLogfile, logfileOf } from './logfile';
 
-const PRIORITIES = { crit: 2, error: 3, warning: 4, notice: 5 } as const;
+const PRIORITIES = { emerg: 0, alert: 1, crit: 2, error: 3, warning: 4, notice: 5, info: 6, debug: 7 } as const;
 
-/** Info lines, which go to pacemaker.log and not to the journal. */
-export function inform(world: World, machine: Machine, daemon: PacemakerDaemon, ...messages: readonly string[]): void {
-  const pid = machine.pacemaker?.daemons[daemon] ?? 0;
-  appendToLogfile(world, machine, { identifier: `pacemaker-${daemon}`, pid, level: 'info' }, messages);
-}
+type Level = keyof typeof PRIORITIES;
+type Speaker = PacemakerDaemon | 'pacemakerd';
 
-/** A line of a pacemaker daemon in the journal, as `journalctl -u pacemaker` shows it. */
-export function say(
-  world: World,
-  machine: Machine,
-  daemon: PacemakerDaemon | 'pacemakerd',
-  level: keyof typeof PRIORITIES,
-  message: string,
-): void {
+function write(world: World, machine: Machine, daemon: Speaker, level: Level, messages: readonly string[]): void {
   const state = machine.pacemaker;
   const pid = daemon === 'pacemakerd' ? state?.pid : state?.daemons[daemon];
   const identifier = daemon === 'pacemakerd' ? 'pacemakerd' : `pacemaker-${daemon}`;
-  appendToLogfile(world, machine, { identifier, pid: pid ?? 0, level }, [message]);
-  logTo(world, machine, {
-    identifier,
-    priority: PRIORITIES[level],
-    message: ` ${level}: ${message}`,
-    unit: 'pacemaker.service',
-    pid: pid ?? null,
-  });
+  appendToLogfile(world, machine, { identifier, pid: pid ?? 0, level }, messages);
+  const { PCMK_logfacility: facility, PCMK_logpriority: threshold = '' } = settingsOf(machine, 'pacemaker');
+  const priority = PRIORITIES[level];
+  if (facility === 'none' || priority > (entryOf<number>(PRIORITIES, threshold) ?? PRIORITIES.notice)) return;
+  const source = { identifier, priority, unit: 'pacemaker.service', pid: pid ?? null };
+  for (const message of messages) logTo(world, machine, { ...source, message: ` ${level}: ${message}` });
+}
+
+/** Info lines, which go to pacemaker.log, and to the journal only if PCMK_logpriority asks for them. */
+export function inform(world: World, machine: Machine, daemon: PacemakerDaemon, ...messages: readonly string[]): void {
+  write(world, machine, daemon, 'info', messages);
+}
+
+/** A line of a pacemaker daemon in the journal, as `journalctl -u pacemaker` shows it. */
+export function say(world: World, machine: Machine, daemon: Speaker, level: Level, message: string): void {
+  write(world, machine, daemon, level, [message]);
+}
+
+/** A starting daemon says where its log file is, if it has one. */
+export function announceLogfile(world: World, machine: Machine, daemon: Speaker): void {
+  const path = logfileOf(machine);
+  if (path !== null) say(world, machine, daemon, 'notice', `Additional logging available in ${path}`);
 }

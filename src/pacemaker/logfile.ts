@@ -1,13 +1,15 @@
 /** The daemons' common log file: the journal's lines with the function that wrote each. */
+
 import { localStamp } from '../corosync/logfile';
 import { findGroup, findUser } from '../machine/accounts';
 import { exists, look, writeFile } from '../machine/files';
+import { settingsOf } from '../machine/systemd/sysconfig';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { unixMs } from './time';
 
-const FOLDER = '/var/log/pacemaker';
-const PATH = `${FOLDER}/pacemaker.log`;
+const PATH = '/var/log/pacemaker/pacemaker.log';
+const MODE = 0o660;
 /** Kept of the file: no simulated logrotate comes by, and every change of a world carries the whole text. */
 const LIMIT = 128 * 1024;
 
@@ -55,6 +57,18 @@ const OTHER = 'crm_log';
 
 const writerOf = (message: string) => WRITERS.find(([begin]) => begin.test(message))?.[1] ?? OTHER;
 
+/** The log file's path. Null: it is switched off, or can't be written. */
+export function logfileOf(machine: Machine): string | null {
+  const path = settingsOf(machine, 'pacemaker').PCMK_logfile ?? PATH;
+  if (!path.startsWith('/') || look(machine, path.replace(/[^/]*$/, '.'))?.kind !== 'directory') return null;
+  return (look(machine, path)?.kind ?? 'file') === 'file' ? path : null;
+}
+
+function modeOf(machine: Machine): number {
+  const given = Number.parseInt(settingsOf(machine, 'pacemaker').PCMK_logfile_mode ?? '', 8);
+  return given > 0 ? given & 0o777 : MODE;
+}
+
 /** Appends `Nov 22 11:36:25.571 node1.example.com pacemaker-attrd     [407] (main) \tnotice: …`. */
 export function appendToLogfile(
   world: World,
@@ -63,15 +77,18 @@ export function appendToLogfile(
   messages: readonly string[],
 ): void {
   if (messages[0]?.startsWith('Additional logging available') ?? true) return;
-  if (look(machine, FOLDER)?.kind !== 'directory') return;
+  const path = logfileOf(machine);
+  if (path === null) return;
   const time = unixMs(world);
   const stamp = `${localStamp(machine, time)}.${String(time % 1000).padStart(3, '0')}`;
   const head = `${stamp} ${machine.hostname} ${identifier.padEnd(20)}[${pid}]`;
-  const owner = exists(machine, PATH)
+  const owner = exists(machine, path)
     ? {}
     : { uid: findUser(machine, 'hacluster')?.uid ?? 0, gid: findGroup(machine, 'haclient')?.gid ?? 0 };
   const text = messages.map((message) => `${head} (${writerOf(message)}) \t${level}: ${message}\n`).join('');
-  const file = writeFile(machine, PATH, text, { time, append: true, mode: 0o660, ...owner });
+  const file = writeFile(machine, path, text, { time, append: true, mode: MODE, ...owner });
+  // Each daemon sets the mode when it opens the file.
+  if (machine.pacemaker?.phase === 'starting') file.mode = modeOf(machine);
   if (file.content.length > LIMIT)
     file.content = file.content.slice(file.content.indexOf('\n', file.content.length - (LIMIT * 3) / 4) + 1);
 }

@@ -25,6 +25,8 @@ export interface PacemakerState {
   controller: ControllerState;
   /** The attribute manager's table: node name, then attribute name. */
   attributes: Record<string, Record<string, TransientAttribute>>;
+  /** How long the attribute manager waits for further changes before it writes to the CIB, by attribute name. */
+  dampening?: Record<string, Millis>;
   executor: ExecutorState;
   /** The fencing history. */
   fencing: FencingRecord[];
@@ -104,6 +106,8 @@ export interface ControllerState {
   expected?: string[];
   /** DC only: the number of rings for which scheduling has been postponed. */
   ringsAwaited?: number;
+  /** PCMK_node_start_state has had its effect. */
+  startStateRead?: true;
   /** Shutdown has been asked for. */
   stopping: boolean;
   /** DC only: the transition being executed. */
@@ -158,6 +162,8 @@ export interface ActiveAction {
   attributes: Record<string, string>;
   extra: Record<string, string>;
   state: 'waiting' | 'fired' | 'done' | 'failed';
+  /** When it was sent to a node's executor. */
+  firedAt?: Millis;
 }
 
 /** State of the local executor and of the controller's interface to it. */
@@ -168,6 +174,8 @@ export interface ExecutorState {
   recurring: Record<string, RecurringOperation>;
   /** Running and queued operations. */
   running: RunningOperation[];
+  /** Operations that wait for their start-delay. */
+  delayed?: RunningOperation[];
   nextCall: number;
 }
 
@@ -218,6 +226,8 @@ export interface RunningOperation {
   scratch: Record<string, string>;
   /** A repetition of a recurring operation, whose result is reported only if it changes. */
   repeated?: boolean;
+  /** A stop that locks the resource to this node: when the shutdown began, in Unix seconds. */
+  shutdownLock?: string;
 }
 
 /** What a monitor's last run used up. A skipped run uses up the same. */

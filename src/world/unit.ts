@@ -2,6 +2,8 @@ import type { Millis } from './time';
 
 /** Runtime state of a systemd unit. Its definition is in the unit file. */
 export interface UnitState {
+  /** Cluster daemons only: the variables from /etc/sysconfig that it was started with. */
+  settings?: Record<string, string>;
   active: 'inactive' | 'activating' | 'active' | 'deactivating' | 'failed' | 'reloading';
   /** systemd's sub-state, e.g. `running`, `dead`, `exited`, `failed`, `listening`. */
   sub: string;

@@ -56,13 +56,13 @@ describe('a stored setting without an effect', () => {
     const { run, text, notices } = await lab();
     await run(`${CLUSTER} && pcs resource create vip IPaddr2 ip=192.168.90.77 cidr_netmask=24 --wait=60`);
     expect(notices()).toEqual([]);
-    await run('pcs property set join-finalization-timeout=10min && pcs property set batch-limit=5 && sleep 5');
+    await run('pcs resource meta vip container-attribute-target=host && pcs property set batch-limit=5 && sleep 5');
     await run('pcs resource create v2 IPaddr2 ip=192.168.90.78 cidr_netmask=24 lvs_support=true --wait=60');
     await run(
       'echo PCSD_SSL_CERT_SYNC_ENABLED=true >> /etc/sysconfig/pcsd; systemctl restart pcsd; systemctl restart pcsd',
     );
     expect(notices()).toEqual([
-      'join-finalization-timeout in the cluster properties',
+      "container-attribute-target in a resource's meta attributes",
       'lvs_support in the parameters of v2',
       'PCSD_SSL_CERT_SYNC_ENABLED in the environment of pcsd.service',
     ]);

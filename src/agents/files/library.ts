@@ -389,6 +389,17 @@ case "\${HA_logfacility:-none}" in
     *) HA_LOGFACILITY=$HA_logfacility;;
 esac
 set_logtag
+
+# trace_ra=1: the rest of the agent's run is traced into a file.
+if ocf_is_true "\${OCF_TRACE_RA:-$OCF_RESKEY_trace_ra}"; then
+    __OCF_TRACE=\${OCF_TRACE_FILE:-$OCF_RESKEY_trace_file}
+    if [ -z "$__OCF_TRACE" ]; then
+        __OCF_TRACE=\${OCF_RESKEY_trace_dir:-$HA_VARLIB/trace_ra}/$OCF_RESOURCE_TYPE
+        mkdir -p "$__OCF_TRACE"
+        __OCF_TRACE=$__OCF_TRACE/$OCF_RESOURCE_INSTANCE.$__OCF_ACTION.$(date +%F.%T)
+    fi
+    exec 9>>"$__OCF_TRACE" && BASH_XTRACEFD=9 && printenv | sort >&9 && set -x
+fi
 `;
 
 const LIBRARY = '/usr/lib/ocf/lib/heartbeat';

@@ -1,8 +1,8 @@
 import { readFileIfThere } from '../../machine/files';
-import { setAttribute } from '../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
 import { mountOf, mountTable } from '../../storage/mounts';
 import { usage } from '../../storage/space';
+import { publish } from './publish';
 import { readState, removeState, writeState } from './state-file';
 
 const RUN_TIME = 50;
@@ -12,15 +12,13 @@ interface AttributeKeeper {
   stateFile(call: AgentCall): string;
   /** Attributes at a start and at each monitor; null removes one. */
   active(call: AgentCall): Readonly<Record<string, string | null>>;
-  /** Attributes after a stop. */
-  inactive(call: AgentCall): Readonly<Record<string, string | null>>;
+  /** Attributes after a stop. Health attributes stay, or a node would turn healthy by banning its own health agent. */
+  inactive?(call: AgentCall): Readonly<Record<string, string | null>>;
+  dampening?(call: AgentCall): string | undefined;
 }
 
-function publish(call: AgentCall, attributes: Readonly<Record<string, string | null>>): void {
-  const { pacemaker } = call.machine;
-  if (!pacemaker) return;
-  for (const [name, value] of Object.entries(attributes))
-    setAttribute(call.world, call.machine.name, pacemaker.nodeName, name, value);
+function publishAll(call: AgentCall, attributes: Readonly<Record<string, string | null>>, dampening?: string): void {
+  for (const [name, value] of Object.entries(attributes)) publish(call, name, value, dampening);
 }
 
 function keeping(keeper: AttributeKeeper): AgentBehaviour {
@@ -32,17 +30,17 @@ function keeping(keeper: AttributeKeeper): AgentBehaviour {
         case 'start':
         case 'migrate_from':
           if (!writeState(call, file, '')) return { rc: OCF.error };
-          publish(call, keeper.active(call));
+          publishAll(call, keeper.active(call), keeper.dampening?.(call));
           return { rc: OCF.ok };
         case 'stop':
         case 'migrate_to':
           removeState(call, file);
-          publish(call, keeper.inactive(call));
+          publishAll(call, keeper.inactive?.(call) ?? {});
           return { rc: OCF.ok };
         case 'monitor':
         case 'status':
           if (readState(call, file) === undefined) return { rc: OCF.notRunning };
-          publish(call, keeper.active(call));
+          publishAll(call, keeper.active(call), keeper.dampening?.(call));
           return { rc: OCF.ok };
         case 'reload':
         case 'reload-agent':
@@ -72,24 +70,32 @@ export const healthCpu = keeping({
   stateFile: (call) => call.parameters.state ?? `/var/run/health-cpu-${call.resource.id}.state`,
   active(call) {
     const limit = (name: string, usual: number) => Number(call.parameters[name] ?? usual);
-    const red = IDLE_PERCENT < limit('red_limit', 10);
-    const yellow = IDLE_PERCENT < limit('yellow_limit', 50);
+    const idle = Math.max(0, IDLE_PERCENT - (100 * (call.machine.load ?? 0)) / call.machine.cpus);
+    const red = idle < limit('red_limit', 10);
+    const yellow = idle < limit('yellow_limit', 50);
     return { '#health-cpu': red ? 'red' : yellow ? 'yellow' : 'green' };
   },
-  inactive: () => ({ '#health-cpu': null }),
 });
 
-/** ocf:pacemaker:HealthIOWait: nothing here waits for disks, so it is always green. */
+/** A machine with a slow disk waits for it this percentage of the time, and any other not at all. */
+const SLOW_DISK_WAIT = 40;
+
+/** ocf:pacemaker:HealthIOWait: green, yellow or red by the time that the processors wait for disks. */
 export const healthIoWait = keeping({
   stateFile: (call) => call.parameters.state ?? `/var/run/health-iowait-${call.resource.id}.state`,
-  active: () => ({ '#health-iowait': 'green' }),
-  inactive: () => ({ '#health-iowait': null }),
+  active({ machine, parameters }) {
+    const wait = machine.diskDelayMs ? SLOW_DISK_WAIT : 0;
+    const red = wait > Number(parameters.red_limit ?? 15);
+    const yellow = wait > Number(parameters.yellow_limit ?? 10);
+    return { '#health-iowait': red ? 'red' : yellow ? 'yellow' : 'green' };
+  },
 });
 
 /** ocf:pacemaker:SysInfo: facts about the node. */
 export const sysInfo = keeping({
   stateFile: (call) => call.parameters.pidfile ?? `/var/run/SysInfo-${call.resource.id}`,
-  active: systemFacts,
+  active: (call) => ({ ...systemFacts(call), ...diskHealth(call) }),
+  dampening: (call) => call.parameters.delay,
   inactive: (call) => Object.fromEntries(Object.keys(systemFacts(call)).map((name) => [name, null])),
 });
 
@@ -107,23 +113,37 @@ function systemFacts(call: AgentCall): Record<string, string> {
     arch: 'x86_64',
     cpu_cores: String(machine.cpus),
     cpu_info: /^model name\s*: (.*)$/m.exec(cpu)?.[1] ?? '',
-    cpu_load: '0.00',
+    cpu_load: (machine.load ?? 0).toFixed(2),
     cpu_speed: String(Math.round(Number(/^cpu MHz\s*: (.*)$/m.exec(cpu)?.[1] ?? 0) * 2)),
     free_swap: '0',
     os: `Linux-${machine.kernel}`,
     ram_free: gibibytes('MemFree'),
     ram_total: gibibytes('MemTotal'),
   };
-  for (const path of ['/', ...(call.parameters.disks ?? '').split(/\s+/)]) {
-    const free = path === '' ? null : freeSpace(call, path);
-    if (free !== null) facts[`${path === '/' ? 'root' : path.slice(1).replaceAll('/', '_')}_free`] = free;
-  }
+  for (const [path, free] of freeSpace(call))
+    facts[`${path === '/' ? 'root' : path.slice(1).replaceAll('/', '_')}_free`] = String(
+      Math.floor(free / unitOf(call)),
+    );
   return facts;
 }
 
-function freeSpace(call: AgentCall, path: string): string | null {
-  const mounts = mountTable(call.machine);
-  const mount = mountOf(mounts, path);
-  const full = mount && usage(call.machine, mounts, mount);
-  return full ? String(Math.floor(full.available / GIB)) : null;
+/** Bytes of a unit from B to P. */
+function unitOf({ parameters }: AgentCall, letter = parameters.disk_unit || 'G'): number {
+  return 1024 ** Math.max(0, 'BKMGTP'.indexOf(letter.toUpperCase()));
+}
+
+function freeSpace({ machine, parameters }: AgentCall): [path: string, bytes: number][] {
+  const mounts = mountTable(machine);
+  return ['/', ...(parameters.disks?.match(/\S+/g) ?? [])].flatMap((path) => {
+    const mount = mountOf(mounts, path);
+    const space = mount && usage(machine, mounts, mount);
+    return space ? [[path, Math.max(0, space.available)]] : [];
+  });
+}
+
+function diskHealth(call: AgentCall): Record<string, string> {
+  const [, amount, letter] = /^(\d+)([bkmgtp])?/i.exec(call.parameters.min_disk_free ?? '') ?? [];
+  if (amount === undefined) return {};
+  const isShort = freeSpace(call).some(([, free]) => free < Number(amount) * unitOf(call, letter));
+  return { '#health_disk': isShort ? 'red' : 'green' };
 }

@@ -1,8 +1,8 @@
 import { ping as pingable } from '../../network/reach';
 import { lookup as lookupName } from '../../network/resolve';
-import { setAttribute } from '../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { agentLog } from './agent-log';
+import { publish } from './publish';
 import { readState, removeState, writeState } from './state-file';
 
 const RUN_TIME = 60;
@@ -14,6 +14,7 @@ function parametersOf(call: AgentCall) {
   return {
     pidfile: parameters.pidfile ?? `/var/run/ping-${resource.id}`,
     name: parameters.name ?? 'pingd',
+    dampen: parameters.dampen ?? '5s',
     hosts: (parameters.host_list ?? '').split(/\s+/).filter((host) => host !== ''),
     multiplier: Number(parameters.multiplier ?? '1'),
     attempts: Number(parameters.attempts ?? '3') || 3,
@@ -39,21 +40,16 @@ function duration(call: AgentCall): number {
 
 /** Counts the hosts that answer and tells the attribute manager. */
 function update(call: AgentCall): AgentResult {
-  const { hosts, multiplier, name, failureScore } = parametersOf(call);
+  const { hosts, multiplier, name, failureScore, dampen } = parametersOf(call);
   const reached = hosts.filter((host) => answers(call, host));
   for (const host of hosts) if (!reached.includes(host)) agentLog(call, 'WARNING', `${host} is inactive`);
   const score = reached.length * multiplier;
-  publish(call, name, String(score));
+  publish(call, name, String(score), dampen);
   if (score < failureScore) {
     agentLog(call, 'WARNING', `${name} is less than failure_score(${failureScore})`);
     return { rc: OCF.error };
   }
   return { rc: OCF.ok };
-}
-
-function publish(call: AgentCall, name: string, value: string | null): void {
-  const { pacemaker } = call.machine;
-  if (pacemaker) setAttribute(call.world, call.machine.name, pacemaker.nodeName, name, value);
 }
 
 /** ocf:pacemaker:ping: how many hosts answer, as a node attribute. */

@@ -1,6 +1,7 @@
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
 import { readyEvent } from '../../pacemaker/executor/executor';
 import { STATUS } from '../../pacemaker/executor/history';
+import { actionAttempts, hasTimeToRetry, RETRY_PAUSE } from '../../pacemaker/fencer/limits';
 import { fenceAgent } from './run';
 
 /** The fencer's own work: registering a device, forgetting it. */
@@ -23,13 +24,37 @@ const asksAgent = ({ action, intervalMs }: AgentCall): boolean =>
 
 /** What the device's agent is asked when its resource is started or watched. */
 function question(call: AgentCall): AgentCall {
-  return { ...call, action: 'monitor', ready: readyEvent(call.machine.name, call.callId) };
+  return {
+    ...call,
+    action: call.parameters.pcmk_monitor_action ?? 'monitor',
+    ready: readyEvent(call.machine.name, call.callId),
+  };
+}
+
+const timeoutOf = ({ parameters }: AgentCall): number => Number(parameters.CRM_meta_timeout) || 0;
+
+/** Counts a failed attempt, and says whether pcmk_monitor_retries and the time allow another. */
+function mayRetry(call: AgentCall): boolean {
+  const { scratch, world } = call;
+  const failures = Number(scratch.failures ?? 0) + 1;
+  scratch.failures = String(failures);
+  return (
+    failures < actionAttempts(call, 'monitor') && hasTimeToRetry(world.now - Number(scratch.since), timeoutOf(call))
+  );
+}
+
+function askAgain(call: AgentCall): { again: number } {
+  delete call.scratch.paused;
+  const needs = fenceAgent(call.machine, call.resource.type)?.begin(question(call)) ?? 0;
+  // A program's end cuts the wait short.
+  return { again: needs === 'asynchronous' ? timeoutOf(call) : needs };
 }
 
 /** Resources of class stonith: devices that are registered with the fencer; starting one and watching it asks its agent. */
 export const fenceDevice: AgentBehaviour = {
   begin(call) {
     const agent = asksAgent(call) ? fenceAgent(call.machine, call.resource.type) : undefined;
+    call.scratch.since = String(call.world.now);
     return agent ? agent.begin(question(call)) : REGISTER_TIME;
   },
   finish(call) {
@@ -40,6 +65,7 @@ export const fenceDevice: AgentBehaviour = {
     }
     if (action === 'monitor' && intervalMs === 0) return { rc: registered(call) ? OCF.ok : OCF.notRunning };
     if (!asksAgent(call)) return { rc: OCF.unimplemented };
+    if (call.scratch.paused) return askAgain(call);
     const result = fenceAgent(machine, resource.type)?.finish(question(call)) ?? {
       rc: OCF.error,
       status: STATUS.error,
@@ -47,6 +73,10 @@ export const fenceDevice: AgentBehaviour = {
       output: '',
     };
     if ('again' in result) return result;
+    if (result.rc !== OCF.ok && mayRetry(call)) {
+      call.scratch.paused = 'true';
+      return { again: RETRY_PAUSE };
+    }
     const rc = result.rc === OCF.ok ? OCF.ok : OCF.error;
     if (action === 'start') register(call, rc === OCF.ok);
     return { ...result, rc };

@@ -130,7 +130,12 @@ export const CENTOS_STREAM_9: Profile = {
     watchdog: false,
     knetDirectory: '/usr/lib64/kronosnet',
   },
-  pacemaker: { daemonDirectory: '/usr/libexec/pacemaker', gluePlugins: false, stickiness: 1 },
+  pacemaker: {
+    daemonDirectory: '/usr/libexec/pacemaker',
+    gluePlugins: false,
+    stickiness: 1,
+    properties: { 'concurrent-fencing': 'true' },
+  },
   sbd: { config: '/etc/sysconfig/sbd' },
   fenceScsi: { storePath: '/var/run/cluster/fence_scsi' },
 

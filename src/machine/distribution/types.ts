@@ -165,6 +165,8 @@ interface ClusterFacts {
     gluePlugins: boolean;
     /** The `resource-stickiness` that the build writes into a new CIB, if any. */
     stickiness?: number;
+    /** Defaults of cluster properties that the build changes. */
+    properties?: Readonly<Record<string, string>>;
   };
   sbd: { config: string };
   /** fence_scsi keeps its key and its devices in this path with `.key` and `.dev` appended. */

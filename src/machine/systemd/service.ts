@@ -29,7 +29,7 @@ import {
   unitDefinition,
   unitLog,
 } from './state';
-import { noticeEnvironment } from './sysconfig';
+import { readSettings } from './sysconfig';
 import { armTimeout, DEFAULT_TIMEOUT, disarmTimeout, startTimeout, stopTimeout } from './timeouts';
 
 // The stages of a service's life lead into one another in a circle, and so stand together.
@@ -100,7 +100,7 @@ export function startService(world: World, machine: Machine, unit: string): JobR
     record(world, 'unit.failed', machine.name, { unit, result: 'resources', path: missing });
     return 'failed';
   }
-  noticeEnvironment(world, machine, unit, definition);
+  readSettings(world, machine, unit, definition);
   mentionLeftOvers(world, machine, unit);
   makeServiceDirectories(world, machine, unit, definition);
   const lasts = (['ExecCondition', 'ExecStartPre', 'ExecStartPost'] as const).some(

@@ -1,31 +1,38 @@
 import { schedule } from '../../kernel/events';
 import { peek } from '../../kernel/plain';
-import { entryOf } from '../../kernel/records';
+import type { TransientAttribute } from '../../world/pacemaker';
+import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
-import { byId } from '../../xml/walk';
+import { byId, descendant } from '../../xml/walk';
 import { sendAlert } from '../alerts/send';
 import { liveCib } from '../cib/live';
-import { sanitizeId, withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
+import { nodeStateOf, sanitizeId, withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
 import { ATTRIBUTE_MANAGER, editLiveCib } from '../cib/write';
 import { say } from '../journal';
-import { type PacemakerMachine, partition, partitionDc } from '../peers';
+import { hasPacemaker, type PacemakerMachine, partition, partitionDc } from '../peers';
+import { attributeOf, attributesOf, dampeningOf, knownNodes, storeAttribute, storeDampening } from './table';
 
 declare module '../../kernel/events' {
   interface EventMap {
     /** A transient attribute changed in the CIB. */
     'pacemaker.attribute-changed': { machine: string; name: string; by: string };
+    /** An attribute's dampening is over. */
+    'attrd.write': { machine: string; name: string };
   }
 }
 
+/** These count only for an attribute that is new to the cluster. */
 export interface AttributeOptions {
   /** Kept out of the CIB. */
   isPrivate?: boolean;
+  /** How long to wait for further changes before writing to the CIB. */
+  delayMs?: Millis | undefined;
 }
 
 /**
  * Sets a node's transient attribute through the attribute manager of `machineName`: every manager of the partition
- * learns it, and it is written to the CIB. Null deletes it.
+ * learns it, and it is written to the CIB, after its dampening if it has one. Null deletes it.
  */
 export function setAttribute(
   world: World,
@@ -35,9 +42,56 @@ export function setAttribute(
   value: string | null,
   options: AttributeOptions = {},
 ): void {
-  const changed = learnAttribute(world, machineName, nodeName, name, value, options);
-  if (options.isPrivate === true || !changed) return;
-  writeAttribute(world, machineName, nodeName, name, value);
+  const members = partition(world, machineName);
+  const manager = members.find((member) => member.name === machineName);
+  if (!manager) return;
+  const present = anyValue(manager, name);
+  if (options.delayMs && !present && dampeningOf(manager, name) === undefined)
+    for (const member of members) storeDampening(member, name, options.delayMs);
+  const isPrivate = (present ?? options).isPrivate === true;
+  if (!learnAttribute(world, machineName, nodeName, name, value, isPrivate) || isPrivate) return;
+  const delay = dampeningOf(manager, name);
+  if (!delay) writeAttribute(world, machineName, nodeName, name, value);
+  // Each manager has its own timer, so the write survives the loss of any of them. A further change restarts it.
+  else
+    for (const { name: machine } of members)
+      schedule(world, delay, 'attrd.write', { machine, name }, { machine, key: `attrd.write:${machine}:${name}` });
+}
+
+function anyValue(manager: PacemakerMachine, name: string): TransientAttribute | undefined {
+  return knownNodes(manager).flatMap((node) => attributeOf(manager, node, name) ?? [])[0];
+}
+
+/** Changes an attribute's dampening. A change writes its values at once. */
+export function setDampening(world: World, machine: PacemakerMachine, name: string, delay: Millis): void {
+  if ((dampeningOf(machine, name) ?? 0) === delay) return;
+  for (const member of partition(world, machine.name)) storeDampening(member, name, delay);
+  writeDampened(world, { machine: machine.name, name });
+}
+
+/** Writes the values of an attribute, on all nodes, that the CIB doesn't have yet. */
+export function writeDampened(world: World, { machine, name }: { machine: string; name: string }): void {
+  const manager = world.machines[machine];
+  if (!hasPacemaker(manager)) return;
+  for (const node of knownNodes(manager)) {
+    const attribute = attributeOf(manager, node, name);
+    const cib = liveCib(manager);
+    const value = attribute?.value ?? null;
+    if (cib && !attribute?.isPrivate && value !== writtenValue(cib, node, name))
+      writeAttribute(world, machine, node, name, value);
+  }
+}
+
+/** Writes all values that the CIB doesn't have, whatever their dampening. */
+export function refreshAttributes(world: World, machine: PacemakerMachine): void {
+  const names = knownNodes(machine).flatMap((node) => attributesOf(machine, node).map(([name]) => name));
+  for (const name of new Set(names)) writeDampened(world, { machine: machine.name, name });
+}
+
+function writtenValue(cib: Element, nodeName: string, name: string): string | null {
+  const state = nodeStateOf(cib, nodeName);
+  const pairs = state && descendant(state, 'transient_attributes', 'instance_attributes')?.children;
+  return pairs?.find(({ attributes }) => attributes.name === name)?.attributes.value ?? null;
 }
 
 /** Every manager of the partition learns a value; it isn't written to the CIB. Gives whether it was news. */
@@ -47,22 +101,16 @@ export function learnAttribute(
   nodeName: string,
   name: string,
   value: string | null,
-  options: AttributeOptions = {},
+  isPrivate = false,
 ): boolean {
   let changed = false;
   for (const member of partition(world, machineName)) {
-    const table = member.pacemaker.attributes;
-    const present = entryOf(entryOf(table, nodeName), name);
+    const present = attributeOf(member, nodeName, name);
     if ((present?.value ?? null) === value) continue;
     changed = true;
     const before = present?.value ?? '(unset)';
     say(world, member, 'attrd', 'notice', `Setting ${name}[${nodeName}]: ${before} -> ${value ?? '(unset)'}`);
-    if (value === null) delete table[nodeName]?.[name];
-    else {
-      table[nodeName] ??= {};
-      const node = table[nodeName];
-      if (node) node[name] = { value, isPrivate: options.isPrivate === true };
-    }
+    storeAttribute(member, nodeName, name, value === null ? null : { value, isPrivate });
   }
   return changed;
 }
@@ -106,10 +154,11 @@ function nodeIdOf(world: World, machineName: string, nodeName: string): string |
 
 /** Writes all public attributes of nodes, in place of what the CIB has for them. */
 export function writeAllAttributes(world: World, machineName: string, nodeNames: readonly string[]): void {
-  const table = world.machines[machineName]?.pacemaker?.attributes ?? {};
+  const manager = world.machines[machineName];
+  if (!hasPacemaker(manager)) return;
   const nodes = nodeNames.flatMap((name) => {
     const id = nodeIdOf(world, machineName, name);
-    const pairs = Object.entries(table[name] ?? {}).filter(([, attribute]) => !attribute.isPrivate);
+    const pairs = attributesOf(manager, name).filter(([, attribute]) => !attribute.isPrivate);
     const values = pairs.map(([attribute, { value }]) => [attribute, value] as const);
     return id === null ? [] : [{ name, id, values }];
   });
@@ -141,6 +190,9 @@ export function exchangeAttributes(first: PacemakerMachine, second: PacemakerMac
 
 function copyOwn(from: PacemakerMachine, to: PacemakerMachine): void {
   const { nodeName } = from.pacemaker;
+  const [theirs, ours] = [from, to].map(({ pacemaker }) => peek(pacemaker, 'dampening'));
+  if (Object.keys(theirs ?? {}).some((key) => !Object.hasOwn(ours ?? {}, key)))
+    to.pacemaker.dampening = { ...theirs, ...ours };
   const [own, known] = [from, to].map(({ pacemaker }) => peek(peek(pacemaker, 'attributes'), nodeName));
   if (!own || JSON.stringify(own) === JSON.stringify(known)) return;
   const copy: typeof own = {};

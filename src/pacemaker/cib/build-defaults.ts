@@ -7,6 +7,11 @@ import { ensurePath, updateAt } from '../../xml/tree';
 
 const SET_ID = 'build-resource-defaults';
 
+/** The cluster properties to which a machine's build of Pacemaker gives other defaults. */
+export function propertyDefaults(world: World, machine: Machine): ReadonlyMap<string, string> {
+  return new Map(Object.entries((world.buildDefaults && profileOf(machine).pacemaker.properties) || {}));
+}
+
 /** A new CIB with the resource defaults that a machine's build of Pacemaker adds to it. */
 export function withBuildDefaults(cib: Element, world: World, machine: Machine): Element {
   const { stickiness } = profileOf(machine).pacemaker;

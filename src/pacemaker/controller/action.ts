@@ -2,14 +2,14 @@ import { schedule } from '../../kernel/events';
 import { entryOf } from '../../kernel/records';
 import type { ActiveAction, ActiveTransition } from '../../world/pacemaker';
 import type { World } from '../../world/world';
-import { findPath, replaceAt } from '../../xml/tree';
 import { setAttribute } from '../attributes/attributes';
-import { nodeStatePath } from '../cib/status';
-import { editLiveCib } from '../cib/write';
+import { liveCib } from '../cib/live';
 import type { Agents } from '../executor/agent';
 import { operationDigests } from '../executor/digest';
-import { cancelRecurring, enqueue, REPORT_DELAY } from '../executor/executor';
+import { cancelRecurring, enqueue, type OperationOrder } from '../executor/executor';
 import { STATUS } from '../executor/history';
+import { eraseFromHistory, REPORT_DELAY } from '../executor/report';
+import { locksOn } from '../executor/shutdown-lock';
 import { say } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partitionDc, peerNamed } from '../peers';
 import { unixSeconds } from '../time';
@@ -51,6 +51,7 @@ export function fireAction(
   const target = action.node === null ? undefined : peerNamed(world, dc.name, action.node);
   if (CRM_OPERATIONS.includes(action.operation)) return clusterAction(world, dc, target, action);
   if (!target) return 'failed';
+  action.firedAt = world.now;
   const locally = target.name === dc.name ? ' locally' : '';
   say(
     world,
@@ -86,32 +87,33 @@ export function dispatch(
     deleteResource(world, machine, action, `${action.id}:${transition.id}:0:${dc.pacemaker.controller.uuid}`);
     return;
   }
-  const attributes = { ...action.attributes };
-  const number = (name: string) => Number.parseInt(attributes[name] ?? '0', 10) || 0;
+  enqueue(world, machine, orderOf(dc, transition, action, action.primitive, agents), agents.find);
+}
+
+/** What an action asks of a node's executor. */
+export function orderOf(
+  dc: PacemakerMachine,
+  transition: ActiveTransition,
+  action: ActiveAction,
+  { id: resource, class: standard, provider, type }: NonNullable<ActiveAction['primitive']>,
+  agents: Agents,
+): OperationOrder {
+  const primitive = { class: standard, provider, type };
+  const number = (name: string) => Number.parseInt(action.attributes[name] ?? '0', 10) || 0;
   const intervalMs = number('CRM_meta_interval');
-  const targetRc = number('CRM_meta_op_target_rc');
-  const primitive = {
-    class: action.primitive.class,
-    provider: action.primitive.provider,
-    type: action.primitive.type,
+  const shutdownLock = action.extra['shutdown-lock'];
+  return {
+    resource,
+    operation: action.operation,
+    operationKey: `${resource}_${action.operation}_${intervalMs}`,
+    intervalMs,
+    timeoutMs: number('CRM_meta_timeout'),
+    primitive,
+    digests: operationDigests(action.operation, intervalMs, action.attributes, agents.facts(primitive)),
+    parameters: { ...action.attributes },
+    transitionKey: `${action.id}:${transition.id}:${number('CRM_meta_op_target_rc')}:${dc.pacemaker.controller.uuid}`,
+    ...(shutdownLock !== undefined && { shutdownLock }),
   };
-  const resource = resourceName(action);
-  enqueue(
-    world,
-    machine,
-    {
-      resource,
-      operation: action.operation,
-      operationKey: `${resource}_${action.operation}_${intervalMs}`,
-      intervalMs,
-      timeoutMs: number('CRM_meta_timeout'),
-      primitive,
-      parameters: attributes,
-      transitionKey: `${action.id}:${transition.id}:${targetRc}:${dc.pacemaker.controller.uuid}`,
-      digests: operationDigests(action.operation, intervalMs, attributes, agents.facts(primitive)),
-    },
-    agents.find,
-  );
 }
 
 /** The history of a resource that is no longer configured goes; the designated controller hears that it is done. */
@@ -169,6 +171,7 @@ function clusterAction(
     }
     case 'lrm_delete':
       if (target) forgetResource(world, target, resource);
+      else eraseFromHistory(world, dc.name, node, 'lrm_resource', resource);
       return 'done';
     default:
       return 'done';
@@ -197,17 +200,16 @@ export function clearFailures(
 function forgetOperation(world: World, target: PacemakerMachine, resource: string, key: string): void {
   const history = entryOf(target.pacemaker.executor.history, resource);
   if (history) delete history.operations[key];
-  const { nodeName } = target.pacemaker;
-  editLiveCib(world, target.name, (cib) => {
-    const state = nodeStatePath(cib, nodeName);
-    const path =
-      state &&
-      findPath(
-        cib,
-        (each) => each.name === 'lrm_rsc_op' && each.attributes.id === key && each.attributes.on_node === nodeName,
-      );
-    return path ? replaceAt(cib, path, null) : cib;
-  });
+  eraseFromHistory(world, target.name, target.pacemaker.nodeName, 'lrm_rsc_op', key);
+}
+
+/** Somebody releases a resource from the node that was shut down under it. Gives whether it was locked to that node. */
+export function clearShutdownLock(world: World, dc: PacemakerMachine, node: string, resource: string): boolean {
+  const cib = liveCib(dc);
+  if (!cib || !locksOn(cib, node).some(({ attributes }) => attributes.id === resource)) return false;
+  eraseFromHistory(world, dc.name, node, 'lrm_resource', resource);
+  noteRemoval(world, dc, resource);
+  return true;
 }
 
 /** Forgets a resource's history because somebody asked for it: the cluster notes when that was last done. */
@@ -230,12 +232,5 @@ function forgetResource(world: World, target: PacemakerMachine, resource: string
   const { executor, nodeName } = target.pacemaker;
   if (Object.hasOwn(executor.history, resource)) executor.nextCall++;
   delete executor.history[resource];
-  editLiveCib(world, target.name, (cib) => {
-    const state = nodeStatePath(cib, nodeName);
-    if (!state) return cib;
-    let at = cib;
-    for (const index of state) at = at.children[index] as typeof cib;
-    const below = findPath(at, (each) => each.name === 'lrm_resource' && each.attributes.id === resource);
-    return below ? replaceAt(cib, [...state, ...below], null) : cib;
-  });
+  eraseFromHistory(world, target.name, nodeName, 'lrm_resource', resource);
 }

@@ -1,8 +1,10 @@
 /** The scheduler's daemon: it calculates for the designated controller, tells of it, and keeps the input. */
+
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { withoutComments } from '../../xml/parse';
 import { withAttributes } from '../../xml/tree';
+import { propertyDefaults } from '../cib/build-defaults';
 import { say } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { runScheduler } from '../scheduler';
@@ -42,6 +44,7 @@ export function calculate(world: World, dc: PacemakerMachine, configured: Elemen
   const cib = withPanic(dc, configured);
   const { cluster, plan, transition, findings } = runScheduler(withoutComments(cib), world.epoch + world.now, {
     isDaemon: true,
+    defaults: propertyDefaults(world, dc),
   });
   const found = findings();
   for (const line of found.map(logLine)) if (line) say(world, dc, 'schedulerd', line.level, line.text);

@@ -6,6 +6,7 @@ import { editLiveCib } from '../cib/write';
 import { type PacemakerMachine, partitionDc } from '../peers';
 import { requestDecision } from './decide';
 import { describeCluster, rulerFacts } from './election';
+import { checkWatchdogTimeout } from './fatal';
 import { noticeOptions } from './option-support';
 import { clusterOption, setOption } from './options';
 import { addNodes } from './startup';
@@ -27,6 +28,7 @@ export function hearCibChange(
   if (payload.configuration) note(world, dc, 'pacemaker.configured', { client: payload.client });
   if (payload.configuration && dc.pacemaker.cib) noticeOptions(world, payload.machine, dc.pacemaker.cib);
   requestDecision(world, dc, CHANGE_DECISION, 'Configuration change', payload.by);
+  if (payload.configuration) checkWatchdogTimeout(world, dc.name);
 }
 
 /**

@@ -3,6 +3,7 @@ import { plain } from '../../kernel/plain';
 import type { World } from '../../world/world';
 import { inform, say } from '../journal';
 import { isDc, type PacemakerMachine } from '../peers';
+import { timeOption } from './options';
 import { eventOf } from './startup';
 import { setState } from './state';
 
@@ -57,7 +58,7 @@ export function requestDecision(
   setState(world, dc, 'S_POLICY_ENGINE');
   const event = eventOf(dc, 'scheduler');
   if (isPending(world, event.key)) return;
-  schedule(world, delay, 'pacemaker.scheduler', { machine: dc.name }, event);
+  schedule(world, delay + timeOption(dc, 'transition-delay', 0), 'pacemaker.scheduler', { machine: dc.name }, event);
 }
 
 /** Nothing more of the running transition is begun. */

@@ -3,7 +3,6 @@ import { plain } from '../../kernel/plain';
 import type { FencingAction } from '../../world/fencing';
 import type { ActiveAction } from '../../world/pacemaker';
 import type { World } from '../../world/world';
-import { liveCib } from '../cib/live';
 import { requestFencing } from '../fencer/request';
 import { say } from '../journal';
 import type { PacemakerMachine } from '../peers';
@@ -15,14 +14,13 @@ const STONITH_TIMEOUT = 60_000;
 export function fence(world: World, dc: PacemakerMachine, action: ActiveAction): void {
   const target = action.node ?? '';
   const operation = (action.attributes.CRM_meta_stonith_action ?? 'reboot') as FencingAction;
-  const cib = liveCib(dc);
   const delay = Number.parseInt(action.attributes.CRM_meta_priority_fencing_delay ?? '0', 10) || 0;
   say(world, dc, 'controld', 'notice', `Requesting fencing (${operation}) of node ${target}`);
   action.extra.fencing = requestFencing(world, dc, {
     target,
     action: operation,
     client: `pacemaker-controld.${dc.pacemaker.daemons.controld}`,
-    timeoutMs: cib ? timeOption(cib, 'stonith-timeout', STONITH_TIMEOUT) : STONITH_TIMEOUT,
+    timeoutMs: timeOption(dc, 'stonith-timeout', STONITH_TIMEOUT),
     delayMs: delay * 1000,
   });
 }

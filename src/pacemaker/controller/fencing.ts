@@ -1,5 +1,4 @@
 import { entryOf } from '../../kernel/records';
-import { serviceExited, stopUnit } from '../../machine/units';
 import type { FencingRecord } from '../../world/fencing';
 import type { ActiveAction } from '../../world/pacemaker';
 import type { World } from '../../world/world';
@@ -11,17 +10,15 @@ import { say } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { unixSeconds } from '../time';
 import { abortTransition, haltTransition, requestDecision } from './decide';
+import { panic, stayDown } from './fatal';
 import { writeFenced } from './fenced-nodes';
 import { fencingsOf } from './fencing-request';
-import { clusterOption } from './options';
-import { departGroup } from './shutdown';
+import { liveOption } from './options';
 import { advance, settleAction } from './transition';
 
 const MAX_ATTEMPTS = 10;
 /** After a fencing that the cluster didn't ask for, the designated controller decides again so much later. */
 const OUTSIDE_DECISION = 1000;
-/** Exit status of a daemon that isn't to be started again. */
-const FATAL = 100;
 
 /** Attributes by which the scheduler knows when, and with which definition of the devices, a node was let in. */
 const UNFENCED = { CRM_meta_digests_all: '#digests-all', CRM_meta_digests_secure: '#digests-secure' } as const;
@@ -83,8 +80,7 @@ function hearOwn(world: World, dc: PacemakerMachine, action: ActiveAction, recor
 }
 
 function isTooMuch(world: World, dc: PacemakerMachine, target: string): boolean {
-  const cib = liveCib(dc);
-  const given = cib ? clusterOption(cib, 'stonith-max-attempts') : undefined;
+  const given = liveOption(dc, 'stonith-max-attempts');
   const most = given?.toUpperCase() === 'INFINITY' ? Number.POSITIVE_INFINITY : Number.parseInt(given ?? '', 10);
   const count = dc.pacemaker.controller.fencingFailures[target] ?? 0;
   if (count < (most > 0 ? most : MAX_ATTEMPTS)) return false;
@@ -138,21 +134,11 @@ function markFenced(world: World, machine: PacemakerMachine, record: FencingReco
     requestDecision(world, machine, OUTSIDE_DECISION, 'External Fencing Operation');
 }
 
-/** A node that hears of its own fencing is cut off from something: it leaves the cluster, and stays away until somebody looks. */
+/** A node that hears of its own fencing is cut off from something: `fence-reaction` says what it does then. */
 function endByFencing(world: World, machine: PacemakerMachine, record: FencingRecord): void {
   const { delegate, origin } = record;
   const by = delegate ?? 'the cluster';
   say(world, machine, 'controld', 'crit', `We were allegedly just fenced by ${by} for ${origin}!`);
-  const wasDc = isDc(machine);
-  machine.pacemaker.controller.state = 'S_STOPPING';
-  departGroup(world, machine, wasDc, {});
-  const controld = `pacemaker-controld[${machine.pacemaker.daemons.controld}]`;
-  const fatal = `Shutting cluster down because ${controld} had fatal failure`;
-  say(world, machine, 'pacemakerd', 'warning', fatal);
-  say(world, machine, 'pacemakerd', 'notice', 'Shutting down Pacemaker');
-  say(world, machine, 'pacemakerd', 'notice', 'Shutdown complete');
-  say(world, machine, 'pacemakerd', 'notice', 'Shutting down and staying down after fatal error');
-  serviceExited(world, machine.name, 'pacemaker.service', { kind: 'exited', status: FATAL });
-  // So that the others see it as gone, pacemakerd takes corosync with it.
-  stopUnit(world, machine.name, 'corosync.service');
+  if (liveOption(machine, 'fence-reaction')?.toLowerCase() === 'panic') panic(world, machine);
+  else stayDown(world, machine);
 }

@@ -9,9 +9,12 @@ import { exchangeAttributes, learnAttribute, writeAllAttributes } from '../attri
 import { withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
 import { FEATURE_SET } from '../cib/version';
 import { editLiveCib, synchronizeCib } from '../cib/write';
+import { withLocks } from '../executor/shutdown-lock';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { REREAD_PAUSE, requestDecision } from './decide';
 import { rulerFacts, startElection } from './election';
+import { checkWatchdogTimeout } from './fatal';
+import { forceStartState } from './start-state';
 import { addNodes, eventOf, hasRestarted } from './startup';
 import { note, setState } from './state';
 
@@ -56,6 +59,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   const unaware =
     source.name !== dc.name && joining.length === members.length - 1 && controller.joined.length === members.length;
   admitAll(world, dc, admitted);
+  for (const member of joining) forceStartState(world, member);
   if (unaware)
     editLiveCib(world, dc.name, (cib) =>
       withTransientAttribute(cib, String(dc.pacemaker.nodeId), dc.pacemaker.nodeName, '#feature-set', null),
@@ -67,6 +71,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   setState(world, dc, 'S_POLICY_ENGINE');
   for (const { pacemaker } of joining) delete pacemaker.controller.respawned;
   requestDecision(world, dc, returned ? PROMPT_DECISION : JOIN_DECISION, 'Node join');
+  checkWatchdogTimeout(world, dc.name);
 }
 
 /** All its daemons are new, and have nothing to tell. */
@@ -150,8 +155,8 @@ function writeAttributes(world: World, dc: PacemakerMachine, members: readonly P
 function writeHistory(world: World, dc: PacemakerMachine, member: PacemakerMachine): void {
   const { nodeId, nodeName, executor } = member.pacemaker;
   const id = String(nodeId);
-  const history = historyElement(id, executor);
   editLiveCib(world, dc.name, (cib) => {
+    const history = withLocks(historyElement(id, executor), cib, nodeName);
     const state = withNodeState(cib, id, nodeName, {
       in_ccm: 'true',
       crmd: 'online',

@@ -11,11 +11,10 @@ export const CLUSTER_PROPERTIES: SupportTable = {
     node-health-green node-health-red node-health-strategy node-health-yellow placement-strategy priority-fencing-delay
     remove-after-stop shutdown-escalation start-failure-is-fatal startup-fencing stonith-action stonith-enabled
     stonith-max-attempts stonith-timeout stonith-watchdog-timeout stop-all-resources stop-orphan-actions stop-orphan-resources
-    symmetric-cluster pe-error-series-max pe-input-series-max pe-warn-series-max`,
-  harmless: 'cluster-ipc-limit',
-  unsimulated: `election-timeout=2min fence-reaction=stop join-finalization-timeout=30min join-integration-timeout=3min
-    migration-limit=-1 node-action-limit=0
-    shutdown-lock=false shutdown-lock-limit=0 transition-delay=0s`,
+    symmetric-cluster pe-error-series-max pe-input-series-max pe-warn-series-max fence-reaction migration-limit
+    node-action-limit shutdown-lock shutdown-lock-limit transition-delay`,
+  // Elections and joins never stall here.
+  harmless: 'cluster-ipc-limit election-timeout join-finalization-timeout join-integration-timeout',
 };
 
 export const META_ATTRIBUTES: SupportTable = {
@@ -27,17 +26,16 @@ export const META_ATTRIBUTES: SupportTable = {
 };
 
 export const OPERATION_OPTIONS: SupportTable = {
-  works: 'enabled interval name on-fail record-pending role timeout OCF_CHECK_LEVEL',
+  works:
+    'enabled interval name on-fail record-pending role timeout OCF_CHECK_LEVEL interval-origin start-delay trace_file trace_ra',
   harmless: 'description id',
-  unsimulated: 'interval-origin start-delay=0 start-delay=0s trace_file trace_ra=0',
 };
 
 export const FENCING_ATTRIBUTES: SupportTable = {
   works: `pcmk_action_limit pcmk_delay_base pcmk_delay_max pcmk_host_argument pcmk_host_check pcmk_host_list pcmk_host_map
     pcmk_monitor_timeout pcmk_off_action pcmk_off_retries pcmk_off_timeout pcmk_on_action pcmk_on_retries pcmk_on_timeout
-    pcmk_reboot_action pcmk_reboot_retries pcmk_reboot_timeout`,
-  unsimulated: `pcmk_list_action=list pcmk_list_retries=2 pcmk_list_timeout=60s pcmk_monitor_action=monitor pcmk_monitor_retries=2
-    pcmk_status_action=status pcmk_status_retries=2 pcmk_status_timeout=60s`,
+    pcmk_reboot_action pcmk_reboot_retries pcmk_reboot_timeout pcmk_list_action pcmk_list_retries pcmk_list_timeout
+    pcmk_monitor_action pcmk_monitor_retries pcmk_status_action pcmk_status_retries pcmk_status_timeout`,
 };
 
 const pairsBelow = (element: Element): [string, string][] =>
@@ -45,18 +43,11 @@ const pairsBelow = (element: Element): [string, string][] =>
     name === 'nvpair' ? [[attributes.name ?? '', attributes.value ?? '']] : [],
   );
 
-/** Reports the options in a cluster's configuration that have no effect here. */
+/** Reports the meta attributes in a cluster's configuration that have no effect here. */
 export function noticeOptions(world: World, machineName: string, cib: Element): void {
-  const notice = (table: SupportTable, settings: [string, string][], place: string) =>
-    noticeSettings(world, machineName, table, settings, place);
   const configuration = findSection(cib, 'configuration');
   for (const element of configuration ? walk(configuration) : []) {
-    const { name, attributes } = element;
-    if (name === 'cluster_property_set') notice(CLUSTER_PROPERTIES, pairsBelow(element), 'the cluster properties');
-    else if (name === 'meta_attributes') notice(META_ATTRIBUTES, pairsBelow(element), "a resource's meta attributes");
-    else if (name === 'op' || name === 'op_defaults')
-      notice(OPERATION_OPTIONS, [...Object.entries(attributes), ...pairsBelow(element)], "an operation's options");
-    else if (name === 'primitive' && attributes.class === 'stonith')
-      notice(FENCING_ATTRIBUTES, pairsBelow(element), `the fence device ${attributes.id}`);
+    if (element.name === 'meta_attributes')
+      noticeSettings(world, machineName, META_ATTRIBUTES, pairsBelow(element), "a resource's meta attributes");
   }
 }

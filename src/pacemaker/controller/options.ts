@@ -3,6 +3,7 @@ import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { ensurePath, updateAt, withAttributes } from '../../xml/tree';
 import { descendant } from '../../xml/walk';
+import { liveCib } from '../cib/live';
 import { editLiveCib } from '../cib/write';
 import type { PacemakerMachine } from '../peers';
 import { readInterval } from '../scheduler/values/interval';
@@ -15,9 +16,14 @@ export function clusterOption(cib: Element, name: string): string | undefined {
   return undefined;
 }
 
-export function timeOption(cib: Element, name: string, otherwise: number): number {
-  const text = clusterOption(cib, name);
-  return readInterval(text) ?? otherwise;
+/** A cluster option in a machine's live CIB. */
+export function liveOption(machine: PacemakerMachine, name: string): string | undefined {
+  const cib = liveCib(machine);
+  return cib ? clusterOption(cib, name) : undefined;
+}
+
+export function timeOption(machine: PacemakerMachine, name: string, otherwise: number): number {
+  return readInterval(liveOption(machine, name)) ?? otherwise;
 }
 
 /** A controller sets a cluster option. */

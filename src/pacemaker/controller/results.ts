@@ -1,15 +1,15 @@
 import type { ActiveTransition } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { setAttribute } from '../attributes/attributes';
-import { liveCib } from '../cib/live';
-import type { OperationReport } from '../executor/executor';
 import { isFailure, NO_TRANSITION, STATUS, targetRcOf } from '../executor/history';
+import type { OperationReport } from '../executor/report';
 import { rcText } from '../exit-status';
 import { inform, say } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partitionDc } from '../peers';
+import { parseBoolean } from '../scheduler/values/interval';
 import { unixSeconds } from '../time';
 import { abortTransition, requestDecision } from './decide';
-import { clusterOption } from './options';
+import { liveOption } from './options';
 import { note } from './state';
 import { advance, settleAction } from './transition';
 
@@ -97,7 +97,5 @@ function countFailure(world: World, dc: PacemakerMachine, report: OperationRepor
 }
 
 function isStartFatal(dc: PacemakerMachine): boolean {
-  const cib = liveCib(dc);
-  const value = cib ? clusterOption(cib, 'start-failure-is-fatal') : undefined;
-  return !['false', 'no', 'off', 'n', '0'].includes((value ?? 'true').toLowerCase());
+  return parseBoolean(liveOption(dc, 'start-failure-is-fatal')) !== false;
 }

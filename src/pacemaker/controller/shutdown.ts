@@ -9,6 +9,7 @@ import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition, part
 import { unixSeconds } from '../time';
 import { requestDecision } from './decide';
 import { startElection } from './election';
+import { timeOption } from './options';
 import { eventOf } from './startup';
 import { note, setState } from './state';
 
@@ -48,7 +49,8 @@ export function beginShutdown(world: World, machine: PacemakerMachine): void {
   // Without a designated controller the election is waited for: whoever wins lets the node go, if need be itself.
   if (dc) requestDecision(world, dc, SHUTDOWN_DECISION, 'Transient attribute change');
   const escalation = { machine: machine.name, step: 'escalate' } as const;
-  schedule(world, ESCALATION, 'pacemaker.stop', escalation, eventOf(machine, 'stop'));
+  const patience = timeOption(machine, 'shutdown-escalation', ESCALATION);
+  if (patience > 0) schedule(world, patience, 'pacemaker.stop', escalation, eventOf(machine, 'stop'));
 }
 
 /** The DC lets the node go (action do_shutdown), or there is nobody to ask. */
@@ -68,6 +70,14 @@ export function continueShutdown(
     serviceExited(world, machine.name, UNIT, { kind: 'exited', status: 0 });
     return;
   }
+  if (payload.step === 'escalate')
+    say(
+      world,
+      machine,
+      'controld',
+      'error',
+      `Shutdown Escalation just popped in state ${machine.pacemaker.controller.state}!`,
+    );
   leave(world, machine);
   schedule(world, EXIT_DELAY, 'pacemaker.stop', { machine: machine.name, step: 'exit' }, eventOf(machine, 'stop'));
 }

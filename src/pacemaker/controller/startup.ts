@@ -12,7 +12,7 @@ import { exchangeAttributes, setAttribute } from '../attributes/attributes';
 import { liveCib } from '../cib/live';
 import { nodeStateOf, withNodeState } from '../cib/status';
 import { editLiveCib, openCib } from '../cib/write';
-import { say } from '../journal';
+import { announceLogfile, say } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
 import { timeOption } from './options';
 import { newController, note, setState } from './state';
@@ -62,7 +62,7 @@ export function startDaemons(world: World, machine: Machine, pid: number): void 
     fencing: [],
   };
   if (!hasPacemaker(machine)) return;
-  say(world, machine, 'pacemakerd', 'notice', 'Additional logging available in /var/log/pacemaker/pacemaker.log');
+  announceLogfile(world, machine, 'pacemakerd');
   say(world, machine, 'pacemakerd', 'notice', 'Starting Pacemaker 2.1.5');
   say(world, machine, 'pacemakerd', 'notice', 'Pacemaker daemon successfully started and accepting connections');
   schedule(world, CIB_READY, 'pacemaker.startup', { machine: machine.name, step: 'cib' }, eventOf(machine, 'startup'));
@@ -114,8 +114,7 @@ export function continueStartup(world: World, payload: { machine: string; step: 
 
 function startCibManager(world: World, machine: PacemakerMachine): void {
   findDaemons(machine);
-  for (const daemon of DAEMONS)
-    say(world, machine, daemon, 'notice', 'Additional logging available in /var/log/pacemaker/pacemaker.log');
+  for (const daemon of DAEMONS) announceLogfile(world, machine, daemon);
   say(world, machine, 'based', 'notice', 'Starting Pacemaker CIB manager');
   const found = openCib(world, machine);
   if (found === 'missing') {
@@ -230,8 +229,6 @@ function awaitReturn(world: World, dc: PacemakerMachine, { pacemaker }: Pacemake
 
 /** Starts the election trigger. */
 export function waitForDc(world: World, machine: PacemakerMachine): void {
-  const cib = liveCib(machine);
-  const deadtime = cib ? timeOption(cib, 'dc-deadtime', DC_DEADTIME) : DC_DEADTIME;
-  const delay = deadtime + TRIGGER_EXTRA;
+  const delay = timeOption(machine, 'dc-deadtime', DC_DEADTIME) + TRIGGER_EXTRA;
   schedule(world, delay, 'pacemaker.dc-timeout', { machine: machine.name }, eventOf(machine, 'dc-timeout'));
 }

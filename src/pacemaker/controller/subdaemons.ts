@@ -1,15 +1,19 @@
 /** What pacemakerd does when daemons below it end, and when corosync does. */
+
 import { localMembership } from '../../corosync/membership';
 import { cancelEvents, schedule } from '../../kernel/events';
 import { findUser } from '../../machine/accounts';
 import { addProcess } from '../../machine/systemd/processes';
+import { settingsOf } from '../../machine/systemd/sysconfig';
 import type { Machine } from '../../world/machine';
 import type { PacemakerDaemon } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { closeCib } from '../cib/write';
 import { endFencer } from '../fencer/handlers';
-import { say } from '../journal';
+import { announceLogfile, say } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
+import { isTrue } from '../scheduler/values/interval';
+import { panic } from './fatal';
 import { departGroup } from './shutdown';
 import { daemonCommands, eventOf, resumeStartup } from './startup';
 import { newController } from './state';
@@ -55,6 +59,11 @@ export function daemonKilled(world: World, machine: Machine, pid: number): void 
     const status = EXITS[daemon];
     if (daemon === killed) say(world, machine, 'pacemakerd', 'warning', `${who} terminated with signal 9 (Killed)`);
     else if (status) say(world, machine, 'pacemakerd', 'error', `${who} exited with status ${status}`);
+    if (isTrue(settingsOf(machine, 'pacemaker').PCMK_fail_fast)) {
+      say(world, machine, 'pacemakerd', 'error', `Rebooting system because of pacemaker-${daemon}`);
+      panic(world, machine);
+      return;
+    }
     say(world, machine, 'pacemakerd', 'notice', `Respawning pacemaker-${daemon} subdaemon after unexpected exit`);
   }
   if (ended.includes('controld')) {
@@ -83,7 +92,7 @@ export function outlivePacemakerd(machine: Machine): boolean {
 export function trackDaemons(world: World, machine: PacemakerMachine, pid: number): void {
   const { pacemaker } = machine;
   pacemaker.pid = pid;
-  say(world, machine, 'pacemakerd', 'notice', 'Additional logging available in /var/log/pacemaker/pacemaker.log');
+  announceLogfile(world, machine, 'pacemakerd');
   say(world, machine, 'pacemakerd', 'notice', 'Starting Pacemaker 2.1.5');
   const daemons = Object.entries(pacemaker.daemons) as [PacemakerDaemon, number][];
   for (const [daemon, number] of daemons.filter((entry) => entry[1] !== 0)) {
@@ -129,7 +138,10 @@ function endDaemons(world: World, machine: PacemakerMachine, ended: readonly Pac
     delete machine.processes[pacemaker.daemons[daemon]];
     pacemaker.daemons[daemon] = 0;
   }
-  if (ended.includes('attrd')) pacemaker.attributes = {};
+  if (ended.includes('attrd')) {
+    pacemaker.attributes = {};
+    delete pacemaker.dampening;
+  }
   if (ended.includes('based')) closeCib(machine);
   if (ended.includes('fenced')) endFencer(world, machine);
   if (!ended.includes('controld')) return;

@@ -1,9 +1,11 @@
-/** Limits the actions that a transition runs at once while a node is busy, as under the `load` fault. */
+/** Limits the actions that a transition runs at once: as configured, and while a node is busy, as under the `load` fault. */
+import { plain } from '../../kernel/plain';
+import { settingsOf } from '../../machine/systemd/sysconfig';
 import type { Machine } from '../../world/machine';
+import type { ActiveAction, ActiveSynapse, ActiveTransition } from '../../world/pacemaker';
 import type { World } from '../../world/world';
-import { liveCib } from '../cib/live';
 import { type PacemakerMachine, partition } from '../peers';
-import { clusterOption } from './options';
+import { liveOption } from './options';
 
 /** Default of `load-threshold`, as a fraction of one processor. */
 const TARGET = 0.8;
@@ -15,13 +17,58 @@ function isBusy({ cpus, load = 0 }: Machine, target: number): boolean {
 }
 
 /** The most actions that may be in flight, or 0 for no limit. `configured` is the value of batch-limit. */
-export function jobLimit(world: World, dc: PacemakerMachine, configured: number): number {
-  const members = partition(world, dc.name);
+function jobLimit(dc: PacemakerMachine, members: readonly Machine[], configured: number): number {
   if (members.every(({ load }) => load === undefined)) return configured;
-  const cib = liveCib(dc);
-  const percent = Number.parseFloat((cib && clusterOption(cib, 'load-threshold')) ?? '');
+  const percent = Number.parseFloat(liveOption(dc, 'load-threshold') ?? '');
   const target = percent > 0 ? percent / 100 : TARGET;
   if (!members.some((machine) => isBusy(machine, target))) return configured;
   const limit = Math.max(1, Math.floor(members.length / 2));
   return configured === 0 ? limit : Math.min(configured, limit);
+}
+
+const count = (text: string | undefined): number => Math.max(0, Number.parseInt(text ?? '', 10) || 0);
+
+const isMigration = ({ operation }: ActiveAction): boolean =>
+  operation === 'migrate_to' || operation === 'migrate_from';
+
+/** The nodes that an action keeps busy. A migration takes both ends. */
+function nodesOf(action: ActiveAction): string[] {
+  if (action.kind !== 'rsc_op') return [];
+  const { CRM_meta_migrate_source: source, CRM_meta_migrate_target: target } = action.attributes;
+  return (isMigration(action) ? [source, target] : [action.node]).flatMap((node) => node ?? []);
+}
+
+/** Synapses whose actions haven't all ended. */
+export function inFlight({ fired, completed, incomplete }: ActiveTransition): number {
+  return fired - completed - incomplete;
+}
+
+/** Tells whether a synapse may fire now. Null: nothing limits the transition. */
+export function throttleOf(
+  world: World,
+  dc: PacemakerMachine,
+  transition: ActiveTransition,
+): ((synapse: ActiveSynapse) => boolean) | null {
+  const members = partition(world, dc.name);
+  const total = jobLimit(dc, members, transition.batchLimit);
+  const migrations = count(liveOption(dc, 'migration-limit'));
+  const usual = liveOption(dc, 'node-action-limit');
+  const jobs = new Map<string, number>();
+  for (const member of members) {
+    const limit = count(settingsOf(member, 'pacemaker').PCMK_node_action_limit ?? usual);
+    if (limit > 0) jobs.set(member.pacemaker.nodeName, limit);
+  }
+  if (total <= 0 && migrations === 0 && jobs.size === 0) return null;
+
+  const hasRoom = (action: ActiveAction, node: string): boolean => {
+    const actions = plain(transition.synapses).flatMap((synapse) => synapse.actions);
+    const running = actions.filter((each) => each.state === 'fired' && nodesOf(each).includes(node));
+    if (running.length >= (jobs.get(node) ?? Number.POSITIVE_INFINITY)) return false;
+    return migrations === 0 || !isMigration(action) || running.filter(isMigration).length < migrations;
+  };
+  return ({ actions }) => {
+    if (actions.every(({ kind }) => kind === 'pseudo_event')) return true;
+    if (total > 0 && inFlight(transition) >= total) return false;
+    return actions.every((action) => nodesOf(action).every((node) => hasRoom(action, node)));
+  };
 }

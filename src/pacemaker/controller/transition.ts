@@ -1,9 +1,8 @@
-import { schedule } from '../../kernel/events';
+import { cancelEvent, schedule } from '../../kernel/events';
 import { invariant } from '../../kernel/invariant';
 import { plain } from '../../kernel/plain';
 import type { ActiveAction, ActiveSynapse, ActiveTransition, ControllerState } from '../../world/pacemaker';
 import type { World } from '../../world/world';
-import type { Element } from '../../world/xml';
 import { liveCib } from '../cib/live';
 import { inform, say } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
@@ -11,10 +10,11 @@ import { fireAction } from './action';
 import { type Calculation, calculate } from './calculation';
 import { requestDecision, waitsForRing } from './decide';
 import { dependentsOf, findAction, synapseOf, synapsesBefore } from './graph';
+import { watchActions } from './lost-actions';
 import { timeOption } from './options';
 import { eventOf } from './startup';
 import { note, setState } from './state';
-import { jobLimit } from './throttle';
+import { inFlight, throttleOf } from './throttle';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -38,8 +38,9 @@ export function decide(world: World, payload: { machine: string }): void {
   controller.work += 1;
   const calculation = calculate(world, dc, cib);
   begin(world, dc, calculation);
-  scheduleRecheck(world, dc, cib, calculation.recheckBy);
+  scheduleRecheck(world, dc, calculation.recheckBy);
   advance(world, dc);
+  watchActions(world, dc);
 }
 
 function begin(world: World, dc: PacemakerMachine, { transition, source, changes }: Calculation): void {
@@ -89,8 +90,8 @@ export function advance(world: World, dc: PacemakerMachine, settled?: number): v
   const { controller } = dc.pacemaker;
   const transition = controller.transition;
   if (!transition || !isDc(dc)) return;
-  const limit = jobLimit(world, dc, transition.batchLimit);
-  const all = settled === undefined || limit > 0;
+  const mayFire = throttleOf(world, dc, transition);
+  const all = settled === undefined || mayFire !== null;
   const states = all ? statesNow(transition) : new Map([[settled, findState(transition, settled)]]);
   const isDone = (action: number) => (states.get(action) ?? findAction(transition, action)?.state) === 'done';
   let fresh: number[] | null = all ? null : [settled];
@@ -99,20 +100,20 @@ export function advance(world: World, dc: PacemakerMachine, settled?: number): v
     const candidates: number[] = fresh === null ? [...synapses.keys()] : dependentsOf(transition, fresh.filter(isDone));
     const isReady = (at: number) => synapses[at]?.inputs.every(isDone);
     // Where few may run, the graph's order decides: what a pseudo action has just freed comes before what stands behind it.
-    const ready = limit > 0 ? candidates : candidates.filter(isReady);
+    const ready = mayFire ? candidates : candidates.filter(isReady);
     fresh = [];
     for (const at of ready) {
-      if (limit > 0 && !isReady(at)) continue;
+      if (mayFire && !isReady(at)) continue;
       const synapse = transition.synapses[at] as ActiveSynapse;
       if (synapse.state !== 'waiting') continue;
-      if (limit > 0 && inFlight(transition) >= limit && !isPseudo(synapse)) continue;
+      if (mayFire && !mayFire(synapse)) continue;
       fire(world, dc, transition, synapse);
       for (const { id, state } of synapse.actions) {
         states.set(id, state);
         fresh.push(id);
       }
     }
-    if (limit > 0 && fresh.length > 0) fresh = null;
+    if (mayFire && fresh.length > 0) fresh = null;
   }
   invariant(inFlight(transition) >= 0, 'no more synapses end than were fired');
   if (controller.transition && inFlight(transition) === 0) finish(world, dc, controller, transition);
@@ -128,15 +129,6 @@ function statesNow(transition: ActiveTransition): Map<number, ActionState> {
 function findState(transition: ActiveTransition, id: number): ActionState {
   const synapse = transition.synapses[synapseOf(transition, id) ?? -1];
   return synapse?.actions.find((action) => action.id === id)?.state ?? 'waiting';
-}
-
-function isPseudo(synapse: ActiveSynapse): boolean {
-  return synapse.actions.every((action) => action.kind === 'pseudo_event');
-}
-
-/** Synapses whose actions haven't all ended. */
-function inFlight({ fired, completed, incomplete }: ActiveTransition): number {
-  return fired - completed - incomplete;
 }
 
 function fire(world: World, dc: PacemakerMachine, transition: ActiveTransition, synapse: ActiveSynapse): void {
@@ -191,6 +183,7 @@ function finish(world: World, dc: PacemakerMachine, controller: ControllerState,
   );
   const again = transition.aborted || controller.abortReason !== null;
   controller.transition = null;
+  cancelEvent(world, eventOf(dc, 'action-timer').key);
   if (again) {
     requestDecision(world, dc, NEXT_STEP, 'Restart');
     return;
@@ -198,8 +191,8 @@ function finish(world: World, dc: PacemakerMachine, controller: ControllerState,
   setState(world, dc, 'S_IDLE');
 }
 
-function scheduleRecheck(world: World, dc: PacemakerMachine, cib: Element, recheckAt: number): void {
-  let delay = timeOption(cib, 'cluster-recheck-interval', RECHECK_INTERVAL);
+function scheduleRecheck(world: World, dc: PacemakerMachine, recheckAt: number): void {
+  let delay = timeOption(dc, 'cluster-recheck-interval', RECHECK_INTERVAL);
   if (recheckAt > 0) {
     // A moment that has begun isn't over yet: a second more.
     const until = (recheckAt + 1) * 1000 - (world.epoch + world.now);

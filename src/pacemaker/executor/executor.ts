@@ -2,18 +2,15 @@ import { cancelEvent, schedule } from '../../kernel/events';
 import { peek, plain } from '../../kernel/plain';
 import type { ExecutorState, ResourceHistory, RunningOperation } from '../../world/pacemaker';
 import type { World } from '../../world/world';
-import type { Element } from '../../world/xml';
-import { element } from '../../xml/new';
-import { ensurePath, updateAt, withAttributes } from '../../xml/tree';
 import { sendAlert } from '../alerts/send';
-import { nodeStatePath } from '../cib/status';
-import { editLiveCib } from '../cib/write';
 import { rcText } from '../exit-status';
 import { inform, say } from '../journal';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
-import { readableDuration, unixSeconds } from '../time';
+import { readableDuration } from '../time';
 import { type AgentCall, type AgentFinder, type AgentResult, OCF } from './agent';
-import { historyEntry, type OperationOutcome, remember, STATUS, targetRcOf } from './history';
+import { type OperationOutcome, remember, STATUS, targetRcOf } from './history';
+import { recordPending, sendReport, writeEntries } from './report';
+import { cancelDelayed, delayStart, takeDelayed } from './start-delay';
 import { beginRun, noteSteady } from './steady';
 
 declare module '../../kernel/events' {
@@ -22,40 +19,16 @@ declare module '../../kernel/events' {
     'pacemaker.operation': { machine: string; callId: number; timeout: boolean };
     /** A recurring operation is due. */
     'pacemaker.recurring': { machine: string; key: string };
-    /** A node reports a result to its designated controller. */
-    'pacemaker.result': OperationReport;
   }
 }
-
-/** What a node tells the designated controller about an operation. */
-export interface OperationReport {
-  machine: string;
-  node: string;
-  resource: string;
-  operation: string;
-  operationKey: string;
-  intervalMs: number;
-  transitionKey: string;
-  rc: number;
-  status: number;
-  reason: string;
-  /** The operation's on-fail is `ignore`. */
-  ignored: boolean;
-}
-
-/** From an agent's end to the designated controller's hearing of it. */
-export const REPORT_DELAY = 10;
 
 /** A resource that the executor doesn't know yet is looked up, registered and looked up again: each is a call. */
 const REGISTRATION_CALLS = 3;
 
+export type OperationOrder = Omit<RunningOperation, 'callId' | 'queuedAt' | 'startedAt' | 'scratch'>;
+
 /** Takes an operation into this node's queue. Operations of one resource run one after the other. */
-export function enqueue(
-  world: World,
-  machine: PacemakerMachine,
-  order: Omit<RunningOperation, 'callId' | 'queuedAt' | 'startedAt' | 'scratch'>,
-  find: AgentFinder,
-): void {
+export function enqueue(world: World, machine: PacemakerMachine, order: OperationOrder, find: AgentFinder): void {
   const { executor } = machine.pacemaker;
   if (!Object.hasOwn(executor.history, order.resource)) executor.nextCall += REGISTRATION_CALLS;
   // What changes a resource's state ends its recurring operations first.
@@ -65,11 +38,26 @@ export function enqueue(
   const callId = executor.nextCall++;
   const { parameters: active } = peek(executor.history, order.resource) ?? historyOf(machine, order);
   const parameters = order.operation === 'stop' && active ? withActive(order.parameters, active) : order.parameters;
-  const before = plain(executor.running).filter((each) => each.resource === order.resource);
   // With the spread first each operation would have a shape of its own, and searching a thousand would be slow.
-  executor.running.push({ callId, ...order, parameters, queuedAt: world.now, startedAt: null, scratch: {} });
-  const operation = executor.running.at(-1) as RunningOperation;
+  const operation = { callId, ...order, parameters, queuedAt: world.now, startedAt: null, scratch: {} };
+  const isDelayed = delayStart(world, machine, operation);
   recordPending(world, machine, operation);
+  if (!isDelayed) queue(world, machine, operation, find);
+}
+
+/** An operation's start-delay is over. */
+export function endDelay(world: World, payload: { machine: string; callId: number }, find: AgentFinder): void {
+  const machine = world.machines[payload.machine];
+  if (!hasPacemaker(machine)) return;
+  const operation = takeDelayed(machine, payload.callId);
+  if (operation) queue(world, machine, { ...operation, queuedAt: world.now, scratch: {} }, find);
+}
+
+function queue(world: World, machine: PacemakerMachine, made: RunningOperation, find: AgentFinder): void {
+  const { executor } = machine.pacemaker;
+  const before = plain(executor.running).filter((each) => each.resource === made.resource);
+  executor.running.push(made);
+  const operation = executor.running.at(-1) as RunningOperation;
   if (before.some((each) => each.startedAt !== null)) return;
   start(world, machine, (before[0] && findRunning(executor, before[0].callId)) ?? operation, find);
 }
@@ -301,7 +289,7 @@ function report(world: World, machine: PacemakerMachine, operation: RunningOpera
   }));
   if (operation.operation === 'stop' && outcome.rc === 0 && outcome.status === STATUS.done)
     machine.pacemaker.executor.recurring = withoutResource(machine.pacemaker.executor.recurring, operation.resource);
-  writeEntries(world, machine, operation.resource, history, entries);
+  writeEntries(world, machine, operation.resource, history, entries, operation.shutdownLock);
   if (operation.intervalMs > 0) keepRecurring(world, machine, operation, outcome);
   sendReport(world, machine, operation, outcome);
 }
@@ -311,89 +299,6 @@ function withoutResource<T extends { resource: string }>(
   resource: string,
 ): Record<string, T> {
   return Object.fromEntries(Object.entries(plain(table)).filter(([, each]) => each.resource !== resource));
-}
-
-export function sendReport(
-  world: World,
-  machine: PacemakerMachine,
-  operation: Omit<RunningOperation, 'startedAt' | 'queuedAt' | 'scratch'>,
-  outcome: OperationOutcome,
-): void {
-  schedule(world, REPORT_DELAY, 'pacemaker.result', {
-    machine: machine.name,
-    node: machine.pacemaker.nodeName,
-    resource: operation.resource,
-    operation: operation.operation,
-    operationKey: operation.operationKey,
-    intervalMs: operation.intervalMs,
-    transitionKey: operation.transitionKey,
-    rc: outcome.rc,
-    status: outcome.status,
-    reason: outcome.reason,
-    ignored: operation.parameters.CRM_meta_on_fail === 'ignore',
-  });
-}
-
-/** Writes history entries of a resource into this node's `lrm` in the CIB. */
-export function writeEntries(
-  world: World,
-  machine: PacemakerMachine,
-  resource: string,
-  history: { class: string; provider: string | null; type: string },
-  entries: readonly Element[],
-): void {
-  const { nodeName, nodeId } = machine.pacemaker;
-  const attributes: Record<string, string> = { id: resource, type: history.type, class: history.class };
-  if (history.provider !== null) attributes.provider = history.provider;
-  editLiveCib(world, machine.name, (cib) => {
-    const state = nodeStatePath(cib, nodeName);
-    if (!state) return cib;
-    return updateAt(cib, state, (before) => {
-      const nodeState = withAttributes(before, { 'crm-debug-origin': 'do_update_resource' });
-      const made = ensurePath(nodeState, ['lrm', 'lrm_resources']);
-      const root = updateAt(made.root, made.path.slice(0, 1), (lrm) => ({
-        ...lrm,
-        attributes: { id: String(nodeId) },
-      }));
-      return updateAt(root, made.path, (resources) => mergeEntries(resources, attributes, entries));
-    });
-  });
-}
-
-function mergeEntries(resources: Element, attributes: Record<string, string>, entries: readonly Element[]): Element {
-  const at = resources.children.findIndex((child) => child.attributes.id === attributes.id);
-  const present = at < 0 ? element('lrm_resource', attributes) : (resources.children[at] as Element);
-  const children = present.children.slice();
-  for (const entry of entries) {
-    const index = children.findIndex((child) => child.attributes.id === entry.attributes.id);
-    if (index < 0) children.push(entry);
-    else children[index] = entry;
-  }
-  const changed = { ...present, children };
-  if (at < 0) return { ...resources, children: [...resources.children, changed] };
-  return { ...resources, children: resources.children.with(at, changed) };
-}
-
-/** While an operation runs, the CIB says so (record-pending): displays show `Starting`, `Stopping` … */
-function recordPending(world: World, machine: PacemakerMachine, operation: RunningOperation): void {
-  if (operation.parameters.CRM_meta_record_pending === 'false') return;
-  if (operation.operation === 'notify') return;
-  const id =
-    operation.intervalMs > 0
-      ? `${operation.resource}_${operation.operation}_${operation.intervalMs}`
-      : operation.operation.startsWith('migrate_')
-        ? `${operation.resource}_${operation.operation}_0`
-        : `${operation.resource}_last_0`;
-  const entry = historyEntry(id, operation, machine.pacemaker.nodeName, {
-    rc: 193,
-    status: STATUS.pending,
-    reason: '',
-    output: '',
-    changedAt: unixSeconds(world),
-    execMs: 0,
-    queueMs: 0,
-  });
-  writeEntries(world, machine, operation.resource, operation.primitive, [entry]);
 }
 
 function recurringKey(machine: string, key: string): string {
@@ -430,6 +335,7 @@ function scheduleRecurring(world: World, machine: PacemakerMachine, key: string,
 
 /** Stops repeating the operations of a resource, or one of them. */
 export function cancelRecurring(world: World, machine: PacemakerMachine, resource: string, only?: string): void {
+  cancelDelayed(world, machine, resource, only);
   const { recurring } = machine.pacemaker.executor;
   for (const [key, operation] of Object.entries(plain(recurring))) {
     if (operation.resource !== resource || (only !== undefined && key !== only)) continue;

@@ -5,8 +5,9 @@ import { rcText } from '../exit-status';
 import { say } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { unixSeconds } from '../time';
-import { sendReport, writeEntries } from './executor';
-import { NO_TRANSITION, remember, STATUS } from './history';
+import type { OperationOrder } from './executor';
+import { entryIds, historyEntry, NO_TRANSITION, remember, STATUS } from './history';
+import { sendReport, writeEntries } from './report';
 
 /** An action that is part of no transition. */
 const TRANSITION_KEY = `0:${NO_TRANSITION}:0:xxxxxxxx-xrsc-opxx-xcrm-resourcexxxx`;
@@ -44,5 +45,17 @@ export function reportFailure(
   const entries = remember(history, operation, nodeName, outcome);
   const copies = entries.map((entry) => ({ ...entry, attributes: { ...entry.attributes } }));
   writeEntries(world, machine, resource, history, copies);
+  sendReport(world, machine, operation, outcome);
+}
+
+/** The designated controller records a timeout for an operation of which a node has sent no result. */
+export function reportLost(world: World, machine: PacemakerMachine, order: OperationOrder): void {
+  const { executor, nodeName } = machine.pacemaker;
+  const operation = { ...order, callId: executor.nextCall++, queuedAt: world.now, startedAt: world.now, scratch: {} };
+  const reason = 'Cluster communication timeout (no response from executor)';
+  const times = { changedAt: unixSeconds(world), execMs: 0, queueMs: 0 };
+  const outcome = { rc: 1, status: STATUS.timeout, reason, output: '', ...times };
+  const entries = entryIds(operation, true).map((id) => historyEntry(id, operation, nodeName, outcome));
+  writeEntries(world, machine, order.resource, order.primitive, entries);
   sendReport(world, machine, operation, outcome);
 }

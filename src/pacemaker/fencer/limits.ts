@@ -8,6 +8,12 @@ import { readInterval } from '../scheduler/values/interval';
 /** How often an agent is run at most for an action, where nothing else is configured. */
 const ATTEMPTS = 2;
 const SECOND = 1000;
+/** The agent isn't run again at once. */
+export const RETRY_PAUSE = 1000;
+/** Part of its time after which a failed run isn't repeated. */
+const LATE = 0.7;
+
+export const hasTimeToRetry = (spent: Millis, timeoutMs: Millis): boolean => spent < timeoutMs * LATE;
 
 /** The agent's own name for an action: an agent without `reboot` turns off. */
 export function agentAction(
@@ -25,7 +31,7 @@ export function actionTimeout({ parameters }: FenceDevice, action: string): Mill
   return readInterval(parameters[`pcmk_${action}_timeout`]) ?? undefined;
 }
 
-export function actionAttempts({ parameters }: FenceDevice, action: string): number {
+export function actionAttempts({ parameters }: Readonly<Pick<FenceDevice, 'parameters'>>, action: string): number {
   const count = Number.parseInt(parameters[`pcmk_${action}_retries`] ?? '', 10);
   return count > 0 ? count : ATTEMPTS;
 }

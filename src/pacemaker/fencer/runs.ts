@@ -10,7 +10,7 @@ import type { AgentBehaviour, AgentCall, AgentResult, Agents } from '../executor
 import { say } from '../journal';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
 import { hostArgumentIn, plugOf } from './hosts';
-import { actionAttempts, actionTimeout, agentAction, parallelRuns } from './limits';
+import { actionAttempts, actionTimeout, agentAction, hasTimeToRetry, parallelRuns, RETRY_PAUSE } from './limits';
 import { fencerOf } from './registry';
 
 declare module '../../kernel/events' {
@@ -39,11 +39,6 @@ export type RunEnd = (
   result: RunResult,
   agents: Agents,
 ) => void;
-
-/** The agent isn't run again at once. */
-const PAUSE = 1000;
-/** Part of its time after which a failed run isn't repeated. */
-const LATE = 0.7;
 
 interface RunOrder {
   readonly device: string;
@@ -193,8 +188,8 @@ export function hearAgent(
   const result = { ok: rc === 0, timedOut: payload.timeout === true, rc, stdout, stderr: output };
   if (!result.ok) complain(world, machine, run, output);
   const spent = world.now - run.startedAt;
-  if (!result.ok && !result.timedOut && run.begun < run.attempts && spent < run.timeoutMs * LATE) {
-    beginLater(world, machine, run.number, PAUSE);
+  if (!result.ok && !result.timedOut && run.begun < run.attempts && hasTimeToRetry(spent, run.timeoutMs)) {
+    beginLater(world, machine, run.number, RETRY_PAUSE);
     return;
   }
   endRun(world, machine, run, result, agents, end);

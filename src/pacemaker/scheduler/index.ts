@@ -9,7 +9,7 @@ import type { Finding } from './model/findings';
 import { place } from './placement';
 import type { Placement } from './placement/placement';
 import { type Plan, plan } from './plan';
-import { readCluster } from './state';
+import { type ReadOptions, readCluster } from './state';
 
 export interface SchedulerResult {
   readonly cluster: Cluster;
@@ -20,9 +20,18 @@ export interface SchedulerResult {
   findings(): Finding[];
 }
 
-/** `now` is in Unix milliseconds. `isDaemon`: for a running cluster, not for a tool that is given a CIB. */
-export function runScheduler(cib: Element, now: number, { isDaemon = false } = {}): SchedulerResult {
-  const cluster = readCluster(cib, now, { live: isDaemon });
+interface RunOptions extends Pick<ReadOptions, 'defaults'> {
+  /** For a running cluster, not for a tool that is given a CIB. */
+  readonly isDaemon?: boolean;
+}
+
+/** `now` is in Unix milliseconds. */
+export function runScheduler(
+  cib: Element,
+  now: number,
+  { isDaemon = false, defaults }: RunOptions = {},
+): SchedulerResult {
+  const cluster = readCluster(cib, now, { live: isDaemon, defaults });
   const placement = place(cluster);
   const planned = plan(cluster, placement, { isDaemon });
   return { cluster, placement, plan: planned, transition: transitionOf(planned), findings: () => findingsOf(planned) };

@@ -17,11 +17,13 @@ import { applyFailCounts } from './status/thresholds';
 export interface ReadOptions {
   /** The CIB is a running cluster's. In a saved one, a change of private parameters alone is taken for blanked passwords. */
   readonly live?: boolean;
+  /** Cluster properties whose defaults differ in this build of Pacemaker. */
+  readonly defaults?: ReadonlyMap<string, string> | undefined;
 }
 
-function read(cib: Element, nowMs: number, { live = false }: ReadOptions): [Cluster, Ledger] {
+function read(cib: Element, nowMs: number, { live = false, defaults }: ReadOptions): [Cluster, Ledger] {
   const reader = new Reader(cib, Math.floor(nowMs / 1000));
-  const configuration = readConfiguration(reader);
+  const configuration = readConfiguration(reader, defaults);
   const { options, tree, definitions } = configuration;
   const ledger = new Ledger(configuration, !live);
   checkSafeguards(ledger);

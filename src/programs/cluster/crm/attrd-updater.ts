@@ -1,9 +1,10 @@
-import { entryOf } from '../../../kernel/records';
-import { noticeNotSimulated } from '../../../machine/support-notice';
-import { setAttribute } from '../../../pacemaker/attributes/attributes';
+import { refreshAttributes, setAttribute, setDampening } from '../../../pacemaker/attributes/attributes';
+import { attributeOf, knownNodes } from '../../../pacemaker/attributes/table';
 import { mayUseCluster } from '../../../pacemaker/cib/live';
-import { hasPacemaker, partition } from '../../../pacemaker/peers';
+import { hasPacemaker, type PacemakerMachine } from '../../../pacemaker/peers';
+import { parseMilliseconds } from '../../../pacemaker/scheduler/values/interval';
 import type { Program } from '../../../shell/process';
+import type { World } from '../../../world/world';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { xml } from './output';
 import { defineTool, EX, type Tool, ToolError } from './tool';
@@ -18,14 +19,25 @@ function expand(value: string, present: string | undefined): string {
 function query(tool: Tool, name: string, node: string | null): number {
   const { machine } = tool.process;
   if (!hasPacemaker(machine)) return EX.disconnected;
-  const rows = Object.entries(machine.pacemaker.attributes).flatMap(([host, table]) => {
-    const value = entryOf(table, name)?.value;
+  const rows = knownNodes(machine).flatMap((host) => {
+    const value = attributeOf(machine, host, name)?.value;
     return value === undefined || (node !== null && host !== node) ? [] : [{ host, value }];
   });
   if (rows.length === 0) throw new ToolError(`Could not query value of ${name}: attribute does not exist`, EX.noSuch);
   for (const { host, value } of rows)
     tool.item(`name="${name}" host="${host}" value="${value}"`, () => xml('attribute', { name, host, value }));
   return EX.ok;
+}
+
+function update(world: World, manager: PacemakerMachine, { args }: Tool, node: string, name: string): void {
+  const delayMs = parseMilliseconds(args.value('delay')) ?? undefined;
+  if (!args.has('update-delay')) {
+    const given = args.value('update') ?? args.value('update-both') ?? '';
+    const value = args.has('delete') ? null : expand(given, attributeOf(manager, node, name)?.value);
+    setAttribute(world, manager.name, node, name, value, { isPrivate: args.has('private'), delayMs });
+  }
+  if (delayMs !== undefined && (args.has('update-delay') || args.has('update-both')))
+    setDampening(world, manager, name, delayMs);
 }
 
 /** `attrd_updater`: transient node attributes by way of the attribute manager. */
@@ -58,21 +70,14 @@ export const attrdUpdater: Program = defineTool({
     }
     if (!hasPacemaker(machine) || !mayUseCluster(machine, process.credentials))
       throw new ToolError('Could not connect to attrd: Connection refused', EX.disconnected);
-    if (name === undefined) return EX.ok;
     const node = args.value('node') ?? machine.pacemaker.nodeName;
-    if (args.has('query')) return query(tool, name, args.has('all') ? null : node);
-    const given = args.value('update') ?? args.value('update-both');
-    const value = args.has('delete') ? null : (given ?? '');
-    process.transact((world) => {
-      if (args.has('delay') || args.has('update-delay'))
-        noticeNotSimulated(world, process.machineName, `the delay of the node attribute ${name}`);
-      if (args.has('update-delay')) return;
-      const present = entryOf(
-        entryOf(partition(world, process.machineName)[0]?.pacemaker.attributes, node),
-        name,
-      )?.value;
-      const next = value === null ? null : expand(value, present);
-      setAttribute(world, process.machineName, node, name, next, { isPrivate: args.has('private') });
+    if (name !== undefined && args.has('query')) return query(tool, name, args.has('all') ? null : node);
+    if ((args.has('update-both') || args.has('update-delay')) && !args.has('delay'))
+      tool.print(`Warning: '${args.has('update-both') ? 'B' : 'Y'}' command given without required --delay\n`);
+    process.transact((world, manager) => {
+      if (!hasPacemaker(manager)) return;
+      if (name === undefined || args.has('refresh')) refreshAttributes(world, manager);
+      else update(world, manager, tool, node, name);
     });
     return EX.ok;
   },

@@ -1,5 +1,6 @@
 import { FileError, normalizePath, writeFile } from '../../../machine/files';
 import { withoutUtf16 } from '../../../machine/utf16';
+import { propertyDefaults } from '../../../pacemaker/cib/build-defaults';
 import { CibError } from '../../../pacemaker/cib/errors';
 import { isValidCib } from '../../../pacemaker/cib/schema';
 import { readXmlFile } from '../../../pacemaker/cib/xml-file';
@@ -214,7 +215,7 @@ const crmSimulate = defineTool({
     save(tool, 'save-input', formatXml(cib));
     save(tool, 'save-output', formatXml(cib));
     if (!respond) return EX.ok;
-    const result = runScheduler(cib, now);
+    const result = runScheduler(cib, now, { defaults: propertyDefaults(tool.process.world, tool.process.machine) });
     if (modified) printMessages(tool, result.cluster);
     save(tool, 'save-graph', graphXml(result.transition));
     save(tool, 'save-dotfile', graphDot(result.plan, args.has('all-actions')));

@@ -1,4 +1,5 @@
 import { isActive } from '../../../machine/units';
+import { propertyDefaults } from '../../../pacemaker/cib/build-defaults';
 import { findSection } from '../../../pacemaker/cib/sections';
 import type { Element } from '../../../world/xml';
 import { plural } from '../../kit/text';
@@ -143,10 +144,11 @@ async function config(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 0 && (options.has('--all') || options.has('--defaults'))) {
     throw new PcsError('you cannot specify a property when using --all or --defaults');
   }
+  const built = propertyDefaults(pcs.process.world, pcs.process.machine);
   const defaults = new Map(
     properties
       .filter((property) => !['cluster-infrastructure', 'dc-version'].includes(property.name))
-      .map((property) => [property.name, property.default]),
+      .map((property) => [property.name, built.get(property.name) ?? property.default]),
   );
   if (options.has('--defaults')) {
     printProperties(pcs, defaults);

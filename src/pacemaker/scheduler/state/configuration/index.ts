@@ -20,8 +20,8 @@ export interface Configuration {
   readonly definitions: Definitions;
 }
 
-export function readConfiguration(reader: Reader): Configuration {
-  const options = readOptions(reader);
+export function readConfiguration(reader: Reader, defaults?: ReadonlyMap<string, string>): Configuration {
+  const options = readOptions(reader, defaults);
   const nodes = new NodeList(reader, options);
   const tree = new ResourceTree(reader, options, () => nodes.count);
   const configuration = { reader, options, nodes, tree, definitions: new Definitions(reader, options) };

@@ -11,12 +11,12 @@ const FIXED_HEALTH = {
   'only-green': { red: -INFINITY, yellow: -INFINITY, green: 0 },
 };
 
-export function readOptions(reader: Reader): ClusterOptions {
+export function readOptions(reader: Reader, defaults?: ReadonlyMap<string, string>): ClusterOptions {
   const configured = reader.values(reader.section('crm_config'), 'cluster_property_set', {}, 'cib-bootstrap-options');
 
   /** A value that can't be read counts as the default. */
   function option<T>(name: string, parse: (text: string) => T | null | undefined, fallback: T): T {
-    const text = configured.get(name);
+    const text = configured.get(name) ?? defaults?.get(name);
     return (text === undefined ? null : parse(text)) ?? fallback;
   }
   const flag = (name: string, fallback: boolean) => option(name, parseBoolean, fallback);

@@ -1,4 +1,4 @@
-import { clearFailures, deleteHistory } from '../../../../pacemaker/controller/action';
+import { clearFailures, clearShutdownLock, deleteHistory } from '../../../../pacemaker/controller/action';
 import { hashValues } from '../../../../pacemaker/hash-order';
 import { partition, partitionDc } from '../../../../pacemaker/peers';
 import type { Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
@@ -129,7 +129,8 @@ function forget(context: Context, nodeName: string, resource: string, history: b
     const dc = partitionDc(world, process.machineName);
     if (dc) clearFailures(world, dc, nodeName, resource, restriction);
     const target = partition(world, process.machineName).find((peer) => peer.pacemaker.nodeName === nodeName);
-    if (!history || !target) return false;
+    if (!history) return false;
+    if (!target) return dc !== undefined && args.has('node') && clearShutdownLock(world, dc, nodeName, resource);
     deleteHistory(world, target, resource);
     return true;
   });

@@ -1,5 +1,6 @@
 import { reportFailure } from '../../../../pacemaker/executor/failure';
 import { partition } from '../../../../pacemaker/peers';
+import { recordedName } from '../../../../pacemaker/scheduler/model/tree';
 import { EX } from '../tool';
 import { type Context, fail } from './context';
 
@@ -21,7 +22,7 @@ export async function failResource(context: Context): Promise<number> {
     return EX.usage;
   }
   const { process } = tool;
-  const id = resource.baseId;
+  const id = recordedName(resource);
   const { class: standard, provider, type } = resource.agent;
   process.transact((world) => {
     const target = partition(world, process.machineName).find((peer) => peer.pacemaker.nodeName === name);

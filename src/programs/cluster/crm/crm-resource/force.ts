@@ -6,7 +6,7 @@ import type { AgentCall, AgentResult } from '../../../../pacemaker/executor/agen
 import { rcText } from '../../../../pacemaker/exit-status';
 import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
 import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
-import { isActive } from '../../../../pacemaker/scheduler/model/tree';
+import { isActive, recordedName } from '../../../../pacemaker/scheduler/model/tree';
 import { exitText } from '../exit-codes';
 import { xml, xmlText } from '../output';
 import { EX, type Tool, ToolError } from '../tool';
@@ -74,7 +74,7 @@ export async function force(context: Context, command: string): Promise<number> 
   const { class: standard, provider, type } = resource.agent;
   return execute(tool, command, {
     named: context.id,
-    id: resource.baseId,
+    id: recordedName(resource),
     class: standard,
     provider,
     type,

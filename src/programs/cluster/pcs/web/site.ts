@@ -1,5 +1,6 @@
 import { lastValue, parseCorosyncConf, sectionsOf } from '../../../../corosync/config';
 import { readFileIfThere } from '../../../../machine/files';
+import { settingsOf } from '../../../../machine/systemd/sysconfig';
 import type { HttpRequest, HttpResponse } from '../../../../network/http';
 import { listenerAt } from '../../../../network/sockets';
 import { field, formOf, type Html, html, pathOf, redirect, reply } from '../../../../servers/html';
@@ -29,8 +30,10 @@ export async function serve(client: Process, machine: string, request: HttpReque
 
 async function route(host: RemoteHost, request: HttpRequest): Promise<HttpResponse> {
   const [top, section = 'nodes', id] = pathOf(request).split('/').filter(Boolean);
-  if (top === undefined) return redirect('/ui/');
-  if (top !== 'ui' || ![...SECTIONS, 'login', 'logout'].includes(section)) return reply(404, '<h1>Not Found</h1>\n');
+  const isDisabled = settingsOf(host.machine, 'pcsd').PCSD_DISABLE_GUI?.toLowerCase() === 'true';
+  if (top === undefined && !isDisabled) return redirect('/ui/');
+  if (isDisabled || top !== 'ui' || ![...SECTIONS, 'login', 'logout'].includes(section))
+    return reply(404, '<h1>Not Found</h1>\n');
   const sent = request.method === 'POST' ? formOf(request) : null;
   if (section === 'login' && sent) {
     const cookie = openSession(host, sent.get('username') ?? '', sent.get('password') ?? '');

@@ -1,0 +1,44 @@
+/** An attribute manager's table. The names of its nodes and attributes are the user's, and may be any text. */
+import { peek } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
+import type { TransientAttribute } from '../../world/pacemaker';
+import type { Millis } from '../../world/time';
+import type { PacemakerMachine } from '../peers';
+
+/** `__proto__` can't be assigned as a key, so it and its kin are stored with one more underscore. */
+const keyOf = (name: string) => (/^_*__proto__$/.test(name) ? `_${name}` : name);
+const nameOf = (key: string) => (/^_+__proto__$/.test(key) ? key.slice(1) : key);
+
+const rowOf = ({ pacemaker }: PacemakerMachine, node: string) => entryOf(peek(pacemaker, 'attributes'), keyOf(node));
+
+export function knownNodes({ pacemaker }: PacemakerMachine): string[] {
+  return Object.keys(peek(pacemaker, 'attributes')).map(nameOf);
+}
+
+export function attributeOf(machine: PacemakerMachine, node: string, name: string): TransientAttribute | undefined {
+  return entryOf(rowOf(machine, node), keyOf(name));
+}
+
+export function attributesOf(machine: PacemakerMachine, node: string): [name: string, TransientAttribute][] {
+  return Object.entries(rowOf(machine, node) ?? {}).map(([key, attribute]) => [nameOf(key), attribute]);
+}
+
+/** Null removes the attribute. */
+export function storeAttribute(
+  machine: PacemakerMachine,
+  node: string,
+  name: string,
+  attribute: TransientAttribute | null,
+): void {
+  const { [keyOf(name)]: _, ...others } = rowOf(machine, node) ?? {};
+  const row = attribute ? { ...rowOf(machine, node), [keyOf(name)]: attribute } : others;
+  machine.pacemaker.attributes = { ...peek(machine.pacemaker, 'attributes'), [keyOf(node)]: row };
+}
+
+export function dampeningOf({ pacemaker }: PacemakerMachine, name: string): Millis | undefined {
+  return entryOf(peek(pacemaker, 'dampening'), keyOf(name));
+}
+
+export function storeDampening({ pacemaker }: PacemakerMachine, name: string, delay: Millis): void {
+  pacemaker.dampening = { ...peek(pacemaker, 'dampening'), [keyOf(name)]: delay };
+}

@@ -1,0 +1,38 @@
+/** PCMK_node_start_state: a node joins in standby or online, whatever it was before. */
+import { settingsOf } from '../../machine/systemd/sysconfig';
+import type { World } from '../../world/world';
+import type { Element } from '../../world/xml';
+import { element } from '../../xml/new';
+import { ensurePath, findPath, updateAt, withAttributes } from '../../xml/tree';
+import { editLiveCib } from '../cib/write';
+import { say } from '../journal';
+import type { PacemakerMachine } from '../peers';
+
+function withStandby(node: Element, value: string): Element {
+  const present = findPath(node, ({ name, attributes }) => name === 'nvpair' && attributes.name === 'standby');
+  if (present) return updateAt(node, present, (pair) => withAttributes(pair, { value }));
+  const { root, path } = ensurePath(node, ['instance_attributes']);
+  return updateAt(root, path, (set) => {
+    const id = set.attributes.id ?? `nodes-${node.attributes.id}`;
+    const pair = element('nvpair', { id: `${id}-standby`, name: 'standby', value });
+    return { ...withAttributes(set, { id }), children: [...set.children, pair] };
+  });
+}
+
+/** Acts at a controller's first join only: a later one, after a split for example, keeps what the administrator has set. */
+export function forceStartState(world: World, machine: PacemakerMachine): void {
+  const state = settingsOf(machine, 'pacemaker').PCMK_node_start_state?.toLowerCase() ?? 'default';
+  const { controller, nodeName } = machine.pacemaker;
+  if (state === 'default' || controller.startStateRead) return;
+  controller.startStateRead = true;
+  if (state !== 'standby' && state !== 'online') {
+    say(world, machine, 'controld', 'warning', `Unrecognized start state '${state}', using 'default' (${nodeName})`);
+    return;
+  }
+  const text = `Forcing node ${nodeName} to join in ${state} state per configured environment`;
+  say(world, machine, 'controld', 'notice', text);
+  editLiveCib(world, machine.name, (cib) => {
+    const path = findPath(cib, ({ name, attributes }) => name === 'node' && attributes.uname === nodeName);
+    return path ? updateAt(cib, path, (node) => withStandby(node, state === 'standby' ? 'on' : 'off')) : cib;
+  });
+}

@@ -1,0 +1,70 @@
+/** Operations that wait for their `start-delay`, which the scheduler also derives from `interval-origin`. */
+import { cancelEvent, schedule } from '../../kernel/events';
+import { plain } from '../../kernel/plain';
+import type { RunningOperation } from '../../world/pacemaker';
+import type { World } from '../../world/world';
+import type { PacemakerMachine } from '../peers';
+import { STATUS, targetRcOf } from './history';
+import { eraseFromHistory, sendReport } from './report';
+
+declare module '../../kernel/events' {
+  interface EventMap {
+    /** An operation's start-delay is over. */
+    'pacemaker.start-delay': { machine: string; callId: number };
+  }
+}
+
+/** A transition waits for a monitor's first result, unless that is further away than this. */
+const LONGEST_AWAITED = 5 * 60_000;
+
+const keyOf = (machine: string, callId: number) => `pacemaker.start-delay:${machine}:${callId}`;
+
+export function startDelayOf(parameters: Readonly<Record<string, string>>): number {
+  return Math.max(0, Number.parseInt(parameters.CRM_meta_start_delay ?? '', 10) || 0);
+}
+
+/** Sets an operation aside if it has a start-delay, and says whether it has. */
+export function delayStart(world: World, machine: PacemakerMachine, operation: RunningOperation): boolean {
+  const { callId, intervalMs, operationKey, resource, transitionKey } = operation;
+  const { executor } = machine.pacemaker;
+  const delay = startDelayOf(operation.parameters);
+  if (intervalMs > 0 && delay > LONGEST_AWAITED) {
+    sendReport(world, machine, operation, { rc: targetRcOf(transitionKey), status: STATUS.done, reason: '' });
+    // Each transition asks again for a monitor that hasn't run yet. That must not put it off.
+    const earlier = executor.delayed?.find((each) => each.operationKey === operationKey);
+    if (earlier) {
+      Object.assign(earlier, operation, { callId: earlier.callId });
+      return true;
+    }
+  }
+  if (intervalMs > 0) cancelDelayed(world, machine, resource, operationKey);
+  if (delay === 0) return false;
+  executor.delayed ??= [];
+  executor.delayed.push(operation);
+  const options = { machine: machine.name, key: keyOf(machine.name, callId) };
+  schedule(world, delay, 'pacemaker.start-delay', { machine: machine.name, callId }, options);
+  return true;
+}
+
+export function takeDelayed(
+  { pacemaker: { executor } }: PacemakerMachine,
+  callId: number,
+): RunningOperation | undefined {
+  const delayed = plain(executor.delayed) ?? [];
+  const others = delayed.filter((each) => each.callId !== callId);
+  if (others.length > 0) executor.delayed = others;
+  else delete executor.delayed;
+  return delayed.find((each) => each.callId === callId);
+}
+
+/** Cancels the recurring operations of a resource that haven't run yet, or one of them. A transition may be waiting for it. */
+export function cancelDelayed(world: World, machine: PacemakerMachine, resource: string, only?: string): void {
+  for (const operation of plain(machine.pacemaker.executor.delayed) ?? []) {
+    const { callId, intervalMs, operationKey } = operation;
+    if (operation.resource !== resource || intervalMs === 0 || (only ?? operationKey) !== operationKey) continue;
+    takeDelayed(machine, callId);
+    cancelEvent(world, keyOf(machine.name, callId));
+    eraseFromHistory(world, machine.name, machine.pacemaker.nodeName, 'lrm_rsc_op', operationKey);
+    sendReport(world, machine, operation, { rc: 0, status: STATUS.cancelled, reason: '' });
+  }
+}
