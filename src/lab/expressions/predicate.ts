@@ -18,6 +18,7 @@ import type { World } from '../../world/world';
 import { selectPaths } from '../../xml/xpath';
 import { clustersOf, propertyOf } from '../facts/clusters';
 import { secondsOf } from '../facts/durations';
+import { allows } from '../facts/firewall';
 import { lvmFacts } from '../facts/lvm';
 import { mayLease } from '../facts/network';
 import { machineRunning, selectedResources } from '../facts/selected-resources';
@@ -104,6 +105,10 @@ function functions(present: () => World | null) {
       BOOL,
       (machine, name, address) => resolveHost(present() as World, machine, name)[0] === address,
     ),
+    celFunc('allows', [STRING, STRING, CelScalar.INT], BOOL, (machine, source, port) => {
+      const target = present()?.machines[machine];
+      return target !== undefined && allows(present() as World, target, source, Number(port));
+    }),
     celFunc('mayLease', [STRING, STRING], BOOL, (network, address) => mayLease(present()?.networks[network], address)),
     celFunc('synchronized', [STRING], BOOL, (machine) => {
       const target = present()?.machines[machine];
@@ -134,6 +139,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   file: 'file(machine, path)',
   lvm: 'lvm(machine)',
   resolves: 'resolves(machine, name, address)',
+  allows: 'allows(machine, source, port)',
   mayLease: 'mayLease(network, address)',
   synchronized: 'synchronized(machine)',
   cib: 'cib(machine, xpath)',

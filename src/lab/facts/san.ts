@@ -9,9 +9,18 @@ import type { Machine } from '../../world/machine';
 export interface TargetFacts {
   readonly names: readonly string[];
   /** `file`: the base name. `exported`: mapped as a LUN. `keys`: registered persistent reservation keys. */
-  readonly backstores: readonly { name: string; file: string; gib: number; exported: boolean; keys: string[] }[];
+  readonly backstores: readonly {
+    name: string;
+    path: string;
+    file: string;
+    gib: number;
+    exported: boolean;
+    keys: string[];
+  }[];
   /** How many LUNs are mapped, by initiator name. */
   readonly acls: Readonly<Record<string, number>>;
+  /** How many of those are not write-protected. */
+  readonly writable: Readonly<Record<string, number>>;
   /** saveconfig.json matches the running configuration. */
   readonly saved: boolean;
 }
@@ -33,18 +42,19 @@ const unordered = (text = '') => text.split(/,?\n/).sort().join();
 export function targetFacts(machine: Machine): TargetFacts {
   const lio = lioOf(machine);
   const groups = allGroups(lio);
+  const acls = groups.toReversed().flatMap((group) => group.acls);
   return {
     names: lio.targets.map(({ wwn }) => wwn),
     backstores: lio.backstores.map(({ id, name, path = '', size, reservations }) => ({
       name,
+      path,
       file: baseName(path),
       gib: size / 2 ** 30,
       exported: groups.some(({ luns }) => luns.some(({ backstore }) => backstore === id)),
       keys: reservations.registrations.map(({ key }) => key),
     })),
-    acls: Object.fromEntries(
-      groups.toReversed().flatMap(({ acls }) => acls.map(({ wwn, luns }) => [wwn, luns.length])),
-    ),
+    acls: Object.fromEntries(acls.map(({ wwn, luns }) => [wwn, luns.length])),
+    writable: Object.fromEntries(acls.map(({ wwn, luns }) => [wwn, luns.filter(({ readOnly }) => !readOnly).length])),
     saved:
       lio.targets.length > 0 && unordered(savedText(lio)) === unordered(readFileIfThere(machine, saveFile(machine))),
   };

@@ -258,7 +258,7 @@ const hint = z.strictObject({
   diagnosis: field(translated, 'What is wrong.', '무엇이 잘못되었는지 알려 줍니다.'),
   command: field(
     z.strictObject({
-      machine: field(z.union([machineName, z.literal('$node')]), 'The machine to type on.', '입력할 머신입니다.'),
+      machine: field(machineReference, 'The machine to type on.', '입력할 머신입니다.'),
       type: command,
     }),
     'What to type, and where.',

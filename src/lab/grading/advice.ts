@@ -1,13 +1,13 @@
 import type { World } from '../../world/world';
 import type { Cause, Command, Symptom } from '../diagnosis/cause';
 import { holds } from '../expressions/predicate';
-import { findResources } from '../facts/primitives';
 import { worldFacts } from '../facts/world-facts';
 import type { HintLadder, Lab } from '../format/model';
 import { MistakeError } from '../format/problem';
 import type { Translated } from '../format/schema';
 import { failureOf } from './checks';
 import { grade, unmetVisibleGoals } from './goals';
+import { commandOf } from './hint-command';
 import { Sandbox } from './sandbox';
 import { settle } from './settle';
 
@@ -36,13 +36,6 @@ const joined = (first: Translated, second: Translated): Translated => ({
   en: `${first.en} ${second.en}`,
 });
 
-/** Replaces `resource(SELECTOR)` in a hint's command by the id that the student chose. */
-const withIds = (command: string, world: World) =>
-  command.replace(
-    /\bresource\(([^()]+)\)/g,
-    (written, selector: string) => findResources(world, selector)?.primitives[0]?.id ?? written,
-  );
-
 export const ladderFor = (lab: Lab, world: World, goal: string): HintLadder | undefined =>
   lab.hints.find((hint) => hint.goal === goal && (hint.when === null || holds(hint.when, worldFacts(world), world)));
 
@@ -56,8 +49,8 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
     open.goal === goal ? [] : (ladderFor(lab, world, open.goal) ?? []),
   );
   const authored = async (ladder?: HintLadder): Promise<Advice | undefined> => {
-    if (!ladder) return undefined;
-    const command = { machine: ladder.command.machine, text: withIds(ladder.command.type, world) };
+    const command = ladder && commandOf(ladder, world);
+    if (!ladder || !command) return undefined;
     // Format 1 doesn't demand that a hint's command does anything.
     if (lab.format > 1 && !(await helps(lab, world, ladder.goal, command))) return undefined;
     return {

@@ -122,3 +122,25 @@ test("a hint's command uses the student's id", async () => {
     'pcs resource update mine ip=192.168.90.201',
   );
 });
+
+test("a hint's command is typed on the node that runs a resource, with the student's names in it", async () => {
+  const command = `{machine: runs(IPaddr2), type: "echo fact(resources('IPaddr2').filter(r, size(r.machines) > 0)[0].id) 'fact(none)' > /a"}`;
+  const lab = labWith(
+    `{holds: "file('node2', '/a') != ''", otherwise: ${text}}`,
+    `hints: [{goal: g, nudge: ${text}, diagnosis: ${text}, command: ${command}}]`,
+  );
+  const hint = await hintFor(lab, cluster, 'g', LAST_HINT_STEP);
+  expect(hint?.type).toEqual({ machine: 'node2', text: "echo mine 'fact(none)' > /a" });
+});
+
+test.each([
+  ['firewall-cmd --add-service=mysql', 'unmet'],
+  ['firewall-cmd --permanent --add-service=mysql', 'unmet'],
+  ['firewall-cmd --permanent --add-port=3306/tcp; firewall-cmd --reload', 'met'],
+  ['firewall-cmd --permanent --zone=trusted --add-source=192.168.90.0/24; firewall-cmd --reload', 'met'],
+  ['systemctl stop firewalld', 'unmet'],
+  ['systemctl disable --now firewalld', 'met'],
+])('allows() after %s is %s', async (command, verdict) => {
+  const lab = labWith(`{holds: "allows('node3', '192.168.90.110', 3306)", otherwise: ${text}}`, 'unaided: true');
+  expect(await grade(lab, await typed(cluster, command, 'node3'))).toMatchObject([{ verdict }]);
+});

@@ -1,0 +1,34 @@
+import type { World } from '../../world/world';
+import type { Command } from '../diagnosis/cause';
+import { compileFormula, PredicateError, plainValue } from '../expressions/predicate';
+import { findResources } from '../facts/primitives';
+import { worldFacts } from '../facts/world-facts';
+import type { HintLadder } from '../format/model';
+import { MistakeError } from '../format/problem';
+import { withMachines } from './machine-references';
+
+const RESOURCE = /\bresource\(([^()]+)\)/g;
+/** The expression may have two levels of parentheses. */
+const FACT = /\bfact\(((?:[^()]|\((?:[^()]|\([^()]*\))*\))+)\)/g;
+
+/** A hint's command with the student's own names in it. Null if it is meant for a node that runs nothing yet. */
+export function commandOf({ command }: HintLadder, world: World): Command | null {
+  const text = command.type
+    .replace(FACT, (written, source: string) => factIn(world, source) ?? written)
+    .replace(RESOURCE, (written, selector: string) => findResources(world, selector)?.primitives[0]?.id ?? written);
+  try {
+    return { machine: withMachines(command.machine, world), text };
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return null;
+  }
+}
+
+function factIn(world: World, source: string): string | undefined {
+  try {
+    return String(plainValue(compileFormula(source).evaluate(worldFacts(world), world)));
+  } catch (error) {
+    if (!(error instanceof PredicateError)) throw error;
+    return undefined;
+  }
+}
