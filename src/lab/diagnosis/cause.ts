@@ -12,12 +12,18 @@ export type Symptom =
   | { readonly kind: 'quorum'; readonly node: string }
   /** A machine can't connect to a TCP port or, without one, ping the host. */
   | { readonly kind: 'connection'; readonly from: string; readonly host: string; readonly port?: number }
-  /** Anything that is broken now: nodes, quorum, resources and iSCSI sessions. */
+  /** Anything that is broken now: nodes, quorum, resources, iSCSI sessions and DRBD connections. */
   | { readonly kind: 'cluster' };
 
 /** The kinds of causes, by area. */
 export interface CauseKinds {
-  agent: 'agent-missing' | 'unknown-parameter' | 'missing-parameter' | 'bad-parameter' | 'agent-failed';
+  agent:
+    | 'agent-missing'
+    | 'program-missing'
+    | 'unknown-parameter'
+    | 'missing-parameter'
+    | 'bad-parameter'
+    | 'agent-failed';
   fencing:
     | 'fencing-disabled'
     | 'no-fence-device'
@@ -34,6 +40,11 @@ export interface CauseKinds {
   names: 'unresolved' | 'wrong-address';
   network: 'no-such-address' | 'link-down' | 'not-listening';
   storage: 'no-device' | 'no-filesystem' | 'wrong-fstype' | 'no-volume-group' | 'system-id' | 'iscsi-acl';
+  nfs: 'no-directory';
+  locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';
+  multipath: 'multipath-member' | 'multipath-off';
+  drbd: 'drbd-setup' | 'drbd-no-data' | 'drbd-standalone' | 'split-brain';
+  sbd: 'sbd-failed' | 'watchdog-timeout';
 }
 
 export type CauseKind = CauseKinds[keyof CauseKinds];

@@ -1,23 +1,11 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { World } from '../../world/world';
-import { Sandbox } from '../grading/sandbox';
 import { startWorld } from '../worlds/worlds';
 import { type CauseKind, diagnose, type Symptom } from './index';
+import { played } from './testing';
 
 const MAP = 'node1.example.com:node1;node2.example.com:node2';
 const ssh = 'sshpass -p centos ssh -o StrictHostKeyChecking=no';
-
-/** Each line is `MACHINE# COMMAND`. */
-async function played(world: World, ...lines: string[]): Promise<World> {
-  const sandbox = new Sandbox(world);
-  for (const line of lines) {
-    const [machine = '', command = ''] = line.split(/# (.*)/s);
-    const { status, stderr } = await sandbox.type({ machine, command });
-    expect(status, `${line}\n${stderr}`).toBe(0);
-  }
-  await sandbox.wait(30_000);
-  return sandbox.world;
-}
 
 let sound: World;
 

@@ -11,6 +11,7 @@ import { peersOf, tryFencing } from './fence-trial';
 import { nearName } from './near-names';
 import { update } from './parameters';
 import { placementCauses } from './placement';
+import { unusedSbd } from './sbd';
 
 /** Why a node can't be fenced. Empty if fencing it works in a copy of the world. */
 export async function fencingCauses(world: World, name: string): Promise<Cause[]> {
@@ -62,11 +63,12 @@ async function failureOf(world: World, cluster: Cluster, target: ClusterNode, de
   return [];
 }
 
-export const noFenceDevice = ({ machine }: Cluster): Cause => ({
-  kind: 'no-fence-device',
-  text: { ko: '클러스터에 펜스 장치가 없습니다.', en: 'The cluster has no fence device.' },
-  look: on(machine, 'pcs stonith config'),
-});
+export const noFenceDevice = (cluster: Cluster): Cause =>
+  unusedSbd(cluster) ?? {
+    kind: 'no-fence-device',
+    text: { ko: '클러스터에 펜스 장치가 없습니다.', en: 'The cluster has no fence device.' },
+    look: on(cluster.machine, 'pcs stonith config'),
+  };
 
 const fencingDisabled = ({ machine }: Cluster): Cause => ({
   kind: 'fencing-disabled',

@@ -4,6 +4,7 @@ import { primitivesIn } from '../facts/primitives';
 import { isLocked } from '../locks';
 import type { Cause, Symptom } from './cause';
 import { connectionCauses } from './connection';
+import { replicationCauses } from './drbd';
 import { fencingCauses } from './fencing';
 import { iscsiCauses } from './iscsi';
 import { membershipCauses, quorumCauses } from './membership';
@@ -48,5 +49,11 @@ async function clusterCauses(world: World): Promise<Cause[]> {
     for (const { id } of primitivesIn(cib)) causes.push(...(await resourceCauses(world, id)));
     for (const node of nodes) if (!node.online) causes.push(...membershipCauses(world, node.machine));
   }
-  return [...causes, ...Object.values(world.machines).flatMap((machine) => iscsiCauses(world, machine))];
+  return [
+    ...causes,
+    ...Object.values(world.machines).flatMap((machine) => [
+      ...iscsiCauses(world, machine),
+      ...replicationCauses(world, machine),
+    ]),
+  ];
 }

@@ -8,6 +8,7 @@ import type { World } from '../../world/world';
 import { machineOfNode } from '../facts/clusters';
 import { type Cause, on } from './cause';
 import { connectionCauses, machineDown } from './connection';
+import { sbdStartCauses } from './sbd';
 
 const COROSYNC_PORT = 5405;
 const QNETD_PORT = 5403;
@@ -19,6 +20,8 @@ const machineOf = (world: World, { name, addresses }: CorosyncNode) =>
 export function membershipCauses(world: World, machine: Machine): Cause[] {
   if (machine.power !== 'running') return [machineDown(world, machine)];
   const { corosync } = machine;
+  const sbd = sbdStartCauses(world, machine);
+  if (sbd.length > 0 && !machine.pacemaker) return sbd;
   if (!corosync) return [notStarted(world, machine, 'corosync')];
   const apart = corosync.settings.nodes.flatMap((node) => {
     const peer = machineOf(world, node);

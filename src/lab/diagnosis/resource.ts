@@ -9,6 +9,7 @@ import { fencingCauses, noFenceDevice } from './fencing';
 import { membershipCauses, quorumCauses } from './membership';
 import { definitionCauses, valueCauses } from './parameters';
 import { explain, placementCauses } from './placement';
+import { programCauses } from './programs';
 import { storageCauses } from './storage';
 
 /** Long enough for a cleaned-up resource to be probed, started and monitored. */
@@ -65,6 +66,9 @@ async function primitiveCauses(
     // A mistake in the definition is the same on every node.
     if (own[0] && causes.some(({ kind, fix }) => kind === own[0]?.kind && fix?.text === own[0].fix?.text)) continue;
     if (own.length > 0) causes.push(...own);
+    // Another member of its cloned group has failed.
+    else if (failure && failure.resource !== primitive.id)
+      causes.push(...(await resourceCauses(world, failure.resource, each.name, visited)));
     else if (failure && !causes.some(({ kind }) => kind === 'fail-count' || kind === 'agent-failed'))
       causes.push(...(await failureCauses(world, cluster, primitive, explanation, failure)));
   }
@@ -86,6 +90,8 @@ async function startCauses(
   if (primitive.class === 'stonith') return deviceCauses(world, primitive, machine);
   const definition = await definitionCauses(primitive, machine);
   if (definition.length > 0) return definition;
+  const programs = await programCauses(world, primitive, machine);
+  if (programs.length > 0) return programs;
   return [...valueCauses(cluster, primitive, machine), ...(await storageCauses(world, cluster, primitive, machine))];
 }
 

@@ -1,5 +1,5 @@
 import { blockDevices, devicePath, findDevice } from '../../storage/devices';
-import { readSignature } from '../../storage/io';
+import { readContent, readSignature } from '../../storage/io';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Cluster } from '../facts/clusters';
@@ -7,12 +7,16 @@ import { lvmFacts } from '../facts/lvm';
 import { startsBefore } from '../facts/ordering';
 import { type Primitive, select } from '../facts/primitives';
 import { type Cause, on } from './cause';
+import { drbdDeviceCauses, drbdStartCauses } from './drbd';
 import { firstCure } from './experiment';
 import { iscsiCauses } from './iscsi';
+import { multipathCauses } from './multipath';
 import { nearName } from './near-names';
+import { exportCauses } from './nfs';
 import { cannotStart, noSuchThing, update } from './parameters';
+import { gfs2Causes, lockedGroupCauses } from './shared-locking';
 
-/** Why a Filesystem or LVM-activate resource can't start on a machine. */
+/** Why a storage resource can't start on a machine. */
 export async function storageCauses(
   world: World,
   cluster: Cluster,
@@ -20,7 +24,11 @@ export async function storageCauses(
   machine: Machine,
 ): Promise<Cause[]> {
   if (primitive.type === 'LVM-activate') return volumeGroupCauses(world, cluster, primitive, machine);
-  return primitive.type === 'Filesystem' ? filesystemCauses(world, cluster, primitive, machine) : [];
+  if (primitive.type === 'exportfs') return exportCauses(cluster, primitive, machine);
+  if (primitive.type === 'drbd') return drbdStartCauses(world, primitive, machine);
+  if (primitive.type !== 'Filesystem') return [];
+  const multipath = await multipathCauses(world, cluster, primitive, machine);
+  return multipath.length > 0 ? multipath : filesystemCauses(world, cluster, primitive, machine);
 }
 
 const groupsOn = (world: World, machine: Machine) => lvmFacts({ world, machine }).vgs;
@@ -38,8 +46,8 @@ const volumesOn = (world: World, machine: Machine) =>
 
 function filesystemCauses(world: World, cluster: Cluster, primitive: Primitive, machine: Machine): Cause[] {
   const { device: path = '', fstype = '', options = '' } = primitive.parameters;
-  // DRBD's devices appear only when their own resource has started.
-  if (!path.startsWith('/dev/') || path.startsWith('/dev/drbd') || options.includes('bind')) return [];
+  if (path.startsWith('/dev/drbd')) return drbdDeviceCauses(world, cluster, primitive, machine);
+  if (!path.startsWith('/dev/') || options.includes('bind')) return [];
   const volumes = volumesOn(world, machine);
   const volume = volumes.find(({ paths }) => paths.includes(path));
   const device = findDevice(machine, path);
@@ -74,7 +82,11 @@ function filesystemCauses(world: World, cluster: Cluster, primitive: Primitive, 
     const fix = /^(xfs|ext\d|gfs2|vfat)$/.test(found) ? update(machine, primitive, 'fstype', found) : undefined;
     return [{ ...cannotStart('wrong-fstype', primitive, machine, why, fix), look }];
   }
-  return volume && !volume.active ? activationCauses(cluster, primitive, machine, volume.vg) : [];
+  const inactive = volume && !volume.active ? activationCauses(cluster, primitive, machine, volume.vg) : [];
+  if (inactive.length > 0 || found !== 'gfs2') return inactive;
+  const superblock =
+    volume?.superblock ?? (device && readContent({ world, machine, device }, 'filesystem')?.superblock);
+  return gfs2Causes(cluster, primitive, machine, superblock ?? {});
 }
 
 function activationCauses(cluster: Cluster, primitive: Primitive, machine: Machine, vg: string): Cause[] {
@@ -118,6 +130,7 @@ async function volumeGroupCauses(
   const modes = ['system_id', 'lvmlockd', 'clvmd', 'tagging'];
   if (mode !== undefined && !modes.includes(mode))
     return [noSuchThing('bad-parameter', primitive, machine, 'vg_access_mode', nearName(mode, modes))];
+  if (mode === 'lvmlockd') return lockedGroupCauses(cluster, primitive, machine, group.shared);
   if (mode !== 'system_id') return [];
   if (systemId === '') {
     const why = {

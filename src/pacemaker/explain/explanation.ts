@@ -41,6 +41,8 @@ export interface NodeScore {
 }
 
 export interface Failure {
+  /** The primitive that failed. */
+  readonly resource: string;
   readonly node: string;
   readonly operation: string;
   readonly rc: number;

@@ -9,7 +9,8 @@ export function failuresOf(cluster: Cluster, resource: Resource): Failure[] {
   const names = new Set(primitivesOf(resource).map(({ baseId }) => baseId));
   return cluster.failures
     .filter((failure) => names.has(failure.resource.baseId))
-    .map(({ node, entry }) => ({
+    .map(({ resource: { baseId }, node, entry }) => ({
+      resource: baseId,
       node: node.name,
       operation: entry.task,
       rc: entry.exit,
