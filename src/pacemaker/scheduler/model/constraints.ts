@@ -69,8 +69,6 @@ export interface Ticket {
   readonly standby: boolean;
   /** Unix seconds. */
   readonly lastGranted: number | null;
-  /** The attributes of its `ticket_state`. */
-  readonly state: ReadonlyMap<string, string>;
 }
 
 export interface TicketDependency {

@@ -12,13 +12,11 @@ import type { References } from './references';
 
 function ticketOf(attributes: Element['attributes']): Ticket {
   const { id = '', granted, standby, 'last-granted': last } = attributes;
-  const state = new Map(Object.entries(attributes).filter(([name]) => name !== 'id'));
   return {
     id,
     granted: isTrue(granted),
     standby: isTrue(standby),
     lastGranted: last === undefined ? null : Number(last),
-    state,
   };
 }
 
