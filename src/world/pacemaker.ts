@@ -40,6 +40,8 @@ export interface PacemakerState {
   fenceRuns?: Record<string, FenceRun>;
   /** The number of alerts sent. */
   alerts?: number;
+  /** The scheduler process that has warned that unseen nodes are not fenced. */
+  trustsUnseen?: number;
   /** Widths of the columns in which the scheduler has logged its actions. */
   summaryColumns?: { resource: number; details: number };
 }

@@ -138,7 +138,11 @@ class Player {
       this.replay.journals.set(name, lines);
       for (const entry of log.slice(log.findLastIndex((each) => this.#logged.has(each)) + 1)) {
         this.#logged.add(entry);
-        if (this.#zero !== null) lines.push({ t: (entry.time - this.#zero) / 1000, message: entry.message });
+        if (this.#zero !== null)
+          lines.push({
+            t: (entry.time - this.#zero) / 1000,
+            message: `${entry.identifier}[${entry.pid ?? 0}]: ${entry.message}`,
+          });
       }
     }
   }

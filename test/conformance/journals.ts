@@ -76,6 +76,26 @@ const MILESTONES: readonly [line: RegExp, subject: string, state: string, timed:
   ],
 ];
 
+/** A warning or error of the scheduler, without the numbers and times that differ from run to run. */
+function schedulerWarning({ message }: JournalLine): string[] {
+  const text = /pacemaker-schedulerd\[\d+\]: +((?:warning|error): .*)/.exec(message)?.[1];
+  return (
+    text
+      ?.replace(/ at \w{3} +\d+ [\d:]+ \d+$/, '')
+      .replace(/transition \d+(.*)-\d+\.bz2/, 'transition N$1')
+      .split('\n') ?? []
+  );
+}
+
+/** The warnings that only one of the two logs has. How often each is repeated depends on timing, and is not compared. */
+function compareWarnings(recorded: readonly JournalLine[], ours: readonly JournalLine[]): string[] {
+  const [wanted, got] = [new Set(recorded.flatMap(schedulerWarning)), new Set(ours.flatMap(schedulerWarning))];
+  return [
+    ...[...wanted].filter((text) => !got.has(text)).map((text) => `- ${text}`),
+    ...[...got].filter((text) => !wanted.has(text)).map((text) => `+ ${text}`),
+  ];
+}
+
 /** Fraction of the time since the fault by which two runs may differ. */
 const TOLERANCE = 0.2;
 
@@ -92,6 +112,16 @@ function milestonesOf(lines: readonly JournalLine[]): Map<string, Milestone[]> {
     }
   }
   return all;
+}
+
+/** Null where neither log has a warning of the scheduler, so that there is nothing to compare. */
+export function compareSchedulerWarnings(
+  recorded: readonly JournalLine[],
+  ours: readonly JournalLine[],
+): string[] | null {
+  return [...recorded, ...ours].some((line) => schedulerWarning(line).length > 0)
+    ? compareWarnings(recorded, ours)
+    : null;
 }
 
 /** What is wrong with the sequences, and with the times of those that are right; a line each. */

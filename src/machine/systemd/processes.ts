@@ -84,7 +84,7 @@ interface Obstacle {
   step: string;
   status: number;
   /** The first of two messages, where there are two. */
-  message: string | null;
+  message: string;
   reason: string;
 }
 
@@ -109,7 +109,7 @@ function obstacleOf(
   if (command.path !== null) return null;
   const name = command.argv[0] ?? '';
   const reason = lookup(machine, name)?.kind === 'file' ? 'Permission denied' : missing;
-  return { step: 'EXEC', status: 203, message: null, reason };
+  return { step: 'EXEC', status: 203, message: `Failed to locate executable ${name}: ${reason}`, reason };
 }
 
 /** `WorkingDirectory=`: the root if not said, `~` for the user's home; null: it may be missing, and is. */
@@ -228,6 +228,6 @@ function complain(
 ): void {
   const say = (text: string) =>
     logTo(world, machine, { identifier: `(${baseOf(command)})`, pid, unit, priority: 4, message: `${unit}: ${text}` });
-  if (message !== null) say(message);
+  say(message);
   say(`Failed at step ${step} spawning ${command.argv[0] ?? ''}: ${reason}`);
 }

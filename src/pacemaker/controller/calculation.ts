@@ -1,17 +1,19 @@
 /** The scheduler's daemon: it calculates for the designated controller, tells of it, and keeps the input. */
 
+import { zoneOffset } from '../../corosync/logfile';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { withoutComments } from '../../xml/parse';
 import { withAttributes } from '../../xml/tree';
 import { propertyDefaults } from '../cib/build-defaults';
-import { say } from '../journal';
+import { inform, say } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { runScheduler } from '../scheduler';
 import { resourceChanges, transitionSummary } from '../scheduler/graph/summary';
 import type { Transition } from '../scheduler/graph/transition';
-import { logLine } from '../scheduler/log-lines';
+import { logLines } from '../scheduler/log-lines';
 import type { Finding } from '../scheduler/model/findings';
+import type { ClusterOptions } from '../scheduler/model/options';
 import type { Plan } from '../scheduler/plan';
 import { saveInput } from './saved-inputs';
 
@@ -31,6 +33,9 @@ type Outcome = 'input' | 'warn' | 'error';
 /** Warnings that make a calculation one "with warnings": what is said of nodes that are or will be fenced, and for them. */
 const GRAVE: readonly Finding['kind'][] = ['fencing', 'fencing-scheduled', 'fencing-impossible', 'node-offline'];
 
+const CONFIGURATION_ERRORS =
+  'Configuration errors found during scheduler processing,  please run "crm_verify -L" to identify issues';
+
 const LEVELS = { input: 'notice', warn: 'warning', error: 'error' } as const;
 const WORDS: Readonly<Record<Outcome, string>> = { input: '', warn: ' (with warnings)', error: ' (with errors)' };
 
@@ -47,18 +52,38 @@ export function calculate(world: World, dc: PacemakerMachine, configured: Elemen
     defaults: propertyDefaults(world, dc),
   });
   const found = findings();
-  for (const line of found.map(logLine)) if (line) say(world, dc, 'schedulerd', line.level, line.text);
+  warnOfUnseenNodes(world, dc, cluster.options);
+  logFindings(world, dc, found);
   logActions(world, dc, plan);
+  const source = keepInput(world, dc, cib, outcomeOf(found));
+  if (found.some((finding) => finding.kind === 'configuration' && finding.level === 'error'))
+    say(world, dc, 'schedulerd', 'notice', CONFIGURATION_ERRORS);
   return {
     transition,
-    source: keepInput(world, dc, cib, outcomeOf(found)),
+    source,
     changes: resourceChanges(plan).map(({ change, resource, details }) => `${change} ${resource} ${details}`),
     recheckBy: cluster.recheckAt() ?? 0,
   };
 }
 
+/** The daemon says this once in its life. */
+function warnOfUnseenNodes(world: World, dc: PacemakerMachine, options: ClusterOptions): void {
+  const pid = dc.pacemaker.daemons.schedulerd;
+  if ((options.stonithEnabled && options.startupFencing) || dc.pacemaker.trustsUnseen === pid) return;
+  dc.pacemaker.trustsUnseen = pid;
+  say(world, dc, 'schedulerd', 'warning', 'Blind faith: not fencing unseen nodes');
+}
+
+function logFindings(world: World, dc: PacemakerMachine, findings: readonly Finding[]): void {
+  const zone = zoneOffset(dc, world.epoch + world.now);
+  for (const { level, text } of findings.flatMap((finding) => logLines(finding, zone))) {
+    if (level === 'info') inform(world, dc, 'schedulerd', text);
+    else say(world, dc, 'schedulerd', level, text);
+  }
+}
+
 function outcomeOf(findings: readonly Finding[]): Outcome {
-  if (findings.some((finding) => logLine(finding)?.level === 'error')) return 'error';
+  if (findings.some(({ kind }) => kind === 'multiple-active' || kind === 'stop-failed-unfenced')) return 'error';
   return findings.some(({ kind }) => GRAVE.includes(kind)) ? 'warn' : 'input';
 }
 
@@ -74,6 +99,12 @@ function keepInput(world: World, dc: PacemakerMachine, cib: Element, outcome: Ou
 function logActions(world: World, dc: PacemakerMachine, plan: Plan): void {
   const columns = { resource: 5, details: 5, ...dc.pacemaker.summaryColumns };
   for (const line of transitionSummary(plan, columns))
-    say(world, dc, 'schedulerd', 'notice', line.replace(/^ {2}\* /, 'Actions: '));
+    say(
+      world,
+      dc,
+      'schedulerd',
+      'notice',
+      line.replace(/^ {2}\* /, line.includes('* Shutdown ') ? ' * ' : 'Actions: '),
+    );
   dc.pacemaker.summaryColumns = columns;
 }

@@ -195,6 +195,18 @@ export function finishOperation(
 /** An agent that takes too long is ended. What it said of the reason before counts all the same. */
 function giveUp(world: World, machine: PacemakerMachine, operation: RunningOperation, find: AgentFinder): AgentResult {
   const said = find(machine, operation.primitive)?.abandon?.(callFor(world, machine, operation));
+  if (operation.primitive.class === 'systemd' && ['start', 'stop'].includes(operation.operation)) {
+    const times = `elapsed=${operation.timeoutMs}ms, remaining=0ms`;
+    say(
+      world,
+      machine,
+      'execd',
+      'notice',
+      `Giving up on ${operation.resource} ${operation.operation} (rc=193): timeout (${times})`,
+    );
+    const reason = 'Investigate reason for timeout, and adjust configured operation timeout if necessary';
+    return { rc: 1, status: STATUS.timeout, reason, output: '' };
+  }
   const kind = operation.primitive.class === 'ocf' ? 'Resource agent' : 'Process';
   const reason = said ?? `${kind} did not complete within ${readableDuration(operation.timeoutMs)}`;
   return { rc: 1, status: STATUS.timeout, reason, output: said === undefined ? '' : exitReasonLine(said) };

@@ -38,7 +38,61 @@ function uncleanNodes(plan: Plan): Finding[] {
     .map((node) => ({ kind: fenced.has(node) ? 'fencing-scheduled' : 'fencing-impossible', node }));
 }
 
+function implicitStops({ actions, unclean }: Plan): Finding[] {
+  return actions.flatMap(({ resource, node, task, pseudo, required }) =>
+    resource?.kind === 'primitive' &&
+    resource.status.failed &&
+    task === 'stop' &&
+    pseudo &&
+    required.holds &&
+    node &&
+    unclean.has(node)
+      ? { kind: 'implicit-stop', resource, node }
+      : [],
+  );
+}
+
+function fencingWithheld({ cluster }: Plan, unclean: readonly Finding[]): Finding[] {
+  const { options, hasQuorum, hasFenceDevice, resources } = cluster;
+  if (options.stonithEnabled && resources.length === 0) return [{ kind: 'fencing-withheld', lacks: 'resources' }];
+  if (!unclean.some(({ kind }) => kind === 'fencing-impossible')) return [];
+  if (!options.stonithEnabled) return [{ kind: 'fencing-withheld', lacks: 'fencing' }];
+  return hasQuorum || !hasFenceDevice ? [] : [{ kind: 'fencing-withheld', lacks: 'quorum' }];
+}
+
+function homeless({ cluster, placement }: Plan): Finding[] {
+  return cluster.all.flatMap((resource) =>
+    resource.kind === 'primitive' && !resource.orphan && placement.of(resource).node === null
+      ? { kind: 'nowhere-to-run', resource }
+      : [],
+  );
+}
+
+function fromState({ cluster: { options, findings, hasQuorum, demands } }: Plan): Finding[] {
+  const policy = options.noQuorumPolicy;
+  const isOwnMember = (finding: Finding) =>
+    finding.kind === 'fencing' && finding.possible && !hasQuorum && policy !== 'ignore';
+  return [
+    ...(policy === 'ignore' || policy === 'suicide' ? [{ kind: 'quorum-policy', policy } as const] : []),
+    ...findings.flatMap((finding): Finding[] =>
+      finding.kind === 'fencing' && isOwnMember(finding)
+        ? [{ kind: 'fencing-without-quorum', node: finding.node }, finding]
+        : [finding],
+    ),
+    ...demands.flatMap((demand): Finding[] => (demand.task.startsWith('clear-') ? [{ kind: 'clean-up', demand }] : [])),
+  ];
+}
+
 /** What reading the CIB has found, then what the plan adds to that. */
 export function findingsOf(plan: Plan): Finding[] {
-  return [...plan.cluster.findings, ...multipleActive(plan), ...stopsOnLostNodes(plan), ...uncleanNodes(plan)];
+  const unclean = uncleanNodes(plan);
+  return [
+    ...fromState(plan),
+    ...homeless(plan),
+    ...multipleActive(plan),
+    ...stopsOnLostNodes(plan),
+    ...unclean,
+    ...implicitStops(plan),
+    ...fencingWithheld(plan, unclean),
+  ];
 }

@@ -1,14 +1,15 @@
 /** Findings in the words of the scheduler's log. */
 
+import { strftime } from '../../machine/strftime';
 import { rcText } from '../exit-status';
 import { fencingText } from './graph/summary';
 import type { Finding } from './model/findings';
 import { Exit, type HistoryEntry } from './model/history';
-import type { Resource } from './model/resource';
+import type { Demand, Resource } from './model/resource';
 import { answerableFor } from './model/tree';
 
 export interface LogLine {
-  readonly level: 'error' | 'warning' | 'notice';
+  readonly level: 'error' | 'warning' | 'notice' | 'info';
   readonly text: string;
 }
 
@@ -24,55 +25,140 @@ function resultText({ exit, xml }: HistoryEntry): string {
   return reason ? `${rcText(exit)}: ${reason}` : rcText(exit);
 }
 
-const warning = (text: string): LogLine => ({ level: 'warning', text });
+const timeText = ({ changedAt }: HistoryEntry, zoneMs: number) =>
+  strftime('%b %e %T %Y', (changedAt ?? 0) * 1000 + zoneMs);
 
-/** Null for a finding that is not logged. */
-export function logLine(finding: Finding): LogLine | null {
+const CLEARED_BECAUSE: Readonly<Partial<Record<Demand['cause'], string>>> = {
+  'failure-expired': 'it expired',
+  'parameters-changed': 'resource parameters have changed',
+  orphan: 'it is orphaned',
+  'reconnect-interval': 'reconnect interval is set',
+};
+
+const error = (text: string): LogLine => ({ level: 'error', text });
+const warning = (text: string): LogLine => ({ level: 'warning', text });
+const notice = (text: string): LogLine => ({ level: 'notice', text });
+
+const WITHHELD = {
+  resources: notice('No fencing will be done until there are resources to manage'),
+  quorum: notice('Unclean nodes will not be fenced until quorum is attained or no-quorum-policy is set to ignore'),
+  fencing: warning(
+    'Resource functionality and data integrity cannot be guaranteed (configure, enable, and test fencing to correct this)',
+  ),
+};
+
+type Of<Kind> = Extract<Finding, { kind: Kind }>;
+
+/** Causes that lie in a node's membership. The log then calls the node unclean once more. */
+const MEMBERSHIP = [
+  'never-seen',
+  'left-cluster',
+  'controller-lost',
+  'membership-refused',
+  'unexpectedly-down',
+  'unknown-state',
+  'requested',
+];
+
+function fencingLines({ node, cause, possible }: Of<'fencing'>): LogLine[] {
+  const why = fencingText(cause);
+  const guest = node.connection?.container?.id;
+  if (node.kind === 'guest')
+    return [warning(`Guest node ${node.name} will be fenced (by recovering its guest resource ${guest}): ${why}`)];
+  const kind = node.kind === 'remote' ? 'Remote' : 'Cluster';
+  const line = warning(`${kind} node ${node.name} ${possible ? 'will be fenced' : 'is unclean'}: ${why}`);
+  return MEMBERSHIP.includes(cause.kind) ? [line, warning(`${node.name} is unclean`)] : [line];
+}
+
+function unexpectedResultLines({ resource, node, entry }: Of<'unexpected-result'>, zoneMs: number): LogLine[] {
+  const isProbe = entry.task === 'monitor' && entry.intervalMs === 0;
+  const what = `${isProbe ? 'probe' : entry.task} of ${resource.id} on ${node.name}`;
+  const line = warning(
+    `Unexpected result (${resultText(entry)}) was recorded for ${what} at ${timeText(entry, zoneMs)}`,
+  );
+  const isAnswer = [Exit.Success, Exit.NotRunning, Exit.Promoted].some((exit) => exit === entry.exit);
+  const advice = `If it is not possible for ${resource.id} to run on ${node.name}, see the resource-discovery option for location constraints`;
+  return isProbe && !isAnswer ? [line, notice(advice)] : [line];
+}
+
+function hardFailureLine({ resource, node, entry, everywhere }: Of<'hard-failure'>): LogLine {
+  const where = everywhere ? 'anywhere because of fatal' : `on ${node.name} because of hard`;
+  const text = `Preventing ${answerableFor(resource).id} from restarting ${where} failure (${resultText(entry)})`;
+  return !everywhere && entry.exit === Exit.NotInstalled ? notice(text) : error(text);
+}
+
+function cleanUpLines({ task, resource, node, cause }: Demand): LogLine[] {
+  if (task === 'clear-history')
+    return cause === 'orphan' ? [notice(`Scheduling clean-up of ${resource.id} on ${node.name}`)] : [];
+  const because = CLEARED_BECAUSE[cause];
+  return because ? [notice(`Clearing failure of ${resource.id} on ${node.name} because ${because}`)] : [];
+}
+
+/** `zoneMs`: how far the reader's clock is ahead of UTC. */
+export function logLines(finding: Finding, zoneMs = 0): LogLine[] {
   switch (finding.kind) {
     case 'configuration':
-      return { level: finding.level, text: finding.message };
+      return [{ level: finding.level, text: finding.message }];
+    case 'quorum-policy':
+      return [notice(`On loss of quorum: ${finding.policy === 'ignore' ? 'Ignore' : 'Fence all remaining nodes'}`)];
     case 'no-quorum':
-      return warning('Fencing and resource management disabled due to lack of quorum');
-    case 'fencing': {
-      const { node, cause, possible } = finding;
-      if (node.kind === 'guest') {
-        const machine = node.connection?.container?.id;
-        return warning(
-          `Guest node ${node.name} will be fenced (by recovering its guest resource ${machine}): ${fencingText(cause)}`,
-        );
-      }
-      const kind = node.kind === 'remote' ? 'Remote' : 'Cluster';
-      return warning(`${kind} node ${node.name} ${possible ? 'will be fenced' : 'is unclean'}: ${fencingText(cause)}`);
-    }
+      return [warning('Fencing and resource management disabled due to lack of quorum')];
+    case 'fencing':
+      return fencingLines(finding);
+    case 'fencing-without-quorum':
+      return [notice(`We can fence ${finding.node.name} without quorum because they're in our membership`)];
     case 'fencing-scheduled':
-      return warning(`Scheduling node ${finding.node.name} for fencing`);
+      return [warning(`Scheduling node ${finding.node.name} for fencing`)];
     case 'fencing-impossible':
-      return warning(`Node ${finding.node.name} is unclean but cannot be fenced`);
+      return [warning(`Node ${finding.node.name} is unclean but cannot be fenced`)];
+    case 'fencing-withheld':
+      return [WITHHELD[finding.lacks]];
+    case 'implicit-stop':
+      return [
+        notice(`Stop of failed resource ${finding.resource.id} is implicit after ${finding.node.name} is fenced`),
+      ];
     case 'node-offline':
-      return warning(`${finding.key} on ${finding.node.name} is unrunnable (node is offline)`);
+      return [warning(`${finding.key} on ${finding.node.name} is unrunnable (node is offline)`)];
     case 'active-orphan':
-      return warning(`Detected active orphan ${finding.resource.id} running on ${finding.node.name}`);
+      return [warning(`Detected active orphan ${finding.resource.id} running on ${finding.node.name}`)];
     case 'migration-threshold': {
       const { resource, node } = finding;
-      return warning(
-        `${resource.id} cannot run on ${node.name} due to reaching migration threshold (clean up resource to allow again)`,
-      );
+      return [
+        warning(
+          `${resource.id} cannot run on ${node.name} due to reaching migration threshold (clean up resource to allow again)`,
+        ),
+      ];
     }
-    case 'hard-failure': {
-      const { resource, node, entry, everywhere } = finding;
-      const where = everywhere ? 'anywhere because of fatal' : `on ${node.name} because of hard`;
-      const level = !everywhere && entry.exit === Exit.NotInstalled ? 'notice' : 'error';
-      return {
-        level,
-        text: `Preventing ${answerableFor(resource).id} from restarting ${where} failure (${resultText(entry)})`,
-      };
+    case 'unexpected-result':
+      return unexpectedResultLines(finding, zoneMs);
+    case 'hard-failure':
+      return [hardFailureLine(finding)];
+    case 'stop-failed-unfenced': {
+      const { resource, node, entry } = finding;
+      return [
+        error(
+          `No further recovery can be attempted for ${resource.id} because ${entry.task} on ${node.name} failed (${resultText(entry)}) at ${timeText(entry, zoneMs)}`,
+        ),
+      ];
     }
+    case 'failure-expired': {
+      const { entry, node } = finding;
+      return entry.intervalMs > 0
+        ? [notice(`Rescheduling ${entry.key} after failure expired on ${node.name}`)]
+        : [notice(`Ignoring expired ${entry.key} failure on ${node.name}`)];
+    }
+    case 'clean-up':
+      return cleanUpLines(finding.demand);
+    case 'nowhere-to-run':
+      return [{ level: 'info', text: `Resource ${finding.resource.id} cannot run anywhere` }];
     case 'multiple-active': {
       const { agent, id, status, multipleActive } = finding.resource;
-      const text = `${agent.class} resource ${id} might be active on ${status.activeOn.length} nodes (${RECOVERY[multipleActive]})`;
-      return { level: 'error', text };
+      return [
+        error(
+          `${agent.class} resource ${id} might be active on ${status.activeOn.length} nodes (${RECOVERY[multipleActive]})`,
+        ),
+        notice('See https://wiki.clusterlabs.org/wiki/FAQ#Resource_is_Too_Active for more information'),
+      ];
     }
-    default:
-      return null;
   }
 }

@@ -1,5 +1,5 @@
 import type { HistoryEntry } from './history';
-import type { FenceCause, Node, Primitive, Resource } from './resource';
+import type { Demand, FenceCause, Node, Primitive, Resource } from './resource';
 
 interface AboutEntry {
   readonly resource: Primitive;
@@ -27,6 +27,16 @@ export type Finding =
   | { readonly kind: 'multiple-active'; readonly resource: Primitive }
   | { readonly kind: 'active-orphan'; readonly resource: Primitive; readonly node: Node }
   | { readonly kind: 'fencing-scheduled' | 'fencing-impossible'; readonly node: Node }
+  /** Why unclean nodes stay unfenced. */
+  | { readonly kind: 'fencing-withheld'; readonly lacks: 'fencing' | 'quorum' | 'resources' }
+  /** A member of a partition without quorum is fenced by that partition. */
+  | { readonly kind: 'fencing-without-quorum'; readonly node: Node }
+  /** Fencing takes the place of a failed resource's stop. */
+  | { readonly kind: 'implicit-stop'; readonly resource: Primitive; readonly node: Node }
+  | { readonly kind: 'clean-up'; readonly demand: Demand }
+  | { readonly kind: 'nowhere-to-run'; readonly resource: Primitive }
+  /** A `no-quorum-policy` that is worth a reminder. */
+  | { readonly kind: 'quorum-policy'; readonly policy: 'ignore' | 'suicide' }
   /** An operation is needed on a node that is gone. */
   | { readonly kind: 'node-offline'; readonly key: string; readonly node: Node }
   | { readonly kind: 'no-quorum' }

@@ -1,6 +1,8 @@
+import { COROSYNC_CONF } from '../../../corosync/config';
 import { CONFIG_EXIT_STATUS, configWarnings, loadConfig } from '../../../corosync/problems';
 import { COROSYNC_VERSION } from '../../../corosync/startup';
 import { profileOf } from '../../../machine/distribution/profile';
+import { normalizePath, readFileIfThere } from '../../../machine/files';
 import { strftimeExtended } from '../../../machine/strftime';
 import type { Program } from '../../../shell/process';
 import { letters } from '../../kit/options';
@@ -34,7 +36,10 @@ export const corosync: Program = async (process) => {
     return 0;
   }
   const loaded = loadConfig(process.world, process.machine, options.value('c'), process.cwd);
-  const stamp = (level: string) => `${logDate(process.world.epoch + process.world.now)} ${level.padEnd(7)} [MAIN  ]`;
+  const text = readFileIfThere(process.machine, normalizePath(options.value('c') ?? COROSYNC_CONF, process.cwd));
+  const format = /^\s*timestamp:\s*on\s*$/m.test(text ?? '') ? '%b %d %T' : '%b %d %T.%3N';
+  const stamp = (level: string) =>
+    `${strftimeExtended(format, process.world.epoch + process.world.now)} ${level.padEnd(7)} [MAIN  ]`;
   if (loaded.kind === 'problem') {
     const { problem } = loaded;
     if (problem.kind === 'file') return failWith(process, problem.message, problem.status);
@@ -47,8 +52,3 @@ export const corosync: Program = async (process) => {
   await process.stderr.write(`${stamp('notice')} Corosync Cluster Engine exiting normally\n`);
   return 0;
 };
-
-/** `Nov 22 13:20:31.462` */
-function logDate(unixMs: number): string {
-  return strftimeExtended('%b %d %T.%3N', unixMs);
-}

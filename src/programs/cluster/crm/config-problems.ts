@@ -1,5 +1,5 @@
 import type { SchedulerResult } from '../../../pacemaker/scheduler';
-import { logLine } from '../../../pacemaker/scheduler/log-lines';
+import { logLines } from '../../../pacemaker/scheduler/log-lines';
 import type { Finding } from '../../../pacemaker/scheduler/model/findings';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { parseRole, Role } from '../../../pacemaker/scheduler/model/role';
@@ -63,7 +63,7 @@ export function verify(result: SchedulerResult): {
     ...result.cluster.resources.flatMap(primitivesOf).flatMap((each) => primitiveErrors(result.plan, each)),
   ];
   const multipleActive = findings.flatMap((finding) =>
-    finding.kind === 'multiple-active' ? error('pcmk__primitive_create_actions', logLine(finding)?.text ?? '') : [],
+    finding.kind === 'multiple-active' ? error('pcmk__primitive_create_actions', logLines(finding)[0]?.text ?? '') : [],
   );
   const messages = [...problems, ...multipleActive];
   if (problems.some(({ level }) => level === 'error')) return { messages, verdict: 'errors' };

@@ -1,4 +1,4 @@
-import { logLine } from '../../../pacemaker/scheduler/log-lines';
+import { logLines } from '../../../pacemaker/scheduler/log-lines';
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { Tool } from './tool';
 
@@ -20,7 +20,7 @@ export function configMessages(cluster: Cluster): ConfigMessage[] {
 function hardFailures({ findings }: Cluster): ConfigMessage[] {
   return findings.flatMap((finding) => {
     if (finding.kind !== 'hard-failure') return [];
-    const line = logLine(finding);
+    const [line] = logLines(finding);
     if (line?.level !== 'error') return [];
     return {
       level: line.level,

@@ -57,6 +57,7 @@ export function unitProperties(process: Process, unit: string): [string, string]
     ['ActiveState', state?.active ?? 'inactive'],
     ['SubState', state?.sub ?? 'dead'],
     ['FragmentPath', load === 'masked' ? '' : (loadedUnit(machine, unit)?.path ?? '')],
+    ['DropInPaths', (loadedUnit(machine, unit)?.dropIns ?? []).join(' ')],
     ['UnitFileState', load === 'not-found' ? '' : enablementOf(machine, unit)],
     ['UnitFilePreset', load === 'loaded' ? presetOf(machine, unit) : ''],
     ['StateChangeTimestamp', at(state?.since)],
