@@ -1,6 +1,6 @@
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { fieldsOf, goalIds, uniqueId, withItems } from './lab-yaml';
-import type { Proposal } from './sandbox/proposals';
+import type { Proposal } from './sandbox/proposal';
 import type { Step } from './script-text';
 
 /**

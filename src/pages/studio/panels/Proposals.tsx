@@ -5,7 +5,7 @@ import { showFile, updateFiles, useDraft } from '../drafts/draft';
 import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
-import type { Proposal } from '../sandbox/proposals';
+import type { Proposal } from '../sandbox/proposal';
 import { useSandbox } from '../sandbox-client';
 import { Pane } from './Pane';
 

@@ -2,7 +2,7 @@ import { clustersOf, propertyOf } from '../../../lab/facts/clusters';
 import { primitivesIn } from '../../../lab/facts/primitives';
 import { behaviourFailure } from '../../../lab/grading/behaviours';
 import type { World } from '../../../world/world';
-import type { Proposal } from './proposals';
+import type { Proposal } from './proposal';
 
 const canFence = async (world: World) => (await behaviourFailure({ fenceable: 'all' }, world)) === null;
 

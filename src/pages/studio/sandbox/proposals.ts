@@ -1,32 +1,13 @@
 import { compilePredicate, holds } from '../../../lab/expressions/predicate';
 import { worldFacts } from '../../../lab/facts/world-facts';
-import type { CheckFile, Translated } from '../../../lab/format/schema';
 import type { World } from '../../../world/world';
 import type { Step } from '../script-text';
 import type { Claim } from './claim';
 import { clusterClaims } from './cluster-claims';
 import { proposeGuards } from './guards';
 import { fileClaims, machineClaims } from './machine-claims';
+import type { Proposal } from './proposal';
 import { afterIdling, runStep } from './recording-to-script';
-
-/** A candidate goal: false at the start and true now. */
-export interface Proposal {
-  readonly name: string;
-  readonly text: Translated;
-  /** Probably what the author intended, rather than a side effect. */
-  readonly recommended: boolean;
-  /** A CEL condition that is true while the goal may still be met without further action. */
-  readonly settling: string | null;
-  readonly checks: readonly {
-    readonly holds: string;
-    readonly otherwise: Translated;
-    /** The solution step from which the check holds; null if the solution never satisfies it. */
-    readonly step: number | null;
-    readonly repair?: Claim['repair'];
-  }[];
-  /** A check that belongs to no one step. `guard`: it passes at the start too. */
-  readonly invariant?: { readonly check: CheckFile; readonly guard: boolean };
-}
 
 /** Enough simulated time for a cluster to act on a command. */
 const SETTLE_MS = 60_000;

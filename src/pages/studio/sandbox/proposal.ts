@@ -1,0 +1,21 @@
+import type { CheckFile, Translated } from '../../../lab/format/schema';
+import type { Claim } from './claim';
+
+/** A candidate goal: false at the start and true now. */
+export interface Proposal {
+  readonly name: string;
+  readonly text: Translated;
+  /** Probably what the author intended, rather than a side effect. */
+  readonly recommended: boolean;
+  /** A CEL condition that is true while the goal may still be met without further action. */
+  readonly settling: string | null;
+  readonly checks: readonly {
+    readonly holds: string;
+    readonly otherwise: Translated;
+    /** The solution step from which the check holds; null if the solution never satisfies it. */
+    readonly step: number | null;
+    readonly repair?: Claim['repair'];
+  }[];
+  /** A check that belongs to no one step. `guard`: it passes at the start too. */
+  readonly invariant?: { readonly check: CheckFile; readonly guard: boolean };
+}
