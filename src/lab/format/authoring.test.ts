@@ -27,7 +27,11 @@ describe('a lab in one language', () => {
   });
 
   it('needs both texts once its title has both languages', () => {
-    expect(problems(YAML.replace('파일 만들기', '{ko: 가, en: a}'))).toEqual([expect.stringMatching(/^en\.md/)]);
+    expect(problems(YAML.replace('파일 만들기', '{ko: 가, en: a}'))).toEqual([
+      expect.stringContaining('goals.done.text'),
+      expect.stringContaining('otherwise'),
+      expect.stringMatching(/^en\.md/),
+    ]);
   });
 });
 

@@ -6,7 +6,7 @@ import type { Proposal } from './proposal';
 
 const canFence = async (world: World) => (await behaviourFailure({ fenceable: 'all' }, world)) === null;
 
-/** Goals that keep fencing and quorum working, for a solution that works on them. */
+/** Goals that keep fencing, quorum and resources working, for a solution that works on them. */
 export async function proposeGuards(start: World, end: World, typed: string): Promise<Proposal[]> {
   const [cluster] = clustersOf(end);
   if (!cluster) return [];
@@ -20,6 +20,19 @@ export async function proposeGuards(start: World, end: World, typed: string): Pr
       text: { ko: '클러스터가 모든 노드를 펜싱할 수 있습니다.', en: 'The cluster can fence every node.' },
       invariant: { check: { fenceable: 'all' }, guard: await canFence(start) },
     });
+  const words = typed.split(/[\s;'"]+/);
+  const runs = async (id: string, world: World) => (await behaviourFailure({ running: id }, world)) === null;
+  for (const { id } of primitivesIn(cluster.cib)) {
+    if (devices.some((device) => device.id === id) || !words.includes(id)) continue;
+    if ((await runs(id, start)) && (await runs(id, end)))
+      proposals.push({
+        ...common,
+        name: `${id}-keeps-running`,
+        text: { ko: `${id} 리소스가 계속 실행됩니다.`, en: `${id} keeps running.` },
+        settling: '!idle',
+        invariant: { check: { running: id }, guard: true },
+      });
+  }
   const ignoresQuorum = (world: World) =>
     clustersOf(world).some(({ cib }) => propertyOf(cib, 'no-quorum-policy') === 'ignore');
   if (typed.includes('pcs quorum ') && !ignoresQuorum(start) && !ignoresQuorum(end)) {

@@ -164,6 +164,7 @@ node1# sleep 20; pcs resource`,
     expect(goals.map(({ text }) => text.en)).toEqual([
       'web is configured correctly.',
       'node1: /etc/motd is set up correctly.',
+      'web keeps running.',
     ]);
     expect(hints.at(-1)?.diagnosis.en).toBe('/etc/motd has to be edited.');
     const { findings } = await checkLab(files, { find: findBuiltInLab });

@@ -21,7 +21,7 @@ import { Simulation } from '../../../simulation/simulation';
 import type { World } from '../../../world/world';
 import { builtIn, findBuiltInLab } from '../built-in';
 import type { Vocabulary } from '../editor/completion';
-import { SEED, valuesIn } from '../lab-yaml';
+import { SEED, uniqueId, valuesIn } from '../lab-yaml';
 import { type Step, stepsOf } from '../script-text';
 import { DRAFT_ID, gradableLab, setupOnlyLab } from './partial-lab';
 import type { Proposal } from './proposal';
@@ -147,7 +147,9 @@ export class Sandbox {
       this.#lab?.expressions.flatMap(({ path, formula }) => (path[0] === 'goals' ? formula.source : [])),
     );
     const isNew = ({ name, checks, invariant }: Proposal) =>
-      invariant ? !this.#lab?.goals.some(({ id }) => id === name) : checks.some(({ holds }) => !asked.has(holds));
+      invariant
+        ? !this.#lab?.goals.some(({ id }) => id === uniqueId(name, []))
+        : checks.some(({ holds }) => !asked.has(holds));
     return { steps, proposals: all.filter(isNew) };
   }
 
