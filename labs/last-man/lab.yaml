@@ -1,4 +1,4 @@
-# Nodes are lost one after the other, and the last one still serves.
+# Nodes fail one after another, and the last one still runs the service.
 id: last-man
 format: 2
 exercise: quorum4
@@ -6,96 +6,116 @@ title:
   ko: 마지막 노드까지
   en: Last man standing
 world: ready
-machines: [node1, node2, node3, node4]
+machines: [node1, node2, node3, node4, host]
 
 goals:
   - id: follow
-    level: required
     text:
-      ko: 노드를 하나씩 잃을 때마다 기대 표가 줄어듭니다.
-      en: The expected votes follow, as one node after the other is lost.
+      ko: 노드를 하나씩 잃을 때마다 예상 투표 수(expected votes)가 줄어듭니다.
+      en: The expected votes decrease as nodes fail one at a time.
     checks:
-      - probe: {machine: node1, run: pcs quorum config, shows: 'last_man_standing: 1'}
+      - each: &nodes [node1, node2, node3, node4]
+        holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*last_man_standing:\s*1')
         otherwise:
-          ko: corosync.conf에 last_man_standing이 없습니다. 클러스터가 멈춰 있을 때만 바꿀 수 있습니다.
-          en: corosync.conf lacks last_man_standing. It can be changed only while the cluster is stopped.
+          ko: $node의 corosync.conf에 last_man_standing이 설정되어 있지 않습니다.
+          en: last_man_standing is not set in corosync.conf on $node.
 
   - id: last
-    level: required
     text:
-      ko: 두 대가 남은 뒤에도 node1 혼자 계속할 수 있습니다.
-      en: From two nodes it can go down to one, node1.
+      ko: 노드가 두 대에서 node1 한 대로 줄어도 쿼럼을 유지합니다.
+      en: The cluster can shrink from two nodes to node1 alone.
     checks:
-      - probe: {machine: node1, run: pcs quorum config, shows: 'auto_tie_breaker: 1'}
+      - each: *nodes
+        holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
         otherwise:
-          ko: 두 대 중 한 대는 동률입니다. 동률을 가르는 옵션이 없습니다.
-          en: One of two is a tie, and no option breaks it.
+          ko: 2표 중 1표는 동률인데, $node의 corosync.conf에는 동률을 해소하는 옵션이 없습니다.
+          en: One vote of two is a tie, and no option in corosync.conf on $node breaks it.
 
   - id: running
-    level: required
     text:
-      ko: 네 노드가 그 설정으로 실행됩니다.
-      en: All four nodes run with it.
-    settling: "!idle || ['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].cluster.running && size(machines[n].cluster.online) < 4)"
+      ko: 네 노드가 모두 새 설정으로 동작하고, web이 실행 중입니다.
+      en: All four nodes use the new settings, and web is running.
+    settling: "!idle || ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].cluster.running) && size(machines.node1.cluster.online) < 4"
     checks:
-      - holds: size(machines.node1.cluster.online) == 4
+      - each: *nodes
+        holds: machines.$node.cluster.running && '$node.example.com' in machines.node1.cluster.online
+        otherwise: {ko: $node 노드가 온라인이 아닙니다., en: $node is not online.}
+      - each: *nodes
+        holds: "['last_man_standing', 'auto_tie_breaker'].all(option, option in machines.$node.cluster.quorumOptions)"
         otherwise:
-          ko: 네 노드가 모두 온라인이 아닙니다.
-          en: Not all four nodes are online.
-      - probe: {machine: node1, run: corosync-quorumtool, shows: 'Flags:.*LastManStanding'}
+          ko: $node에서 실행 중인 corosync에 두 옵션이 모두 적용되어 있지는 않습니다.
+          en: corosync on $node is not running with both options.
+      - running: web
+
+  - id: safe
+    guard: true
+    text:
+      ko: 쿼럼이 없는 파티션은 리소스를 중지합니다.
+      en: A partition without quorum stops its resources.
+    checks:
+      - holds: "!property('no-quorum-policy').matches('(?i)ignore|freeze')"
         otherwise:
-          ko: 실행 중인 corosync가 아직 이 옵션을 모릅니다.
-          en: The running corosync doesn't know the option yet.
+          ko: 현재 no-quorum-policy로는 web이 양쪽에서 동시에 실행될 수 있습니다.
+          en: With this no-quorum-policy, web could run on both sides at once.
 
 hints:
   - goal: follow
+    each: *nodes
+    when: &off "!machines.$node.running && !machines.$node.booting"
+    nudge: &off-look {ko: 구성도에서 꺼진 노드를 찾습니다., en: Look for a node that is powered off in the topology.}
+    diagnosis: &off-why {ko: pcs는 모든 노드의 설정을 함께 바꾸므로 $node 노드도 켜져 있어야 합니다., en: 'pcs changes the configuration of all nodes together, so $node must be up.'}
+    command: &power-on {machine: host, type: virsh start $node}
+  - goal: follow
     when: &runs "['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].cluster.running)"
-    nudge: &refused {ko: pcs quorum update가 무엇이라고 합니까?, en: What does pcs quorum update say?}
-    diagnosis: &stopped {ko: 정족수 옵션은 클러스터가 모든 노드에서 멈춰 있을 때만 바뀝니다., en: Quorum options change only while the cluster is stopped on all nodes.}
+    nudge: &refused {ko: pcs quorum update의 오류 메시지를 읽어 봅니다., en: Read the error message of pcs quorum update.}
+    diagnosis: &stopped {ko: 쿼럼 옵션은 모든 노드에서 클러스터를 중지한 뒤에만 바꿀 수 있습니다., en: Quorum options can only be changed while the cluster is stopped on all nodes.}
     command: &stop {machine: node1, type: pcs cluster stop --all}
   - goal: follow
-    nudge: {ko: 'man votequorum에서 last를 찾아봅니다.', en: Look for last in man votequorum.}
-    diagnosis: {ko: last_man_standing은 노드를 잃고 10초가 지나면 남은 표를 새 기준으로 삼습니다., en: '10 seconds after a loss, last_man_standing takes the votes that are left as the new total.'}
-    command: &both {machine: node1, type: pcs quorum update last_man_standing=1 auto_tie_breaker=1}
+    when: "!machines.node1.cluster.running"
+    nudge: {ko: man votequorum에서 last를 검색합니다., en: Search man votequorum for "last".}
+    diagnosis: {ko: last_man_standing은 노드를 잃고 10초 뒤에 예상 투표 수를 다시 계산합니다., en: last_man_standing recalculates the expected votes 10 seconds after a node is lost.}
+    command: {machine: node1, type: pcs quorum update last_man_standing=1}
+  - {goal: last, each: *nodes, when: *off, nudge: *off-look, diagnosis: *off-why, command: *power-on}
+  - {goal: last, when: *runs, nudge: *refused, diagnosis: *stopped, command: *stop}
   - goal: last
-    when: *runs
-    nudge: *refused
-    diagnosis: *stopped
-    command: *stop
-  - goal: last
-    nudge: {ko: 두 대 중 한 대는 과반수입니까?, en: Is one of two a majority?}
-    diagnosis: {ko: 절반으로 충분하게 하는 옵션은 auto_tie_breaker입니다., en: auto_tie_breaker is the option that lets half be enough.}
-    command: *both
+    when: "!machines.node1.cluster.running"
+    nudge: {ko: 2표 중 1표는 과반입니까?, en: Is one vote of two a majority?}
+    diagnosis: {ko: auto_tie_breaker를 켜면 노드 ID가 가장 낮은 노드는 절반의 표로도 쿼럼을 유지합니다., en: 'With auto_tie_breaker, half of the votes is enough for the node with the lowest ID.'}
+    command: {machine: node1, type: pcs quorum update auto_tie_breaker=1}
   - goal: running
-    when: "machines.node1.cluster.running && size(machines.node1.cluster.online) == 4"
-    nudge: {ko: corosync-quorumtool의 Flags를 봅니다., en: Look at the Flags of corosync-quorumtool.}
-    diagnosis: {ko: 옵션을 바꾸려면 먼저 모두 멈춰야 합니다., en: To change the option everything has to stop first.}
-    command: {machine: node1, type: pcs cluster stop --all && pcs quorum update last_man_standing=1 auto_tie_breaker=1}
+    each: *nodes
+    when: >-
+      machines.$node.cluster.running && ['last_man_standing', 'auto_tie_breaker'].exists(option, !(option in machines.$node.cluster.quorumOptions)
+      && file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*' + option + r':\s*1'))
+    nudge: {ko: $node에서 corosync-quorumtool의 Flags를 확인합니다., en: Check the Flags line of corosync-quorumtool on $node.}
+    diagnosis: {ko: corosync는 이 옵션들을 시작할 때 읽습니다. 클러스터를 다시 시작합니다., en: corosync reads these options when it starts. Restart the cluster.}
+    command: {machine: node1, type: pcs cluster stop --all && pcs cluster start --all --wait=120}
   - goal: running
-    when: "!file('node1', '/etc/corosync/corosync.conf').contains('last_man_standing: 1') || !file('node1', '/etc/corosync/corosync.conf').contains('auto_tie_breaker: 1')"
-    nudge: {ko: pcs quorum config를 봅니다., en: Look at pcs quorum config.}
-    diagnosis: {ko: 다시 시작하기 전에 두 옵션이 모두 있어야 합니다., en: Both options must be there before it starts again.}
-    command: *both
-  - goal: running
-    nudge: {ko: pcs status를 봅니다., en: Look at pcs status.}
-    diagnosis: {ko: 클러스터가 멈춰 있습니다., en: The cluster is stopped.}
+    nudge: {ko: pcs status를 확인합니다., en: Check pcs status.}
+    diagnosis: {ko: 설정을 바꾼 뒤에는 모든 노드에서 클러스터를 시작해야 합니다., en: 'After the change, the cluster must be started on all nodes.'}
     command: {machine: node1, type: pcs cluster start --all --wait=120}
+  - goal: safe
+    nudge: {ko: pcs property에서 no-quorum-policy를 확인합니다., en: Check no-quorum-policy in pcs property.}
+    diagnosis: {ko: 기본값인 stop은 쿼럼을 잃은 쪽의 리소스를 중지합니다., en: 'The default, stop, stops the resources of the side that loses quorum.'}
+    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
 exam:
   - id: one-by-one
-    title: {ko: 'node4, node3, node2의 전원이 차례로 끊깁니다.', en: 'node4, node3 and node2 lose their power, one after the other.'}
+    title: {ko: 'node4, node3, node2의 전원이 차례로 꺼집니다.', en: 'node4, node3 and node2 lose power, one at a time.'}
+    weight: 1
     do: [{powerOff: node4}, {wait: 30}, {powerOff: node3}, {wait: 30}, {powerOff: node2}]
     expect:
       - within: 60
-        holds: machines.node1.cluster.quorate && machines.node1.cluster.resources.web.running == ['node1.example.com']
-        text: {ko: node1 혼자 서비스를 계속합니다., en: node1 alone goes on with the service.}
+        holds: machines.node1.cluster.quorate && runs('web') == 'node1'
+        text: {ko: node1 혼자 쿼럼을 유지하고 web을 실행합니다., en: node1 alone keeps quorum and runs web.}
   - id: at-once
-    title: {ko: 세 대의 전원이 한꺼번에 끊깁니다., en: Three lose their power at once.}
+    title: {ko: 세 노드의 전원이 동시에 꺼집니다., en: Three nodes lose power at once.}
+    weight: 1
     do: [{powerOff: node4}, {powerOff: node3}, {powerOff: node2}]
     expect:
       - within: 60
-        holds: "!machines.node1.cluster.quorate"
-        text: {ko: 4표 중 1표이므로 node1은 멈춥니다., en: 'One vote of four: node1 stops.'}
+        holds: "!machines.node1.cluster.quorate && runs('web') == ''"
+        text: {ko: node1은 4표 중 1표뿐이므로 쿼럼을 잃고 web을 중지합니다., en: 'With one vote of four, node1 loses quorum and stops web.'}
 
 symptoms:
   - {at: start, machine: node1, run: corosync-quorumtool, shows: 'Quorum: +3'}

@@ -1,141 +1,130 @@
-# No power switch anywhere: a node that is cut off has to reset itself.
+# Without a fence device, an isolated node has to reset itself.
 id: self-fencing
 format: 2
 exercise: quorum6
 title:
-  ko: 스스로를 펜싱하는 노드
-  en: The node that must shoot itself
+  ko: 워치독을 이용한 자체 펜싱
+  en: Self-fencing with a watchdog
 world: ready
 machines: [node1, node2, node3]
 
 goals:
   - id: sbd
-    level: required
     text:
-      ko: 세 노드에서 sbd가 워치독과 함께 실행됩니다.
-      en: sbd runs on all three nodes, with their watchdogs.
+      ko: 세 노드 모두에서 sbd가 워치독과 함께 실행됩니다.
+      en: sbd is running with a watchdog on all three nodes.
     checks:
-      - probe: {machine: node1, run: 'pcs stonith sbd status | grep -c "YES | YES | YES"', shows: '^3$'}
+      - each: &nodes [node1, node2, node3]
+        holds: machines.$node.units.sbd.enabled
+        otherwise: {ko: $node에서 sbd가 활성화되어 있지 않습니다., en: sbd is not enabled on $node.}
+      - each: *nodes
+        holds: machines.$node.units.sbd.active
         otherwise:
-          ko: sbd가 모든 노드에서 실행되고 있지 않습니다(pcs stonith sbd status). sbd는 클러스터와 함께 시작합니다.
-          en: sbd doesn't run on all nodes (pcs stonith sbd status). It starts together with the cluster.
+          ko: $node에서 sbd가 실행되고 있지 않습니다. sbd는 클러스터와 함께 시작됩니다.
+          en: sbd is not running on $node. It starts together with the cluster.
 
   - id: trust
-    level: required
     text:
-      ko: 클러스터는 사라진 노드가 10초 안에 스스로 리셋한다고 믿습니다.
-      en: The cluster relies on it that a lost node has reset itself after 10 seconds.
+      ko: 클러스터는 사라진 노드가 10초 안에 스스로 리셋된다고 간주합니다.
+      en: The cluster assumes that a lost node has reset itself within 10 seconds.
     checks:
-      - holds: cib('node1', "//nvpair[@name='stonith-watchdog-timeout' and (@value='10' or @value='10s')]")
+      - holds: seconds(property('stonith-watchdog-timeout')) == 10
         otherwise:
-          ko: stonith-watchdog-timeout이 10이 아닙니다. sbd가 실행된 뒤에만 설정할 수 있습니다.
-          en: stonith-watchdog-timeout isn't 10. It can be set only once sbd runs.
-      - holds: "!cib('node1', \"//nvpair[@name='stonith-enabled' and @value='false']\")"
-        otherwise:
-          ko: stonith-enabled가 false입니다.
-          en: stonith-enabled is false.
+          ko: stonith-watchdog-timeout이 10초가 아닙니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
+          en: stonith-watchdog-timeout is not 10 seconds. It can only be set while sbd is running.
+      - holds: "!property('stonith-enabled').matches('(?i)^(false|off|no|n|0)$')"
+        otherwise: {ko: 펜싱이 꺼져 있습니다., en: Fencing is disabled.}
 
   - id: service
-    level: required
     text:
-      ko: 그렇게 구성된 클러스터에서 web이 실행됩니다.
-      en: web runs, in a cluster that is set up so.
+      ko: 워치독을 사용하는 클러스터에서 web이 실행됩니다.
+      en: web is running in the watchdog-protected cluster.
     settling: '!idle'
     checks:
-      - holds: cib('node1', "//nvpair[@name='have-watchdog' and @value='true']")
+      - holds: property('have-watchdog') == 'true'
+        otherwise: {ko: 클러스터가 아직 워치독을 사용하지 않습니다., en: The cluster does not use a watchdog yet.}
+      - each: *nodes
+        holds: "'$node.example.com' in machines.$node.cluster.online && machines.$node.cluster.quorate"
+        otherwise: {ko: $node 노드가 온라인이 아닙니다., en: $node is not online.}
+      - running: web
+
+  - id: safe
+    guard: true
+    text:
+      ko: 쿼럼을 잃은 노드는 리소스를 계속 실행하지 않습니다.
+      en: A node that loses quorum does not keep running its resources.
+    checks:
+      - holds: "!property('no-quorum-policy').matches('(?i)ignore')"
         otherwise:
-          ko: 클러스터에 아직 워치독이 없습니다.
-          en: The cluster has no watchdog yet.
-      - holds: size(machines.node1.cluster.online) == 3 && size(machines.node1.cluster.resources.web.running) == 1
-        otherwise:
-          ko: web이 실행되지 않거나 세 노드가 모두 온라인이 아닙니다.
-          en: web doesn't run, or not all three nodes are online.
+          ko: no-quorum-policy=ignore이면 고립된 노드가 스스로 리셋되지 않습니다.
+          en: With no-quorum-policy=ignore, an isolated node does not reset itself.
 
 hints:
   - goal: sbd
-    when: "['node1', 'node2', 'node3'].exists(n, machines[n].cluster.running) && !file('node1', '/etc/sysconfig/sbd').contains('SBD_OPTS=\"-n')"
-    nudge: {ko: pcs stonith sbd status를 봅니다., en: Look at pcs stonith sbd status.}
-    diagnosis: {ko: sbd는 클러스터와 함께만 시작하므로 먼저 모두 멈춥니다., en: 'sbd starts only together with the cluster, so stop that first.'}
-    command: &stop {machine: node1, type: pcs cluster stop --all}
+    when: "['node1', 'node2', 'node3'].exists(n, !machines[n].units.sbd.enabled)"
+    nudge: {ko: pcs stonith sbd status를 확인합니다., en: Check pcs stonith sbd status.}
+    diagnosis: {ko: 공유 디스크가 없어도 sbd는 워치독과 쿼럼만으로 동작합니다., en: 'sbd needs no shared disk: the watchdog and quorum are enough.'}
+    command: {machine: node1, type: pcs stonith sbd enable}
   - goal: sbd
-    when: "['node1', 'node2', 'node3'].exists(n, machines[n].cluster.running)"
-    nudge: {ko: pcs stonith sbd enable의 마지막 줄이 무엇이었습니까?, en: What was the last line of pcs stonith sbd enable?}
-    diagnosis: {ko: 클러스터를 다시 시작해야 합니다., en: The cluster has to be restarted.}
-    command: {machine: node1, type: pcs cluster stop --all && pcs cluster start --all --wait=120}
+    each: *nodes
+    when: machines.$node.cluster.running && !machines.$node.units.sbd.active
+    nudge: {ko: pcs stonith sbd enable이 마지막에 출력한 경고를 읽어 봅니다., en: Read the last warning that pcs stonith sbd enable printed.}
+    diagnosis: {ko: $node의 클러스터는 sbd를 활성화하기 전에 시작되었습니다. 모든 노드에서 다시 시작합니다., en: The cluster on $node was started before sbd was enabled. Restart it on all nodes.}
+    command: &restart {machine: node1, type: pcs cluster stop --all && pcs cluster start --all --wait=120}
   - goal: sbd
-    when: "!file('node1', '/etc/sysconfig/sbd').contains('SBD_OPTS=\"-n')"
-    nudge: {ko: pcs stonith sbd status를 봅니다., en: Look at pcs stonith sbd status.}
-    diagnosis: {ko: 공유 디스크 없이도 sbd는 워치독과 정족수만으로 일합니다., en: Without a shared disk sbd works with the watchdog and quorum alone.}
-    command: &enable {machine: node1, type: pcs stonith sbd enable}
-  - goal: sbd
-    nudge: {ko: 클러스터가 실행되고 있습니까?, en: Does the cluster run?}
-    diagnosis: {ko: sbd는 클러스터와 함께 시작합니다., en: sbd starts with the cluster.}
-    command: &start {machine: node1, type: pcs cluster start --all --wait=120}
+    when: "['node1', 'node2', 'node3'].exists(n, !machines[n].cluster.running)"
+    nudge: {ko: 모든 노드에서 클러스터가 실행 중인지 확인합니다., en: Check whether the cluster is running on all nodes.}
+    diagnosis: {ko: sbd는 클러스터와 함께 시작됩니다., en: sbd starts together with the cluster.}
+    command: {machine: node1, type: pcs cluster start --all --wait=120}
   - goal: trust
-    when: "!file('node1', '/etc/sysconfig/sbd').contains('SBD_OPTS=\"-n') && machines.node1.cluster.running"
-    nudge: &first {ko: 먼저 sbd가 실행되어야 합니다., en: sbd has to run first.}
-    diagnosis: {ko: 워치독을 믿으려면 워치독이 켜져 있어야 합니다., en: Who relies on watchdogs has to arm them.}
-    command: *stop
+    when: machines.node1.units.sbd.active && property('stonith-enabled').matches('(?i)^(false|off|no|n|0)$')
+    nudge: {ko: pcs property에서 stonith-enabled를 확인합니다., en: Check stonith-enabled in pcs property.}
+    diagnosis: {ko: 펜싱이 꺼져 있으면 클러스터는 워치독을 기다리지 않고 리소스를 복구합니다., en: 'With fencing disabled, the cluster recovers resources without waiting for the watchdog.'}
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
   - goal: trust
-    when: "!file('node1', '/etc/sysconfig/sbd').contains('SBD_OPTS=\"-n')"
-    nudge: *first
-    diagnosis: {ko: sbd를 켭니다., en: Switch sbd on.}
-    command: *enable
-  - goal: trust
-    when: "!machines.node1.cluster.running"
-    nudge: *first
-    diagnosis: {ko: 클러스터를 시작합니다., en: Start the cluster.}
-    command: *start
-  - goal: trust
-    when: "!cib('node1', \"//nvpair[@name='have-watchdog' and @value='true']\")"
-    nudge: *first
-    diagnosis: {ko: 클러스터를 다시 시작해야 합니다., en: The cluster has to be restarted.}
-    command: {machine: node1, type: pcs cluster stop --all && pcs cluster start --all --wait=120}
-  - goal: trust
-    nudge: {ko: pcs property를 봅니다., en: Look at pcs property.}
-    diagnosis: {ko: 워치독의 시간(5초)보다 길어야 합니다., en: It must be longer than the watchdog's own time (5 seconds).}
-    command: {machine: node1, type: pcs property set stonith-watchdog-timeout=10 stonith-enabled=true}
+    nudge: {ko: pcs property에서 stonith-watchdog-timeout을 확인합니다., en: Check stonith-watchdog-timeout in pcs property.}
+    diagnosis: {ko: 이 값은 워치독 타임아웃(5초)보다 길어야 합니다., en: It must be longer than the watchdog's own timeout of 5 seconds.}
+    command: {machine: node1, type: pcs property set stonith-watchdog-timeout=10}
   - goal: service
-    when: "machines.node1.cluster.running && !file('node1', '/etc/sysconfig/sbd').contains('SBD_OPTS=\"-n')"
-    nudge: *first
-    diagnosis: {ko: 펜싱할 방법이 없으면 클러스터는 아무것도 시작하지 않습니다., en: A cluster that can't fence starts nothing.}
-    command: *stop
+    when: machines.node1.units.sbd.active && property('have-watchdog') != 'true'
+    nudge: {ko: pcs property에서 have-watchdog을 확인합니다., en: Check have-watchdog in pcs property.}
+    diagnosis: {ko: Pacemaker는 시작할 때 sbd를 감지합니다. 클러스터를 다시 시작합니다., en: Pacemaker detects sbd when it starts. Restart the cluster.}
+    command: *restart
   - goal: service
-    when: "!file('node1', '/etc/sysconfig/sbd').contains('SBD_OPTS=\"-n')"
-    nudge: *first
-    diagnosis: {ko: sbd를 켭니다., en: Switch sbd on.}
-    command: *enable
-  - goal: service
-    when: "!machines.node1.cluster.running"
-    nudge: {ko: 클러스터가 실행되고 있습니까?, en: Does the cluster run?}
-    diagnosis: {ko: 클러스터를 시작합니다., en: Start the cluster.}
-    command: *start
-  - goal: service
-    nudge: {ko: pcs status를 봅니다., en: Look at pcs status.}
-    diagnosis: {ko: 클러스터를 다시 시작해야 합니다., en: The cluster has to be restarted.}
-    command: {machine: node1, type: pcs cluster stop --all && pcs cluster start --all --wait=120}
+    nudge: {ko: pcs status를 확인합니다., en: Check pcs status.}
+    diagnosis: {ko: 모든 노드에서 클러스터가 실행 중이어야 합니다., en: The cluster must be running on all nodes.}
+    command: {machine: node1, type: pcs cluster start --all --wait=120}
+  - goal: safe
+    nudge: {ko: pcs property에서 no-quorum-policy를 확인합니다., en: Check no-quorum-policy in pcs property.}
+    diagnosis: {ko: 디스크 없는 sbd는 쿼럼에 의존합니다. 기본값인 stop으로 되돌립니다., en: 'Diskless sbd depends on quorum. Restore the default, stop.'}
+    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
 exam:
   - id: isolated
-    title: {ko: node3이 고립됩니다., en: node3 is cut off.}
-    do: [{fault: {kind: split, network: internal, island: [node3]}}]
+    title: {ko: web을 실행하는 노드가 고립됩니다., en: The node that runs web is isolated.}
+    weight: 1
+    do: [{fault: {kind: split, network: internal, island: [runs(web)]}}]
     expect:
       - within: 60
-        holds: "'node1.example.com' in machines.node1.cluster.resources.web.running || 'node2.example.com' in machines.node1.cluster.resources.web.running"
-        text: {ko: 서비스는 다른 노드로 옮겨집니다., en: The service moves to another node.}
+        holds: machines[runs('web')].cluster.quorate
+        text: {ko: web이 다른 노드로 페일오버됩니다., en: web fails over to another node.}
     always:
       holds: >-
-        !('web' in machines.node3.cluster.resources) || !('node3.example.com' in machines.node3.cluster.resources.web.running)
-        || size(machines.node1.cluster.resources.web.running) == 0
-        || 'node3.example.com' in machines.node1.cluster.resources.web.running
-      text: {ko: web은 한 번도 두 곳에서 실행되지 않습니다., en: web never runs in two places.}
+        size(['node1', 'node2', 'node3'].filter(n, 'web' in machines[n].cluster.resources
+        && (n + '.example.com') in machines[n].cluster.resources.web.running)) <= 1
+      text: {ko: web이 두 노드에서 동시에 실행되지 않습니다., en: web never runs on two nodes at once.}
   - id: power
-    title: {ko: node3의 전원이 끊깁니다., en: node3 loses its power.}
-    do: [{powerOff: node3}]
+    title: {ko: web을 실행하는 노드의 전원이 꺼집니다., en: The node that runs web loses power.}
+    weight: 1
+    do: [{powerOff: runs(web)}]
     expect:
       - within: 60
-        holds: size(machines.node1.cluster.resources.web.running) == 1 && !('node3.example.com' in machines.node1.cluster.resources.web.running)
-        text: {ko: '스스로 리셋했다고 보고, 서비스가 옮겨집니다.', en: 'It counts as reset, and the service moves.'}
+        running: web
+        text: {ko: 워치독 타임아웃이 지난 뒤 web이 페일오버됩니다., en: web fails over after the watchdog timeout.}
+  - id: fencing
+    title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
+    weight: 1
+    expect: [{fenceable: all, text: {ko: 모든 노드가 스스로 리셋됩니다., en: Every node resets itself.}}]
 
 symptoms:
   - {at: start, machine: node1, run: pcs stonith sbd status, shows: 'node1.example.com: YES \|  NO \|  NO'}

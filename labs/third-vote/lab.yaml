@@ -1,4 +1,4 @@
-# Two nodes can't tell a dead partner from a cut cable. A third machine, which runs no resources, decides for them.
+# Two nodes can't tell a dead peer from a broken link. A quorum device decides for them.
 id: third-vote
 format: 2
 exercise: quorum2
@@ -10,127 +10,131 @@ machines: [node1, node2, qdevice, host]
 
 goals:
   - id: provider
-    level: required
     text:
-      ko: qdevice에서 corosync-qnetd가 돌아가고, 켤 때마다 시작됩니다.
-      en: corosync-qnetd runs on qdevice, and starts whenever it boots.
+      ko: qdevice에서 corosync-qnetd가 실행 중이고, 부팅할 때 자동으로 시작됩니다.
+      en: corosync-qnetd is running on qdevice and starts at boot.
     checks:
       - holds: machines.qdevice.running
-        otherwise:
-          ko: qdevice가 꺼져 있습니다.
-          en: qdevice is off.
+        otherwise: {ko: qdevice가 꺼져 있습니다., en: qdevice is powered off.}
       - holds: machines.qdevice.units['corosync-qnetd'].active
-        otherwise:
-          ko: qdevice에서 아직 아무도 표를 주지 않습니다.
-          en: Nobody on qdevice gives votes yet.
+        otherwise: {ko: qdevice에서 corosync-qnetd가 실행되고 있지 않습니다., en: corosync-qnetd is not running on qdevice.}
       - holds: machines.qdevice.units['corosync-qnetd'].enabled
-        otherwise:
-          ko: qdevice를 다시 켜면 corosync-qnetd가 시작되지 않습니다.
-          en: When qdevice boots, corosync-qnetd doesn't start.
+        otherwise: {ko: qdevice가 부팅할 때 corosync-qnetd가 시작되지 않습니다., en: corosync-qnetd is not enabled on qdevice.}
+      - each: &nodes [node1, node2]
+        servedAt: {address: 'qdevice.example.com:5403', from: $node}
 
   - id: vote
-    level: required
     text:
-      ko: 두 노드의 클러스터가 표 셋을 기다리고, 셋이 다 있습니다.
-      en: The cluster of two nodes expects three votes, and has them.
+      ko: 2노드 클러스터의 예상 투표 수가 3이고, 세 표가 모두 있습니다.
+      en: The two-node cluster expects three votes and has all of them.
     settling: '!idle'
     checks:
-      - holds: machines.node1.cluster.expectedVotes == 3 && machines.node2.cluster.expectedVotes == 3
+      - each: *nodes
+        holds: machines.$node.cluster.running
+        otherwise: {ko: $node에서 클러스터가 실행되고 있지 않습니다., en: The cluster is not running on $node.}
+      - each: *nodes
+        holds: machines.$node.cluster.expectedVotes == 3 && machines.$node.units['corosync-qdevice'].active
+        otherwise: {ko: $node 노드가 쿼럼 장치를 사용하지 않습니다., en: $node does not use a quorum device.}
+      - each: *nodes
+        holds: machines.$node.cluster.votes == 3
+        otherwise: {ko: $node에서 세 표 중 일부가 보이지 않습니다., en: $node does not see all three votes.}
+      - each: *nodes
+        holds: machines.$node.units['corosync-qdevice'].enabled
+        otherwise: {ko: $node 노드가 부팅할 때 corosync-qdevice가 시작되지 않습니다., en: corosync-qdevice is not enabled on $node.}
+      - running: IPaddr2 ip=192.168.90.200
+
+  - id: safe
+    guard: true
+    text:
+      ko: 쿼럼이 없는 파티션은 리소스를 중지합니다.
+      en: A partition without quorum stops its resources.
+    checks:
+      - holds: "!property('no-quorum-policy').matches('(?i)ignore|freeze')"
         otherwise:
-          ko: 클러스터는 아직 세 번째 표를 모릅니다.
-          en: The cluster doesn't know of a third vote yet.
-      - holds: machines.node1.cluster.votes == 3 && machines.node2.cluster.votes == 3
-        otherwise:
-          ko: 세 표 가운데 하나가 빠져 있습니다.
-          en: One of the three votes is missing.
-      - holds: "['node1', 'node2'].all(n, machines[n].units['corosync-qdevice'].enabled)"
-        otherwise:
-          ko: 노드를 다시 켜면 corosync-qdevice가 시작되지 않습니다.
-          en: When a node boots, corosync-qdevice doesn't start.
+          ko: 현재 no-quorum-policy로는 두 노드가 가상 IP를 동시에 가질 수 있습니다.
+          en: With this no-quorum-policy, both nodes could hold the virtual IP at once.
 
 hints:
   - goal: provider
     when: "!machines.qdevice.running"
-    nudge: {ko: '그림에서 어두운 기계를 찾습니다.', en: 'Find the dark machine in the picture.'}
-    diagnosis: {ko: 전원을 켭니다., en: Switch it on.}
+    nudge: {ko: 구성도에서 꺼진 머신을 찾습니다., en: Look for a machine that is powered off in the topology.}
+    diagnosis: {ko: qdevice의 전원을 켭니다., en: Power on qdevice.}
     command: {machine: host, type: virsh start qdevice}
   - goal: provider
     when: "!('corosync-qnetd' in machines.qdevice.packages)"
-    nudge: {ko: qdevice에는 아직 필요한 꾸러미가 없습니다., en: 'qdevice lacks a package.'}
-    diagnosis: {ko: 'corosync-qnetd가 표를 줍니다. 저장소 highavailability에 있습니다.', en: 'corosync-qnetd gives the vote. It is in the repository highavailability.'}
+    nudge: {ko: qdevice에 필요한 패키지가 없습니다., en: A package is missing on qdevice.}
+    diagnosis: {ko: 표를 주는 데몬은 corosync-qnetd이며 highavailability 저장소에 있습니다., en: The daemon that casts the vote is corosync-qnetd. It is in the highavailability repository.}
     command: {machine: qdevice, type: dnf -y --enablerepo=highavailability install corosync-qnetd}
   - goal: provider
-    when: machines.qdevice.units['corosync-qnetd'].active
-    nudge: &boot {ko: 지금 도는 것과 켤 때 시작되는 것은 다릅니다., en: To run now and to start at boot are two things.}
-    diagnosis: {ko: pcs qdevice enable이 켤 때 시작되게 합니다., en: pcs qdevice enable has it start at boot.}
-    command: {machine: qdevice, type: pcs qdevice enable net}
-  - goal: provider
-    nudge: {ko: pcs qdevice status net이 무엇이라고 합니까?, en: What does pcs qdevice status net say?}
-    diagnosis: {ko: 'pcs qdevice setup이 인증서를 만듭니다. --start가 바로 시작합니다.', en: pcs qdevice setup makes its certificates; --start starts it at once.}
-    command: {machine: qdevice, type: pcs qdevice setup model net --enable --start || pcs qdevice start net}
-  - goal: vote
     when: "!machines.qdevice.units['corosync-qnetd'].active"
-    nudge: {ko: 표를 줄 기계가 먼저입니다., en: The machine that gives the vote comes first.}
-    diagnosis: {ko: qdevice에 corosync-qnetd를 설치하고 pcs qdevice setup으로 시작합니다., en: Install corosync-qnetd on qdevice and start it with pcs qdevice setup.}
-    command: {machine: qdevice, type: dnf -y --enablerepo=highavailability install corosync-qnetd; pcs qdevice setup model net --enable --start || pcs qdevice start net}
+    nudge: {ko: qdevice에서 pcs qdevice status net을 실행해 봅니다., en: Run pcs qdevice status net on qdevice.}
+    diagnosis: {ko: pcs qdevice setup은 인증서를 만듭니다. 이미 만들었다면 pcs qdevice start로 시작만 합니다., en: 'pcs qdevice setup creates the certificates. If they exist already, pcs qdevice start is enough.'}
+    command: {machine: qdevice, type: pcs qdevice setup model net --enable --start || pcs qdevice start net}
+  - goal: provider
+    when: "!machines.qdevice.units['corosync-qnetd'].enabled"
+    nudge: &boot {ko: 지금 실행 중인 서비스라도 부팅할 때 시작된다는 보장은 없습니다., en: A service that is running now does not necessarily start at boot.}
+    diagnosis: {ko: pcs qdevice enable로 자동 시작을 설정합니다., en: pcs qdevice enable makes it start at boot.}
+    command: {machine: qdevice, type: pcs qdevice enable net}
   - goal: vote
-    when: "!('corosync-qdevice' in machines.node1.packages)"
-    nudge: &package {ko: 노드에도 꾸러미 하나가 더 필요합니다., en: The nodes need a package too.}
-    diagnosis: &client {ko: corosync-qdevice가 노드마다 qnetd에게 묻습니다., en: 'On each node, corosync-qdevice asks qnetd.'}
-    command: {machine: node1, type: dnf -y --enablerepo=highavailability install corosync-qdevice}
+    each: *nodes
+    when: machines.$node.running && !machines.$node.cluster.running
+    nudge: {ko: $node에서 pcs status를 실행해 봅니다., en: Run pcs status on $node.}
+    diagnosis: {ko: $node에서 클러스터가 중지되어 있습니다., en: The cluster is stopped on $node.}
+    command: {machine: $node, type: pcs cluster start --wait=60}
   - goal: vote
-    when: "!('corosync-qdevice' in machines.node2.packages)"
-    nudge: *package
-    diagnosis: *client
-    command: {machine: node2, type: dnf -y --enablerepo=highavailability install corosync-qdevice}
+    each: *nodes
+    when: "!('corosync-qdevice' in machines.$node.packages)"
+    nudge: {ko: $node에도 패키지가 하나 필요합니다., en: $node needs a package too.}
+    diagnosis: {ko: 각 노드의 corosync-qdevice가 corosync-qnetd에 접속하여 표를 받습니다., en: 'On each node, corosync-qdevice connects to corosync-qnetd and asks for the vote.'}
+    command: {machine: $node, type: dnf -y --enablerepo=highavailability install corosync-qdevice}
   - goal: vote
-    when: machines.node1.cluster.expectedVotes == 3 && machines.node1.cluster.votes != 3
-    nudge: {ko: pcs quorum device status의 State를 봅니다., en: Look at State in pcs quorum device status.}
-    diagnosis: {ko: 노드가 qnetd에 닿지 못합니다. 장치를 빼고 다시 넣습니다., en: The nodes don't reach qnetd. Remove the device and add it again.}
-    command: {machine: node1, type: pcs quorum device remove; pcs host auth -u hacluster -p centos qdevice.example.com && pcs quorum device add model net host=qdevice.example.com algorithm=ffsplit}
-  - goal: vote
-    when: machines.node1.cluster.expectedVotes != 3
-    nudge: {ko: pcs quorum config에 Device가 있습니까?, en: Does pcs quorum config show a device?}
-    diagnosis: {ko: node1이 qdevice의 pcsd에 로그인한 다음 pcs quorum device add로 넣습니다., en: 'node1 logs in to the pcsd of qdevice; then pcs quorum device add adds it.'}
+    when: machines.qdevice.units['corosync-qnetd'].active && !file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*device\s*\{')
+    nudge: {ko: pcs quorum config에 Device가 있는지 확인합니다., en: Check whether pcs quorum config shows a device.}
+    diagnosis: {ko: qdevice의 pcsd에 인증한 다음 쿼럼 장치를 클러스터에 추가합니다., en: 'Authenticate to pcsd on qdevice, then add the quorum device to the cluster.'}
     command: {machine: node1, type: pcs host auth -u hacluster -p centos qdevice.example.com && pcs quorum device add model net host=qdevice.example.com algorithm=ffsplit}
   - goal: vote
-    when: "!machines.node1.units['corosync-qdevice'].enabled"
+    each: *nodes
+    when: machines.$node.cluster.votes == 3 && !machines.$node.units['corosync-qdevice'].enabled
     nudge: *boot
-    diagnosis: &unit {ko: 노드의 corosync-qdevice를 켤 때 시작되게 합니다., en: Have corosync-qdevice start when the node boots.}
-    command: {machine: node1, type: systemctl enable corosync-qdevice}
+    diagnosis: {ko: $node에서 corosync-qdevice의 자동 시작을 설정합니다., en: Enable corosync-qdevice on $node.}
+    command: {machine: $node, type: systemctl enable corosync-qdevice}
   - goal: vote
-    nudge: *boot
-    diagnosis: *unit
-    command: {machine: node2, type: systemctl enable corosync-qdevice}
+    nudge: {ko: pcs quorum device status에서 State를 확인합니다., en: Check the State line of pcs quorum device status.}
+    diagnosis: {ko: 쿼럼 장치를 제거했다가 다시 추가하면 설정과 인증서가 새로 배포됩니다., en: Removing the quorum device and adding it again renews its settings and certificates.}
+    command: {machine: node1, type: pcs quorum device remove}
+  - goal: safe
+    nudge: {ko: pcs property에서 no-quorum-policy를 확인합니다., en: Check no-quorum-policy in pcs property.}
+    diagnosis: {ko: 기본값인 stop은 쿼럼을 잃은 쪽의 리소스를 중지합니다., en: 'The default, stop, stops the resources of the side that loses quorum.'}
+    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
 exam:
   - id: cut
-    title: {ko: 두 노드 사이가 끊깁니다., en: The link between the two nodes is cut.}
+    title: {ko: 두 노드 사이의 링크가 끊어집니다., en: The link between the two nodes is cut.}
+    weight: 1
     do: [{fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
     expect:
       - within: 40
         holds: machines.node1.cluster.quorate != machines.node2.cluster.quorate
-        text: {ko: 한쪽만 정족수를 가집니다., en: Only one side has quorum.}
+        text: {ko: 한쪽만 쿼럼을 유지합니다., en: Only one side keeps quorum.}
       - within: 40
-        holds: "['node1', 'node2'].exists(n, machines[n].cluster.quorate && '192.168.90.200' in machines[n].addresses.eth1)"
-        text: {ko: 주소는 그쪽에 있습니다., en: The address is on that side.}
-    always:
-      text: {ko: 주소가 두 노드에 함께 있는 일이 없습니다., en: The address is never on both nodes.}
-      holds: "!['node1', 'node2'].all(n, '192.168.90.200' in machines[n].addresses.eth1)"
+        holds: "['node1', 'node2'].all(n, machines[n].cluster.quorate == ('192.168.90.200' in machines[n].addresses.eth1))"
+        text: {ko: 가상 IP는 그쪽에만 있습니다., en: Only that side holds the virtual IP.}
   - id: node1-off
-    title: {ko: node1의 전원이 뽑힙니다., en: The plug of node1 is pulled.}
+    title: {ko: node1의 전원이 꺼집니다., en: node1 loses power.}
+    weight: 1
     do: [{powerOff: node1}]
     expect:
       - within: 40
-        holds: "machines.node2.cluster.quorate && '192.168.90.200' in machines.node2.addresses.eth1"
-        text: {ko: node2가 혼자 주소를 지킵니다., en: node2 keeps the address alone.}
+        holds: machines.node2.cluster.quorate && '192.168.90.200' in machines.node2.addresses.eth1
+        text: {ko: node2가 쿼럼을 유지하고 가상 IP를 제공합니다., en: node2 keeps quorum and holds the virtual IP.}
   - id: device-reboots
-    title: {ko: 'qdevice가 다시 켜진 다음, node1의 전원이 뽑힙니다.', en: 'qdevice is booted again, and then the plug of node1 is pulled.'}
-    do: [{reboot: qdevice}, {wait: 90}, {powerOff: node1}]
+    title: {ko: qdevice가 재부팅된 뒤 node2의 전원이 꺼집니다., en: 'qdevice reboots, and then node2 loses power.'}
+    weight: 1
+    do: [{reboot: qdevice}, {wait: 90}, {powerOff: node2}]
     expect:
       - within: 40
-        holds: "machines.node2.cluster.quorate && '192.168.90.200' in machines.node2.addresses.eth1"
-        text: {ko: node2가 혼자 주소를 지킵니다., en: node2 keeps the address alone.}
+        holds: machines.node1.cluster.quorate && '192.168.90.200' in machines.node1.addresses.eth1
+        text: {ko: node1이 쿼럼을 유지하고 가상 IP를 제공합니다., en: node1 keeps quorum and holds the virtual IP.}
 
 symptoms:
   - {at: start, machine: node1, run: pcs quorum status, shows: 'Flags: +2Node Quorate'}

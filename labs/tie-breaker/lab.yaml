@@ -1,79 +1,109 @@
-# Half against half: nobody has a majority, unless one node breaks the tie.
+# An even split leaves neither side with a majority, unless one node breaks the tie.
 id: tie-breaker
 format: 2
 exercise: quorum3
 title:
-  ko: 동률을 가르는 노드
+  ko: 타이브레이커
   en: The tie breaker
 world: ready
-machines: [node1, node2, node3, node4]
+machines: [node1, node2, node3, node4, host]
 
 goals:
   - id: option
-    level: required
     text:
-      ko: 표가 절반씩 갈리면 가장 낮은 노드가 있는 쪽이 이깁니다.
-      en: When the votes are split in half, the side with the lowest node wins.
+      ko: 표가 절반씩 나뉘면 노드 ID가 가장 낮은 노드가 속한 쪽이 쿼럼을 유지하도록 설정되어 있습니다.
+      en: In an even split, the side with the lowest node ID is configured to keep quorum.
     checks:
-      - probe: {machine: node1, run: pcs quorum config, shows: 'auto_tie_breaker: 1'}
+      - each: &nodes [node1, node2, node3, node4]
+        holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
         otherwise:
-          ko: corosync.conf에 auto_tie_breaker가 없습니다. 클러스터가 멈춰 있을 때만 바꿀 수 있습니다.
-          en: corosync.conf lacks auto_tie_breaker. It can be changed only while the cluster is stopped.
+          ko: $node의 corosync.conf에 auto_tie_breaker가 설정되어 있지 않습니다.
+          en: auto_tie_breaker is not set in corosync.conf on $node.
 
   - id: running
-    level: required
     text:
-      ko: 네 노드가 그 설정으로 실행됩니다.
-      en: All four nodes run with it.
-    settling: "!idle || ['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].cluster.running && size(machines[n].cluster.online) < 4)"
+      ko: 네 노드가 모두 새 설정으로 동작하고, web이 실행 중입니다.
+      en: All four nodes use the new setting, and web is running.
+    settling: "!idle || ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].cluster.running) && size(machines.node1.cluster.online) < 4"
     checks:
-      - holds: size(machines.node1.cluster.online) == 4
+      - each: *nodes
+        holds: machines.$node.cluster.running && '$node.example.com' in machines.node1.cluster.online
+        otherwise: {ko: $node 노드가 온라인이 아닙니다., en: $node is not online.}
+      - each: *nodes
+        holds: "'auto_tie_breaker' in machines.$node.cluster.quorumOptions"
         otherwise:
-          ko: 네 노드가 모두 온라인이 아닙니다.
-          en: Not all four nodes are online.
-      - probe: {machine: node1, run: corosync-quorumtool, shows: 'Flags:.*AutoTieBreaker'}
+          ko: $node의 corosync가 auto_tie_breaker 없이 실행 중입니다.
+          en: corosync on $node is running without auto_tie_breaker.
+      - running: web
+
+  - id: safe
+    guard: true
+    text:
+      ko: 쿼럼이 없는 파티션은 리소스를 중지합니다.
+      en: A partition without quorum stops its resources.
+    checks:
+      - holds: "!property('no-quorum-policy').matches('(?i)ignore|freeze')"
         otherwise:
-          ko: 실행 중인 corosync가 아직 이 옵션을 모릅니다.
-          en: The running corosync doesn't know the option yet.
+          ko: 현재 no-quorum-policy로는 web이 양쪽에서 동시에 실행될 수 있습니다.
+          en: With this no-quorum-policy, web could run on both sides at once.
 
 hints:
   - goal: option
+    each: *nodes
+    when: "!machines.$node.running && !machines.$node.booting"
+    nudge: {ko: 구성도에서 꺼진 노드를 찾습니다., en: Look for a node that is powered off in the topology.}
+    diagnosis: {ko: pcs는 모든 노드의 설정을 함께 바꾸므로 $node 노드도 켜져 있어야 합니다., en: 'pcs changes the configuration of all nodes together, so $node must be up.'}
+    command: {machine: host, type: virsh start $node}
+  - goal: option
     when: "['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].cluster.running)"
-    nudge: {ko: pcs quorum update가 무엇이라고 합니까?, en: What does pcs quorum update say?}
-    diagnosis: {ko: 정족수 옵션은 클러스터가 모든 노드에서 멈춰 있을 때만 바뀝니다., en: Quorum options change only while the cluster is stopped on all nodes.}
+    nudge: {ko: pcs quorum update의 오류 메시지를 읽어 봅니다., en: Read the error message of pcs quorum update.}
+    diagnosis: {ko: 쿼럼 옵션은 모든 노드에서 클러스터를 중지한 뒤에만 바꿀 수 있습니다., en: Quorum options can only be changed while the cluster is stopped on all nodes.}
     command: {machine: node1, type: pcs cluster stop --all}
   - goal: option
-    nudge: {ko: 'man votequorum에서 동률을 찾아봅니다.', en: Look for the tie in man votequorum.}
-    diagnosis: {ko: auto_tie_breaker는 절반의 표로 충분한 쪽을 하나만 정합니다., en: auto_tie_breaker lets half of the votes be enough for one side only.}
+    when: "!machines.node1.cluster.running"
+    nudge: {ko: man votequorum에서 tie를 검색합니다., en: Search man votequorum for "tie".}
+    diagnosis: {ko: auto_tie_breaker를 켜면 절반씩 나뉜 두 파티션 중 한쪽만 쿼럼을 유지합니다., en: auto_tie_breaker lets exactly one of two equal halves keep quorum.}
     command: {machine: node1, type: pcs quorum update auto_tie_breaker=1}
   - goal: running
-    when: "machines.node1.cluster.running && size(machines.node1.cluster.online) == 4"
-    nudge: {ko: corosync-quorumtool의 Flags를 봅니다., en: Look at the Flags of corosync-quorumtool.}
-    diagnosis: {ko: 옵션을 바꾸려면 먼저 모두 멈춰야 합니다., en: To change the option everything has to stop first.}
-    command: {machine: node1, type: pcs cluster stop --all && pcs quorum update auto_tie_breaker=1}
+    each: *nodes
+    when: >-
+      machines.$node.cluster.running && !('auto_tie_breaker' in machines.$node.cluster.quorumOptions)
+      && file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
+    nudge: {ko: $node에서 corosync-quorumtool의 Flags를 확인합니다., en: Check the Flags line of corosync-quorumtool on $node.}
+    diagnosis: {ko: corosync는 이 옵션을 시작할 때 읽습니다. 클러스터를 다시 시작합니다., en: corosync reads this option when it starts. Restart the cluster.}
+    command: {machine: node1, type: pcs cluster stop --all && pcs cluster start --all --wait=120}
   - goal: running
-    nudge: {ko: pcs status를 봅니다., en: Look at pcs status.}
-    diagnosis: {ko: 클러스터가 멈춰 있습니다., en: The cluster is stopped.}
+    nudge: {ko: pcs status를 확인합니다., en: Check pcs status.}
+    diagnosis: {ko: 설정을 바꾼 뒤에는 모든 노드에서 클러스터를 시작해야 합니다., en: 'After the change, the cluster must be started on all nodes.'}
     command: {machine: node1, type: pcs cluster start --all --wait=120}
+  - goal: safe
+    nudge: {ko: pcs property에서 no-quorum-policy를 확인합니다., en: Check no-quorum-policy in pcs property.}
+    diagnosis: {ko: 기본값인 stop은 쿼럼을 잃은 쪽의 리소스를 중지합니다., en: 'The default, stop, stops the resources of the side that loses quorum.'}
+    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
 exam:
   - id: halves
-    title: {ko: 네트워크가 반으로 나뉩니다., en: The network falls into halves.}
-    do: [{fault: {kind: split, network: internal, island: [node1, node2]}}]
+    title: {ko: web이 node3에서 실행되는 동안 네트워크가 절반으로 나뉩니다., en: The network splits in half while web runs on node3.}
+    weight: 1
+    do:
+      - run: {machine: node1, command: pcs constraint location add exam-web web node3.example.com INFINITY}
+      - wait: 10
+      - fault: {kind: split, network: internal, island: [node1, node2]}
     expect:
       - within: 60
-        holds: machines.node1.cluster.quorate && machines.node1.cluster.resources.web.running != []
-        text: {ko: node1과 node2가 서비스를 계속합니다., en: node1 and node2 go on with the service.}
+        holds: machines.node1.cluster.quorate && runs('web') in ['node1', 'node2']
+        text: {ko: node1과 node2가 쿼럼을 유지하고 web을 넘겨받습니다., en: node1 and node2 keep quorum and take over web.}
       - within: 60
-        holds: "!machines.node3.cluster.quorate && !machines.node4.cluster.quorate"
-        text: {ko: node3과 node4는 정족수가 없습니다., en: node3 and node4 have no quorum.}
+        holds: "['node3', 'node4'].all(n, !machines[n].cluster.quorate && size(machines[n].cluster.resources.web.running) == 0)"
+        text: {ko: node3과 node4는 쿼럼을 잃고 web을 중지합니다., en: node3 and node4 lose quorum and stop web.}
   - id: wrong-half
-    title: {ko: node1과 node2가 꺼집니다., en: node1 and node2 lose their power.}
+    title: {ko: node1과 node2의 전원이 꺼집니다., en: node1 and node2 lose power.}
+    weight: 1
     do: [{powerOff: node1}, {powerOff: node2}]
     expect:
       - within: 60
-        holds: "!machines.node3.cluster.quorate"
-        text: {ko: 남은 절반은 node1이 없어 멈춥니다. 이것이 이 옵션의 값입니다., en: 'The half that is left lacks node1 and stops. That is the price of this option.'}
+        holds: "!machines.node3.cluster.quorate && runs('web') == ''"
+        text: {ko: 남은 절반에는 node1이 없으므로 쿼럼이 없고 web도 실행되지 않습니다., en: 'The remaining half lacks node1, so it has no quorum and does not run web.'}
 
 symptoms:
   - {at: start, machine: node1, run: pcs quorum update auto_tie_breaker=1, shows: 'corosync is running'}

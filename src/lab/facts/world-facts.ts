@@ -2,6 +2,7 @@ import { lastValue, parseCorosyncConf, sectionsOf } from '../../corosync/config'
 import { enablementOf } from '../../machine/enablement';
 import { readFileIfThere } from '../../machine/files';
 import { loadState } from '../../programs/network/firewall/permanent';
+import type { CorosyncState } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -80,6 +81,8 @@ export interface ClusterFacts {
   readonly quorate: boolean;
   readonly votes: number;
   readonly expectedVotes: number;
+  /** The votequorum options that the running corosync has switched on, such as `auto_tie_breaker`. */
+  readonly quorumOptions: readonly string[];
   /** Name of the DC; empty while none is known. */
   readonly dc: string;
   /** Names of the nodes that Pacemaker reports online, sorted. `offline` lists the other configured nodes. */
@@ -231,10 +234,21 @@ function clusterFacts(machine: Machine, conf: FileFacts['cluster'], now: number)
     quorate: corosync?.quorum.quorate ?? false,
     votes: corosync?.quorum.totalVotes ?? 0,
     expectedVotes: corosync?.quorum.expectedVotes ?? 0,
+    quorumOptions: corosync ? quorumOptions(corosync) : [],
     dc: machine.pacemaker?.controller.dc ?? '',
     ...nodeFacts(cib),
     resources: cib ? resourceFacts(cib, now) : {},
   };
+}
+
+function quorumOptions({ settings: { quorum } }: CorosyncState): string[] {
+  const options = {
+    auto_tie_breaker: quorum.autoTieBreaker,
+    last_man_standing: quorum.lastManStanding,
+    two_node: quorum.twoNode,
+    wait_for_all: quorum.waitForAll,
+  };
+  return Object.entries(options).flatMap(([name, isOn]) => (isOn ? name : []));
 }
 
 function configuredCluster(machine: Machine): Pick<ClusterFacts, 'configured' | 'name' | 'nodes'> {
