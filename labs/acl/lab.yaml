@@ -1,211 +1,195 @@
-# Access control lists: an account that sees everything of the cluster and changes nothing.
+# Access control lists: an account that can read the whole cluster and change nothing.
 id: acl
 format: 2
 exercise: ex05
 title:
-  ko: ACL, 읽기만 하는 사용자
-  en: 'ACL: a user who only looks'
+  ko: 'ACL: 읽기 전용 사용자'
+  en: 'ACL: a read-only user'
 world: ready
 machines: [node4, node1, node2, node3]
 
 goals:
   - id: account
-    level: required
     text:
-      ko: node4에 haclient 그룹의 사용자 cluster-monitor가 있고 암호는 readworld입니다.
+      ko: node4에 haclient 그룹에 속한 사용자 cluster-monitor가 있고, 암호는 readworld입니다.
       en: node4 has the user cluster-monitor in the group haclient, with the password readworld.
     checks:
-      - probe: {machine: node4, run: id cluster-monitor}
-        otherwise:
-          ko: node4에 사용자 cluster-monitor가 없습니다. ACL의 사용자는 리눅스 계정이어야 합니다.
-          en: node4 has no user cluster-monitor. An ACL user must be an account of the system.
-      - probe: {machine: node4, run: id -nG cluster-monitor, shows: '\bhaclient\b'}
-        otherwise:
-          ko: cluster-monitor가 haclient 그룹에 없습니다. 그룹에 없으면 클러스터에 접속하지 못합니다.
-          en: cluster-monitor isn't in the group haclient, without which the cluster can't be reached.
-      - holds: password('node4', 'cluster-monitor', 'readworld')
-        otherwise:
-          ko: cluster-monitor의 암호가 readworld가 아닙니다.
-          en: The password of cluster-monitor isn't readworld.
+      - each: [node4]
+        holds: &exists file('$node', '/etc/passwd').contains('\ncluster-monitor:')
+        otherwise: &no-user {ko: $node에 cluster-monitor 계정이 없습니다., en: $node has no account cluster-monitor.}
+      - each: [node4]
+        holds: &password password('$node', 'cluster-monitor', 'readworld')
+        otherwise: &no-password {ko: $node에서 cluster-monitor의 암호가 readworld가 아닙니다., en: 'On $node, the password of cluster-monitor is not readworld.'}
+      - each: [node4]
+        probe: &member {machine: $node, run: id -nG cluster-monitor, shows: '\bhaclient\b'}
+        otherwise: &no-member {ko: $node에서 cluster-monitor가 haclient 그룹에 속해 있지 않습니다., en: 'On $node, cluster-monitor is not in the group haclient.'}
 
   - id: role
-    level: required
     text:
-      ko: ACL이 켜져 있고, cluster-monitor의 역할은 /cib을 읽기만 합니다.
-      en: ACLs are enabled, and the role of cluster-monitor reads /cib and nothing more.
+      ko: ACL이 활성화되어 있고, cluster-monitor의 역할에는 읽기 권한만 있습니다.
+      en: ACLs are enabled, and the roles of cluster-monitor only allow reading.
     checks:
-      - probe: {machine: node4, run: pcs acl config, shows: 'ACLs are enabled'}
+      - holds: property('enable-acl').matches('(?i)^(true|on|yes|y|1)$')
         otherwise:
-          ko: ACL이 꺼져 있습니다. 꺼져 있으면 haclient의 누구나 모든 것을 바꿉니다.
-          en: ACLs are disabled. As long as they are, everybody in haclient may change everything.
-      - probe:
-          machine: node4
-          run: cibadmin -Q -A "//acl_target[@id='cluster-monitor']/role" >/dev/null
-        otherwise:
-          ko: ACL에 cluster-monitor의 역할이 없습니다.
-          en: cluster-monitor has no role in the ACLs.
+          ko: ACL이 비활성화되어 있습니다. 이 상태에서는 haclient 그룹의 누구나 무엇이든 바꿀 수 있습니다.
+          en: ACLs are disabled, so every member of haclient can change anything.
+      - holds: cib('node4', "//acl_target[@id='cluster-monitor']/role | //acl_group[@id='cluster-monitor' or @id='haclient']/role")
+        otherwise: {ko: cluster-monitor에 할당된 역할이 없습니다., en: No role is assigned to cluster-monitor.}
+      - holds: >-
+          !cib('node4', "//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id
+          or @id=//acl_group[@id='cluster-monitor' or @id='haclient']/role/@id]")
+        otherwise: {ko: cluster-monitor의 역할 중에 쓰기 권한이 있는 것이 있습니다., en: A role of cluster-monitor has a write permission.}
 
   - id: reads
-    level: required
     text:
-      ko: cluster-monitor는 클러스터의 상태를 봅니다.
-      en: cluster-monitor sees the state of the cluster.
+      ko: cluster-monitor가 클러스터의 설정과 상태를 모두 볼 수 있습니다.
+      en: cluster-monitor can see the whole configuration and status of the cluster.
     checks:
-      - probe: {machine: node4, user: cluster-monitor, run: crm_mon -1, shows: 'web.*Started'}
+      - holds: &user file('node4', '/etc/passwd').contains('\ncluster-monitor:')
+        otherwise: &nobody {ko: node4에 cluster-monitor 계정이 없습니다., en: node4 has no account cluster-monitor.}
+      - probe: {machine: node4, run: 'test "$(su - cluster-monitor -c "cibadmin -Q" | wc -l)" = "$(cibadmin -Q | wc -l)" && cibadmin -Q'}
         otherwise:
-          ko: cluster-monitor에게 리소스 web이 Started로 보이지 않습니다. 상태는 /cib/status에 있습니다.
-          en: cluster-monitor doesn't see the resource web Started. The state is in /cib/status.
-      - probe: {machine: node4, user: cluster-monitor, run: cibadmin -Q -o configuration, shows: '<acl_role'}
-        otherwise:
-          ko: cluster-monitor에게 설정이 다 보이지 않습니다.
-          en: cluster-monitor doesn't see the whole configuration.
+          ko: cluster-monitor가 CIB의 일부 또는 전부를 읽지 못합니다.
+          en: cluster-monitor can't read all of the CIB.
 
   - id: refused
-    level: required
     text:
-      ko: cluster-monitor가 무엇을 바꾸려 하면 거절됩니다.
-      en: Whatever cluster-monitor tries to change is refused.
+      ko: cluster-monitor가 시도하는 변경은 모두 거부됩니다.
+      en: Every change that cluster-monitor attempts is refused.
     checks:
-      - probe: {machine: node4, run: id cluster-monitor}
-        otherwise:
-          ko: 아직 아무도 없습니다.
-          en: There is nobody yet.
+      - {holds: *user, otherwise: *nobody}
       - probe:
           machine: node4
-          run: 'out=$(su - cluster-monitor -c "crm_attribute --name maintenance-mode --update true" 2>&1); echo "$out"'
+          run: su - cluster-monitor -c "crm_attribute --name maintenance-mode --update true" 2>&1 | cat
           shows: Permission denied
         otherwise:
-          ko: cluster-monitor가 maintenance-mode를 켤 수 있습니다(또는 클러스터에 접속하지 못합니다).
-          en: cluster-monitor can switch maintenance-mode on (or doesn't reach the cluster).
+          ko: cluster-monitor가 maintenance-mode를 켜려 할 때 Permission denied가 나오지 않습니다.
+          en: Setting maintenance-mode as cluster-monitor does not end with "Permission denied".
 
   - id: everywhere
-    level: extended
     text:
-      ko: 어느 노드에서나 같습니다.
-      en: It is the same on every node.
+      ko: 나머지 노드에도 같은 계정이 있습니다.
+      en: The other nodes have the same account.
     checks:
-      - probe: {machine: node1, run: id -nG cluster-monitor, shows: '\bhaclient\b'}
-        otherwise:
-          ko: node1에 haclient 그룹의 cluster-monitor가 없습니다. 계정은 노드마다 만듭니다.
-          en: node1 has no cluster-monitor in haclient. Accounts are made on each node.
-      - probe: {machine: node2, run: id -nG cluster-monitor, shows: '\bhaclient\b'}
-        otherwise:
-          ko: node2에 haclient 그룹의 cluster-monitor가 없습니다.
-          en: node2 has no cluster-monitor in haclient.
-      - probe: {machine: node3, run: id -nG cluster-monitor, shows: '\bhaclient\b'}
-        otherwise:
-          ko: node3에 haclient 그룹의 cluster-monitor가 없습니다.
-          en: node3 has no cluster-monitor in haclient.
+      - {each: &others [node1, node2, node3], holds: *exists, otherwise: *no-user}
+      - {each: *others, holds: *password, otherwise: *no-password}
+      - {each: *others, probe: *member, otherwise: *no-member}
+
+  - id: service
+    guard: true
+    text: {ko: web은 계속 클러스터의 관리 아래 실행됩니다., en: web keeps running under the cluster's control.}
+    settling: '!idle'
+    checks:
+      - running: web
+      - holds: resource('web').managed
+        otherwise: {ko: 클러스터가 web을 관리하지 않습니다., en: The cluster is not managing web.}
 
 hints:
   - goal: account
-    when: "!file('node4', '/etc/passwd').contains('cluster-monitor:')"
-    nudge: {ko: ACL이 말하는 사용자는 누구입니까?, en: Who is the user that ACLs speak of?}
-    diagnosis: {ko: 리눅스 계정입니다. haclient 그룹에 있어야 클러스터의 소켓에 닿습니다., en: 'An account of the system. Only members of haclient reach the sockets of the cluster.'}
-    command: {machine: node4, type: &account adduser -G haclient cluster-monitor && echo readworld | passwd --stdin cluster-monitor}
+    each: [node4]
+    when: &add-if "!file('$node', '/etc/passwd').contains('\\ncluster-monitor:')"
+    nudge: &id {ko: $node에서 id cluster-monitor를 실행해 봅니다., en: Run id cluster-monitor on $node.}
+    diagnosis: &add-why {ko: ACL 사용자는 리눅스 계정이며 노드마다 따로 만듭니다. haclient 그룹에 속해야 클러스터에 접속할 수 있습니다., en: 'An ACL user is a Linux account, and each node has its own. Only members of haclient can connect to the cluster.'}
+    command: &add {machine: $node, type: adduser -G haclient cluster-monitor && echo readworld | passwd --stdin cluster-monitor}
   - goal: account
-    when: "!file('node4', '/etc/group').matches('haclient:[^\\n]*cluster-monitor')"
-    nudge: {ko: id cluster-monitor가 어느 그룹들을 보여 줍니까?, en: Which groups does id cluster-monitor show?}
-    diagnosis: {ko: 계정은 있지만 haclient 그룹에 없습니다. usermod가 있는 계정을 바꿉니다., en: The account is there but not in the group haclient. usermod changes an account that exists.}
-    command: {machine: node4, type: &group usermod -aG haclient cluster-monitor}
+    each: [node4]
+    when: &passwd-if "!password('$node', 'cluster-monitor', 'readworld')"
+    nudge: &passwd-look {ko: $node에서 암호를 readworld로 설정했습니까?, en: Did you set the password to readworld on $node?}
+    diagnosis: &passwd-why {ko: passwd --stdin은 표준 입력에서 새 암호를 읽습니다., en: passwd --stdin reads the new password from its input.}
+    command: &passwd {machine: $node, type: echo readworld | passwd --stdin cluster-monitor}
   - goal: account
-    nudge: {ko: 암호가 readworld입니까?, en: Is the password readworld?}
-    diagnosis: {ko: passwd --stdin은 묻지 않고 암호를 바꿉니다., en: passwd --stdin changes a password without asking.}
-    command: {machine: node4, type: echo readworld | passwd --stdin cluster-monitor}
+    each: [node4]
+    when: &group-if "!file('$node', '/etc/group').matches('haclient:.*cluster-monitor')"
+    nudge: *id
+    diagnosis: &group-why {ko: usermod -aG로 기존 계정을 그룹에 추가합니다., en: usermod -aG adds an existing account to a group.}
+    command: &group {machine: $node, type: usermod -aG haclient cluster-monitor}
 
   - goal: role
-    when: "!cib('node4', \"//acl_role[@id='monitor-ro']\")"
-    nudge: {ko: pcs acl을 봅니다. 무엇을 허락하는 역할이 있습니까?, en: 'Look at pcs acl: is there a role that permits anything?'}
-    diagnosis: {ko: '허락은 역할에 적고, 역할을 사용자에게 줍니다. 먼저 역할입니다.', en: 'Permissions stand in a role, and a user is given the role. The role comes first.'}
+    when: cib('node4', "//acl_role[@id='monitor-ro']/acl_permission[@kind='write']")
+    nudge: &permits {ko: pcs acl에서 각 역할의 권한을 확인합니다., en: Check the permissions of each role in pcs acl.}
+    diagnosis: {ko: monitor-ro에 write 권한이 있습니다. 역할을 삭제하고 read 권한만으로 다시 만듭니다., en: 'monitor-ro has a write permission. Delete the role, then create it with read only.'}
+    command: &drop-role {machine: node4, type: pcs acl role delete monitor-ro}
+  - goal: role
+    when: cib('node4', "//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id]")
+    nudge: *permits
+    diagnosis: {ko: 사용자는 할당된 모든 역할의 권한을 가집니다. ACL 사용자를 삭제하고 읽기 전용 역할만 다시 할당합니다., en: 'A user has the permissions of all its roles. Delete the ACL user, then assign only a read-only role.'}
+    command: &drop-user {machine: node4, type: pcs acl user delete cluster-monitor}
+  - goal: role
+    when: cib('node4', "//acl_role[acl_permission/@kind='write'][@id=//acl_group[@id='haclient']/role/@id]")
+    nudge: *permits
+    diagnosis: {ko: haclient 그룹에 할당된 역할은 cluster-monitor에도 적용됩니다., en: The roles of the group haclient apply to cluster-monitor too.}
+    command: {machine: node4, type: pcs acl group delete haclient}
+  - goal: role
+    when: "!cib('node4', \"//acl_role[@id='monitor-ro'] | //acl_target[@id='cluster-monitor']/role\")"
+    nudge: &no-role {ko: pcs acl에 /cib 읽기를 허용하는 역할이 있습니까?, en: Does pcs acl show a role that allows reading /cib?}
+    diagnosis: &role-why {ko: 권한을 역할에 정의한 다음 그 역할을 사용자에게 할당합니다., en: Permissions belong to a role that is then assigned to users.}
     command: &make-role {machine: node4, type: pcs acl role create monitor-ro description="Read only access" read xpath /cib}
   - goal: role
     when: "!cib('node4', \"//acl_target[@id='cluster-monitor']\")"
-    nudge: {ko: pcs acl에 cluster-monitor가 보입니까?, en: Does pcs acl show cluster-monitor?}
-    diagnosis: {ko: '역할은 있습니다. 아직 아무에게도 주지 않았습니다.', en: 'The role is there. Nobody has been given it.'}
+    nudge: {ko: pcs acl에 cluster-monitor가 나옵니까?, en: Does pcs acl list cluster-monitor?}
+    diagnosis: {ko: 역할은 있지만 cluster-monitor에 할당되지 않았습니다., en: The role exists but is not assigned to cluster-monitor.}
     command: {machine: node4, type: pcs acl user create cluster-monitor monitor-ro}
   - goal: role
     when: "!cib('node4', \"//acl_target[@id='cluster-monitor']/role\")"
-    nudge: {ko: pcs acl에서 cluster-monitor의 Roles를 봅니다., en: Look at the Roles of cluster-monitor in pcs acl.}
-    diagnosis: {ko: ACL이 사용자를 알지만 역할이 없습니다., en: The ACLs know the user but give it no role.}
-    command: &give-role {machine: node4, type: pcs acl role assign monitor-ro to user cluster-monitor}
+    nudge: &roles {ko: pcs acl에서 cluster-monitor의 Roles를 확인합니다., en: Check the Roles of cluster-monitor in pcs acl.}
+    diagnosis: &assign-why {ko: cluster-monitor에 monitor-ro 역할이 할당되어 있지 않습니다., en: The role monitor-ro is not assigned to cluster-monitor.}
+    command: &assign {machine: node4, type: pcs acl role assign monitor-ro to user cluster-monitor}
   - goal: role
-    nudge: {ko: pcs acl의 첫 줄을 봅니다., en: Look at the first line of pcs acl.}
-    diagnosis: {ko: 켜지 않은 ACL은 아무것도 막지 않습니다., en: ACLs that are not enabled stop nobody.}
-    command: {machine: node4, type: pcs acl enable}
+    when: "!property('enable-acl').matches('(?i)^(true|on|yes|y|1)$')"
+    nudge: &enable-look {ko: pcs acl 출력의 첫 줄을 읽어 봅니다., en: Read the first line of pcs acl.}
+    diagnosis: &enable-why {ko: ACL은 활성화해야 적용됩니다., en: ACLs have no effect until they are enabled.}
+    command: &enable {machine: node4, type: pcs acl enable}
 
   - goal: reads
-    when: >-
-      cib('node4', "//acl_target[@id='cluster-monitor']/role[@id!='monitor-ro']")
-      || cib('node4', "//acl_role[@id='monitor-ro']/acl_permission[@kind!='read']")
-    nudge: &permits {ko: 역할이 무엇을 허락합니까? pcs acl을 봅니다., en: What does the role permit? Look at pcs acl.}
-    diagnosis: {ko: '읽기(read) 말고 다른 것이 섞여 있습니다. 사용자와 역할을 지우고 읽기만 하는 역할을 새로 만듭니다.', en: 'There is more in it than read. Delete the user and the role, then make a role that only reads.'}
-    command: &begin-again {machine: node4, type: pcs acl user delete cluster-monitor; pcs acl role delete monitor-ro}
-  - goal: reads
-    when: >-
-      cib('node4', "//acl_target[@id='cluster-monitor']/role[@id='monitor-ro']")
-      && !cib('node4', "//acl_role[@id='monitor-ro']/acl_permission[@xpath='/cib']")
-    nudge: {ko: 그 사용자가 되어 crm_mon -1을 입력해 봅니다., en: Become that user and type crm_mon -1.}
-    diagnosis: {ko: 상태는 /cib/configuration 밖에 있습니다. /cib 전체를 읽게 합니다., en: The state is outside /cib/configuration. Let the role read the whole /cib.}
-    command: {machine: node4, type: pcs acl permission add monitor-ro read xpath /cib}
-
-  - goal: refused
-    when: >-
-      cib('node4', "//acl_target[@id='cluster-monitor']/role[@id!='monitor-ro']")
-      || cib('node4', "//acl_role[@id='monitor-ro']/acl_permission[@kind!='read']")
+    when: cib('node4', "//acl_role[@id='monitor-ro']/acl_permission[@kind='deny']")
     nudge: *permits
-    diagnosis: {ko: write는 읽기도 포함하지만 바꾸기까지 허락합니다. 사용자와 역할을 지우고 읽기만 하는 역할을 새로 만듭니다., en: 'write includes reading, and permits changing too. Delete the user and the role, then make a role that only reads.'}
-    command: *begin-again
+    diagnosis: &deny {ko: deny 권한이 CIB의 일부를 가립니다. 삭제한 뒤 read 권한만으로 다시 만듭니다., en: 'A deny permission hides part of the CIB. Delete it, then start again with read only.'}
+    command: *drop-role
+  - goal: reads
+    when: cib('node4', "//acl_role[acl_permission/@kind='deny'][@id=//acl_target[@id='cluster-monitor']/role/@id]")
+    nudge: *permits
+    diagnosis: *deny
+    command: *drop-user
+  - {goal: reads, when: "!cib('node4', \"//acl_role[@id='monitor-ro']\")", nudge: *no-role, diagnosis: *role-why, command: *make-role}
+  - goal: reads
+    when: "!cib('node4', \"//acl_role[@id='monitor-ro']/acl_permission[@kind='read' and @xpath='/cib']\")"
+    nudge: *permits
+    diagnosis: {ko: 설정은 /cib/configuration에 있고 상태는 /cib/status에 있습니다. /cib 전체의 읽기를 허용합니다., en: 'The configuration is in /cib/configuration and the status in /cib/status. Allow reading all of /cib.'}
+    command: {machine: node4, type: pcs acl permission add monitor-ro read xpath /cib}
+  - {goal: reads, when: "cib('node4', \"//acl_target[@id='cluster-monitor'][not(role/@id='monitor-ro')]\")", nudge: *roles, diagnosis: *assign-why, command: *assign}
 
-  - goal: everywhere
-    when: "!file('node1', '/etc/passwd').contains('cluster-monitor:')"
-    nudge: {ko: node1에서 id cluster-monitor를 입력해 봅니다., en: Type id cluster-monitor on node1.}
-    diagnosis: &own-accounts {ko: CIB은 클러스터가 나누어 갖지만 /etc/passwd는 노드마다 따로입니다., en: 'The cluster shares the CIB; /etc/passwd is each node''s own.'}
-    command: {machine: node1, type: *account}
-  - goal: everywhere
-    when: "!file('node1', '/etc/group').matches('haclient:[^\\n]*cluster-monitor')"
-    nudge: {ko: node1에서 id cluster-monitor를 입력해 봅니다., en: Type id cluster-monitor on node1.}
-    diagnosis: &own-groups {ko: 계정은 있지만 이 노드에서는 haclient 그룹에 없습니다., en: 'The account is there, but on this node it isn''t in haclient.'}
-    command: {machine: node1, type: *group}
-  - goal: everywhere
-    when: "!file('node2', '/etc/passwd').contains('cluster-monitor:')"
-    nudge: {ko: node2에서 id cluster-monitor를 입력해 봅니다., en: Type id cluster-monitor on node2.}
-    diagnosis: *own-accounts
-    command: {machine: node2, type: *account}
-  - goal: everywhere
-    when: "!file('node2', '/etc/group').matches('haclient:[^\\n]*cluster-monitor')"
-    nudge: {ko: node2에서 id cluster-monitor를 입력해 봅니다., en: Type id cluster-monitor on node2.}
-    diagnosis: *own-groups
-    command: {machine: node2, type: *group}
-  - goal: everywhere
-    when: "!file('node3', '/etc/passwd').contains('cluster-monitor:')"
-    nudge: {ko: node3에서 id cluster-monitor를 입력해 봅니다., en: Type id cluster-monitor on node3.}
-    diagnosis: *own-accounts
-    command: {machine: node3, type: *account}
-  - goal: everywhere
-    when: "!file('node3', '/etc/group').matches('haclient:[^\\n]*cluster-monitor')"
-    nudge: {ko: node3에서 id cluster-monitor를 입력해 봅니다., en: Type id cluster-monitor on node3.}
-    diagnosis: *own-groups
-    command: {machine: node3, type: *group}
+  - {goal: refused, nudge: *enable-look, diagnosis: *enable-why, command: *enable}
+
+  - {goal: everywhere, each: *others, when: *add-if, nudge: *id, diagnosis: *add-why, command: *add}
+  - {goal: everywhere, each: *others, when: *passwd-if, nudge: *passwd-look, diagnosis: *passwd-why, command: *passwd}
+  - {goal: everywhere, each: *others, when: *group-if, nudge: *id, diagnosis: *group-why, command: *group}
+
+  - goal: service
+    when: property('maintenance-mode').matches('(?i)^(true|on|yes|y|1)$')
+    nudge: {ko: pcs status의 Resource management 경고를 읽어 봅니다., en: Read what pcs status says about resource management.}
+    diagnosis: {ko: maintenance-mode가 켜져 있습니다. root로 다시 끕니다., en: maintenance-mode is on. Switch it off as root.}
+    command: {machine: node4, type: pcs property set maintenance-mode=false}
 
 exam:
   - id: standby
-    title: {ko: cluster-monitor가 node1을 standby로 바꾸려 합니다., en: cluster-monitor tries to put node1 into standby.}
+    title: {ko: cluster-monitor가 node1을 standby로 전환하고 web을 중지하려 합니다., en: cluster-monitor tries to put node1 into standby and to stop web.}
+    weight: 1
     do:
-      - run: {machine: node4, command: su - cluster-monitor -c "pcs client local-auth -u cluster-monitor -p readworld; pcs node standby node1.example.com; crm_attribute --name maintenance-mode --update true"}
+      - run:
+          machine: node4
+          command: su - cluster-monitor -c "pcs client local-auth -u cluster-monitor -p readworld; pcs node standby node1.example.com; pcs resource disable web"
     expect:
-      - within: 30
-        holds: size(machines.node4.cluster.online) == 4
-        text: {ko: 클러스터는 그대로입니다., en: The cluster is as it was.}
-    always:
-      holds: size(machines.node4.cluster.standby) == 0 && machines.node4.cluster.resources.web.managed
-      text: {ko: standby도 maintenance도 되지 않습니다., en: Neither standby nor maintenance comes about.}
+      - within: 15
+        holds: "!('node1.example.com' in machines.node4.cluster.standby) && runs('web') != ''"
+        text: {ko: 아무것도 바뀌지 않습니다., en: Nothing changes.}
   - id: node4-off
-    title: {ko: node4의 전원이 꺼집니다., en: node4 loses its power.}
-    do: [{powerOff: node4}, {wait: 30}]
+    title: {ko: node4의 전원이 꺼집니다., en: node4 loses power.}
+    weight: 1
+    do: [{powerOff: node4}]
     expect:
-      - within: 30
-        holds: size(machines.node1.cluster.online) == 3
-        text: {ko: 나머지 세 노드가 이어 갑니다., en: The other three carry on.}
+      - within: 45
+        probe: {machine: node1, user: cluster-monitor, run: crm_mon -1, shows: 'web.*Started'}
+        text: {ko: cluster-monitor가 node1에서 상태를 확인할 수 있습니다., en: cluster-monitor can read the status on node1.}
 
 symptoms:
   - {at: start, machine: node4, run: id cluster-monitor, shows: no such user}

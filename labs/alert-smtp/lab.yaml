@@ -1,146 +1,121 @@
-# The cluster tells root by mail what happens to it.
+# The cluster reports its events to root by email.
 id: alert-smtp
 format: 2
 exercise: ex06
 title:
-  ko: "ALERT: 메일로 알리기"
-  en: "Alerts by mail"
+  ko: 이메일 알림
+  en: Alerts by email
 world: ready
 machines: [node4, node1, node2, node3, host]
 
 goals:
   - id: agent
-    level: required
     text:
-      ko: "네 노드에 alert_smtp.sh가 있고, 실행할 수 있으며, 소유자는 hacluster:haclient입니다."
-      en: "All four nodes have alert_smtp.sh, executable and owned by hacluster:haclient."
+      ko: 네 노드 모두에 실행 가능한 alert_smtp.sh가 있고, 소유자는 hacluster:haclient입니다.
+      en: All four nodes have alert_smtp.sh, executable and owned by hacluster:haclient.
     checks:
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, 'alert_smtp.sh' in machines[n].alerts.agents)"
-        otherwise:
-          ko: "실행 가능한 /var/lib/pacemaker/alert_smtp.sh가 없는 노드가 있습니다."
-          en: "A node has no executable /var/lib/pacemaker/alert_smtp.sh."
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].alerts.agents['alert_smtp.sh'] == 'hacluster:haclient')"
-        otherwise:
-          ko: "소유자가 hacluster:haclient가 아닌 노드가 있습니다."
-          en: "On some node its owner isn't hacluster:haclient."
+      - each: &nodes [node1, node2, node3, node4]
+        holds: "'alert_smtp.sh' in machines.$node.alerts.agents"
+        otherwise: {ko: $node에 실행 가능한 /var/lib/pacemaker/alert_smtp.sh가 없습니다., en: $node has no executable /var/lib/pacemaker/alert_smtp.sh.}
+      - each: *nodes
+        holds: file('$node', '/var/lib/pacemaker/alert_smtp.sh').contains('mail')
+        otherwise: {ko: $node의 alert_smtp.sh는 메일을 보내는 스크립트가 아닙니다., en: alert_smtp.sh on $node is not a script that sends mail.}
+      - each: *nodes
+        holds: machines.$node.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient'
+        otherwise: {ko: '$node에 있는 alert_smtp.sh의 소유자가 hacluster:haclient가 아닙니다.', en: 'alert_smtp.sh on $node is not owned by hacluster:haclient.'}
 
   - id: alert
-    level: required
     text:
-      ko: "스크립트가 alert로 등록되어 있고, 수신자는 root@localhost입니다."
-      en: "The script is registered as an alert, with the recipient root@localhost."
+      ko: 스크립트가 알림(alert)으로 등록되어 있고, 수신자는 root@localhost입니다.
+      en: The script is registered as an alert, with the recipient root@localhost.
     checks:
       - holds: "'/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths"
-        otherwise:
-          ko: "이 경로의 alert가 없습니다."
-          en: "No alert has that path."
-      - probe:
-          machine: node4
-          run: "cibadmin -Q --xpath \"//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/recipient[@value='root@localhost']\""
-        otherwise:
-          ko: "alert에 수신자 root@localhost가 없습니다."
-          en: "The alert lacks the recipient root@localhost."
+        otherwise: {ko: 경로가 /var/lib/pacemaker/alert_smtp.sh인 알림이 없습니다., en: No alert has the path /var/lib/pacemaker/alert_smtp.sh.}
+      - holds: cib('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/recipient[@value='root@localhost']")
+        otherwise: {ko: 알림에 수신자 root@localhost가 없습니다., en: The alert has no recipient root@localhost.}
 
   - id: mail
-    level: required
     text:
-      ko: "사건이 생기면 root에게 메일이 도착합니다."
-      en: "When something happens, root gets mail."
+      ko: 이벤트가 발생하면 root에게 메일이 도착합니다.
+      en: When an event occurs, root receives an email.
     checks:
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].units.postfix.active)"
-        otherwise:
-          ko: "메일 서버가 실행되지 않는 노드가 있습니다."
-          en: "On some node no mail server runs."
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].units.postfix.enabled)"
-        otherwise:
-          ko: "다시 켜면 postfix가 시작되지 않는 노드가 있습니다."
-          en: "On some node postfix doesn't start at boot."
+      - each: *nodes
+        holds: machines.$node.units.postfix.active
+        otherwise: {ko: $node에서 메일 서버가 실행되고 있지 않습니다., en: No mail server is running on $node.}
+      - each: *nodes
+        holds: machines.$node.units.postfix.enabled
+        otherwise: {ko: $node 노드가 부팅할 때 postfix가 시작되지 않습니다., en: postfix is not enabled on $node.}
       - probe:
-          machine: node4
-          run: "pcs resource create mail-test ocf:pacemaker:Dummy --disabled; sleep 3; pcs constraint location mail-test prefers node4.example.com; pcs resource enable mail-test; sleep 5; grep mail-test /var/spool/mail/root"
+          machine: runs(web)
+          run: rm -f /var/spool/mail/root; crm_resource --resource web --meta --set-parameter target-role --parameter-value Stopped; sleep 5; grep web /var/spool/mail/root
         otherwise:
-          ko: "node4에서 리소스가 시작되어도 root에게 메일이 오지 않습니다."
-          en: "When a resource starts on node4, root there gets no mail."
+          ko: 실행 중인 web을 중지해 보아도 해당 노드의 root에게 메일이 오지 않습니다.
+          en: Stopping the running resource web sends no email to root on its node.
 
 hints:
   - goal: agent
-    when: &power-if "['node1', 'node2', 'node3', 'node4'].exists(n, !machines[n].running && !machines[n].booting)"
-    nudge: &power-look {ko: "그림에서 꺼진 머신을 찾습니다.", en: "Find the dark machine in the picture."}
-    diagnosis: &power-why {ko: "전원을 켭니다.", en: "Switch it on."}
-    command: &power {machine: host, type: "for vm in $(virsh list --name --inactive); do virsh start $vm; done"}
+    each: *nodes
+    when: "!machines.$node.running && !machines.$node.booting"
+    nudge: {ko: 구성도에서 꺼진 노드를 찾습니다., en: Look for a node that is powered off in the topology.}
+    diagnosis: {ko: $node의 전원을 켭니다., en: Power on $node.}
+    command: {machine: host, type: virsh start $node}
   - goal: agent
-    when: &agent-node1-if "!('alert_smtp.sh' in machines.node1.alerts.agents && machines.node1.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient')"
-    nudge: &agent-look {ko: "노드마다 ls -l /var/lib/pacemaker를 봅니다.", en: "Look at ls -l /var/lib/pacemaker on each node."}
-    diagnosis: &agent-why {ko: "사건을 본 노드가 자기 스크립트를 hacluster로 실행합니다. 파일은 저절로 복사되지 않습니다.", en: "The node that sees an event runs its own script, as hacluster. The cluster doesn't copy the file."}
-    command: &agent-node1 {machine: node1, type: "install --mode=0755 --owner=hacluster --group=haclient /usr/share/pacemaker/alerts/alert_smtp.sh.sample /var/lib/pacemaker/alert_smtp.sh"}
-  - goal: agent
-    when: &agent-node2-if "!('alert_smtp.sh' in machines.node2.alerts.agents && machines.node2.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient')"
-    nudge: *agent-look
-    diagnosis: *agent-why
-    command: &agent-node2 {machine: node2, type: "install --mode=0755 --owner=hacluster --group=haclient /usr/share/pacemaker/alerts/alert_smtp.sh.sample /var/lib/pacemaker/alert_smtp.sh"}
-  - goal: agent
-    when: &agent-node3-if "!('alert_smtp.sh' in machines.node3.alerts.agents && machines.node3.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient')"
-    nudge: *agent-look
-    diagnosis: *agent-why
-    command: &agent-node3 {machine: node3, type: "install --mode=0755 --owner=hacluster --group=haclient /usr/share/pacemaker/alerts/alert_smtp.sh.sample /var/lib/pacemaker/alert_smtp.sh"}
-  - goal: agent
-    when: &agent-node4-if "!('alert_smtp.sh' in machines.node4.alerts.agents && machines.node4.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient')"
-    nudge: *agent-look
-    diagnosis: *agent-why
-    command: &agent-node4 {machine: node4, type: "install --mode=0755 --owner=hacluster --group=haclient /usr/share/pacemaker/alerts/alert_smtp.sh.sample /var/lib/pacemaker/alert_smtp.sh"}
-  - {goal: alert, when: *power-if, nudge: *power-look, diagnosis: *power-why, command: *power}
+    each: *nodes
+    when: >-
+      !('alert_smtp.sh' in machines.$node.alerts.agents && machines.$node.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient'
+      && file('$node', '/var/lib/pacemaker/alert_smtp.sh').contains('mail'))
+    nudge: {ko: $node에서 ls -l /var/lib/pacemaker를 확인합니다., en: Check ls -l /var/lib/pacemaker on $node.}
+    diagnosis: {ko: 각 노드는 자기 디스크에 있는 스크립트를 hacluster 계정으로 실행합니다. 클러스터는 이 파일을 복사해 주지 않습니다., en: Each node runs its own copy of the script as hacluster. The cluster does not distribute the file.}
+    command: {machine: $node, type: install --mode=0755 --owner=hacluster --group=haclient /usr/share/pacemaker/alerts/alert_smtp.sh.sample /var/lib/pacemaker/alert_smtp.sh}
   - goal: alert
-    when: &create-if "!('/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths)"
-    nudge: &create-look {ko: "pcs alert가 무엇을 보여 줍니까?", en: "What does pcs alert show?"}
-    diagnosis: &create-why {ko: "스크립트의 경로를 alert로 등록합니다.", en: "Register the script's path as an alert."}
-    command: &create {machine: node4, type: "pcs alert remove alert_smtp 2>/dev/null; pcs alert create id=alert_smtp description=\"Mail events to root\" path=/var/lib/pacemaker/alert_smtp.sh"}
+    when: "!cib('node4', \"//alert[@id='alert_smtp']\") && !('/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths)"
+    nudge: &alerts {ko: pcs alert를 확인합니다., en: Check pcs alert.}
+    diagnosis: {ko: 스크립트의 경로를 알림으로 등록합니다., en: Register the path of the script as an alert.}
+    command: &create {machine: node4, type: pcs alert create id=alert_smtp description="Mail events to root" path=/var/lib/pacemaker/alert_smtp.sh}
   - goal: alert
-    nudge: {ko: "pcs alert가 무엇을 보여 줍니까?", en: "What does pcs alert show?"}
-    diagnosis: {ko: "alert에 수신자를 추가합니다.", en: "Add a recipient to the alert."}
-    command: {machine: node4, type: "pcs alert recipient add alert_smtp id=smtp_root value=root@localhost"}
-  - {goal: mail, when: *power-if, nudge: *power-look, diagnosis: *power-why, command: *power}
+    when: cib('node4', "//alert[@id='alert_smtp'][@path!='/var/lib/pacemaker/alert_smtp.sh']")
+    nudge: *alerts
+    diagnosis: {ko: alert_smtp 알림에 다른 경로가 설정되어 있습니다., en: The alert alert_smtp has a different path.}
+    command: {machine: node4, type: pcs alert update alert_smtp path=/var/lib/pacemaker/alert_smtp.sh}
+  - goal: alert
+    when: cib('node4', "//alert[@id='alert_smtp']")
+    nudge: *alerts
+    diagnosis: {ko: 알림에 수신자를 추가합니다., en: Add the recipient to the alert.}
+    command: {machine: node4, type: pcs alert recipient add alert_smtp value=root@localhost}
+  - goal: alert
+    when: size(machines.node4.alerts.paths) > 0
+    nudge: *alerts
+    diagnosis: {ko: pcs alert recipient add로 기존 알림에 수신자를 추가하거나 본문의 이름으로 알림을 새로 만듭니다., en: 'Add the recipient to your alert with pcs alert recipient add, or create the alert under the id that the text uses.'}
+    command: *create
   - goal: mail
-    when: "!(machines.node1.units.postfix.active && machines.node1.units.postfix.enabled)"
-    nudge: &postfix-look {ko: "노드마다 mailq와 systemctl status postfix를 봅니다.", en: "Look at mailq and systemctl status postfix on each node."}
-    diagnosis: &postfix-why {ko: "스크립트는 sendmail에 메일을 맡길 뿐입니다. 배달하려면 postfix가 실행 중이어야 합니다.", en: "The script only hands its mail to sendmail. Postfix has to run to deliver it."}
-    command: {machine: node1, type: "dnf -y install postfix s-nail && systemctl enable --now postfix"}
-  - goal: mail
-    when: "!(machines.node2.units.postfix.active && machines.node2.units.postfix.enabled)"
-    nudge: *postfix-look
-    diagnosis: *postfix-why
-    command: {machine: node2, type: "dnf -y install postfix s-nail && systemctl enable --now postfix"}
-  - goal: mail
-    when: "!(machines.node3.units.postfix.active && machines.node3.units.postfix.enabled)"
-    nudge: *postfix-look
-    diagnosis: *postfix-why
-    command: {machine: node3, type: "dnf -y install postfix s-nail && systemctl enable --now postfix"}
-  - goal: mail
-    when: "!(machines.node4.units.postfix.active && machines.node4.units.postfix.enabled)"
-    nudge: *postfix-look
-    diagnosis: *postfix-why
-    command: {machine: node4, type: "dnf -y install postfix s-nail && systemctl enable --now postfix"}
-  - {goal: mail, when: *agent-node1-if, nudge: *agent-look, diagnosis: *agent-why, command: *agent-node1}
-  - {goal: mail, when: *agent-node2-if, nudge: *agent-look, diagnosis: *agent-why, command: *agent-node2}
-  - {goal: mail, when: *agent-node3-if, nudge: *agent-look, diagnosis: *agent-why, command: *agent-node3}
-  - {goal: mail, when: *agent-node4-if, nudge: *agent-look, diagnosis: *agent-why, command: *agent-node4}
-  - {goal: mail, when: *create-if, nudge: *create-look, diagnosis: *create-why, command: *create}
-  - goal: mail
-    nudge: {ko: "메일이 어디까지 갔습니까?", en: "How far did the mail get?"}
-    diagnosis: {ko: "큐와 로그가 이유를 알려 줍니다. 둘 다 비어 있으면 스크립트가 맞는지, node4가 standby는 아닌지 확인합니다.", en: "The queue and the log say why. If both are empty, check that it is the right script and that node4 isn't in standby."}
-    command: {machine: node4, type: "mailq; tail /var/log/maillog"}
+    each: *nodes
+    when: "!(machines.$node.units.postfix.active && machines.$node.units.postfix.enabled)"
+    nudge: {ko: $node에서 mailq와 systemctl status postfix를 확인합니다., en: Check mailq and systemctl status postfix on $node.}
+    diagnosis: {ko: 스크립트는 메일을 sendmail에 넘기기만 합니다. 배달하려면 postfix가 실행 중이어야 합니다., en: The script only hands the message to sendmail. Postfix must be running to deliver it.}
+    command: {machine: $node, type: dnf -y install postfix s-nail && systemctl enable --now postfix}
 
 exam:
   - id: node-lost
-    title:
-      ko: "node3의 전원이 뽑힙니다."
-      en: "The plug of node3 is pulled."
-    do: [{run: {machine: node1, command: 'rm -f /var/spool/mail/root'}}, {run: {machine: node2, command: 'rm -f /var/spool/mail/root'}}, {run: {machine: node4, command: 'rm -f /var/spool/mail/root'}}, {powerOff: node3}]
+    title: {ko: node3의 전원이 꺼집니다., en: node3 loses power.}
+    weight: 1
+    do:
+      - run: {machine: node1, command: &empty rm -f /var/spool/mail/root}
+      - run: {machine: node2, command: *empty}
+      - run: {machine: node4, command: *empty}
+      - powerOff: node3
     expect:
-      - within: 60
-        holds: "['node1', 'node2', 'node4'].all(n, machines[n].alerts.mail.contains(\"Node 'node3.example.com' is now 'lost'\"))"
-        text:
-          ko: "남은 노드마다 root가 메일을 받습니다."
-          en: "On each remaining node root has mail about it."
+      - each: [node1, node2, node4]
+        within: 30
+        holds: machines.$node.alerts.mail.contains("Node 'node3.example.com' is now 'lost'")
+        text: {ko: $node의 root가 메일을 받습니다., en: root on $node receives an email.}
+  - id: other-node-lost
+    title: {ko: node1의 전원이 꺼집니다., en: node1 loses power.}
+    weight: 1
+    do: [{run: {machine: node3, command: *empty}}, {powerOff: node1}]
+    expect:
+      - within: 30
+        holds: machines.node3.alerts.mail.contains("Node 'node1.example.com' is now 'lost'")
+        text: {ko: node3의 root도 메일을 받습니다., en: root on node3 receives an email too.}
 
 symptoms:
-  - {at: end, machine: node4, run: "pcs cluster stop node2.example.com; sleep 5; mail -H", shows: "is now 'lost'"}
+  - {at: end, machine: node4, run: pcs cluster stop node2.example.com; sleep 5; mail -H, shows: is now 'lost'}

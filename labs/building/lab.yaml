@@ -1,425 +1,272 @@
-# The lab's set-up: four machines from nothing.
+# The environment of the course: four virtual machines on an empty host.
 id: building
 format: 2
 exercise: ex00
 title:
-  ko: 랩 구성
+  ko: 실습 환경 구축
   en: Building the lab
 world: empty
 machines: [host, node1, node2, node3, node4]
 
 goals:
   - id: libvirt
-    level: required
     text:
-      ko: 호스트에 가상화 도구가 있고 libvirtd가 실행됩니다.
-      en: The host has the tools, and libvirtd runs.
+      ko: 호스트에 가상화 도구가 설치되어 있고 libvirtd가 실행 중입니다.
+      en: The host has the virtualization tools, and libvirtd is running.
     checks:
-      - holds: >-
-          ['libvirt-daemon', 'libvirt-client', 'virt-install', 'guestfs-tools'].all(p, p in machines.host.packages)
-        otherwise:
-          ko: libvirt, virt-install, virt-builder 가운데 없는 것이 있습니다.
-          en: One of libvirt, virt-install and virt-builder is missing.
-      - holds: >-
-          machines.host.units.libvirtd.active && machines.host.units.libvirtd.enabled
-        otherwise:
-          ko: libvirtd가 실행되지 않거나 부팅할 때 시작하지 않습니다.
-          en: libvirtd doesn't run, or doesn't start at boot.
+      - holds: "['libvirt-daemon', 'libvirt-client', 'virt-install', 'guestfs-tools'].all(p, p in machines.host.packages)"
+        otherwise: {ko: 'libvirt, virt-install, virt-builder 중 설치되지 않은 것이 있습니다.', en: 'libvirt, virt-install and virt-builder are not all installed.'}
+      - holds: machines.host.units.libvirtd.active && machines.host.units.libvirtd.enabled
+        otherwise: {ko: libvirtd가 실행 중이 아니거나 부팅할 때 시작되지 않습니다., en: libvirtd is not both running and enabled.}
 
   - id: networks
-    level: required
     text:
-      ko: default와 internal 네트워크가 켜져 있고 호스트와 함께 시작합니다.
-      en: The networks default and internal are up, and start with the host.
+      ko: default와 internal 네트워크가 활성 상태이고, 호스트가 부팅할 때 시작됩니다.
+      en: The networks default and internal are active and start with the host.
     checks:
-      - holds: >-
-          networks.internal.address.startsWith('192.168.90.')
-        otherwise:
-          ko: 192.168.90.0/24에 internal 네트워크가 없습니다.
-          en: There is no network internal in 192.168.90.0/24.
-      - holds: >-
-          ['default', 'internal'].all(n, networks[n].active && networks[n].autostart)
-        otherwise:
-          ko: 꺼져 있거나 자동 시작이 아닌 네트워크가 있습니다.
-          en: A network is inactive, or isn't marked to start with the host.
+      - holds: networks.internal.address.startsWith('192.168.90.')
+        otherwise: {ko: 192.168.90.0/24 대역의 internal 네트워크가 없습니다., en: There is no network internal in 192.168.90.0/24.}
+      - holds: networks.default.active && networks.default.autostart
+        otherwise: {ko: default 네트워크가 비활성 상태이거나 자동 시작으로 설정되지 않았습니다., en: The network default is not both active and set to autostart.}
+      - holds: networks.internal.active && networks.internal.autostart
+        otherwise: {ko: internal 네트워크가 비활성 상태이거나 자동 시작으로 설정되지 않았습니다., en: The network internal is not both active and set to autostart.}
 
   - id: machines
-    level: required
     text:
-      ko: node1부터 node4까지 실행되고 호스트와 함께 시작합니다.
-      en: node1 to node4 run, and start with the host.
+      ko: node1부터 node4까지 실행 중이고, 호스트가 부팅할 때 시작됩니다.
+      en: node1 to node4 are running and start with the host.
     settling: &booting machines.exists(n, machines[n].installed && (machines[n].booting || machines[n].running && double(now) < double(machines[n].bootedAt) + 15.0))
     checks:
-      - holds: >-
-          ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].running)
-        otherwise:
-          ko: 아직 없거나 부팅되지 않은 가상머신이 있습니다.
-          en: A machine isn't there yet, or hasn't booted.
-      - holds: >-
-          ['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].networks) > 1 && machines[n].networks.eth0 == 'default' && machines[n].networks.eth1 == 'internal')
-        otherwise:
-          ko: eth0은 default에, eth1은 internal에 연결되어야 합니다.
-          en: eth0 belongs in default, and eth1 in internal.
-      - holds: >-
-          ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].autostart)
-        otherwise:
-          ko: 자동 시작이 아닌 가상머신이 있습니다.
-          en: A machine isn't marked to start with the host.
+      - each: &nodes [node1, node2, node3, node4]
+        holds: machines.$node.running
+        otherwise: {ko: $node 가상 머신이 없거나 부팅되지 않았습니다., en: $node does not exist or has not booted.}
+      - each: *nodes
+        holds: size(machines.$node.networks) > 1 && machines.$node.networks.eth0 == 'default' && machines.$node.networks.eth1 == 'internal'
+        otherwise: {ko: '$node의 eth0은 default에, eth1은 internal에 연결되어야 합니다.', en: 'On $node, eth0 must be connected to default and eth1 to internal.'}
+      - each: *nodes
+        holds: machines.$node.autostart
+        otherwise: {ko: $node 가상 머신이 자동 시작으로 설정되지 않았습니다., en: $node is not set to autostart.}
 
   - id: addresses
-    level: required
     text:
-      ko: nodeN의 eth1에 192.168.90.1N0이 있고, 기본 경로는 eth1로 나가지 않습니다.
-      en: eth1 of nodeN has 192.168.90.1N0, and no default route goes through it.
+      ko: nodeN의 eth1 주소는 192.168.90.1N0이고, eth1을 지나는 기본 경로는 없습니다.
+      en: eth1 of nodeN has the address 192.168.90.1N0 and carries no default route.
     settling: *booting
     checks:
-      - holds: >-
-          ['1', '2', '3', '4'].all(i, '192.168.90.1' + i + '0' in machines['node' + i].addresses.eth1)
-        otherwise:
-          ko: eth1에 자기 주소가 없는 노드가 있습니다.
-          en: Some node doesn't have its address on eth1.
-      - holds: >-
-          ['node1', 'node2', 'node3', 'node4'].all(n, !('eth1' in machines[n].defaultRoutes))
-        otherwise:
-          ko: 기본 경로가 eth1로도 나가는 노드가 있습니다.
-          en: Some node has a default route through eth1.
+      - holds: "'192.168.90.110' in machines.node1.addresses.eth1"
+        otherwise: {ko: node1의 eth1에 192.168.90.110 주소가 없습니다., en: eth1 of node1 does not have the address 192.168.90.110.}
+      - holds: "'192.168.90.120' in machines.node2.addresses.eth1"
+        otherwise: {ko: node2의 eth1에 192.168.90.120 주소가 없습니다., en: eth1 of node2 does not have the address 192.168.90.120.}
+      - holds: "'192.168.90.130' in machines.node3.addresses.eth1"
+        otherwise: {ko: node3의 eth1에 192.168.90.130 주소가 없습니다., en: eth1 of node3 does not have the address 192.168.90.130.}
+      - holds: "'192.168.90.140' in machines.node4.addresses.eth1"
+        otherwise: {ko: node4의 eth1에 192.168.90.140 주소가 없습니다., en: eth1 of node4 does not have the address 192.168.90.140.}
+      - each: *nodes
+        holds: "!('eth1' in machines.$node.defaultRoutes)"
+        otherwise: {ko: $node에 eth1을 지나는 기본 경로가 있습니다., en: $node has a default route through eth1.}
 
   - id: names
-    level: required
     text:
-      ko: 호스트 이름은 nodeN.example.com이고, 모든 노드가 네 이름을 압니다.
-      en: Each is called nodeN.example.com, and knows all four names.
+      ko: 호스트 이름은 nodeN.example.com이고, 모든 노드에서 네 이름이 해석됩니다.
+      en: Each node is named nodeN.example.com and resolves all four names.
     checks:
-      - holds: >-
-          ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].hostname == n + '.example.com')
-        otherwise:
-          ko: 호스트 이름이 nodeN.example.com이 아닌 노드가 있습니다.
-          en: Some node isn't called nodeN.example.com.
-      - holds: >-
-          ['node1', 'node2', 'node3', 'node4'].all(n, ['1', '2', '3', '4'].all(i, resolves(n, 'node' + i, '192.168.90.1' + i + '0') && resolves(n, 'node' + i + '.example.com', '192.168.90.1' + i + '0')))
-        otherwise:
-          ko: 짧은 이름이나 긴 이름을 192.168.90.1N0으로 풀지 못하는 노드가 있습니다.
-          en: Some node doesn't resolve every name, short and long, to 192.168.90.1N0.
+      - each: *nodes
+        holds: machines.$node.hostname == '$node.example.com'
+        otherwise: {ko: $node의 호스트 이름이 $node.example.com이 아닙니다., en: The host name of $node is not $node.example.com.}
+      - each: *nodes
+        holds: "['1', '2', '3', '4'].all(i, ['', '.example.com'].all(domain, resolves('$node', 'node' + i + domain, '192.168.90.1' + i + '0')))"
+        otherwise: {ko: $node에서 192.168.90.1N0으로 해석되지 않는 짧은 이름 또는 전체 이름이 있습니다., en: 'On $node, not every short and full name resolves to 192.168.90.1N0.'}
 
   - id: time
-    level: required
     text:
       ko: 네 노드의 시간이 동기화되어 있습니다.
-      en: The clocks of all four are synchronized.
+      en: The clocks of all four nodes are synchronized.
     settling: *booting
     checks:
-      - holds: >-
-          ['node1', 'node2', 'node3', 'node4'].all(n, synchronized(n))
-        otherwise:
-          ko: 시간 서버를 따르지 않는 노드가 있습니다.
-          en: Some node follows no time server.
+      - each: *nodes
+        holds: synchronized('$node')
+        otherwise: {ko: $node의 시간이 시간 서버와 동기화되지 않았습니다., en: $node is not synchronized with a time server.}
 
   - id: vip
-    level: required
     text:
-      ko: 192.168.90.250은 VIP로 비워 둡니다.
-      en: 192.168.90.250 is kept free for the VIP.
+      ko: 192.168.90.250은 가상 IP용으로 비워 둡니다.
+      en: 192.168.90.250 is kept free for the virtual IP.
     checks:
-      - holds: >-
-          'internal' in networks && !mayLease('internal', '192.168.90.250')
-        otherwise:
-          ko: internal이 없거나, 그 DHCP 범위에 192.168.90.250이 들어 있습니다.
-          en: internal is missing, or its DHCP range has 192.168.90.250 in it.
-      - holds: >-
-          machines.all(n, machines[n].addresses.all(nic, !('192.168.90.250' in machines[n].addresses[nic])))
-        otherwise:
-          ko: 192.168.90.250을 가진 머신이 있습니다.
-          en: A machine has 192.168.90.250.
+      - holds: "'internal' in networks && !mayLease('internal', '192.168.90.250')"
+        otherwise: {ko: internal 네트워크가 없거나 DHCP가 192.168.90.250을 할당할 수 있습니다., en: 'The network internal is missing, or its DHCP server could lease 192.168.90.250.'}
+      - holds: machines.all(n, machines[n].addresses.all(nic, !('192.168.90.250' in machines[n].addresses[nic])))
+        otherwise: {ko: 192.168.90.250을 사용하는 머신이 있습니다., en: A machine is using 192.168.90.250.}
 
   - id: storage
     level: extended
     text:
-      ko: storage 네트워크가 따로 있습니다.
-      en: There is a network of its own for storage.
+      ko: 스토리지 전용 네트워크 storage가 있습니다.
+      en: There is a dedicated network named storage.
     checks:
-      - holds: >-
-          networks.storage.active && networks.storage.autostart
-        otherwise:
-          ko: storage가 없거나, 꺼져 있거나, 자동 시작이 아닙니다.
-          en: storage is missing, inactive, or isn't marked to start with the host.
+      - holds: networks.storage.active && networks.storage.autostart
+        otherwise: {ko: 활성 상태이고 자동 시작되는 storage 네트워크가 없습니다., en: No network storage is both active and set to autostart.}
 
 hints:
   - goal: libvirt
-    when: >-
-      !['libvirt-daemon', 'libvirt-client', 'virt-install', 'guestfs-tools'].all(p, p in machines.host.packages)
-    nudge:
-      ko: dnf group list의 출력을 봅니다.
-      en: Look at dnf group list.
-    diagnosis:
-      ko: libvirt는 Virtualization Host 그룹에, virt-builder는 libguestfs-tools-c에 있습니다.
-      en: libvirt is in the group Virtualization Host, virt-builder in libguestfs-tools-c.
-    command:
-      machine: host
-      type: >-
-        dnf -y groupinstall "Virtualization Host" && dnf -y install libguestfs-tools-c virt-install
+    when: "!['libvirt-daemon', 'libvirt-client', 'virt-install', 'guestfs-tools'].all(p, p in machines.host.packages)"
+    nudge: {ko: dnf group list를 확인합니다., en: Check dnf group list.}
+    diagnosis: {ko: libvirt는 Virtualization Host 그룹에 있고 virt-builder는 libguestfs-tools-c에 있습니다., en: 'libvirt is in the group Virtualization Host, and virt-builder is in libguestfs-tools-c.'}
+    command: {machine: host, type: dnf -y groupinstall "Virtualization Host" && dnf -y install libguestfs-tools-c virt-install}
   - goal: libvirt
-    nudge:
-      ko: systemctl status libvirtd의 출력을 봅니다.
-      en: Look at systemctl status libvirtd.
-    diagnosis:
-      ko: 설치만으로는 데몬이 시작되지 않습니다.
-      en: Installing a daemon doesn't start it.
-    command:
-      machine: host
-      type: >-
-        systemctl enable --now libvirtd
+    when: "!machines.host.units.libvirtd.active || !machines.host.units.libvirtd.enabled"
+    nudge: {ko: systemctl status libvirtd를 확인합니다., en: Check systemctl status libvirtd.}
+    diagnosis: {ko: 설치만으로는 데몬이 시작되지 않습니다., en: Installing a daemon does not start it.}
+    command: {machine: host, type: systemctl enable --now libvirtd}
+
   - goal: networks
-    when: >-
-      machines.host.units.libvirtd.active && !('internal' in networks)
-    nudge:
-      ko: virsh net-list --all의 출력을 봅니다.
-      en: Look at virsh net-list --all.
-    diagnosis:
-      ko: 네트워크는 XML 파일에서 net-define으로 만듭니다. define은 가상머신용입니다.
-      en: A network is made from an XML file by net-define; define is for machines.
+    when: machines.host.units.libvirtd.active && !('internal' in networks)
+    nudge: &networks {ko: virsh net-list --all을 확인합니다., en: Check virsh net-list --all.}
+    diagnosis: {ko: 네트워크는 XML 파일을 작성하여 virsh net-define으로 정의합니다. virsh define은 가상 머신용입니다., en: virsh net-define creates a network from an XML file. virsh define is for virtual machines.}
     command:
       machine: host
       type: >-
         echo "<network><name>internal</name><ip address='192.168.90.1' netmask='255.255.255.0'><dhcp><range start='192.168.90.2' end='192.168.90.99'/></dhcp></ip></network>" > internal-network.xml && virsh net-define internal-network.xml
   - goal: networks
-    when: >-
-      machines.host.units.libvirtd.active && !networks.internal.address.startsWith('192.168.90.')
-    nudge:
-      ko: virsh net-dumpxml internal의 출력을 봅니다.
-      en: Look at virsh net-dumpxml internal.
-    diagnosis:
-      ko: internal의 주소가 다릅니다. 지우고 다시 만듭니다.
-      en: internal has another address. Remove it and make it again.
-    command:
-      machine: host
-      type: >-
-        virsh net-destroy internal; virsh net-undefine internal
+    when: machines.host.units.libvirtd.active && !networks.internal.address.startsWith('192.168.90.')
+    nudge: &dump {ko: virsh net-dumpxml internal을 확인합니다., en: Check virsh net-dumpxml internal.}
+    diagnosis: {ko: internal의 주소 대역이 다릅니다. 삭제하고 다시 정의합니다., en: 'internal has a different address range. Remove it, then define it again.'}
+    command: {machine: host, type: virsh net-destroy internal; virsh net-undefine internal}
   - goal: networks
-    when: >-
-      machines.host.units.libvirtd.active
-    nudge:
-      ko: virsh net-list --all의 출력을 봅니다.
-      en: Look at virsh net-list --all.
-    diagnosis:
-      ko: 정의, 시작, 자동 시작은 서로 다른 명령입니다.
-      en: Defining, starting and starting with the host are three commands.
-    command:
-      machine: host
-      type: >-
-        for n in default internal; do virsh net-start $n; virsh net-autostart $n; done
+    when: machines.host.units.libvirtd.active && !(networks.default.active && networks.default.autostart)
+    nudge: *networks
+    diagnosis: &three {ko: '네트워크의 정의, 시작, 자동 시작은 각각 다른 명령입니다.', en: 'Defining a network, starting it and making it start with the host are three separate commands.'}
+    command: {machine: host, type: virsh net-start default; virsh net-autostart default}
+  - goal: networks
+    when: machines.host.units.libvirtd.active
+    nudge: *networks
+    diagnosis: *three
+    command: {machine: host, type: virsh net-start internal; virsh net-autostart internal}
+
   - goal: machines
+    each: *nodes
     when: >-
-      ['node1', 'node2', 'node3', 'node4'].exists(n, n in machines && machines[n].booting && !machines[n].installed)
-    nudge:
-      ko: virsh console에 무엇이 보입니까?
-      en: What does virsh console show?
-    diagnosis:
-      ko: 디스크에 운영체제가 없습니다. 그 가상머신을 지우고 virt-builder의 이미지로 다시 만듭니다.
-      en: There is no system on the disk. Remove that machine and make it from an image of virt-builder.
-    command:
-      machine: host
-      type: >-
-        for n in node{1..4}; do virt-ls -d $n / &> /dev/null || virsh "destroy $n; undefine $n --remove-all-storage"; done
+      '$node' in machines && machines.$node.booting && !machines.$node.installed
+    nudge: {ko: virsh console $node에 무엇이 나옵니까?, en: What does virsh console $node show?}
+    diagnosis: {ko: $node의 디스크에 운영체제가 없습니다. 삭제하고 virt-builder 이미지로 다시 만듭니다., en: 'The disk of $node has no operating system. Remove the machine, then create it from a virt-builder image.'}
+    command: {machine: host, type: virsh destroy $node; virsh undefine $node --remove-all-storage}
   - goal: machines
+    each: *nodes
     when: >-
-      machines.host.units.libvirtd.active && 'internal' in networks && ['default', 'internal'].all(n, networks[n].active && networks[n].autostart) && ['node1', 'node2', 'node3', 'node4'].exists(n, !(n in machines))
-    nudge:
-      ko: ls /var/lib/libvirt/images; virsh list --all의 출력을 봅니다.
-      en: Look at ls /var/lib/libvirt/images; virsh list --all.
-    diagnosis:
-      ko: 가상머신마다 virt-builder로 이미지를 만들고 virt-install로 가져옵니다. --osinfo가 있어야 합니다.
-      en: Each machine needs an image from virt-builder, which virt-install imports. It insists on --osinfo.
+      'default' in networks && 'internal' in networks && networks.default.active && networks.internal.active && !('$node' in machines)
+    nudge: {ko: ls /var/lib/libvirt/images와 virsh list --all을 확인합니다., en: Check ls /var/lib/libvirt/images and virsh list --all.}
+    diagnosis: {ko: $node의 이미지가 없으면 virt-builder로 만든 다음 virt-install로 가져옵니다. --osinfo는 필수입니다., en: 'Build an image for $node with virt-builder unless it has one, then import it with virt-install. --osinfo is required.'}
     command:
       machine: host
       type: >-
-        for n in node{1..4}; do virsh domid $n &> /dev/null && continue;
-        test -e /var/lib/libvirt/images/$n.qcow2 || virt-builder --size 10G --format qcow2 --root-password password:centos -o /var/lib/libvirt/images/$n.qcow2 centosstream-9;
-        virt-install --memory 4096 --cpu host-passthrough --vcpus 2 -n $n --disk /var/lib/libvirt/images/$n.qcow2,cache=none,bus=virtio -w network=default,model=virtio -w network=internal,model=virtio --graphics none --autostart --noautoconsole --import --osinfo centos-stream9; done
+        ls /var/lib/libvirt/images/$node.qcow2 || virt-builder --size 10G --format qcow2 --root-password password:centos -o /var/lib/libvirt/images/$node.qcow2 centosstream-9;
+        virt-install --memory 4096 --cpu host-passthrough --vcpus 2 -n $node --disk /var/lib/libvirt/images/$node.qcow2,cache=none,bus=virtio -w network=default,model=virtio -w network=internal,model=virtio --graphics none --autostart --noautoconsole --import --osinfo centos-stream9
   - goal: machines
+    each: *nodes
     when: >-
-      machines.host.units.libvirtd.active && 'internal' in networks && ['default', 'internal'].all(n, networks[n].active && networks[n].autostart) && ['node1', 'node2', 'node3', 'node4'].exists(n, !machines[n].running || !machines[n].autostart)
-    nudge:
-      ko: virsh list --all --autostart의 출력을 봅니다.
-      en: Look at virsh list --all --autostart.
-    diagnosis:
-      ko: 꺼져 있거나 자동 시작이 아닌 가상머신이 있습니다.
-      en: A machine is off, or wouldn't come back with the host.
-    command:
-      machine: host
-      type: >-
-        for n in node{1..4}; do virsh start $n; virsh autostart $n; done
+      'default' in networks && 'internal' in networks && '$node' in machines && networks.default.active && networks.internal.active && (!machines.$node.running || !machines.$node.autostart)
+    nudge: {ko: virsh dominfo $node의 State와 Autostart를 확인합니다., en: Check State and Autostart in virsh dominfo $node.}
+    diagnosis: {ko: $node 가상 머신이 꺼져 있거나 자동 시작으로 설정되지 않았습니다., en: $node is powered off or not set to autostart.}
+    command: {machine: host, type: virsh start $node; virsh autostart $node}
   - goal: machines
+    each: *nodes
     when: >-
-      machines.host.units.libvirtd.active && 'internal' in networks && ['default', 'internal'].all(n, networks[n].active && networks[n].autostart) && ['node1', 'node2', 'node3', 'node4'].exists(n, size(machines[n].networks) < 2)
-    nudge:
-      ko: virsh domiflist node1의 출력을 봅니다.
-      en: Look at virsh domiflist node1.
-    diagnosis:
-      ko: 두 번째 NIC가 없습니다. --persistent가 없으면 다음 시작 때 사라집니다.
-      en: The second NIC is missing. Without --persistent it would be gone at the next start.
-    command:
-      machine: host
-      type: >-
-        for n in node{1..4}; do for net in default internal; do virsh domiflist $n | grep -q $net || virsh attach-interface $n network $net --model virtio --persistent; done; done
+      'internal' in networks && '$node' in machines && networks.internal.active && size(machines.$node.networks) == 1 && machines.$node.networks.eth0 == 'default'
+    nudge: &nics {ko: virsh domiflist $node 출력을 확인합니다., en: Check virsh domiflist $node.}
+    diagnosis: {ko: $node에 두 번째 NIC가 없습니다. --persistent를 붙여야 다음 부팅에도 유지됩니다., en: $node has no second NIC. --persistent keeps it across restarts.}
+    command: {machine: host, type: virsh attach-interface $node network internal --model virtio --persistent}
   - goal: machines
+    each: *nodes
     when: >-
-      machines.host.units.libvirtd.active && 'internal' in networks && ['default', 'internal'].all(n, networks[n].active && networks[n].autostart)
-    nudge:
-      ko: virsh domiflist node1의 출력을 봅니다.
-      en: Look at virsh domiflist node1.
-    diagnosis:
-      ko: NIC의 순서가 다릅니다. 정의만 지우고 같은 이미지로 다시 만듭니다.
-      en: The NICs are in another order. Drop only the definition, and import the same image again.
-    command:
-      machine: host
-      type: >-
-        for n in node{1..4}; do virsh -q domiflist $n | xargs | grep -q '^\S* \S* default\( \S*\)\{4\} internal' || virsh "destroy $n; undefine $n --snapshots-metadata"; done
+      'internal' in networks && '$node' in machines && networks.internal.active && (machines.$node.networks.eth0 != 'default' || machines.$node.networks.eth1 != 'internal')
+    nudge: *nics
+    diagnosis: {ko: NIC가 다른 네트워크에 연결되어 있습니다. 정의만 삭제하고 같은 이미지를 다시 가져옵니다., en: 'The NICs are connected to other networks. Remove only the definition, then import the same image again.'}
+    command: {machine: host, type: virsh destroy $node; virsh undefine $node --snapshots-metadata}
+
   - goal: addresses
     when: >-
-      'node1' in machines && machines['node1'].running && (!('192.168.90.110' in machines.node1.addresses.eth1) || 'eth1' in machines.node1.defaultRoutes)
-    nudge: &addresses-nudge
-      ko: ip -br address; ip route의 출력을 봅니다.
-      en: Look at ip -br address; ip route.
-    diagnosis: &addresses-diagnosis
-      ko: eth1에는 고정 주소가 있고 게이트웨이는 없는 프로필이 필요합니다.
-      en: eth1 needs a profile with a fixed address and no gateway.
+      'node1' in machines && machines.node1.running && (!('192.168.90.110' in machines.node1.addresses.eth1) || 'eth1' in machines.node1.defaultRoutes)
+    nudge: &ip {ko: ip -br address와 ip route를 확인합니다., en: Check ip -br address and ip route.}
+    diagnosis: &profile {ko: eth1에는 게이트웨이 없이 고정 주소만 설정한 프로필이 필요합니다. 같은 이름의 기존 프로필은 먼저 삭제합니다., en: eth1 needs a profile with a static address and no gateway. Delete any earlier profile of that name first.}
     command:
       machine: node1
-      type: >-
-        nmcli con delete eth1 2> /dev/null; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.110/24 ipv4.never-default yes && nmcli con up eth1
+      type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.110/24 ipv4.never-default yes && nmcli con up eth1
   - goal: addresses
     when: >-
-      'node2' in machines && machines['node2'].running && (!('192.168.90.120' in machines.node2.addresses.eth1) || 'eth1' in machines.node2.defaultRoutes)
-    nudge: *addresses-nudge
-    diagnosis: *addresses-diagnosis
+      'node2' in machines && machines.node2.running && (!('192.168.90.120' in machines.node2.addresses.eth1) || 'eth1' in machines.node2.defaultRoutes)
+    nudge: *ip
+    diagnosis: *profile
     command:
       machine: node2
-      type: >-
-        nmcli con delete eth1 2> /dev/null; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.120/24 ipv4.never-default yes && nmcli con up eth1
+      type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.120/24 ipv4.never-default yes && nmcli con up eth1
   - goal: addresses
     when: >-
-      'node3' in machines && machines['node3'].running && (!('192.168.90.130' in machines.node3.addresses.eth1) || 'eth1' in machines.node3.defaultRoutes)
-    nudge: *addresses-nudge
-    diagnosis: *addresses-diagnosis
+      'node3' in machines && machines.node3.running && (!('192.168.90.130' in machines.node3.addresses.eth1) || 'eth1' in machines.node3.defaultRoutes)
+    nudge: *ip
+    diagnosis: *profile
     command:
       machine: node3
-      type: >-
-        nmcli con delete eth1 2> /dev/null; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.130/24 ipv4.never-default yes && nmcli con up eth1
+      type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.130/24 ipv4.never-default yes && nmcli con up eth1
   - goal: addresses
     when: >-
-      'node4' in machines && machines['node4'].running && (!('192.168.90.140' in machines.node4.addresses.eth1) || 'eth1' in machines.node4.defaultRoutes)
-    nudge: *addresses-nudge
-    diagnosis: *addresses-diagnosis
+      'node4' in machines && machines.node4.running && (!('192.168.90.140' in machines.node4.addresses.eth1) || 'eth1' in machines.node4.defaultRoutes)
+    nudge: *ip
+    diagnosis: *profile
     command:
       machine: node4
-      type: >-
-        nmcli con delete eth1 2> /dev/null; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.140/24 ipv4.never-default yes && nmcli con up eth1
+      type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.140/24 ipv4.never-default yes && nmcli con up eth1
+
   - goal: names
+    each: *nodes
     when: >-
-      'node1' in machines && machines['node1'].running && (machines.node1.hostname != 'node1.example.com' ||
-      !['1', '2', '3', '4'].all(i, resolves('node1', 'node' + i, '192.168.90.1' + i + '0') && resolves('node1', 'node' + i + '.example.com', '192.168.90.1' + i + '0')))
-    nudge: &names-nudge
-      ko: uname -n; getent hosts node1 node4.example.com의 출력을 봅니다.
-      en: Look at uname -n; getent hosts node1 node4.example.com.
-    diagnosis: &names-diagnosis
-      ko: 호스트 이름과 /etc/hosts는 노드마다 따로 설정합니다.
-      en: Each node has a host name and an /etc/hosts of its own.
-    command:
-      machine: node1
-      type: >-
-        hostnamectl set-hostname node1.example.com; sed -i '/node[1-4]/d' /etc/hosts; for i in 1 2 3 4; do echo 192.168.90.1${i}0 node$i.example.com node$i; done >> /etc/hosts
+      '$node' in machines && machines.$node.running && machines.$node.hostname != '$node.example.com'
+    nudge: {ko: $node의 프롬프트에 어떤 이름이 나옵니까?, en: Which name does the prompt of $node show?}
+    diagnosis: {ko: 호스트 이름은 hostnamectl로 설정합니다., en: Set the host name with hostnamectl.}
+    command: {machine: $node, type: hostnamectl set-hostname $node.example.com}
   - goal: names
+    each: *nodes
     when: >-
-      'node2' in machines && machines['node2'].running && (machines.node2.hostname != 'node2.example.com' ||
-      !['1', '2', '3', '4'].all(i, resolves('node2', 'node' + i, '192.168.90.1' + i + '0') && resolves('node2', 'node' + i + '.example.com', '192.168.90.1' + i + '0')))
-    nudge: *names-nudge
-    diagnosis: *names-diagnosis
+      '$node' in machines && machines.$node.running && !['1', '2', '3', '4'].all(i, ['', '.example.com'].all(domain, resolves('$node', 'node' + i + domain, '192.168.90.1' + i + '0')))
+    nudge: {ko: $node에서 getent hosts로 네 이름을 조회해 봅니다., en: Look up the four names with getent hosts on $node.}
+    diagnosis: {ko: /etc/hosts는 노드마다 따로 있습니다. 잘못된 줄이 남지 않도록 파일을 새로 씁니다., en: 'Each node has its own /etc/hosts. Rewrite the file, so that no wrong line remains.'}
     command:
-      machine: node2
-      type: >-
-        hostnamectl set-hostname node2.example.com; sed -i '/node[1-4]/d' /etc/hosts; for i in 1 2 3 4; do echo 192.168.90.1${i}0 node$i.example.com node$i; done >> /etc/hosts
-  - goal: names
-    when: >-
-      'node3' in machines && machines['node3'].running && (machines.node3.hostname != 'node3.example.com' ||
-      !['1', '2', '3', '4'].all(i, resolves('node3', 'node' + i, '192.168.90.1' + i + '0') && resolves('node3', 'node' + i + '.example.com', '192.168.90.1' + i + '0')))
-    nudge: *names-nudge
-    diagnosis: *names-diagnosis
-    command:
-      machine: node3
-      type: >-
-        hostnamectl set-hostname node3.example.com; sed -i '/node[1-4]/d' /etc/hosts; for i in 1 2 3 4; do echo 192.168.90.1${i}0 node$i.example.com node$i; done >> /etc/hosts
-  - goal: names
-    when: >-
-      'node4' in machines && machines['node4'].running && (machines.node4.hostname != 'node4.example.com' ||
-      !['1', '2', '3', '4'].all(i, resolves('node4', 'node' + i, '192.168.90.1' + i + '0') && resolves('node4', 'node' + i + '.example.com', '192.168.90.1' + i + '0')))
-    nudge: *names-nudge
-    diagnosis: *names-diagnosis
-    command:
-      machine: node4
-      type: >-
-        hostnamectl set-hostname node4.example.com; sed -i '/node[1-4]/d' /etc/hosts; for i in 1 2 3 4; do echo 192.168.90.1${i}0 node$i.example.com node$i; done >> /etc/hosts
+      machine: $node
+      type: |-
+        cat <<EOF > /etc/hosts
+        127.0.0.1 localhost
+        192.168.90.110 node1.example.com node1
+        192.168.90.120 node2.example.com node2
+        192.168.90.130 node3.example.com node3
+        192.168.90.140 node4.example.com node4
+        EOF
+
   - goal: time
+    each: *nodes
     when: >-
-      'node1' in machines && machines['node1'].running && !synchronized('node1')
-    nudge: &time-nudge
-      ko: chronyc sources의 출력을 봅니다.
-      en: Look at chronyc sources.
-    diagnosis: &time-diagnosis
-      ko: chronyd가 실행되고 eth0으로 시간 서버에 닿아야 합니다. 시작한 뒤 몇 초 걸립니다.
-      en: chronyd must run and reach a server through eth0. That takes some seconds from its start.
-    command:
-      machine: node1
-      type: >-
-        grep -q '^pool' /etc/chrony.conf || echo 'pool 2.centos.pool.ntp.org iburst' >> /etc/chrony.conf; timedatectl set-ntp true; systemctl restart chronyd; sleep 10
+      '$node' in machines && machines.$node.running && !file('$node', '/etc/chrony.conf').matches(r'(^|\n)pool 2\.centos') && !synchronized('$node')
+    nudge: &sources {ko: $node에서 chronyc sources를 확인합니다., en: Check chronyc sources on $node.}
+    diagnosis: {ko: /etc/chrony.conf에 기본 시간 서버가 없습니다., en: /etc/chrony.conf does not list the default time servers.}
+    command: {machine: $node, type: echo 'pool 2.centos.pool.ntp.org iburst' >> /etc/chrony.conf}
   - goal: time
+    each: *nodes
     when: >-
-      'node2' in machines && machines['node2'].running && !synchronized('node2')
-    nudge: *time-nudge
-    diagnosis: *time-diagnosis
-    command:
-      machine: node2
-      type: >-
-        grep -q '^pool' /etc/chrony.conf || echo 'pool 2.centos.pool.ntp.org iburst' >> /etc/chrony.conf; timedatectl set-ntp true; systemctl restart chronyd; sleep 10
-  - goal: time
-    when: >-
-      'node3' in machines && machines['node3'].running && !synchronized('node3')
-    nudge: *time-nudge
-    diagnosis: *time-diagnosis
-    command:
-      machine: node3
-      type: >-
-        grep -q '^pool' /etc/chrony.conf || echo 'pool 2.centos.pool.ntp.org iburst' >> /etc/chrony.conf; timedatectl set-ntp true; systemctl restart chronyd; sleep 10
-  - goal: time
-    when: >-
-      'node4' in machines && machines['node4'].running && !synchronized('node4')
-    nudge: *time-nudge
-    diagnosis: *time-diagnosis
-    command:
-      machine: node4
-      type: >-
-        grep -q '^pool' /etc/chrony.conf || echo 'pool 2.centos.pool.ntp.org iburst' >> /etc/chrony.conf; timedatectl set-ntp true; systemctl restart chronyd; sleep 10
+      '$node' in machines && machines.$node.running && !synchronized('$node')
+    nudge: *sources
+    diagnosis: {ko: chronyd가 실행 중이고 eth0으로 시간 서버에 연결할 수 있어야 합니다. 동기화에는 몇 초가 걸립니다., en: chronyd must be running and reach a time server through eth0. Synchronizing takes a few seconds.}
+    command: {machine: $node, type: timedatectl set-ntp true; systemctl restart chronyd; sleep 10}
+
   - goal: vip
     when: >-
       'internal' in networks && networks.internal.active && mayLease('internal', '192.168.90.250')
-    nudge:
-      ko: virsh net-dumpxml internal의 출력을 봅니다.
-      en: Look at virsh net-dumpxml internal.
-    diagnosis:
-      ko: DHCP가 VIP를 다른 가상머신에 줄 수 있습니다. 노드는 고정 주소를 쓰므로 범위를 없애도 됩니다.
-      en: DHCP could give the VIP to a machine. The nodes have fixed addresses, so the range can go.
+    nudge: *dump
+    diagnosis: {ko: DHCP가 가상 IP를 다른 머신에 할당할 수 있습니다. 노드는 고정 주소를 쓰므로 DHCP 범위를 삭제해도 됩니다., en: 'DHCP could lease the virtual IP to a machine. The nodes have static addresses, so you can delete the range.'}
     command:
       machine: host
-      type: >-
-        virsh net-update internal delete ip-dhcp-range "$(virsh net-dumpxml internal --xpath //range)" --live --config
+      type: virsh net-update internal delete ip-dhcp-range "$(virsh net-dumpxml internal --xpath //range)" --live --config
+
   - goal: storage
-    when: >-
-      machines.host.units.libvirtd.active
-    nudge:
-      ko: virsh net-list --all의 출력을 봅니다.
-      en: Look at virsh net-list --all.
-    diagnosis:
-      ko: internal과 같은 방법으로 192.168.100.0/24에 만듭니다.
-      en: It is made as internal was, in 192.168.100.0/24.
+    when: machines.host.units.libvirtd.active
+    nudge: *networks
+    diagnosis: {ko: internal과 같은 방법으로 192.168.100.0/24 대역에 만듭니다., en: 'Create it like internal, in 192.168.100.0/24.'}
     command:
       machine: host
       type: >-
@@ -427,19 +274,19 @@ hints:
 
 exam:
   - id: guests-reboot
-    title: {ko: 네 가상머신이 재부팅합니다., en: All four machines reboot.}
+    title: {ko: 네 가상 머신이 모두 재부팅됩니다., en: All four machines reboot.}
+    weight: 1
     do: [{reboot: node1}, {reboot: node2}, {reboot: node3}, {reboot: node4}]
     expect: &back
       - within: 120
-        holds: >-
-          ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].running) && ['1', '2', '3', '4'].all(i, '192.168.90.1' + i + '0' in machines['node' + i].addresses.eth1)
-        text: {ko: 명령 없이 네 노드가 자기 주소로 돌아옵니다., en: All four are back at their addresses without a command.}
+        holds: "['1', '2', '3', '4'].all(i, machines['node' + i].running && '192.168.90.1' + i + '0' in machines['node' + i].addresses.eth1)"
+        text: {ko: 네 노드가 모두 자기 주소로 자동 복귀합니다., en: All four come back at their addresses on their own.}
       - within: 120
-        holds: >-
-          ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].hostname == n + '.example.com' && synchronized(n))
-        text: {ko: 이름과 시간이 맞습니다., en: Their names and clocks are right.}
+        holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].hostname == n + '.example.com' && synchronized(n))"
+        text: {ko: 호스트 이름이 유지되고 시간이 동기화됩니다., en: 'They keep their host names, and their clocks are synchronized.'}
   - id: host-reboots
-    title: {ko: 호스트가 재부팅합니다., en: The host reboots.}
+    title: {ko: 호스트가 재부팅됩니다., en: The host reboots.}
+    weight: 1
     do: [{reboot: host}]
     expect: *back
 

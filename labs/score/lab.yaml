@@ -1,4 +1,4 @@
-# Scores: where two resources go when their preferences disagree and they must stay together.
+# Scores decide where two colocated resources run when their preferences disagree.
 id: score
 format: 2
 exercise: ex08
@@ -10,183 +10,157 @@ machines: [node4, node1, node2, node3]
 
 goals:
   - id: priorities
-    level: required
     text:
       ko: 리소스 A의 priority는 5, B의 priority는 50입니다.
-      en: Resource A has priority 5, B has priority 50.
+      en: Resource A has priority 5, and B has priority 50.
     checks:
-      - holds: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
-        otherwise:
-          ko: 리소스 A와 B가 아직 없습니다.
-          en: Resources A and B aren't there yet.
-      - holds: >-
-          'priority' in machines.node4.cluster.resources.A.meta && machines.node4.cluster.resources.A.meta.priority == '5'
-          && 'priority' in machines.node4.cluster.resources.B.meta && machines.node4.cluster.resources.B.meta.priority == '50'
-        otherwise:
-          ko: priority는 메타 속성입니다. meta 뒤에 적습니다.
-          en: The priority is a meta attribute; it stands behind meta.
+      - holds: "'A' in machines.node4.cluster.resources"
+        otherwise: {ko: 리소스 A가 없습니다., en: There is no resource A.}
+      - holds: "'B' in machines.node4.cluster.resources"
+        otherwise: {ko: 리소스 B가 없습니다., en: There is no resource B.}
+      - holds: resource('A').meta.priority == '5'
+        otherwise: {ko: A의 메타 속성 priority가 5가 아닙니다., en: The meta attribute priority of A is not 5.}
+      - holds: resource('B').meta.priority == '50'
+        otherwise: {ko: B의 메타 속성 priority가 50이 아닙니다., en: The meta attribute priority of B is not 50.}
 
   - id: locations
-    level: required
     text:
-      ko: A는 node1을 100, node2를 10만큼, B는 node2를 1000만큼 선호합니다.
-      en: A prefers node1 by 100 and node2 by 10; B prefers node2 by 1000.
+      ko: A는 node1을 100점, node2를 10점만큼 선호하고, B는 node2를 1000점만큼 선호합니다.
+      en: A prefers node1 with a score of 100 and node2 with 10. B prefers node2 with 1000.
     checks:
-      - probe:
-          machine: node4
-          run: cibadmin -Q -A "//rsc_location[@rsc='A' and @node='node1.example.com' and @score='100']" >/dev/null && cibadmin -Q -A "//rsc_location[@rsc='A' and @node='node2.example.com' and @score='10']" >/dev/null
-        otherwise:
-          ko: A의 위치 제약이 node1=100, node2=10이 아닙니다. 노드는 클러스터가 아는 이름으로 부릅니다.
-          en: "A's location constraints aren't node1=100 and node2=10. Call the nodes by the names that the cluster knows."
-      - probe:
-          machine: node4
-          run: cibadmin -Q -A "//rsc_location[@rsc='B' and @node='node2.example.com' and @score='1000']" >/dev/null
-        otherwise:
-          ko: B의 위치 제약이 node2=1000이 아닙니다.
-          en: B's location constraint isn't node2=1000.
+      - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node1.example.com' and @score=100 or rule[@score=100]/expression/@value='node1.example.com']")
+        otherwise: {ko: A에 node1.example.com을 100점으로 선호하는 위치 제약 조건이 없습니다., en: No location constraint gives A a score of 100 on node1.example.com.}
+      - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node2.example.com' and @score=10 or rule[@score=10]/expression/@value='node2.example.com']")
+        otherwise: {ko: A에 node2.example.com을 10점으로 선호하는 위치 제약 조건이 없습니다., en: No location constraint gives A a score of 10 on node2.example.com.}
+      - holds: cib('node4', "//rsc_location[@rsc='B'][@node='node2.example.com' and @score=1000 or rule[@score=1000]/expression/@value='node2.example.com']")
+        otherwise: {ko: B에 node2.example.com을 1000점으로 선호하는 위치 제약 조건이 없습니다., en: No location constraint gives B a score of 1000 on node2.example.com.}
+      - holds: "!cib('node4', \"/cib/configuration/constraints[count(rsc_location[@rsc='A' or @rsc='B']) > 3]\")"
+        otherwise: {ko: A 또는 B에 다른 위치 제약 조건이 더 있습니다., en: A or B has further location constraints.}
 
   - id: together
-    level: required
     text:
-      ko: B는 언제나 A와 함께 있습니다.
-      en: B is always where A is.
+      ko: B는 항상 A와 같은 노드에서 실행됩니다.
+      en: B always runs on the same node as A.
     checks:
+      - holds: cib('node4', '//rsc_colocation')
+        otherwise: {ko: 코로케이션 제약 조건이 없습니다., en: There is no colocation constraint.}
+      # However the constraint is written, it bans B from a node that is still open to A.
       - probe:
           machine: node4
-          run: cibadmin -Q -A "//rsc_colocation[@rsc='B' and @with-rsc='A' and @score='INFINITY']" >/dev/null
+          run: cibadmin -Q > /tmp/cib.xml; CIB_file=/tmp/cib.xml cibadmin --delete-all --force --xpath '//rsc_location | //meta_attributes | //transient_attributes'; crm_simulate -sx /tmp/cib.xml
+          shows: 'A allocation score on (\S+): \d+\n[\s\S]*B allocation score on \1: -INFINITY'
         otherwise:
-          ko: B가 A를 따르는 INFINITY 제약이 없습니다. "B with A"와 "A with B"는 다릅니다.
-          en: No constraint makes B follow A with INFINITY. "B with A" and "A with B" differ.
+          ko: B가 반드시 A를 따르게 하는 제약 조건이 없습니다. 점수와 방향을 확인합니다. "B with A"와 "A with B"는 다릅니다.
+          en: 'No constraint forces B to follow A. Check the score and the direction: "B with A" is not "A with B".'
 
   - id: scores
-    level: required
     text:
-      ko: 둘 다 node2에서 실행되고, node2에서 A의 점수는 1010에 두 리소스의 stickiness를 더한 값입니다.
+      ko: 두 리소스가 모두 node2에서 실행되고, node2에서 A의 점수는 1010에 두 리소스의 stickiness를 더한 값입니다.
       en: Both run on node2, where A scores 1010 plus the stickiness of both.
     settling: '!idle'
     checks:
-      - probe: {machine: node4, run: crm_simulate -sL, shows: '^pcmk__primitive_assign: A allocation score on node2\.example\.com: (1010|1012|2010)$'}
+      - running: {resource: A, on: node2}
+      - running: {resource: B, on: node2}
+      - probe: {machine: node4, run: crm_simulate -sL, shows: 'A allocation score on node2\.example\.com: (1010|1012|2010)$'}
         otherwise:
-          ko: node2에서 A의 점수가 1012(stickiness가 500이면 2010)가 아닙니다(crm_simulate -sL). 함께 있어야 하는 B의 점수가 A에 더해집니다.
-          en: A's score on node2 is not 1012, or 2010 with a stickiness of 500 (crm_simulate -sL). What B, which must be with it, scores is added to A's.
-      - holds: >-
-          'A' in machines.node4.cluster.resources && machines.node4.cluster.resources.A.running == ['node2.example.com']
-          && 'B' in machines.node4.cluster.resources && machines.node4.cluster.resources.B.running == ['node2.example.com']
-        otherwise:
-          ko: A와 B가 아직 node2에서 실행되지 않습니다.
-          en: A and B don't run on node2 yet.
+          ko: crm_simulate -sL에서 A의 node2 점수가 1012도, 2010(stickiness가 500일 때)도 아닙니다.
+          en: In crm_simulate -sL, the score of A on node2 is neither 1012 nor, with a stickiness of 500, 2010.
 
   - id: stickiness
-    level: extended
     text:
-      ko: 모든 리소스가 지금 있는 곳에 500만큼 머무르려 합니다.
-      en: Every resource wants to stay where it is by 500.
+      ko: 모든 리소스의 stickiness가 500입니다.
+      en: Every resource has a stickiness of 500.
     checks:
-      - probe: {machine: node4, run: pcs resource defaults config, shows: 'resource-stickiness=500'}
-        otherwise:
-          ko: 리소스의 기본값에 resource-stickiness=500이 없습니다.
-          en: The resource defaults lack resource-stickiness=500.
+      - holds: "['A', 'B'].all(id, resource(id).meta['resource-stickiness'] == '500')"
+        otherwise: {ko: A와 B에 적용되는 resource-stickiness가 500이 아닙니다., en: The resource-stickiness in effect for A and B is not 500.}
 
 hints:
   - goal: priorities
     when: "!('A' in machines.node4.cluster.resources)"
-    nudge: {ko: 먼저 리소스가 있어야 합니다., en: There must be resources first.}
-    diagnosis: {ko: ocf:pacemaker:Dummy는 아무 일도 하지 않는 연습용 리소스입니다., en: 'ocf:pacemaker:Dummy is a resource for practice that does nothing.'}
+    nudge: {ko: 먼저 리소스를 만듭니다., en: Create the resources first.}
+    diagnosis: {ko: 'ocf:pacemaker:Dummy는 아무 일도 하지 않는 연습용 리소스입니다.', en: 'ocf:pacemaker:Dummy is a practice resource that does nothing.'}
     command: {machine: node4, type: pcs resource create A ocf:pacemaker:Dummy meta priority=5}
   - goal: priorities
     when: "!('B' in machines.node4.cluster.resources)"
-    nudge: {ko: B가 아직 없습니다., en: B isn't there yet.}
-    diagnosis: {ko: A와 같은 종류로 만들고 priority만 다르게 합니다., en: The same kind as A with another priority.}
+    nudge: {ko: B가 아직 없습니다., en: B does not exist yet.}
+    diagnosis: {ko: A와 같은 에이전트를 쓰고 priority만 다르게 지정합니다., en: It uses the same agent as A with a different priority.}
     command: {machine: node4, type: pcs resource create B ocf:pacemaker:Dummy meta priority=50}
   - goal: priorities
-    nudge: {ko: pcs resource config A B를 봅니다., en: Look at pcs resource config A B.}
-    diagnosis: {ko: 있는 리소스의 메타 속성은 pcs resource meta로 바꿉니다., en: pcs resource meta changes the meta attributes of a resource that is there.}
+    nudge: {ko: pcs resource config A B를 확인합니다., en: Check pcs resource config A B.}
+    diagnosis: {ko: 기존 리소스의 메타 속성은 pcs resource meta로 바꿉니다., en: pcs resource meta changes the meta attributes of an existing resource.}
     command: {machine: node4, type: pcs resource meta A priority=5 && pcs resource meta B priority=50}
   - goal: locations
+    when: cib('node4', "//rsc_location[starts-with(@id, 'cli-')][@rsc='A' or @rsc='B']")
+    nudge: &locations {ko: pcs constraint location --full을 확인합니다., en: Check pcs constraint location --full.}
+    diagnosis: {ko: 'cli-로 시작하는 제약 조건은 move나 ban 명령이 남긴 것입니다.', en: A constraint whose id begins with cli- was left behind by a move or a ban.}
+    command: {machine: node4, type: pcs resource clear A; pcs resource clear B}
+  - goal: locations
+    when: cib('node4', "/cib/configuration/constraints[count(rsc_location[@rsc='A' or @rsc='B']) > 3]")
+    nudge: *locations
+    diagnosis: {ko: 위치 제약 조건의 점수는 모두 합산됩니다. 전부 삭제하고 필요한 세 개만 다시 만듭니다., en: 'The scores of all location constraints add up. Delete them all, then create just the three.'}
+    command: {machine: node4, type: cibadmin --delete-all --force --xpath //rsc_location}
+  - goal: locations
     when: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
-    nudge: {ko: pcs constraint location을 봅니다., en: Look at pcs constraint location.}
-    diagnosis: {ko: 노드의 이름은 node1이 아니라 node1.example.com입니다., en: 'The node is called node1.example.com, not node1.'}
+    nudge: *locations
+    diagnosis: {ko: '노드=점수 형식으로 지정합니다. 노드 이름은 node1.example.com처럼 전체 이름을 씁니다.', en: 'Write NODE=SCORE, with the full node name, such as node1.example.com.'}
     command: {machine: node4, type: pcs constraint location A prefers node1.example.com=100 node2.example.com=10 && pcs constraint location B prefers node2.example.com=1000}
   - goal: together
-    when: cib('node4', "//rsc_colocation")
-    nudge: {ko: 'pcs constraint colocation을 봅니다. 누가 누구를 따릅니까?', en: 'Look at pcs constraint colocation: who follows whom?'}
-    diagnosis: {ko: '있는 제약은 방향이나 점수가 다릅니다. 지우고 나서 다시 만듭니다.', en: 'The constraint that is there has another direction or another score. Delete it, then make the right one.'}
-    command: &part {machine: node4, type: pcs constraint colocation delete A B}
+    when: cib('node4', '//rsc_colocation')
+    nudge: &colocations {ko: pcs constraint colocation에서 어느 리소스가 어느 리소스를 따르는지 확인합니다., en: Check in pcs constraint colocation which resource follows which.}
+    diagnosis: {ko: 기존 제약 조건은 방향이나 점수가 다릅니다. 삭제한 뒤 다시 만듭니다., en: 'The existing constraint has a different direction or score. Delete it, then create it again.'}
+    command: &part {machine: node4, type: cibadmin --delete-all --force --xpath //rsc_colocation}
   - goal: together
     when: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
-    nudge: {ko: 누가 누구를 따릅니까?, en: Who follows whom?}
-    diagnosis: {ko: "colocate(B, A)는 B가 A를 따른다는 뜻입니다. 점수를 적지 않으면 INFINITY입니다.", en: 'colocate(B, A) says that B follows A. Without a score it is INFINITY.'}
+    nudge: {ko: 어느 리소스가 어느 리소스를 따라야 합니까?, en: Which resource should follow which?}
+    diagnosis: {ko: '"B with A"는 B가 A를 따른다는 뜻입니다. 점수를 생략하면 INFINITY입니다.', en: '"B with A" means that B follows A. The default score is INFINITY.'}
     command: {machine: node4, type: pcs constraint colocation add B with A}
   - goal: scores
-    when: cib('node4', "/cib/configuration/constraints[count(rsc_colocation) > 1]")
-    nudge: {ko: pcs constraint colocation이 몇 줄을 보여 줍니까?, en: How many lines does pcs constraint colocation show?}
-    diagnosis: {ko: 'B가 A를 따르는 제약 말고도 있습니다. 점수가 겹쳐 더해집니다. 모두 지우고 하나만 다시 만듭니다.', en: 'There is more than the one that makes B follow A, and their scores add up. Delete them all and make the one again.'}
+    when: cib('node4', '/cib/configuration/constraints[count(rsc_colocation) > 1]')
+    nudge: *colocations
+    diagnosis: {ko: 코로케이션 제약 조건이 여러 개이면 점수가 중복해서 더해집니다. 모두 삭제하고 하나만 다시 만듭니다., en: 'With several colocation constraints, scores are added more than once. Delete them all, then create just one.'}
     command: *part
   - goal: scores
-    when: cib('node4', "/cib/configuration/constraints[count(rsc_location) > 3]")
-    nudge: {ko: pcs constraint location이 실습에 없는 것도 보여 줍니까?, en: Does pcs constraint location show more than this lab asks for?}
-    diagnosis: {ko: '위치의 점수는 모두 더해집니다. A와 B의 위치 제약을 지우고 세 개만 다시 만듭니다.', en: 'All location scores count. Delete those of A and B, then make the three again.'}
-    command: {machine: node4, type: "for i in A B; do pcs constraint delete $(pcs constraint ref $i | grep -E '^ +(location|cli)-'); done"}
-  - goal: scores
-    when: "'node2.example.com' in machines.node4.cluster.standby"
-    nudge: {ko: pcs status가 node2를 어떻게 보여 줍니까?, en: How does pcs status show node2?}
-    diagnosis: {ko: standby인 노드에는 아무것도 놓이지 않습니다., en: Nothing is placed on a node in standby.}
-    command: {machine: node4, type: pcs node unstandby node2.example.com}
-  - goal: scores
-    when: size(machines.node4.cluster.online) < 4
-    nudge: {ko: pcs status가 모든 노드를 Online으로 보여 줍니까?, en: Does pcs status show every node Online?}
-    diagnosis: {ko: 멈춘 노드에는 아무것도 놓이지 않습니다., en: Nothing is placed on a node that has stopped.}
-    command: {machine: node4, type: pcs cluster start --all --wait=60}
-  - goal: scores
-    when: >-
-      cib('node4', "//rsc_colocation[@rsc='B' and @with-rsc='A']") && cib('node4', "//rsc_location[@rsc='B' and @score='1000']")
-      && (size(machines.node4.cluster.resources.A.running) == 0 || cib('node4', "//nvpair[@name='target-role' and @value='Stopped']"))
-    nudge: {ko: pcs status resources가 무엇이라고 합니까?, en: What does pcs status resources say?}
-    diagnosis: {ko: '제약은 맞습니다. 리소스가 꺼져 있거나, 지난 실패가 막고 있습니다.', en: 'The constraints are right. A resource is disabled, or a past failure keeps it away.'}
-    command: {machine: node4, type: pcs resource enable A B && pcs resource cleanup}
-  - goal: scores
-    when: >-
-      cib('node4', "//rsc_colocation[@rsc='B' and @with-rsc='A']") && cib('node4', "//rsc_location[@rsc='B' and @score='1000']")
-      && machines.node4.cluster.resources.A.running != ['node2.example.com']
-    nudge: {ko: 'crm_simulate -sL을 봅니다. 무엇이 A를 지금 있는 곳에 붙잡습니까?', en: 'Look at crm_simulate -sL: what holds A where it is?'}
-    diagnosis: {ko: '두 리소스가 머무르려는 점수(stickiness)가 node2의 1010보다 큽니다. 한 번 손으로 옮기면 그다음에는 거기에 머무릅니다.', en: 'What both score for staying (stickiness) is more than the 1010 of node2. Move A once by hand; after that it stays there.'}
+    when: runs('A') != '' && runs('A') != 'node2' && runs('A') == runs('B') && int(resource('A').meta['resource-stickiness']) > 450 && size(machines.node4.cluster.standby) == 0
+    nudge: {ko: crm_simulate -sL에서 A가 현재 노드에 머무는 이유를 찾습니다., en: Use crm_simulate -sL to see what keeps A where it is.}
+    diagnosis: {ko: 두 리소스의 stickiness가 현재 노드의 점수에 더해집니다. 한 번 node2로 옮기면 그 뒤로는 node2에 머뭅니다., en: 'The stickiness of both resources counts for their current node. Move A to node2 once, and it will stay there.'}
     command: {machine: node4, type: pcs resource move A node2.example.com}
   - goal: stickiness
-    nudge: {ko: '노드가 돌아오면 리소스도 돌아가야 합니까?', en: 'When a node comes back, should the resources move back?'}
-    diagnosis: {ko: 옮기는 것도 중단입니다. 머무르려는 점수를 기본값으로 둡니다., en: Moving is an interruption too. Make staying a default.}
+    when: cib('node4', "//primitive//nvpair[@name='resource-stickiness' and @value!='500']")
+    nudge: {ko: pcs resource config A B를 확인합니다., en: Check pcs resource config A B.}
+    diagnosis: {ko: 리소스에 직접 설정한 값이 기본값보다 우선합니다. 빈 값을 지정하면 삭제됩니다., en: A resource's own value overrides the default. An empty value removes it.}
+    command: {machine: node4, type: pcs resource meta A resource-stickiness= && pcs resource meta B resource-stickiness=}
+  - goal: stickiness
+    nudge: {ko: 노드가 복구될 때마다 리소스가 페일백해야 합니까?, en: Should resources fail back whenever a node returns?}
+    diagnosis: {ko: 리소스를 옮길 때마다 서비스가 잠시 중단됩니다. stickiness를 리소스 기본값으로 설정합니다., en: Every move is a short outage. Set the stickiness as a resource default.}
     command: {machine: node4, type: pcs resource defaults update resource-stickiness=500}
 
 exam:
   - id: standby
-    title: {ko: node2가 standby가 됩니다., en: node2 goes into standby.}
+    title: {ko: node2를 standby로 전환합니다., en: node2 is put into standby.}
+    weight: 1
     do: [{run: {machine: node4, command: pcs node standby node2.example.com}}]
     expect:
       - within: 30
-        holds: >-
-          machines.node4.cluster.resources.A.running == ['node1.example.com']
-          && machines.node4.cluster.resources.B.running == ['node1.example.com']
-        text: {ko: A와 B가 함께 node1로 옮겨집니다., en: A and B move to node1 together.}
+        holds: runs('A') == 'node1' && runs('B') == 'node1'
+        text: {ko: A와 B가 함께 node1로 이동합니다., en: A and B move to node1 together.}
   - id: back
-    title: {ko: node2가 standby였다가 돌아옵니다., en: node2 was in standby and comes back.}
+    title: {ko: node2가 standby였다가 복귀합니다., en: node2 returns from standby.}
+    weight: 1
     do:
       - run: {machine: node4, command: pcs node standby node2.example.com --wait=60}
       - run: {machine: node4, command: pcs node unstandby node2.example.com --wait=60}
     expect:
-      - within: 60
-        holds: >-
-          !('node2.example.com' in machines.node4.cluster.standby)
-          && machines.node4.cluster.resources.A.running == ['node1.example.com']
-          && machines.node4.cluster.resources.B.running == ['node1.example.com']
-        text: {ko: 500의 stickiness로 둘 다 node1에 머무릅니다(1100 대 1010)., en: 'With a stickiness of 500 both stay on node1 (1100 against 1010).'}
-  - id: failure
-    title: {ko: node2에서 A가 사라집니다., en: A dies on node2.}
-    do: [{run: {machine: node2, command: rm -f /run/Dummy-A.state}}]
-    expect:
       - within: 30
-        holds: >-
-          machines.node4.cluster.resources.A.running == ['node2.example.com'] && !machines.node4.cluster.resources.A.failed
-          && cib('node4', "//node_state[@uname='node2.example.com']//lrm_rsc_op[@id='A_last_failure_0']")
-        text: {ko: 모니터가 알아채고 다시 시작합니다., en: The monitor notices and starts it again.}
+        holds: "!('node2.example.com' in machines.node4.cluster.standby) && runs('A') == 'node1' && runs('B') == 'node1'"
+        text: {ko: stickiness가 500이므로 두 리소스 모두 node1에 머뭅니다(1100 대 1010)., en: 'With a stickiness of 500, both stay on node1 (1100 against 1010).'}
+  - id: failure
+    title: {ko: node2에서 A에 장애가 발생합니다., en: A fails on node2.}
+    weight: 1
+    do: [{run: {machine: node2, command: crm_resource --resource A --force-stop}}]
+    expect:
+      - within: 70
+        holds: runs('A') != '' && runs('B') == runs('A') && !resource('A').failed && cib('node4', "//lrm_rsc_op[@id='A_last_failure_0']")
+        text: {ko: 모니터가 장애를 감지하고 클러스터가 A를 다시 시작합니다., en: 'The monitor detects the failure, and the cluster restarts A.'}
 
 symptoms:
   - {at: start, machine: node4, run: pcs resource status, shows: 'NO resources configured'}

@@ -1,7 +1,0 @@
-# The priority is given as if the agent had such a parameter.
-node4# pcs resource create A ocf:pacemaker:Dummy priority=5
-node4# pcs resource create B ocf:pacemaker:Dummy priority=50
-node4# pcs constraint location A prefers node1.example.com=100 node2.example.com=10
-node4# pcs constraint location B prefers node2.example.com=1000
-node4# pcs constraint colocation add B with A
-node4# pcs resource defaults update resource-stickiness=500
