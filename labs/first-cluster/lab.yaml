@@ -1,4 +1,5 @@
 # A newcomer's first minute: prepared machines become a cluster, and it survives a pulled plug.
+# This lab is the first download, so it uses only conditions, which need no further code.
 id: first-cluster
 format: 2
 title:
@@ -9,137 +10,135 @@ machines: [node1, node2, node3, host]
 
 goals:
   - id: together
-    level: required
     text:
-      ko: node1, node2, node3이 한 클러스터를 이루고 모두 Online입니다.
-      en: node1, node2 and node3 are one cluster, and all Online.
+      ko: node1, node2, node3이 하나의 클러스터를 이루고 모두 Online이 됩니다.
+      en: node1, node2 and node3 form one cluster and come online.
+    # Pulling the plug must not take this goal back. The exam checks that the node returns.
+    latched: true
     settling: >-
       ['node1', 'node2', 'node3'].exists(n, machines[n].booting || machines[n].running && !machines[n].units.pcsd.active) || ['node1', 'node2', 'node3'].all(n,
       machines[n].running && machines[n].cluster.configured && (machines[n].units.corosync.enabled || machines[n].cluster.running))
     checks:
-      - holds: "['node1', 'node2', 'node3'].all(n, machines[n].running)"
-        otherwise:
-          ko: 꺼져 있는 노드가 있습니다. 다시 켜면 스스로 돌아옵니다.
-          en: Some node is off. Switched on again, it comes back by itself.
+      - each: &nodes [node1, node2, node3]
+        holds: machines.$node.running
+        otherwise: {ko: $node 머신이 꺼져 있습니다., en: $node is powered off.}
       - holds: machines.node1.cluster.configured
-        otherwise:
-          ko: 아직 클러스터가 없습니다.
-          en: There is no cluster yet.
-      - holds: machines.node1.cluster.quorate && size(machines.node1.cluster.online) == 3
-        otherwise:
-          ko: 세 노드가 아직 모두 Online이 아닙니다.
-          en: Not all three nodes are Online yet.
+        otherwise: {ko: 아직 클러스터가 없습니다., en: There is no cluster yet.}
+      - each: *nodes
+        holds: machines.node1.cluster.quorate && machines.node1.cluster.online.exists(name, name.startsWith('$node'))
+        otherwise: {ko: $node 노드가 아직 Online이 아닙니다., en: $node is not online yet.}
 
   - id: address
-    level: required
     text:
-      ko: 클러스터가 주소 192.168.90.200을 지킵니다.
-      en: The cluster looks after the address 192.168.90.200.
-    settling: '!idle'
+      ko: 클러스터가 가상 IP 192.168.90.200을 관리합니다.
+      en: The cluster manages the virtual IP 192.168.90.200.
+    # A node that has just been powered on is still rejoining.
+    settling: >-
+      !idle || ['node1', 'node2', 'node3'].exists(n, machines[n].booting
+      || machines[n].running && machines[n].cluster.configured && size(machines[n].cluster.online) < 3 && double(now) < double(machines[n].bootedAt) + 90.0)
     checks:
+      - holds: size(resources('ocf ip=192.168.90.200')) > 0
+        otherwise: {ko: 이 주소를 관리하는 리소스가 아직 없습니다., en: No resource manages this address yet.}
       - holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)"
-        otherwise:
-          ko: 아직 어느 노드에도 그 주소가 없습니다.
-          en: No node has that address yet.
+        otherwise: {ko: 이 주소를 가진 노드가 아직 없습니다., en: No node has the address yet.}
 
   - id: survived
-    level: required
     text:
-      ko: 노드 하나의 전원이 뽑혀도 다른 노드에서 주소가 대답했습니다.
-      en: With one node's plug pulled, the address answered on another one.
+      ko: 가상 IP를 가진 노드의 전원을 뽑자 다른 노드가 주소를 넘겨받았습니다.
+      en: The node with the virtual IP lost power, and another node took over the address.
     latched: true
-    settling: "!idle || ['node1', 'node2', 'node3'].exists(n, !machines[n].running)"
+    settling: >-
+      ['node1', 'node2', 'node3'].exists(n, machines[n].booting
+      || machines[n].running && machines[n].cluster.configured && size(machines[n].cluster.online) < 3 && double(now) < double(machines[n].bootedAt) + 90.0)
+      || ['node1', 'node2', 'node3'].exists(lost, !machines[lost].running && ['node1', 'node2', 'node3'].exists(n, machines[n].cluster.quorate
+      && cib(n, "//node_state[starts-with(@uname, '" + lost + "')]//lrm_resource[starts-with(@type, 'IPaddr')]/lrm_rsc_op[@operation='start' and @rc-code='0']")))
     checks:
       - holds: "['node1', 'node2', 'node3'].exists(n, !machines[n].running)"
-        otherwise:
-          ko: 아직 아무 전원도 뽑히지 않았습니다.
-          en: No plug has been pulled yet.
+        otherwise: {ko: 아직 전원을 뽑은 노드가 없습니다., en: No plug has been pulled yet.}
+      - holds: size(['node1', 'node2', 'node3'].filter(n, machines[n].running)) == 2
+        otherwise: {ko: 세 노드 중 두 대는 켜져 있어야 쿼럼이 유지됩니다., en: Two of the three nodes must stay up to keep quorum.}
+      # The survivors' CIB keeps the history of a lost node until it returns, so it tells what that node was running.
+      - holds: >-
+          ['node1', 'node2', 'node3'].exists(lost, !machines[lost].running && ['node1', 'node2', 'node3'].exists(n, machines[n].cluster.quorate
+          && cib(n, "//node_state[starts-with(@uname, '" + lost + "')]//lrm_resource[starts-with(@type, 'IPaddr')]/lrm_rsc_op[@operation='start' and @rc-code='0']")))
+        otherwise: {ko: 꺼진 노드에는 가상 IP가 없었으므로 페일오버가 일어나지 않았습니다., en: 'The node that is off did not have the virtual IP, so nothing failed over.'}
       - holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && machines[n].cluster.quorate && '192.168.90.200' in machines[n].addresses.eth1)"
-        otherwise:
-          ko: 주소가 아직 다른 노드로 옮겨 가지 않았습니다.
-          en: The address hasn't moved to another node yet.
+        otherwise: {ko: 주소가 아직 다른 노드로 옮겨지지 않았습니다., en: The address has not moved to another node yet.}
 
 hints:
   - goal: together
-    when: "!machines.node1.running && !machines.node1.booting"
-    nudge: &dark {ko: '그림에서 어두운 기계를 찾습니다.', en: 'Find the dark machine in the picture.'}
-    diagnosis: &switch-on {ko: 전원을 켭니다. 그림의 전원 단추로도 됩니다., en: Switch it on. The power button in the picture does it too.}
-    command: {machine: host, type: virsh start node1}
+    each: *nodes
+    when: &off "!machines.$node.running && !machines.$node.booting"
+    nudge: &off-look {ko: 구성도에서 꺼진 머신을 찾습니다., en: Look for a machine that is powered off in the topology.}
+    diagnosis: &off-why {ko: $node의 전원을 켭니다. 구성도의 전원 버튼을 눌러도 됩니다., en: Power on $node. You can also use its power button in the topology.}
+    command: &power-on {machine: host, type: virsh start $node}
   - goal: together
-    when: "!machines.node2.running && !machines.node2.booting"
-    nudge: *dark
-    diagnosis: *switch-on
-    command: {machine: host, type: virsh start node2}
-  - goal: together
-    when: "!machines.node3.running && !machines.node3.booting"
-    nudge: *dark
-    diagnosis: *switch-on
-    command: {machine: host, type: virsh start node3}
-  - goal: together
-    when: machines.node1.cluster.configured && size(machines.node1.cluster.nodes) != 3
-    nudge: {ko: pcs status가 몇 노드를 보여 줍니까?, en: How many nodes does pcs status show?}
-    diagnosis: {ko: '세 노드의 클러스터가 아닙니다. 지우고 다시 만듭니다.', en: It isn't a cluster of three nodes. Destroy it and make it again.}
+    when: machines.node1.cluster.configured && !['node1', 'node2', 'node3'].all(n, machines.node1.cluster.nodes.exists(name, name.startsWith(n)))
+    nudge: {ko: pcs status에 어떤 노드가 나옵니까?, en: Which nodes does pcs status list?}
+    diagnosis: {ko: 클러스터에 빠진 노드가 있습니다. 클러스터를 삭제하고 다시 만듭니다., en: A node is missing from the cluster. Destroy the cluster and create it again.}
     command: {machine: node1, type: pcs cluster destroy --all}
   - goal: together
     when: "!machines.node1.cluster.configured && (machines.node2.cluster.configured || machines.node3.cluster.configured)"
-    nudge: {ko: node1은 클러스터를 모르는데 다른 노드는 압니다., en: 'node1 knows of no cluster, and another node does.'}
-    diagnosis: {ko: 옛 설정이 남은 노드는 거절됩니다. --force가 지우고 새로 만듭니다., en: Nodes with an old configuration are refused. --force replaces it.}
+    nudge: {ko: 다른 노드에는 클러스터 설정이 있는데 node1에는 없습니다., en: 'Another node has a cluster configuration, but node1 does not.'}
+    diagnosis: {ko: pcs는 이전 설정이 남은 노드를 거부합니다. --force를 붙이면 덮어씁니다., en: pcs refuses nodes that have an old configuration. --force overwrites it.}
     command: {machine: node1, type: pcs cluster setup hello node1.example.com node2.example.com node3.example.com --enable --start --wait=90 --force}
   - goal: together
     when: "!machines.node1.cluster.configured"
-    nudge: {ko: 기계들은 준비되어 있습니다. 묶는 명령 하나가 남았습니다., en: The machines are prepared. One command joins them.}
-    diagnosis: {ko: 'pcs cluster setup에 이름과 노드를 줍니다. --start가 바로 시작합니다.', en: 'Give pcs cluster setup a name and the nodes; --start starts it at once.'}
-    command: {machine: node1, type: pcs cluster setup hello node1.example.com node2.example.com node3.example.com --enable --start --wait=90}
+    nudge: &setup-look {ko: 머신은 준비되어 있습니다. 명령 하나로 클러스터를 만들 수 있습니다., en: The machines are prepared. One command makes them a cluster.}
+    diagnosis: &setup-why {ko: pcs cluster setup에 클러스터 이름과 노드를 지정합니다. --start를 붙이면 바로 시작됩니다., en: Give pcs cluster setup a name and the nodes. --start starts the cluster at once.}
+    command: &create {machine: node1, type: pcs cluster setup hello node1.example.com node2.example.com node3.example.com --enable --start --wait=90}
   - goal: together
-    nudge: {ko: pcs status가 무엇이라고 합니까?, en: What does pcs status say?}
-    diagnosis: {ko: 클러스터는 있지만 멈춘 노드가 있습니다., en: 'The cluster is there, and stopped on some node.'}
-    command: {machine: node1, type: pcs cluster start --all --wait=60 && pcs cluster enable --all}
+    nudge: &start-look {ko: pcs status를 확인합니다., en: Check pcs status.}
+    diagnosis: &start-why {ko: 클러스터는 모든 노드에서 시작되어야 합니다., en: The cluster must be started on all nodes.}
+    command: &start {machine: node1, type: pcs cluster start --all --wait=60 && pcs cluster enable --all}
+  - {goal: address, each: *nodes, when: *off, nudge: *off-look, diagnosis: *off-why, command: *power-on}
+  - {goal: address, when: '!machines.node1.cluster.configured', nudge: *setup-look, diagnosis: *setup-why, command: *create}
   - goal: address
-    when: size(machines.node1.cluster.online) > 0 && !cib('node1', "//nvpair[@name='stonith-enabled' and @value='false']")
-    nudge: {ko: 'pcs status의 WARNINGS를 봅니다.', en: Look at the WARNINGS of pcs status.}
-    diagnosis: {ko: 펜싱 장치가 없으면 클러스터는 아무것도 시작하지 않습니다. 이 실습에서는 펜싱을 끕니다., en: 'Without a fencing device the cluster starts nothing. For this lab, switch fencing off.'}
+    when: machines.node1.cluster.quorate && !property('stonith-enabled').matches('(?i)^(false|off|no|n|0)$') && size(resources('stonith')) == 0
+    nudge: {ko: pcs status의 WARNINGS를 읽어 봅니다., en: Read the WARNINGS in pcs status.}
+    diagnosis: {ko: 펜스 장치가 없으면 클러스터는 리소스를 시작하지 않습니다. 이 실습에서는 펜싱을 끕니다., en: 'Without a fence device, the cluster starts no resources. For this lab, disable fencing.'}
     command: {machine: node1, type: pcs property set stonith-enabled=false}
   - goal: address
-    when: size(machines.node1.cluster.online) > 0 && !('address' in machines.node1.cluster.resources)
-    nudge: {ko: 클러스터에게 아직 아무 일도 맡기지 않았습니다., en: The cluster has been given nothing to do yet.}
-    diagnosis: {ko: 맡기는 일을 리소스라고 합니다. IPaddr2는 주소 하나를 지킵니다., en: What it looks after is called a resource. IPaddr2 is one that keeps an address.}
+    when: machines.node1.cluster.quorate && size(resources('IPaddr2')) == 0
+    nudge: {ko: 클러스터에 아직 리소스가 없습니다., en: The cluster has nothing to manage yet.}
+    diagnosis: {ko: 클러스터가 관리하는 대상을 리소스라고 합니다. 가상 IP에는 IPaddr2 에이전트를 사용합니다., en: What a cluster manages is called a resource. The IPaddr2 agent manages a virtual IP.}
     command: {machine: node1, type: pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200}
   - goal: address
-    when: size(machines.node1.cluster.online) > 0
-    nudge: {ko: pcs resource config가 어느 주소를 보여 줍니까?, en: Which address does pcs resource config show?}
-    diagnosis: {ko: 리소스가 다른 주소를 지키거나 꺼져 있습니다., en: 'The resource keeps another address, or is disabled.'}
-    command: {machine: node1, type: pcs resource update address ip=192.168.90.200 && pcs resource enable address}
+    when: machines.node1.cluster.quorate && size(resources('IPaddr2 ip=192.168.90.200')) == 0
+    nudge: {ko: pcs resource config에 어떤 주소가 나옵니까?, en: Which address does pcs resource config show?}
+    diagnosis: {ko: 리소스에 다른 주소가 설정되어 있습니다., en: The resource is configured with a different address.}
+    command: {machine: node1, type: pcs resource update resource(IPaddr2) ip=192.168.90.200 && pcs resource cleanup}
+  - {goal: address, nudge: *start-look, diagnosis: *start-why, command: *start}
+  - {goal: survived, each: *nodes, when: *off, nudge: *off-look, diagnosis: *off-why, command: *power-on}
   - goal: survived
-    when: "machines.node1.running && '192.168.90.200' in machines.node1.addresses.eth1"
-    nudge: &pull {ko: 주소가 있는 노드의 전원을 뽑습니다. 걱정하지 않아도 됩니다., en: Pull the plug of the node that has the address. Don't worry.}
-    diagnosis: &how {ko: '그림에서 그 노드의 전원 단추를 누르고 "전원 뽑기"를 고릅니다. host에서는 virsh destroy가 같은 일을 합니다.', en: 'In the picture, press that node''s power button and choose “Pull the plug”. On host, virsh destroy does the same.'}
-    command: {machine: host, type: virsh destroy node1}
+    when: "['node1', 'node2', 'node3'].exists(n, machines[n].cluster.configured && machines[n].running && !machines[n].cluster.running)"
+    nudge: *start-look
+    diagnosis: *start-why
+    command: *start
   - goal: survived
-    when: "machines.node2.running && '192.168.90.200' in machines.node2.addresses.eth1"
-    nudge: *pull
-    diagnosis: *how
-    command: {machine: host, type: virsh destroy node2}
-  - goal: survived
-    when: "machines.node3.running && '192.168.90.200' in machines.node3.addresses.eth1"
-    nudge: *pull
-    diagnosis: *how
-    command: {machine: host, type: virsh destroy node3}
+    each: *nodes
+    when: runs('ocf ip=192.168.90.200') == '$node' && size(machines.$node.cluster.online) >= 3
+    nudge: {ko: 가상 IP를 가진 노드의 전원을 뽑습니다., en: Pull the plug of the node that has the virtual IP.}
+    diagnosis: {ko: '구성도에서 $node의 전원 버튼을 누르고 "전원 뽑기"를 선택합니다. host에서 virsh destroy를 실행해도 됩니다.', en: 'In the topology, press the power button of $node and choose “Pull the plug”. Running virsh destroy on host does the same.'}
+    command: {machine: host, type: virsh destroy $node}
 
 exam:
-  - id: node1-off
-    title: {ko: node1의 전원이 뽑힙니다., en: The plug of node1 is pulled.}
-    do: [{powerOff: node1}]
+  - id: online
+    title: {ko: 전원을 다시 켠 노드가 복귀합니다., en: The node that was powered on again rejoins.}
+    weight: 1
+    expect:
+      - within: 90
+        holds: "['node1', 'node2', 'node3'].all(n, machines[n].running && machines[n].cluster.quorate && size(machines[n].cluster.online) >= 3)"
+        text: {ko: 세 노드가 모두 켜져 있고 Online입니다., en: All three nodes are powered on and online.}
+  - id: failover
+    title: {ko: 가상 IP를 가진 노드의 전원이 꺼집니다., en: The node with the virtual IP loses power.}
+    weight: 1
+    # A node that has just been powered on needs the time to rejoin.
+    do: [{wait: 60}, {powerOff: runs(ocf ip=192.168.90.200)}]
     expect:
       - within: 30
-        holds: "machines.node2.cluster.quorate && ['node2', 'node3'].exists(n, '192.168.90.200' in machines[n].addresses.eth1)"
-        text: {ko: 남은 둘 가운데 하나에서 주소가 대답합니다., en: The address answers on one of the other two.}
-  - id: node2-off
-    title: {ko: node2의 전원이 뽑힙니다., en: The plug of node2 is pulled.}
-    do: [{powerOff: node2}]
-    expect:
-      - within: 30
-        holds: "machines.node1.cluster.quorate && ['node1', 'node3'].exists(n, '192.168.90.200' in machines[n].addresses.eth1)"
-        text: {ko: 남은 둘 가운데 하나에서 주소가 대답합니다., en: The address answers on one of the other two.}
+        holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && machines[n].cluster.quorate && '192.168.90.200' in machines[n].addresses.eth1)"
+        text: {ko: 남은 두 노드 중 하나가 주소를 넘겨받습니다., en: One of the other two nodes takes over the address.}
 
 symptoms:
   - {at: end, machine: host, run: ping -c 1 192.168.90.200, shows: ' 0% packet loss'}

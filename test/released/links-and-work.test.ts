@@ -10,6 +10,7 @@ import { memoryStore } from '../../src/engine/persistence/stores';
 import { openRun, shareRun } from '../../src/engine/replay/shared-run';
 import { stageOf } from '../../src/engine/replay/stage';
 import { RELEASE } from '../../src/kernel/release';
+import { releasedRevisions } from '../../src/lab/format/released-revisions';
 import { changedSimulator } from './changed-simulator';
 import { engineWith, FIRST_CLUSTER, pathOf, reworded, textOf } from './specimens';
 
@@ -47,11 +48,11 @@ test('a lecture of 0.1.0 opens in a changed simulator, with a notice', async () 
   expect(difference).toMatchObject({ release: '0.1.0' });
 });
 
-const STRICTER = { ...course, 'lab.yaml': course['lab.yaml']!.replace('cluster.online) == 3', 'cluster.online) == 4') };
+const AS_RELEASED = reworded(releasedRevisions('first-cluster')[0]!.files);
 
 test.each([
-  ['the same goals', course, undefined],
-  ['goals that were rewritten meanwhile', STRICTER, { kind: 'released', release: '0.1.0' }],
+  ['the same goals', AS_RELEASED, undefined],
+  ['goals that were rewritten meanwhile', course, { kind: 'released', release: '0.1.0' }],
 ])('work begun in 0.1.0 is finished in a changed simulator and counts, with %s', async (_, files, gradedBy) => {
   const store = memoryStore();
   await store.write(JSON.parse(brotliDecompressSync(readFileSync(pathOf('first-half.storage.json.br'))).toString()));

@@ -1,0 +1,5 @@
+# The node that loses power doesn't have the address, so nothing fails over.
+node1# pcs cluster setup hello node1.example.com node2.example.com node3.example.com --enable --start --wait=90
+node1# pcs property set stonith-enabled=false
+node1# pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30
+host# virsh destroy node3; sleep 20
