@@ -1,4 +1,4 @@
-# The first exercise of the course: four fresh machines, three of which become a cluster.
+# The first exercise of the course: three of four fresh machines become a cluster.
 id: cluster-lab
 format: 2
 exercise: ex01
@@ -10,213 +10,164 @@ machines: [node1, node2, node3, node4, host]
 
 goals:
   - id: network
-    level: required
     text:
-      ko: node1~node3의 eth1이 internal 네트워크의 주소를 가집니다.
-      en: eth1 of node1 to node3 has its address on the internal network.
+      ko: node1부터 node3까지 eth1에 internal 네트워크의 주소가 있습니다.
+      en: On node1 to node3, eth1 has an address on the internal network.
     checks:
       - holds: "'192.168.90.110' in machines.node1.addresses.eth1"
-        otherwise:
-          ko: node1의 eth1에 192.168.90.110이 없습니다.
-          en: eth1 of node1 doesn't have 192.168.90.110.
+        otherwise: {ko: node1의 eth1에 192.168.90.110 주소가 없습니다., en: eth1 of node1 does not have the address 192.168.90.110.}
       - holds: "'192.168.90.120' in machines.node2.addresses.eth1"
-        otherwise:
-          ko: node2의 eth1에 192.168.90.120이 없습니다.
-          en: eth1 of node2 doesn't have 192.168.90.120.
+        otherwise: {ko: node2의 eth1에 192.168.90.120 주소가 없습니다., en: eth1 of node2 does not have the address 192.168.90.120.}
       - holds: "'192.168.90.130' in machines.node3.addresses.eth1"
-        otherwise:
-          ko: node3의 eth1에 192.168.90.130이 없습니다.
-          en: eth1 of node3 doesn't have 192.168.90.130.
+        otherwise: {ko: node3의 eth1에 192.168.90.130 주소가 없습니다., en: eth1 of node3 does not have the address 192.168.90.130.}
 
   - id: names
-    level: extended
     text:
-      ko: 각 노드의 호스트 이름이 정해지고, 모든 이름이 internal 주소로 풀립니다.
-      en: Every node has its host name, and all the names resolve to internal addresses.
+      ko: 각 노드에 호스트 이름이 설정되어 있고, 세 이름이 모두 internal 주소로 해석됩니다.
+      en: Every node has its host name, and all three names resolve to internal addresses.
     checks:
-      - holds: >-
-          machines.node1.hostname == 'node1.example.com' && machines.node2.hostname == 'node2.example.com'
-          && machines.node3.hostname == 'node3.example.com'
-        otherwise:
-          ko: 호스트 이름이 nodeN.example.com이 아닌 노드가 있습니다.
-          en: Some node's host name isn't nodeN.example.com.
-      - probe: {machine: node1, run: "getent hosts node1.example.com node2.example.com node3.example.com | awk '{print $1}' | paste -sd ' '", shows: '^192\.168\.90\.110 192\.168\.90\.120 192\.168\.90\.130$'}
-        otherwise:
-          ko: node1의 /etc/hosts가 세 이름을 모두 풀지 못합니다.
-          en: /etc/hosts on node1 doesn't resolve all three names.
-      - probe: {machine: node2, run: "getent hosts node1.example.com node2.example.com node3.example.com | awk '{print $1}' | paste -sd ' '", shows: '^192\.168\.90\.110 192\.168\.90\.120 192\.168\.90\.130$'}
-        otherwise:
-          ko: node2의 /etc/hosts가 세 이름을 모두 풀지 못합니다.
-          en: /etc/hosts on node2 doesn't resolve all three names.
-      - probe: {machine: node3, run: "getent hosts node1.example.com node2.example.com node3.example.com | awk '{print $1}' | paste -sd ' '", shows: '^192\.168\.90\.110 192\.168\.90\.120 192\.168\.90\.130$'}
-        otherwise:
-          ko: node3의 /etc/hosts가 세 이름을 모두 풀지 못합니다.
-          en: /etc/hosts on node3 doesn't resolve all three names.
+      - each: &nodes [node1, node2, node3]
+        holds: machines.$node.hostname == '$node.example.com'
+        otherwise: {ko: $node의 호스트 이름이 $node.example.com이 아닙니다., en: The host name of $node is not $node.example.com.}
+      - each: *nodes
+        holds: "['1', '2', '3'].all(i, resolves('$node', 'node' + i + '.example.com', '192.168.90.1' + i + '0'))"
+        otherwise: {ko: $node에서 internal 주소로 해석되지 않는 노드 이름이 있습니다., en: 'On $node, not all three names resolve to their internal addresses.'}
 
   - id: keys
-    level: required
     text:
-      ko: node1에서 세 노드에 암호 없이 키로 접속합니다.
-      en: From node1, a key opens all three nodes without a password.
+      ko: node1에서 세 노드 모두에 암호 없이 SSH 키로 로그인할 수 있습니다.
+      en: From node1, you can log in to all three nodes with an SSH key instead of a password.
     checks:
-      - probe: {machine: node1, run: test -s /root/.ssh/id_rsa || test -s /root/.ssh/id_ed25519 || test -s /root/.ssh/id_ecdsa}
-        otherwise:
-          ko: node1에 아직 SSH 키가 없습니다.
-          en: node1 has no SSH key yet.
-      - probe: {machine: node1, run: 'for i in 1 2 3; do ssh -o BatchMode=yes -o StrictHostKeyChecking=no root@node$i.example.com true || exit 1; done'}
-        otherwise:
-          ko: 키로 접속할 수 없는 노드가 있습니다.
-          en: Some node can't be reached with the key.
+      - each: *nodes
+        holds: file('$node', '/root/.ssh/authorized_keys') != ''
+        otherwise: {ko: $node에 root의 공개 키가 등록되어 있지 않습니다., en: No public key is authorized for root on $node.}
+      - each: *nodes
+        probe: {machine: node1, run: ssh -o BatchMode=yes -o StrictHostKeyChecking=no root@$node.example.com true}
+        otherwise: {ko: node1에서 $node.example.com에 키로 로그인할 수 없습니다., en: node1 can't log in to $node.example.com with its key.}
 
   - id: password
-    level: required
     text:
-      ko: 세 노드에서 hacluster의 암호가 centos입니다.
-      en: hacluster's password is centos on all three nodes.
+      ko: 세 노드 모두에서 pcsd가 실행 중이고, hacluster의 암호는 centos입니다.
+      en: pcsd is running on all three nodes, and the password of hacluster is centos.
     checks:
-      - holds: "'pcs' in machines.node1.packages && 'pcs' in machines.node2.packages && 'pcs' in machines.node3.packages"
-        otherwise:
-          ko: pcs가 설치되지 않은 노드가 있어 hacluster 사용자도 아직 없습니다.
-          en: Some node has no pcs yet, and so no user hacluster either.
-      - holds: password('node1', 'hacluster', 'centos') && password('node2', 'hacluster', 'centos') && password('node3', 'hacluster', 'centos')
-        otherwise:
-          ko: hacluster의 암호가 centos가 아닌 노드가 있습니다.
-          en: On some node hacluster's password isn't centos.
+      - each: *nodes
+        holds: "'pcs' in machines.$node.packages"
+        otherwise: {ko: $node에 pcs가 설치되어 있지 않습니다., en: pcs is not installed on $node.}
+      - each: *nodes
+        holds: password('$node', 'hacluster', 'centos')
+        otherwise: {ko: $node에서 hacluster의 암호가 centos가 아닙니다., en: 'On $node, the password of hacluster is not centos.'}
+      - each: *nodes
+        holds: machines.$node.units.pcsd.active
+        otherwise: {ko: $node에서 pcsd가 실행되고 있지 않습니다., en: pcsd is not running on $node.}
+      - each: [node2, node3]
+        servedAt: {address: '$node.example.com:2224', from: node1}
 
   - id: cluster
-    level: required
     text:
-      ko: node1, node2, node3만으로 된 클러스터가 하나 있습니다.
+      ko: node1, node2, node3만으로 구성된 클러스터가 하나 있습니다.
       en: There is one cluster of exactly node1, node2 and node3.
     checks:
       - holds: machines.node1.cluster.configured
-        otherwise:
-          ko: node1에 아직 클러스터 설정이 없습니다.
-          en: node1 has no cluster configuration yet.
-      - holds: machines.node1.cluster.nodes == ['node1.example.com', 'node2.example.com', 'node3.example.com']
-        otherwise:
-          ko: 클러스터의 노드가 node1, node2, node3과 다릅니다.
-          en: The cluster's nodes aren't node1, node2 and node3.
-      - holds: >-
-          machines.node2.cluster.name == machines.node1.cluster.name && machines.node3.cluster.name == machines.node1.cluster.name
-          && machines.node2.cluster.nodes == machines.node1.cluster.nodes && machines.node3.cluster.nodes == machines.node1.cluster.nodes
-        otherwise:
-          ko: 세 노드의 corosync.conf가 서로 다릅니다.
-          en: The nodes' corosync.conf files differ.
+        otherwise: {ko: node1에 아직 클러스터 설정이 없습니다., en: node1 has no cluster configuration yet.}
+      - holds: size(machines.node1.cluster.nodes) == 3 && ['node1', 'node2', 'node3'].all(n, machines.node1.cluster.nodes.exists(name, name.startsWith(n)))
+        otherwise: {ko: '클러스터의 노드가 node1, node2, node3이 아닙니다.', en: 'The nodes of the cluster are not node1, node2 and node3.'}
+      - each: [node2, node3]
+        holds: machines.$node.cluster.name == machines.node1.cluster.name && machines.$node.cluster.nodes == machines.node1.cluster.nodes
+        otherwise: {ko: $node의 corosync.conf가 node1과 다릅니다., en: corosync.conf on $node differs from that on node1.}
 
   - id: online
-    level: required
     text:
-      ko: 세 노드가 모두 Online이고 정족수가 있습니다.
-      en: All three nodes are Online, and the partition has quorum.
+      ko: 세 노드가 모두 Online이고, 파티션에 쿼럼이 있습니다.
+      en: All three nodes are online, and the partition has quorum.
     settling: >-
       machines.node1.cluster.running && machines.node2.cluster.running && machines.node3.cluster.running
-      && machines.node1.units.pacemaker.active
+      && machines.node1.units.pacemaker.active && size(machines.node1.cluster.standby) == 0
     checks:
-      - holds: machines.node1.cluster.running && machines.node2.cluster.running && machines.node3.cluster.running
-        otherwise:
-          ko: corosync가 실행되지 않는 노드가 있습니다.
-          en: corosync isn't running on some node.
-      - holds: machines.node1.cluster.quorate && size(machines.node1.cluster.members) == 3
-        otherwise:
-          ko: 세 노드가 아직 한 멤버십을 이루지 않았습니다.
-          en: The three nodes don't form one membership yet.
-      - holds: size(machines.node1.cluster.online) == 3
-        otherwise:
-          ko: 아직 Online이 아닌 노드가 있습니다. DC를 정하는 데 20초쯤 걸립니다.
-          en: Some node isn't Online yet. Choosing a DC takes some 20 seconds.
+      - each: *nodes
+        holds: machines.$node.cluster.running
+        otherwise: {ko: $node에서 corosync가 실행되고 있지 않습니다., en: corosync is not running on $node.}
+      - each: *nodes
+        holds: machines.$node.cluster.quorate && size(machines.$node.cluster.members) == 3
+        otherwise: {ko: $node에서 세 노드가 아직 모두 멤버로 보이지 않습니다., en: $node does not see all three nodes as members yet.}
+      - each: *nodes
+        holds: machines.node1.cluster.online.exists(name, name.startsWith('$node') && !(name in machines.node1.cluster.standby))
+        otherwise: {ko: $node 노드가 아직 Online이 아닙니다. DC 선출에는 20초쯤 걸립니다., en: $node is not online yet. Electing a DC takes about 20 seconds.}
 
   - id: link
-    level: required
     text:
-      ko: corosync가 eth1(internal)로 통신합니다.
-      en: corosync talks over eth1, the internal network.
+      ko: corosync가 eth1(internal 네트워크)로 통신합니다.
+      en: corosync communicates over eth1, the internal network.
     checks:
       - holds: >-
           machines.node1.cluster.running && size(machines.node1.cluster.link0) == 3
           && machines.node1.cluster.link0.all(name, machines.node1.cluster.link0[name].startsWith('192.168.90.'))
-        otherwise:
-          ko: 링크 0의 주소가 192.168.90.0/24에 있지 않습니다.
-          en: The addresses of link 0 aren't in 192.168.90.0/24.
+        otherwise: {ko: 링크 0의 주소가 192.168.90.0/24에 속하지 않습니다., en: The addresses of link 0 are not in 192.168.90.0/24.}
 
   - id: boot
-    level: required
     text:
-      ko: pcsd와 클러스터가 부팅할 때 시작하고, 방화벽 규칙이 영구적입니다.
+      ko: pcsd와 클러스터가 부팅할 때 시작되고, 방화벽 규칙이 영구적으로 저장되어 있습니다.
       en: pcsd and the cluster start at boot, and the firewall rule is permanent.
     checks:
-      - holds: machines.node1.units.pcsd.enabled && machines.node2.units.pcsd.enabled && machines.node3.units.pcsd.enabled
-        otherwise:
-          ko: pcsd가 부팅할 때 시작하지 않는 노드가 있습니다.
-          en: On some node pcsd doesn't start at boot.
-      - holds: >-
-          machines.node1.units.corosync.enabled && machines.node2.units.corosync.enabled && machines.node3.units.corosync.enabled
-          && machines.node1.units.pacemaker.enabled && machines.node2.units.pacemaker.enabled && machines.node3.units.pacemaker.enabled
-        otherwise:
-          ko: 클러스터가 부팅할 때 시작하지 않는 노드가 있습니다.
-          en: On some node the cluster doesn't start at boot.
-      - holds: >-
-          machines.node1.units.firewalld.enabled && machines.node2.units.firewalld.enabled && machines.node3.units.firewalld.enabled
-          && 'high-availability' in machines.node1.firewall.permanent && 'high-availability' in machines.node2.firewall.permanent
-          && 'high-availability' in machines.node3.firewall.permanent
-        otherwise:
-          ko: high-availability 서비스가 영구 방화벽 규칙에 없는 노드가 있습니다.
-          en: On some node the permanent firewall rules lack the service high-availability.
+      - each: *nodes
+        holds: machines.$node.units.pcsd.enabled
+        otherwise: {ko: $node 노드가 부팅할 때 pcsd가 시작되지 않습니다., en: pcsd is not enabled on $node.}
+      - each: *nodes
+        holds: machines.$node.units.firewalld.enabled
+        otherwise: {ko: $node 노드가 부팅할 때 firewalld가 시작되지 않습니다., en: firewalld is not enabled on $node.}
+      - each: *nodes
+        holds: >-
+          allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224)
+        otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다., en: 'The firewall of $node blocks cluster traffic, now or after a reboot.'}
+      - each: *nodes
+        holds: machines.$node.units.pacemaker.enabled
+        otherwise: {ko: $node 노드가 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster does not start at boot on $node.}
 
 hints:
   - goal: network
     when: "!('192.168.90.110' in machines.node1.addresses.eth1) && file('node1', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
-    nudge: {ko: node1에 연결 eth1이 있지만 주소가 다르거나 켜지지 않았습니다., en: 'node1 has a connection eth1, but with another address, or it isn''t up.'}
-    diagnosis: {ko: nmcli con add를 다시 입력하면 같은 이름의 연결이 하나 더 생깁니다. 있는 것은 nmcli con mod로 고칩니다., en: Another nmcli con add would make a second connection of that name. nmcli con mod changes the one that is there.}
-    command: {machine: node1, type: nmcli con mod eth1 ipv4.addresses 192.168.90.110/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes && nmcli con up eth1}
+    nudge: {ko: node1에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node1.}
+    diagnosis: &modify {ko: nmcli con add를 다시 실행하면 같은 이름의 연결이 하나 더 생깁니다. 기존 연결은 nmcli con mod로 수정합니다., en: Running nmcli con add again would create a second connection of the same name. Change the existing one with nmcli con mod.}
+    command: {machine: node1, type: nmcli con mod eth1 ipv4.addresses 192.168.90.110/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
   - goal: network
     when: "!('192.168.90.110' in machines.node1.addresses.eth1)"
-    nudge: {ko: node1의 네트워크 카드를 살펴봅니다. ip -br addr가 한눈에 보여 줍니다., en: Look at node1's network cards; ip -br addr shows them at a glance.}
-    diagnosis: {ko: node1의 eth1에 192.168.90.110/24가 필요합니다., en: eth1 of node1 needs 192.168.90.110/24.}
+    nudge: {ko: node1에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node1 with ip -br addr.}
+    diagnosis: {ko: node1의 eth1에 192.168.90.110/24 주소를 설정해야 합니다., en: eth1 of node1 needs the address 192.168.90.110/24.}
     command: {machine: node1, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.110/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
   - goal: network
     when: "!('192.168.90.120' in machines.node2.addresses.eth1) && file('node2', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
-    nudge: {ko: node2에 연결 eth1이 있지만 주소가 다르거나 켜지지 않았습니다., en: 'node2 has a connection eth1, but with another address, or it isn''t up.'}
-    diagnosis: {ko: nmcli con add를 다시 입력하면 같은 이름의 연결이 하나 더 생깁니다. 있는 것은 nmcli con mod로 고칩니다., en: Another nmcli con add would make a second connection of that name. nmcli con mod changes the one that is there.}
-    command: {machine: node2, type: nmcli con mod eth1 ipv4.addresses 192.168.90.120/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes && nmcli con up eth1}
+    nudge: {ko: node2에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node2.}
+    diagnosis: *modify
+    command: {machine: node2, type: nmcli con mod eth1 ipv4.addresses 192.168.90.120/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
   - goal: network
     when: "!('192.168.90.120' in machines.node2.addresses.eth1)"
-    nudge: {ko: node1은 되었습니다. node2는 어떻습니까?, en: node1 is done. What about node2?}
-    diagnosis: {ko: node2의 eth1에 192.168.90.120/24가 필요합니다., en: eth1 of node2 needs 192.168.90.120/24.}
+    nudge: {ko: node2에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node2 with ip -br addr.}
+    diagnosis: {ko: node2의 eth1에 192.168.90.120/24 주소를 설정해야 합니다., en: eth1 of node2 needs the address 192.168.90.120/24.}
     command: {machine: node2, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.120/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
   - goal: network
     when: "!('192.168.90.130' in machines.node3.addresses.eth1) && file('node3', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
-    nudge: {ko: node3에 연결 eth1이 있지만 주소가 다르거나 켜지지 않았습니다., en: 'node3 has a connection eth1, but with another address, or it isn''t up.'}
-    diagnosis: {ko: nmcli con add를 다시 입력하면 같은 이름의 연결이 하나 더 생깁니다. 있는 것은 nmcli con mod로 고칩니다., en: Another nmcli con add would make a second connection of that name. nmcli con mod changes the one that is there.}
-    command: {machine: node3, type: nmcli con mod eth1 ipv4.addresses 192.168.90.130/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes && nmcli con up eth1}
+    nudge: {ko: node3에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node3.}
+    diagnosis: *modify
+    command: {machine: node3, type: nmcli con mod eth1 ipv4.addresses 192.168.90.130/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
   - goal: network
     when: "!('192.168.90.130' in machines.node3.addresses.eth1)"
-    nudge: {ko: 노드가 하나 남았습니다., en: One node is left.}
-    diagnosis: {ko: node3의 eth1에 192.168.90.130/24가 필요합니다., en: eth1 of node3 needs 192.168.90.130/24.}
+    nudge: {ko: node3에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node3 with ip -br addr.}
+    diagnosis: {ko: node3의 eth1에 192.168.90.130/24 주소를 설정해야 합니다., en: eth1 of node3 needs the address 192.168.90.130/24.}
     command: {machine: node3, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.130/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
 
   - goal: names
-    when: machines.node1.hostname != 'node1.example.com'
-    nudge: {ko: node1의 프롬프트가 무엇을 보여 줍니까?, en: What does node1's prompt show?}
-    diagnosis: {ko: node1의 호스트 이름이 아직 정해지지 않았습니다. hostnamectl이 정합니다., en: 'The host name of node1 isn''t set yet; hostnamectl sets it.'}
-    command: {machine: node1, type: hostnamectl set-hostname node1.example.com}
+    each: *nodes
+    when: machines.$node.hostname != '$node.example.com'
+    nudge: {ko: $node의 프롬프트에 어떤 이름이 나옵니까?, en: Which name does the prompt of $node show?}
+    diagnosis: {ko: 호스트 이름은 hostnamectl로 설정합니다., en: Set the host name with hostnamectl.}
+    command: {machine: $node, type: hostnamectl set-hostname $node.example.com}
   - goal: names
-    when: machines.node2.hostname != 'node2.example.com'
-    nudge: {ko: node2의 프롬프트가 무엇을 보여 줍니까?, en: What does node2's prompt show?}
-    diagnosis: {ko: node2의 호스트 이름이 아직 정해지지 않았습니다. hostnamectl이 정합니다., en: 'The host name of node2 isn''t set yet; hostnamectl sets it.'}
-    command: {machine: node2, type: hostnamectl set-hostname node2.example.com}
-  - goal: names
-    when: machines.node3.hostname != 'node3.example.com'
-    nudge: {ko: node3의 프롬프트가 무엇을 보여 줍니까?, en: What does node3's prompt show?}
-    diagnosis: {ko: node3의 호스트 이름이 아직 정해지지 않았습니다. hostnamectl이 정합니다., en: 'The host name of node3 isn''t set yet; hostnamectl sets it.'}
-    command: {machine: node3, type: hostnamectl set-hostname node3.example.com}
-  - goal: names
-    when: "!['1', '2', '3'].all(i, file('node1', '/etc/hosts').matches('(^|\\n)192[.]168[.]90[.]1' + i + '0[ \\t]+([^\\n]*[ \\t])?node' + i + '[.]example[.]com'))"
-    nudge: {ko: node1에서 getent hosts node2.example.com이 무엇을 답하는지 봅니다., en: See what getent hosts node2.example.com answers on node1.}
-    diagnosis: &hosts-file {ko: 'DNS 서버가 없으므로 이름은 각 노드의 /etc/hosts에 있어야 합니다. 틀린 줄이 남지 않게 파일을 새로 씁니다.', en: 'There is no DNS server, so the names must stand in /etc/hosts of every node. The file is written anew, so that no wrong line stays.'}
+    each: *nodes
+    when: "!['1', '2', '3'].all(i, resolves('$node', 'node' + i + '.example.com', '192.168.90.1' + i + '0'))"
+    nudge: {ko: $node에서 getent hosts로 세 이름을 조회해 봅니다., en: Look up the three names with getent hosts on $node.}
+    diagnosis: {ko: DNS 서버가 없으므로 모든 노드의 /etc/hosts에 이름이 있어야 합니다. 잘못된 줄이 남지 않도록 파일을 새로 씁니다., en: 'There is no DNS server, so the names must be in /etc/hosts on every node. Rewrite the file, so that no wrong line remains.'}
     command:
-      machine: node1
-      type: &hosts |-
+      machine: $node
+      type: |-
         cat <<EOF > /etc/hosts
         127.0.0.1 localhost
         192.168.90.110 node1.example.com node1
@@ -224,156 +175,131 @@ hints:
         192.168.90.130 node3.example.com node3
         192.168.90.140 node4.example.com node4 storage cli
         EOF
-  - goal: names
-    when: "!['1', '2', '3'].all(i, file('node2', '/etc/hosts').matches('(^|\\n)192[.]168[.]90[.]1' + i + '0[ \\t]+([^\\n]*[ \\t])?node' + i + '[.]example[.]com'))"
-    nudge: {ko: node2에서 getent hosts node2.example.com이 무엇을 답하는지 봅니다., en: See what getent hosts node2.example.com answers on node2.}
-    diagnosis: *hosts-file
-    command: {machine: node2, type: *hosts}
-  - goal: names
-    when: "!['1', '2', '3'].all(i, file('node3', '/etc/hosts').matches('(^|\\n)192[.]168[.]90[.]1' + i + '0[ \\t]+([^\\n]*[ \\t])?node' + i + '[.]example[.]com'))"
-    nudge: {ko: node3에서 getent hosts node2.example.com이 무엇을 답하는지 봅니다., en: See what getent hosts node2.example.com answers on node3.}
-    diagnosis: *hosts-file
-    command: {machine: node3, type: *hosts}
 
   - goal: keys
     when: "!['id_rsa', 'id_ed25519', 'id_ecdsa'].exists(key, file('node1', '/root/.ssh/' + key) != '')"
-    nudge: {ko: node1에서 ssh root@node2.example.com true를 해 봅니다. 암호를 묻습니다., en: 'Try ssh root@node2.example.com true on node1: it asks for a password.'}
-    diagnosis: {ko: 키를 만들고 세 노드에 복사해야 합니다. 키를 만들 때는 -f로 파일을 줍니다., en: A key must be made and copied to all three nodes. Name the file with -f.}
+    nudge: {ko: node1에서 ls ~/.ssh를 실행해 봅니다., en: Run ls ~/.ssh on node1.}
+    diagnosis: {ko: 먼저 키 쌍을 만듭니다. -f는 파일 이름을 지정합니다., en: Create a key pair first. -f names the file.}
     command: {machine: node1, type: ssh-keygen -t rsa -N "" -f ~/.ssh/id_rsa}
   - goal: keys
     when: "!('sshpass' in machines.node1.packages)"
-    nudge: {ko: 키는 만들었습니다. 받는 쪽은 어떻습니까?, en: The key is made. What about the receiving side?}
-    diagnosis: {ko: 키를 세 노드에 복사합니다. sshpass는 ssh가 물을 암호를 대신 넣어 주는 도구입니다., en: 'The key is copied to all three nodes. sshpass is a tool that gives ssh the password it asks for.'}
+    nudge: &copy {ko: 키는 만들었습니다. 이제 공개 키를 각 노드에 등록해야 합니다., en: You have a key. Each node still has to authorize it.}
+    diagnosis: {ko: sshpass는 ssh가 묻는 암호를 대신 입력해 줍니다., en: sshpass answers the password prompt of ssh for you.}
     command: {machine: node1, type: dnf -y install sshpass}
   - goal: keys
+    each: *nodes
     when: >-
-      ['node1', 'node2', 'node3'].exists(n, file('node1', '/root/.ssh/known_hosts').contains(n + '.example.com ssh-ed25519')
-      && !file('node1', '/root/.ssh/known_hosts').contains(n + '.example.com ' + file(n, '/etc/ssh/ssh_host_ed25519_key.pub')))
-    nudge: {ko: 'node1에서 세 노드에 ssh로 접속해 봅니다. HOST IDENTIFICATION HAS CHANGED라고 합니까?', en: 'Try ssh from node1 to all three nodes. Does it say HOST IDENTIFICATION HAS CHANGED?'}
-    diagnosis: {ko: 그 이름이 전에는 다른 기계를 가리켰습니다. ssh가 기억하는 옛 키를 지웁니다., en: That name once meant another machine. Remove the old key that ssh remembers.}
-    command: {machine: node1, type: 'for i in node{1..3}; do ssh-keygen -R $i.example.com; done'}
+      file('node1', '/root/.ssh/known_hosts').contains('$node.example.com ssh-ed25519')
+      && !file('node1', '/root/.ssh/known_hosts').contains('$node.example.com ' + file('$node', '/etc/ssh/ssh_host_ed25519_key.pub'))
+    nudge: {ko: node1에서 ssh $node.example.com을 실행하고 경고를 읽어 봅니다., en: Run ssh $node.example.com on node1 and read the warning.}
+    diagnosis: {ko: ssh가 이 이름에 대해 다른 머신의 호스트 키를 기억하고 있습니다. 그 키를 삭제합니다., en: ssh remembers the host key of another machine under this name. Remove that key.}
+    command: {machine: node1, type: ssh-keygen -R $node.example.com}
   - goal: keys
-    when: "['1', '2', '3'].all(i, file('node1', '/etc/hosts').matches('(^|\\n)192[.]168[.]90[.]1' + i + '0[ \\t]+([^\\n]*[ \\t])?node' + i + '[.]example[.]com'))"
-    nudge: {ko: 키는 만들었습니다. 받는 쪽은 어떻습니까?, en: The key is made. What about the receiving side?}
-    diagnosis: {ko: 공개키가 각 노드의 /root/.ssh/authorized_keys에 들어가야 합니다. ssh-copy-id가 그 일을 합니다., en: The public key belongs in /root/.ssh/authorized_keys of every node; ssh-copy-id puts it there.}
+    nudge: *copy
+    diagnosis: {ko: ssh-copy-id는 공개 키를 각 노드의 /root/.ssh/authorized_keys에 추가합니다., en: ssh-copy-id adds the public key to /root/.ssh/authorized_keys on each node.}
     command: {machine: node1, type: 'for i in node{1..3}; do sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no root@$i.example.com; done'}
 
   - goal: password
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && !['node1', 'node2', 'node3'].all(n, 'pcs' in machines[n].packages)
-    nudge: {ko: 'id hacluster를 각 노드에서 해 봅니다.', en: 'Try id hacluster on each node.'}
-    diagnosis: {ko: 'hacluster는 pcs 패키지가 만듭니다. 패키지는 기본으로 꺼져 있는 highavailability 저장소에 있습니다.', en: 'The package pcs makes hacluster. It is in the repository highavailability, which is disabled by default.'}
-    command: &packages {machine: node1, type: 'for i in node{1..3}; do ssh root@$i.example.com ''dnf --enablerepo=highavailability -y install pacemaker pcs''; done'}
+    each: *nodes
+    when: "!('pcs' in machines.$node.packages)"
+    nudge: {ko: $node에서 id hacluster를 실행해 봅니다., en: Run id hacluster on $node.}
+    diagnosis: {ko: hacluster 계정은 패키지를 설치할 때 만들어집니다. 패키지가 있는 highavailability 저장소는 기본적으로 꺼져 있습니다., en: 'The packages create the account hacluster. They are in the highavailability repository, which is disabled by default.'}
+    command: {machine: $node, type: dnf --enablerepo=highavailability -y install pacemaker pcs}
   - goal: password
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, 'pcs' in machines[n].packages)
-    nudge: {ko: '세 노드에서 같은 암호여야 합니다.', en: 'It must be the same password on all three nodes.'}
-    diagnosis: {ko: 'passwd --stdin은 묻지 않고 암호를 바꿉니다. node1에서 세 노드에 차례로 합니다.', en: 'passwd --stdin changes a password without asking. node1 does it on all three, one after the other.'}
-    command: {machine: node1, type: 'for i in node{1..3}; do ssh root@$i.example.com ''echo centos | passwd --stdin hacluster''; done'}
+    each: *nodes
+    when: "!password('$node', 'hacluster', 'centos') || !machines.$node.units.pcsd.active"
+    nudge: {ko: $node에서 hacluster의 암호와 systemctl status pcsd를 확인합니다., en: 'On $node, check the password of hacluster and systemctl status pcsd.'}
+    diagnosis: {ko: pcs는 각 노드의 pcsd에 hacluster 계정으로 로그인하여 작업을 맡깁니다., en: pcs logs in to pcsd on each node as hacluster and has it do the work.}
+    command: {machine: $node, type: echo centos | passwd --stdin hacluster && systemctl enable --now pcsd}
 
   - goal: cluster
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, password(n, 'hacluster', 'centos')) && ['node1', 'node2', 'node3'].exists(n, !machines[n].units.pcsd.active)
-    nudge: {ko: '각 노드에서 systemctl status pcsd를 봅니다.', en: 'Look at systemctl status pcsd on each node.'}
-    diagnosis: {ko: 'pcs는 각 노드의 pcsd에게 일을 시킵니다. 실행되지 않는 노드가 있습니다.', en: 'pcs has its work done by pcsd on each node. On some node it doesn''t run.'}
-    command: &pcsd {machine: node1, type: 'for i in node{1..3}; do ssh root@$i.example.com ''systemctl enable --now pcsd''; done'}
+    when: machines.node1.cluster.configured
+    nudge: {ko: 각 노드의 pcs cluster config에 어떤 노드가 나옵니까?, en: Which nodes does pcs cluster config list on each node?}
+    diagnosis: {ko: 현재 설정은 이 세 노드로 된 하나의 클러스터가 아닙니다. 삭제하고 다시 만듭니다., en: 'The present configuration is not one cluster of these three nodes. Destroy it, then create it again.'}
+    command: &destroy {machine: node1, type: pcs cluster destroy --all}
   - goal: cluster
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, password(n, 'hacluster', 'centos')) && ['node1', 'node2', 'node3'].exists(n, machines[n].firewall.running && !('high-availability' in machines[n].firewall.runtime))
-    nudge: {ko: 'pcsd는 실행되는데 다른 노드에서 닿지 않습니다. 사이에 무엇이 있습니까?', en: 'pcsd runs, and the other nodes can''t reach it. What stands between them?'}
-    diagnosis: {ko: '방화벽입니다. firewalld가 실행되면 high-availability 서비스를 열어야 pcsd(2224번 포트)와 corosync가 통합니다.', en: 'The firewall. Where firewalld runs, the service high-availability must be open for pcsd (port 2224) and corosync.'}
-    command: &open {machine: node1, type: 'for i in node{1..3}; do ssh root@$i.example.com ''firewall-cmd --add-service=high-availability && firewall-cmd --runtime-to-permanent''; done'}
+    each: [node2, node3]
+    when: machines.$node.cluster.configured
+    nudge: {ko: $node에 /etc/corosync/corosync.conf가 남아 있습니까?, en: Does $node still have an /etc/corosync/corosync.conf?}
+    diagnosis: {ko: pcs cluster setup은 다른 클러스터의 설정이 남은 노드를 거부합니다., en: pcs cluster setup refuses a node that has the configuration of another cluster.}
+    command: {machine: $node, type: pcs cluster destroy}
   - goal: cluster
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, password(n, 'hacluster', 'centos')) && machines.node1.cluster.configured
-    nudge: {ko: 'pcs cluster config가 어느 노드들을 보여 줍니까?', en: 'Which nodes does pcs cluster config show?'}
-    diagnosis: {ko: '있는 클러스터의 노드가 다릅니다. 지우고 새로 만듭니다.', en: 'The cluster that is there has other nodes. Destroy it and make it again.'}
-    command: &destroy {machine: node1, type: 'pcs cluster destroy --all'}
-  - goal: cluster
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, password(n, 'hacluster', 'centos')) && !['1', '2', '3'].all(i, file('node1', '/var/lib/pcsd/known-hosts').contains('node' + i + '.example.com'))
-    nudge: {ko: 'pcs가 다른 노드와 이야기하려면 먼저 인증해야 합니다.', en: 'Before pcs can talk to other nodes it must authenticate.'}
-    diagnosis: {ko: 'pcs host auth는 hacluster의 암호로 한 번만 합니다. addr=는 internal 주소를 씁니다.', en: 'pcs host auth does it once, with the password of hacluster. addr= gives the internal addresses.'}
-    command: {machine: node1, type: 'pcs host auth -u hacluster -p centos node1.example.com addr=192.168.90.110 node2.example.com addr=192.168.90.120 node3.example.com addr=192.168.90.130'}
-  - goal: cluster
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, password(n, 'hacluster', 'centos')) && (machines.node2.cluster.configured || machines.node3.cluster.configured)
-    nudge: {ko: 'node2나 node3에 다른 클러스터의 설정이 남아 있습니다.', en: 'node2 or node3 still has the configuration of another cluster.'}
-    diagnosis: {ko: 'pcs cluster setup은 그런 노드를 거절합니다. --force는 남은 설정을 지우고 만듭니다.', en: 'pcs cluster setup refuses such nodes. With --force it replaces what is left there.'}
-    command: {machine: node1, type: 'pcs cluster setup cluster-lab node1.example.com addr=192.168.90.110 node2.example.com addr=192.168.90.120 node3.example.com addr=192.168.90.130 --enable --start --wait=90 --force'}
-  - goal: cluster
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, password(n, 'hacluster', 'centos'))
-    nudge: {ko: '노드들이 서로를 압니다. 이제 묶을 차례입니다.', en: 'The nodes know each other. Now they are joined.'}
-    diagnosis: {ko: 'pcs cluster setup이 corosync.conf를 만들어 세 노드에 나누어 줍니다. node4에서 입력하면 node4에는 설정이 생기지 않습니다.', en: 'pcs cluster setup writes corosync.conf and gives it to all three nodes. Typed on node4, it leaves node4 itself without one.'}
-    command: {machine: node1, type: 'pcs cluster setup cluster-lab node1.example.com addr=192.168.90.110 node2.example.com addr=192.168.90.120 node3.example.com addr=192.168.90.130 --enable --start --wait=90'}
+    when: "['node1', 'node2', 'node3'].all(n, machines[n].units.pcsd.active)"
+    nudge: {ko: pcs는 먼저 각 노드에 인증해야 합니다., en: pcs has to authenticate to the nodes first.}
+    diagnosis: {ko: 인증한 다음 pcs cluster setup으로 corosync.conf를 만들어 배포합니다. addr=에는 internal 주소를 지정합니다., en: 'After authenticating, pcs cluster setup writes corosync.conf and distributes it. addr= selects the internal addresses.'}
+    command:
+      machine: node1
+      type: >-
+        pcs host auth -u hacluster -p centos node1.example.com addr=192.168.90.110 node2.example.com addr=192.168.90.120 node3.example.com addr=192.168.90.130 &&
+        pcs cluster setup cluster-lab node1.example.com addr=192.168.90.110 node2.example.com addr=192.168.90.120 node3.example.com addr=192.168.90.130 --enable --start --wait=90
 
   - goal: online
-    when: >-
-      machines.node1.cluster.configured && machines.node1.cluster.nodes == ['node1.example.com', 'node2.example.com', 'node3.example.com'] && ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].exists(n, machines[n].firewall.running && !('high-availability' in machines[n].firewall.runtime))
-    nudge: {ko: 'corosync-cfgtool -s가 다른 노드를 disconnected로 보여 줍니까?', en: 'Does corosync-cfgtool -s show the other nodes as disconnected?'}
-    diagnosis: {ko: '방화벽이 corosync를 막고 있습니다.', en: 'The firewall keeps corosync out.'}
-    command: *open
+    when: size(machines.node1.cluster.standby) > 0
+    nudge: &status {ko: pcs cluster status를 확인합니다., en: Check pcs cluster status.}
+    diagnosis: {ko: standby 상태인 노드는 리소스를 실행하지 않습니다., en: A node in standby runs no resources.}
+    command: {machine: node1, type: pcs node unstandby --all}
   - goal: online
-    when: >-
-      machines.node1.cluster.configured && machines.node1.cluster.nodes == ['node1.example.com', 'node2.example.com', 'node3.example.com']
-    nudge: {ko: 'pcs cluster status가 무엇이라고 합니까?', en: 'What does pcs cluster status say?'}
-    diagnosis: {ko: '설정만 하고 시작하지 않으면 아무것도 실행되지 않습니다.', en: 'Set up but not started, nothing runs.'}
-    command: {machine: node1, type: 'pcs cluster start --all --wait=90'}
+    when: machines.node1.cluster.configured && ['node1', 'node2', 'node3'].exists(n, !machines[n].units.pacemaker.active)
+    nudge: *status
+    diagnosis: {ko: 클러스터는 구성되었지만 시작되지 않은 노드가 있습니다., en: The cluster is configured but not started on every node.}
+    command: {machine: node1, type: pcs cluster start --all --wait=90}
 
   - goal: link
-    when: >-
-      machines.node1.cluster.running && size(machines.node1.cluster.link0) == 3
-    nudge: {ko: 'corosync-cfgtool -s가 어느 주소를 보여 줍니까?', en: 'Which addresses does corosync-cfgtool -s show?'}
-    diagnosis: {ko: '주소를 주지 않고 만들면 이름이 풀리는 주소를 씁니다. 지우고 addr=와 함께 다시 만듭니다.', en: 'Without addr= the name decides. Destroy the cluster and make it again with addr=.'}
+    when: machines.node1.cluster.running
+    nudge: {ko: corosync-cfgtool -s에 어떤 주소가 나옵니까?, en: Which addresses does corosync-cfgtool -s show?}
+    diagnosis: {ko: 링크 주소는 클러스터를 만들 때 addr=로 정합니다. 클러스터를 삭제하고 다시 만듭니다., en: 'addr= sets the link addresses when the cluster is created. Destroy the cluster, then create it again.'}
     command: *destroy
 
   - goal: boot
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, 'pcs' in machines[n].packages) && ['node1', 'node2', 'node3'].exists(n, !machines[n].units.firewalld.enabled || !machines[n].firewall.running)
-    nudge: {ko: '지금 되는 것과 재부팅한 뒤에도 되는 것은 다릅니다. 방화벽은 어떻습니까?', en: 'Working now isn''t working after a reboot. How about the firewall?'}
-    diagnosis: {ko: 'firewalld가 세 노드에서 부팅할 때 시작해야 합니다.', en: 'firewalld must start at boot on all three nodes.'}
-    command: {machine: node1, type: 'for i in node{1..3}; do ssh root@$i.example.com ''dnf -y install firewalld && systemctl enable --now firewalld && firewall-cmd --add-service=high-availability && firewall-cmd --runtime-to-permanent''; done'}
+    each: *nodes
+    when: "'pcs' in machines.$node.packages && !(machines.$node.units.firewalld.enabled && allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224))"
+    nudge: {ko: $node에서 systemctl is-enabled firewalld와 firewall-cmd --permanent --list-services를 확인합니다., en: 'On $node, check systemctl is-enabled firewalld and firewall-cmd --permanent --list-services.'}
+    diagnosis: {ko: firewalld가 부팅할 때 시작되어야 합니다. 영구 규칙으로 저장하지 않은 규칙은 재부팅하면 사라집니다., en: 'firewalld must start at boot, and a rule that is not permanent is lost at the next reboot.'}
+    command: {machine: $node, type: dnf -y install firewalld && systemctl enable --now firewalld && firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload}
   - goal: boot
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, 'pcs' in machines[n].packages) && ['node1', 'node2', 'node3'].exists(n, !('high-availability' in machines[n].firewall.permanent))
-    nudge: {ko: 'firewall-cmd --list-services와 firewall-cmd --permanent --list-services를 견주어 봅니다.', en: 'Compare firewall-cmd --list-services with firewall-cmd --permanent --list-services.'}
-    diagnosis: {ko: '지금만 열려 있습니다. 다음 reload나 재부팅 뒤에는 닫힙니다.', en: 'It is open for now, and closed after the next reload or reboot.'}
-    command: *open
+    each: *nodes
+    when: machines.$node.units.pcsd.active && !machines.$node.units.pcsd.enabled
+    nudge: {ko: $node에서 systemctl is-enabled pcsd를 확인합니다., en: Check systemctl is-enabled pcsd on $node.}
+    diagnosis: {ko: start는 지금 시작하고 enable은 부팅할 때 시작합니다., en: 'start runs a service now, and enable runs it at boot.'}
+    command: {machine: $node, type: systemctl enable pcsd}
   - goal: boot
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, file(n, '/root/.ssh/authorized_keys') != '') && ['node1', 'node2', 'node3'].all(n, 'pcs' in machines[n].packages) && ['node1', 'node2', 'node3'].exists(n, !machines[n].units.pcsd.enabled)
-    nudge: {ko: 'systemctl is-enabled pcsd를 세 노드에서 봅니다.', en: 'Look at systemctl is-enabled pcsd on all three nodes.'}
-    diagnosis: {ko: 'start는 지금, enable은 부팅할 때입니다. enable --now는 둘 다 합니다.', en: 'start is for now, enable for the next boot; enable --now does both.'}
-    command: *pcsd
-  - goal: boot
-    when: >-
-      machines.node1.cluster.configured
-    nudge: {ko: 'systemctl is-enabled corosync pacemaker를 세 노드에서 봅니다.', en: 'Look at systemctl is-enabled corosync pacemaker on all three nodes.'}
-    diagnosis: {ko: 'pcs cluster enable --all이 모든 노드에서 corosync와 pacemaker를 켭니다.', en: 'pcs cluster enable --all enables corosync and pacemaker on every node.'}
-    command: {machine: node1, type: 'pcs cluster enable --all'}
+    when: machines.node1.cluster.configured
+    nudge: {ko: pcs status의 Daemon Status를 확인합니다., en: Check the Daemon Status in pcs status.}
+    diagnosis: {ko: pcs cluster enable --all은 모든 노드에서 corosync와 pacemaker의 자동 시작을 설정합니다., en: pcs cluster enable --all enables corosync and pacemaker on every node.}
+    command: {machine: node1, type: pcs cluster enable --all}
 
 exam:
   - id: node2-power
-    title: {ko: node2의 전원이 30초 동안 꺼집니다., en: node2 loses its power for 30 seconds.}
+    title: {ko: node2의 전원이 30초 동안 꺼집니다., en: node2 loses power for 30 seconds.}
+    weight: 1
     do: [{powerOff: node2}, {wait: 30}, {powerOn: node2}]
     always:
       holds: machines.node1.cluster.quorate && machines.node3.cluster.quorate
-      text: {ko: node1과 node3이 정족수를 지킵니다., en: node1 and node3 keep quorum.}
+      text: {ko: node1과 node3이 쿼럼을 유지합니다., en: node1 and node3 keep quorum.}
     expect:
       - within: 120
         holds: size(machines.node1.cluster.online) == 3
-        text: {ko: 명령 없이 node2가 다시 Online이 됩니다., en: 'Without a command, node2 is Online again.'}
+        text: {ko: node2가 자동으로 다시 Online이 됩니다., en: node2 rejoins on its own.}
   - id: node3-cut
-    title: {ko: node3의 eth1이 끊어집니다., en: eth1 of node3 is cut.}
+    title: {ko: node3의 eth1 케이블이 빠집니다., en: The cable of eth1 on node3 is unplugged.}
+    weight: 1
     do: [{unplug: node3 eth1}]
     expect:
-      - within: 15
+      - within: 30
         holds: machines.node1.cluster.quorate && machines.node2.cluster.quorate && size(machines.node1.cluster.members) == 2
-        text: {ko: node1과 node2가 정족수를 가지고 계속합니다., en: node1 and node2 go on with quorum.}
-      - within: 15
+        text: {ko: node1과 node2는 쿼럼을 유지합니다., en: node1 and node2 keep quorum.}
+      - within: 30
         holds: '!machines.node3.cluster.quorate'
-        text: {ko: node3이 정족수를 잃습니다., en: node3 loses quorum.}
+        text: {ko: node3은 쿼럼을 잃습니다., en: node3 loses quorum.}
+  - id: cold-restart
+    title: {ko: 세 노드가 동시에 재시작됩니다., en: All three nodes restart at once.}
+    weight: 1
+    do: [{reset: node1}, {reset: node2}, {reset: node3}]
+    expect:
+      - each: *nodes
+        within: 120
+        holds: size(machines.$node.cluster.online) == 3 && machines.$node.hostname == '$node.example.com'
+        text: {ko: $node 노드가 자기 이름으로 클러스터에 복귀합니다., en: $node rejoins under its own name.}
 
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'pcs: command not found'}

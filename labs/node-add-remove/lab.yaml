@@ -1,4 +1,4 @@
-# The second exercise: node4 joins, node3 leaves and comes back.
+# The second exercise: node4 joins, and node3 leaves and rejoins.
 id: node-add-remove
 format: 2
 exercise: ex02
@@ -11,228 +11,188 @@ machines: [node1, node2, node3, node4, host]
 
 goals:
   - id: node4-ready
-    level: required
     text:
-      ko: node4에 internal 주소와 이름이 있고, pcsd가 실행됩니다.
-      en: node4 has its internal address and its name, and pcsd runs there.
+      ko: node4에 internal 주소와 호스트 이름이 설정되어 있고, pcsd가 실행 중입니다.
+      en: node4 has its internal address and host name, and pcsd is running there.
     checks:
       - holds: "'192.168.90.140' in machines.node4.addresses.eth1"
-        otherwise:
-          ko: node4의 eth1에 192.168.90.140이 없습니다.
-          en: eth1 of node4 doesn't have 192.168.90.140.
+        otherwise: {ko: node4의 eth1에 192.168.90.140 주소가 없습니다., en: eth1 of node4 does not have the address 192.168.90.140.}
       - holds: machines.node4.hostname == 'node4.example.com'
-        otherwise:
-          ko: node4의 호스트 이름이 node4.example.com이 아닙니다.
-          en: node4's host name isn't node4.example.com.
+        otherwise: {ko: node4의 호스트 이름이 node4.example.com이 아닙니다., en: The host name of node4 is not node4.example.com.}
       - holds: machines.node4.units.pcsd.active && machines.node4.units.pcsd.enabled
-        otherwise:
-          ko: node4에서 pcsd가 실행되지 않거나 부팅할 때 시작하지 않습니다.
-          en: pcsd doesn't run on node4, or doesn't start at boot.
-      - holds: machines.node4.units.firewalld.enabled && 'high-availability' in machines.node4.firewall.permanent
-        otherwise:
-          ko: node4의 영구 방화벽 규칙에 high-availability가 없습니다.
-          en: The permanent firewall rules of node4 lack high-availability.
+        otherwise: {ko: node4에서 pcsd가 실행 중이 아니거나 부팅할 때 시작되지 않습니다., en: pcsd is not both running and enabled on node4.}
+      - holds: machines.node4.units.firewalld.enabled
+        otherwise: {ko: node4가 부팅할 때 firewalld가 시작되지 않습니다., en: firewalld is not enabled on node4.}
+      - holds: allows('node4', '192.168.90.110', 2224)
+        otherwise: {ko: node4의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다., en: 'The firewall of node4 blocks cluster traffic, now or after a reboot.'}
 
   - id: node4-member
-    level: required
     text:
-      ko: node4가 클러스터의 노드이고, node4에서 클러스터가 조회됩니다.
+      ko: node4가 클러스터의 멤버이고, node4에서도 클러스터 상태를 볼 수 있습니다.
       en: node4 is a member, and the cluster can be seen from node4.
-    settling: machines.node4.cluster.running && machines.node4.units.pacemaker.active
+    settling: machines.node4.cluster.running && machines.node4.units.pacemaker.active && size(machines.node1.cluster.nodes) > 2 && size(machines.node4.cluster.nodes) > 2
     checks:
-      - holds: machines.node4.cluster.configured && 'node4.example.com' in machines.node4.cluster.nodes
+      - holds: machines.node4.cluster.configured
         otherwise:
-          ko: node4에 클러스터 설정이 없습니다. 노드를 더하는 명령은 클러스터의 노드에서 입력합니다.
-          en: node4 has no cluster configuration. The command that adds a node is typed on a member.
-      - holds: "'node4.example.com' in machines.node1.cluster.nodes"
-        otherwise:
-          ko: node4는 다른 클러스터의 노드입니다. node1의 클러스터는 node4를 모릅니다.
-          en: node4 is in another cluster; that of node1 doesn't know it.
-      - holds: "'node4.example.com' in machines.node4.cluster.online"
-        otherwise:
-          ko: node4가 아직 Online이 아닙니다.
-          en: node4 isn't Online yet.
+          ko: node4에 클러스터 설정이 없습니다. 노드 추가 명령은 기존 멤버에서 실행합니다.
+          en: node4 has no cluster configuration. Run the command that adds a node on an existing member.
+      - holds: machines.node1.cluster.nodes.exists(name, name.startsWith('node4'))
+        otherwise: {ko: node4가 다른 클러스터에 속해 있습니다., en: node4 belongs to a different cluster.}
+      - holds: machines.node4.cluster.quorate && machines.node4.cluster.online.exists(name, name.startsWith('node4'))
+        otherwise: {ko: node4가 아직 Online이 아닙니다., en: node4 is not online yet.}
 
   - id: node3-removed
-    level: required
     text:
-      ko: node3이 클러스터에서 제거된 때가 있었습니다.
-      en: There was a moment when node3 had been removed.
+      ko: node3을 클러스터에서 한 번 제거했습니다.
+      en: node3 has been removed from the cluster once.
     latched: true
     checks:
-      - holds: machines.node1.cluster.configured && !('node3.example.com' in machines.node1.cluster.nodes)
-        otherwise:
-          ko: node3이 아직 corosync.conf에 있습니다. 멈추는 것은 제거하는 것이 아닙니다.
-          en: node3 is still in corosync.conf. Stopping isn't removing.
+      - holds: machines.node1.cluster.configured && !machines.node1.cluster.nodes.exists(name, name.startsWith('node3'))
+        otherwise: {ko: node3이 아직 corosync.conf에 있습니다. 중지하는 것만으로는 제거되지 않습니다., en: node3 is still in corosync.conf. Stopping a node does not remove it.}
       - holds: '!machines.node3.cluster.configured'
-        otherwise:
-          ko: node3에 클러스터 파일이 남아 있습니다.
-          en: Cluster files are left on node3.
+        otherwise: {ko: node3에 클러스터 설정 파일이 남아 있습니다., en: node3 still has its cluster configuration.}
 
   - id: four-nodes
-    level: required
     text:
-      ko: 네 노드가 모두 Online이고 부팅할 때 시작합니다.
-      en: All four nodes are Online and start at boot.
-    settling: machines.node3.cluster.running && machines.node3.units.pacemaker.active && machines.node4.cluster.running
+      ko: 네 노드가 모두 Online이고, 부팅할 때 클러스터가 시작됩니다.
+      en: All four nodes are online and start the cluster at boot.
+    settling: machines.node3.units.pacemaker.active && machines.node4.units.pacemaker.active && size(machines.node1.cluster.online) < size(machines.node1.cluster.nodes)
     checks:
-      - holds: size(machines.node1.cluster.nodes) == 4
-        otherwise:
-          ko: 클러스터의 노드가 네 개가 아닙니다.
-          en: The cluster doesn't have four nodes.
-      - holds: size(machines.node1.cluster.online) == 4
-        otherwise:
-          ko: Online이 아닌 노드가 있습니다.
-          en: Some node isn't Online.
-      - holds: >-
-          machines.node3.units.corosync.enabled && machines.node3.units.pacemaker.enabled
-          && machines.node4.units.corosync.enabled && machines.node4.units.pacemaker.enabled
-        otherwise:
-          ko: node3이나 node4에서 클러스터가 부팅할 때 시작하지 않습니다.
-          en: On node3 or node4 the cluster doesn't start at boot.
+      - each: &nodes [node1, node2, node3, node4]
+        holds: machines.node1.cluster.nodes.exists(name, name.startsWith('$node'))
+        otherwise: {ko: $node 노드가 클러스터에 속해 있지 않습니다., en: $node is not a node of the cluster.}
+      - each: *nodes
+        holds: machines.node1.cluster.online.exists(name, name.startsWith('$node') && !(name in machines.node1.cluster.standby))
+        otherwise: {ko: $node 노드가 Online이 아닙니다., en: $node is not online.}
+      - each: *nodes
+        holds: machines.$node.units.pacemaker.enabled
+        otherwise: {ko: $node 노드가 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster does not start at boot on $node.}
 
   - id: votes
-    level: required
     text:
-      ko: 정족수가 네 표를 셉니다.
-      en: Quorum counts four votes.
-    settling: machines.node3.cluster.running && machines.node4.cluster.running
+      ko: 쿼럼 계산에 네 표가 사용됩니다.
+      en: Quorum is calculated from four votes.
+    settling: machines.node3.cluster.running && machines.node4.cluster.running && size(machines.node1.cluster.members) < size(machines.node1.cluster.nodes)
     checks:
       - holds: machines.node1.cluster.expectedVotes == 4 && machines.node1.cluster.votes == 4
-        otherwise:
-          ko: 기대하는 표나 모인 표가 4가 아닙니다.
-          en: Expected or total votes aren't 4.
+        otherwise: {ko: Expected votes 또는 Total votes가 4가 아닙니다., en: Expected votes and Total votes are not both 4.}
 
 hints:
   - goal: node4-ready
     when: "!('192.168.90.140' in machines.node4.addresses.eth1) && file('node4', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
-    nudge: {ko: node4에 연결 eth1이 있지만 주소가 다르거나 켜지지 않았습니다., en: 'node4 has a connection eth1, but with another address, or it isn''t up.'}
-    diagnosis: {ko: nmcli con add를 다시 입력하면 같은 이름의 연결이 하나 더 생깁니다. 있는 것은 nmcli con mod로 고칩니다., en: Another nmcli con add would make a second connection of that name. nmcli con mod changes the one that is there.}
-    command: {machine: node4, type: nmcli con mod eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes && nmcli con up eth1}
+    nudge: {ko: node4에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node4.}
+    diagnosis: {ko: nmcli con add를 다시 실행하면 같은 이름의 연결이 하나 더 생깁니다. 기존 연결은 nmcli con mod로 수정합니다., en: Running nmcli con add again would create a second connection of the same name. Change the existing one with nmcli con mod.}
+    command: {machine: node4, type: nmcli con mod eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
   - goal: node4-ready
     when: "!('192.168.90.140' in machines.node4.addresses.eth1)"
-    nudge: {ko: node4는 아직 새로 설치한 그대로입니다., en: node4 is still freshly installed.}
-    diagnosis: {ko: node4의 eth1에 192.168.90.140/24가 필요합니다., en: eth1 of node4 needs 192.168.90.140/24.}
+    nudge: {ko: node4에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node4 with ip -br addr.}
+    diagnosis: {ko: node4의 eth1에 192.168.90.140/24 주소를 설정해야 합니다., en: eth1 of node4 needs the address 192.168.90.140/24.}
     command: {machine: node4, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
   - goal: node4-ready
-    when: >-
-      machines.node4.hostname != 'node4.example.com'
-    nudge: {ko: 'node4의 프롬프트가 무엇을 보여 줍니까?', en: 'What does node4''s prompt show?'}
-    diagnosis: {ko: '호스트 이름이 정해지지 않았습니다.', en: 'The host name isn''t set.'}
-    command: {machine: node4, type: 'hostnamectl set-hostname node4.example.com'}
+    when: machines.node4.hostname != 'node4.example.com'
+    nudge: {ko: node4의 프롬프트에 어떤 이름이 나옵니까?, en: Which name does the prompt of node4 show?}
+    diagnosis: {ko: 호스트 이름은 hostnamectl로 설정합니다., en: Set the host name with hostnamectl.}
+    command: {machine: node4, type: hostnamectl set-hostname node4.example.com}
   - goal: node4-ready
-    when: >-
-      !('pcs' in machines.node4.packages) || !('pacemaker' in machines.node4.packages) || !('firewalld' in machines.node4.packages)
-    nudge: {ko: 'node1~node3에서 한 준비를 떠올려 봅니다.', en: 'Remember what node1 to node3 needed.'}
-    diagnosis: {ko: 'pcs, pacemaker, firewalld가 필요합니다. 앞의 둘은 highavailability 저장소에 있습니다.', en: 'pcs, pacemaker and firewalld are needed; the first two are in the repository highavailability.'}
-    command: {machine: node4, type: 'dnf --enablerepo=highavailability -y install pacemaker pcs firewalld'}
+    when: "!['pcs', 'pacemaker', 'firewalld'].all(name, name in machines.node4.packages)"
+    nudge: {ko: 다른 노드에는 어떤 패키지를 설치했습니까?, en: Which packages did the other nodes need?}
+    diagnosis: {ko: 'pacemaker, pcs, firewalld가 필요합니다. 앞의 두 패키지는 highavailability 저장소에 있습니다.', en: 'node4 needs pacemaker, pcs and firewalld. The first two are in the highavailability repository.'}
+    command: {machine: node4, type: dnf --enablerepo=highavailability -y install pacemaker pcs firewalld}
   - goal: node4-ready
-    when: >-
-      !machines.node4.units.firewalld.enabled || !machines.node4.units.firewalld.active || !('high-availability' in machines.node4.firewall.permanent)
-    nudge: {ko: 'node4에서 firewall-cmd --permanent --list-services를 봅니다.', en: 'Look at firewall-cmd --permanent --list-services on node4.'}
-    diagnosis: {ko: '방화벽을 켜고 high-availability 서비스를 영구 규칙에 넣습니다.', en: 'Enable the firewall, and put the service high-availability into its permanent rules.'}
-    command: {machine: node4, type: 'systemctl enable --now firewalld && firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload'}
+    when: "!machines.node4.units.firewalld.enabled || !allows('node4', '192.168.90.110', 2224)"
+    nudge: {ko: node4에서 firewall-cmd --permanent --list-services를 확인합니다., en: Check firewall-cmd --permanent --list-services on node4.}
+    diagnosis: {ko: 방화벽을 활성화하고 high-availability 서비스를 영구 규칙에 추가합니다., en: 'Enable the firewall, and add the service high-availability to its permanent rules.'}
+    command: {machine: node4, type: systemctl enable --now firewalld && firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload}
   - goal: node4-ready
-    when: >-
-      !machines.node4.units.pcsd.enabled || !machines.node4.units.pcsd.active
-    nudge: {ko: 'node4에서 systemctl status pcsd를 봅니다.', en: 'Look at systemctl status pcsd on node4.'}
-    diagnosis: {ko: '다른 노드의 pcs는 node4의 pcsd에게 말을 겁니다. 지금도, 다음 부팅 뒤에도 실행되어야 합니다.', en: 'pcs on the other nodes talks to pcsd on node4. It must run now, and after the next boot.'}
-    command: {machine: node4, type: 'systemctl enable --now pcsd'}
+    when: "!machines.node4.units.pcsd.enabled || !machines.node4.units.pcsd.active"
+    nudge: {ko: node4에서 systemctl status pcsd를 확인합니다., en: Check systemctl status pcsd on node4.}
+    diagnosis: {ko: 다른 노드의 pcs는 node4의 pcsd와 통신합니다. 지금도 재부팅 후에도 실행되어야 합니다., en: 'pcs on the other nodes talks to pcsd on node4, so it must run now and after every boot.'}
+    command: {machine: node4, type: systemctl enable --now pcsd}
 
   - goal: node4-member
-    when: >-
-      machines.node4.units.pcsd.active && '192.168.90.140' in machines.node4.addresses.eth1 && machines.node4.firewall.running && !('high-availability' in machines.node4.firewall.runtime)
-    nudge: {ko: 'node4에서 firewall-cmd --list-services를 봅니다.', en: 'Look at firewall-cmd --list-services on node4.'}
-    diagnosis: {ko: '영구 규칙은 reload한 뒤에 듣습니다.', en: 'Permanent rules take effect after a reload.'}
-    command: {machine: node4, type: 'firewall-cmd --add-service=high-availability && firewall-cmd --runtime-to-permanent'}
+    when: machines.node4.units.pcsd.active && !machines.node4.cluster.configured && !password('node4', 'hacluster', 'centos')
+    nudge: {ko: pcs host auth는 어느 계정의 암호를 사용합니까?, en: Whose password does pcs host auth use?}
+    diagnosis: {ko: 계정은 노드마다 따로 관리됩니다. node4에서도 hacluster의 암호를 설정합니다., en: Each node has its own accounts. Set the password of hacluster on node4 too.}
+    command: {machine: node4, type: echo centos | passwd --stdin hacluster}
   - goal: node4-member
-    when: >-
-      machines.node4.units.pcsd.active && '192.168.90.140' in machines.node4.addresses.eth1 && !password('node4', 'hacluster', 'centos')
-    nudge: {ko: 'pcs host auth는 누구의 암호를 씁니까?', en: 'Whose password does pcs host auth use?'}
-    diagnosis: {ko: 'node4의 hacluster에는 아직 암호가 없습니다. 계정은 노드마다 따로입니다.', en: 'hacluster has no such password on node4 yet. Accounts are each node''s own.'}
-    command: {machine: node4, type: 'echo centos | passwd --stdin hacluster'}
+    when: machines.node4.cluster.configured && !machines.node1.cluster.nodes.exists(name, name.startsWith('node4'))
+    nudge: {ko: node4에 /etc/corosync/corosync.conf가 있습니까?, en: Does node4 have an /etc/corosync/corosync.conf?}
+    diagnosis: {ko: 다른 클러스터의 설정이 남은 노드는 추가할 수 없습니다., en: A node that has the configuration of another cluster can't be added.}
+    command: {machine: node4, type: pcs cluster destroy}
   - goal: node4-member
-    when: >-
-      machines.node4.units.pcsd.active && '192.168.90.140' in machines.node4.addresses.eth1 && machines.node4.cluster.configured && !('node4.example.com' in machines.node1.cluster.nodes)
-    nudge: {ko: 'node4에 /etc/corosync/corosync.conf가 있습니까?', en: 'Is there an /etc/corosync/corosync.conf on node4?'}
-    diagnosis: {ko: 'node4에 다른 클러스터의 설정이 남아 있어서 받아들여지지 않습니다.', en: 'node4 has the configuration of another cluster, and so it isn''t taken in.'}
-    command: {machine: node4, type: 'pcs cluster destroy'}
+    when: machines.node4.units.pcsd.active && !machines.node1.cluster.nodes.exists(name, name.startsWith('node4'))
+    nudge: {ko: 노드 추가 명령은 어느 노드에서 실행해야 합니까?, en: On which node do you run the command that adds a node?}
+    diagnosis: {ko: 기존 멤버에서 node4에 인증한 다음 추가합니다., en: 'On an existing member, authenticate to node4 and then add it.'}
+    command: {machine: node1, type: pcs host auth -u hacluster -p centos node4.example.com addr=192.168.90.140 && pcs cluster node add node4.example.com addr=192.168.90.140 --enable --start --wait=60}
   - goal: node4-member
-    when: >-
-      machines.node4.units.pcsd.active && '192.168.90.140' in machines.node4.addresses.eth1 && !('node4.example.com' in machines.node1.cluster.nodes) && !file('node1', '/var/lib/pcsd/known-hosts').contains('node4.example.com')
-    nudge: {ko: '노드를 더하는 명령은 어느 노드에서 입력합니까?', en: 'On which node is the adding typed?'}
-    diagnosis: {ko: '클러스터의 노드에서 합니다. 그 노드가 먼저 node4를 인증해야 합니다.', en: 'On a member of the cluster, which must authenticate node4 first.'}
-    command: {machine: node1, type: 'pcs host auth -u hacluster -p centos node4.example.com addr=192.168.90.140'}
+    when: machines.node4.cluster.configured && !file('node4', '/etc/corosync/corosync.conf').contains('192.168.90.140')
+    nudge: {ko: pcs cluster config에서 node4의 링크 주소를 확인합니다., en: Check the link address of node4 in pcs cluster config.}
+    diagnosis: {ko: node4가 addr=192.168.90.140 없이 추가되었습니다. 제거한 뒤 다시 추가합니다., en: 'node4 was added without addr=192.168.90.140. Remove it, then add it again.'}
+    command: {machine: node1, type: pcs cluster node remove node4.example.com --force}
   - goal: node4-member
-    when: >-
-      machines.node4.units.pcsd.active && '192.168.90.140' in machines.node4.addresses.eth1 && !('node4.example.com' in machines.node1.cluster.nodes)
-    nudge: {ko: '노드를 더하는 명령은 어느 노드에서 입력합니까?', en: 'On which node is the adding typed?'}
-    diagnosis: {ko: '클러스터의 노드에서 합니다. node1은 이미 node4를 압니다.', en: 'On a member of the cluster. node1 knows node4 already.'}
-    command: {machine: node1, type: 'pcs cluster node add node4.example.com addr=192.168.90.140 --enable --start --wait=60'}
-  - goal: node4-member
-    when: >-
-      machines.node4.units.pcsd.active && '192.168.90.140' in machines.node4.addresses.eth1
-    nudge: {ko: 'pcs cluster status가 node4를 어떻게 보여 줍니까?', en: 'How does pcs cluster status show node4?'}
-    diagnosis: {ko: 'node4는 클러스터의 노드지만 멈춰 있습니다.', en: 'node4 is a node of the cluster, and stopped.'}
-    command: &start {machine: node1, type: 'pcs cluster start --all --wait=60'}
+    when: machines.node4.cluster.configured && !machines.node4.units.pacemaker.active
+    nudge: &status {ko: pcs cluster status에서 각 노드의 상태를 확인합니다., en: Check the state of each node in pcs cluster status.}
+    diagnosis: &stopped {ko: 노드를 추가한 뒤에는 그 노드에서 클러스터를 시작해야 합니다., en: 'After a node is added, the cluster must be started on it.'}
+    command: &start {machine: node1, type: pcs cluster start --all --wait=60}
 
   - goal: node3-removed
-    when: >-
-      'node3.example.com' in machines.node1.cluster.nodes
-    nudge: {ko: 'pcs cluster stop과 pcs cluster node remove는 다릅니다.', en: 'pcs cluster stop and pcs cluster node remove differ.'}
-    diagnosis: {ko: '제거하면 node3의 클러스터 설정이 지워지고 다른 노드의 corosync.conf에서도 빠집니다.', en: 'Removing destroys node3''s configuration and takes it out of corosync.conf on the others.'}
-    command: {machine: node1, type: 'pcs cluster node remove node3.example.com'}
+    when: machines.node1.cluster.nodes.exists(name, name.startsWith('node3'))
+    nudge: {ko: pcs cluster stop과 pcs cluster node remove는 다릅니다., en: pcs cluster stop is not the same as pcs cluster node remove.}
+    diagnosis: {ko: 노드를 제거하면 그 노드의 설정이 삭제되고 나머지 노드의 corosync.conf에서도 빠집니다., en: Removing a node deletes its configuration and takes it out of corosync.conf on the others.}
+    command: {machine: node1, type: pcs cluster node remove node3.example.com}
   - goal: node3-removed
-    when: >-
-      machines.node3.cluster.configured
-    nudge: {ko: 'node3에 /etc/corosync/corosync.conf가 남아 있습니까?', en: 'Is /etc/corosync/corosync.conf still on node3?'}
-    diagnosis: {ko: '다른 노드들은 node3을 잊었지만 node3은 아직 모릅니다.', en: 'The others have forgotten node3, and node3 doesn''t know.'}
-    command: {machine: node3, type: 'pcs cluster destroy'}
+    when: machines.node3.cluster.configured
+    nudge: {ko: node3에 /etc/corosync/corosync.conf가 남아 있습니까?, en: Does node3 still have an /etc/corosync/corosync.conf?}
+    diagnosis: {ko: 다른 노드에서는 제거되었지만 node3에는 설정이 남아 있습니다., en: 'The other nodes have removed node3, but its own configuration remains.'}
+    command: {machine: node3, type: pcs cluster destroy}
 
   - goal: four-nodes
-    when: >-
-      'node4.example.com' in machines.node1.cluster.nodes && !('node3.example.com' in machines.node1.cluster.nodes)
-    nudge: {ko: 'node3을 다시 데려올 차례입니다.', en: 'Time to take node3 back.'}
-    diagnosis: {ko: '--enable을 빼면 다음 재부팅 뒤에 돌아오지 않습니다.', en: 'Without --enable it is gone after the next reboot.'}
-    command: {machine: node1, type: 'pcs cluster node add node3.example.com addr=192.168.90.130 --enable --start --wait=60'}
+    when: "!machines.node1.cluster.nodes.exists(name, name.startsWith('node3'))"
+    nudge: {ko: node3을 다시 추가할 차례입니다., en: Now add node3 again.}
+    diagnosis: {ko: --enable을 붙여야 재부팅 후에도 클러스터에 복귀합니다., en: 'With --enable, it also rejoins after a reboot.'}
+    command: {machine: node1, type: pcs cluster node add node3.example.com addr=192.168.90.130 --enable --start --wait=60}
   - goal: four-nodes
-    when: >-
-      'node4.example.com' in machines.node1.cluster.nodes && size(machines.node1.cluster.online) < 4
-    nudge: {ko: 'pcs cluster status가 어느 노드를 OFFLINE으로 보여 줍니까?', en: 'Which node does pcs cluster status show OFFLINE?'}
-    diagnosis: {ko: '설정에는 있지만 멈춘 노드가 있습니다.', en: 'Some node is configured, and stopped.'}
+    when: size(machines.node1.cluster.standby) > 0
+    nudge: *status
+    diagnosis: {ko: standby 상태인 노드는 리소스를 실행하지 않습니다., en: A node in standby runs no resources.}
+    command: {machine: node1, type: pcs node unstandby --all}
+  - goal: four-nodes
+    when: "['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].cluster.configured && !machines[n].units.pacemaker.active)"
+    nudge: *status
+    diagnosis: *stopped
     command: *start
   - goal: four-nodes
-    when: >-
-      'node4.example.com' in machines.node1.cluster.nodes
-    nudge: {ko: 'systemctl is-enabled corosync pacemaker를 node3과 node4에서 봅니다.', en: 'Look at systemctl is-enabled corosync pacemaker on node3 and node4.'}
-    diagnosis: {ko: '지금은 실행되지만 다음 부팅 뒤에는 멈춰 있습니다.', en: 'The cluster runs there now, and would be stopped after the next boot.'}
-    command: {machine: node1, type: 'pcs cluster enable --all'}
+    when: "['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].cluster.configured && !machines[n].units.pacemaker.enabled)"
+    nudge: {ko: 각 노드에서 systemctl is-enabled corosync pacemaker를 확인합니다., en: Check systemctl is-enabled corosync pacemaker on each node.}
+    diagnosis: {ko: 지금은 실행 중이지만 재부팅하면 클러스터가 시작되지 않는 노드가 있습니다., en: 'The cluster is running now, but it would not start on every node after a reboot.'}
+    command: {machine: node1, type: pcs cluster enable --all}
 
   - goal: votes
-    when: >-
-      size(machines.node1.cluster.online) == 4
-    nudge: {ko: 'corosync-quorumtool -s를 봅니다.', en: 'Look at corosync-quorumtool -s.'}
-    diagnosis: {ko: '표는 노드마다 하나입니다. 네 노드가 모두 있으면 4를 기대해야 합니다.', en: 'Each node has one vote: with four nodes there, 4 are expected.'}
-    command: {machine: node1, type: 'pcs quorum expected-votes 4'}
+    when: size(machines.node1.cluster.online) == 4
+    nudge: {ko: corosync-quorumtool -s를 확인합니다., en: Check corosync-quorumtool -s.}
+    diagnosis: {ko: 노드마다 한 표이므로 예상 투표 수는 4여야 합니다., en: 'Each node has one vote, so four votes should be expected.'}
+    command: {machine: node1, type: pcs quorum expected-votes 4}
 
 exam:
   - id: node3-off
-    title: {ko: 다시 들어온 node3의 전원이 꺼집니다., en: 'node3, back again, loses its power.'}
+    title: {ko: 다시 추가한 node3의 전원이 꺼집니다., en: node3 loses power after rejoining.}
+    weight: 1
     do: [{powerOff: node3}]
     always:
       holds: machines.node1.cluster.quorate && machines.node2.cluster.quorate && machines.node4.cluster.quorate
-      text: {ko: 나머지 셋이 정족수를 지킵니다(4표 중 3표)., en: The other three keep quorum with 3 of 4 votes.}
+      text: {ko: 나머지 세 노드가 4표 중 3표로 쿼럼을 유지합니다., en: The other three keep quorum with 3 of 4 votes.}
     expect:
       - within: 30
-        holds: size(machines.node1.cluster.members) == 3 && !('node3.example.com' in machines.node1.cluster.online)
-        text: {ko: node3이 빠진 멤버십이 이루어집니다., en: A membership without node3 is formed.}
+        holds: size(machines.node1.cluster.members) == 3 && size(machines.node1.cluster.online) == 3
+        text: {ko: node3을 제외한 새 멤버십이 구성됩니다., en: A new membership forms without node3.}
   - id: node4-reboot
-    title: {ko: node4가 재부팅합니다., en: node4 reboots.}
+    title: {ko: node4가 재부팅됩니다., en: node4 reboots.}
+    weight: 1
     do: [{reboot: node4}, {wait: 10}]
     expect:
       - within: 120
-        holds: "machines.node4.running && 'node4.example.com' in machines.node1.cluster.online && size(machines.node1.cluster.online) == 4"
-        text: {ko: 명령 없이 node4가 다시 Online이 됩니다., en: 'Without a command, node4 is Online again.'}
+        holds: machines.node4.running && size(machines.node1.cluster.online) == 4 && machines.node4.hostname == 'node4.example.com'
+        text: {ko: node4가 자동으로 다시 Online이 됩니다., en: node4 rejoins on its own.}
 
 symptoms:
   - {at: start, machine: node4, run: pcs cluster status, shows: 'pcs: command not found'}
