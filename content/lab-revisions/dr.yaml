@@ -75,3 +75,100 @@
               ko: 역할은 저절로 바뀌지 않습니다.
               en: Its role doesn't change by itself.
   files: {}
+- revision: 7beaaf285848ffdb
+  releases:
+    - 0.3.0
+  lab:
+    id: dr
+    format: 2
+    title:
+      ko: "DR: 복구 사이트"
+      en: "DR: a recovery site"
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+      - host
+    goals:
+      - id: clusters
+        text:
+          ko: node1과 node2, node3과 node4가 각각 하나의 클러스터로 동작합니다.
+          en: node1 and node2 run as one cluster, and node3 and node4 as another.
+        settling: "!idle"
+        checks:
+          - holds: size(machines.node1.cluster.nodes) == 2 && machines.node1.cluster.nodes[1].startsWith('node2')
+            otherwise:
+              ko: node1과 node2로만 구성된 클러스터가 없습니다.
+              en: There is no cluster of just node1 and node2.
+          - holds: size(machines.node3.cluster.nodes) == 2 && machines.node3.cluster.nodes[1].startsWith('node4')
+            otherwise:
+              ko: node3과 node4로만 구성된 클러스터가 없습니다.
+              en: There is no cluster of just node3 and node4.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.running && machines.$node.cluster.quorate && machines.$node.cluster.online.exists(name, name.startsWith('$node'))
+            otherwise:
+              ko: $node 노드가 온라인이 아닙니다.
+              en: $node is not online.
+      - id: roles
+        text:
+          ko: 네 노드 모두에 역할이 설정되어 있습니다. node1과 node2는 Primary, node3과 node4는 Recovery입니다.
+          en: "All four nodes know their role: node1 and node2 are Primary, and node3 and node4 are Recovery."
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.site.role != ''
+            otherwise:
+              ko: $node에 재해 복구 설정이 없습니다.
+              en: $node has no disaster recovery configuration.
+          - each:
+              - node1
+              - node2
+            holds: machines.$node.site.role == 'PRIMARY'
+            otherwise:
+              ko: $node의 역할이 Primary가 아닙니다. 명령을 실행한 사이트가 Primary가 됩니다.
+              en: $node is not Primary. The site where you run the command becomes Primary.
+          - each:
+              - node3
+              - node4
+            holds: machines.$node.site.role == 'RECOVERY'
+            otherwise:
+              ko: $node의 역할이 Recovery가 아닙니다.
+              en: $node is not Recovery.
+          - probe:
+              machine: node4
+              run: pcs dr config
+              shows: Primary\s+Nodes:\s+node[12]\S*\s+node[12]
+            otherwise:
+              ko: 복구 사이트에 주 사이트의 노드가 등록되어 있지 않습니다.
+              en: The recovery site does not list the nodes of the primary site.
+    exam:
+      - id: site-lost
+        title:
+          ko: 주 사이트 전체의 전원이 꺼집니다.
+          en: The whole primary site loses power.
+        weight: 1
+        do:
+          - powerOff: node1
+          - powerOff: node2
+          - wait: 60
+        expect:
+          - within: 10
+            holds: machines.node3.cluster.quorate && size(machines.node3.cluster.online) == 2
+            text:
+              ko: 복구 클러스터는 온라인 상태를 유지합니다.
+              en: The recovery cluster stays online.
+          - within: 10
+            holds: machines.node3.site.role == 'RECOVERY'
+            text:
+              ko: 역할은 자동으로 바뀌지 않습니다.
+              en: Its role does not change automatically.
+  files: {}

@@ -287,3 +287,160 @@
       node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
+- revision: 8007247db5eea9d1
+  releases:
+    - 0.3.0
+  lab:
+    id: score
+    format: 2
+    title:
+      ko: INFINITY와 점수
+      en: INFINITY and scores
+    world: ready
+    machines:
+      - node4
+      - node1
+      - node2
+      - node3
+    goals:
+      - id: priorities
+        text:
+          ko: 리소스 A의 priority는 5, B의 priority는 50입니다.
+          en: Resource A has priority 5, and B has priority 50.
+        checks:
+          - holds: "'A' in machines.node4.cluster.resources"
+            otherwise:
+              ko: 리소스 A가 없습니다.
+              en: There is no resource A.
+          - holds: "'B' in machines.node4.cluster.resources"
+            otherwise:
+              ko: 리소스 B가 없습니다.
+              en: There is no resource B.
+          - holds: resource('A').meta.priority == '5'
+            otherwise:
+              ko: A의 메타 속성 priority가 5가 아닙니다.
+              en: The meta attribute priority of A is not 5.
+          - holds: resource('B').meta.priority == '50'
+            otherwise:
+              ko: B의 메타 속성 priority가 50이 아닙니다.
+              en: The meta attribute priority of B is not 50.
+      - id: locations
+        text:
+          ko: A는 node1을 100점, node2를 10점만큼 선호하고, B는 node2를 1000점만큼 선호합니다.
+          en: A prefers node1 with a score of 100 and node2 with 10. B prefers node2 with 1000.
+        checks:
+          - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node1.example.com' and @score=100 or rule[@score=100]/expression/@value='node1.example.com']")
+            otherwise:
+              ko: A에 node1.example.com을 100점으로 선호하는 위치 제약 조건이 없습니다.
+              en: No location constraint gives A a score of 100 on node1.example.com.
+          - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node2.example.com' and @score=10 or rule[@score=10]/expression/@value='node2.example.com']")
+            otherwise:
+              ko: A에 node2.example.com을 10점으로 선호하는 위치 제약 조건이 없습니다.
+              en: No location constraint gives A a score of 10 on node2.example.com.
+          - holds: cib('node4', "//rsc_location[@rsc='B'][@node='node2.example.com' and @score=1000 or rule[@score=1000]/expression/@value='node2.example.com']")
+            otherwise:
+              ko: B에 node2.example.com을 1000점으로 선호하는 위치 제약 조건이 없습니다.
+              en: No location constraint gives B a score of 1000 on node2.example.com.
+          - holds: "!cib('node4', \"/cib/configuration/constraints[count(rsc_location[@rsc='A' or @rsc='B']) > 3]\")"
+            otherwise:
+              ko: A 또는 B에 다른 위치 제약 조건이 더 있습니다.
+              en: A or B has further location constraints.
+      - id: together
+        text:
+          ko: B는 항상 A와 같은 노드에서 실행됩니다.
+          en: B always runs on the same node as A.
+        checks:
+          - holds: cib('node4', '//rsc_colocation')
+            otherwise:
+              ko: 코로케이션 제약 조건이 없습니다.
+              en: There is no colocation constraint.
+          - probe:
+              machine: node4
+              run: cibadmin -Q > /tmp/cib.xml; CIB_file=/tmp/cib.xml cibadmin --delete-all --force --xpath '//rsc_location | //meta_attributes | //transient_attributes'; crm_simulate -sx /tmp/cib.xml
+              shows: "A allocation score on (\\S+): \\d+\\n[\\s\\S]*B allocation score on \\1: -INFINITY"
+            otherwise:
+              ko: B가 반드시 A를 따르게 하는 제약 조건이 없습니다. 점수와 방향을 확인합니다. "B with A"와 "A with B"는 다릅니다.
+              en: 'No constraint forces B to follow A. Check the score and the direction: "B with A" is not "A with B".'
+      - id: scores
+        text:
+          ko: 두 리소스가 모두 node2에서 실행되고, node2에서 A의 점수는 1010에 두 리소스의 stickiness를 더한 값입니다.
+          en: Both run on node2, where A scores 1010 plus the stickiness of both.
+        settling: "!idle"
+        checks:
+          - running:
+              resource: A
+              on: node2
+          - running:
+              resource: B
+              on: node2
+          - probe:
+              machine: node4
+              run: crm_simulate -sL
+              shows: "A allocation score on node2\\.example\\.com: (1010|1012|2010)$"
+            otherwise:
+              ko: crm_simulate -sL에서 A의 node2 점수가 1012도, 2010(stickiness가 500일 때)도 아닙니다.
+              en: In crm_simulate -sL, the score of A on node2 is neither 1012 nor, with a stickiness of 500, 2010.
+      - id: stickiness
+        text:
+          ko: 모든 리소스의 stickiness가 500입니다.
+          en: Every resource has a stickiness of 500.
+        checks:
+          - holds: "['A', 'B'].all(id, resource(id).meta['resource-stickiness'] == '500')"
+            otherwise:
+              ko: A와 B에 적용되는 resource-stickiness가 500이 아닙니다.
+              en: The resource-stickiness in effect for A and B is not 500.
+    exam:
+      - id: standby
+        title:
+          ko: node2를 standby로 전환합니다.
+          en: node2 is put into standby.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: pcs node standby node2.example.com
+        expect:
+          - within: 30
+            holds: runs('A') == 'node1' && runs('B') == 'node1'
+            text:
+              ko: A와 B가 함께 node1로 이동합니다.
+              en: A and B move to node1 together.
+      - id: back
+        title:
+          ko: node2가 standby였다가 복귀합니다.
+          en: node2 returns from standby.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: pcs node standby node2.example.com --wait=60
+          - run:
+              machine: node4
+              command: pcs node unstandby node2.example.com --wait=60
+        expect:
+          - within: 30
+            holds: "!('node2.example.com' in machines.node4.cluster.standby) && runs('A') == 'node1' && runs('B') == 'node1'"
+            text:
+              ko: stickiness가 500이므로 두 리소스 모두 node1에 머뭅니다(1100 대 1010).
+              en: With a stickiness of 500, both stay on node1 (1100 against 1010).
+      - id: failure
+        title:
+          ko: node2에서 A에 장애가 발생합니다.
+          en: A fails on node2.
+        weight: 1
+        do:
+          - run:
+              machine: node2
+              command: crm_resource --resource A --force-stop
+        expect:
+          - within: 70
+            holds: runs('A') != '' && runs('B') == runs('A') && !resource('A').failed && cib('node4', "//lrm_rsc_op[@id='A_last_failure_0']")
+            text:
+              ko: 모니터가 장애를 감지하고 클러스터가 A를 다시 시작합니다.
+              en: The monitor detects the failure, and the cluster restarts A.
+  files:
+    before.sh: |
+      # A running cluster of four nodes. This lab fences nothing.
+      node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node4# pcs property set stonith-enabled=false
