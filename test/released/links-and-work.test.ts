@@ -10,7 +10,6 @@ import { memoryStore } from '../../src/engine/persistence/stores';
 import { openRun, shareRun } from '../../src/engine/replay/shared-run';
 import { stageOf } from '../../src/engine/replay/stage';
 import { RELEASE } from '../../src/kernel/release';
-import { releasedRevisions } from '../../src/lab/format/released-revisions';
 import { changedSimulator } from './changed-simulator';
 import { engineWith, FIRST_CLUSTER, pathOf, reworded, textOf } from './specimens';
 
@@ -48,12 +47,12 @@ test('a lecture of 0.1.0 opens in a changed simulator, with a notice', async () 
   expect(difference).toMatchObject({ release: '0.1.0' });
 });
 
-const AS_RELEASED = reworded(releasedRevisions('first-cluster')[0]!.files);
+const STRICTER = { ...course, 'lab.yaml': course['lab.yaml']!.replace("name.startsWith('$node')", "name == 'other'") };
 
 test.each([
-  ['the same goals', AS_RELEASED, undefined],
-  ['goals that were rewritten meanwhile', course, { kind: 'released', release: '0.1.0' }],
-])('work begun in 0.1.0 is finished in a changed simulator and counts, with %s', async (_, files, gradedBy) => {
+  ['current goals that it meets', course, 5, undefined],
+  ['goals that were rewritten meanwhile', STRICTER, 3, { kind: 'released', release: '0.1.0' }],
+])('work begun in 0.1.0 is finished in a changed simulator and counts, with %s', async (_, files, points, gradedBy) => {
   const store = memoryStore();
   await store.write(JSON.parse(brotliDecompressSync(readFileSync(pathOf('first-half.storage.json.br'))).toString()));
   const engine = await started(files, store);
@@ -68,5 +67,5 @@ test.each([
   const { file, refused } = await handIn(engine, stage, 'Student', true);
   expect(refused).toBeNull();
   expect(JSON.parse(file)).toMatchObject({ release: RELEASE });
-  expect(await checkResult(JSON.parse(file), files, stage)).toMatchObject({ score: { points: 3, of: 3 }, gradedBy });
+  expect(await checkResult(JSON.parse(file), files, stage)).toMatchObject({ score: { points, of: points }, gradedBy });
 });
