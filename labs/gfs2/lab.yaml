@@ -10,384 +10,212 @@ machines: [node1, node2, node3]
 
 goals:
   - id: freeze
-    level: required
     text:
-      ko: "쿼럼을 잃은 노드는 리소스를 그대로 둡니다."
-      en: "A node without quorum leaves its resources as they are."
+      ko: 쿼럼을 잃은 노드는 리소스를 중지하지 않고 그대로 둡니다.
+      en: A node that loses quorum leaves its resources as they are.
     checks:
-      - holds: >-
-          cib('node1', "//nvpair[@name='no-quorum-policy' and @value='freeze']")
-        otherwise:
-          ko: "no-quorum-policy가 freeze가 아닙니다."
-          en: "no-quorum-policy isn't freeze."
+      - holds: property('no-quorum-policy') == 'freeze'
+        otherwise: {ko: no-quorum-policy가 freeze가 아닙니다., en: no-quorum-policy is not freeze.}
 
   - id: locking
-    level: required
     text:
-      ko: "리소스 dlm과 lvmlockd가 세 노드에서 실행됩니다."
-      en: "The resources dlm and lvmlockd run on all three nodes."
+      ko: 클러스터가 세 노드에서 DLM과 lvmlockd를 실행합니다.
+      en: The cluster runs the DLM and lvmlockd on all three nodes.
     settling: '!idle'
     checks:
-      - holds: >-
-          has(machines.node1.cluster.resources.dlm) && size(machines.node1.cluster.resources.dlm.running) == 3
-        otherwise:
-          ko: "dlm 리소스가 실행되지 않는 노드가 있습니다."
-          en: "dlm doesn't run on every node."
-      - holds: >-
-          has(machines.node1.cluster.resources.lvmlockd) && size(machines.node1.cluster.resources.lvmlockd.running) == 3
-        otherwise:
-          ko: "lvmlockd 리소스가 실행되지 않는 노드가 있습니다."
-          en: "lvmlockd doesn't run on every node."
+      - startsBefore: [controld, &lockd 'heartbeat:lvmlockd']
+      - each: &nodes [node1, node2, node3]
+        running: {resource: controld, on: $node}
+      - each: *nodes
+        running: {resource: *lockd, on: $node}
 
   - id: filesystem
-    level: required
     text:
-      ko: "공유 볼륨 vg_gfs2/lv_gfs2에 이 클러스터의 GFS2가 있습니다."
-      en: "The shared volume vg_gfs2/lv_gfs2 has a GFS2 for this cluster."
+      ko: 공유 볼륨 vg_gfs2/lv_gfs2에 이 클러스터용 GFS2가 있습니다.
+      en: The shared volume vg_gfs2/lv_gfs2 holds a GFS2 for this cluster.
     checks:
+      - holds: has(lvm('node1').vgs.vg_gfs2)
+        otherwise: {ko: node1에서 vg_gfs2가 보이지 않습니다., en: node1 does not see vg_gfs2.}
+      - holds: lvm('node1').vgs.vg_gfs2.shared
+        otherwise: {ko: vg_gfs2가 공유 볼륨 그룹이 아닙니다., en: vg_gfs2 is not a shared volume group.}
+      - holds: has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
+        otherwise: {ko: lv_gfs2가 없습니다., en: lv_gfs2 does not exist.}
+      - holds: lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem == 'gfs2'
+        otherwise: {ko: lv_gfs2에 GFS2가 없습니다., en: lv_gfs2 holds no GFS2.}
       - holds: >-
-          has(lvm('node1').vgs.vg_gfs2) && lvm('node1').vgs.vg_gfs2.shared
-        otherwise:
-          ko: "공유 VG가 없습니다."
-          en: "There is no shared VG."
-      - holds: >-
-          has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2) && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem == 'gfs2'
-        otherwise:
-          ko: "GFS2가 있는 lv_gfs2가 없습니다."
-          en: "There is no lv_gfs2 with a GFS2."
-      - holds: >-
-          lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.lockproto == 'lock_dlm' && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.locktable.startsWith('ha_cluster_lab:')
-        otherwise:
-          ko: "이 클러스터의 잠금을 쓰지 않습니다."
-          en: "It doesn't take this cluster's locks."
-      - holds: >-
-          lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals >= 3
-        otherwise:
-          ko: "저널이 노드 수보다 적습니다."
-          en: "It has fewer journals than there are nodes."
+          lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.lockproto == 'lock_dlm'
+          && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.locktable.startsWith('ha_cluster_lab:')
+        otherwise: {ko: 파일 시스템이 이 클러스터의 DLM을 사용하지 않습니다., en: The file system does not use this cluster's DLM.}
+      - holds: lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals >= 3
+        otherwise: {ko: 저널이 노드 수보다 적습니다., en: It has fewer journals than there are nodes.}
 
   - id: mounted
-    level: required
     text:
-      ko: "클러스터가 잠금을 시작한 뒤 세 노드의 /gfs2-share에 마운트합니다."
-      en: "The cluster mounts it on /gfs2-share of all three nodes, after the locking."
+      ko: 클러스터가 잠금 서비스를 시작한 뒤 세 노드의 /gfs2-share에 마운트합니다.
+      en: The cluster starts the lock services, then mounts it on /gfs2-share on all three nodes.
     settling: '!idle'
     checks:
+      - startsBefore: [*lockd, &lv LVM-activate vgname=vg_gfs2]
       - holds: >-
-          has(machines.node1.cluster.resources.gfs2_lv) && size(machines.node1.cluster.resources.gfs2_lv.running) == 3
-        otherwise:
-          ko: "gfs2_lv가 실행되지 않는 노드가 있습니다."
-          en: "gfs2_lv doesn't run on every node."
-      - holds: >-
-          cib('node1', "//rsc_order[@first='gfs2_locking-clone' and @then='gfs2_vg-clone']")
-        otherwise:
-          ko: "부팅할 때 볼륨이 잠금 관리자를 기다리지 않습니다."
-          en: "At boot the volume wouldn't wait for the lock manager."
-      - holds: >-
-          cib('node1', "//rsc_colocation[@rsc='gfs2_vg-clone' and @with-rsc='gfs2_locking-clone']")
-        otherwise:
-          ko: "잠금 관리자가 없는 노드에도 볼륨이 배치될 수 있습니다."
-          en: "The volume could be placed on a node without a lock manager."
-      - holds: >-
-          has(machines.node1.cluster.resources.gfs2_fs) && size(machines.node1.cluster.resources.gfs2_fs.running) == 3
-          && ['node1', 'node2', 'node3'].all(n, file(n, '/proc/mounts').contains(' /gfs2-share gfs2 '))
-        otherwise:
-          ko: "gfs2_fs가 마운트하지 않은 노드가 있습니다."
-          en: "gfs2_fs hasn't mounted it on every node."
+          resource('LVM-activate').parents == resource('heartbeat:lvmlockd').parents || cib('node1', "//rsc_colocation[not(starts-with(@score, '-'))]")
+        otherwise: {ko: 잠금 서비스가 없는 노드에도 볼륨이 배치될 수 있습니다., en: The volume could be placed on a node without the lock services.}
+      - each: *nodes
+        running: {resource: *lv, on: $node}
+      - startsBefore: [*lv, &fs Filesystem directory=/gfs2-share]
+      - each: *nodes
+        running: {resource: *fs, on: $node}
+      - each: *nodes
+        holds: file('$node', '/proc/mounts').matches(' /gfs2-share gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')
+        otherwise: {ko: $node에서 GFS2가 쓰기 가능한 공유 파일 시스템으로 마운트되어 있지 않습니다., en: $node has not mounted the GFS2 for shared writing.}
 
+  - id: fencing
+    guard: true
+    text:
+      ko: 모든 노드를 펜싱할 수 있습니다. DLM은 펜싱이 끝나야 잠금을 복구합니다.
+      en: Every node can still be fenced. The DLM recovers locks only after fencing.
+    checks:
+      - fenceable: all
+
+# The diagnosis covers misspelt devices and types, exclusive activation and failed starts.
 hints:
   - goal: freeze
-    nudge:
-      ko: "pcs property를 봅니다."
-      en: "Look at pcs property."
+    when: property('no-quorum-policy') != 'freeze'
+    nudge: {ko: pcs property를 확인합니다., en: Check pcs property.}
     diagnosis:
-      ko: "쿼럼이 없으면 GFS2를 언마운트할 수 없으므로 기본값 stop은 실패합니다."
-      en: "GFS2 can't be unmounted without quorum, so the default, stop, would fail."
-    command:
-      machine: node1
-      type: >-
-        pcs property set no-quorum-policy=freeze
+      ko: 쿼럼이 없으면 GFS2를 언마운트할 수 없으므로 기본값인 stop은 실패합니다.
+      en: GFS2 cannot be unmounted without quorum, so the default policy, stop, would fail.
+    command: {machine: node1, type: pcs property set no-quorum-policy=freeze}
+
   - goal: locking
-    when: &dlm-if >-
-      !has(machines.node1.cluster.resources.dlm)
-    nudge: &dlm-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &dlm-why
-      ko: "잠금 관리자를 실행하는 리소스가 없습니다."
-      en: "No resource runs the lock manager."
-    command: &dlm
-      machine: node1
-      type: >-
-        pcs resource create dlm ocf:pacemaker:controld op monitor interval=30s on-fail=fence --group gfs2_locking
+    when: size(resources('controld')) == 0
+    nudge: &status {ko: pcs status를 확인합니다., en: Check pcs status.}
+    diagnosis: {ko: DLM을 실행하는 리소스가 없습니다., en: No resource runs the DLM.}
+    command: {machine: node1, type: pcs resource create dlm ocf:pacemaker:controld op monitor interval=30s on-fail=fence --group gfs2_locking}
   - goal: locking
-    when: &lockd-if >-
-      !has(machines.node1.cluster.resources.lvmlockd)
-    nudge: &lockd-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &lockd-why
-      ko: "LVM은 lvmlockd를 통해 DLM을 씁니다."
-      en: "LVM reaches the DLM through lvmlockd."
-    command: &lockd
-      machine: node1
-      type: >-
-        pcs resource create lvmlockd ocf:heartbeat:lvmlockd op monitor interval=30s on-fail=fence --group gfs2_locking --wait=60
+    when: size(resources('heartbeat:lvmlockd')) == 0
+    nudge: *status
+    diagnosis: {ko: lvmlockd를 실행하는 리소스가 없습니다. LVM은 이 데몬을 통해 DLM을 사용합니다., en: 'No resource runs lvmlockd, through which LVM uses the DLM.'}
+    command: {machine: node1, type: pcs resource create lvmlockd ocf:heartbeat:lvmlockd op monitor interval=30s on-fail=fence --group gfs2_locking}
   - goal: locking
-    when: &everywhere-if >-
-      !cib('node1', "//clone/group[@id='gfs2_locking']")
-    nudge: &everywhere-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &everywhere-why
-      ko: "두 데몬은 모든 노드에서 실행되어야 합니다."
-      en: "Every node needs both daemons."
-    command: &everywhere
-      machine: node1
-      type: >-
-        pcs resource clone gfs2_locking interleave=true --wait=60
+    when: >-
+      !cib('node1', "//clone//primitive[@type='controld']") && !cib('node1', "//group/*[@type='controld']/following-sibling::*[@type='lvmlockd']")
+      || cib('node1', "//group/*[@type='lvmlockd']/following-sibling::*[@type='controld']")
+    nudge: *status
+    diagnosis: {ko: 한 그룹에서 DLM이 lvmlockd보다 먼저 시작해야 합니다., en: 'The DLM must start before lvmlockd, in one group.'}
+    command: {machine: node1, type: 'pcs resource group add gfs2_locking resource(controld); pcs resource group add gfs2_locking resource(heartbeat:lvmlockd) --after resource(controld)'}
   - goal: locking
-    nudge:
-      ko: "pcs status의 Failed Resource Actions를 읽습니다."
-      en: "Read Failed Resource Actions in pcs status."
+    when: >-
+      !cib('node1', "//clone//primitive[@type='controld']")
+    nudge: *status
+    diagnosis: {ko: 두 데몬은 모든 노드에서 실행되어야 하므로 그룹을 클론으로 만듭니다., en: 'Every node needs both daemons, so clone the group.'}
+    command: {machine: node1, type: "pcs resource clone fact(resource('controld').parents[0]) interleave=true --wait=60"}
+
+  - goal: filesystem
+    when: "!has(lvm('node1').vgs.vg_gfs2)"
+    nudge: &vgs {ko: node1에서 vgs와 lvs를 실행합니다., en: Run vgs and lvs on node1.}
+    diagnosis: {ko: 볼륨 그룹 vg_gfs2가 없습니다., en: The volume group vg_gfs2 does not exist.}
+    command: {machine: node1, type: vgcreate --shared vg_gfs2 /dev/sdd}
+  - goal: filesystem
+    when: has(lvm('node1').vgs.vg_gfs2) && !lvm('node1').vgs.vg_gfs2.shared
+    nudge: *vgs
+    diagnosis: {ko: Attr가 s로 끝나지 않습니다. --shared 없이 만든 볼륨 그룹입니다., en: 'Attr does not end in s: the volume group was created without --shared.'}
+    command: {machine: node1, type: vgchange -an vg_gfs2; vgchange --lock-type dlm vg_gfs2; vgchange --lock-start vg_gfs2}
+  - goal: filesystem
+    when: has(lvm('node1').vgs.vg_gfs2) && size(lvm('node1').vgs.vg_gfs2.lvs) == 0
+    nudge: *vgs
+    diagnosis: {ko: 논리 볼륨이 없습니다. sy는 공유 잠금으로 활성화한다는 뜻입니다., en: There is no logical volume. sy activates it with a shared lock.}
+    command: {machine: node1, type: lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2}
+  - goal: filesystem
+    when: has(lvm('node1').vgs.vg_gfs2) && !has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
+    nudge: *vgs
+    diagnosis: {ko: 논리 볼륨의 이름이 다릅니다., en: The logical volume has a different name.}
+    command: {machine: node1, type: "lvrename vg_gfs2 fact(lvm('node1').vgs.vg_gfs2.lvs.map(lv, lv)[0]) lv_gfs2"}
+  - goal: filesystem
+    when: has(lvm('node1').vgs.vg_gfs2) && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem != 'gfs2'
+    nudge: {ko: node1에서 lsblk -f를 실행합니다., en: Run lsblk -f on node1.}
+    diagnosis: {ko: 볼륨에 GFS2가 없습니다., en: The volume holds no GFS2.}
+    command: {machine: node1, type: 'vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2; mkfs.gfs2 -O -j3 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2'}
+  - goal: filesystem
+    when: >-
+      has(lvm('node1').vgs.vg_gfs2) && !(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.lockproto == 'lock_dlm'
+      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.locktable.startsWith('ha_cluster_lab:'))
+    nudge: {ko: node1에서 tunegfs2 -l /dev/vg_gfs2/lv_gfs2를 실행합니다., en: Run tunegfs2 -l /dev/vg_gfs2/lv_gfs2 on node1.}
     diagnosis:
-      ko: "원인을 고친 뒤에도 실패 기록이 남아 있으면 그 노드에서는 다시 시작하지 않습니다."
-      en: "A failed start keeps a resource off its node until it is cleaned up, even after its cause is gone."
+      ko: 잠금 프로토콜은 lock_dlm이어야 하고, 잠금 테이블은 클러스터 이름으로 시작해야 합니다.
+      en: The lock protocol must be lock_dlm, and the lock table must begin with the cluster name.
+    command: {machine: node1, type: 'vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2; tunegfs2 -o lockproto=lock_dlm,locktable=ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2'}
+  - goal: filesystem
+    when: runs('Filesystem directory=/gfs2-share') != '' && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals < 3
+    nudge: &journals {ko: 파일 시스템을 마운트할 노드는 몇 개이고 저널은 몇 개입니까?, en: 'How many nodes will mount it, and how many journals does it have?'}
+    diagnosis: &journal-each
+      ko: 마운트하는 노드마다 저널이 하나씩 필요합니다. 저널은 마운트한 상태에서 추가합니다.
+      en: Each node that mounts it needs a journal. Journals are added while it is mounted.
+    command: {machine: runs(Filesystem), type: "gfs2_jadd -j fact(3 - lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals) /gfs2-share"}
+  - goal: filesystem
+    when: has(lvm('node1').vgs.vg_gfs2) && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals < 3
+    nudge: *journals
+    diagnosis: *journal-each
     command:
       machine: node1
       type: >-
-        pcs resource cleanup
-  - {goal: filesystem, when: *dlm-if, nudge: *dlm-look, diagnosis: *dlm-why, command: *dlm}
-  - {goal: filesystem, when: *lockd-if, nudge: *lockd-look, diagnosis: *lockd-why, command: *lockd}
-  - {goal: filesystem, when: *everywhere-if, nudge: *everywhere-look, diagnosis: *everywhere-why, command: *everywhere}
-  - goal: filesystem
-    when: &vg-if >-
-      !has(lvm('node1').vgs.vg_gfs2)
-    nudge: &vg-look
-      ko: "node1에서 vgs와 lvs를 봅니다."
-      en: "Look at vgs and lvs on node1."
-    diagnosis: &vg-why
-      ko: "공유 VG가 없습니다."
-      en: "There is no shared VG."
-    command: &vg
+        vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2;
+        mount /dev/vg_gfs2/lv_gfs2 /mnt && gfs2_jadd -j fact(3 - lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals) /mnt; umount /mnt
+
+  - goal: mounted
+    when: has(lvm('node1').vgs.vg_gfs2) && size(resources('LVM-activate')) == 0
+    nudge: *status
+    diagnosis: {ko: 볼륨을 활성화하는 리소스가 없습니다., en: No resource activates the volume.}
+    command:
       machine: node1
-      type: >-
-        vgcreate --shared vg_gfs2 /dev/sdd
-  - goal: filesystem
-    when: &share-if >-
-      has(lvm('node1').vgs.vg_gfs2)
-      && !lvm('node1').vgs.vg_gfs2.shared
-    nudge: &share-look
-      ko: "node1에서 vgs와 lvs를 봅니다."
-      en: "Look at vgs and lvs on node1."
-    diagnosis: &share-why
-      ko: "Attr가 s로 끝나지 않습니다. --shared 없이 만든 VG입니다."
-      en: "Attr doesn't end in s: the VG was made without --shared."
-    command: &share
-      machine: node1
-      type: >-
-        vgchange -an vg_gfs2; vgchange --lock-type dlm vg_gfs2; vgchange --lock-start vg_gfs2
-  - goal: filesystem
-    when: &lv-if >-
-      has(lvm('node1').vgs.vg_gfs2)
-      && !has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
-    nudge: &lv-look
-      ko: "node1에서 vgs와 lvs를 봅니다."
-      en: "Look at vgs and lvs on node1."
-    diagnosis: &lv-why
-      ko: "논리 볼륨이 없습니다. sy는 공유 잠금으로 활성화합니다."
-      en: "There is no logical volume. sy activates it with a shared lock."
-    command: &lv
-      machine: node1
-      type: >-
-        lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2
-  - goal: filesystem
-    when: &mkfs-if >-
-      has(lvm('node1').vgs.vg_gfs2)
-      && has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem != 'gfs2'
-    nudge: &mkfs-look
-      ko: "node1에서 lsblk -f를 봅니다."
-      en: "Look at lsblk -f on node1."
-    diagnosis: &mkfs-why
-      ko: "볼륨에 GFS2가 없습니다."
-      en: "The volume has no GFS2."
-    command: &mkfs
-      machine: node1
-      type: >-
-        vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2; mkfs.gfs2 -O -j3 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
-  - goal: filesystem
-    when: &table-if >-
-      has(lvm('node1').vgs.vg_gfs2)
-      && has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem == 'gfs2'
-      && !(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.lockproto == 'lock_dlm' && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.locktable.startsWith('ha_cluster_lab:'))
-    nudge: &table-look
-      ko: "마운트가 실패한 노드에서 dmesg를 봅니다."
-      en: "Look at dmesg where a mount has failed."
-    diagnosis: &table-why
-      ko: "프로토콜은 lock_dlm이고, 잠금 테이블은 클러스터 이름으로 시작해야 합니다."
-      en: "The protocol must be lock_dlm, and the lock table must begin with the cluster's name."
-    command: &table
-      machine: node1
-      type: >-
-        vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2; tunegfs2 -o lockproto=lock_dlm,locktable=ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
-  - goal: filesystem
-    when: &journals-node1-if >-
-      has(lvm('node1').vgs.vg_gfs2)
-      && has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem == 'gfs2'
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals < 3 && file('node1', '/proc/mounts').contains(' /gfs2-share ')
-    nudge: &journals-node1-look
-      ko: "마운트가 실패한 노드에서 dmesg를 봅니다."
-      en: "Look at dmesg where a mount has failed."
-    diagnosis: &journals-node1-why
-      ko: "마운트하는 노드마다 저널이 하나씩 필요합니다. 마운트한 채로 추가할 수 있습니다."
-      en: "Each node that mounts needs a journal. They are added while it is mounted."
-    command: &journals-node1
-      machine: node1
-      type: >-
-        gfs2_jadd -j2 /gfs2-share
-  - goal: filesystem
-    when: &journals-node2-if >-
-      has(lvm('node1').vgs.vg_gfs2)
-      && has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem == 'gfs2'
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals < 3 && file('node2', '/proc/mounts').contains(' /gfs2-share ')
-    nudge: &journals-node2-look
-      ko: "마운트가 실패한 노드에서 dmesg를 봅니다."
-      en: "Look at dmesg where a mount has failed."
-    diagnosis: &journals-node2-why
-      ko: "마운트하는 노드마다 저널이 하나씩 필요합니다. 마운트한 채로 추가할 수 있습니다."
-      en: "Each node that mounts needs a journal. They are added while it is mounted."
-    command: &journals-node2
-      machine: node2
-      type: >-
-        gfs2_jadd -j2 /gfs2-share
-  - goal: filesystem
-    when: &journals-node3-if >-
-      has(lvm('node1').vgs.vg_gfs2)
-      && has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem == 'gfs2'
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals < 3 && file('node3', '/proc/mounts').contains(' /gfs2-share ')
-    nudge: &journals-node3-look
-      ko: "마운트가 실패한 노드에서 dmesg를 봅니다."
-      en: "Look at dmesg where a mount has failed."
-    diagnosis: &journals-node3-why
-      ko: "마운트하는 노드마다 저널이 하나씩 필요합니다. 마운트한 채로 추가할 수 있습니다."
-      en: "Each node that mounts needs a journal. They are added while it is mounted."
-    command: &journals-node3
-      machine: node3
-      type: >-
-        gfs2_jadd -j2 /gfs2-share
-  - goal: filesystem
-    when: &journals-if >-
-      has(lvm('node1').vgs.vg_gfs2)
-      && has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem == 'gfs2'
-      && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals < 3
-    nudge: &journals-look
-      ko: "마운트가 실패한 노드에서 dmesg를 봅니다."
-      en: "Look at dmesg where a mount has failed."
-    diagnosis: &journals-why
-      ko: "마운트하는 노드마다 저널이 하나씩 필요합니다. 마운트한 채로 추가할 수 있습니다."
-      en: "Each node that mounts needs a journal. They are added while it is mounted."
-    command: &journals
-      machine: node1
-      type: >-
-        vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2; mount /dev/vg_gfs2/lv_gfs2 /mnt && gfs2_jadd -j2 /mnt; umount /mnt
-  - {goal: mounted, when: *dlm-if, nudge: *dlm-look, diagnosis: *dlm-why, command: *dlm}
-  - {goal: mounted, when: *lockd-if, nudge: *lockd-look, diagnosis: *lockd-why, command: *lockd}
-  - {goal: mounted, when: *everywhere-if, nudge: *everywhere-look, diagnosis: *everywhere-why, command: *everywhere}
-  - {goal: mounted, when: *vg-if, nudge: *vg-look, diagnosis: *vg-why, command: *vg}
-  - {goal: mounted, when: *share-if, nudge: *share-look, diagnosis: *share-why, command: *share}
-  - {goal: mounted, when: *lv-if, nudge: *lv-look, diagnosis: *lv-why, command: *lv}
-  - {goal: mounted, when: *mkfs-if, nudge: *mkfs-look, diagnosis: *mkfs-why, command: *mkfs}
-  - {goal: mounted, when: *table-if, nudge: *table-look, diagnosis: *table-why, command: *table}
-  - {goal: mounted, when: *journals-node1-if, nudge: *journals-node1-look, diagnosis: *journals-node1-why, command: *journals-node1}
-  - {goal: mounted, when: *journals-node2-if, nudge: *journals-node2-look, diagnosis: *journals-node2-why, command: *journals-node2}
-  - {goal: mounted, when: *journals-node3-if, nudge: *journals-node3-look, diagnosis: *journals-node3-why, command: *journals-node3}
-  - {goal: mounted, when: *journals-if, nudge: *journals-look, diagnosis: *journals-why, command: *journals}
+      type: pcs resource create gfs2_lv ocf:heartbeat:LVM-activate vgname=vg_gfs2 lvname=lv_gfs2 activation_mode=shared vg_access_mode=lvmlockd --group gfs2_vg
+  - goal: mounted
+    when: size(resources('LVM-activate')) > 0 && size(resources('LVM-activate vgname=vg_gfs2')) == 0
+    nudge: &config {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
+    diagnosis: {ko: vgname이 vg_gfs2가 아닙니다., en: vgname is not vg_gfs2.}
+    command: {machine: node1, type: pcs resource update resource(LVM-activate) vgname=vg_gfs2}
   - goal: mounted
     when: >-
-      !has(machines.node1.cluster.resources.gfs2_lv)
-    nudge:
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis:
-      ko: "볼륨을 활성화하는 리소스가 없습니다."
-      en: "No resource activates the volume."
-    command:
-      machine: node1
-      type: >-
-        pcs resource create gfs2_lv ocf:heartbeat:LVM-activate vgname=vg_gfs2 lvname=lv_gfs2 activation_mode=shared vg_access_mode=lvmlockd --group gfs2_vg
+      size(resources('gfs2_vg')) > 0 && !cib('node1', "//clone//primitive[@type='LVM-activate']")
+    nudge: *status
+    diagnosis: {ko: 클론이 아닌 그룹은 한 노드에서만 실행됩니다., en: A group that is not cloned runs on one node only.}
+    command: {machine: node1, type: pcs resource clone gfs2_vg interleave=true}
   - goal: mounted
     when: >-
-      !cib('node1', "//clone/group[@id='gfs2_vg']")
-    nudge:
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis:
-      ko: "그룹이 한 노드에서만 실행됩니다."
-      en: "The group runs on one node only."
-    command:
-      machine: node1
-      type: >-
-        pcs resource clone gfs2_vg interleave=true
+      resources('LVM-activate').exists(r, r.parents != resource('controld').parents)
+      && !cib('node1', "//rsc_order[@then=//clone[.//@type='LVM-activate']/@id and not(@kind='Optional') or resource_set]")
+    nudge: &constraints {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
+    diagnosis: {ko: 볼륨이 잠금 서비스의 시작을 기다리지 않습니다., en: The volume does not wait for the lock services to start.}
+    command: {machine: node1, type: "pcs constraint order start fact(resource('heartbeat:lvmlockd').parents[0]) then fact(resource('LVM-activate').parents[0])"}
   - goal: mounted
     when: >-
-      !cib('node1', "//rsc_order[@first='gfs2_locking-clone' and @then='gfs2_vg-clone']")
-    nudge:
-      ko: "pcs constraint를 봅니다."
-      en: "Look at pcs constraint."
-    diagnosis:
-      ko: "부팅할 때 볼륨이 잠금 관리자를 기다리지 않습니다."
-      en: "At boot the volume wouldn't wait for the lock manager."
-    command:
-      machine: node1
-      type: >-
-        pcs constraint order start gfs2_locking-clone then gfs2_vg-clone
+      resources('LVM-activate').exists(r, r.parents != resource('controld').parents) && !cib('node1', "//rsc_colocation[not(starts-with(@score, '-'))]")
+    nudge: *constraints
+    diagnosis: {ko: 볼륨을 잠금 서비스와 같은 노드에 두는 제약 조건이 없습니다., en: No constraint keeps the volume on nodes that run the lock services.}
+    command: {machine: node1, type: "pcs constraint colocation add fact(resource('LVM-activate').parents[0]) with fact(resource('heartbeat:lvmlockd').parents[0])"}
   - goal: mounted
-    when: >-
-      !cib('node1', "//rsc_colocation[@rsc='gfs2_vg-clone' and @with-rsc='gfs2_locking-clone']")
-    nudge:
-      ko: "pcs constraint를 봅니다."
-      en: "Look at pcs constraint."
-    diagnosis:
-      ko: "잠금 관리자가 없는 노드에도 볼륨이 배치될 수 있습니다."
-      en: "The volume could be placed on a node without a lock manager."
+    when: size(resources('LVM-activate')) > 0 && size(resources('Filesystem')) == 0
+    nudge: *status
+    diagnosis: {ko: 볼륨을 마운트하는 리소스가 없습니다., en: No resource mounts the volume.}
     command:
       machine: node1
       type: >-
-        pcs constraint colocation add gfs2_vg-clone with gfs2_locking-clone
+        pcs resource create gfs2_fs ocf:heartbeat:Filesystem device=/dev/vg_gfs2/lv_gfs2 directory=/gfs2-share fstype=gfs2 options=noatime
+        op monitor interval=10s on-fail=fence --group gfs2_vg --wait=60
   - goal: mounted
-    when: >-
-      !has(machines.node1.cluster.resources.gfs2_fs)
-    nudge:
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis:
-      ko: "마운트하는 리소스가 없습니다."
-      en: "No resource mounts it."
-    command:
-      machine: node1
-      type: >-
-        pcs resource create gfs2_fs ocf:heartbeat:Filesystem device=/dev/vg_gfs2/lv_gfs2 directory=/gfs2-share fstype=gfs2 options=noatime op monitor interval=10s on-fail=fence --group gfs2_vg --wait=60
+    when: size(resources('Filesystem')) > 0 && size(resources('Filesystem directory=/gfs2-share')) == 0
+    nudge: *config
+    diagnosis: {ko: 마운트 지점이 /gfs2-share가 아닙니다., en: The mount point is not /gfs2-share.}
+    command: {machine: node1, type: pcs resource update resource(Filesystem) directory=/gfs2-share}
   - goal: mounted
-    nudge:
-      ko: "lvmlockctl -i와 pcs status의 실패 기록을 봅니다."
-      en: "Look at lvmlockctl -i, and at the failures in pcs status."
-    diagnosis:
-      ko: "node1이 배타 잠금(ex)을 쥐고 있거나 실패 기록이 남아 있으면 다른 노드는 시작하지 못합니다."
-      en: "Other nodes can't start while node1 holds an exclusive lock (ex), or old failures stand."
-    command:
-      machine: node1
-      type: >-
-        vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2; pcs resource cleanup
+    when: size(resources('Filesystem')) > 0 && resource('Filesystem').parents != resource('LVM-activate').parents
+    nudge: *status
+    diagnosis: {ko: 파일 시스템이 볼륨과 같은 그룹에 있지 않습니다., en: The file system is not in the same group as its volume.}
+    command: {machine: node1, type: pcs resource group add gfs2_vg resource(Filesystem)}
 
 exam:
   - id: split
-    title: {ko: node3이 고립된 동안 node1이 파일을 씁니다., en: node1 writes while node3 is cut off.}
+    title: {ko: node3이 고립된 동안 node1이 파일을 씁니다., en: node1 writes while node3 is isolated.}
+    weight: 1
     do:
       - run: {machine: node3, command: echo three > /gfs2-share/exam}
       - unplug: node3 eth1
@@ -396,9 +224,10 @@ exam:
     expect:
       - within: 60
         holds: file('node2', '/gfs2-share/exam') == 'three\none\n'
-        text: {ko: 펜싱이 끝나면 node2가 두 노드가 쓴 내용을 읽습니다., en: After the fencing node2 reads what both have written.}
+        text: {ko: 펜싱이 끝나면 node2가 두 노드가 쓴 내용을 모두 읽습니다., en: 'After the fencing, node2 reads what both nodes wrote.'}
   - id: frozen
-    title: {ko: node2의 커널이 멈춥니다., en: node2's kernel stands still.}
+    title: {ko: node2의 커널이 멈춥니다., en: The kernel of node2 hangs.}
+    weight: 1
     do:
       - fault: {kind: power, machine: node2, action: freeze}
       - wait: 10
@@ -406,7 +235,10 @@ exam:
     expect:
       - within: 240
         holds: file('node2', '/gfs2-share/exam') == 'meanwhile\n'
-        text: {ko: node2는 펜싱된 뒤 스스로 다시 마운트합니다., en: node2 is fenced and mounts it again by itself.}
+        text: {ko: node2가 펜싱된 뒤 자동으로 다시 마운트합니다., en: node2 is fenced and mounts it again automatically.}
+    always:
+      holds: size(machines.node1.mounted) > 0 && size(machines.node3.mounted) > 0
+      text: {ko: 다른 노드는 마운트를 유지합니다(interleave=true)., en: The other nodes keep it mounted (interleave=true).}
 
 symptoms:
   - {at: start, machine: node1, run: vgcreate --shared vg_gfs2 /dev/sdd, shows: requires lvmlockd}

@@ -1,183 +1,263 @@
-# One target, and its three disks on four nodes: built so that it comes back by itself.
+# One target whose three disks reach four nodes, and come back after a reboot.
 id: iscsi
 format: 2
 exercise: ex03
-title: {ko: 'iSCSI로 디스크 함께 쓰기', en: 'Share disks over iSCSI'}
+title: {ko: iSCSI로 디스크 함께 쓰기, en: Share disks over iSCSI}
 world: ready
 machines: [node4, node1, node2, node3]
 
 goals:
   - id: luns
-    level: required
     text:
-      ko: 'node4가 2 GiB 디스크 세 개를 LUN으로 내보냅니다.'
-      en: 'node4 exports three disks of 2 GiB as LUNs.'
+      ko: node4가 2 GiB 디스크 세 개를 LUN으로 내보냅니다.
+      en: node4 exports three 2 GiB disks as LUNs.
     checks:
-      - holds: 'size(machines.node4.target.backstores.filter(b, b.gib == 2.0)) >= 3'
-        otherwise: {ko: '2 GiB 백스토어가 아직 세 개가 안 됩니다.', en: "There aren't three backstores of 2 GiB yet."}
-      - holds: 'size(machines.node4.target.backstores.filter(b, b.gib == 2.0 && b.exported)) >= 3'
-        otherwise: {ko: 'LUN이 되지 않은 백스토어가 있습니다.', en: "Some backstore isn't a LUN."}
+      - holds: size(machines.node4.target.backstores.filter(b, b.gib == 2.0)) >= 3
+        otherwise: {ko: 2 GiB 백스토어가 세 개보다 적습니다., en: There are fewer than three 2 GiB backstores.}
+      - holds: size(machines.node4.target.backstores.filter(b, b.gib == 2.0 && b.exported)) >= 3
+        otherwise: {ko: LUN으로 등록하지 않은 백스토어가 있습니다., en: A backstore is not exported as a LUN.}
 
   - id: acls
-    level: required
     text:
-      ko: '노드마다 자기만의 이니시에이터 이름과 그 이름의 ACL이 있습니다.'
-      en: 'Every node has an initiator name of its own, and an ACL of that name.'
+      ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다.
+      en: Every node has a unique initiator name, with an ACL that allows reading and writing.
     checks:
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, 'iscsi-initiator-utils' in machines[n].packages)"
-        otherwise: {ko: 'iscsi-initiator-utils가 없는 노드가 있습니다.', en: 'Some node lacks iscsi-initiator-utils.'}
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name != '' && ['node1', 'node2', 'node3', 'node4'].all(m, m == n || machines[m].initiator.name != machines[n].initiator.name))"
-        otherwise: {ko: '이름이 없거나 다른 노드와 같은 노드가 있습니다.', en: "Some node has no name, or another node's."}
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node4.target.acls)"
-        otherwise: {ko: '타깃의 ACL에 이름이 없는 노드가 있습니다.', en: "Some node's name is in no ACL of the target."}
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node4.target.acls && machines.node4.target.acls[machines[n].initiator.name] >= 3)"
-        otherwise: {ko: 'LUN이 세 개가 안 되는 ACL이 있습니다.', en: 'Some ACL has fewer than three LUNs.'}
+      - each: &nodes [node1, node2, node3, node4]
+        holds: "'iscsi-initiator-utils' in machines.$node.packages"
+        otherwise: {ko: $node에 iscsi-initiator-utils가 설치되어 있지 않습니다., en: iscsi-initiator-utils is not installed on $node.}
+      - each: *nodes
+        holds: machines.$node.initiator.name != '' && machines.exists_one(m, machines[m].initiator.name == machines.$node.initiator.name)
+        otherwise: {ko: $node의 이니시에이터 이름이 없거나 다른 노드와 같습니다., en: The initiator name of $node is missing or not unique.}
+      - each: *nodes
+        holds: machines.$node.initiator.name in machines.node4.target.acls
+        otherwise: {ko: 타깃에 $node의 이니시에이터 이름으로 된 ACL이 없습니다., en: The target has no ACL for the initiator name of $node.}
+      - each: *nodes
+        holds: machines.node4.target.writable[machines.$node.initiator.name] >= 3
+        otherwise: {ko: $node의 ACL에 쓰기 가능한 LUN이 세 개보다 적습니다., en: The ACL of $node has fewer than three writable LUNs.}
 
   - id: disks
-    level: required
     text:
-      ko: '네 노드가 같은 디스크 세 개를 봅니다.'
-      en: 'All four nodes see the same three disks.'
+      ko: 네 노드에 같은 디스크 세 개가 보입니다.
+      en: All four nodes see the same three disks.
     checks:
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines[n].initiator.sessions)"
-        otherwise: {ko: '자기 이름으로 로그인하지 않은 노드가 있습니다.', en: "Some node isn't logged in under its own name."}
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3 && machines[n].initiator.disks == machines.node1.initiator.disks)"
-        otherwise: {ko: '디스크가 모자라거나 다른 노드가 있습니다.', en: 'Some node has fewer disks, or other ones.'}
+      - each: *nodes
+        holds: machines.$node.initiator.name in machines.$node.initiator.sessions
+        otherwise: {ko: $node에 현재 이니시에이터 이름으로 로그인한 세션이 없습니다., en: $node is not logged in under its current initiator name.}
+      - each: *nodes
+        holds: size(machines.$node.initiator.disks) >= 3
+        otherwise: {ko: $node에 보이는 iSCSI 디스크가 세 개보다 적습니다., en: $node sees fewer than three iSCSI disks.}
+      - each: [node2, node3, node4]
+        holds: size(machines.$node.initiator.disks.filter(d, d in machines.node1.initiator.disks)) >= 3
+        otherwise: {ko: $node에 보이는 디스크가 node1과 다릅니다., en: $node and node1 see different disks.}
 
   - id: purpose
-    level: extended
     text:
-      ko: '어느 디스크가 NFS용이고 GFS2용인지 이름으로 알 수 있습니다.'
-      en: 'The names tell which disk is for NFS and which for GFS2.'
+      ko: 백스토어나 파일의 이름으로 NFS용 디스크와 GFS2용 디스크를 구별할 수 있습니다.
+      en: The backstore or file names show which disk is for NFS and which is for GFS2.
     checks:
-      - holds: "['nfs', 'gfs'].all(use, machines.node4.target.backstores.exists(b, b.exported && (b.name + b.file).contains(use)))"
-        otherwise: {ko: '이름에 nfs나 gfs2가 든 LUN이 모자랍니다.', en: 'A LUN with nfs or gfs2 in its name is missing.'}
+      - holds: machines.node4.target.backstores.exists(b, b.exported && (b.name + b.file).matches('(?i)nfs'))
+        otherwise: {ko: 이름에 nfs가 들어간 LUN이 없습니다., en: No LUN has nfs in its name.}
+      - holds: machines.node4.target.backstores.exists(b, b.exported && (b.name + b.file).matches('(?i)gfs'))
+        otherwise: {ko: 이름에 gfs2가 들어간 LUN이 없습니다., en: No LUN has gfs2 in its name.}
 
   - id: boot
-    level: required
     text:
-      ko: '재부팅한 뒤에도 모두 저절로 돌아옵니다.'
-      en: 'After a reboot everything comes back by itself.'
+      ko: 재부팅한 뒤에도 타깃과 세션이 자동으로 복구됩니다.
+      en: The target and the sessions come back automatically after a reboot.
     checks:
-      - holds: 'machines.node4.target.saved'
-        otherwise: {ko: '지금의 타깃 설정이 저장되어 있지 않습니다.', en: "The target's present configuration isn't saved."}
-      - holds: 'machines.node4.units.target.enabled'
-        otherwise: {ko: 'target.service가 부팅할 때 시작하지 않습니다.', en: "target.service doesn't start at boot."}
-      - holds: "'iscsi-target' in machines.node4.firewall.permanent || file('node4', '/etc/firewalld/zones/public.xml').contains('3260')"
-        otherwise: {ko: '영구 방화벽 규칙에 iscsi-target이 없습니다.', en: 'The permanent firewall rules lack iscsi-target.'}
-      - holds: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.automatic && machines[n].units.iscsi.enabled)"
-        otherwise: {ko: '부팅할 때 로그인하지 않는 노드가 있습니다.', en: "Some node doesn't log in at boot."}
+      - holds: machines.node4.target.saved
+        otherwise: {ko: 현재 타깃 설정이 저장되어 있지 않습니다., en: The current target configuration is not saved.}
+      - holds: machines.node4.units.target.enabled
+        otherwise: {ko: node4에서 target.service가 부팅할 때 시작하지 않습니다., en: target.service is not enabled on node4.}
+      - holds: allows('node4', '192.168.90.110', 3260)
+        otherwise: {ko: node4의 방화벽이 지금 또는 재부팅 뒤에 iSCSI를 막습니다., en: 'The firewall of node4 blocks iSCSI, now or after a reboot.'}
+      - each: *nodes
+        holds: machines.$node.initiator.automatic && machines.$node.units.iscsi.enabled
+        otherwise: {ko: $node에서 부팅할 때 로그인하지 않습니다., en: $node does not log in at boot.}
 
 hints:
   - goal: luns
     when: "!('targetcli' in machines.node4.packages)"
-    nudge: {ko: 'node4에서 targetcli ls를 해 봅니다.', en: 'Try targetcli ls on node4.'}
-    diagnosis: {ko: '타깃은 커널에 있고, targetcli로 설정합니다.', en: 'The target is in the kernel; targetcli configures it.'}
-    command: {machine: node4, type: 'dnf -y install targetcli'}
+    nudge: &tree {ko: node4에서 targetcli ls를 실행해 봅니다., en: Run targetcli ls on node4.}
+    diagnosis: {ko: 타깃을 설정하는 targetcli가 설치되어 있지 않습니다., en: 'targetcli, which configures the target, is not installed.'}
+    command: {machine: node4, type: dnf -y install targetcli}
   - goal: luns
-    when: 'size(machines.node4.target.backstores) == 0'
-    nudge: {ko: 'targetcli ls backstores에 무엇이 있습니까?', en: 'What does targetcli ls backstores show?'}
-    diagnosis: {ko: '백스토어가 파일을 디스크로 만듭니다. 디렉터리가 먼저 있어야 합니다.', en: 'A backstore makes a disk of a file. Its directory has to be there first.'}
-    command: {machine: node4, type: 'mkdir -p /var/lib/iscsi_disks; for b in data nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done'}
+    when: machines.node4.target.backstores.exists(b, b.gib != 2.0 && b.name in ['data', 'nfs', 'gfs2'])
+    nudge: {ko: targetcli ls backstores에서 크기를 확인합니다., en: Check the sizes in targetcli ls backstores.}
+    diagnosis:
+      ko: 크기가 2 GiB가 아닌 백스토어가 있습니다. 기존 파일은 크기가 유지되므로 파일도 함께 지우고 다시 만듭니다.
+      en: A backstore is not 2 GiB. An existing file keeps its size, so delete the file too before you create it again.
+    command:
+      machine: node4
+      type: >-
+        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.gib != 2.0)[0].name);
+        rm -f fact(machines.node4.target.backstores.filter(b, b.gib != 2.0)[0].path)
   - goal: luns
-    when: '!(size(machines.node4.target.backstores.filter(b, b.gib == 2.0)) >= 3)'
-    nudge: {ko: 'targetcli ls backstores에서 개수, 파일 이름, 크기를 봅니다.', en: 'Look at number, file names and sizes in targetcli ls backstores.'}
-    diagnosis: {ko: '이미 있는 파일은 원래 크기를 지킵니다. 크기를 맞추고 백스토어를 다시 만듭니다.', en: 'A file that is there keeps its size. Size the files, and make the backstores anew.'}
-    command: {machine: node4, type: 'mkdir -p /var/lib/iscsi_disks; for b in data nfs gfs2; do targetcli backstores/fileio delete $b; truncate -s 2G /var/lib/iscsi_disks/$b.img; targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img; done'}
+    when: size(machines.node4.target.backstores.filter(b, b.gib == 2.0)) < 3
+    nudge: *tree
+    diagnosis:
+      ko: 2 GiB 백스토어가 더 필요합니다. 파일을 둘 디렉터리가 먼저 있어야 합니다.
+      en: More 2 GiB backstores are needed. The directory for their files must exist first.
+    command:
+      machine: node4
+      type: mkdir -p /var/lib/iscsi_disks; for b in data nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
   - goal: luns
-    when: 'size(machines.node4.target.names) == 0'
-    nudge: {ko: 'targetcli ls iscsi는 비어 있습니다.', en: 'targetcli ls iscsi is empty.'}
-    diagnosis: {ko: '디스크를 내보낼 타깃이 필요합니다. 그 이름이 IQN입니다.', en: 'Disks are exported by a target. Its name is an IQN.'}
+    when: size(machines.node4.target.names) == 0
+    nudge: *tree
+    diagnosis: {ko: 디스크를 내보낼 타깃이 없습니다. 타깃의 이름은 IQN 형식입니다., en: There is no target to export the disks. Its name is an IQN.}
     command: {machine: node4, type: 'targetcli iscsi/ create iqn.2023-02.com.example:blocks'}
   - goal: luns
-    when: "'targetcli' in machines.node4.packages"
-    nudge: {ko: 'targetcli ls에서 deactivated를 찾아봅니다.', en: 'Look for "deactivated" in targetcli ls.'}
-    diagnosis: {ko: 'LUN이 아닌 백스토어는 아무도 보지 못합니다. 로그인은 되어도 디스크가 없습니다.', en: "Nobody sees a backstore that isn't a LUN: the login works, and no disk appears."}
-    command: {machine: node4, type: "t=$(targetcli ls iscsi 1 | awk 'NR == 2 {print $2}'); for b in $(targetcli ls backstores/fileio | awk '/deactivated/ {print $2}'); do targetcli iscsi/$t/tpg1/luns create /backstores/fileio/$b; done"}
+    when: &unexported-if machines.node4.target.backstores.exists(b, !b.exported && b.gib == 2.0)
+    nudge: &unexported-look {ko: targetcli ls에서 deactivated를 찾아봅니다., en: Look for "deactivated" in targetcli ls.}
+    diagnosis: &unexported-why
+      ko: LUN으로 등록하지 않은 백스토어는 이니시에이터에 보이지 않습니다.
+      en: Initiators do not see a backstore until it is exported as a LUN.
+    command: &export
+      machine: node4
+      type: >-
+        targetcli iscsi/fact(machines.node4.target.names[0])/tpg1/luns create
+        /backstores/fileio/fact(machines.node4.target.backstores.filter(b, !b.exported && b.gib == 2.0)[0].name)
+
   - goal: acls
-    when: "!['node1', 'node2', 'node3', 'node4'].all(n, 'iscsi-initiator-utils' in machines[n].packages)"
-    nudge: {ko: '각 노드에 iscsiadm이 있습니까?', en: 'Does every node have iscsiadm?'}
-    diagnosis: {ko: '이니시에이터는 iscsi-initiator-utils 패키지에 있습니다.', en: 'The initiator is in the package iscsi-initiator-utils.'}
-    command: {machine: node1, type: 'for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "dnf -y install iscsi-initiator-utils"; done'}
+    each: *nodes
+    when: "!('iscsi-initiator-utils' in machines.$node.packages)"
+    nudge: {ko: $node에 iscsiadm 명령이 있습니까?, en: Does $node have the iscsiadm command?}
+    diagnosis: {ko: 이니시에이터는 iscsi-initiator-utils 패키지에 들어 있습니다., en: The initiator is in the iscsi-initiator-utils package.}
+    command: {machine: $node, type: dnf -y install iscsi-initiator-utils}
   - goal: acls
-    when: "!(['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name != '' && ['node1', 'node2', 'node3', 'node4'].all(m, m == n || machines[m].initiator.name != machines[n].initiator.name)) && ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node4.target.acls)) && !['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name == 'iqn.2023-02.com.example:' + n + '.init')"
-    nudge: {ko: '노드들의 /etc/iscsi/initiatorname.iscsi를 서로, 그리고 ACL과 견주어 봅니다.', en: "Compare the nodes' /etc/iscsi/initiatorname.iscsi with each other, and with the ACLs."}
-    diagnosis: {ko: 'ACL에 없는 이름은 오류 24를 받고, 이름이 같은 노드는 서로를 밀어냅니다(1020). iscsid는 시작할 때만 이름을 읽습니다.', en: 'A name without an ACL gets error 24; nodes of one name throw each other out (1020). iscsid reads the name only when it starts.'}
-    command: {machine: node1, type: 'for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "echo InitiatorName=iqn.2023-02.com.example:node$i.init > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid"; done'}
+    each: *nodes
+    when: >-
+      machines.$node.initiator.name != 'iqn.2023-02.com.example:$node.init' && (machines.$node.initiator.name == ''
+      || machines.$node.initiator.name.startsWith('iqn.1994-05.com.redhat') && !(machines.$node.initiator.name in machines.node4.target.acls)
+      || !machines.exists_one(m, machines[m].initiator.name == machines.$node.initiator.name))
+    nudge: {ko: $node의 /etc/iscsi/initiatorname.iscsi를 확인합니다., en: Read /etc/iscsi/initiatorname.iscsi on $node.}
+    diagnosis:
+      ko: $node에 고유한 이름을 지정하지 않았습니다. iscsid는 시작할 때만 이름을 읽습니다.
+      en: $node has not been given a name of its own. iscsid reads the name only when it starts.
+    command:
+      machine: $node
+      type: echo InitiatorName=iqn.2023-02.com.example:$node.init > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
   - goal: acls
-    when: "size(machines.node4.target.backstores.filter(b, b.gib == 2.0 && b.exported)) >= 3 && !['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node4.target.acls)"
-    nudge: {ko: 'targetcli ls iscsi의 acls 아래에 누가 있습니까?', en: 'Who stands below acls in targetcli ls iscsi?'}
-    diagnosis: {ko: '이니시에이터 이름마다 ACL이 하나씩 필요합니다.', en: 'Every initiator name needs an ACL.'}
-    command: {machine: node4, type: "t=$(targetcli ls iscsi 1 | awk 'NR == 2 {print $2}'); for i in 1 2 3 4; do targetcli iscsi/$t/tpg1/acls create iqn.2023-02.com.example:node$i.init; done"}
+    each: *nodes
+    when: size(machines.node4.target.names) > 0 && !(machines.$node.initiator.name in machines.node4.target.acls)
+    nudge: {ko: targetcli ls의 acls를 $node의 이니시에이터 이름과 비교합니다., en: Compare the acls in targetcli ls with the initiator name of $node.}
+    diagnosis: {ko: 이름이 정확히 같은 ACL이 없으면 로그인이 오류 24로 실패합니다., en: 'Without an ACL of exactly that name, the login fails with error 24.'}
+    command:
+      machine: node4
+      type: targetcli iscsi/fact(machines.node4.target.names[0])/tpg1/acls create fact(machines.$node.initiator.name)
   - goal: acls
-    when: 'size(machines.node4.target.backstores.filter(b, b.gib == 2.0 && b.exported)) >= 3'
-    nudge: {ko: '각 ACL의 Mapped LUNs를 봅니다.', en: 'Look at "Mapped LUNs" of each ACL.'}
-    diagnosis: {ko: '새로 만든 ACL은 모든 LUN을 받습니다.', en: 'An ACL that is made again gets all LUNs.'}
-    command: {machine: node4, type: "t=$(targetcli ls iscsi 1 | awk 'NR == 2 {print $2}'); for a in $(targetcli ls iscsi/$t/tpg1/acls 1 | awk 'NR > 1 {print $2}'); do targetcli iscsi/$t/tpg1/acls delete $a; targetcli iscsi/$t/tpg1/acls create $a true; done"}
+    each: *nodes
+    when: >-
+      size(machines.node4.target.backstores.filter(b, b.exported)) >= 3 && machines.$node.initiator.name in machines.node4.target.acls
+      && machines.node4.target.writable[machines.$node.initiator.name] < 3
+    nudge: {ko: targetcli ls에서 $node의 Mapped LUNs를 확인합니다., en: Check the Mapped LUNs of $node in targetcli ls.}
+    diagnosis:
+      ko: 매핑된 LUN이 모자라거나 읽기 전용(ro)입니다. ACL을 다시 만들면 모든 LUN이 rw로 매핑됩니다.
+      en: Mapped LUNs are missing or read-only (ro). A new ACL maps every LUN as rw.
+    command:
+      machine: node4
+      type: >-
+        targetcli iscsi/fact(machines.node4.target.names[0])/tpg1/acls delete fact(machines.$node.initiator.name);
+        targetcli iscsi/fact(machines.node4.target.names[0])/tpg1/acls create fact(machines.$node.initiator.name) add_mapped_luns=true
+
   - goal: disks
-    when: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node4.target.acls && machines.node4.target.acls[machines[n].initiator.name] >= 3) && !['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines[n].initiator.sessions) && machines.node4.firewall.running && !('iscsi-target' in machines.node4.firewall.runtime)"
-    nudge: {ko: 'discovery가 No route to host라고 합니까? ping은 됩니다.', en: 'Does discovery say "No route to host"? ping works.'}
-    diagnosis: {ko: 'node4의 방화벽이 3260 포트를 막습니다.', en: 'The firewall of node4 closes port 3260.'}
-    command: {machine: node4, type: 'firewall-cmd --permanent --add-service=iscsi-target && firewall-cmd --reload'}
+    when: &firewall-if "!allows('node4', '192.168.90.110', 3260)"
+    nudge: &firewall-look
+      ko: node4에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On node4, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: &firewall-why
+      ko: 3260/tcp 포트는 현재 규칙과 영구 규칙 모두에서 열려 있어야 합니다.
+      en: Port 3260/tcp must be open in both the runtime and the permanent rules.
+    command: &firewall {machine: node4, type: firewall-cmd --permanent --add-service=iscsi-target && firewall-cmd --reload}
   - goal: disks
-    when: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name != '' && ['node1', 'node2', 'node3', 'node4'].all(m, m == n || machines[m].initiator.name != machines[n].initiator.name)) && ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node4.target.acls && machines.node4.target.acls[machines[n].initiator.name] >= 3) && !['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines[n].initiator.sessions)"
-    nudge: {ko: '각 노드에서 iscsiadm -m session -P 1을 봅니다.', en: 'Look at iscsiadm -m session -P 1 on each node.'}
-    diagnosis: {ko: 'discovery는 타깃을 적어 둘 뿐이고, 디스크는 로그인해야 생깁니다. 옛 이름의 세션은 먼저 끝냅니다.', en: 'Discovery only notes the target; disks come with the login. A session under an old name is ended first.'}
-    command: {machine: node1, type: 'for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "iscsiadm -m node --logout; systemctl restart iscsid; iscsiadm -m discovery -t sendtargets -p 192.168.90.140 && iscsiadm -m node --login"; done'}
+    each: *nodes
+    when: machines.$node.initiator.name in machines.node4.target.acls && size(machines.$node.initiator.sessions) == 0
+    nudge: &session {ko: $node에서 iscsiadm -m session -P 1을 실행합니다., en: Run iscsiadm -m session -P 1 on $node.}
+    diagnosis:
+      ko: 세션이 없습니다. iscsid가 현재 이름을 읽게 한 뒤 타깃을 검색하고 로그인합니다.
+      en: There is no session. Have iscsid read the current name, then discover the target and log in.
+    command: &login
+      machine: $node
+      type: iscsiadm -m node --logout; systemctl restart iscsid; iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login
   - goal: disks
-    when: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name != '' && ['node1', 'node2', 'node3', 'node4'].all(m, m == n || machines[m].initiator.name != machines[n].initiator.name)) && ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node4.target.acls && machines.node4.target.acls[machines[n].initiator.name] >= 3)"
-    nudge: {ko: '노드들의 lsblk를 견주어 봅니다.', en: "Compare the nodes' lsblk."}
-    diagnosis: {ko: '로그인한 뒤에 생긴 LUN은 다시 검색해야 보입니다.', en: 'A LUN that was made after the login shows only after a rescan.'}
-    command: {machine: node1, type: 'for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "iscsiadm -m session --rescan"; done'}
+    each: *nodes
+    when: machines.$node.initiator.name in machines.node4.target.acls && !(machines.$node.initiator.name in machines.$node.initiator.sessions)
+    nudge: *session
+    diagnosis: {ko: 세션이 아직 예전 이니시에이터 이름을 사용합니다., en: The session still uses an earlier initiator name.}
+    command: *login
+  - goal: disks
+    each: *nodes
+    when: >-
+      machines.$node.initiator.name in machines.node4.target.acls
+      && size(machines.$node.initiator.disks) < machines.node4.target.acls[machines.$node.initiator.name]
+    nudge: {ko: $node에서 lsblk --scsi를 실행합니다., en: Run lsblk --scsi on $node.}
+    diagnosis: {ko: 로그인한 뒤에 추가한 LUN은 세션을 다시 스캔해야 보입니다., en: A LUN that was added after the login appears only after a rescan.}
+    command: {machine: $node, type: iscsiadm -m session --rescan}
+
+  - {goal: purpose, when: *unexported-if, nudge: *unexported-look, diagnosis: *unexported-why, command: *export}
   - goal: purpose
-    when: 'size(machines.node4.target.backstores.filter(b, b.gib == 2.0 && b.exported)) >= 3'
-    nudge: {ko: 'lsblk --scsi의 MODEL이 백스토어의 이름입니다.', en: "MODEL in lsblk --scsi is the backstore's name."}
-    diagnosis: {ko: '백스토어의 이름은 바꿀 수 없습니다. 디스크 두 개를 더합니다.', en: "A backstore can't be renamed. Add two more disks."}
-    command: {machine: node4, type: "t=$(targetcli ls iscsi 1 | awk 'NR == 2 {print $2}'); mkdir -p /var/lib/iscsi_disks; for b in nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done; for b in nfs gfs2; do targetcli iscsi/$t/tpg1/luns create /backstores/fileio/$b; done"}
+    when: size(machines.node4.target.backstores.filter(b, b.gib == 2.0)) >= 3
+    nudge: {ko: lsblk --scsi의 MODEL 열이 백스토어의 이름입니다., en: The MODEL column of lsblk --scsi shows the backstore names.}
+    diagnosis: {ko: 백스토어의 이름은 바꿀 수 없으므로 새로 추가합니다., en: 'A backstore cannot be renamed, so add new ones.'}
+    command:
+      machine: node4
+      type: mkdir -p /var/lib/iscsi_disks; for b in nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
+
   - goal: boot
-    when: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines.node4.target.acls && machines.node4.target.acls[machines[n].initiator.name] >= 3) && !machines.node4.target.saved"
-    nudge: {ko: '/etc/target/saveconfig.json은 언제 쓰였습니까?', en: 'When was /etc/target/saveconfig.json written?'}
-    diagnosis: {ko: '한 줄짜리 targetcli 명령은 커널만 바꾸고 저장하지 않습니다.', en: 'A single targetcli command changes the kernel, and saves nothing.'}
-    command: {machine: node4, type: 'targetcli saveconfig'}
+    when: size(machines.node4.target.acls) > 0 && !machines.node4.target.saved
+    nudge: {ko: /etc/target/saveconfig.json의 수정 시각을 확인합니다., en: When was /etc/target/saveconfig.json last written?}
+    diagnosis:
+      ko: 한 줄로 실행한 targetcli 명령은 커널의 설정만 바꾸고 저장하지 않습니다.
+      en: A one-line targetcli command changes the running target but does not save it.
+    command: {machine: node4, type: targetcli saveconfig}
   - goal: boot
     when: "'targetcli' in machines.node4.packages && !machines.node4.units.target.enabled"
-    nudge: {ko: 'systemctl is-enabled target을 봅니다.', en: 'Look at systemctl is-enabled target.'}
-    diagnosis: {ko: '저장된 설정을 부팅할 때 읽는 것이 target.service입니다.', en: 'It is target.service that reads the saved configuration at boot.'}
-    command: {machine: node4, type: 'systemctl enable target'}
+    nudge: {ko: node4에서 systemctl is-enabled target을 실행합니다., en: Run systemctl is-enabled target on node4.}
+    diagnosis: {ko: 저장된 설정은 부팅할 때 target.service가 복원합니다., en: target.service restores the saved configuration at boot.}
+    command: {machine: node4, type: systemctl enable target}
+  - {goal: boot, when: *firewall-if, nudge: *firewall-look, diagnosis: *firewall-why, command: *firewall}
   - goal: boot
-    when: "!('iscsi-target' in machines.node4.firewall.permanent || file('node4', '/etc/firewalld/zones/public.xml').contains('3260'))"
-    nudge: {ko: 'firewall-cmd --permanent --list-services를 봅니다.', en: 'Look at firewall-cmd --permanent --list-services.'}
-    diagnosis: {ko: '--permanent가 없는 규칙은 다음 reload나 재부팅에서 사라집니다.', en: 'A rule without --permanent is gone after the next reload or reboot.'}
-    command: {machine: node4, type: 'firewall-cmd --permanent --add-service=iscsi-target && firewall-cmd --reload'}
-  - goal: boot
-    when: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.name in machines[n].initiator.sessions) && !['node1', 'node2', 'node3', 'node4'].all(n, machines[n].initiator.automatic && machines[n].units.iscsi.enabled)"
-    nudge: {ko: 'iscsiadm -m node -o show에서 node.startup을 봅니다.', en: 'Look for node.startup in iscsiadm -m node -o show.'}
-    diagnosis: {ko: 'iscsi.service는 automatic인 레코드에만 로그인합니다.', en: 'iscsi.service logs in to those records only that say automatic.'}
-    command: {machine: node1, type: 'for i in 1 2 3 4; do sshpass -p centos ssh -o StrictHostKeyChecking=no node$i "iscsiadm -m node -o update -n node.startup -v automatic; systemctl enable iscsi"; done'}
+    each: *nodes
+    when: size(machines.$node.initiator.sessions) > 0 && !(machines.$node.initiator.automatic && machines.$node.units.iscsi.enabled)
+    nudge: {ko: $node에서 iscsiadm -m node -o show의 node.startup을 확인합니다., en: Look for node.startup in iscsiadm -m node -o show on $node.}
+    diagnosis:
+      ko: 부팅할 때 iscsi.service가 node.startup이 automatic인 타깃에만 로그인합니다.
+      en: At boot, iscsi.service logs in only to targets whose node.startup is automatic.
+    command: {machine: $node, type: iscsiadm -m node -o update -n node.startup -v automatic; systemctl enable iscsi}
 
 exam:
   - id: storage-reboot
-    title: {ko: '스토리지 서버 node4가 재부팅합니다.', en: 'The storage server node4 reboots.'}
+    title: {ko: 스토리지 서버 node4를 재부팅합니다., en: The storage server node4 reboots.}
+    weight: 1
     do: [{reboot: node4}, {wait: 5}]
     expect:
       - within: 180
-        holds: "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3 && machines[n].initiator.disks == machines.node1.initiator.disks)"
-        text: {ko: '명령 없이 모든 노드에 세션과 디스크가 돌아옵니다.', en: 'Without a command, every node has its session and its disks back.'}
+        holds: &all-disks "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
+        text: {ko: 모든 노드의 세션과 디스크가 자동으로 복구됩니다., en: Every node gets its session and disks back automatically.}
+      - each: *nodes
+        within: 180
+        probe:
+          machine: $node
+          run: for d in /dev/disk/by-id/wwn-0x6001405*; do dd if=/dev/zero of=$d bs=4k count=1 oflag=direct && echo ok; done
+          shows: '(ok\n){3}'
+        text: {ko: $node에서 디스크에 쓸 수 있습니다., en: $node can write to them.}
   - id: cut
-    title: {ko: 'node2의 네트워크가 20초 동안 끊어집니다.', en: 'The network of node2 is cut for 20 seconds.'}
+    title: {ko: node2의 네트워크가 20초 동안 끊어집니다., en: node2 loses its network for 20 seconds.}
+    weight: 1
     do: [{unplug: node2 eth1}, {wait: 20}, {plug: node2 eth1}]
     expect:
       - within: 60
-        holds: "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3 && machines[n].initiator.disks == machines.node1.initiator.disks)"
-        text: {ko: 'node2의 세션이 저절로 복구됩니다.', en: "node2's session recovers by itself."}
+        holds: *all-disks
+        text: {ko: node2의 세션이 자동으로 복구됩니다., en: Its session recovers automatically.}
   - id: reset
-    title: {ko: 'node1이 리셋됩니다.', en: 'node1 is reset.'}
-    do: [{reset: node1}]
+    title: {ko: 'node1, node2, node3을 리셋합니다.', en: 'node1, node2 and node3 are reset.'}
+    weight: 1
+    do: [{reset: node1}, {reset: node2}, {reset: node3}]
     expect:
       - within: 90
-        holds: "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3 && machines[n].initiator.disks == machines.node1.initiator.disks)"
-        text: {ko: 'node1이 부팅하면서 로그인합니다.', en: 'node1 logs in as it boots.'}
+        holds: *all-disks
+        text: {ko: 각 노드가 부팅하면서 로그인합니다., en: Each of them logs in at boot.}
 
 symptoms:
-  - {at: start, machine: node4, run: targetcli ls, shows: 'command not found'}
+  - {at: start, machine: node4, run: targetcli ls, shows: command not found}
   - {at: end, machine: node1, run: lsblk --scsi, shows: 'LIO-ORG +gfs2'}

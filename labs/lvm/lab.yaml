@@ -85,9 +85,11 @@ goals:
   - id: fencing
     guard: true
     text:
-      ko: "모든 노드를 펜싱할 수 있습니다. VG는 그래야만 안전하게 넘겨받을 수 있습니다."
-      en: "Every node can still be fenced. Only that makes it safe to take the VG over."
+      ko: "펜싱과 쿼럼이 계속 클러스터를 보호합니다. 그래야 VG를 안전하게 넘겨받을 수 있습니다."
+      en: "Fencing and quorum still protect the cluster. Without them, taking over the VG is unsafe."
     checks:
+      - holds: property('no-quorum-policy') != 'ignore'
+        otherwise: {ko: no-quorum-policy가 ignore입니다., en: no-quorum-policy is ignore.}
       - fenceable: all
 
 # A goal without a fitting hint gets that of an earlier one. The diagnosis covers wrong devices, types and failed starts.
@@ -117,7 +119,7 @@ hints:
       !has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.exists(vg, '/dev/sdc1' in lvm('node3').vgs[vg].pvs)
     nudge: {ko: node3에서 pvs를 봅니다., en: Look at pvs on node3.}
     diagnosis: {ko: /dev/sdc1의 VG 이름이 다릅니다., en: The VG on /dev/sdc1 has another name.}
-    command: {machine: node3, type: vgrename $(pvs --noheadings -o vg_name /dev/sdc1) ha_lvm_vg_sdc}
+    command: {machine: node3, type: "vgrename fact(lvm('node3').vgs.filter(vg, '/dev/sdc1' in lvm('node3').vgs[vg].pvs)[0]) ha_lvm_vg_sdc"}
   - goal: volume
     when: "!has(lvm('node3').vgs.ha_lvm_vg_sdc)"
     nudge: &vgs {ko: node3에서 vgs -o+systemid와 lvs를 봅니다., en: Look at vgs -o+systemid and lvs on node3.}
@@ -148,7 +150,7 @@ hints:
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && !has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
     nudge: *vgs
     diagnosis: {ko: 논리 볼륨의 이름이 다릅니다., en: The logical volume has another name.}
-    command: {machine: node3, type: lvrename ha_lvm_vg_sdc $(lvs --noheadings -o lv_name ha_lvm_vg_sdc) ha_lvm_lv_sdc}
+    command: {machine: node3, type: "lvrename ha_lvm_vg_sdc fact(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.map(lv, lv)[0]) ha_lvm_lv_sdc"}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.free > 0
     nudge: *vgs

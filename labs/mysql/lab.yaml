@@ -1,4 +1,4 @@
-# A database that listens on a virtual address: colocation and order, without a shared disk.
+# A database that listens on a virtual IP: colocation and order, without a shared disk.
 id: mysql
 format: 2
 exercise: ex13
@@ -10,427 +10,217 @@ machines: [node3, node2, node1, node4]
 
 goals:
   - id: prepared
-    level: required
     text:
-      ko: "node3에 MySQL, bind-address, 방화벽이 준비되고 시작은 클러스터에 맡깁니다."
-      en: "node3 has MySQL, its bind-address and an open firewall, and leaves the start to the cluster."
+      ko: node3에 MySQL과 bind-address 설정이 있고 방화벽이 열려 있으며, MySQL은 클러스터만 시작합니다.
+      en: node3 has MySQL, its bind-address and an open firewall, and only the cluster starts MySQL.
     checks:
-      - holds: >-
-          'mysql-server' in machines.node3.packages
-        otherwise:
-          ko: "node3에 mysql-server가 없습니다."
-          en: "node3 has no mysql-server."
-      - holds: >-
-          ['/etc/my.cnf', '/etc/my.cnf.d/cluster.cnf', '/etc/my.cnf.d/mysql-server.cnf'].exists(f,
-          file('node3', f).matches('(^|\\n) *bind[-_]address *= *.?192.168.90.210'))
-        otherwise:
-          ko: "node3의 cluster.cnf에 bind-address=192.168.90.210 설정이 없습니다."
-          en: "cluster.cnf of node3 doesn't set bind-address=192.168.90.210."
-      - holds: >-
-          'mysql' in machines.node3.firewall.permanent && 'mysql' in machines.node3.firewall.runtime
-        otherwise:
-          ko: "node3의 방화벽이 지금 또는 재부팅 뒤에 mysql 서비스를 허용하지 않습니다."
-          en: "The firewall of node3 lacks the service mysql, now or after a reboot."
-      - holds: >-
-          !machines.node3.units.mysqld.enabled
-        otherwise:
-          ko: "node3에서 systemd가 부팅할 때 mysqld를 시작합니다."
-          en: "On node3 systemd starts mysqld at boot."
+      - each: [node3]
+        holds: &installed "'mysql-server' in machines.$node.packages"
+        otherwise: &installed-why {ko: $node에 mysql-server가 설치되어 있지 않습니다., en: mysql-server is not installed on $node.}
+      - each: [node3]
+        holds: &open allows('$node', '192.168.90.110', 3306)
+        otherwise: &open-why {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 MySQL을 막습니다., en: 'The firewall of $node blocks MySQL, now or after a reboot.'}
+      - each: [node3]
+        holds: &not-enabled '!machines.$node.units.mysqld.enabled'
+        otherwise: &not-enabled-why {ko: $node에서 부팅할 때 systemd가 mysqld를 시작합니다., en: systemd starts mysqld at boot on $node.}
+      - each: [node3]
+        probe: &bound {machine: $node, run: "mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1", shows: '=192\.168\.90\.210\n'}
+        otherwise: &bound-why {ko: $node의 bind-address가 192.168.90.210이 아닙니다., en: bind-address on $node is not 192.168.90.210.}
 
   - id: address
-    level: required
     text:
-      ko: "192.168.90.210/24 주소는 mysql_vip만 사용하며 node3에서 실행됩니다."
-      en: "192.168.90.210/24 belongs to mysql_vip alone, which runs on node3."
+      ko: 192.168.90.210/24 주소는 mysql_vip만 사용하며, 이 리소스는 node3에서 실행됩니다.
+      en: Only mysql_vip uses 192.168.90.210/24, and it runs on node3.
     settling: '!idle'
     checks:
+      - holds: resources('IPaddr2 ip=192.168.90.210').all(r, r.id == 'mysql_vip')
+        otherwise: {ko: mysql_vip가 아닌 리소스가 이 주소를 사용합니다., en: A resource other than mysql_vip uses this address.}
+      - running: mysql_vip
+      - holds: size(resources('mysql_vip ip=192.168.90.210')) == 1
+        otherwise: {ko: mysql_vip의 주소가 다릅니다., en: mysql_vip has a different address.}
       - holds: >-
-          !cib('node3', "//primitive[@id='httpd_vip']//nvpair[@value='192.168.90.210']")
-        otherwise:
-          ko: "httpd_vip가 아직 이 주소를 사용합니다."
-          en: "httpd_vip still has this address."
-      - holds: >-
-          has(machines.node3.cluster.resources.mysql_vip)
-        otherwise:
-          ko: "mysql_vip 리소스가 없습니다."
-          en: "There is no resource mysql_vip."
-      - holds: >-
-          cib('node3', "//primitive[@id='mysql_vip']//nvpair[@name='ip' and @value='192.168.90.210']")
-        otherwise:
-          ko: "mysql_vip의 주소가 다릅니다."
-          en: "mysql_vip has another address."
-      - holds: >-
-          cib('node3', "//rsc_location[@node='node3.example.com' and not(starts-with(@score, '-'))]")
-        otherwise:
-          ko: "node3을 선호하는 제약 조건이 없습니다."
-          en: "No constraint prefers node3."
-      - holds: >-
-          has(machines.node3.cluster.resources.mysql_vip) && machines.node3.cluster.resources.mysql_vip.running == ['node3.example.com'] && '192.168.90.210' in machines.node3.addresses.eth1
-        otherwise:
-          ko: "mysql_vip가 node3에서 실행 중이 아닙니다."
-          en: "mysql_vip doesn't run on node3."
+          cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+        otherwise: {ko: node3을 선호하는 제약 조건이 없습니다., en: No constraint prefers node3.}
+      - running: {resource: mysql_vip, on: node3}
 
   - id: service
-    level: required
     text:
-      ko: "systemd 리소스 mysql_srv가 VIP와 같은 노드에서 VIP 다음에 시작되고 VIP로만 응답합니다."
-      en: "The systemd resource mysql_srv starts with the VIP and after it, and answers on the VIP only."
+      ko: systemd 리소스 mysql_srv가 가상 IP와 같은 노드에서 가상 IP 다음에 시작하고, 그 주소에서만 응답합니다.
+      en: The systemd resource mysql_srv starts on the node of the virtual IP and after it, and listens only on that address.
     settling: '!idle'
     checks:
+      - holds: resources('mysql_srv').exists(r, r.agent.matches('^(systemd|service):mysqld'))
+        otherwise: {ko: systemd:mysqld를 사용하는 mysql_srv 리소스가 없습니다., en: 'There is no resource mysql_srv of type systemd:mysqld.'}
       - holds: >-
-          cib('node3', "//primitive[@id='mysql_srv' and (@class='systemd' or @class='service') and starts-with(@type, 'mysqld')]")
-        otherwise:
-          ko: "systemd:mysqld 리소스 mysql_srv가 없습니다."
-          en: "There is no resource mysql_srv of systemd:mysqld."
-      - holds: >-
-          cib('node3', "//rsc_colocation[@rsc='mysql_srv' and @with-rsc='mysql_vip' and contains('+INFINITY', @score)]")
-          || cib('node3', "//group/primitive[@id='mysql_vip']/following-sibling::primitive[@id='mysql_srv']")
-        otherwise:
-          ko: "mysql_srv가 mysql_vip와 다른 노드에 놓일 수 있습니다."
-          en: "mysql_srv may be put on another node than mysql_vip."
-      - holds: >-
-          cib('node3', "//rsc_order[@first='mysql_vip' and @then='mysql_srv' and not(@kind='Optional')]")
-          || cib('node3', "//group/primitive[@id='mysql_vip']/following-sibling::primitive[@id='mysql_srv']")
-        otherwise:
-          ko: "mysql_srv가 mysql_vip보다 먼저 시작될 수 있습니다."
-          en: "mysql_srv may start before mysql_vip."
-      - holds: >-
-          has(machines.node3.cluster.resources.mysql_srv) && machines.node3.cluster.resources.mysql_srv.running == ['node3.example.com']
-        otherwise:
-          ko: "mysql_srv가 node3에서 실행 중이 아닙니다."
-          en: "mysql_srv doesn't run on node3."
-      - holds: >-
-          machines.node3.listening.filter(s, s.endsWith(':3306')) == ['192.168.90.210:3306']
-        otherwise:
-          ko: "mysqld가 VIP에서만 접속을 받아야 합니다."
-          en: "mysqld has to listen on the VIP and nowhere else."
-      - probe: {machine: node1, run: mysqladmin -h 192.168.90.210 ping}
-        otherwise:
-          ko: "node1이 VIP에서 응답을 받지 못합니다."
-          en: "node1 gets no answer from the VIP."
+          cib('node3', "//rsc_colocation[(@score='INFINITY' or @score='+INFINITY' or @score>=1000000) and .//@*='mysql_srv' and .//@*='mysql_vip'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")
+        otherwise: {ko: mysql_srv가 mysql_vip와 다른 노드에 배치될 수 있습니다., en: mysql_srv could be placed on a different node than mysql_vip.}
+      - startsBefore: [mysql_vip, mysql_srv]
+      - running: {resource: mysql_srv, on: node3}
+      - holds: machines.node3.listening.filter(s, s.endsWith(':3306')) == ['192.168.90.210:3306']
+        otherwise: {ko: mysqld는 가상 IP에서만 접속을 받아야 합니다., en: mysqld must listen on the virtual IP only.}
+      - servedAt: &database {address: '192.168.90.210:3306', from: node1}
 
   - id: second
-    level: extended
     text:
-      ko: "node2가 넘겨받을 수 있습니다."
-      en: "node2 can take over."
+      ko: node2가 서비스를 넘겨받을 수 있습니다.
+      en: node2 can take over.
     checks:
-      - holds: >-
-          'mysql-server' in machines.node2.packages
-        otherwise:
-          ko: "node2에 mysql-server가 없습니다."
-          en: "node2 has no mysql-server."
-      - holds: >-
-          ['/etc/my.cnf', '/etc/my.cnf.d/cluster.cnf', '/etc/my.cnf.d/mysql-server.cnf'].exists(f,
-          file('node2', f).matches('(^|\\n) *bind[-_]address *= *.?192.168.90.210'))
-        otherwise:
-          ko: "node2의 cluster.cnf에 bind-address=192.168.90.210 설정이 없습니다."
-          en: "cluster.cnf of node2 doesn't set bind-address=192.168.90.210."
-      - holds: >-
-          'mysql' in machines.node2.firewall.permanent && 'mysql' in machines.node2.firewall.runtime
-        otherwise:
-          ko: "node2의 방화벽이 지금 또는 재부팅 뒤에 mysql 서비스를 허용하지 않습니다."
-          en: "The firewall of node2 lacks the service mysql, now or after a reboot."
-      - holds: >-
-          !machines.node2.units.mysqld.enabled
-        otherwise:
-          ko: "node2에서 systemd가 부팅할 때 mysqld를 시작합니다."
-          en: "On node2 systemd starts mysqld at boot."
+      - {each: [node2], holds: *installed, otherwise: *installed-why}
+      - {each: [node2], holds: *open, otherwise: *open-why}
+      - {each: [node2], holds: *not-enabled, otherwise: *not-enabled-why}
+      - {each: [node2], probe: *bound, otherwise: *bound-why}
       - holds: >-
           !cib('node3', "//node_state[@uname='node2.example.com']//nvpair[starts-with(@name, 'fail-count-mysql') and @value='INFINITY']")
-        otherwise:
-          ko: "node2에 시작 실패가 기록되어 있습니다."
-          en: "A failed start is on record for node2."
+        otherwise: {ko: node2에 시작 실패 기록이 남아 있습니다., en: A failed start is recorded for node2.}
 
+  - id: fencing
+    guard: true
+    text:
+      ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
+      en: Fencing and quorum still protect the cluster.
+    checks:
+      - holds: property('no-quorum-policy') != 'ignore'
+        otherwise: {ko: no-quorum-policy가 ignore입니다., en: no-quorum-policy is ignore.}
+      - fenceable: all
+
+# The diagnosis covers a disabled resource, a wrong interface and failed starts.
 hints:
   - goal: prepared
-    when: &package-if >-
-      !('mysql-server' in machines.node3.packages)
-    nudge: &package-look
-      ko: "node3에서 rpm -q mysql-server를 봅니다."
-      en: "Look at rpm -q mysql-server on node3."
-    diagnosis: &package-why
-      ko: "클러스터는 유닛을 시작할 뿐 설치하지 않습니다. mariadb-server와는 함께 설치할 수 없습니다."
-      en: "The cluster starts a unit, it doesn't install it. mariadb-server can't stay beside it."
-    command: &package
-      machine: node3
-      type: >-
-        dnf install -y mysql-server --allowerasing
+    each: [node3]
+    when: &install-if "!('mysql-server' in machines.$node.packages)"
+    nudge: &install-look {ko: $node에서 rpm -q mysql-server를 실행합니다., en: Run rpm -q mysql-server on $node.}
+    diagnosis: &install-why
+      ko: 클러스터는 유닛을 시작할 뿐 설치하지 않습니다. 이 패키지는 mariadb-server와 충돌합니다.
+      en: The cluster starts the unit but does not install it. The package conflicts with mariadb-server.
+    command: &install-fix {machine: $node, type: dnf install -y mysql-server --allowerasing}
   - goal: prepared
-    when: &bind-if >-
-      !(['/etc/my.cnf', '/etc/my.cnf.d/cluster.cnf', '/etc/my.cnf.d/mysql-server.cnf'].exists(f,
-      file('node3', f).matches('(^|\\n) *bind[-_]address *= *.?192.168.90.210')))
-    nudge: &bind-look
-      ko: "node3에서 mysqld --print-defaults를 봅니다."
-      en: "Look at mysqld --print-defaults on node3."
-    diagnosis: &bind-why
-      ko: "bind-address가 없으면 노드의 모든 주소에서 접속을 받습니다. 이 파일은 노드마다 따로 있습니다."
-      en: "Without bind-address the server listens on every address of its node. Each node has a file of its own."
-    command: &bind
-      machine: node3
-      type: >-
-        printf '[mysqld]\nbind-address=192.168.90.210\n' > /etc/my.cnf.d/cluster.cnf
-  - goal: prepared
-    when: &firewall-if >-
-      !('mysql' in machines.node3.firewall.permanent && 'mysql' in machines.node3.firewall.runtime)
+    each: [node3]
+    when: &firewall-if "!allows('$node', '192.168.90.110', 3306)"
     nudge: &firewall-look
-      ko: "node3에서 firewall-cmd --list-services를 봅니다."
-      en: "Look at firewall-cmd --list-services on node3."
-    diagnosis: &firewall-why
-      ko: "3306번 포트가 막혀 있어도 클러스터는 Started로 표시합니다."
-      en: "The cluster says Started also while port 3306 is barred."
-    command: &firewall
-      machine: node3
-      type: >-
-        firewall-cmd --permanent --add-service=mysql; firewall-cmd --reload
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: &firewall-why {ko: 3306번 포트가 막혀 있어도 클러스터는 Started로 표시합니다., en: The cluster reports Started even while port 3306 is blocked.}
+    command: &firewall-fix {machine: $node, type: firewall-cmd --permanent --add-service=mysql; firewall-cmd --reload}
   - goal: prepared
-    when: &unit-if >-
-      machines.node3.units.mysqld.enabled
-    nudge: &unit-look
-      ko: "node3에서 systemctl is-enabled mysqld를 봅니다."
-      en: "Look at systemctl is-enabled mysqld on node3."
-    diagnosis: &unit-why
-      ko: "부팅 직후에는 VIP가 없습니다. 시작은 클러스터에만 맡깁니다."
-      en: "At boot the VIP isn't there. Only the cluster may start the server."
-    command: &unit
-      machine: node3
-      type: >-
-        systemctl disable mysqld
+    each: [node3]
+    when: &disable-if machines.$node.units.mysqld.enabled
+    nudge: &disable-look {ko: $node에서 systemctl is-enabled mysqld를 실행합니다., en: Run systemctl is-enabled mysqld on $node.}
+    diagnosis: &disable-why {ko: 부팅 직후에는 가상 IP가 없으므로 서버는 클러스터만 시작해야 합니다., en: 'The virtual IP is not there at boot, so only the cluster may start the server.'}
+    command: &disable-fix {machine: $node, type: systemctl disable mysqld}
+  - goal: prepared
+    each: [node3]
+    when: &bind-if "!file('$node', '/etc/my.cnf.d/cluster.cnf').contains('[mysqld]\\nbind-address=192.168.90.210\\n')"
+    nudge: &bind-look {ko: $node에서 mysqld --print-defaults를 실행합니다., en: Run mysqld --print-defaults on $node.}
+    diagnosis: &bind-why
+      ko: bind-address가 없으면 서버는 노드의 모든 주소에서 접속을 받습니다. 설정 파일은 노드마다 따로 있습니다.
+      en: Without bind-address, the server listens on every address of its node. Each node has its own configuration files.
+    command: &bind-fix {machine: $node, type: "printf '[mysqld]\\nbind-address=192.168.90.210\\n' > /etc/my.cnf.d/cluster.cnf"}
+
   - goal: address
-    when: &taken-if >-
-      cib('node3', "//primitive[@id='httpd_vip']//nvpair[@value='192.168.90.210']")
-    nudge: &taken-look
-      ko: "pcs resource config를 봅니다."
-      en: "Look at pcs resource config."
-    diagnosis: &taken-why
-      ko: "주소가 같은 리소스가 둘이면 두 노드가 한 주소에 응답할 수 있습니다."
-      en: "With two resources for one address, two nodes may answer for it."
-    command: &taken
-      machine: node3
-      type: >-
-        pcs resource delete httpd_vip
+    when: resources('IPaddr2 ip=192.168.90.210').exists(r, r.id != 'mysql_vip')
+    nudge: &config {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
+    diagnosis: {ko: 두 리소스의 주소가 같으면 두 노드가 한 주소에 응답할 수 있습니다., en: 'With two resources for one address, two nodes may answer for it.'}
+    command: {machine: node3, type: "pcs resource delete fact(resources('IPaddr2 ip=192.168.90.210').filter(r, r.id != 'mysql_vip')[0].id)"}
   - goal: address
-    when: &vip-if >-
-      !(has(machines.node3.cluster.resources.mysql_vip))
-    nudge: &vip-look
-      ko: "pcs resource config를 봅니다."
-      en: "Look at pcs resource config."
-    diagnosis: &vip-why
-      ko: "주소가 노드를 옮겨 다니려면 리소스여야 합니다."
-      en: "To move between nodes, an address has to be a resource."
-    command: &vip
-      machine: node3
-      type: >-
-        pcs resource create mysql_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 nic=eth1
+    when: size(resources('mysql_vip')) == 0
+    nudge: *config
+    diagnosis: {ko: 주소가 노드 사이를 이동하려면 클러스터 리소스여야 합니다., en: An address must be a cluster resource to move between nodes.}
+    command: {machine: node3, type: pcs resource create mysql_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 nic=eth1}
   - goal: address
-    when: &ip-if >-
-      !(cib('node3', "//primitive[@id='mysql_vip']//nvpair[@name='ip' and @value='192.168.90.210']"))
-    nudge: &ip-look
-      ko: "pcs resource config를 봅니다."
-      en: "Look at pcs resource config."
-    diagnosis: &ip-why
-      ko: "ip는 bind-address와 같아야 합니다."
-      en: "Its ip has to be the server's bind-address."
-    command: &ip
-      machine: node3
-      type: >-
-        pcs resource update mysql_vip ip=192.168.90.210
-  - goal: address
-    when: &prefer-if >-
-      !(cib('node3', "//rsc_location[@node='node3.example.com' and not(starts-with(@score, '-'))]"))
-    nudge: &prefer-look
-      ko: "pcs constraint를 봅니다."
-      en: "Look at pcs constraint."
-    diagnosis: &prefer-why
-      ko: "점수가 없으면 클러스터는 한가한 노드를 고릅니다."
-      en: "Without a score the cluster takes whichever node has least to do."
-    command: &prefer
-      machine: node3
-      type: >-
-        pcs constraint location mysql_vip prefers node3.example.com=100 node2.example.com=50
+    when: size(resources('mysql_vip ip=192.168.90.210')) == 0
+    nudge: *config
+    diagnosis: {ko: ip는 서버의 bind-address와 같아야 합니다., en: Its ip must be the server's bind-address.}
+    command: {machine: node3, type: pcs resource update mysql_vip ip=192.168.90.210}
   - goal: address
     when: >-
-      !(has(machines.node3.cluster.resources.mysql_vip) && machines.node3.cluster.resources.mysql_vip.running == ['node3.example.com'] && '192.168.90.210' in machines.node3.addresses.eth1)
-    nudge:
-      ko: "pcs status와 /var/log/mysql/mysqld.log를 봅니다."
-      en: "Look at pcs status and /var/log/mysql/mysqld.log."
+      !cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+    nudge: &constraints {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
+    diagnosis: {ko: 위치 제약 조건이 없으면 클러스터는 리소스가 가장 적은 노드를 고릅니다., en: 'Without a location constraint, the cluster picks the node with the fewest resources.'}
+    command: {machine: node3, type: pcs constraint location mysql_vip prefers node3.example.com=100 node2.example.com=50}
+
+  - goal: service
+    when: resources('mysql_srv').exists(r, !r.agent.matches('^(systemd|service):mysqld'))
+    nudge: *config
+    diagnosis: {ko: mysql_srv의 에이전트가 다릅니다. 에이전트는 바꿀 수 없으므로 지우고 다시 만듭니다., en: 'mysql_srv has a different agent. That cannot be changed, so delete it and create it again.'}
+    command: {machine: node3, type: pcs resource delete mysql_srv}
+  - goal: service
+    when: size(resources('mysql_srv')) == 0
+    nudge: *config
     diagnosis:
-      ko: "실패 기록이 남아 있으면 그 노드로 돌아오지 않습니다."
-      en: "A resource doesn't come back to a node while a failed start is on record there."
-    command:
-      machine: node3
-      type: >-
-        pcs resource enable mysql_vip; pcs resource refresh
-  - {goal: service, when: *package-if, nudge: *package-look, diagnosis: *package-why, command: *package}
-  - {goal: service, when: *bind-if, nudge: *bind-look, diagnosis: *bind-why, command: *bind}
-  - {goal: service, when: *firewall-if, nudge: *firewall-look, diagnosis: *firewall-why, command: *firewall}
-  - {goal: service, when: *unit-if, nudge: *unit-look, diagnosis: *unit-why, command: *unit}
-  - {goal: service, when: *taken-if, nudge: *taken-look, diagnosis: *taken-why, command: *taken}
-  - {goal: service, when: *vip-if, nudge: *vip-look, diagnosis: *vip-why, command: *vip}
-  - {goal: service, when: *ip-if, nudge: *ip-look, diagnosis: *ip-why, command: *ip}
-  - {goal: service, when: *prefer-if, nudge: *prefer-look, diagnosis: *prefer-why, command: *prefer}
+      ko: 유닛 이름은 mysqld입니다. 제약 조건을 만들기 전에 시작하지 않도록 --disabled를 붙입니다.
+      en: The unit is called mysqld. --disabled keeps it from starting before its constraints exist.
+    command: {machine: node3, type: 'pcs resource create mysql_srv systemd:mysqld op monitor interval=30s --disabled'}
   - goal: service
     when: >-
-      !(cib('node3', "//primitive[@id='mysql_srv' and (@class='systemd' or @class='service') and starts-with(@type, 'mysqld')]"))
-    nudge:
-      ko: "pcs resource config를 봅니다."
-      en: "Look at pcs resource config."
+      !cib('node3', "//rsc_colocation[(@score='INFINITY' or @score='+INFINITY' or @score>=1000000) and .//@*='mysql_srv' and .//@*='mysql_vip'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")
+    nudge: *constraints
     diagnosis:
-      ko: "유닛 이름은 mysqld입니다. 제약 조건보다 먼저 시작하지 않도록 --disabled로 만듭니다."
-      en: "The unit is called mysqld. With --disabled it doesn't start before it has its constraints."
-    command:
-      machine: node3
-      type: >-
-        pcs resource delete mysql_srv 2> /dev/null; pcs resource create mysql_srv systemd:mysqld op monitor interval=30s --disabled
+      ko: 순서 제약 조건은 시작 순서만 정합니다. 같은 노드에 두려면 점수가 INFINITY인 코로케이션이 필요합니다.
+      en: An order constraint only says when. Keeping them on one node takes a colocation with the score INFINITY.
+    command: {machine: node3, type: pcs constraint colocation add mysql_srv with mysql_vip INFINITY --force}
   - goal: service
-    when: &with-if >-
-      !(cib('node3', "//rsc_colocation[@rsc='mysql_srv' and @with-rsc='mysql_vip' and contains('+INFINITY', @score)]")
-      || cib('node3', "//group/primitive[@id='mysql_vip']/following-sibling::primitive[@id='mysql_srv']"))
-    nudge: &with-look
-      ko: "pcs constraint를 봅니다."
-      en: "Look at pcs constraint."
-    diagnosis: &with-why
-      ko: "order는 시점만 정합니다. 장소는 colocation이 정합니다."
-      en: "An order says when. Only a colocation says where."
-    command: &with
-      machine: node3
-      type: >-
-        pcs constraint colocation add mysql_srv with mysql_vip INFINITY
+    when: cib('node3', "//group/*[@id='mysql_srv']/following-sibling::*[@id='mysql_vip']")
+    nudge: *config
+    diagnosis: &too-early
+      ko: 가상 IP보다 먼저 시작한 서버는 Cannot assign requested address 오류로 종료합니다.
+      en: A server that starts before its address exits with "Cannot assign requested address".
+    command: {machine: node3, type: "pcs resource group add fact(resource('mysql_srv').parents[0]) mysql_srv --after mysql_vip"}
   - goal: service
-    when: &after-if >-
-      !(cib('node3', "//rsc_order[@first='mysql_vip' and @then='mysql_srv' and not(@kind='Optional')]")
-      || cib('node3', "//group/primitive[@id='mysql_vip']/following-sibling::primitive[@id='mysql_srv']"))
-    nudge: &after-look
-      ko: "pcs constraint를 봅니다."
-      en: "Look at pcs constraint."
-    diagnosis: &after-why
-      ko: "주소보다 먼저 시작한 서버는 Cannot assign requested address로 끝납니다."
-      en: "A server that starts before its address ends with Cannot assign requested address."
-    command: &after
-      machine: node3
-      type: >-
-        pcs constraint order mysql_vip then mysql_srv
+    when: cib('node3', "//rsc_order[@first='mysql_srv' and @then='mysql_vip']")
+    nudge: *constraints
+    diagnosis: {ko: 순서 제약 조건의 방향이 반대입니다., en: The order constraint is reversed.}
+    command: {machine: node3, type: pcs constraint order remove mysql_srv}
   - goal: service
     when: >-
-      !(has(machines.node3.cluster.resources.mysql_srv) && machines.node3.cluster.resources.mysql_srv.running == ['node3.example.com'])
-    nudge:
-      ko: "pcs status와 /var/log/mysql/mysqld.log를 봅니다."
-      en: "Look at pcs status and /var/log/mysql/mysqld.log."
-    diagnosis:
-      ko: "비활성 상태이거나 이전의 시작 실패가 기록되어 있습니다."
-      en: "It is disabled, or an earlier failed start is on record."
-    command:
-      machine: node3
-      type: >-
-        pcs resource enable mysql_srv; pcs resource refresh mysql_srv
+      !cib('node3', "//rsc_order[not(@kind='Optional')][.//@*='mysql_srv'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")
+    nudge: *constraints
+    diagnosis: *too-early
+    command: {machine: node3, type: pcs constraint order mysql_vip then mysql_srv}
   - goal: service
-    when: >-
-      !(machines.node3.listening.filter(s, s.endsWith(':3306')) == ['192.168.90.210:3306'])
-    nudge:
-      ko: "node3에서 ss -ltnp를 봅니다."
-      en: "Look at ss -ltnp on node3."
-    diagnosis:
-      ko: "설정 파일은 시작할 때만 읽습니다."
-      en: "The server reads its files only when it starts."
-    command:
-      machine: node3
-      type: >-
-        pcs resource restart mysql_srv
+    when: runs('mysql_srv') == 'node3' && machines.node3.listening.filter(s, s.endsWith(':3306')) != ['192.168.90.210:3306']
+    nudge: {ko: node3에서 ss -ltnp를 실행합니다., en: Run ss -ltnp on node3.}
+    diagnosis: {ko: 서버는 시작할 때만 설정 파일을 읽습니다., en: The server reads its configuration only when it starts.}
+    command: {machine: node3, type: pcs resource restart mysql_srv}
+
+  - {goal: second, each: [node2], when: *install-if, nudge: *install-look, diagnosis: *install-why, command: *install-fix}
+  - {goal: second, each: [node2], when: *firewall-if, nudge: *firewall-look, diagnosis: *firewall-why, command: *firewall-fix}
+  - {goal: second, each: [node2], when: *disable-if, nudge: *disable-look, diagnosis: *disable-why, command: *disable-fix}
   - goal: second
     when: >-
-      !('mysql-server' in machines.node2.packages)
-    nudge:
-      ko: "node2에서 rpm -q mysql-server를 봅니다."
-      en: "Look at rpm -q mysql-server on node2."
-    diagnosis:
-      ko: "클러스터는 유닛을 시작할 뿐 설치하지 않습니다. mariadb-server와는 함께 설치할 수 없습니다."
-      en: "The cluster starts a unit, it doesn't install it. mariadb-server can't stay beside it."
-    command:
-      machine: node2
-      type: >-
-        dnf install -y mysql-server --allowerasing
-  - goal: second
-    when: >-
-      !(['/etc/my.cnf', '/etc/my.cnf.d/cluster.cnf', '/etc/my.cnf.d/mysql-server.cnf'].exists(f,
-      file('node2', f).matches('(^|\\n) *bind[-_]address *= *.?192.168.90.210')))
-    nudge:
-      ko: "node2에서 mysqld --print-defaults를 봅니다."
-      en: "Look at mysqld --print-defaults on node2."
-    diagnosis:
-      ko: "bind-address가 없으면 노드의 모든 주소에서 접속을 받습니다. 이 파일은 노드마다 따로 있습니다."
-      en: "Without bind-address the server listens on every address of its node. Each node has a file of its own."
-    command:
-      machine: node2
-      type: >-
-        printf '[mysqld]\nbind-address=192.168.90.210\n' > /etc/my.cnf.d/cluster.cnf
-  - goal: second
-    when: >-
-      !('mysql' in machines.node2.firewall.permanent && 'mysql' in machines.node2.firewall.runtime)
-    nudge:
-      ko: "node2에서 firewall-cmd --list-services를 봅니다."
-      en: "Look at firewall-cmd --list-services on node2."
-    diagnosis:
-      ko: "3306번 포트가 막혀 있어도 클러스터는 Started로 표시합니다."
-      en: "The cluster says Started also while port 3306 is barred."
-    command:
-      machine: node2
-      type: >-
-        firewall-cmd --permanent --add-service=mysql; firewall-cmd --reload
-  - goal: second
-    when: >-
-      machines.node2.units.mysqld.enabled
-    nudge:
-      ko: "node2에서 systemctl is-enabled mysqld를 봅니다."
-      en: "Look at systemctl is-enabled mysqld on node2."
-    diagnosis:
-      ko: "부팅 직후에는 VIP가 없습니다. 시작은 클러스터에만 맡깁니다."
-      en: "At boot the VIP isn't there. Only the cluster may start the server."
-    command:
-      machine: node2
-      type: >-
-        systemctl disable mysqld
-  - {goal: second, when: *with-if, nudge: *with-look, diagnosis: *with-why, command: *with}
-  - {goal: second, when: *after-if, nudge: *after-look, diagnosis: *after-why, command: *after}
-  - goal: second
-    when: >-
-      cib('node3', "//node_state[@uname='node2.example.com']//nvpair[starts-with(@name, 'fail-count-mysql') and @value='INFINITY']")
-    nudge:
-      ko: "pcs status와 /var/log/mysql/mysqld.log를 봅니다."
-      en: "Look at pcs status and /var/log/mysql/mysqld.log."
-    diagnosis:
-      ko: "기록을 지우기 전에는 그 노드에서 다시 시도하지 않습니다."
-      en: "The cluster doesn't try that node again until the record is cleared."
-    command:
-      machine: node3
-      type: >-
-        pcs resource cleanup
+      file('node2', '/etc/my.cnf.d/cluster.cnf') != ''
+      && cib('node3', "//node_state[@uname='node2.example.com']//nvpair[starts-with(@name, 'fail-count-mysql') and @value='INFINITY']")
+    nudge: {ko: pcs status의 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
+    diagnosis: {ko: 실패 기록을 지우기 전에는 그 노드에서 다시 시도하지 않습니다., en: The cluster does not try that node again until you clean up the failure.}
+    command: {machine: node3, type: pcs resource cleanup}
+  - {goal: second, each: [node2], when: *bind-if, nudge: *bind-look, diagnosis: *bind-why, command: *bind-fix}
 
 exam:
   - id: power
-    title: {ko: node3의 전원이 나갑니다., en: node3 loses its power.}
+    title: {ko: node3의 전원이 꺼집니다., en: node3 loses power.}
+    weight: 1
     do:
       # It doesn't rejoin after its fencing, so that the service stays where it went.
-      - run: {machine: node3, command: pcs cluster disable}
+      - run: {machine: node3, command: pcs cluster disable; sync}
       - powerOff: node3
     expect:
       - within: 60
-        holds: >-
-          ['node1', 'node2', 'node4'].exists(n, '192.168.90.210' in machines[n].addresses.eth1
-          && '192.168.90.210:3306' in machines[n].listening && 'mysql' in machines[n].firewall.runtime)
-        text: {ko: 다른 노드의 서버가 같은 주소에서 접속을 받습니다., en: Another node's server takes connections at the same address.}
+        running: {resource: mysql_srv, on: node2}
+        text: {ko: node2가 서버를 넘겨받습니다., en: node2 takes over the server.}
+      - within: 60
+        servedAt: *database
+        text: {ko: 같은 주소에서 접속을 받습니다., en: It accepts connections at the same address.}
   - id: disable
     title: {ko: mysql_vip를 비활성화합니다., en: mysql_vip is disabled.}
+    weight: 1
     do:
       - run: {machine: node3, command: pcs resource disable mysql_vip}
     expect:
       - within: 30
-        holds: >-
-          !machines.node3.units.mysqld.active && !('192.168.90.210' in machines.node3.addresses.eth1)
-        text: {ko: 서버도 함께 멈춥니다., en: The server stops too.}
+        holds: "!machines.node3.units.mysqld.active && !('192.168.90.210' in machines.node3.addresses.eth1)"
+        text: {ko: 서버도 함께 중지됩니다., en: The server stops too.}
     always:
-      holds: >-
-        !machines.node3.units.mysqld.active || '192.168.90.210' in machines.node3.addresses.eth1
-      text: {ko: 서버가 주소보다 먼저 멈춥니다., en: The server goes before its address.}
+      holds: "!machines.node3.units.mysqld.active || '192.168.90.210' in machines.node3.addresses.eth1"
+      text: {ko: 서버가 가상 IP보다 먼저 중지됩니다., en: The server stops before its address is removed.}
 
 symptoms:
   - {at: start, machine: node3, run: pcs resource create mysql_vip IPaddr2 ip=192.168.90.210, shows: not unique}

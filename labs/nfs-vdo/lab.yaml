@@ -1,4 +1,4 @@
-# An NFS server that moves with its disk and its address, and a client that only waits.
+# An NFS server that fails over with its disk and its address, while its client only has to wait.
 id: nfs-vdo
 format: 2
 exercise: ex11
@@ -10,414 +10,281 @@ machines: [node3, node4, node1, node2]
 
 goals:
   - id: volume
-    level: required
     text:
-      ko: "새 LUN 전체가 ha_lvm_vg_vdo의 ha_lvm_lv_vdo이고 세 노드 모두에 보입니다."
-      en: "All of a new LUN is ha_lvm_lv_vdo in ha_lvm_vg_vdo, and all three nodes see it."
+      ko: 새 LUN 전체를 ha_lvm_vg_vdo의 ha_lvm_lv_vdo가 사용하고, 세 노드 모두에서 보입니다.
+      en: ha_lvm_lv_vdo in ha_lvm_vg_vdo fills a new LUN, and all three nodes see it.
     checks:
-      - holds: >-
-          file('node4', '/etc/target/saveconfig.json').matches('"index": ([3-9]|[1-9][0-9])')
-        otherwise:
-          ko: "node4의 저장된 설정에 새 LUN이 없습니다."
-          en: "node4's saved configuration has no new LUN."
-      - holds: >-
-          ['node1', 'node2', 'node3'].all(n, file(n, '/proc/partitions').contains('sde'))
-        otherwise:
-          ko: "/dev/sde가 보이지 않는 노드가 있습니다."
-          en: "Not every node has /dev/sde."
-      - holds: >-
-          ['node1', 'node2', 'node3'].all(n, has(lvm(n).vgs.ha_lvm_vg_vdo)) && lvm('node3').vgs.ha_lvm_vg_vdo.pvs.all(pv, pv.startsWith('/dev/sde'))
-        otherwise:
-          ko: "/dev/sde의 ha_lvm_vg_vdo가 보이지 않는 노드가 있습니다."
-          en: "Not every node finds ha_lvm_vg_vdo on /dev/sde."
-      - holds: >-
-          has(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo) && lvm('node3').vgs.ha_lvm_vg_vdo.free == 0
-        otherwise:
-          ko: "디스크 전체를 쓰는 ha_lvm_lv_vdo가 없습니다."
-          en: "No ha_lvm_lv_vdo takes the whole disk."
+      - holds: size(machines.node4.target.backstores.filter(b, b.exported)) >= 4
+        otherwise: {ko: node4에 새 LUN이 없습니다., en: node4 has no new LUN.}
+      - holds: machines.node4.target.saved
+        otherwise: {ko: node4의 타깃 설정이 저장되어 있지 않습니다., en: The target configuration of node4 is not saved.}
+      - each: &nodes [node1, node2, node3]
+        holds: size(machines.$node.initiator.disks) >= 4
+        otherwise: {ko: $node에서 새 디스크가 보이지 않습니다., en: $node does not see the new disk.}
+      - each: [node3, node1, node2]
+        holds: has(lvm('$node').vgs.ha_lvm_vg_vdo)
+        otherwise: {ko: $node에서 ha_lvm_vg_vdo가 보이지 않습니다., en: $node does not see ha_lvm_vg_vdo.}
+      - holds: lvm('node3').vgs.ha_lvm_vg_vdo.pvs.all(pv, !pv.matches('^/dev/sd[b-d]'))
+        otherwise: {ko: ha_lvm_vg_vdo가 새 디스크에 있지 않습니다., en: ha_lvm_vg_vdo is not on the new disk.}
+      - holds: has(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo)
+        otherwise: {ko: ha_lvm_lv_vdo가 없습니다., en: ha_lvm_lv_vdo does not exist.}
+      - holds: lvm('node3').vgs.ha_lvm_vg_vdo.free == 0 && size(lvm('node3').vgs.ha_lvm_vg_vdo.lvs) == 1
+        otherwise: {ko: ha_lvm_lv_vdo가 디스크 전체를 사용하지 않습니다., en: ha_lvm_lv_vdo does not fill the disk.}
 
   - id: group
-    level: required
     text:
-      ko: "vdo_group이 node3에서 공유 볼륨을 내보내고, 어느 노드든 넘겨받을 수 있습니다."
-      en: "vdo_group exports the shared volume from node3, and any node can take over."
+      ko: vdo_group이 node3에서 공유 볼륨을 내보내고, 어느 노드든 넘겨받을 수 있습니다.
+      en: vdo_group exports the shared volume from node3, and any node can take over.
     settling: '!idle'
     checks:
+      - each: *nodes
+        holds: "'nfs-utils' in machines.$node.packages"
+        otherwise: {ko: $node에 nfs-utils가 설치되어 있지 않습니다., en: nfs-utils is not installed on $node.}
+      - each: *nodes
+        holds: allows('$node', '192.168.90.140', 2049)
+        otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 NFS를 막습니다., en: 'The firewall of $node blocks NFS, now or after a reboot.'}
+      - each: *nodes
+        holds: "!machines.$node.units['nfs-server'].enabled"
+        otherwise: {ko: $node에서 부팅할 때 systemd가 nfs-server를 시작합니다., en: systemd starts nfs-server at boot on $node.}
+      - holds: lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo.filesystem != ''
+        otherwise: {ko: 볼륨에 파일 시스템이 없습니다., en: The volume has no file system.}
+      - running: &lvm LVM-activate vgname=ha_lvm_vg_vdo
+      - running: Filesystem
+      - running: nfsserver
+      - running: exportfs
+      - running: &vip IPaddr2 ip=192.168.90.250
+      - running: nfsnotify
       - holds: >-
-          ['node1', 'node2', 'node3'].all(n, 'nfs-utils' in machines[n].packages)
-        otherwise:
-          ko: "nfs-utils가 없는 노드가 있습니다."
-          en: "Not every node has nfs-utils."
+          ['LVM-activate', 'Filesystem', 'nfsserver', 'exportfs', 'IPaddr2', 'nfsnotify'].all(agent, resources(agent).all(r, 'vdo_group' in r.parents))
+        otherwise: {ko: 여섯 리소스가 모두 vdo_group에 있어야 합니다., en: All six resources must be in vdo_group.}
+      - startsBefore: [*lvm, Filesystem, nfsserver, exportfs, *vip, nfsnotify]
+      - holds: resources('exportfs').all(r, r.parameters.directory.startsWith(resource('Filesystem').parameters.directory))
+        otherwise: {ko: 내보내는 디렉터리가 공유 볼륨에 있지 않습니다., en: The exported directory is not on the shared volume.}
+      - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && r.parameters.nfs_shared_infodir.startsWith(resource('Filesystem').parameters.directory))
+        otherwise: {ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다., en: nfs_shared_infodir is not on the shared volume.}
       - holds: >-
-          ['node1', 'node2', 'node3'].all(n, 'nfs' in machines[n].firewall.permanent && 'nfs' in machines[n].firewall.runtime)
-        otherwise:
-          ko: "방화벽이 지금 또는 재부팅 뒤에 NFS를 막는 노드가 있습니다."
-          en: "A node's firewall bars NFS, now or after a reboot."
-      - holds: >-
-          cib('node1', "//group[@id='vdo_group']/primitive[@id='vdo_lvm']/following-sibling::primitive[@id='vdo_fs']/following-sibling::primitive[@id='vdo_nfsd']/following-sibling::primitive[@id='vdo_export']/following-sibling::primitive[@id='vdo_vip']/following-sibling::primitive[@id='vdo_notify']")
-        otherwise:
-          ko: "vdo_group에 vdo_lvm, vdo_fs, vdo_nfsd, vdo_export, vdo_vip, vdo_notify가 이 순서로 있어야 합니다."
-          en: "vdo_group hasn't vdo_lvm, vdo_fs, vdo_nfsd, vdo_export, vdo_vip, vdo_notify in this order."
-      - holds: >-
-          cib('node1', "//primitive[@id='vdo_export']//nvpair[@name='directory' and starts-with(@value, '/nfs-vdo/')]") && cib('node1', "//primitive[@id='vdo_fs']//nvpair[@value='/nfs-vdo' or @value='/nfs-vdo/']")
-        otherwise:
-          ko: "내보내는 디렉터리가 /nfs-vdo의 공유 볼륨에 있지 않습니다."
-          en: "The exported directory isn't on the shared volume at /nfs-vdo."
-      - holds: >-
-          cib('node1', "//rsc_location[@rsc='vdo_group' and @node='node3.example.com']") && has(machines.node1.cluster.resources.vdo_notify) && machines.node1.cluster.resources.vdo_notify.running == ['node3.example.com']
-        otherwise:
-          ko: "그룹 전체가 node3을 선호하여 그곳에서 실행되어야 합니다."
-          en: "The whole group has to prefer node3, and run there."
-      - holds: >-
-          !cib('node1', "//lrm_rsc_op[@rc-code='5']") && !cib('node1', "//nvpair[starts-with(@name, 'fail-count-') and @value='INFINITY']")
-        otherwise:
-          ko: "실패 기록 때문에 넘겨받지 못하는 노드가 있습니다."
-          en: "An earlier failure keeps a node from taking over."
+          cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+        otherwise: {ko: vdo_group이 node3을 선호하지 않습니다., en: vdo_group does not prefer node3.}
+      - running: {resource: vdo_group, on: node3}
+      - each: *nodes
+        holds: >-
+          !cib('node1', "//node_state[@uname='$node.example.com']//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']")
+        otherwise: {ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다., en: A recorded failure keeps $node from taking over.}
 
   - id: client
-    level: required
     text:
-      ko: "node4가 192.168.90.250을 통해 /mnt/vdo에 마운트하고 쓸 수 있습니다."
-      en: "node4 has mounted it on /mnt/vdo through 192.168.90.250, and can write."
+      ko: node4가 192.168.90.250 주소의 공유를 /mnt/vdo에 마운트하고 쓸 수 있습니다.
+      en: node4 has mounted the export from 192.168.90.250 on /mnt/vdo, and can write to it.
     settling: '!idle'
     checks:
-      - holds: >-
-          file('node4', '/proc/mounts').matches('192.168.90.250:[^ ]* /mnt/vdo nfs')
-        otherwise:
-          ko: "node4의 /mnt/vdo가 VIP로 마운트되어 있지 않습니다."
-          en: "node4 hasn't mounted /mnt/vdo by the VIP."
-      - probe:
-          machine: "node4"
-          run: "touch /mnt/vdo/.probe"
-          limit: 100
-        otherwise:
-          ko: "node4의 root가 /mnt/vdo에 쓰지 못합니다."
-          en: "root of node4 can't write to /mnt/vdo."
+      - holds: file('node4', '/proc/mounts').matches(' /mnt/vdo nfs.*[ ,]addr=192.168.90.250')
+        otherwise: {ko: node4의 /mnt/vdo가 가상 IP로 마운트되어 있지 않습니다., en: /mnt/vdo on node4 is not mounted from the virtual IP.}
+      - probe: {machine: node4, run: touch /mnt/vdo/.probe, limit: 100}
+        otherwise: {ko: node4의 root가 /mnt/vdo에 쓸 수 없습니다., en: root on node4 cannot write to /mnt/vdo.}
 
+  - id: fencing
+    guard: true
+    text:
+      ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
+      en: Fencing and quorum still protect the cluster.
+    checks:
+      - holds: property('no-quorum-policy') != 'ignore'
+        otherwise: {ko: no-quorum-policy가 ignore입니다., en: no-quorum-policy is ignore.}
+      - fenceable: all
+
+# The diagnosis covers misspelt devices and types, and an exported directory that doesn't exist.
 hints:
   - goal: volume
-    when: &lun-if >-
-      !file('node4', '/etc/target/saveconfig.json').matches('"index": ([3-9]|[1-9][0-9])')
-    nudge: &lun-look
-      ko: "node4에서 targetcli ls를 봅니다."
-      en: "Look at targetcli ls on node4."
-    diagnosis: &lun-why
-      ko: "네 번째 LUN이 없거나 저장되지 않았습니다."
-      en: "The fourth LUN is missing, or wasn't saved."
-    command: &lun
-      machine: node4
-      type: >-
-        targetcli backstores/fileio create vdo /var/lib/iscsi_disks/vdo.img 2G; targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/vdo; targetcli saveconfig
+    when: size(machines.node4.target.backstores) < 4
+    nudge: &tree {ko: node4에서 targetcli ls를 실행합니다., en: Run targetcli ls on node4.}
+    diagnosis: {ko: 네 번째 백스토어가 없습니다., en: There is no fourth backstore.}
+    command: {machine: node4, type: 'targetcli backstores/fileio create vdo /var/lib/iscsi_disks/vdo.img 2G; targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/vdo'}
   - goal: volume
-    when: &rescan-if >-
-      !['node1', 'node2', 'node3'].all(n, file(n, '/proc/partitions').contains('sde'))
-    nudge: &rescan-look
-      ko: "각 노드에서 lsblk를 봅니다."
-      en: "Look at lsblk on each node."
-    diagnosis: &rescan-why
-      ko: "새 LUN은 세션을 다시 검색한 노드에만 보입니다."
-      en: "A node sees a new LUN only after a rescan."
-    command: &rescan
-      machine: node3
-      type: >-
-        for n in node1 node2 node3; do ssh $n 'iscsiadm -m session --rescan'; done
-  - goal: volume
-    when: &vg-if >-
-      !has(lvm('node3').vgs.ha_lvm_vg_vdo)
-    nudge: &vg-look
-      ko: "node3에서 vgs와 lsblk -f를 봅니다."
-      en: "Look at vgs and lsblk -f on node3."
-    diagnosis: &vg-why
-      ko: "볼륨 그룹이 없습니다."
-      en: "There is no volume group."
-    command: &vg
-      machine: node3
-      type: >-
-        vgcreate --setautoactivation n ha_lvm_vg_vdo /dev/sde
-  - goal: volume
-    when: >-
-      has(lvm('node3').vgs.ha_lvm_vg_vdo) && !lvm('node3').vgs.ha_lvm_vg_vdo.pvs.all(pv, pv.startsWith('/dev/sde'))
-    nudge:
-      ko: "node3에서 pvs를 봅니다."
-      en: "Look at pvs on node3."
-    diagnosis:
-      ko: "VG를 새 디스크가 아닌 곳에 만들었습니다."
-      en: "The VG was made on another disk than the new one."
-    command:
-      machine: node3
-      type: >-
-        vgremove ha_lvm_vg_vdo
-  - goal: volume
-    when: &lv-if >-
-      has(lvm('node3').vgs.ha_lvm_vg_vdo) && !has(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo)
-    nudge: &lv-look
-      ko: "node3에서 vgs와 lsblk -f를 봅니다."
-      en: "Look at vgs and lsblk -f on node3."
-    diagnosis: &lv-why
-      ko: "논리 볼륨이 없습니다."
-      en: "There is no logical volume."
-    command: &lv
-      machine: node3
-      type: >-
-        lvcreate -l 100%FREE -n ha_lvm_lv_vdo ha_lvm_vg_vdo
-  - goal: volume
-    when: &seen-if >-
-      !['node1', 'node2', 'node3'].all(n, has(lvm(n).vgs.ha_lvm_vg_vdo))
-    nudge: &seen-look
-      ko: "다른 노드에서 vgs --foreign을 봅니다."
-      en: "Look at vgs --foreign on the other nodes."
-    diagnosis: &seen-why
-      ko: "다른 노드가 예전 파티션 테이블이나 devices 파일을 보고 있습니다."
-      en: "Another node goes by an old partition table, or by its devices file."
-    command: &seen
-      machine: node3
-      type: >-
-        for n in node1 node2 node3; do ssh $n 'partprobe; vgimportdevices --foreign ha_lvm_vg_vdo'; done
-  - goal: volume
-    nudge:
-      ko: "node3에서 vgs를 봅니다."
-      en: "Look at vgs on node3."
-    diagnosis:
-      ko: "VFree가 0이 아닙니다."
-      en: "VFree isn't 0."
-    command:
-      machine: node3
-      type: >-
-        lvextend -r -l +100%FREE ha_lvm_vg_vdo/ha_lvm_lv_vdo
-  - {goal: group, when: *lun-if, nudge: *lun-look, diagnosis: *lun-why, command: *lun}
-  - {goal: group, when: *rescan-if, nudge: *rescan-look, diagnosis: *rescan-why, command: *rescan}
-  - {goal: group, when: *vg-if, nudge: *vg-look, diagnosis: *vg-why, command: *vg}
-  - {goal: group, when: *lv-if, nudge: *lv-look, diagnosis: *lv-why, command: *lv}
-  - goal: group
-    when: &mkfs-if >-
-      has(lvm('node3').vgs.ha_lvm_vg_vdo) && has(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo) && lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo.filesystem == ''
-    nudge: &mkfs-look
-      ko: "node3에서 vgs와 lsblk -f를 봅니다."
-      en: "Look at vgs and lsblk -f on node3."
-    diagnosis: &mkfs-why
-      ko: "볼륨에 파일 시스템이 없습니다."
-      en: "The volume has no file system."
-    command: &mkfs
-      machine: node3
-      type: >-
-        vgchange -ay ha_lvm_vg_vdo; mkfs.xfs /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo; mount /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo /mnt && mkdir /mnt/export && umount /mnt; vgchange -an ha_lvm_vg_vdo
-  - {goal: group, when: *seen-if, nudge: *seen-look, diagnosis: *seen-why, command: *seen}
-  - goal: group
-    when: &utils-if >-
-      !['node1', 'node2', 'node3'].all(n, 'nfs-utils' in machines[n].packages)
-    nudge: &utils-look
-      ko: "각 노드에서 rpm -q nfs-utils를 봅니다."
-      en: "Look at rpm -q nfs-utils on each node."
-    diagnosis: &utils-why
-      ko: "서버를 넘겨받을 모든 노드에 패키지가 있어야 합니다."
-      en: "Every node that may take over needs the package."
-    command: &utils
-      machine: node3
-      type: >-
-        for n in node1 node2 node3; do ssh $n 'dnf install -y nfs-utils'; done
-  - goal: group
-    when: &firewall-if >-
-      !['node1', 'node2', 'node3'].all(n, 'nfs' in machines[n].firewall.permanent && 'nfs' in machines[n].firewall.runtime)
-    nudge: &firewall-look
-      ko: "각 노드에서 firewall-cmd --list-services를 --permanent와 함께, 또 없이 봅니다."
-      en: "On each node, look at firewall-cmd --list-services with and without --permanent."
-    diagnosis: &firewall-why
-      ko: "방화벽 설정은 그룹을 따라 옮겨 가지 않습니다."
-      en: "A firewall's rules don't move with the group."
-    command: &firewall
-      machine: node3
-      type: >-
-        for n in node1 node2 node3; do ssh $n 'firewall-cmd --permanent --add-service={nfs,mountd,rpc-bind}; firewall-cmd --reload'; done
-  - goal: group
-    when: &vdo_lvm-if >-
-      !has(machines.node1.cluster.resources.vdo_lvm)
-    nudge: &vdo_lvm-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &vdo_lvm-why
-      ko: "볼륨을 활성화하는 리소스가 없으면 그룹은 다른 노드로 옮겨 갈 수 없습니다."
-      en: "Without a resource that activates the volume, the group can't move."
-    command: &vdo_lvm
-      machine: node3
-      type: >-
-        pcs resource create vdo_lvm ocf:heartbeat:LVM-activate vgname=ha_lvm_vg_vdo vg_access_mode=system_id --group vdo_group
-  - goal: group
-    when: &vdo_fs-if >-
-      !has(machines.node1.cluster.resources.vdo_fs)
-    nudge: &vdo_fs-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &vdo_fs-why
-      ko: "볼륨을 마운트하는 리소스가 없습니다."
-      en: "No resource mounts the volume."
-    command: &vdo_fs
-      machine: node3
-      type: >-
-        pcs resource create vdo_fs ocf:heartbeat:Filesystem device=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo directory=/nfs-vdo fstype=xfs --group vdo_group
-  - goal: group
-    when: &vdo_nfsd-if >-
-      !has(machines.node1.cluster.resources.vdo_nfsd)
-    nudge: &vdo_nfsd-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &vdo_nfsd-why
-      ko: "NFS 서버 리소스가 없습니다."
-      en: "No resource runs the NFS server."
-    command: &vdo_nfsd
-      machine: node3
-      type: >-
-        pcs resource create vdo_nfsd ocf:heartbeat:nfsserver nfs_shared_infodir=/nfs-vdo/nfsinfo nfs_no_notify=true --group vdo_group
-  - goal: group
-    when: &vdo_export-if >-
-      !has(machines.node1.cluster.resources.vdo_export)
-    nudge: &vdo_export-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &vdo_export-why
-      ko: "디렉터리를 내보내는 리소스가 없습니다."
-      en: "No resource exports the directory."
-    command: &vdo_export
-      machine: node3
-      type: >-
-        pcs resource create vdo_export ocf:heartbeat:exportfs clientspec=192.168.90.0/24 options=rw,sync,no_root_squash directory=/nfs-vdo/export fsid=0 --group vdo_group
-  - goal: group
-    when: &vdo_vip-if >-
-      !has(machines.node1.cluster.resources.vdo_vip)
-    nudge: &vdo_vip-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &vdo_vip-why
-      ko: "서비스를 따라다니는 주소가 없습니다."
-      en: "No address follows the service."
-    command: &vdo_vip
-      machine: node3
-      type: >-
-        pcs resource create vdo_vip ocf:heartbeat:IPaddr2 ip=192.168.90.250 cidr_netmask=24 --group vdo_group
-  - goal: group
-    when: &vdo_notify-if >-
-      !has(machines.node1.cluster.resources.vdo_notify)
-    nudge: &vdo_notify-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &vdo_notify-why
-      ko: "NFSv3 클라이언트에 이동을 알리는 리소스가 없습니다."
-      en: "No resource tells NFSv3 clients of a move."
-    command: &vdo_notify
-      machine: node3
-      type: >-
-        pcs resource create vdo_notify ocf:heartbeat:nfsnotify source_host=192.168.90.250 --group vdo_group
-  - goal: group
-    when: &order-if >-
-      !cib('node1', "//group[@id='vdo_group']/primitive[@id='vdo_lvm']/following-sibling::primitive[@id='vdo_fs']/following-sibling::primitive[@id='vdo_nfsd']/following-sibling::primitive[@id='vdo_export']/following-sibling::primitive[@id='vdo_vip']/following-sibling::primitive[@id='vdo_notify']")
-    nudge: &order-look
-      ko: "pcs status를 봅니다."
-      en: "Look at pcs status."
-    diagnosis: &order-why
-      ko: "그룹은 적힌 순서대로 시작합니다. 주소가 export보다 먼저 오면 클라이언트가 Stale file handle을 받습니다."
-      en: "A group starts in its order. Where the address comes before the export, clients get Stale file handle."
-    command: &order
-      machine: node3
-      type: >-
-        pcs resource group add vdo_group vdo_fs vdo_nfsd vdo_export vdo_vip vdo_notify --after vdo_lvm
-  - goal: group
-    when: &local-if >-
-      !(cib('node1', "//primitive[@id='vdo_export']//nvpair[@name='directory' and starts-with(@value, '/nfs-vdo/')]") && cib('node1', "//primitive[@id='vdo_fs']//nvpair[@value='/nfs-vdo' or @value='/nfs-vdo/']"))
-    nudge: &local-look
-      ko: "pcs resource config vdo_group을 봅니다."
-      en: "Look at pcs resource config vdo_group."
-    diagnosis: &local-why
-      ko: "노드 자신의 디스크에 있는 디렉터리는 다른 노드로 따라가지 않습니다."
-      en: "A directory on a node's own disk stays behind when the group moves."
-    command: &local
-      machine: node3
-      type: >-
-        pcs resource update vdo_fs directory=/nfs-vdo; pcs resource update vdo_export directory=/nfs-vdo/export
-  - goal: group
-    when: &prefer-if >-
-      !cib('node1', "//rsc_location[@rsc='vdo_group' and @node='node3.example.com']")
-    nudge: &prefer-look
-      ko: "pcs constraint를 봅니다."
-      en: "Look at pcs constraint."
-    diagnosis: &prefer-why
-      ko: "그룹이 node3을 선호하지 않습니다."
-      en: "The group doesn't prefer node3."
-    command: &prefer
-      machine: node3
-      type: >-
-        pcs constraint location vdo_group prefers node3.example.com=100
-  - goal: group
-    when: &mkdir-if >-
-      cib('node1', "//lrm_resource[@id='vdo_export']/*[contains(@exit-reason, 'does not exist')]")
-    nudge: &mkdir-look
-      ko: "pcs status의 Failed Resource Actions를 읽습니다."
-      en: "Read Failed Resource Actions in pcs status."
-    diagnosis: &mkdir-why
-      ko: "내보낼 디렉터리가 볼륨에 없습니다."
-      en: "The volume hasn't the directory that is to be exported."
-    command: &mkdir
-      machine: node3
-      type: >-
-        for n in node1 node2 node3; do ssh $n 'mountpoint -q /nfs-vdo && mkdir -p /nfs-vdo/export'; done; pcs resource cleanup
-  - goal: group
-    when: &cleanup-if >-
-      !(has(machines.node1.cluster.resources.vdo_notify) && machines.node1.cluster.resources.vdo_notify.running == ['node3.example.com'] && !cib('node1', "//lrm_rsc_op[@rc-code='5']") && !cib('node1', "//nvpair[starts-with(@name, 'fail-count-') and @value='INFINITY']"))
-    nudge: &cleanup-look
-      ko: "pcs status의 Failed Resource Actions를 읽습니다."
-      en: "Read Failed Resource Actions in pcs status."
-    diagnosis: &cleanup-why
-      ko: "원인을 고친 뒤에도 실패 기록을 지워야 그 노드에서 다시 시작합니다."
-      en: "A failed start keeps a resource off its node until it is cleaned up, even after its cause is gone."
-    command: &cleanup
-      machine: node3
-      type: >-
-        pcs resource cleanup
-  - {goal: client, when: *lun-if, nudge: *lun-look, diagnosis: *lun-why, command: *lun}
-  - {goal: client, when: *rescan-if, nudge: *rescan-look, diagnosis: *rescan-why, command: *rescan}
-  - {goal: client, when: *vg-if, nudge: *vg-look, diagnosis: *vg-why, command: *vg}
-  - {goal: client, when: *lv-if, nudge: *lv-look, diagnosis: *lv-why, command: *lv}
-  - {goal: client, when: *mkfs-if, nudge: *mkfs-look, diagnosis: *mkfs-why, command: *mkfs}
-  - {goal: client, when: *seen-if, nudge: *seen-look, diagnosis: *seen-why, command: *seen}
-  - {goal: client, when: *utils-if, nudge: *utils-look, diagnosis: *utils-why, command: *utils}
-  - {goal: client, when: *firewall-if, nudge: *firewall-look, diagnosis: *firewall-why, command: *firewall}
-  - {goal: client, when: *vdo_lvm-if, nudge: *vdo_lvm-look, diagnosis: *vdo_lvm-why, command: *vdo_lvm}
-  - {goal: client, when: *vdo_fs-if, nudge: *vdo_fs-look, diagnosis: *vdo_fs-why, command: *vdo_fs}
-  - {goal: client, when: *vdo_nfsd-if, nudge: *vdo_nfsd-look, diagnosis: *vdo_nfsd-why, command: *vdo_nfsd}
-  - {goal: client, when: *vdo_export-if, nudge: *vdo_export-look, diagnosis: *vdo_export-why, command: *vdo_export}
-  - {goal: client, when: *vdo_vip-if, nudge: *vdo_vip-look, diagnosis: *vdo_vip-why, command: *vdo_vip}
-  - {goal: client, when: *vdo_notify-if, nudge: *vdo_notify-look, diagnosis: *vdo_notify-why, command: *vdo_notify}
-  - {goal: client, when: *order-if, nudge: *order-look, diagnosis: *order-why, command: *order}
-  - {goal: client, when: *local-if, nudge: *local-look, diagnosis: *local-why, command: *local}
-  - {goal: client, when: *prefer-if, nudge: *prefer-look, diagnosis: *prefer-why, command: *prefer}
-  - {goal: client, when: *mkdir-if, nudge: *mkdir-look, diagnosis: *mkdir-why, command: *mkdir}
-  - {goal: client, when: *cleanup-if, nudge: *cleanup-look, diagnosis: *cleanup-why, command: *cleanup}
-  - goal: client
-    when: >-
-      !(cib('node1', "//primitive[@id='vdo_export']//nvpair[contains(@value, 'rw') and contains(@value, 'no_root_squash')]") && cib('node1', "//primitive[@id='vdo_export']//nvpair[@name='fsid' and @value='0']"))
-    nudge:
-      ko: "node3에서 exportfs -v를 봅니다."
-      en: "Look at exportfs -v on node3."
-    diagnosis:
-      ko: "기본값은 읽기 전용이고 root를 nobody로 취급합니다. /로 마운트하려면 fsid=0이어야 합니다."
-      en: "By default an export is read-only and takes root for nobody. To be mounted as /, it needs fsid=0."
-    command:
-      machine: node3
-      type: >-
-        pcs resource update vdo_export options=rw,sync,no_root_squash fsid=0
-  - goal: client
-    nudge:
-      ko: "node4에서 findmnt /mnt/vdo를 봅니다."
-      en: "Look at findmnt /mnt/vdo on node4."
-    diagnosis:
-      ko: "노드의 주소가 아니라 VIP로 마운트해야 서버를 따라갑니다."
-      en: "Only a mount by the VIP follows the server, not one by a node's own address."
+    when: size(machines.node4.target.backstores.filter(b, b.exported)) < 4
+    nudge: *tree
+    diagnosis: {ko: 새 백스토어를 LUN으로 등록하지 않았습니다., en: The new backstore is not exported as a LUN.}
     command:
       machine: node4
+      type: targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/fact(machines.node4.target.backstores.filter(b, !b.exported)[0].name)
+  - goal: volume
+    when: '!machines.node4.target.saved'
+    nudge: {ko: node4를 재부팅해도 새 LUN이 남아 있겠습니까?, en: Would the new LUN survive a reboot of node4?}
+    diagnosis: {ko: 한 줄로 실행한 targetcli 명령은 설정을 저장하지 않습니다., en: A one-line targetcli command does not save the configuration.}
+    command: {machine: node4, type: targetcli saveconfig}
+  - goal: volume
+    each: *nodes
+    when: size(machines.$node.initiator.disks) < 4
+    nudge: {ko: $node에서 lsblk를 실행합니다., en: Run lsblk on $node.}
+    diagnosis: {ko: 새 LUN은 세션을 다시 스캔한 노드에만 보입니다., en: A node sees a new LUN only after it rescans its session.}
+    command: {machine: $node, type: iscsiadm -m session --rescan}
+  - goal: volume
+    when: "!has(lvm('node3').vgs.ha_lvm_vg_vdo) && lvm('node3').vgs.exists(vg, '/dev/sde' in lvm('node3').vgs[vg].pvs)"
+    nudge: &pvs {ko: node3에서 pvs를 실행합니다., en: Run pvs on node3.}
+    diagnosis: {ko: /dev/sde에 있는 볼륨 그룹의 이름이 다릅니다., en: The volume group on /dev/sde has a different name.}
+    command: {machine: node3, type: "vgrename fact(lvm('node3').vgs.filter(vg, '/dev/sde' in lvm('node3').vgs[vg].pvs)[0]) ha_lvm_vg_vdo"}
+  - goal: volume
+    when: "!has(lvm('node3').vgs.ha_lvm_vg_vdo)"
+    nudge: &vgs {ko: node3에서 vgs와 lsblk -f를 실행합니다., en: Run vgs and lsblk -f on node3.}
+    diagnosis: {ko: 볼륨 그룹 ha_lvm_vg_vdo가 없습니다., en: The volume group ha_lvm_vg_vdo does not exist.}
+    command: {machine: node3, type: vgcreate --setautoactivation n ha_lvm_vg_vdo /dev/sde}
+  - goal: volume
+    when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && lvm('node3').vgs.ha_lvm_vg_vdo.pvs.exists(pv, pv.matches('^/dev/sd[b-d]'))
+    nudge: *pvs
+    diagnosis: {ko: 볼륨 그룹을 기존 디스크에 만들었습니다. 지우고 새 디스크에 다시 만듭니다., en: 'The volume group is on an old disk. Remove it, and create it on the new one.'}
+    command: {machine: node3, type: vgremove -y ha_lvm_vg_vdo}
+  - goal: volume
+    each: [node1, node2]
+    when: "!has(lvm('$node').vgs.ha_lvm_vg_vdo)"
+    nudge: {ko: $node에서 lsblk와 vgs --foreign을 실행합니다., en: Run lsblk and vgs --foreign on $node.}
+    diagnosis:
+      ko: $node에서 파티션 테이블을 다시 읽고, LVM의 devices 파일에 디스크를 추가합니다.
+      en: Have $node reread the partition table, and add the disk to its LVM devices file.
+    command: {machine: $node, type: partprobe; vgimportdevices --foreign ha_lvm_vg_vdo}
+  - goal: volume
+    when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && size(lvm('node3').vgs.ha_lvm_vg_vdo.lvs) == 0
+    nudge: *vgs
+    diagnosis: {ko: 논리 볼륨이 없습니다., en: There is no logical volume.}
+    command: {machine: node3, type: lvcreate -l 100%FREE -n ha_lvm_lv_vdo ha_lvm_vg_vdo}
+  - goal: volume
+    when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && !has(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo)
+    nudge: *vgs
+    diagnosis: {ko: 논리 볼륨의 이름이 다릅니다., en: The logical volume has a different name.}
+    command: {machine: node3, type: "lvrename ha_lvm_vg_vdo fact(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.map(lv, lv)[0]) ha_lvm_lv_vdo"}
+  - goal: volume
+    when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && lvm('node3').vgs.ha_lvm_vg_vdo.free > 0
+    nudge: *vgs
+    diagnosis: {ko: VFree가 0이 아닙니다. -r 옵션은 파일 시스템도 함께 늘립니다., en: VFree is not 0. The -r option grows the file system too.}
+    command: {machine: node3, type: lvextend -r -l +100%FREE ha_lvm_vg_vdo/ha_lvm_lv_vdo}
+
+  - goal: group
+    each: *nodes
+    when: "!('nfs-utils' in machines.$node.packages)"
+    nudge: {ko: $node에서 rpm -q nfs-utils를 실행합니다., en: Run rpm -q nfs-utils on $node.}
+    diagnosis: {ko: 서비스를 넘겨받을 모든 노드에 패키지가 있어야 합니다., en: Every node that may take over needs the package.}
+    command: {machine: $node, type: dnf install -y nfs-utils}
+  - goal: group
+    each: *nodes
+    when: "!allows('$node', '192.168.90.140', 2049)"
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 방화벽 규칙은 그룹과 함께 이동하지 않습니다., en: Firewall rules do not move with the group.}
+    command: {machine: $node, type: 'firewall-cmd --permanent --add-service={nfs,mountd,rpc-bind}; firewall-cmd --reload'}
+  - goal: group
+    each: *nodes
+    when: machines.$node.units['nfs-server'].enabled
+    nudge: {ko: $node에서 systemctl is-enabled nfs-server를 실행합니다., en: Run systemctl is-enabled nfs-server on $node.}
+    diagnosis: {ko: NFS 서버는 클러스터만 시작해야 합니다., en: Only the cluster may start the NFS server.}
+    command: {machine: $node, type: systemctl disable --now nfs-server}
+  - goal: group
+    when: "!has(lvm('node3').vgs.ha_lvm_vg_vdo) || lvm('node3').vgs.ha_lvm_vg_vdo.lvs.all(lv, lvm('node3').vgs.ha_lvm_vg_vdo.lvs[lv].filesystem == '')"
+    nudge: *vgs
+    diagnosis: {ko: 볼륨에 파일 시스템이 없습니다., en: The volume has no file system.}
+    command: {machine: node3, type: vgchange -ay ha_lvm_vg_vdo; mkfs.xfs /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo}
+  - goal: group
+    when: size(resources('LVM-activate')) == 0
+    nudge: &status {ko: pcs status를 확인합니다., en: Check pcs status.}
+    diagnosis: {ko: 볼륨 그룹을 활성화하는 리소스가 없습니다., en: No resource activates the volume group.}
+    command: {machine: node3, type: pcs resource create vdo_lvm ocf:heartbeat:LVM-activate vgname=ha_lvm_vg_vdo vg_access_mode=system_id --group vdo_group}
+  - goal: group
+    when: size(resources('Filesystem')) == 0
+    nudge: *status
+    diagnosis: {ko: 볼륨을 마운트하는 리소스가 없습니다., en: No resource mounts the volume.}
+    command:
+      machine: node3
+      type: pcs resource create vdo_fs ocf:heartbeat:Filesystem device=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo directory=/nfs-vdo fstype=xfs --group vdo_group
+  - goal: group
+    when: size(resources('nfsserver')) == 0
+    nudge: *status
+    diagnosis: {ko: NFS 서버를 실행하는 리소스가 없습니다., en: No resource runs the NFS server.}
+    command: {machine: node3, type: pcs resource create vdo_nfsd ocf:heartbeat:nfsserver nfs_shared_infodir=/nfs-vdo/nfsinfo nfs_no_notify=true --group vdo_group}
+  - goal: group
+    when: size(resources('exportfs')) == 0
+    nudge: *status
+    diagnosis: {ko: 디렉터리를 내보내는 리소스가 없습니다., en: No resource exports the directory.}
+    command:
+      machine: node3
+      type: pcs resource create vdo_export ocf:heartbeat:exportfs clientspec=192.168.90.0/24 options=rw,sync,no_root_squash directory=/nfs-vdo/export fsid=0 --group vdo_group
+  - goal: group
+    when: size(resources('IPaddr2')) == 0
+    nudge: *status
+    diagnosis: {ko: 서비스와 함께 이동할 가상 IP가 없습니다., en: There is no virtual IP to move with the service.}
+    command: {machine: node3, type: pcs resource create vdo_vip ocf:heartbeat:IPaddr2 ip=192.168.90.250 cidr_netmask=24 --group vdo_group}
+  - goal: group
+    when: size(resources('IPaddr2 ip=192.168.90.250')) == 0
+    nudge: &config {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
+    diagnosis: {ko: 가상 IP가 192.168.90.250이 아닙니다., en: The virtual IP is not 192.168.90.250.}
+    command: {machine: node3, type: pcs resource update resource(IPaddr2) ip=192.168.90.250}
+  - goal: group
+    when: size(resources('nfsnotify')) == 0
+    nudge: *status
+    diagnosis: {ko: NFSv3 클라이언트에 페일오버를 알리는 리소스가 없습니다., en: No resource notifies NFSv3 clients of a failover.}
+    command: {machine: node3, type: pcs resource create vdo_notify ocf:heartbeat:nfsnotify source_host=192.168.90.250 --group vdo_group}
+  - goal: group
+    when: >-
+      !cib('node1', "//group[@id='vdo_group']/*[@type='LVM-activate']/following-sibling::*[@type='Filesystem']/following-sibling::*[@type='nfsserver']/following-sibling::*[@type='exportfs']/following-sibling::*[@type='IPaddr2']/following-sibling::*[@type='nfsnotify']")
+    nudge: *status
+    diagnosis:
+      ko: vdo_group의 구성이나 순서가 다릅니다. 가상 IP가 export보다 먼저 시작하면 클라이언트에 Stale file handle 오류가 납니다.
+      en: vdo_group has different members or a different order. If the virtual IP starts before the export, clients get "Stale file handle".
+    command:
+      machine: node3
       type: >-
-        umount -l /mnt/vdo 2> /dev/null; mkdir -p /mnt/vdo; mount 192.168.90.250:/ /mnt/vdo
+        pcs resource group add vdo_group resource(LVM-activate); pcs resource group add vdo_group resource(Filesystem) resource(nfsserver) resource(exportfs) resource(IPaddr2) resource(nfsnotify) --after resource(LVM-activate)
+  - goal: group
+    when: resources('Filesystem').exists(fs, resources('exportfs').exists(r, !r.parameters.directory.startsWith(fs.parameters.directory)))
+    nudge: *config
+    diagnosis:
+      ko: 내보내는 디렉터리가 마운트 지점 아래에 있지 않습니다. 노드의 로컬 디스크에 쓴 파일은 페일오버할 때 따라가지 않습니다.
+      en: The exported directory is not below the mount point. Files on a node's local disk stay behind in a failover.
+    command: {machine: node3, type: pcs resource update resource(Filesystem) directory=/nfs-vdo; pcs resource update resource(exportfs) directory=/nfs-vdo/export}
+  - goal: group
+    when: >-
+      resources('Filesystem').exists(fs, resources('nfsserver').exists(r,
+      !has(r.parameters.nfs_shared_infodir) || !r.parameters.nfs_shared_infodir.startsWith(fs.parameters.directory)))
+    nudge: *config
+    diagnosis:
+      ko: 클라이언트 기록이 공유 볼륨에 있어야 페일오버 뒤에 잠금을 복구할 수 있습니다.
+      en: Locks can be recovered after a failover only if the client records are on the shared volume.
+    command: {machine: node3, type: "pcs resource update resource(nfsserver) nfs_shared_infodir=fact(resource('Filesystem').parameters.directory)/nfsinfo"}
+  - goal: group
+    when: >-
+      !cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+    nudge: {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
+    diagnosis: {ko: vdo_group이 node3을 선호하도록 하는 제약 조건이 없습니다., en: No constraint makes vdo_group prefer node3.}
+    command: {machine: node3, type: pcs constraint location vdo_group prefers node3.example.com=100}
+  - goal: group
+    when: cib('node1', "//node_state//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']")
+    nudge: {ko: pcs status의 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
+    diagnosis:
+      ko: 원인을 고친 뒤에도 실패 기록을 지워야 그 노드에서 다시 시작합니다.
+      en: A recorded failure keeps a resource off its node until you clean it up, even after the cause is fixed.
+    command: {machine: node3, type: pcs resource cleanup}
+
+  - goal: client
+    when: size(resources('exportfs')) > 0 && size(resources('exportfs clientspec=192.168.90.0/24 options=rw,sync,no_root_squash fsid=0')) == 0
+    nudge: {ko: node3에서 exportfs -v를 실행합니다., en: Run exportfs -v on node3.}
+    diagnosis:
+      ko: export 설정이 본문과 다릅니다. 기본값은 읽기 전용이고 root를 nobody로 취급하며, /로 마운트하려면 fsid=0이어야 합니다.
+      en: The export differs from the one in the text. By default it is read-only and maps root to nobody, and mounting it as / needs fsid=0.
+    command: {machine: node3, type: 'pcs resource update resource(exportfs) clientspec=192.168.90.0/24 options=rw,sync,no_root_squash fsid=0'}
+  - goal: client
+    when: runs('IPaddr2 ip=192.168.90.250') != '' && !file('node4', '/proc/mounts').contains(' /mnt/vdo ')
+    nudge: &mounts {ko: node4에서 findmnt /mnt/vdo를 실행합니다., en: Run findmnt /mnt/vdo on node4.}
+    diagnosis: {ko: /mnt/vdo에 마운트된 것이 없습니다., en: Nothing is mounted on /mnt/vdo.}
+    command: {machine: node4, type: 'mkdir -p /mnt/vdo; mount 192.168.90.250:/ /mnt/vdo'}
+  - goal: client
+    when: runs('IPaddr2 ip=192.168.90.250') != ''
+    nudge: *mounts
+    diagnosis:
+      ko: 가상 IP로 다시 마운트합니다. 노드의 주소로 한 마운트는 서버를 따라가지 못하고, export를 바꾸기 전에 한 마운트는 더 이상 유효하지 않습니다.
+      en: Mount it again from the virtual IP. A mount from a node's own address cannot follow the server, and one from before a change of the export is stale.
+    command: {machine: node4, type: 'umount -l /mnt/vdo; mount 192.168.90.250:/ /mnt/vdo'}
 
 exam:
   - id: power
-    title: {ko: node4가 쓰는 동안 node3의 전원이 나갑니다., en: node3 loses its power while node4 writes.}
+    title: {ko: node4가 파일을 쓰는 동안 node3의 전원이 꺼집니다., en: node3 loses power while node4 writes.}
+    weight: 1
     do:
       # It doesn't rejoin after its fencing, so that another node has to serve.
       - run: {machine: node3, command: pcs cluster disable; sync}
@@ -430,9 +297,10 @@ exam:
       - &whole
         within: 150
         holds: file('node4', '/mnt/vdo/exam') == 'abcdefghijklmnopqrstuvwxyz'
-        text: {ko: 쓰기가 이어지고 빠진 것이 없습니다., en: "The writing goes on, and nothing is missing."}
+        text: {ko: 쓰기가 이어지고 빠진 데이터가 없습니다., en: 'Writing resumes, and no data is lost.'}
   - id: standby
-    title: {ko: node4가 쓰는 동안 node3을 대기시켰다가 되돌립니다., en: node3 goes to standby and back while node4 writes.}
+    title: {ko: node4가 파일을 쓰는 동안 node3을 대기 상태로 바꿨다가 되돌립니다., en: node3 enters and leaves standby while node4 writes.}
+    weight: 1
     do:
       - run: *writing
       - run: {machine: node1, command: pcs node standby node3.example.com --wait=60}
@@ -441,8 +309,14 @@ exam:
     expect:
       - *whole
       - within: 60
-        holds: has(machines.node1.cluster.resources.vdo_notify) && machines.node1.cluster.resources.vdo_notify.running == ['node3.example.com']
-        text: {ko: 그룹이 node3으로 돌아옵니다., en: The group comes back to node3.}
+        running: {resource: vdo_group, on: node3}
+        text: {ko: 그룹이 node3으로 돌아옵니다., en: The group fails back to node3.}
+  - id: move
+    title: {ko: 그룹을 각 노드로 옮깁니다., en: The group is moved to each node.}
+    weight: 1
+    expect:
+      - survives: [move]
+        text: {ko: 그룹이 모든 노드에서 시작합니다., en: It starts on every node.}
 
 symptoms:
   - {at: end, machine: node4, run: showmount -e 192.168.90.250, shows: /nfs-vdo/export}

@@ -1,4 +1,4 @@
-# What fencing is there to prevent has happened.
+# Repairing the damage of a split brain, and adding the fencing that would have prevented it.
 id: torn-disk
 format: 2
 exercise: san2
@@ -8,129 +8,145 @@ title:
 world: san
 machines: [node1, node2]
 
-# Probes run in a copy of the world. They look at the LUN from node3, which is no member and has nothing of it in memory.
+# Probes run in a copy of the world. They read the LUN from node3, which is not a member and has none of it cached.
 goals:
   - id: mended
-    level: required
     text:
-      ko: /dev/sdb의 XFS가 다시 마운트되고, 주문 1001과 1003이 남아 있습니다.
+      ko: /dev/sdb의 XFS를 다시 마운트할 수 있고, 주문 1001과 1003이 남아 있습니다.
       en: The XFS on /dev/sdb mounts again, and still holds orders 1001 and 1003.
     checks:
       - probe: {machine: node3, run: mount -o ro /dev/sdb /mnt && umount /mnt}
-        otherwise: {ko: 파일 시스템을 마운트할 수 없습니다., en: The file system can't be mounted.}
-      - probe: {machine: node3, run: mount -o ro /dev/sdb /mnt; grep -q lamps /mnt/1001.txt && grep -q table /mnt/1003.txt}
+        otherwise: {ko: 파일 시스템을 마운트할 수 없습니다., en: The file system cannot be mounted.}
+      - probe: {machine: node3, run: mount -o ro /dev/sdb /mnt; grep -q '3 lamps' /mnt/1001.txt && grep -q '1 table' /mnt/1003.txt}
         otherwise:
-          ko: 주문이 사라졌습니다. mkfs는 복구가 아닙니다. 실행을 취소하거나 lab reset으로 돌아갑니다.
-          en: The orders are gone. mkfs is no repair; go back by undo or lab reset.
+          ko: 주문이 사라졌습니다. 실행 취소나 lab reset으로 되돌리십시오.
+          en: Orders have been lost. Go back with Undo or lab reset.
 
   - id: found
-    level: required
     text:
-      ko: 주문 1002가 1002.txt라는 이름을 되찾았습니다.
-      en: Order 1002 has its name again, 1002.txt.
+      ko: 주문 1002를 1002.txt로 복구했습니다.
+      en: Order 1002 is restored as 1002.txt.
     checks:
       - probe: {machine: node3, run: sleep 31; mount -o ro /dev/sdb /mnt; grep -q '12 chairs' /mnt/1002.txt}
-        otherwise: {ko: 디스크에 그 주문이 담긴 1002.txt가 없습니다., en: There is no 1002.txt with that order on the disk.}
+        otherwise: {ko: 디스크에 그 주문이 담긴 1002.txt가 없습니다., en: The disk has no 1002.txt with that order.}
 
   - id: fencing
-    level: required
     text:
       ko: 펜싱이 켜져 있고, 두 노드 모두 펜싱할 수 있습니다.
-      en: Fencing is on, and either node can be fenced.
+      en: Fencing is enabled, and either node can be fenced.
     settling: '!idle'
     checks:
-      - probe: {machine: node1, run: 'for n in 1 2; do stonith_admin -l node$n.example.com 2>&1 | grep -q "^[1-9].* found" || exit 1; done'}
-        otherwise: {ko: 펜스 장치가 없는 노드가 있습니다., en: A node has no fence device.}
-      - holds: "!cib('node1', \"//nvpair[@name='stonith-enabled' and @value='false']\")"
-        otherwise: {ko: stonith-enabled가 false입니다., en: stonith-enabled is false.}
-      - probe: {machine: node1, run: '! crm_mon -1r | grep stonith: | grep -v Started'}
-        otherwise: {ko: 시작하지 못한 펜스 장치가 있습니다., en: A fence device couldn't be started.}
+      - holds: size(resources('stonith')) > 0
+        otherwise: {ko: 펜스 장치가 없습니다., en: There is no fence device.}
+      - fenceable: all
 
   - id: service
-    level: required
     text:
       ko: orders가 한 노드에서만 실행됩니다.
-      en: orders runs, on one node only.
+      en: orders runs on exactly one node.
     settling: '!idle'
     checks:
-      - holds: size(machines.node1.cluster.resources.orders.running) == 1
-        otherwise: {ko: orders가 실행되지 않습니다., en: orders doesn't run.}
-      - holds: "!('sdb' in machines.node1.mounted && 'sdb' in machines.node2.mounted)"
-        otherwise: {ko: 디스크가 또 두 노드에 마운트되어 있습니다., en: The disk is mounted on both nodes again.}
+      - running: Filesystem directory=/srv/orders
+      - holds: machines.exists_one(n, 'sdb' in machines[n].mounted)
+        otherwise: {ko: /dev/sdb는 정확히 한 노드에만 마운트되어 있어야 합니다., en: /dev/sdb must be mounted on exactly one node.}
+      - each: &nodes [node1, node2]
+        holds: >-
+          !cib('node1', "//node_state[@uname='$node.example.com']//nvpair[starts-with(@name, 'fail-count-orders') and @value='INFINITY']")
+        otherwise: {ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다., en: A recorded failure keeps $node from taking over.}
 
+# The diagnosis covers wrong addresses and maps, stonith-enabled and the failed starts.
 hints:
   - goal: mended
-    nudge: {ko: 손으로 마운트해 보고 dmesg를 읽습니다., en: 'Mount it by hand, and read dmesg.'}
+    nudge: {ko: /dev/sdb를 수동으로 마운트해 보고 dmesg를 읽습니다., en: 'Try to mount /dev/sdb by hand, and read dmesg.'}
     diagnosis:
-      ko: 로그는 마운트해야 재생되는데 마운트가 되지 않습니다. 남은 방법은 로그를 버리는 것뿐입니다.
-      en: Only a mount replays the log, and no mount succeeds. What is left is to throw the log away.
+      ko: XFS의 로그는 마운트할 때 재생됩니다. 마운트할 수 없다면 로그를 버리고 복구하는 수밖에 없습니다.
+      en: XFS replays its log during a mount. If it cannot be mounted, the repair has to discard the log.
     command: {machine: node1, type: xfs_repair -L /dev/sdb}
   - goal: found
-    when: machines.node1.cluster.resources.orders.running == ['node1.example.com']
-    nudge: {ko: node1에서 /srv/orders/lost+found를 봅니다., en: Look into /srv/orders/lost+found on node1.}
+    each: *nodes
+    when: file('$node', '/srv/orders/lost+found/131') != ''
+    nudge: {ko: $node에서 /srv/orders/lost+found를 확인합니다., en: Look in /srv/orders/lost+found on $node.}
     diagnosis:
-      ko: 클러스터가 node1에 마운트했습니다. 다른 노드에서 또 마운트하면 다시 찢어집니다.
-      en: The cluster has it mounted on node1. Mounting it on the other node too would tear it again.
-    command: {machine: node1, type: mv /srv/orders/lost+found/131 /srv/orders/1002.txt}
+      ko: 디스크가 $node에 마운트되어 있으므로 그 노드에서 작업합니다. 다른 노드에서도 마운트하면 다시 손상됩니다.
+      en: The disk is mounted on $node, so work there. A second mount on the other node would corrupt it again.
+    command: {machine: $node, type: mv /srv/orders/lost+found/131 /srv/orders/1002.txt}
   - goal: found
-    when: machines.node1.cluster.resources.orders.running == ['node2.example.com']
-    nudge: {ko: node2에서 /srv/orders/lost+found를 봅니다., en: Look into /srv/orders/lost+found on node2.}
-    diagnosis:
-      ko: 클러스터가 node2에 마운트했습니다. 다른 노드에서 또 마운트하면 다시 찢어집니다.
-      en: The cluster has it mounted on node2. Mounting it on the other node too would tear it again.
-    command: {machine: node2, type: mv /srv/orders/lost+found/131 /srv/orders/1002.txt}
+    each: *nodes
+    when: file('$node', '/mnt/lost+found/131') != ''
+    nudge: &inode {ko: xfs_repair는 연결이 끊긴 inode를 어디로 옮겼습니까?, en: Where did xfs_repair move the disconnected inode?}
+    diagnosis: &lost-found
+      ko: xfs_repair는 이름을 잃은 파일을 lost+found에 inode 번호를 이름으로 하여 보관합니다.
+      en: xfs_repair keeps a file that has lost its name in lost+found, under its inode number.
+    command: {machine: $node, type: mv /mnt/lost+found/131 /mnt/1002.txt; umount /mnt}
   - goal: found
-    nudge: {ko: xfs_repair는 연결이 끊긴 inode를 어디로 옮겼습니까?, en: Where did xfs_repair move the disconnected inode?}
-    diagnosis: {ko: 내용은 lost+found에 inode 번호를 이름으로 하여 남아 있습니다., en: 'Its content is in lost+found, named by its number.'}
+    nudge: *inode
+    diagnosis: *lost-found
     command: {machine: node1, type: 'mount /dev/sdb /mnt && mv /mnt/lost+found/131 /mnt/1002.txt; umount /mnt'}
   - goal: fencing
-    when: "!cib('node1', \"//primitive[@class='stonith']//nvpair[contains(@value, 'node1')]\")"
-    nudge: {ko: node1의 전원은 누가 끌 수 있습니까?, en: Who could switch node1 off?}
-    diagnosis: {ko: node1의 펜스 장치가 없습니다., en: There is no fence device for node1.}
-    command: {machine: node1, type: 'pcs stonith create kill-node1 fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=node1.example.com:node1 pcmk_delay_base=5s'}
+    when: "!resources('stonith').exists(d, d.id == 'kill-node1' || d.parameters.exists(name, d.parameters[name].contains('node1')))"
+    nudge: &devices {ko: pcs stonith config를 확인합니다., en: Check pcs stonith config.}
+    diagnosis:
+      ko: node1을 담당하는 펜스 장치가 없습니다. 지연 시간을 주면 서로 펜싱할 때 node1이 살아남습니다.
+      en: No fence device covers node1. With a delay on it, node1 survives a fence race.
+    command:
+      machine: node1
+      type: pcs stonith create kill-node1 fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=node1.example.com:node1 pcmk_delay_base=5s
   - goal: fencing
-    when: "!cib('node1', \"//primitive[@class='stonith']//nvpair[contains(@value, 'node2')]\")"
-    nudge: {ko: node2의 전원은 누가 끌 수 있습니까?, en: Who could switch node2 off?}
-    diagnosis: {ko: node2의 펜스 장치가 없습니다., en: There is no fence device for node2.}
-    command: {machine: node1, type: 'pcs stonith create kill-node2 fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=node2.example.com:node2'}
+    when: "!resources('stonith').exists(d, d.id == 'kill-node2' || d.parameters.exists(name, d.parameters[name].contains('node2')))"
+    nudge: *devices
+    diagnosis: {ko: node2를 담당하는 펜스 장치가 없습니다., en: No fence device covers node2.}
+    command:
+      machine: node1
+      type: pcs stonith create kill-node2 fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=node2.example.com:node2
   - goal: fencing
-    when: cib('node1', "//primitive[@class='stonith']//nvpair[@name='password' and @value!='centos']")
-    nudge: {ko: pcs stonith config를 봅니다., en: Look at pcs stonith config.}
+    when: resources('stonith').exists(d, has(d.parameters.password) && d.parameters.password != 'centos')
+    nudge: *devices
     diagnosis: {ko: 호스트의 root 암호는 centos입니다., en: The host's root password is centos.}
-    command: {machine: node1, type: pcs stonith update kill-node1 password=centos; pcs stonith update kill-node2 password=centos}
-  - goal: fencing
-    nudge: {ko: pcs property를 봅니다., en: Look at pcs property.}
-    diagnosis: {ko: 장치가 있어도 펜싱이 꺼져 있으면 쓰이지 않습니다., en: With fencing off the devices are never used.}
-    command: {machine: node1, type: pcs property set stonith-enabled=true}
+    command:
+      machine: node1
+      type: >-
+        pcs stonith update fact(resources('stonith').filter(d, d.parameters.password != 'centos')[0].id) password=centos && pcs stonith cleanup
   - goal: service
-    when: "'sdb' in machines.node1.mounted && !('node1.example.com' in machines.node1.cluster.resources.orders.running)"
-    nudge: {ko: node1에서 findmnt /dev/sdb를 봅니다., en: Look at findmnt /dev/sdb on node1.}
-    diagnosis: {ko: 손으로 한 마운트는 클러스터가 모릅니다., en: The cluster knows nothing of a mount by hand.}
-    command: {machine: node1, type: cd; umount /dev/sdb}
+    each: *nodes
+    when: "'sdb' in machines.$node.mounted && runs('Filesystem') != '$node'"
+    nudge: {ko: $node에서 findmnt /dev/sdb를 실행합니다., en: Run findmnt /dev/sdb on $node.}
+    diagnosis: {ko: 클러스터는 수동으로 한 마운트를 알지 못합니다., en: The cluster does not know about a manual mount.}
+    command: {machine: $node, type: cd; umount /dev/sdb}
   - goal: service
-    when: "'sdb' in machines.node2.mounted && !('node2.example.com' in machines.node1.cluster.resources.orders.running)"
-    nudge: {ko: node2에서 findmnt /dev/sdb를 봅니다., en: Look at findmnt /dev/sdb on node2.}
-    diagnosis: {ko: 손으로 한 마운트는 클러스터가 모릅니다., en: The cluster knows nothing of a mount by hand.}
-    command: {machine: node2, type: cd; umount /dev/sdb}
-  - goal: service
-    nudge: {ko: pcs status의 Failed Resource Actions를 봅니다., en: Look at the failed actions in pcs status.}
-    diagnosis: {ko: 먼저 파일 시스템이 온전해야 합니다. 시작에 실패한 노드에서는 기록을 지울 때까지 다시 시도하지 않습니다., en: The file system has to be whole first. And where a start has failed the cluster doesn't try again until that is cleaned up.}
-    command: {machine: node1, type: xfs_repair -n /dev/sdb || xfs_repair -L /dev/sdb; pcs resource enable orders; pcs resource cleanup orders}
+    when: cib('node1', "//nvpair[starts-with(@name, 'fail-count-orders') and @value='INFINITY']")
+    nudge: {ko: pcs status의 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
+    diagnosis:
+      ko: 시작에 실패한 노드에서는 실패 기록을 지울 때까지 다시 시도하지 않습니다.
+      en: After a failed start, the cluster does not try that node again until you clean up the failure.
+    command: {machine: node1, type: pcs resource cleanup orders}
 
 exam:
   - id: again
-    title: {ko: 두 노드가 다시 서로를 잃습니다., en: The nodes lose each other again.}
+    title: {ko: 두 노드 사이의 통신이 다시 끊어집니다., en: The nodes lose contact again.}
+    weight: 1
     do: [{fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
     expect:
       - within: 120
-        holds: "['node1', 'node2'].filter(n, machines[n].cluster.quorate).size() == 1"
-        text: {ko: 한 노드는 펜싱되고 다른 노드만 계속합니다., en: 'One of them is fenced, and the other goes on alone.'}
+        holds: "['node1', 'node2'].exists_one(n, machines[n].cluster.quorate)"
+        text: {ko: 한 노드는 펜싱되고 다른 노드만 계속 동작합니다., en: 'One is fenced, and the other continues alone.'}
       - within: 120
         holds: "'sdb' in machines.node1.mounted + machines.node2.mounted"
-        text: {ko: 남은 노드가 디스크를 마운트하고 있습니다., en: That one has the disk mounted.}
-    always:
+        text: {ko: 남은 노드가 디스크를 마운트하고 있습니다., en: The survivor has the disk mounted.}
+    always: &once
       holds: "!('sdb' in machines.node1.mounted && 'sdb' in machines.node2.mounted)"
-      text: {ko: 두 노드가 동시에 마운트하는 일은 없습니다., en: They never have it mounted both.}
+      text: {ko: 두 노드가 동시에 마운트하지 않습니다., en: It is never mounted on both nodes.}
+  - id: power
+    title: {ko: orders가 실행되는 노드의 전원이 꺼집니다., en: The node that runs orders loses power.}
+    weight: 1
+    do:
+      # It doesn't rejoin after its fencing, so that the other node has to take over.
+      - run: {machine: runs(Filesystem), command: pcs cluster disable; sync}
+      - powerOff: runs(Filesystem)
+    expect:
+      - within: 90
+        holds: "['node1', 'node2'].exists(n, file(n, '/srv/orders/1002.txt').contains('12 chairs'))"
+        text: {ko: 다른 노드가 주문을 넘겨받습니다., en: The other node takes over the orders.}
+    always: *once
 
 symptoms:
   - {at: start, machine: node1, run: crm_mon -1, shows: "Couldn't mount device"}
