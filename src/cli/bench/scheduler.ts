@@ -20,10 +20,11 @@ const ROUNDS = 5;
 const LARGE = { nodes: 32, resources: 1000, settled: true } as const;
 /** Heap limit of the measured process in MB, so that its peak reflects what it needs rather than lazy garbage collection. */
 const HEAP_MB = 200;
-const PEAK_MB_MAX = 300;
+const PEAK_MB_MAX = 250;
 
 /** Limits: times the C library in process, and times whole processes of crm_simulate. */
-const IN_PROCESS_MAX = 0.6;
+const IN_PROCESS_MAX = 0.5;
+const LARGE_IN_PROCESS_MAX = 0.12;
 const PROCESSES_MAX = 0.3;
 
 interface Timing {
@@ -89,7 +90,7 @@ function largeFigures(real: boolean): Figure[] {
   return [
     ...figures,
     { name: `${name}, the C library`, unit: 'ms', value: library },
-    { name: `${name}: in process`, unit: '× C', value: ms / library, limit: IN_PROCESS_MAX },
+    { name: `${name}: in process`, unit: '× C', value: ms / library, limit: LARGE_IN_PROCESS_MAX },
   ];
 }
 

@@ -40,10 +40,10 @@ export function transitionOf(plan: Plan): Transition {
   const entries = new Array<GraphAction | undefined>(plan.actions.length + 1);
   for (const action of listed) entries[action.id] = graphAction(plan, action);
   const synapses = listed.map((action, id): Synapse => {
-    const inputs = action.inputs
-      .flatMap((ordering) => entries[ordering.first.id] ?? (stalls(ordering) ? graphAction(plan, ordering.first) : []))
-      .sort((a, b) => a.id - b.id)
-      .filter((input, at, all) => input.id !== all[at - 1]?.id);
+    const awaited = new Set<Action>();
+    for (const ordering of action.inputs)
+      if (entries[ordering.first.id] || stalls(ordering)) awaited.add(ordering.first);
+    const inputs = [...awaited].map((each) => entries[each.id] ?? graphAction(plan, each)).sort((a, b) => a.id - b.id);
     return { id, priority: priorityOf(action), actions: [entries[action.id] as GraphAction], inputs };
   });
   return { attributes: graphAttributes(plan), synapses };

@@ -5,14 +5,19 @@ import { Role } from './role';
 
 export function primitivesOf(resource: Resource): readonly Primitive[] {
   if (resource.kind === 'primitive') return [resource];
-  return resource.kind === 'group' ? resource.children : resource.children.flatMap(primitivesOf);
+  if (resource.kind === 'group') return resource.children;
+  const primitives: Primitive[] = [];
+  for (const child of resource.children) primitives.push(...primitivesOf(child));
+  return primitives;
 }
 
 /** The nodes on which any part of it is active. A bundle is where its containers are. */
 export function activeNodes(resource: Resource): readonly Node[] {
   if (resource.kind === 'primitive') return resource.status.activeOn;
   const parts = resource.kind === 'bundle' ? resource.replicas.map((replica) => replica.container) : resource.children;
-  return [...new Set(parts.flatMap(activeNodes))];
+  const nodes: Node[] = [];
+  for (const part of parts) for (const node of activeNodes(part)) if (!nodes.includes(node)) nodes.push(node);
+  return nodes;
 }
 
 /** The highest role of any part. */

@@ -63,7 +63,12 @@ export class Board {
   /** A bundle is where its containers are. */
   nodesOf(resource: Resource): Node[] {
     const parts = resource.kind === 'bundle' ? resource.replicas.map((each) => each.container) : primitivesOf(resource);
-    return [...new Set(parts.flatMap((part) => this.#assignments.get(part)?.node ?? []))];
+    const nodes: Node[] = [];
+    for (const part of parts) {
+      const node = this.#assignments.get(part)?.node;
+      if (node && !nodes.includes(node)) nodes.push(node);
+    }
+    return nodes;
   }
 
   /** Null if it has no node, or several. */

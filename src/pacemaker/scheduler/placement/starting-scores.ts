@@ -15,7 +15,8 @@ type Change = (sheet: ScoreSheet) => ScoreSheet;
 /** A rule names the resources that it concerns, and what it does to their sheets. */
 type Rule = (cluster: Cluster, enter: (resource: Resource, change: Change) => void) => void;
 
-export const withParts = (resource: Resource): Resource[] => [resource, ...resource.children.flatMap(withParts)];
+export const withParts = (resource: Resource): Resource[] =>
+  resource.kind === 'primitive' ? [resource] : ([resource] as Resource[]).concat(...resource.children.map(withParts));
 
 export const isBundleNode = (node: Node): boolean => node.connection?.top.kind === 'bundle';
 const isRemote = (node: Node): boolean => node.connection !== null;

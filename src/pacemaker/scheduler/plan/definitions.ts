@@ -19,8 +19,10 @@ const TELLING = new Set(['start', 'monitor', 'promote', 'migrate_from']);
 export function addDefinitionChanges(draft: Draft): void {
   for (const node of draft.cluster.nodes)
     if (node.maintenance || (node.online && !node.unclean && !node.standby && !node.shuttingDown))
+      // Most histories only say that a resource is not there.
       for (const history of node.histories)
-        for (const resource of subjectsOf(draft, history)) review(draft, resource, history);
+        if (history.agentChanged || history.resource.orphan || history.resource.status.activeOn.includes(node))
+          for (const resource of subjectsOf(draft, history)) review(draft, resource, history);
 }
 
 /** A history that has a number, or names another agent, concerns every instance that goes by its name. */

@@ -36,7 +36,8 @@ export function addHistoryActions(draft: Draft): void {
       !node.unseen
     )
       noteFencing(draft, node);
-  for (const node of nodes) for (const history of node.histories) addActionsOf(draft, history);
+  for (const node of nodes)
+    for (const history of node.histories) if (!isUneventful(history)) addActionsOf(draft, history);
   for (const demand of cluster.demands) if (!isLate(demand)) meet(draft, demand);
   for (const node of nodes) if (node.unclean?.kind === 'ticket-lost') noteFencing(draft, node);
 }
@@ -53,6 +54,9 @@ function noteFencing(draft: Draft, node: Node): void {
   if (node.kind !== 'guest' && draft.unclean.has(node) && draft.cluster.canFence(node))
     stonith(draft, node, draft.cluster.options.stonithAction, draft.unclean.get(node) ?? null);
 }
+
+const isUneventful = ({ resource, node, monitors }: History): boolean =>
+  monitors.length === 0 && resource.status.demands.length === 0 && !node.unclean && !resource.remoteNode;
 
 function addActionsOf(draft: Draft, { resource, node, monitors, failure }: History): void {
   const demands = resource.status.demands.filter((each) => each.node === node && !isLate(each));

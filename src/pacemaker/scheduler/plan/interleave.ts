@@ -18,9 +18,9 @@ export function isInterleaved({ first, next }: Pick<Ordering, 'first' | 'next'>)
 }
 
 export function interleave(draft: Draft): void {
-  const orderings = draft.actions.flatMap((action) =>
-    isReplicated(action.resource) ? action.inputs.filter((each) => isInterleaved(each) && !each.sameNode) : [],
-  );
+  const orderings = draft.actions
+    .filter((action) => isReplicated(action.resource))
+    .flatMap((action) => action.inputs.filter((each) => isInterleaved(each) && !each.sameNode));
   const binding = orderings.filter(
     (each) => !isDownward(each) && (each.implies.includes('gates') || each.implies.includes('triggers')),
   );

@@ -20,7 +20,8 @@ function table<Party extends string>(...rows: Row<Party>[]) {
   }));
   return (draft: Draft, parties: Readonly<Record<Party, Resource | null | undefined>>): void => {
     for (const { first, next, implies } of parsed) {
-      const [a, b] = [parties[first[0]], parties[next[0]]];
+      const a = parties[first[0]];
+      const b = parties[next[0]];
       if (a && b) draft.order(step(a, first[1]), step(b, next[1]), implies);
     }
   };

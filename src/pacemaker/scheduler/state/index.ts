@@ -80,5 +80,6 @@ export function readCluster(cib: Element, nowMs: number, options: ReadOptions = 
   for (const dependency of cluster.constraints.tickets) applyTicketLoss(ledger, dependency);
   applyFailCounts(ledger, cluster.nodes);
   updateLocks(ledger);
-  return cluster;
+  // A copy has no getter, with which every look at the cluster is slow.
+  return { ...cluster };
 }

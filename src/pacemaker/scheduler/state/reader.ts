@@ -9,14 +9,18 @@ export type Draft<T> = { -readonly [K in keyof T]: T[K] };
 
 export const NO_VALUES: ReadonlyMap<string, string> = new Map();
 
-export const childrenNamed = (element: Element | undefined, name: string): Element[] =>
-  element?.children.filter((child) => child.name === name) ?? [];
+export function childrenNamed(element: Element | undefined, name: string): Element[] {
+  const found: Element[] = [];
+  if (element) for (const child of element.children) if (child.name === name) found.push(child);
+  return found;
+}
 
 /** A CIB at a moment in time: its sections, references and attribute sets, and what reading them has brought up. */
 export class Reader {
   readonly findings: Finding[] = [];
   recheckAt: number | null = null;
   #byId: Map<string, Element> | null = null;
+  readonly #sections = new Map<string, Element | undefined>();
   readonly #told = new Set<string>();
 
   constructor(
@@ -26,7 +30,8 @@ export class Reader {
   ) {}
 
   section(name: string): Element | undefined {
-    return descendant(this.cib, 'configuration', name);
+    if (!this.#sections.has(name)) this.#sections.set(name, descendant(this.cib, 'configuration', name));
+    return this.#sections.get(name);
   }
 
   /** Notes a moment at which the same CIB will read differently. */
@@ -63,8 +68,8 @@ export class Reader {
     facts?: Partial<RuleContext>,
     preferred?: string,
   ): ReadonlyMap<string, string> {
+    if (!parent || !childNamed(parent, kind)) return NO_VALUES;
     const sets = childrenNamed(parent, kind).map((set) => this.resolve(set));
-    if (sets.length === 0) return NO_VALUES;
     const rank = ({ attributes }: Element): number =>
       preferred !== undefined && attributes.id === preferred ? Number.MAX_SAFE_INTEGER : parseScore(attributes.score);
     const values = new Map<string, string>();

@@ -11,7 +11,7 @@ import { defineBundle } from './bundle';
 import { cloneOptions, isConnectionAgent, resourceOptions } from './resource-options';
 import { withTemplate } from './templates';
 
-export const NO_HISTORY: Status = {
+export const blankStatus = (): Status => ({
   role: Role.Stopped,
   activeOn: [],
   knownOn: new Set(),
@@ -27,7 +27,9 @@ export const NO_HISTORY: Status = {
   danglingOn: [],
   migrationFailed: false,
   lock: null,
-};
+});
+
+export const NO_HISTORY = blankStatus();
 
 const WITHOUT_PARAMETERS = ['lsb', 'service', 'systemd', 'upstart'];
 const NONE: readonly never[] = [];
@@ -200,6 +202,12 @@ export class ResourceTree {
     return resource;
   }
 
+  /** The first instance of a cloned primitive, whose configuration the others share. */
+  #firstNamesake(written: Element): Primitive | undefined {
+    const first = this.byBaseId.get(written.attributes.id ?? '')?.[0];
+    return first?.kind === 'primitive' && first.written === written ? first : undefined;
+  }
+
   #primitive(written: Element, position: Position): Draft<Primitive> {
     return this.#add<Primitive>(written, position, ({ xml, common: { meta } }) => {
       const agent = agentOf(xml);
@@ -207,13 +215,15 @@ export class ResourceTree {
       return {
         kind: 'primitive',
         agent,
-        operations: childrenNamed(section && this.reader.resolve(section), 'op').map((op) => ({
-          xml: op,
-          task: op.attributes.name ?? '',
-          intervalMs: parseInterval(op.attributes.interval),
-          role: parseRole(op.attributes.role),
-          enabled: parseBoolean(op.attributes.enabled) !== false,
-        })),
+        operations:
+          this.#firstNamesake(written)?.operations ??
+          childrenNamed(section && this.reader.resolve(section), 'op').map((op) => ({
+            xml: op,
+            task: op.attributes.name ?? '',
+            intervalMs: parseInterval(op.attributes.interval),
+            role: parseRole(op.attributes.role),
+            enabled: parseBoolean(op.attributes.enabled) !== false,
+          })),
         isFenceDevice: agent.class === 'stonith',
         allowMigrate: parseBoolean(meta.get('allow-migrate')) ?? (isConnectionAgent(agent) && !meta.has('container')),
         remoteNode: null,

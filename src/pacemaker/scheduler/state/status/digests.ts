@@ -3,6 +3,7 @@
 import { md5 } from '../../../../machine/md5';
 import { escapeAttribute } from '../../../../xml/format';
 import { FEATURE_SET } from '../../../cib/version';
+import type { Operation } from '../../model/cluster';
 import type { DefinitionChange, HistoryEntry } from '../../model/history';
 import type { Node, Primitive } from '../../model/resource';
 import { compareVersionText } from '../../values/version-text';
@@ -55,6 +56,20 @@ export function digestParameters(
   return parameters;
 }
 
+/** The instances of a clone share an operation, and mostly their parameters too. */
+const lastDigested = new WeakMap<Operation, { given: Parameters; parameters: Parameters; digest: string }>();
+
+function digested(definitions: Definitions, resource: Primitive, task: string, intervalMs: number, node: Node) {
+  const operation = definitions.operation(resource, task, intervalMs, node);
+  const given = definitions.parameters(resource, node);
+  const last = lastDigested.get(operation);
+  if (last?.given === given) return last;
+  const parameters = digestParameters(definitions, resource, task, intervalMs, node);
+  const result = { given, parameters, digest: parameterDigest(parameters) };
+  if (resource.instance !== null && !resource.container) lastDigested.set(operation, result);
+  return result;
+}
+
 /** Whatever found or left the resource active stands in for its start. */
 export const digestTask = ({ task, intervalMs }: HistoryEntry): string =>
   intervalMs === 0 && ['monitor', 'promote', 'migrate_from'].includes(task) ? 'start' : task;
@@ -90,14 +105,14 @@ export function definitionChange(
 ): DefinitionChange {
   const { intervalMs } = entry;
   const task = digestTask(entry);
-  const parameters = digestParameters(definitions, resource, task, intervalMs, node);
+  const { parameters, digest } = digested(definitions, resource, task, intervalMs, node);
   const { 'op-digest': all, 'op-restart-digest': restart, 'op-force-restart': list } = entry.xml.attributes;
   const fixed = list === undefined ? null : namesIn(list);
 
   let change: DefinitionChange;
   if (restart !== undefined && restart !== digestOf(parameters, (name) => fixed?.has(name) ?? true)) change = 'restart';
   else if (all === undefined) change = 'unknown';
-  else if (all === parameterDigest(parameters)) return 'none';
+  else if (all === digest) return 'none';
   else if (intervalMs > 0) change = 'reloadable';
   else {
     const hasOwnParameters = definitions.operation(resource, task, 0, node).parameters.size > 0;

@@ -15,7 +15,7 @@ import { Role } from '../../model/role';
 import { isTrue } from '../../values/interval';
 import { compareVersionText } from '../../values/version-text';
 import type { Configuration } from '../configuration';
-import { NO_HISTORY } from '../configuration/resources';
+import { blankStatus, NO_HISTORY } from '../configuration/resources';
 import type { Draft } from '../reader';
 import { FailCounts } from './fail-counts';
 
@@ -50,8 +50,7 @@ export class Ledger {
   }
 
   status(resource: Draft<Primitive>): StatusDraft {
-    if (resource.status === NO_HISTORY)
-      resource.status = { ...NO_HISTORY, activeOn: [], knownOn: new Set(), histories: [], demands: [], danglingOn: [] };
+    if (resource.status === NO_HISTORY) resource.status = blankStatus();
     return resource.status as StatusDraft;
   }
 
