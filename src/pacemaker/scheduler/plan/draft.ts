@@ -127,7 +127,9 @@ export class Draft {
 
   /** Orders all that two ends stand for. What waits for a collective resource waits until that has finished. */
   order(first: End, next: End, implies: readonly Implication[] = [], options = NO_OPTIONS): void {
-    this.declarations.push({ first, next, sameNode: options.sameNode === true });
+    // Only the orderings of a stop, or towards a migration, have analogies.
+    if (first.task === 'stop' || this.migrations.size > 0)
+      this.declarations.push({ first, next, sameNode: options.sameNode === true });
     const nexts = this.resolve(next);
     if (nexts.length === 0 && options.source === undefined) return;
     const found = this.resolve(first);

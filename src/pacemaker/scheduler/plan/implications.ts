@@ -5,6 +5,7 @@ import { Role } from '../model/role';
 import { INFINITY } from '../model/score';
 import { currentRole, primitivesOf } from '../model/tree';
 import type { Action, Cause, Implication, Ordering } from './action';
+import { concernedActions } from './concerned';
 import type { Threshold } from './constraints';
 import type { Draft } from './draft';
 import { isInterleaved } from './interleave';
@@ -218,7 +219,8 @@ function rulesOf(draft: Draft, appearances: Appearances, action: Action) {
 export function drawConclusions(draft: Draft, thresholds: readonly Threshold[]): void {
   const solver = new Solver<Cause>();
   const appearances = new Appearances(draft, solver);
-  for (const action of draft.actions) appearances.define(action);
+  const actions = concernedActions(draft);
+  for (const action of actions) appearances.define(action);
   for (const { milestone, count } of thresholds) {
     const obstacles = milestone.inputs.map(({ first }) => appearances.obstacle(first));
     solver.addTally(obstacles, obstacles.length - count + 1, milestone.blocked, { kind: 'members' });
@@ -229,7 +231,7 @@ export function drawConclusions(draft: Draft, thresholds: readonly Threshold[]):
   const lastResort = following.filter((rule) => !isPlain(rule));
   solver.addBatch([following.filter(isPlain)]);
   const compiled = new Map<Action, ReturnType<typeof rulesOf>>();
-  for (const action of draft.actions.toReversed())
+  for (const action of actions.toReversed())
     if (action.inputs.length > 0) compiled.set(action, rulesOf(draft, appearances, action));
   for (const { own, handedOn } of compiled.values())
     solver.addBatch([

@@ -64,6 +64,8 @@ function suspectNode(ledger: Ledger, resource: Primitive, node: Draft<Node>): vo
   if (!node.unclean) ledger.fence(node, { kind: 'active-there', resource });
 }
 
+const NO_ENTRIES: readonly HistoryEntry[] = [];
+
 function conclude(ledger: Ledger, history: History, state: LocalState): void {
   const { resource, node, failure } = history;
   const status = ledger.status(resource);
@@ -99,7 +101,7 @@ export function readHistory(ledger: Ledger, xml: Element, node: Node, elsewhere:
       recorded.class !== agent.class || recorded.provider !== agent.provider || recorded.type !== agent.type,
     entries,
     sinceStart: sinceStart(entries),
-    monitors: [],
+    monitors: NO_ENTRIES,
     role: Role.Unknown,
     failure: null,
     unavailable: null,
@@ -120,12 +122,13 @@ export function readHistory(ledger: Ledger, xml: Element, node: Node, elsewhere:
 
   history.role = state.role === Role.Started && isPromotable(resource) ? Role.Unpromoted : state.role;
   history.failure = state.failure && { resource, node, entry: state.failure.entry, onFail: state.failure.onFail };
-  history.monitors = history.sinceStart.filter(
-    ({ intervalMs, execution, key }) =>
-      node.online &&
-      intervalMs > 0 &&
-      execution !== Execution.Pending &&
-      !expired.some((each) => each.key === key && history.sinceStart.includes(each)),
-  );
+  if (entries.some(({ intervalMs }) => intervalMs > 0))
+    history.monitors = history.sinceStart.filter(
+      ({ intervalMs, execution, key }) =>
+        node.online &&
+        intervalMs > 0 &&
+        execution !== Execution.Pending &&
+        !expired.some((each) => each.key === key && history.sinceStart.includes(each)),
+    );
   conclude(ledger, history, state);
 }

@@ -57,7 +57,7 @@ export function ownerOf(ledger: Ledger, recorded: Element, node: Node): Primitiv
   const baseId = id.includes(':') ? id.replace(/:\d+$/, '') : id;
   const first = tree.byBaseId.get(baseId)?.[0];
   const clone = first?.kind === 'primitive' && !first.unique ? cloneOf(first) : null;
-  let owner = tree.byId.get(id);
+  let owner = first?.id === id ? first : tree.byId.get(id);
   if (clone?.parent?.kind === 'bundle')
     owner = clone.parent.replicas.find(({ connection }) => connection?.remoteNode === node)?.instance ?? undefined;
   else if (clone) owner = undefined;
