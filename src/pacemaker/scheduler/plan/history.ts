@@ -26,15 +26,9 @@ const isLate = ({ cause, entry }: Demand): boolean =>
 export function addHistoryActions(draft: Draft): void {
   const { cluster } = draft;
   const nodes = inStatusOrder(draft);
-  const hasManaged = cluster.all.some((each) => !each.unmanaged);
+
   for (const node of nodes)
-    if (
-      hasManaged &&
-      node.unclean &&
-      !FOUND_IN_HISTORY.has(node.unclean.kind) &&
-      node.kind === 'cluster' &&
-      !node.unseen
-    )
+    if (node.unclean && !FOUND_IN_HISTORY.has(node.unclean.kind) && node.kind === 'cluster' && !node.unseen)
       noteFencing(draft, node);
   for (const node of nodes)
     for (const history of node.histories) if (!isUneventful(history)) addActionsOf(draft, history);
@@ -51,6 +45,8 @@ function inStatusOrder({ cluster }: Draft): Node[] {
 
 /** Gives the action its number. Whether it can be carried out is decided later. */
 function noteFencing(draft: Draft, node: Node): void {
+  // A cluster that manages no resource fences no node.
+  if (draft.cluster.all.every((each) => each.unmanaged)) return;
   if (node.kind !== 'guest' && draft.unclean.has(node) && draft.cluster.canFence(node))
     stonith(draft, node, draft.cluster.options.stonithAction, draft.unclean.get(node) ?? null);
 }
