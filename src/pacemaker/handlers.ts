@@ -40,12 +40,13 @@ export const services: ServiceTable = {
         });
         return { kind: 'failed', status: NO_CLUSTER, after: 100 };
       }
+      if (machine.pacemaker?.remote) return { kind: 'failed', status: 1, after: 100 };
       if (hasPacemaker(machine)) trackDaemons(world, machine, pid);
       else startDaemons(world, machine, pid);
       return { kind: 'starting', readyAfter: 20 };
     },
     stop(world, machine) {
-      if (!hasPacemaker(machine)) return 0;
+      if (!hasPacemaker(machine) || machine.pacemaker.remote) return 0;
       beginShutdown(world, machine);
       return 'asynchronous';
     },
@@ -53,7 +54,7 @@ export const services: ServiceTable = {
     childEnded: daemonKilled,
     suspended: daemonSuspended,
     ended(world, machine, how) {
-      if (how.kind === 'signal' && outlivePacemakerd(machine)) return;
+      if (machine.pacemaker?.remote || (how.kind === 'signal' && outlivePacemakerd(machine))) return;
       forgetEvents(world, machine.name);
       forgetDaemons(machine);
     },

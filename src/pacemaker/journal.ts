@@ -5,6 +5,7 @@ import type { Machine } from '../world/machine';
 import type { PacemakerDaemon } from '../world/pacemaker';
 import type { World } from '../world/world';
 import { appendToLogfile, logfileOf } from './logfile';
+import { hostOf } from './peers';
 
 const PRIORITIES = { emerg: 0, alert: 1, crit: 2, error: 3, warning: 4, notice: 5, info: 6, debug: 7 } as const;
 
@@ -13,13 +14,21 @@ type Speaker = PacemakerDaemon | 'pacemakerd';
 
 function write(world: World, machine: Machine, daemon: Speaker, level: Level, messages: readonly string[]): void {
   const state = machine.pacemaker;
+  const isRemote = state?.remote !== undefined;
+  if (isRemote && daemon !== 'execd') {
+    // A remote node's controller is that of its host.
+    const host = hostOf(world, machine);
+    if (host !== machine) write(world, host, daemon, level, messages);
+    return;
+  }
   const pid = daemon === 'pacemakerd' ? state?.pid : state?.daemons[daemon];
-  const identifier = daemon === 'pacemakerd' ? 'pacemakerd' : `pacemaker-${daemon}`;
+  const identifier = daemon === 'pacemakerd' ? 'pacemakerd' : `pacemaker-${isRemote ? 'remoted' : daemon}`;
   appendToLogfile(world, machine, { identifier, pid: pid ?? 0, level }, messages);
   const { PCMK_logfacility: facility, PCMK_logpriority: threshold = '' } = settingsOf(machine, 'pacemaker');
   const priority = PRIORITIES[level];
   if (facility === 'none' || priority > (entryOf<number>(PRIORITIES, threshold) ?? PRIORITIES.notice)) return;
-  const source = { identifier, priority, unit: 'pacemaker.service', pid: pid ?? null };
+  const unit = isRemote ? 'pacemaker_remote.service' : 'pacemaker.service';
+  const source = { identifier, priority, unit, pid: pid ?? null };
   for (const message of messages) logTo(world, machine, { ...source, message: ` ${level}: ${message}` });
 }
 

@@ -1,4 +1,5 @@
 import { peek, plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { ControllerStateName, PacemakerState } from '../world/pacemaker';
@@ -9,6 +10,14 @@ export type PacemakerMachine = Machine & { pacemaker: PacemakerState };
 
 export function hasPacemaker(machine: Machine | undefined): machine is PacemakerMachine {
   return machine !== undefined && machine.pacemaker !== null;
+}
+
+/** The machine whose cluster daemons serve this one: itself, or the host of a remote node's working connection. */
+export function hostOf<M extends Machine | undefined>(world: World, machine: M): M | PacemakerMachine {
+  const state = machine && peek(machine as Machine, 'pacemaker');
+  const remote = state && peek(state, 'remote');
+  const host = remote?.host && !remote.cutOff ? world.machines[remote.host] : undefined;
+  return hasPacemaker(host) ? host : machine;
 }
 
 /** States in which a controller is the designated one. */
@@ -37,10 +46,13 @@ function knows(machine: Machine, other: string, nodeId: number): boolean {
 
 /**
  * The members of a machine's partition whose CIB managers run, itself included, ascending by node id: those that have
- * each other in their memberships. (Rings needn't be the same: nodes hear of a new one some ms apart.)
+ * each other in their memberships. (Rings needn't be the same: nodes hear of a new one some ms apart.) A remote
+ * node is no member, and has the partition of its host.
  */
 export function partition(world: World, machineName: string): PacemakerMachine[] {
   const self = world.machines[machineName];
+  const host = hostOf(world, self);
+  if (host && host !== self) return partition(world, host.name);
   const own = plain(self?.corosync ?? null);
   if (!own || own.quorum.members.length === 0) return hasPacemaker(self) && self.pacemaker.cib ? [self] : [];
   const found: PacemakerMachine[] = [];
@@ -69,6 +81,30 @@ export function partitionDc(world: World, machineName: string): PacemakerMachine
 /** The machine on which the node of that name runs, within a machine's partition. */
 export function peerNamed(world: World, machineName: string, nodeName: string): PacemakerMachine | undefined {
   return partition(world, machineName).find((machine) => machine.pacemaker.nodeName === nodeName);
+}
+
+/** The member of a machine's partition that holds a remote node's connection, unless that is known to be lost. */
+export function holderOf(world: World, machineName: string, nodeName: string): PacemakerMachine | undefined {
+  return partition(world, machineName).find(
+    ({ pacemaker }) => (entryOf(peek(pacemaker, 'connections'), nodeName)?.state ?? 'lost') !== 'lost',
+  );
+}
+
+/** The machines on which a partition runs resources: its members, and the remote nodes that they are connected to. */
+export function executors(world: World, machineName: string): PacemakerMachine[] {
+  const members = partition(world, machineName);
+  const remotes = members.flatMap(({ name, pacemaker }) =>
+    Object.values(peek(pacemaker, 'connections') ?? {})
+      .map(({ machine }) => world.machines[machine])
+      .filter(hasPacemaker)
+      .filter((server) => server.pacemaker.remote?.host === name),
+  );
+  return [...members, ...remotes];
+}
+
+/** As `peerNamed`, remote nodes included. */
+export function executorNamed(world: World, machineName: string, nodeName: string): PacemakerMachine | undefined {
+  return executors(world, machineName).find((machine) => machine.pacemaker.nodeName === nodeName);
 }
 
 /** The fencer takes clients a second after the CIB manager does, as the controller that was started with it. */

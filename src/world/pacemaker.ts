@@ -44,6 +44,22 @@ export interface PacemakerState {
   trustsUnseen?: number;
   /** Widths of the columns in which the scheduler has logged its actions. */
   summaryColumns?: { resource: number; details: number };
+  /** The connections to remote nodes that this node holds, by node name. */
+  connections?: Record<string, RemoteConnection>;
+  /**
+   * Present where the only daemon is pacemaker-remoted. `host` is the machine that holds its connection. The executor is
+   * this machine's own; the CIB, the attributes and the fencing history are copies of the host's.
+   */
+  remote?: { host: string | null; cutOff?: boolean };
+}
+
+/** A cluster node's TCP connection to pacemaker-remoted. */
+export interface RemoteConnection {
+  machine: string;
+  address: string;
+  port: number;
+  /** `silent`: nothing answers, which may pass. `lost`: it has been closed. */
+  state: 'open' | 'silent' | 'lost';
 }
 
 /** A run of a fence agent's program, for one of the daemons. */

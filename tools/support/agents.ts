@@ -12,6 +12,9 @@ const HARMLESS =
   namesIn(`arp_bg arp_count arp_count_refresh arp_interval arp_sender send_arp_opts run_arping flush_routes
   fake passwd use_fping fast_stop client`);
 
+/** Parameters that the scheduler acts on. */
+const SCHEDULED = ['reconnect_interval'];
+
 /** The file that implements each registered agent. */
 function agentFiles(): Map<string, string> {
   const files = new Map<string, string>();
@@ -48,11 +51,12 @@ function parametersOf(agent: string, file: string) {
   return parameters.map(([name, , fallback]) => ({
     name,
     fallback,
-    state: words.has(name)
-      ? ('works' as const)
-      : HARMLESS.includes(name)
-        ? ('harmless' as const)
-        : ('not-simulated' as const),
+    state:
+      words.has(name) || SCHEDULED.includes(name)
+        ? ('works' as const)
+        : HARMLESS.includes(name)
+          ? ('harmless' as const)
+          : ('not-simulated' as const),
   }));
 }
 

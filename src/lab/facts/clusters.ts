@@ -37,7 +37,9 @@ const rank = (machine: Machine) => 2 * Number(machine.corosync?.quorum.quorate =
 
 /** Every partition in which Pacemaker runs, those with quorum first. */
 export function clustersOf(world: World): Cluster[] {
-  const running = Object.values(world.machines).filter(({ power }) => power === 'running');
+  const running = Object.values(world.machines).filter(
+    ({ power, pacemaker }) => power === 'running' && !pacemaker?.remote,
+  );
   const clusters: Cluster[] = [];
   for (const machine of running.sort((a, b) => rank(b) - rank(a))) {
     const cib = liveCib(machine);
@@ -49,11 +51,13 @@ export function clustersOf(world: World): Cluster[] {
 
 function nodesOf(world: World, cib: Element): ClusterNode[] {
   const states = childNamed(cib, 'status')?.children ?? [];
-  return (descendant(cib, 'configuration', 'nodes')?.children ?? []).flatMap(({ attributes: { uname: name = '' } }) => {
-    const machine = machineOfNode(world, name);
-    const { crmd, join } = states.find(({ attributes }) => attributes.uname === name)?.attributes ?? {};
-    return machine ? { name, machine, online: crmd === 'online' && join === 'member' } : [];
-  });
+  return (descendant(cib, 'configuration', 'nodes')?.children ?? []).flatMap(
+    ({ attributes: { uname: name = '', type } }) => {
+      const machine = type === 'remote' ? undefined : machineOfNode(world, name);
+      const { crmd, join } = states.find(({ attributes }) => attributes.uname === name)?.attributes ?? {};
+      return machine ? { name, machine, online: crmd === 'online' && join === 'member' } : [];
+    },
+  );
 }
 
 /** The cluster that has a node, which is given by its node name or machine name. */

@@ -163,6 +163,11 @@ const ENTRIES: Readonly<Record<string, DebianEntry>> = {
     ids: { haclient: 110, hacluster: 104 },
     modes: { '/var/lib/pacemaker': 0o755 },
   },
+  'pacemaker-remote': {
+    version: '2.1.5-1+deb12u1',
+    from: ['pacemaker-remote'],
+    modes: { '/var/lib/pacemaker': 0o755 },
+  },
   'pacemaker-cli-utils': { version: '2.1.5-1+deb12u1', from: ['pacemaker-cli'] },
   pcs: {
     version: '0.11.5-1+deb12u1',

@@ -11,12 +11,11 @@ import { serviceEnvironment } from './commandline';
 export const SYSCONFIG: Readonly<Record<string, SupportTable>> = {
   pacemaker: {
     works: `PCMK_logfacility PCMK_logpriority PCMK_logfile PCMK_logfile_mode PCMK_fail_fast PCMK_panic_action PCMK_node_start_state
-      PCMK_node_action_limit`,
+      PCMK_node_action_limit PCMK_authkey_location PCMK_remote_address PCMK_remote_port`,
     harmless: `PCMK_ipc_type PCMK_ipc_buffer PCMK_dh_min_bits PCMK_dh_max_bits PCMK_tls_priorities G_SLICE MALLOC_CHECK_
       MALLOC_PERTURB_ VALGRIND_OPTS`,
     unsimulated: `PCMK_debug=no PCMK_stderr=no PCMK_trace_functions PCMK_trace_files PCMK_trace_formats PCMK_trace_tags
-      PCMK_blackbox=no PCMK_trace_blackbox PCMK_authkey_location=/etc/pacemaker/authkey PCMK_remote_address PCMK_remote_port=3121
-      PCMK_schema_directory PCMK_valgrind_enabled=no PCMK_callgrind_enabled=no`,
+      PCMK_blackbox=no PCMK_trace_blackbox PCMK_schema_directory PCMK_valgrind_enabled=no PCMK_callgrind_enabled=no`,
     alternatives: { PCMK_debug: 'PCMK_logpriority=info' },
   },
   pcsd: {
@@ -34,7 +33,7 @@ export const SYSCONFIG: Readonly<Record<string, SupportTable>> = {
 
 /** A service starts: keeps the variables of its environment that act, and reports those that have no effect here. */
 export function readSettings(world: World, machine: Machine, unit: string, definition: UnitDefinition): void {
-  const table = entryOf(SYSCONFIG, unit.replace(/\.service$/, ''));
+  const table = entryOf(SYSCONFIG, unit.replace(/(_remote)?\.service$/, ''));
   const state = machine.units[unit];
   if (!table || !state) return;
   const variables = Object.entries(serviceEnvironment(machine, unit, definition));
@@ -46,5 +45,7 @@ export function readSettings(world: World, machine: Machine, unit: string, defin
 
 /** A service's variables as they were when it started. An edit of its file counts only after a restart. */
 export function settingsOf(machine: Machine, service: 'pacemaker' | 'pcsd'): Readonly<Record<string, string>> {
-  return peek(machine, 'units')[`${service}.service`]?.settings ?? {};
+  const units = peek(machine, 'units');
+  // pacemaker_remote reads Pacemaker's file.
+  return units[`${service}.service`]?.settings ?? units[`${service}_remote.service`]?.settings ?? {};
 }

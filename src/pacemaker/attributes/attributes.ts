@@ -10,7 +10,7 @@ import { liveCib } from '../cib/live';
 import { nodeStateOf, sanitizeId, withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
 import { ATTRIBUTE_MANAGER, editLiveCib } from '../cib/write';
 import { say } from '../journal';
-import { hasPacemaker, type PacemakerMachine, partition, partitionDc } from '../peers';
+import { hasPacemaker, hostOf, type PacemakerMachine, partition, partitionDc } from '../peers';
 import { attributeOf, attributesOf, dampeningOf, knownNodes, storeAttribute, storeDampening } from './table';
 
 declare module '../../kernel/events' {
@@ -43,7 +43,8 @@ export function setAttribute(
   options: AttributeOptions = {},
 ): void {
   const members = partition(world, machineName);
-  const manager = members.find((member) => member.name === machineName);
+  const served = hostOf(world, world.machines[machineName]);
+  const manager = members.find((member) => member.name === served?.name);
   if (!manager) return;
   const present = anyValue(manager, name);
   if (options.delayMs && !present && dampeningOf(manager, name) === undefined)
@@ -71,7 +72,7 @@ export function setDampening(world: World, machine: PacemakerMachine, name: stri
 
 /** Writes the values of an attribute, on all nodes, that the CIB doesn't have yet. */
 export function writeDampened(world: World, { machine, name }: { machine: string; name: string }): void {
-  const manager = world.machines[machine];
+  const manager = hostOf(world, world.machines[machine]);
   if (!hasPacemaker(manager)) return;
   for (const node of knownNodes(manager)) {
     const attribute = attributeOf(manager, node, name);
@@ -148,6 +149,7 @@ function nodeIdOf(world: World, machineName: string, nodeName: string): string |
   if (peer) return String(peer.pacemaker.nodeId);
   const machine = world.machines[machineName];
   const cib = machine && liveCib(machine);
+  if (cib && nodeStateOf(cib, nodeName)?.attributes.remote_node) return nodeName;
   const nodes = cib?.children[0]?.children.find((child) => child.name === 'nodes');
   return nodes?.children.find((node) => node.attributes.uname === nodeName)?.attributes.id ?? null;
 }
@@ -182,17 +184,21 @@ function withAttributesOf(cib: Element, { name, id, values }: NodeAttributes): E
   return values.reduce((tree, [attribute, value]) => withTransientAttribute(tree, id, name, attribute, value), present);
 }
 
-/** The managers of two nodes meet: each learns the other's attributes about itself. */
+/** The managers of two nodes meet: each learns the other's attributes about itself and its remote nodes. */
 export function exchangeAttributes(first: PacemakerMachine, second: PacemakerMachine): void {
   copyOwn(first, second);
   copyOwn(second, first);
 }
 
 function copyOwn(from: PacemakerMachine, to: PacemakerMachine): void {
-  const { nodeName } = from.pacemaker;
   const [theirs, ours] = [from, to].map(({ pacemaker }) => peek(pacemaker, 'dampening'));
   if (Object.keys(theirs ?? {}).some((key) => !Object.hasOwn(ours ?? {}, key)))
     to.pacemaker.dampening = { ...theirs, ...ours };
+  for (const nodeName of [from.pacemaker.nodeName, ...Object.keys(peek(from.pacemaker, 'connections') ?? {})])
+    copyRow(from, to, nodeName);
+}
+
+function copyRow(from: PacemakerMachine, to: PacemakerMachine, nodeName: string): void {
   const [own, known] = [from, to].map(({ pacemaker }) => peek(peek(pacemaker, 'attributes'), nodeName));
   if (!own || JSON.stringify(own) === JSON.stringify(known)) return;
   const copy: typeof own = {};

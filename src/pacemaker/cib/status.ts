@@ -1,6 +1,7 @@
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { ensurePath, pathTo, replaceAt, type TreePath, updateAt, withAttributes } from '../../xml/tree';
+import { descendant, walk } from '../../xml/walk';
 
 /** Changing the status section of a CIB value: what the daemons write about nodes. */
 
@@ -45,6 +46,20 @@ export function withNodeStateChild(cib: Element, nodeName: string, name: string,
     if (at < 0) return child === null ? state : { ...state, children: [...state.children, child] };
     return replaceAt(state, [at], child);
   });
+}
+
+/** Whether an `ocf:pacemaker:remote` resource makes a node of that name. */
+export function isRemoteNode(cib: Element, nodeName: string): boolean {
+  const resources = descendant(cib, 'configuration', 'resources');
+  return [...(resources ? walk(resources) : [])].some(
+    ({ attributes: { id, provider, type } }) => id === nodeName && provider === 'pacemaker' && type === 'remote',
+  );
+}
+
+/** The `node_state` of a remote node that has come or gone. Either way it has no transient attributes. */
+export function withRemoteState(cib: Element, nodeName: string, facts: NodeStateFacts): Element {
+  const state = withNodeState(cib, nodeName, nodeName, { remote_node: 'true', ...facts });
+  return withNodeStateChild(state, nodeName, 'transient_attributes', null);
 }
 
 /** A usable id out of arbitrary text: what isn't allowed in an id becomes a full stop. */

@@ -8,7 +8,7 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { withAttributes } from '../../xml/tree';
 import { inform } from '../journal';
-import { type PacemakerMachine, partition } from '../peers';
+import { hostOf, type PacemakerMachine, partition } from '../peers';
 import { ctime, unixMs } from '../time';
 import { withBuildDefaults } from './build-defaults';
 import { changeLines } from './change-log';
@@ -88,7 +88,7 @@ export function closeCib(machine: PacemakerMachine): void {
  * controller will look at. Throws CibError.
  */
 export function changeLiveCib(world: World, machineName: string, operation: CibOperation, writer: CibWriter): Element {
-  const machine = world.machines[machineName];
+  const machine = hostOf(world, world.machines[machineName]);
   const before = machine ? liveCib(machine) : null;
   if (!before) throw new CibError('ENOTCONN');
   const change = (cib: Element) => countChange(cib, applyOperation(cib, operation), operation.kind);
@@ -118,7 +118,7 @@ export function editLiveCib(
   edit: (cib: Element) => Element,
   writer: CibWriter = CONTROLLER,
 ): void {
-  const machine = world.machines[machineName];
+  const machine = hostOf(world, world.machines[machineName]);
   const before = machine ? liveCib(machine) : null;
   if (before)
     changePartition(world, machineName, before, (cib) => countChange(cib, edit(cib), 'modify'), writer, 'cib_modify');
@@ -137,7 +137,7 @@ function changePartition(
   request: string,
   check?: (changed: Element) => void,
 ): Element {
-  const origin = world.machines[machineName]?.pacemaker?.nodeName ?? machineName;
+  const origin = hostOf(world, world.machines[machineName])?.pacemaker?.nodeName ?? machineName;
   const stamped = (cib: Element): Element => {
     const changed = change(cib);
     return configurationChanged(cib, changed) ? withAttributes(changed, stamp(world, origin, writer)) : changed;

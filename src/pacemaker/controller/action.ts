@@ -11,9 +11,9 @@ import { STATUS } from '../executor/history';
 import { eraseFromHistory, REPORT_DELAY } from '../executor/report';
 import { locksOn } from '../executor/shutdown-lock';
 import { say } from '../journal';
-import { hasPacemaker, type PacemakerMachine, partitionDc, peerNamed } from '../peers';
+import { executorNamed, hasPacemaker, holderOf, type PacemakerMachine, partitionDc, peerNamed } from '../peers';
 import { unixSeconds } from '../time';
-import { requestDecision } from './decide';
+import { abortTransition, requestDecision } from './decide';
 import { fence } from './fencing-request';
 import { findAction } from './graph';
 import { setOption } from './options';
@@ -48,9 +48,10 @@ export function fireAction(
     fence(world, dc, action);
     return 'running';
   }
-  const target = action.node === null ? undefined : peerNamed(world, dc.name, action.node);
+  const target = action.node === null ? undefined : executorNamed(world, dc.name, action.node);
   if (CRM_OPERATIONS.includes(action.operation)) return clusterAction(world, dc, target, action);
-  if (!target) return 'failed';
+  // A remote node's host finds out only after a while that nothing answers.
+  if (!target) return holderOf(world, dc.name, action.node ?? '') ? 'running' : 'failed';
   action.firedAt = world.now;
   const locally = target.name === dc.name ? ' locally' : '';
   say(
@@ -159,6 +160,11 @@ function clusterAction(
   switch (action.operation) {
     case 'clear_failcount':
       clearFailures(world, dc, node, resource, action.attributes);
+      // Once reconnect_interval is over, the recorded loss is all that keeps a connection stopped.
+      if (target && action.primitive?.type === 'remote') {
+        forgetOperation(world, target, resource, `${resource}_last_failure_0`);
+        abortTransition(world, dc, 'Resource operation removal', null);
+      }
       return 'done';
     case 'cancel': {
       const name = action.attributes.CRM_meta_operation ?? 'monitor';

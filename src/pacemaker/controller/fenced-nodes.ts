@@ -1,14 +1,20 @@
 import { plain } from '../../kernel/plain';
 import type { World } from '../../world/world';
 import type { liveCib } from '../cib/live';
-import { nodeStateOf, withNodeState, withNodeStateChild } from '../cib/status';
+import { isRemoteNode, nodeStateOf, withNodeState, withNodeStateChild, withRemoteState } from '../cib/status';
 import { editLiveCib } from '../cib/write';
 import { say } from '../journal';
 import type { PacemakerMachine } from '../peers';
+import { unixSeconds } from '../time';
 
 /** Writes into the CIB that a node was fenced: nothing runs there any more. */
 export function writeFenced(world: World, machine: PacemakerMachine, target: string): void {
   editLiveCib(world, machine.name, (cib) => {
+    if (isRemoteNode(cib, target)) {
+      const facts = { in_ccm: 'false', 'crm-debug-origin': 'send_stonith_update' };
+      const fenced = withRemoteState(cib, target, { ...facts, node_fenced: String(unixSeconds(world)) });
+      return withNodeStateChild(fenced, target, 'lrm', null);
+    }
     const id = nodeStateOf(cib, target)?.attributes.id ?? idOf(cib, target);
     if (id === undefined) return cib;
     const seen = nodeStateOf(cib, target)?.attributes.in_ccm !== undefined;

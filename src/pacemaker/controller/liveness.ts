@@ -61,7 +61,7 @@ export function checkLiveness(world: World, question: EventMap['pacemakerd.liven
   killProcess(world, machine.name, pid, 'KILL');
 }
 
-/** A handler whose events wait while one of these daemons of their machine hangs. */
+/** A handler whose events wait while one of these daemons of their machine hangs, or while it is a remote node that is cut off. */
 export function needing<T extends EventType>(
   daemons: readonly PacemakerDaemon[],
   handler: EventHandler<T>,
@@ -70,7 +70,8 @@ export function needing<T extends EventType>(
     const machine = world.machines[event.machine ?? ''];
     if (
       hasPacemaker(machine) &&
-      daemons.some((daemon) => isStopped(machine, peek(machine.pacemaker, 'daemons')[daemon]))
+      (peek(machine.pacemaker, 'remote')?.cutOff ||
+        daemons.some((daemon) => isStopped(machine, peek(machine.pacemaker, 'daemons')[daemon])))
     )
       insertEvent(world, { ...event, time: world.now + BEAT - (world.now % BEAT) });
     else handler(world, payload, event);

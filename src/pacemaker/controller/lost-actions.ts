@@ -8,7 +8,7 @@ import type { Agents } from '../executor/agent';
 import { reportLost } from '../executor/failure';
 import { startDelayOf } from '../executor/start-delay';
 import { say } from '../journal';
-import { hasPacemaker, type PacemakerMachine, peerNamed } from '../peers';
+import { executorNamed, hasPacemaker, type PacemakerMachine } from '../peers';
 import { orderOf } from './action';
 import { timeOption } from './options';
 import { eventOf } from './startup';
@@ -52,7 +52,7 @@ export function giveUpOverdue(world: World, payload: { machine: string }, agents
   const { transition } = dc.pacemaker.controller;
   if (!transition) return;
   for (const { action, left } of awaited(world, dc, transition)) {
-    const target = peerNamed(world, dc.name, action.node ?? '');
+    const target = executorNamed(world, dc.name, action.node ?? '');
     if (left > 0 || !target || !action.primitive) continue;
     const within = `${timeOf(action) + allowanceOf(dc)}ms (action timeout plus cluster-delay)`;
     const text = `Node ${action.node} did not send ${action.operation} result (via controller) within ${within}`;

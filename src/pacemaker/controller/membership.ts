@@ -111,8 +111,8 @@ function rulerMeets(
   } else if (controller.ringsAwaited) requestDecision(world, machine, LOSS_DECISION, 'Restart');
 }
 
-/** Actions that a lost node was to do will never be answered. */
-function failActionsOn(machine: PacemakerMachine, names: readonly string[]): void {
+/** Actions that a lost node was to do, or to pass on to a remote node, will never be answered. */
+export function failActionsOn(machine: PacemakerMachine, names: readonly string[]): void {
   const { transition } = machine.pacemaker.controller;
   if (!transition) return;
   transition.aborted = true;
@@ -120,7 +120,8 @@ function failActionsOn(machine: PacemakerMachine, names: readonly string[]): voi
     if (synapse.state !== 'fired') continue;
     for (const action of synapse.actions) {
       if (action.operation === 'stonith') continue;
-      if (action.state === 'fired' && action.node !== null && names.includes(action.node)) action.state = 'failed';
+      const isLost = names.some((name) => name === action.node || name === action.extra.router_node);
+      if (action.state === 'fired' && isLost) action.state = 'failed';
     }
     if (synapse.actions.every((action) => action.state === 'done' || action.state === 'failed')) {
       synapse.state = 'failed';

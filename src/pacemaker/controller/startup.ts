@@ -3,7 +3,7 @@ import { cancelEvent, schedule } from '../../kernel/events';
 import { profileOf } from '../../machine/distribution/profile';
 import type { ServiceChild } from '../../machine/service';
 import type { Machine } from '../../world/machine';
-import type { PacemakerDaemon } from '../../world/pacemaker';
+import type { PacemakerDaemon, PacemakerState } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { element } from '../../xml/new';
 import { ensurePath, updateAt } from '../../xml/tree';
@@ -43,24 +43,28 @@ const FENCER_DELAY = 850;
 const ROOT_DAEMONS: readonly PacemakerDaemon[] = ['fenced', 'execd'];
 const DAEMONS: readonly PacemakerDaemon[] = ['based', 'fenced', 'execd', 'attrd', 'schedulerd', 'controld'];
 
-/** pacemakerd has been started: makes the state and starts the daemons. */
-export function startDaemons(world: World, machine: Machine, pid: number): void {
-  const corosync = machine.corosync;
-  const local = localMembership(world, machine.name);
-  const self = local?.nodelist.find((node) => node.nodeId === local.localNodeId);
-  machine.pacemaker = {
+export function newDaemons(world: World, pid: number, nodeId: number, nodeName: string): PacemakerState {
+  return {
     pid,
     daemons: { based: 0, fenced: 0, execd: 0, attrd: 0, schedulerd: 0, controld: 0 },
     phase: 'starting',
     startedAt: world.now,
-    nodeId: corosync?.nodeId ?? 0,
-    nodeName: self?.name ?? machine.hostname,
+    nodeId,
+    nodeName,
     cib: null,
     controller: newController(),
     attributes: {},
     executor: { history: {}, recurring: {}, running: [], nextCall: 2 },
     fencing: [],
   };
+}
+
+/** pacemakerd has been started: makes the state and starts the daemons. */
+export function startDaemons(world: World, machine: Machine, pid: number): void {
+  const corosync = machine.corosync;
+  const local = localMembership(world, machine.name);
+  const self = local?.nodelist.find((node) => node.nodeId === local.localNodeId);
+  machine.pacemaker = newDaemons(world, pid, corosync?.nodeId ?? 0, self?.name ?? machine.hostname);
   if (!hasPacemaker(machine)) return;
   announceLogfile(world, machine, 'pacemakerd');
   say(world, machine, 'pacemakerd', 'notice', 'Starting Pacemaker 2.1.5');

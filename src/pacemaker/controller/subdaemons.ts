@@ -146,6 +146,7 @@ function endDaemons(world: World, machine: PacemakerMachine, ended: readonly Pac
   if (ended.includes('fenced')) endFencer(world, machine);
   if (!ended.includes('controld')) return;
   pacemaker.controller = newController();
+  delete pacemaker.connections;
   if (!ended.includes('attrd')) pacemaker.controller.respawned = true;
   // A new controller knows of no results: the node is probed again. Recurring operations end with who ordered them.
   pacemaker.executor = { history: {}, recurring: {}, running: [], nextCall: 2 };

@@ -5,7 +5,7 @@ import type { World } from '../../world/world';
 import { sendAlert } from '../alerts/send';
 import { rcText } from '../exit-status';
 import { inform, say } from '../journal';
-import { hasPacemaker, type PacemakerMachine } from '../peers';
+import { hasPacemaker, hostOf, type PacemakerMachine } from '../peers';
 import { readableDuration } from '../time';
 import { type AgentCall, type AgentFinder, type AgentResult, OCF } from './agent';
 import { type OperationOutcome, remember, STATUS, targetRcOf } from './history';
@@ -250,7 +250,7 @@ function alertOf(
   const { intervalMs, resource } = operation;
   const target = targetRcOf(operation.transitionKey);
   if (operation.operation === 'monitor' && intervalMs === 0 && outcome.rc === target) return;
-  sendAlert(world, machine, 'resource', {
+  sendAlert(world, hostOf(world, machine), 'resource', {
     node: machine.pacemaker.nodeName,
     rsc: resource,
     task: operation.operation,
@@ -273,16 +273,18 @@ function announce(
   const { nodeName } = machine.pacemaker;
   const name = operation.operation === 'monitor' && operation.intervalMs === 0 ? 'probe' : operation.operation;
   const late = outcome.status === STATUS.timeout;
+  // A connection to a remote node has no agent whose exit status could be told.
+  const isBroken = outcome.status === STATUS.error && operation.primitive.type === 'remote';
   const text = late
     ? `Timed Out after ${readableDuration(operation.timeoutMs)} (${outcome.reason})`
-    : `${rcText(outcome.rc)}${outcome.reason === '' ? '' : ` (${outcome.reason})`}`;
+    : `${isBroken ? 'Error' : rcText(outcome.rc)}${outcome.reason === '' ? '' : ` (${outcome.reason})`}`;
   if (operation.operation !== 'monitor') {
     const took = `execution time ${readableDuration(world.now - (operation.startedAt ?? world.now))}`;
     const call = `${operation.resource} ${name} (call ${operation.callId})`;
     if (!late) inform(world, machine, 'execd', `${call} exited with status ${outcome.rc} (${took})`);
   }
   const message = `Result of ${name} operation for ${operation.resource} on ${nodeName}: ${text}`;
-  say(world, machine, 'controld', late ? 'error' : 'notice', message);
+  say(world, machine, 'controld', late || isBroken ? 'error' : 'notice', message);
   alertOf(world, machine, operation, outcome);
   if (outcome.rc === 0 || outcome.output === '') return;
   const output = outcome.output.replaceAll('\n', '\\n');
@@ -343,6 +345,12 @@ function keepRecurring(
 function scheduleRecurring(world: World, machine: PacemakerMachine, key: string, delay: number): void {
   const options = { key: recurringKey(machine.name, key), machine: machine.name };
   schedule(world, delay, 'pacemaker.recurring', { machine: machine.name, key }, options);
+}
+
+/** Runs the recurring operations of a resource ahead of their time. */
+export function repeatNow(world: World, machine: PacemakerMachine, resource: string): void {
+  for (const [key, operation] of Object.entries(plain(machine.pacemaker.executor.recurring)))
+    if (operation.resource === resource) scheduleRecurring(world, machine, key, 0);
 }
 
 /** Stops repeating the operations of a resource, or one of them. */

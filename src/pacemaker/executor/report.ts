@@ -69,7 +69,7 @@ export function writeEntries(
   entries: readonly Element[],
   shutdownLock?: string,
 ): void {
-  const { nodeName, nodeId } = machine.pacemaker;
+  const { nodeName, nodeId, remote } = machine.pacemaker;
   const attributes: Record<string, string> = { id: resource, type: history.type, class: history.class };
   if (history.provider !== null) attributes.provider = history.provider;
   editLiveCib(world, machine.name, (cib) => {
@@ -80,7 +80,7 @@ export function writeEntries(
       const made = ensurePath(nodeState, ['lrm', 'lrm_resources']);
       const root = updateAt(made.root, made.path.slice(0, 1), (lrm) => ({
         ...lrm,
-        attributes: { id: String(nodeId) },
+        attributes: { id: remote ? nodeName : String(nodeId) },
       }));
       return updateAt(root, made.path, (resources) => mergeEntries(resources, attributes, entries, shutdownLock));
     });

@@ -4,6 +4,7 @@ import { filesystem } from '../../../agents/ocf/filesystem';
 import { ipaddr2 } from '../../../agents/ocf/ipaddr2';
 import { attribute, healthCpu, healthIoWait, sysInfo } from '../../../agents/ocf/node-attributes';
 import { ping } from '../../../agents/ocf/ping';
+import { remoteConnection } from '../../../agents/ocf/remote';
 import { stateful } from '../../../agents/ocf/stateful';
 import type { Services } from '../../kit/family';
 import { scripted } from './scripted';
@@ -32,5 +33,6 @@ export const services: Services = {
     'ocf:heartbeat:SysInfo': sysInfo,
     'ocf:pacemaker:attribute': attribute,
     'ocf:pacemaker:ping': ping,
+    'ocf:pacemaker:remote': remoteConnection,
   },
 };

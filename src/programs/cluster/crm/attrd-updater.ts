@@ -68,7 +68,8 @@ export const attrdUpdater: Program = defineTool({
       tool.complain(tool.usage);
       return EX.usage;
     }
-    if (!hasPacemaker(machine) || !mayUseCluster(machine, process.credentials))
+    const isAlone = machine.pacemaker?.remote && !machine.pacemaker.cib;
+    if (!hasPacemaker(machine) || isAlone || !mayUseCluster(machine, process.credentials))
       throw new ToolError('Could not connect to attrd: Connection refused', EX.disconnected);
     const node = args.value('node') ?? machine.pacemaker.nodeName;
     if (name !== undefined && args.has('query')) return query(tool, name, args.has('all') ? null : node);

@@ -1,4 +1,4 @@
-import { sanitizeId } from '../../../pacemaker/cib/status';
+import { isRemoteNode, sanitizeId } from '../../../pacemaker/cib/status';
 import type { Element } from '../../../world/xml';
 import { element } from '../../../xml/new';
 import { descendant, walk } from '../../../xml/walk';
@@ -111,10 +111,18 @@ export function storeAttribute(
     tool.change({ kind: 'modify', section, input, allowCreate: true });
     return;
   }
+  if (where.scope === 'nodes' && where.uuid !== null) listRemoteNode(tool, where.uuid);
   const set = filter.set ?? defaultSet(where);
   const pair = element('nvpair', { id: filter.id ?? `${set}-${sanitizeId(name)}`, name, value });
   const input = wrap(element(setName(where), { id: set }, [pair]));
   tool.change({ kind: 'modify', section, input, allowCreate: true });
+}
+
+/** A remote node gets its entry in the nodes section with its first attribute. */
+function listRemoteNode(tool: Tool, id: string): void {
+  if (/^\d+$/.test(id) || !isRemoteNode(tool.readCib(), id)) return;
+  const input = element('nodes', {}, [element('node', { type: 'remote', id, uname: id })]);
+  tool.change({ kind: 'modify', section: 'nodes', input, allowCreate: true });
 }
 
 /** Removes the attribute with that id. Throws CibError. */

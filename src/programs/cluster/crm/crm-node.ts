@@ -1,7 +1,7 @@
 import { localMembership } from '../../../corosync/membership';
 import { changeCib } from '../../../pacemaker/cib/access';
 import { liveCib, mayUseCluster } from '../../../pacemaker/cib/live';
-import { hasPacemaker, type PacemakerMachine, partition } from '../../../pacemaker/peers';
+import { hasPacemaker, hostOf, type PacemakerMachine, partition } from '../../../pacemaker/peers';
 import type { Program } from '../../../shell/process';
 import { descendant } from '../../../xml/walk';
 import { optionList } from '../../kit/options';
@@ -79,14 +79,15 @@ export const crmNode: Program = defineTool({
     const command = args.given.findLast((option) => !['force', 'verbose', 'quiet'].includes(option.key));
     if (!command) return noCommand(tool);
     if (command.key === 'remove' && !args.has('force')) return removeNodeUnsafe(tool);
-    const machine = localController(tool);
+    const local = localController(tool);
+    const machine = hostOf(tool.process.world, local);
     const { pacemaker } = machine;
     switch (command.key) {
       case 'cluster-id':
-        tool.print(`${pacemaker.nodeId}\n`);
+        tool.print(`${local.pacemaker.nodeId}\n`);
         return EX.ok;
       case 'name':
-        tool.print(`${pacemaker.nodeName}\n`);
+        tool.print(`${local.pacemaker.nodeName}\n`);
         return EX.ok;
       case 'list':
         for (const line of memberLines(tool, machine)) tool.print(`${line}\n`);

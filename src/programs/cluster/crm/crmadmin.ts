@@ -27,7 +27,8 @@ function controllerOf(tool: Tool): PacemakerMachine {
 /** pacemakerd's state in words. */
 export function launcherState(machine: Machine): { state: string; text: string } | null {
   if (!hasPacemaker(machine) || machine.pacemaker.pid === 0) return null;
-  const { phase, cib } = machine.pacemaker;
+  const { phase, cib, remote } = machine.pacemaker;
+  if (remote && !cib) return null;
   if (phase === 'starting' && !cib) return { state: 'starting_daemons', text: 'Pacemaker daemons are starting' };
   if (phase === 'stopping') return { state: 'shutting_down', text: 'Pacemaker daemons are shutting down' };
   return { state: 'running', text: 'Pacemaker is running' };
@@ -35,7 +36,8 @@ export function launcherState(machine: Machine): { state: string; text: string }
 
 function showLauncher(tool: Tool): number {
   const state = launcherState(tool.process.machine);
-  if (!state) refused(tool, 'launcher', EX.disconnected, 'Connection refused');
+  if (!state || tool.process.machine.pacemaker?.remote)
+    refused(tool, 'launcher', EX.disconnected, 'Connection refused');
   if (!mayUseCluster(tool.process.machine, tool.process.credentials)) refused(tool, 'launcher', 4, 'Permission denied');
   const time = isoTime(tool.now);
   tool.item(`Status of pacemakerd: '${state.text}' (last updated ${time})`, () =>

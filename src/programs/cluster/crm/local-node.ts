@@ -1,3 +1,4 @@
+import { isRemoteNode } from '../../../pacemaker/cib/status';
 import { hasPacemaker } from '../../../pacemaker/peers';
 import type { Element } from '../../../world/xml';
 import { descendant, walk } from '../../../xml/walk';
@@ -16,13 +17,12 @@ export function nodeUuid(cib: Element, name: string): string {
   const nodes = descendant(cib, 'configuration', 'nodes')?.children ?? [];
   const found = nodes.find((node) => node.attributes.uname?.toLowerCase() === name.toLowerCase());
   if (found?.attributes.id !== undefined) return found.attributes.id;
-  const remote = remoteNodes(cib).find((each) => each === name);
-  if (remote !== undefined) return remote;
+  if (isRemoteNode(cib, name) || guestNodes(cib).includes(name)) return name;
   throw new ToolError(`Could not map name=${name} to a UUID`, EX.noSuch);
 }
 
 /** Names of guests: values of `remote-node`. */
-function remoteNodes(cib: Element): string[] {
+function guestNodes(cib: Element): string[] {
   const resources = descendant(cib, 'configuration', 'resources');
   if (!resources) return [];
   return [...walk(resources)].flatMap((each) =>

@@ -178,6 +178,12 @@ StandardError=null
     requires: ['pacemaker-libs', 'pacemaker-cli', 'resource-agents'],
     files: [
       program('/usr/sbin/pacemaker-remoted', 'pacemaker-remoted'),
+      directory('/usr/lib/ocf/resource.d/pacemaker'),
+      ...agentFiles('pacemaker'),
+      directory('/var/lib/pacemaker', { mode: 0o750, owner: 'hacluster', group: 'haclient' }),
+      directory('/var/lib/pacemaker/cores', { mode: 0o750, owner: 'hacluster', group: 'haclient' }),
+      directory('/var/log/pacemaker', { mode: 0o770, owner: 'hacluster', group: 'haclient' }),
+      configFile('/etc/sysconfig/pacemaker', '# Pacemaker daemon options.\n'),
       unitFile(
         'pacemaker_remote.service',
         '[Unit]\nDescription=Pacemaker Remote executor daemon\nDocumentation=man:pacemaker-remoted\nDocumentation=https://clusterlabs.org/pacemaker/doc/\nAfter=network.target\nAfter=time-sync.target\nAfter=dbus.service\nWants=dbus.service\nAfter=resource-agents-deps.target\nWants=resource-agents-deps.target\nAfter=syslog.service\nAfter=rsyslog.service\nConflicts=pacemaker.service\n\n[Install]\nAlias=pacemaker-remote.service\nWantedBy=multi-user.target\n\n[Service]\nType=simple\nKillMode=process\nNotifyAccess=none\nEnvironmentFile=-/etc/sysconfig/pacemaker\nExecStart=/usr/sbin/pacemaker-remoted\nTasksMax=infinity\nSendSIGKILL=no\nTimeoutStopSec=30min\nTimeoutStartSec=30s\nRestart=on-failure\nStandardError=null\n',

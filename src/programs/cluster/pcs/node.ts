@@ -1,4 +1,5 @@
 import { findSection } from '../../../pacemaker/cib/sections';
+import { isRemoteNode } from '../../../pacemaker/cib/status';
 import type { Element } from '../../../world/xml';
 import { IdMaker } from './cib/ids';
 import { localNodeName, waitForIdle } from './cib/live';
@@ -13,6 +14,11 @@ import { parseOptions, quotePair } from './text';
 /** `<node>` elements of the nodes section. */
 function nodeElements(cib: Element): Element[] {
   return (findSection(cib, 'nodes')?.children ?? []).filter((child) => child.name === 'node');
+}
+
+function nodeToChange(cib: Element, name: string): Element | undefined {
+  const listed = nodeElements(cib).find((element) => element.attributes.uname === name);
+  return listed ?? (isRemoteNode(cib, name) ? addNode(cib, name) : undefined);
 }
 
 type Attributes = Map<string, [string, string][]>;
@@ -83,7 +89,7 @@ async function setAttributes(pcs: Pcs, name: string, values: ReadonlyMap<string,
 }
 
 function setAttribute(cib: Element, name: string, attributeName: string, value: string): void {
-  const node = nodeElements(cib).find((element) => element.attributes.uname === name);
+  const node = nodeToChange(cib, name);
   if (value === '') {
     const exists = node?.children.some(
       (set) => set.name === 'instance_attributes' && pairsOf(set).some(([pair]) => pair === attributeName),
@@ -130,7 +136,7 @@ async function utilization(pcs: Pcs, args: string[]): Promise<void> {
 
 async function setUtilization(pcs: Pcs, name: string, values: ReadonlyMap<string, string>): Promise<void> {
   const cib = await pcs.cib();
-  const node = nodeElements(cib).find((element) => element.attributes.uname === name);
+  const node = nodeToChange(cib, name);
   if (!node) throw new PcsError(`Unable to find a node: ${name}`);
   for (const [key, value] of values) {
     if (value !== '' && !/^[+-]?\d+$/.test(value)) {

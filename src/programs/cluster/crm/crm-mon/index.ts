@@ -139,7 +139,7 @@ function viewOf(tool: Tool, cib: Element, sections: ReadonlySet<Section>): Statu
     cluster,
     now: tool.now,
     sections,
-    launcher: tool.isLive ? launcherState(machine) : null,
+    launcher: tool.isLive && !machine.pacemaker?.remote ? launcherState(machine) : null,
     fencing: tool.isLive && hasPacemaker(machine) ? machine.pacemaker.fencing : null,
     fencerStarts: tool.isLive && hasPacemaker(machine) && isFencerStarting(machine),
     inactive: args.has('inactive') || tool.isXml,

@@ -1,6 +1,6 @@
 import { clearFailures, clearShutdownLock, deleteHistory } from '../../../../pacemaker/controller/action';
 import { hashValues } from '../../../../pacemaker/hash-order';
-import { partition, partitionDc } from '../../../../pacemaker/peers';
+import { executorNamed, executors, partitionDc } from '../../../../pacemaker/peers';
 import type { Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { isRemote, primitivesOf, recordedName } from '../../../../pacemaker/scheduler/model/tree';
 import { parseInterval } from '../../../../pacemaker/scheduler/values/interval';
@@ -25,7 +25,7 @@ function nodesOf(context: Context, primitive: Primitive): string[] {
   if (wanted !== undefined) return context.cluster.node(wanted) ? [wanted] : [];
   const known = context.cluster.nodes.filter((node) => primitive.status.knownOn.has(node));
   const nodes = known.length > 0 ? hashValues(known, (node) => node.id) : context.cluster.nodes;
-  return nodes.filter((node) => !isRemote(node)).map((node) => node.name);
+  return nodes.filter((node) => node.online || !isRemote(node)).map((node) => node.name);
 }
 
 /** Without a running cluster nothing can be cleaned up: the tool tells what it would do. */
@@ -109,7 +109,7 @@ async function cleanUpAll(context: Context): Promise<void> {
   const wanted = tool.args.value('node');
   for (const id of new Set(primitives(context).map(recordedName))) {
     for (const node of context.cluster.nodes) {
-      if (isRemote(node) || (wanted !== undefined && node.name !== wanted)) continue;
+      if ((isRemote(node) && !node.online) || (wanted !== undefined && node.name !== wanted)) continue;
       if (forget(context, node.name, id, hasFailed(context, id, node.name))) requests.add();
     }
   }
@@ -128,7 +128,7 @@ function forget(context: Context, nodeName: string, resource: string, history: b
   return process.transact((world) => {
     const dc = partitionDc(world, process.machineName);
     if (dc) clearFailures(world, dc, nodeName, resource, restriction);
-    const target = partition(world, process.machineName).find((peer) => peer.pacemaker.nodeName === nodeName);
+    const target = executorNamed(world, process.machineName, nodeName);
     if (!history) return false;
     if (!target) return dc !== undefined && args.has('node') && clearShutdownLock(world, dc, nodeName, resource);
     deleteHistory(world, target, resource);
@@ -143,7 +143,7 @@ async function refreshAll(context: Context): Promise<void> {
   const wanted = args.value('node');
   process.transact((world) => {
     const dc = partitionDc(world, process.machineName);
-    for (const peer of partition(world, process.machineName)) {
+    for (const peer of executors(world, process.machineName)) {
       const { nodeName, executor } = peer.pacemaker;
       if (wanted !== undefined && wanted !== nodeName) continue;
       for (const resource of Object.keys(executor.history)) {

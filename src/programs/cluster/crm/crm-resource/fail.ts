@@ -1,5 +1,5 @@
 import { reportFailure } from '../../../../pacemaker/executor/failure';
-import { partition } from '../../../../pacemaker/peers';
+import { executorNamed } from '../../../../pacemaker/peers';
 import { recordedName } from '../../../../pacemaker/scheduler/model/tree';
 import { EX } from '../tool';
 import { type Context, fail } from './context';
@@ -25,7 +25,7 @@ export async function failResource(context: Context): Promise<number> {
   const id = recordedName(resource);
   const { class: standard, provider, type } = resource.agent;
   process.transact((world) => {
-    const target = partition(world, process.machineName).find((peer) => peer.pacemaker.nodeName === name);
+    const target = executorNamed(world, process.machineName, name);
     if (target) reportFailure(world, target, id, { class: standard, provider, type });
   });
   tool.print('Waiting for 1 reply from the controller\n');

@@ -48,6 +48,7 @@ export class LiveStore implements CibStore {
 /** Name of this machine's node as the cluster knows it. */
 export function localNodeName(pcs: Pcs): string {
   const { world, machineName, machine } = pcs.process;
+  if (machine.pacemaker?.remote) return machine.pacemaker.nodeName;
   const membership = localMembership(world, machineName);
   return membership?.members.find((member) => member.nodeId === membership.localNodeId)?.name ?? machine.hostname;
 }

@@ -5,6 +5,7 @@ import { IdMaker, idComplaint } from '../cib/ids';
 import { waitForIdle } from '../cib/live';
 import { updateSet, valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
+import { localConf } from '../corosync-conf';
 import { LibraryError, PcsError } from '../errors';
 import { compareText, error, overridable, quoteInOrder, quoteList } from '../reports';
 import { checkInstance, loadAgent } from '../resource/agent';
@@ -16,15 +17,19 @@ import { allOperations, checkIntervals, checkOperations, normalize, parseOperati
 import { PcsUsageError } from '../router';
 import { askHosts, contactReport } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
-import { PACEMAKER_AUTHKEY, putFile } from '../rpc/server';
+import { hostInfo, PACEMAKER_AUTHKEY, putFile } from '../rpc/server';
 import { groupByKeywords, parseOptions, wordsOf } from '../text';
 import { ALLOWED, badOptions, badValue, isPositiveInteger, isTime } from '../validate';
+import { makeKey } from './random';
+import { sendKeys } from './setup-hosts';
 import { unknownHosts } from './setup-request';
 
 const NO_CHECK =
   'Unable to check if there is a conflict with nodes set in corosync because the command does not run on a live cluster (e.g. -f was used)';
 const OFFLINE = 'was skipped because the command does not run on a live cluster (e.g. -f was used).';
 const KEY = "'pacemaker authkey'";
+const KEY_BYTES = 256;
+const KEY_OWNER = { user: 'hacluster', group: 'haclient' };
 
 const REMOTE = { standard: 'ocf', provider: 'pacemaker', type: 'remote' };
 const isRemote = ({ attributes }: Element) =>
@@ -47,6 +52,33 @@ function checkMembers(pcs: Pcs): void {
   if (pcs.store.file !== null) pcs.note(NO_CHECK);
 }
 
+/** A cluster that has no key yet gets one. */
+async function clusterKey(pcs: Pcs): Promise<string> {
+  const present = readFileIfThere(pcs.process.machine, PACEMAKER_AUTHKEY);
+  if (present !== undefined) return present;
+  const key = makeKey(pcs, KEY_BYTES);
+  const members = localConf(pcs).nodes.map(({ name }) => name);
+  await sendKeys(pcs, readKnownHosts(pcs), members, undefined, key);
+  return key;
+}
+
+/** Reports what keeps a host from becoming a remote node. Gives whether it can be set up now. */
+async function checkHost(pcs: Pcs, node: string): Promise<boolean> {
+  const known = readKnownHosts(pcs);
+  const { skipOffline } = pcs.options;
+  const [answer] = known.hosts.has(node) ? await askHosts(pcs, known, [node], async ({ machine }) => machine) : [];
+  if (!answer) pcs.report(overridable(unknownHosts([node]).message, skipOffline, '--skip-offline'));
+  else if (!answer.value) pcs.report(contactReport(node, answer.contact, skipOffline, true));
+  else if (!answer.value.packages['pacemaker-remote'])
+    pcs.report(error(`${node}: Required cluster services not installed: 'pacemaker_remote'`));
+  else {
+    const { running } = hostInfo(answer.value);
+    const text = `${node}: The host seems to be in a cluster already as the following services are found to be running: ${quoteList(running)}. If the host is not part of a cluster, stop the services and retry`;
+    if (running.length > 0) pcs.report(error(text));
+  }
+  return answer?.value !== undefined;
+}
+
 /** Gives a host the cluster's key and has pacemaker_remote run there. Offline it is only said what is left to do. */
 async function bringUp(pcs: Pcs, node: string): Promise<void> {
   if (pcs.store.file !== null) {
@@ -54,10 +86,10 @@ async function bringUp(pcs: Pcs, node: string): Promise<void> {
     noteSkipped(pcs, ['enable', 'start'], [node]);
     return;
   }
-  const key = readFileIfThere(pcs.process.machine, PACEMAKER_AUTHKEY) ?? '';
+  const key = await clusterKey(pcs);
   pcs.note(`Sending ${KEY} to '${node}'`);
   await onHost(pcs, node, async (remote) => {
-    remote.transact((machine, world) => putFile(machine, world, PACEMAKER_AUTHKEY, key, 0o640));
+    remote.transact((machine, world) => putFile(machine, world, PACEMAKER_AUTHKEY, key, 0o400, KEY_OWNER));
     return [`successful distribution of the file ${KEY}`];
   });
   await runActions(pcs, node, ['enable', 'start']);
@@ -93,8 +125,9 @@ async function runActions(pcs: Pcs, node: string, verbs: readonly string[]): Pro
     const done: string[] = [];
     for (const verb of verbs) {
       const result = await remote.capture(['systemctl', verb, 'pacemaker_remote']);
-      if (result.status !== 0) return done;
-      done.push(`successful run of 'pacemaker_remote ${verb}'`);
+      const action = `'pacemaker_remote ${verb}'`;
+      if (result.status === 0) done.push(`successful run of ${action}`);
+      else pcs.report(overridable(`${node}: unable to run ${action}: ${result.stderr.trim()}`, pcs.options.force));
     }
     return done;
   });
@@ -133,6 +166,7 @@ export async function addRemote(pcs: Pcs, args: string[]): Promise<void> {
   const { force } = pcs.options;
   const cib = await pcs.cib();
   checkMembers(pcs);
+  const isReady = pcs.store.file !== null || (await checkHost(pcs, name));
   const address = typedAddress ?? addressOf(pcs, name);
   const agent = loadAgent(pcs, REMOTE, force);
   const ids = new IdMaker(cib);
@@ -156,7 +190,7 @@ export async function addRemote(pcs: Pcs, args: string[]): Promise<void> {
   const all = allOperations(pcs, operations, agent, REMOTE.standard, pcs.options.has('--no-default-ops'));
   const request = { id: name, options: new Map([...options, ['server', address]]), meta };
   resourcesOf(cib).children.push(makePrimitive(cib, request, REMOTE, all, ids));
-  await bringUp(pcs, name);
+  if (isReady) await bringUp(pcs, name);
   await pcs.push(cib);
   if (wait !== undefined) await waitForIdle(pcs, wait);
 }
@@ -232,7 +266,7 @@ export async function removeRemote(pcs: Pcs, args: string[]): Promise<void> {
   });
   const found = identified(pcs, remotes, 'remote', identifier);
   await bringDown(pcs, found.map(idOf).sort(compareText));
-  for (const resource of found) await deleteResource(pcs, idOf(resource));
+  for (const resource of found) await deleteResource(pcs, idOf(resource), !pcs.options.skipOffline);
 }
 
 /** `pcs cluster node remove-guest`. */

@@ -24,8 +24,8 @@ export function deleteCommand(stonith: boolean) {
   };
 }
 
-/** Deletes a resource with all in it, stopping it first where a cluster runs. */
-export async function deleteResource(pcs: Pcs, id: string): Promise<void> {
+/** Deletes a resource with all in it, stopping it first where a cluster runs, unless it has been `stopped`. */
+export async function deleteResource(pcs: Pcs, id: string, stopped = false): Promise<void> {
   const cib = await pcs.cib();
   const resource = findResource(cib, id);
   if (!resource) throw new PcsError(`Resource '${id}' does not exist.`);
@@ -33,7 +33,7 @@ export async function deleteResource(pcs: Pcs, id: string): Promise<void> {
   if (resource.name === 'group') await deleteGroup(pcs, id);
   else if (isClone(resource)) await deleteClone(pcs, id);
   else if (resource.name === 'bundle') await deleteBundle(pcs, id);
-  else await deletePrimitive(pcs, id);
+  else await deletePrimitive(pcs, id, stopped);
 }
 
 /** A resource with all in it. */
@@ -127,6 +127,13 @@ async function deletePrimitive(pcs: Pcs, id: string, stopped = false): Promise<v
   dropLevels(cib, id);
   removeElement(resourcesOf(cib), victim);
   await pcs.push(cib);
+  if (pcs.store.file === null && nodeMadeBy(resource) === id) await forgetRemoteNode(pcs, id);
+}
+
+async function forgetRemoteNode(pcs: Pcs, node: string): Promise<void> {
+  await pcs.flush();
+  await pcs.process.capture(['crm_resource', '--wait']);
+  await pcs.process.capture(['crm_node', '--force', '--remove', node]);
 }
 
 /**

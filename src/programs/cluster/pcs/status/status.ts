@@ -37,14 +37,15 @@ async function full(pcs: Pcs, args: string[]): Promise<void> {
   if (verbose) argv.push('--show-detail', '--show-node-attributes', '--failcounts', '--fence-history=3');
   const mon = await runCrm(pcs, argv);
   if (mon.status !== 0) throw crmMonFailure(mon.stderr);
-  const conf = live ? loadCorosyncConf(pcs) : loadQuorumConf(pcs);
+  // A remote node has no corosync.conf.
+  const conf = live ? (pcs.process.machine.pacemaker?.remote ? null : loadCorosyncConf(pcs)) : loadQuorumConf(pcs);
   const cib = await pcs.cib();
-  pcs.print(`Cluster name: ${conf.clusterName}`);
+  pcs.print(`Cluster name: ${conf?.clusterName ?? clusterProperty(cib, 'cluster-name') ?? ''}`);
   printWarnings(pcs, warnings(cib));
   pcs.print(mon.stdout.trimEnd());
   if (verbose) await printTickets(pcs);
   if (!live) return;
-  if (verbose) {
+  if (verbose && conf) {
     pcs.print('');
     pcs.print('PCSD Status:');
     await printPcsdStatus(

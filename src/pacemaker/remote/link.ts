@@ -1,0 +1,78 @@
+/** What becomes of a connection when the network, the daemon or the host fails under it. */
+import { isPending, schedule } from '../../kernel/events';
+import { plain } from '../../kernel/plain';
+import { continues } from '../../network/reach';
+import type { RemoteConnection } from '../../world/pacemaker';
+import type { World } from '../../world/world';
+import { requestDecision } from '../controller/decide';
+import { failActionsOn } from '../controller/membership';
+import { repeatNow } from '../executor/executor';
+import { say } from '../journal';
+import { hasPacemaker, type PacemakerMachine, partitionDc } from '../peers';
+import { connectionOf, serverOf, storeConnection } from './session';
+
+declare module '../../kernel/events' {
+  interface EventMap {
+    /** A host looks whether a silent connection keeps an action waiting. */
+    'pacemaker.remote-silence': { machine: string; node: string };
+  }
+}
+
+/** How long a host waits for the daemon to acknowledge a request. */
+const REPLY_TIMEOUT = 10_000;
+const LOSS_DECISION = 50;
+
+function answers(world: World, host: PacemakerMachine, server: PacemakerMachine, to: RemoteConnection): boolean {
+  const way = continues(world, host.name, to.address, to.port);
+  return (
+    way.kind === 'connected' && way.machine === server.name && server.processes[server.pacemaker.pid]?.state !== 'T'
+  );
+}
+
+/** Notes which connections are silent. The cluster learns of that only when it asks something of one. */
+export function reviewLinks(world: World): void {
+  for (const { name, pacemaker } of Object.values(plain(world.machines))) {
+    for (const [node, connection] of Object.entries(pacemaker?.connections ?? {})) {
+      const host = world.machines[name];
+      if (!hasPacemaker(host) || connection.state === 'lost') continue;
+      const server = serverOf(world, host, node);
+      const state = server && answers(world, host, server, connection) ? 'open' : 'silent';
+      if (state === connection.state) continue;
+      storeConnection(host, node, { ...connection, state });
+      if (server) server.pacemaker.remote = { host: name, ...(state === 'silent' && { cutOff: true }) };
+      if (state === 'silent') awaitReply(world, name, node);
+    }
+  }
+}
+
+function awaitReply(world: World, machine: string, node: string): void {
+  const key = `pacemaker.remote-silence:${machine}:${node}`;
+  if (!isPending(world, key))
+    schedule(world, REPLY_TIMEOUT, 'pacemaker.remote-silence', { machine, node }, { machine, key });
+}
+
+function awaitsAction(dc: PacemakerMachine, node: string): boolean {
+  const actions = plain(dc.pacemaker.controller.transition)?.synapses.flatMap((synapse) => synapse.actions) ?? [];
+  return actions.some((action) => action.kind === 'rsc_op' && action.state === 'fired' && action.node === node);
+}
+
+export function checkSilence(world: World, { machine, node }: { machine: string; node: string }): void {
+  const host = world.machines[machine];
+  if (!hasPacemaker(host) || connectionOf(host, node)?.state !== 'silent') return;
+  const dc = partitionDc(world, machine);
+  if (dc && awaitsAction(dc, node)) loseConnection(world, host, node);
+  else awaitReply(world, machine, node);
+}
+
+/** The connection's monitor fails at once, and actions on the node will never be answered. */
+export function loseConnection(world: World, host: PacemakerMachine, node: string): void {
+  const connection = connectionOf(host, node);
+  if (!connection) return;
+  storeConnection(host, node, { ...connection, state: 'lost' });
+  say(world, host, 'controld', 'error', `Lost connection to Pacemaker Remote node ${node}`);
+  repeatNow(world, host, node);
+  const dc = partitionDc(world, host.name);
+  if (!dc || !awaitsAction(dc, node)) return;
+  failActionsOn(dc, [node]);
+  requestDecision(world, dc, LOSS_DECISION, 'Action lost');
+}

@@ -1,0 +1,52 @@
+/** A remote node is a member while its connection is started. The connection's host tells the cluster. */
+import type { World } from '../../world/world';
+import { sendAlert } from '../alerts/send';
+import { attributesOf } from '../attributes/table';
+import { liveCib } from '../cib/live';
+import { nodeStateOf, withNodeStateChild, withRemoteState } from '../cib/status';
+import { editLiveCib } from '../cib/write';
+import { requestDecision } from '../controller/decide';
+import { say } from '../journal';
+import { type PacemakerMachine, partition, partitionDc } from '../peers';
+import { stopMonitoring } from './session';
+
+const DECISION = 50;
+
+/** Nothing that was known of the node holds any longer, so its resources are probed again. */
+export function remoteNodeUp(world: World, host: PacemakerMachine, server: PacemakerMachine, node: string): void {
+  stopMonitoring(world, server);
+  server.pacemaker.executor.history = {};
+  announce(world, host, node, 'member');
+  editLiveCib(world, host.name, (cib) => {
+    const facts = { in_ccm: 'true', 'crm-debug-origin': 'remote_node_up', node_fenced: '0' };
+    return withNodeStateChild(withRemoteState(cib, node, facts), node, 'lrm', null);
+  });
+  decideAgain(world, host, 'Pacemaker Remote node integrated');
+}
+
+function decideAgain(world: World, host: PacemakerMachine, reason: string): void {
+  const dc = partitionDc(world, host.name);
+  if (dc) requestDecision(world, dc, DECISION, reason);
+}
+
+/** Its history stays: resources that weren't seen to stop are a reason to fence it. */
+export function remoteNodeDown(world: World, host: PacemakerMachine, node: string): void {
+  const hadAttributes = attributesOf(host, node).length > 0;
+  announce(world, host, node, 'lost');
+  const facts = { in_ccm: 'false', 'crm-debug-origin': 'remote_node_down' };
+  editLiveCib(world, host.name, (cib) => withRemoteState(cib, node, facts));
+  // Its wish to shut down goes with its attributes, so the cluster tries to connect again.
+  if (hadAttributes) decideAgain(world, host, 'Transient attribute change');
+}
+
+function announce(world: World, host: PacemakerMachine, node: string, desc: 'member' | 'lost'): void {
+  const cib = liveCib(host);
+  const wasMember = cib !== null && nodeStateOf(cib, node)?.attributes.in_ccm === 'true';
+  for (const peer of partition(world, host.name)) {
+    say(world, peer, 'attrd', 'notice', `Removing all ${node} attributes for peer ${host.pacemaker.nodeName}`);
+    delete peer.pacemaker.attributes[node];
+    if (wasMember === (desc === 'member')) continue;
+    say(world, peer, 'controld', 'notice', `Node ${node} state is now ${desc}`);
+    sendAlert(world, peer, 'node', { node, nodeid: 0, desc });
+  }
+}
