@@ -101,3 +101,8 @@ test.each([
   expect(output).toContain(message);
   expect(output).toContain(`rc ${status}\n`);
 });
+
+test('a cluster with fencing enabled and no fence device still stops', async () => {
+  const running = 'pcs resource create web ocf:pacemaker:Dummy --wait && pcs property set stonith-enabled=true';
+  expect(await run(`${running} && timeout 60 pcs cluster stop --all`)).toMatch(/rc 0\n$/);
+});

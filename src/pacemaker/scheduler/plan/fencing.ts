@@ -5,6 +5,7 @@ import type { Action, FencingCause } from './action';
 import { deviceDigests, hasStaleDevice } from './device-digests';
 import type { Draft } from './draft';
 import { notifyOfFencing } from './notifications';
+import { isLeftAlone } from './obstacles';
 import { outermost } from './phases';
 
 /** The action that fences (or with `on`, unfences) a node. With a cause it is required. */
@@ -129,7 +130,8 @@ export function orderNodeActions(draft: Draft, actions: readonly Action[]): void
 
 function stopBeforeShutdown(draft: Draft, resource: Primitive, shutdown: Action, node: Node): void {
   const stop = draft.find(resource, 'stop', node);
-  if (!stop || resource.maintenance || node.maintenance || (resource.unmanaged && !resource.blocked)) return;
+  if (!stop || resource.maintenance || node.maintenance) return;
+  if (isLeftAlone(draft.cluster, resource) && !resource.blocked) return;
   stop.required.assert({ kind: 'shutdown' });
   draft.link(stop, shutdown, ['gates']);
 }
