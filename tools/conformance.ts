@@ -20,6 +20,7 @@ const FAULTS = ['04', '05', '07', '09'];
 const AREAS: [area: string, data: string, filters: (string | undefined)[]][] = [
   ['cluster', 'oracle/cluster', ['01-', '02-', '03', '06-', '08-', ...FAULTS]],
   ['faults', 'oracle/cluster', FAULTS],
+  ['troubles', 'oracle/troubles', [undefined]],
   ['host', 'oracle/host', [undefined]],
   ['agents', 'oracle/agents', [undefined]],
   ['shell', 'oracle/shell', [undefined]],

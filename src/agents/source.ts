@@ -20,12 +20,10 @@ import {
 } from './metadata';
 
 /** Actions that the executor itself offers for units; all of them take up to 100 s. */
-const UNIT_ACTIONS: readonly AgentAction[] = [
-  { name: 'start', timeout: '100s' },
-  { name: 'stop', timeout: '100s' },
-  { name: 'status', timeout: '100s' },
-  { name: 'monitor', timeout: '100s', interval: '60s' },
-  { name: 'meta-data', timeout: '5s' },
+const unitActions = (suffix: string): readonly AgentAction[] => [
+  ...['start', 'stop', 'status'].map((name) => ({ name, timeout: `100${suffix}` })),
+  { name: 'monitor', timeout: `100${suffix}`, interval: `60${suffix}` },
+  { name: 'meta-data', timeout: `5${suffix}` },
 ];
 
 /** Actions that the executor assumes of every init script. */
@@ -100,8 +98,9 @@ export class AgentSource {
 
   /** Any name may be a unit where no machine can be asked. */
   #unit(standard: string, type: string): DescribedAgent {
-    const unit = { standard, provider: null, type, parameters: [], actions: UNIT_ACTIONS };
     const machine = this.#installed?.machine;
+    const actions = unitActions(machine && profileOf(machine).pacemaker.bareSeconds ? '' : 's');
+    const unit = { standard, provider: null, type, parameters: [], actions };
     if (!machine) return { ...unit, shortdesc: null, longdesc: null };
     return { ...unit, shortdesc: `systemd unit file for ${type}`, longdesc: unitPurpose(machine, type) ?? null };
   }

@@ -105,7 +105,7 @@ words narrow the search: quorate support curl --retry. Without a name it counts 
   conformance: {
     synopsis: ['conformance AREA --data DIR [--json] [--failures N] [--filter TEXT] [--no-aids]'],
     does: 'replays recordings of the real tools',
-    help: `Areas: scheduler, pcs, pcs-course, cli, cluster, faults, host, agents, course, shell.
+    help: `Areas: scheduler, pcs, pcs-course, cli, cluster, faults, troubles, host, agents, course, shell.
 
   --data DIR     where the recordings are
   --failures N   shows so many differences

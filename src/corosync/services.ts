@@ -1,7 +1,9 @@
 /** Messages of the services (cfg, votequorum) and what the tools ask the local daemon to do. */
+
 import { schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import { randomInteger } from '../kernel/random';
+import { unitLog } from '../machine/systemd/state';
 import { serviceExited } from '../machine/units';
 import type { CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
@@ -173,7 +175,18 @@ export function shutDown(world: World, machine: CorosyncMachine, bySysadmin = tr
   schedule(world, randomInteger(world, STOP_MS[0], STOP_MS[1]), 'corosync.exit', { machine: name }, { machine: name });
 }
 
-/** The daemon that was told to stop is through. */
+/** The daemon that was told to stop is through. Its unit fails, as `ExecStop=` then finds nothing to stop. */
 export function exitAfterShutdown(world: World, machine: Machine): void {
+  const unit = machine.units[COROSYNC_UNIT];
+  if (unit?.active === 'active') {
+    unitLog(
+      world,
+      machine,
+      COROSYNC_UNIT,
+      `${COROSYNC_UNIT}: Control process exited, code=exited, status=1/FAILURE`,
+      5,
+    );
+    unit.result = 'exit-code';
+  }
   serviceExited(world, machine.name, COROSYNC_UNIT, { kind: 'exited', status: 0 });
 }

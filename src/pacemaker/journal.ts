@@ -12,18 +12,26 @@ const PRIORITIES = { emerg: 0, alert: 1, crit: 2, error: 3, warning: 4, notice: 
 type Level = keyof typeof PRIORITIES;
 type Speaker = PacemakerDaemon | 'pacemakerd';
 
-function write(world: World, machine: Machine, daemon: Speaker, level: Level, messages: readonly string[]): void {
+function write(
+  world: World,
+  machine: Machine,
+  daemon: Speaker,
+  level: Level,
+  messages: readonly string[],
+  details?: string,
+): void {
   const state = machine.pacemaker;
   const isRemote = state?.remote !== undefined;
   if (isRemote && daemon !== 'execd') {
     // A remote node's controller is that of its host.
     const host = hostOf(world, machine);
-    if (host !== machine) write(world, host, daemon, level, messages);
+    if (host !== machine) write(world, host, daemon, level, messages, details);
     return;
   }
   const pid = daemon === 'pacemakerd' ? state?.pid : state?.daemons[daemon];
   const identifier = daemon === 'pacemakerd' ? 'pacemakerd' : `pacemaker-${isRemote ? 'remoted' : daemon}`;
-  appendToLogfile(world, machine, { identifier, pid: pid ?? 0, level }, messages);
+  const lines = details === undefined ? messages : messages.map((message) => `${message} | ${details}`);
+  appendToLogfile(world, machine, { identifier, pid: pid ?? 0, level }, lines);
   const { PCMK_logfacility: facility, PCMK_logpriority: threshold = '' } = settingsOf(machine, 'pacemaker');
   const priority = PRIORITIES[level];
   if (facility === 'none' || priority > (entryOf<number>(PRIORITIES, threshold) ?? PRIORITIES.notice)) return;
@@ -37,9 +45,16 @@ export function inform(world: World, machine: Machine, daemon: PacemakerDaemon, 
   write(world, machine, daemon, 'info', messages);
 }
 
-/** A line of a pacemaker daemon in the journal, as `journalctl -u pacemaker` shows it. */
-export function say(world: World, machine: Machine, daemon: Speaker, level: Level, message: string): void {
-  write(world, machine, daemon, level, [message]);
+/** A line of a pacemaker daemon in the journal, as `journalctl -u pacemaker` shows it. Only pacemaker.log has its `details`. */
+export function say(
+  world: World,
+  machine: Machine,
+  daemon: Speaker,
+  level: Level,
+  message: string,
+  details?: string,
+): void {
+  write(world, machine, daemon, level, [message], details);
 }
 
 /** A starting daemon says where its log file is, if it has one. */

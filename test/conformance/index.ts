@@ -14,6 +14,10 @@ const areas: Record<string, () => Promise<Runner>> = {
   shell: async () => (await import('./shell')).runShellConformance,
   course: async () => (await import('./course')).runCourseConformance,
   cluster: async () => (await import('./cluster')).runClusterConformance,
+  troubles: async () => {
+    const { runClusterConformance } = await import('./cluster');
+    return async (data, options) => ({ ...(await runClusterConformance(data, options)), area: 'troubles' });
+  },
   faults: async () => (await import('./faults')).runFaultConformance,
   pcs: async () => {
     const { runPcsConformance } = await import('./pcs');

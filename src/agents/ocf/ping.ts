@@ -20,6 +20,7 @@ function parametersOf(call: AgentCall) {
     attempts: Number(parameters.attempts ?? '3') || 3,
     timeout: Number(parameters.timeout ?? '2') || 2,
     failureScore: Number(parameters.failure_score ?? '0') || 0,
+    isVerbose: /^(true|yes|on|[12])$/i.test(parameters.debug ?? ''),
   };
 }
 
@@ -40,9 +41,10 @@ function duration(call: AgentCall): number {
 
 /** Counts the hosts that answer and tells the attribute manager. */
 function update(call: AgentCall): AgentResult {
-  const { hosts, multiplier, name, failureScore, dampen } = parametersOf(call);
+  const { hosts, multiplier, name, failureScore, dampen, isVerbose } = parametersOf(call);
   const reached = hosts.filter((host) => answers(call, host));
-  for (const host of hosts) if (!reached.includes(host)) agentLog(call, 'WARNING', `${host} is inactive`);
+  if (isVerbose)
+    for (const host of hosts) if (!reached.includes(host)) agentLog(call, 'WARNING', `${host} is inactive`);
   const score = reached.length * multiplier;
   publish(call, name, String(score), dampen);
   if (score < failureScore) {

@@ -163,6 +163,8 @@ interface ClusterFacts {
     daemonDirectory: string;
     /** Whether the stonith plug-ins of cluster-glue are installed beside the fence agents. */
     gluePlugins: boolean;
+    /** Whether the metadata of systemd units gives times without `s`. */
+    bareSeconds?: boolean;
     /** The `resource-stickiness` that the build writes into a new CIB, if any. */
     stickiness?: number;
     /** Defaults of cluster properties that the build changes. */

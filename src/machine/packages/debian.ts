@@ -111,6 +111,8 @@ const ENTRIES: Readonly<Record<string, DebianEntry>> = {
   dbus: { version: '1.14.10-1~deb12u1', from: ['dbus-broker'] },
   iproute2: { version: '6.1.0-3', from: ['iproute', 'iproute-tc'] },
   'iputils-ping': { version: '3:20221126-1', from: ['iputils'] },
+  iptables: { version: '1.8.9-2', from: ['iptables-nft'] },
+  nftables: { version: '1.0.6-2+deb12u2', from: ['nftables'] },
   ethtool: { version: '1:6.1-1', from: ['ethtool'] },
   'net-tools': { version: '2.10-0.1', from: ['net-tools'] },
   'openssh-client': { version: '1:9.2p1-2+deb12u3', from: ['openssh', 'openssh-clients'] },

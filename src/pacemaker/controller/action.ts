@@ -60,6 +60,7 @@ export function fireAction(
     'controld',
     'notice',
     `Initiating ${action.operation} operation ${action.operationKey}${locally} on ${action.node}`,
+    `action ${action.id}`,
   );
   schedule(
     world,
@@ -159,6 +160,8 @@ function clusterAction(
   const node = action.node ?? '';
   switch (action.operation) {
     case 'clear_failcount':
+      // The recorded failure goes too, or a fatal one would keep a corrected resource from starting.
+      if (target) forgetOperation(world, target, resource, `${resource}_last_failure_0`);
       clearFailures(world, dc, node, resource, action.attributes);
       // Once reconnect_interval is over, the recorded loss is all that keeps a connection stopped.
       if (target && action.primitive?.type === 'remote') {

@@ -76,9 +76,9 @@ function warnOfUnseenNodes(world: World, dc: PacemakerMachine, options: ClusterO
 
 function logFindings(world: World, dc: PacemakerMachine, findings: readonly Finding[]): void {
   const zone = zoneOffset(dc, world.epoch + world.now);
-  for (const { level, text } of findings.flatMap((finding) => logLines(finding, zone))) {
+  for (const { level, text, details } of findings.flatMap((finding) => logLines(finding, zone))) {
     if (level === 'info') inform(world, dc, 'schedulerd', text);
-    else say(world, dc, 'schedulerd', level, text);
+    else say(world, dc, 'schedulerd', level, text, details);
   }
 }
 

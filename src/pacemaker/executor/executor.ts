@@ -109,6 +109,7 @@ function start(world: World, machine: PacemakerMachine, next: RunningOperation, 
     'controld',
     'notice',
     `Requesting local execution of ${name} operation for ${next.resource} on ${machine.pacemaker.nodeName}`,
+    `transition_key=${next.transitionKey} op_key=${next.operationKey}`,
   );
   if (next.operation !== 'monitor')
     inform(world, machine, 'execd', `executing - rsc:${next.resource} action:${next.operation} call_id:${next.callId}`);
@@ -284,7 +285,8 @@ function announce(
     if (!late) inform(world, machine, 'execd', `${call} exited with status ${outcome.rc} (${took})`);
   }
   const message = `Result of ${name} operation for ${operation.resource} on ${nodeName}: ${text}`;
-  say(world, machine, 'controld', late || isBroken ? 'error' : 'notice', message);
+  const details = `call=${operation.callId} key=${operation.operationKey}${late ? '' : ` rc=${outcome.rc}`}`;
+  say(world, machine, 'controld', late || isBroken ? 'error' : 'notice', message, details);
   alertOf(world, machine, operation, outcome);
   if (outcome.rc === 0 || outcome.output === '') return;
   const output = outcome.output.replaceAll('\n', '\\n');

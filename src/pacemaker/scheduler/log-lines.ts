@@ -11,6 +11,8 @@ import { answerableFor } from './model/tree';
 export interface LogLine {
   readonly level: 'error' | 'warning' | 'notice' | 'info';
   readonly text: string;
+  /** What pacemaker.log adds behind a bar. */
+  readonly details?: string;
 }
 
 const RECOVERY: Readonly<Record<Resource['multipleActive'], string>> = {
@@ -24,6 +26,8 @@ function resultText({ exit, xml }: HistoryEntry): string {
   const reason = xml.attributes['exit-reason'];
   return reason ? `${rcText(exit)}: ${reason}` : rcText(exit);
 }
+
+const detailsOf = ({ exit, id }: HistoryEntry) => `rc=${exit} id=${id}`;
 
 const timeText = ({ changedAt }: HistoryEntry, zoneMs: number) =>
   strftime('%b %e %T %Y', (changedAt ?? 0) * 1000 + zoneMs);
@@ -73,9 +77,8 @@ function fencingLines({ node, cause, possible }: Of<'fencing'>): LogLine[] {
 function unexpectedResultLines({ resource, node, entry }: Of<'unexpected-result'>, zoneMs: number): LogLine[] {
   const isProbe = entry.task === 'monitor' && entry.intervalMs === 0;
   const what = `${isProbe ? 'probe' : entry.task} of ${resource.id} on ${node.name}`;
-  const line = warning(
-    `Unexpected result (${resultText(entry)}) was recorded for ${what} at ${timeText(entry, zoneMs)}`,
-  );
+  const text = `Unexpected result (${resultText(entry)}) was recorded for ${what} at ${timeText(entry, zoneMs)}`;
+  const line = { ...warning(text), details: detailsOf(entry) };
   const isAnswer = [Exit.Success, Exit.NotRunning, Exit.Promoted].some((exit) => exit === entry.exit);
   const advice = `If it is not possible for ${resource.id} to run on ${node.name}, see the resource-discovery option for location constraints`;
   return isProbe && !isAnswer ? [line, notice(advice)] : [line];
@@ -84,7 +87,8 @@ function unexpectedResultLines({ resource, node, entry }: Of<'unexpected-result'
 function hardFailureLine({ resource, node, entry, everywhere }: Of<'hard-failure'>): LogLine {
   const where = everywhere ? 'anywhere because of fatal' : `on ${node.name} because of hard`;
   const text = `Preventing ${answerableFor(resource).id} from restarting ${where} failure (${resultText(entry)})`;
-  return !everywhere && entry.exit === Exit.NotInstalled ? notice(text) : error(text);
+  const level = !everywhere && entry.exit === Exit.NotInstalled ? 'notice' : 'error';
+  return { level, text, details: detailsOf(entry) };
 }
 
 function cleanUpLines({ task, resource, node, cause }: Demand): LogLine[] {

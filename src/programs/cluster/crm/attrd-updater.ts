@@ -23,7 +23,7 @@ function query(tool: Tool, name: string, node: string | null): number {
     const value = attributeOf(machine, host, name)?.value;
     return value === undefined || (node !== null && host !== node) ? [] : [{ host, value }];
   });
-  if (rows.length === 0) throw new ToolError(`Could not query value of ${name}: attribute does not exist`, EX.noSuch);
+  if (rows.length === 0) throw new ToolError(`Could not query value of ${name}: attribute does not exist`, EX.config);
   for (const { host, value } of rows)
     tool.item(`name="${name}" host="${host}" value="${value}"`, () => xml('attribute', { name, host, value }));
   return EX.ok;
@@ -72,7 +72,9 @@ export const attrdUpdater: Program = defineTool({
     if (!hasPacemaker(machine) || isAlone || !mayUseCluster(machine, process.credentials))
       throw new ToolError('Could not connect to attrd: Connection refused', EX.disconnected);
     const node = args.value('node') ?? machine.pacemaker.nodeName;
-    if (name !== undefined && args.has('query')) return query(tool, name, args.has('all') ? null : node);
+    // In this release a query that names no node is answered for all of them.
+    if (name !== undefined && args.has('query'))
+      return query(tool, name, args.has('all') || !args.has('node') ? null : node);
     if ((args.has('update-both') || args.has('update-delay')) && !args.has('delay'))
       tool.print(`Warning: '${args.has('update-both') ? 'B' : 'Y'}' command given without required --delay\n`);
     process.transact((world, manager) => {

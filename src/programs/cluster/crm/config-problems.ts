@@ -5,7 +5,7 @@ import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { parseRole, Role } from '../../../pacemaker/scheduler/model/role';
 import { isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Plan } from '../../../pacemaker/scheduler/plan';
-import { type ConfigMessage, configMessages } from './messages';
+import { type ConfigMessage, configMessages, hardFailures } from './messages';
 
 const error = (source: string, text: string): ConfigMessage => ({ level: 'error', source, text });
 
@@ -65,7 +65,7 @@ export function verify(result: SchedulerResult): {
   const multipleActive = findings.flatMap((finding) =>
     finding.kind === 'multiple-active' ? error('pcmk__primitive_create_actions', logLines(finding)[0]?.text ?? '') : [],
   );
-  const messages = [...problems, ...multipleActive];
+  const messages = [...problems, ...hardFailures(result.cluster), ...multipleActive];
   if (problems.some(({ level }) => level === 'error')) return { messages, verdict: 'errors' };
   const isDoubtful = problems.length > 0 || findings.some(({ kind }) => ALARMING.includes(kind));
   return { messages, verdict: isDoubtful ? 'warnings' : 'valid' };

@@ -17,16 +17,15 @@ export function configMessages(cluster: Cluster): ConfigMessage[] {
   );
 }
 
-function hardFailures({ findings }: Cluster): ConfigMessage[] {
+/** Failures after which a resource is not tried again. */
+export function hardFailures({ findings }: Cluster): ConfigMessage[] {
   return findings.flatMap((finding) => {
     if (finding.kind !== 'hard-failure') return [];
     const [line] = logLines(finding);
     if (line?.level !== 'error') return [];
-    return {
-      level: line.level,
-      source: 'unpack_rsc_op',
-      text: `${line.text}| rc=${finding.entry.exit} id=${finding.entry.id}`,
-    };
+    // The real tools leave out the space in one of the two messages.
+    const bar = finding.everywhere ? ' |' : '|';
+    return { level: line.level, source: 'unpack_rsc_op', text: `${line.text}${bar} ${line.details}` };
   });
 }
 

@@ -242,7 +242,7 @@ export const journalctl: Program = async (process) => {
     );
     return 1;
   }
-  if (options.has('list-boots')) return listBoots(process);
+  if (options.has('list-boots')) return listBoots(process, options.has('quiet'));
   if (options.has('disk-usage')) {
     const megabytes = 8 + Math.floor(process.machine.log.length / 500) * 8;
     await process.stdout.write(`Archived and active journals take up ${megabytes}.0M in the file system.\n`);
@@ -371,7 +371,7 @@ function verboseEntry(process: Process, entry: LogEntry): string {
     .join('')}`;
 }
 
-async function listBoots(process: Process): Promise<number> {
+async function listBoots(process: Process, isQuiet: boolean): Promise<number> {
   const { log } = process.machine;
   const boots = [...new Set(log.map((entry) => entry.boot))].sort((a, b) => a - b);
   const rows = boots.map((boot, at) => {
@@ -380,6 +380,7 @@ async function listBoots(process: Process): Promise<number> {
     return [String(at - boots.length + 1), bootId(process, boot), time(own[0]), time(own.at(-1))];
   });
   const columns = [{ heading: 'IDX', align: 'right' }, 'BOOT ID', 'FIRST ENTRY', 'LAST ENTRY'] as const;
-  await process.stdout.write(table(plain, columns, rows));
+  const text = table(plain, columns, rows);
+  await process.stdout.write(isQuiet ? text.slice(text.indexOf('\n') + 1) : text);
   return 0;
 }

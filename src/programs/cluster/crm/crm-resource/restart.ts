@@ -81,7 +81,10 @@ function subjectOf(resource: Resource): Resource {
 export async function restart(context: Context): Promise<number> {
   const { tool, resource, id, cluster } = context;
   if (!resource) return EX.usage;
-  if (!isActive(resource)) return fail(`${id} is not running anywhere and so cannot be restarted`, EX.noSuch);
+  if (!isActive(resource)) {
+    tool.report(`${id} is not running anywhere and so cannot be restarted`);
+    return fail('', EX.noSuch);
+  }
   if (!isConfigured(tool, resource)) {
     tool.complain(`Could not set target-role for ${id}: No such device or address (6)\n`);
     return fail('', EX.noSuch);

@@ -47,9 +47,9 @@ function notConnected(tool: Tool): number {
 }
 
 function giveUp(tool: Tool, pending: readonly Action[]): number {
-  if (pending.length > 0) tool.complain('Pending actions:\n');
+  if (pending.length > 0) tool.print('Pending actions:\n');
   for (const action of pending)
-    tool.complain(`\tAction ${action.id}: ${keyOf(action)}${action.node ? `\ton ${action.node.name}` : ''}\n`);
-  tool.complain('Error performing operation: Timeout occurred\n');
+    tool.print(`\tAction ${action.id}: ${keyOf(action)}${action.node ? `\ton ${action.node.name}` : ''}\n`);
+  tool.error('Error performing operation: Timeout occurred');
   return EX.timeout;
 }

@@ -66,7 +66,7 @@ export async function waitSilently(pcs: Pcs, seconds: number): Promise<void> {
   const argv = ['crm_resource', '--wait', ...(seconds === 0 ? [] : [`--timeout=${seconds}`])];
   const result = await pcs.process.capture(argv);
   if (result.status === 0) return;
-  const why = result.stderr.trim();
+  const why = `${result.stderr}${result.stdout}`.trim();
   const TIMEOUT = 124;
   throw new PcsError(result.status === TIMEOUT ? `waiting timeout\n\n${why}` : why);
 }

@@ -3,6 +3,7 @@ import { findSection } from '../../../../pacemaker/cib/sections';
 import { runScheduler } from '../../../../pacemaker/scheduler';
 import { runs } from '../../../../pacemaker/scheduler/plan/action';
 import { simulate } from '../../../../pacemaker/scheduler/simulation/simulate';
+import { readStatus } from '../../../../pacemaker/scheduler/state';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
 import { parseXml } from '../../../../xml/parse';
@@ -239,6 +240,11 @@ function withoutConstraints(cib: Element, ids: readonly string[]): Element {
   return copy;
 }
 
+/** As the cluster sees it, so maintenance counts too. */
+function isUnmanaged({ process: { world } }: Pcs, cib: Element, id: string): boolean {
+  return Boolean(readStatus(cib, world.epoch + world.now).resource(id)?.unmanaged);
+}
+
 /** How often pcs looks whether a moved resource runs, in ms. */
 const LOOK_MS = 500;
 
@@ -263,6 +269,7 @@ export async function move(pcs: Pcs, args: string[]): Promise<void> {
     pcs.report(error(`It is not possible to move resource '${id}' as it is not running at the moment`));
     pcs.stopOnErrors();
   }
+  if (isUnmanaged(pcs, cib, id)) throw new PcsError(`'${id}' is unmanaged`);
   const argv = ['--resource', id, '--move'];
   if (node !== undefined) argv.push('--node', node);
   if (pcs.options.has('--promoted')) argv.push('--promoted');

@@ -208,7 +208,8 @@ export function debug(verb: string) {
     if (pcs.options.has('--full')) argv.push('-V');
     if (pcs.options.force) argv.push('--force');
     const result = await runCrm(pcs, argv);
-    for (const text of output(result)) pcs.print(text);
+    // Both streams share a pipe, where the tool's buffered output comes last.
+    for (const text of [result.stderr.trim(), result.stdout.trim()]) if (text !== '') pcs.print(text);
     return result.status;
   };
 }

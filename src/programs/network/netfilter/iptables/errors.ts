@@ -21,8 +21,10 @@ export class IptablesError extends Error {
   }
 }
 
+export const versionOn = ({ packages }: Machine) => packages['iptables-nft']?.version.replace(/-.*/, '') ?? '1.8.9';
+
 export function banner(program: string, machine: Machine): string {
-  return `${program} v${machine.packages['iptables-nft']?.version.replace(/-.*/, '') ?? '1.8.9'} (nf_tables)`;
+  return `${program} v${versionOn(machine)} (nf_tables)`;
 }
 
 export function misuse(message: string): never {

@@ -2,7 +2,8 @@ import type { Machine } from '../../../../world/machine';
 import type { FilterChain, FilterMatch, FilterTable } from '../../../../world/packet-filter';
 import { portName } from '../../netutils/services-file';
 import { isJump, referencesTo } from '../tables';
-import { ICMP_TYPES, withoutHostPrefix } from '../values';
+import { ICMP_TYPES, PROTOCOLS, withoutHostPrefix } from '../values';
+import { versionOn } from './errors';
 import type { NewRule } from './parse';
 
 const BASIC = [
@@ -69,6 +70,8 @@ export function listChain(
   only?: number,
 ): string[] {
   const [numeric, verbose] = [flags.has('n'), flags.has('v')];
+  // Only release 1.8.9 has -n apply to protocols.
+  const showsNumbers = numeric && versionOn(machine) === '1.8.9';
   const row = (
     number: string,
     counters: string,
@@ -88,7 +91,7 @@ export function listChain(
     const anyDevice = numeric ? '*' : 'any';
     const cells = [
       targetOf(rule),
-      cell('protocol', 'all'),
+      showsNumbers ? protocolNumber(cell('protocol', 'all')) : cell('protocol', 'all'),
       '--',
       cell('iifname', anyDevice),
       cell('oifname', anyDevice),
@@ -112,6 +115,8 @@ export function listChain(
   const head = row('num', ' pkts bytes ', ['target', 'prot', 'opt', 'in', 'out', 'source', 'destination']);
   return [`Chain ${chain.name} (${about})`, head, ...rows];
 }
+
+const protocolNumber = (cell: string) => cell.replace(/[a-z][\w-]*/, (name) => String(PROTOCOLS.get(name) ?? 0));
 
 function matchDetail(match: FilterMatch, numeric: boolean, name: (port: string) => string): string {
   const { field, module } = match;

@@ -1,0 +1,68 @@
+// What the tools say of a cluster in trouble. The expected values are those of recordings of a real cluster.
+import { beforeAll, expect, test } from 'vitest';
+import { startWorld } from '../../src/lab/worlds/worlds';
+import { Simulation } from '../../src/simulation/simulation';
+import type { World } from '../../src/world/world';
+
+const NODES = 'node1.example.com node2.example.com';
+const WRONG_INTERFACE = 'pcs resource create front IPaddr2 ip=192.168.90.64 cidr_netmask=24 nic=eth7; sleep 10';
+
+let world: World;
+
+beforeAll(async () => {
+  const simulation = new Simulation(await startWorld('ready', 1));
+  await simulation.command(
+    'node1',
+    `pcs host auth -u hacluster -p centos ${NODES} && pcs cluster setup duo ${NODES} --start --wait=90 &&
+     pcs property set stonith-enabled=false && pcs resource create app ocf:pacemaker:Dummy --wait`,
+  );
+  world = simulation.closed();
+});
+
+/** A cluster of its own after these commands; gives what a further command prints on node1. */
+async function after(commands: string) {
+  const simulation = Simulation.ofFork(world);
+  await simulation.command('node1', commands);
+  return async (command: string) => (await simulation.command('node1', `{ ${command}; } 2>&1`)).stdout;
+}
+
+test('a fatal failure is named by crm_verify, debug-start and the log file', async () => {
+  const run = await after(WRONG_INTERFACE);
+  expect(await run('crm_verify -LV')).toBe(
+    '(unpack_rsc_op) \terror: Preventing front from restarting anywhere because of fatal failure (not configured: [findif] failed) | rc=6 id=front_last_failure_0\n',
+  );
+  expect(await run('pcs resource debug-start front')).toMatch(
+    /^crm_resource: Error performing operation: Not configured\nOperation force-start for front/,
+  );
+  expect(await run("grep 'Result of probe operation for front' /var/log/pacemaker/pacemaker.log")).toMatch(
+    /: not running \| call=\d+ key=front_monitor_0 rc=7\n/,
+  );
+  expect(await run("journalctl -u pacemaker | grep 'Result of probe operation for front'")).toMatch(/: not running\n/);
+});
+
+test('a resource that failed fatally starts without a cleanup once it is corrected', async () => {
+  const run = await after(`${WRONG_INTERFACE}; pcs resource update front nic=lo; sleep 10`);
+  expect(await run('crm_resource --locate -r front')).toContain('is running on');
+  expect(await run('pcs status')).not.toContain('Failed Resource Actions');
+});
+
+test('a stopped resource is not restarted', async () => {
+  const run = await after('pcs resource disable app --wait');
+  expect(await run('pcs resource restart app')).toBe(
+    'Error: app is not running anywhere and so cannot be restarted\ncrm_resource: Error performing operation: No such object\n\n',
+  );
+});
+
+test('nothing is moved in maintenance mode', async () => {
+  const run = await after('pcs property set maintenance-mode=true');
+  expect(await run('pcs resource move app')).toBe("Error: 'app' is unmanaged\n");
+});
+
+test('attrd_updater answers for every node unless one is named', async () => {
+  const run = await after('attrd_updater -n load -U 1; attrd_updater -n load -U 2 -N node2.example.com; sleep 1');
+  const second = 'name="load" host="node2.example.com" value="2"\n';
+  expect(await run('attrd_updater -Q -n load | sort')).toBe(
+    `name="load" host="node1.example.com" value="1"\n${second}`,
+  );
+  expect(await run('attrd_updater -Q -n load -N node2.example.com')).toBe(second);
+});
