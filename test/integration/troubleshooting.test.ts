@@ -56,6 +56,7 @@ test('a stopped resource is not restarted', async () => {
 test('nothing is moved in maintenance mode', async () => {
   const run = await after('pcs property set maintenance-mode=true');
   expect(await run('pcs resource move app')).toBe("Error: 'app' is unmanaged\n");
+  expect(await run('pcs resource disable app')).toBe("Warning: 'app' is unmanaged\n");
 });
 
 test('attrd_updater answers for every node unless one is named', async () => {
@@ -65,4 +66,38 @@ test('attrd_updater answers for every node unless one is named', async () => {
     `name="load" host="node1.example.com" value="1"\n${second}`,
   );
   expect(await run('attrd_updater -Q -n load -N node2.example.com')).toBe(second);
+});
+
+test('bad health is given as a reason only where no healthy node is left', async () => {
+  const run = await after(
+    "pcs property set node-health-strategy=migrate-on-red; attrd_updater -n '#health-disk' -U red; sleep 5",
+  );
+  const reason = "'app' cannot run on unhealthy nodes due to node-health-strategy='migrate-on-red'\n";
+  expect(await run('crm_resource --why -r app')).toBe('Resource app is running\n');
+  expect(await run('crm_resource --why -r app -N node1.example.com')).toContain(reason);
+  await run("attrd_updater -n '#health-disk' -U red -N node2.example.com; sleep 5");
+  expect(await run('crm_resource --why -r app')).toBe(`Resource app is not running\n${reason}`);
+  expect(await run('pcs resource cleanup app')).toContain(reason);
+});
+
+test('a promoted role that no node has is not moved', async () => {
+  const run = await after(
+    `pcs resource create db ocf:pacemaker:Stateful promotable --wait
+     for node in ${NODES}; do pcs resource ban db-clone $node --promoted; done; sleep 10`,
+  );
+  expect(await run('pcs resource move db-clone --promoted')).toContain("'db-clone' as it is not running at the moment");
+});
+
+test('crm_node -q fails without quorum', async () => {
+  const run = await after('pcs cluster stop --all; pcs cluster start; sleep 40');
+  expect(await run('crm_node -q; echo $?')).toBe('0\n106\n');
+});
+
+test('corosync is a failed unit after it has met a newer configuration', async () => {
+  const run = await after(
+    `pcs cluster stop --all; sed -i 's/^totem {/&\\n config_version: 5/' /etc/corosync/corosync.conf
+     pcs cluster sync; pcs cluster start node2.example.com
+     sed -i 's/config_version: 5/config_version: 4/' /etc/corosync/corosync.conf; systemctl start corosync; sleep 15`,
+  );
+  expect(await run('systemctl is-active corosync')).toBe('failed\n');
 });

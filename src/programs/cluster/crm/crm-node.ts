@@ -99,7 +99,7 @@ export const crmNode: Program = defineTool({
       }
       case 'quorum':
         tool.print(`${pacemaker.controller.quorate ? 1 : 0}\n`);
-        return EX.ok;
+        return pacemaker.controller.quorate ? EX.ok : EX.quorum;
       case 'name-for-id': {
         const name = nameForId(machine, command.value ?? '');
         if (name === undefined) {

@@ -27,6 +27,7 @@ export const EX = {
   disconnected: 102,
   old: 103,
   noSuch: 105,
+  quorum: 106,
   unsafe: 107,
   exists: 108,
   multiple: 109,

@@ -1,4 +1,6 @@
-import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
+import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
+import type { Node, Resource } from '../../../../pacemaker/scheduler/model/resource';
+import { parseScore } from '../../../../pacemaker/scheduler/model/score';
 import { isPromotable } from '../../../../pacemaker/scheduler/model/tree';
 import { parseBoolean } from '../../../../pacemaker/scheduler/values/interval';
 
@@ -20,3 +22,14 @@ export function checkLines(resource: Resource, id: string): string[] {
 export function isUnmanaged(resource: Resource): boolean {
   return parseBoolean(resource.meta.get('is-managed')) === false;
 }
+
+/** Whether its health keeps resources off the named node or, with none named, off every node. */
+export function isUnhealthy({ options, nodes }: Cluster, node: Node | null): boolean {
+  if (!['migrate-on-red', 'only-green'].includes(options.nodeHealthStrategy)) return false;
+  const isBad = ([name, value]: [string, string]) =>
+    name.startsWith('#health') && parseScore(value, options.healthScores) < 0;
+  return (node ? [node] : nodes).every(({ attributes }) => [...attributes].some(isBad));
+}
+
+export const unhealthyLine = ({ options }: Cluster, { top }: Resource) =>
+  `'${top.id}' cannot run on unhealthy nodes due to node-health-strategy='${options.nodeHealthStrategy}'`;

@@ -6,7 +6,7 @@ import { isRemote, primitivesOf, recordedName } from '../../../../pacemaker/sche
 import { parseInterval } from '../../../../pacemaker/scheduler/values/interval';
 import { counted } from '../../../kit/text';
 import { EX, type Tool } from '../tool';
-import { checkLines } from './check';
+import { checkLines, isUnhealthy, unhealthyLine } from './check';
 import type { Context } from './context';
 
 /** From a request to the controller's answer. */
@@ -89,7 +89,7 @@ export async function cleanUp(context: Context, refresh: boolean): Promise<numbe
 }
 
 async function cleanUpResource(context: Context, refresh: boolean): Promise<void> {
-  const { tool } = context;
+  const { tool, cluster } = context;
   const requests = new Requests(tool);
   for (const primitive of primitives(context)) {
     const id = recordedName(primitive);
@@ -98,7 +98,10 @@ async function cleanUpResource(context: Context, refresh: boolean): Promise<void
       tool.print(`Cleaned up ${primitive.id} on ${node}\n`);
     }
   }
-  for (const line of checkLines(context.resource as Resource, context.id)) tool.print(`${line}\n`);
+  const resource = context.resource as Resource;
+  for (const line of checkLines(resource, context.id)) tool.print(`${line}\n`);
+  const named = cluster.node(tool.args.value('node') ?? '') ?? null;
+  if (isUnhealthy(cluster, named)) tool.print(`${unhealthyLine(cluster, resource)}\n`);
   await requests.finish();
 }
 

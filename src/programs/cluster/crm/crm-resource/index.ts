@@ -8,12 +8,13 @@ import { type Context, fail, openContext } from './context';
 import { showDigests } from './digests';
 import { failResource } from './fail';
 import { FORCED, force, forceAgent } from './force';
-import { list, listOperations, listRaw, locate, queryXml, why } from './lists';
+import { list, listOperations, listRaw, locate, queryXml } from './lists';
 import { ban, clear, move } from './move';
 import { COMMANDS, OPTIONS } from './options';
 import { deleteParameter, getParameter, getProperty, setParameter, setProperty } from './parameters';
 import { restart } from './restart';
 import { waitForCluster } from './wait';
+import { why } from './why';
 
 /** Commands that don't look at the CIB. */
 async function withoutCib(tool: Tool, command: string): Promise<number | null> {

@@ -1,8 +1,8 @@
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import { primitiveLine, resourceLines } from '../../../../pacemaker/display/resource-text';
-import type { Node, Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
+import type { Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../../pacemaker/scheduler/model/role';
-import { activeNodes, isActive, primitivesOf } from '../../../../pacemaker/scheduler/model/tree';
+import { isActive, primitivesOf } from '../../../../pacemaker/scheduler/model/tree';
 import { readEntries, sinceStart } from '../../../../pacemaker/scheduler/state/status/entries';
 import { ctime } from '../../../../pacemaker/time';
 import type { Element } from '../../../../world/xml';
@@ -12,8 +12,7 @@ import { statusText } from '../crm-mon/failures';
 import { resourceXml } from '../crm-mon/xml';
 import { xml, xmlText } from '../output';
 import { EX } from '../tool';
-import { isUnmanaged } from './check';
-import { type Context, fail } from './context';
+import type { Context } from './context';
 
 function viewOf(context: Context): StatusView {
   return {
@@ -221,69 +220,4 @@ function operationLine(resource: Primitive, facts: Readonly<Record<string, strin
   const op = `${facts.operation_key ?? facts.id} (node=${node}, call=${facts['call-id']}, rc=${facts['rc-code']}${when})`;
   const state = primitiveLine(resource, resource.id.replace(/:\d+$/, ''), 'here');
   return `${state}${described(resource)}: ${op}: ${statusText(facts['op-status'] ?? '0')}`;
-}
-
-/** Why resources run or don't: one with -r, those of a node with -N, or all. */
-export function why(context: Context): number {
-  const { tool, resource, id, cluster } = context;
-  const name = tool.args.value('node');
-  const node = name === undefined ? null : (cluster.node(name) ?? null);
-  if (name !== undefined && !node) fail(`Node '${name}' not found`, EX.noSuch);
-  if (resource) {
-    const running = node ? activeNodes(resource).includes(node) : isActive(resource);
-    if (tool.isXml) {
-      const facts = node ? { running_on: running ? node.name : undefined } : { running: String(running) };
-      tool.elements.push(xml('reason', facts, [checkXml(resource)]));
-    } else tool.print(reasonText(resource, id, running, node));
-    return EX.ok;
-  }
-  const listed = node ? node.active : cluster.resources.filter((top) => top.meta.get('internal_rsc') !== 'true');
-  if (tool.isXml) {
-    const elements = listed.map((each) => {
-      const running = node !== null || isActive(each);
-      return xml('resource', { id: each.id, running: String(running), host: node?.name }, [checkXml(each)]);
-    });
-    tool.elements.push(xml('reason', {}, [xml('resources', {}, elements)]));
-    return EX.ok;
-  }
-  for (const each of listed) tool.print(reasonText(each, each.id, node !== null || isActive(each), node));
-  return EX.ok;
-}
-
-/** Whether the outermost of what holds the resource is told to stay stopped, isn't managed, or waits for a node. */
-function reasonsOf(resource: Resource): { id: string; stopped: boolean; unmanaged: boolean; lock: string | null } {
-  const { top } = resource;
-  return {
-    id: top.id,
-    stopped: top.meta.get('target-role')?.toLowerCase() === 'stopped',
-    unmanaged: isUnmanaged(top),
-    lock: (top.kind === 'primitive' && top.status.lock?.node.name) || null,
-  };
-}
-
-function checkXml(resource: Resource): Element {
-  const { id, stopped, unmanaged, lock } = reasonsOf(resource);
-  return xml('check', {
-    id,
-    remain_stopped: stopped ? 'true' : undefined,
-    unmanaged: unmanaged ? 'true' : undefined,
-    'locked-to': lock ?? undefined,
-  });
-}
-
-function reasonText(resource: Resource, id: string, running: boolean, node: Node | null): string {
-  const reasons = reasonsOf(resource);
-  const shown =
-    resource.top === resource
-      ? resource.id
-      : resource.unique
-        ? resource.id
-        : resource.instance === null
-          ? id
-          : resource.id;
-  let text = `Resource ${shown} is ${running ? '' : 'not '}running${node ? ` on host ${node.name}` : ''}\n`;
-  if (reasons.stopped) text += `Configuration specifies '${reasons.id}' should remain stopped\n`;
-  if (reasons.unmanaged) text += `Configuration prevents cluster from stopping or starting unmanaged '${reasons.id}'\n`;
-  if (reasons.lock !== null) text += `'${reasons.id}' is locked to node ${reasons.lock} due to shutdown\n`;
-  return text;
 }

@@ -84,8 +84,10 @@ function toEnable(cib: Element, resource: Element): Element[] {
   return list;
 }
 
-/** Whether the resource and those around it are managed. */
+/** Whether the resource and those around it are managed, and the cluster is not in maintenance. */
 function isManaged(cib: Element, resource: Element): boolean {
+  const properties = findSection(cib, 'crm_config')?.children ?? [];
+  if (properties.some((set) => parseBoolean(valueIn(set, 'maintenance-mode') ?? '') === true)) return false;
   const flags = (element: Element) => {
     const value = valueIn(childNamed(element, 'meta_attributes'), 'is-managed');
     return value === undefined || parseBoolean(value) !== false;

@@ -265,10 +265,11 @@ export async function move(pcs: Pcs, args: string[]): Promise<void> {
     pcs.report(error(`Node '${node}' does not appear to exist in configuration`));
     pcs.stopOnErrors();
   }
-  if (!runningSomewhere(cib, resource)) {
-    pcs.report(error(`It is not possible to move resource '${id}' as it is not running at the moment`));
-    pcs.stopOnErrors();
-  }
+  const before = await whereRunning(pcs, id);
+  if (pcs.options.has('--promoted') && node === undefined ? !before.has('promoted') : !runningSomewhere(cib, resource))
+    throw new PcsError(
+      `It is not possible to move resource '${id}' as it is not running at the moment, use 'pcs resource move-with-constraint' or 'pcs constraint location' commands instead`,
+    );
   if (isUnmanaged(pcs, cib, id)) throw new PcsError(`'${id}' is unmanaged`);
   const argv = ['--resource', id, '--move'];
   if (node !== undefined) argv.push('--node', node);
@@ -276,7 +277,6 @@ export async function move(pcs: Pcs, args: string[]): Promise<void> {
   const moving = await crmResourceOn(pcs, cib, argv, id);
   const old = new Set((findSection(cib, 'constraints')?.children ?? []).map(idOf));
   const made = (findSection(moving, 'constraints')?.children ?? []).map(idOf).filter((name) => !old.has(name));
-  const before = await whereRunning(pcs, id);
   const first = outcome(pcs, moving, resource);
   const check = { id, resource, node, before, made };
   await checkMoved(pcs, check, first.after, first.others);
