@@ -41,7 +41,7 @@ test('a fatal failure is named by crm_verify, debug-start and the log file', asy
 });
 
 test('a resource that failed fatally starts without a cleanup once it is corrected', async () => {
-  const run = await after(`${WRONG_INTERFACE}; pcs resource update front nic=lo; sleep 10`);
+  const run = await after(`${WRONG_INTERFACE}; pcs resource update front nic=; sleep 10`);
   expect(await run('crm_resource --locate -r front')).toContain('is running on');
   expect(await run('pcs status')).not.toContain('Failed Resource Actions');
 });
@@ -100,4 +100,43 @@ test('corosync is a failed unit after it has met a newer configuration', async (
      sed -i 's/config_version: 5/config_version: 4/' /etc/corosync/corosync.conf; systemctl start corosync; sleep 15`,
   );
   expect(await run('systemctl is-active corosync')).toBe('failed\n');
+});
+
+test('a failed monitor of a unit gives the state of the unit', async () => {
+  const run = await after(
+    `printf '[Service]\\nExecStart=/usr/bin/sleep 100000\\n' > /etc/systemd/system/till.service; systemctl daemon-reload
+     pcs node standby node2.example.com; pcs resource create till systemd:till op monitor interval=3s --wait
+     systemctl kill -s KILL till; sleep 10`,
+  );
+  expect(await run('pcs status')).toContain("returned 'not running' (failed) at");
+  expect(await run('journalctl -u till')).toMatch(
+    /Sent signal SIGKILL to main process \d+ \(sleep\) on client request/,
+  );
+});
+
+test('a missing agent is named by its file', async () => {
+  const run = await after('pcs resource create shop ocf:shop:till --force; sleep 5');
+  const reason = 'till: No such file or directory';
+  expect(await run('pcs resource debug-start shop')).toContain(`could not be executed (Not installed: ${reason})`);
+  expect(await run('journalctl -u pacemaker')).toContain(
+    `error: Result of probe operation for shop on node1.example.com: Not installed (${reason})`,
+  );
+});
+
+test('a refresh tells of a shutdown lock', async () => {
+  const run = await after(
+    `pcs property set shutdown-lock=true; pcs constraint location app prefers node2.example.com=100; sleep 5
+     pcs cluster stop node2.example.com; sleep 5`,
+  );
+  expect(await run('pcs resource refresh app node=node2.example.com')).toContain(
+    "'app' is locked to node node2.example.com due to shutdown\n",
+  );
+});
+
+test('pcs cluster enable names a node that no longer knows the token', async () => {
+  const simulation = Simulation.ofFork(world);
+  await simulation.command('node2', 'rm /var/lib/pcsd/pcs_users.conf');
+  expect((await simulation.command('node1', 'pcs cluster enable --all')).stderr).toContain(
+    'node2.example.com: {"notauthorized":"true"}\nError: unable to enable all nodes\nUnable to authenticate to node2',
+  );
 });

@@ -63,7 +63,7 @@ function finish(call: AgentCall): AgentResult | { again: number } {
   }
   if (active === 'active' || active === 'reloading') return { rc: OCF.ok };
   if (active === 'activating' || active === 'deactivating') return { again: poll(call) };
-  return { rc: OCF.notRunning };
+  return { rc: OCF.notRunning, reason: active, output: '' };
 }
 
 /** Agents of class systemd: a unit that is started and stopped by jobs. */

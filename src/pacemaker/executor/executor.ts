@@ -213,6 +213,11 @@ function giveUp(world: World, machine: PacemakerMachine, operation: RunningOpera
   return { rc: 1, status: STATUS.timeout, reason, output: said === undefined ? '' : exitReasonLine(said) };
 }
 
+/** The result of an action whose agent is not on the machine. */
+export function missingAgent(type: string): AgentResult {
+  return { rc: 5, status: STATUS.notInstalled, reason: `${type}: No such file or directory`, output: '' };
+}
+
 /** What `ocf_exit_reason` writes to the error stream. */
 function exitReasonLine(reason: string): string {
   return reason === '' ? '' : `ocf-exit-reason:${reason}\n`;
@@ -235,9 +240,8 @@ function outcomeOf(world: World, operation: RunningOperation, result: AgentResul
     execMs: world.now - startedAt,
     queueMs: startedAt - operation.queuedAt,
   };
-  if (result === 'missing')
-    return { rc: 5, status: STATUS.notInstalled, reason: 'Resource agent not found', output: '', ...times };
-  const { rc, status = STATUS.done, reason = '', output = exitReasonLine(reason) } = result;
+  const known = result === 'missing' ? missingAgent(operation.primitive.type) : result;
+  const { rc, status = STATUS.done, reason = '', output = exitReasonLine(reason) } = known;
   return { rc, status, reason, output, ...times };
 }
 
@@ -276,9 +280,10 @@ function announce(
   const late = outcome.status === STATUS.timeout;
   // A connection to a remote node has no agent whose exit status could be told.
   const isBroken = outcome.status === STATUS.error && operation.primitive.type === 'remote';
+  const obstacle = outcome.status === STATUS.notInstalled ? 'Not installed' : isBroken ? 'Error' : null;
   const text = late
     ? `Timed Out after ${readableDuration(operation.timeoutMs)} (${outcome.reason})`
-    : `${isBroken ? 'Error' : rcText(outcome.rc)}${outcome.reason === '' ? '' : ` (${outcome.reason})`}`;
+    : `${obstacle ?? rcText(outcome.rc)}${outcome.reason === '' ? '' : ` (${outcome.reason})`}`;
   if (operation.operation !== 'monitor') {
     const took = `execution time ${readableDuration(world.now - (operation.startedAt ?? world.now))}`;
     const call = `${operation.resource} ${name} (call ${operation.callId})`;
@@ -286,7 +291,7 @@ function announce(
   }
   const message = `Result of ${name} operation for ${operation.resource} on ${nodeName}: ${text}`;
   const details = `call=${operation.callId} key=${operation.operationKey}${late ? '' : ` rc=${outcome.rc}`}`;
-  say(world, machine, 'controld', late || isBroken ? 'error' : 'notice', message, details);
+  say(world, machine, 'controld', late || obstacle ? 'error' : 'notice', message, details);
   alertOf(world, machine, operation, outcome);
   if (outcome.rc === 0 || outcome.output === '') return;
   const output = outcome.output.replaceAll('\n', '\\n');

@@ -3,7 +3,7 @@ import { enablementOf } from '../../../machine/enablement';
 import { lookup, makeSymlink, readFileIfThere, removeFileIfThere } from '../../../machine/files';
 import { forgetUnit } from '../../../machine/systemd/forget';
 import { unitProcesses } from '../../../machine/systemd/processes';
-import { realUnitName } from '../../../machine/systemd/state';
+import { realUnitName, unitLog } from '../../../machine/systemd/state';
 import { dropInPaths, findUnitFile } from '../../../machine/unitload';
 import { killProcess, reloadDaemon } from '../../../machine/units';
 import { table } from '../../kit/table';
@@ -189,7 +189,11 @@ const kill: RunVerb = async (call) => {
     const pids = unitProcesses(process.machine, unit).map(({ pid }) => pid);
     const main = process.machine.units[unit]?.mainPid ?? 0;
     const victims = mainOnly ? [main] : [...pids.filter((pid) => pid !== main), main];
-    process.transact((world) => {
+    process.transact((world, machine) => {
+      const target = machine.processes[main];
+      const program = target?.command.split(' ')[0]?.replace(/.*\//, '');
+      const sent = `Sent signal SIG${signal} to main process ${main} (${program})`;
+      if (target) unitLog(world, machine, unit, `${unit}: ${sent} on client request.`);
       for (const pid of victims) killProcess(world, process.machineName, pid, signal);
     });
   }

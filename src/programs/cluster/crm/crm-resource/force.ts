@@ -3,6 +3,8 @@ import { ocfCodeOf } from '../../../../agents/lsb';
 import { ocfEnvironment, script, scriptCommand } from '../../../../agents/ocf/script';
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import type { AgentCall, AgentResult } from '../../../../pacemaker/executor/agent';
+import { missingAgent } from '../../../../pacemaker/executor/executor';
+import { STATUS } from '../../../../pacemaker/executor/history';
 import { rcText } from '../../../../pacemaker/exit-status';
 import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
 import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
@@ -125,18 +127,29 @@ async function execute(tool: Tool, command: string, subject: Subject): Promise<n
   const isManual = subject.class === 'ocf' || subject.class === 'lsb';
   const result: AgentResult = isManual
     ? await runAgent(tool, { ...subject, parameters }, ACTIONS[command] ?? 'monitor', level)
-    : { rc: UNIMPLEMENTED, reason: `Manual execution of the ${subject.class} standard is unsupported` };
-  if (tool.isXml) addElement(tool, command, subject, overrides, result, isManual);
-  else printResult(tool, command, subject, result, isManual);
+    : {
+        rc: UNIMPLEMENTED,
+        status: STATUS.error,
+        reason: `Manual execution of the ${subject.class} standard is unsupported`,
+      };
+  if (tool.isXml) addElement(tool, command, subject, overrides, result);
+  else printResult(tool, command, subject, result);
   if (result.rc !== 0) tool.error(`Error performing operation: ${exitText(result.rc)}`);
   return result.rc;
 }
 
-function printResult(tool: Tool, command: string, subject: Subject, result: AgentResult, isManual: boolean): void {
+/** Why an agent was not run at all; null if it was. */
+function obstacleOf({ status }: AgentResult): string | null {
+  if (status === STATUS.notInstalled) return 'Not installed';
+  return status === STATUS.error ? 'Error' : null;
+}
+
+function printResult(tool: Tool, command: string, subject: Subject, result: AgentResult): void {
   const whose = subject.named === null ? '' : ` for ${subject.named}`;
   const operation = `Operation ${command}${whose} (${agentName(subject)})`;
-  if (!isManual) {
-    tool.complain(`${operation} could not be executed (Error: ${result.reason})\n`);
+  const obstacle = obstacleOf(result);
+  if (obstacle !== null) {
+    tool.complain(`${operation} could not be executed (${obstacle}: ${result.reason})\n`);
     return;
   }
   const reason = result.reason ? `: ${result.reason}` : '';
@@ -150,14 +163,13 @@ function addElement(
   subject: Subject,
   overrides: readonly [string, string][],
   result: AgentResult,
-  isManual: boolean,
 ): void {
   const rsc = subject.named ?? undefined;
   const status = xml('agent-status', {
     code: String(result.rc),
     message: rcText(result.rc),
-    execution_code: isManual ? '0' : '4',
-    execution_message: isManual ? 'complete' : 'Error',
+    execution_code: String(result.status ?? STATUS.done),
+    execution_message: obstacleOf(result) ?? 'complete',
     reason: result.reason,
   });
   const replaced = overrides.map(([name, value]) => xml('override', { name, value, rsc }));
@@ -183,7 +195,7 @@ async function runAgent(tool: Tool, subject: Subject, action: string, level?: st
       use({ world, machine, resource: { id, ...about }, action, callId: 0, intervalMs: 0, parameters, scratch, log }),
     );
   const agent = findAgent(process.machine, about);
-  if (!agent) return { rc: 5, reason: 'Resource agent not found' };
+  if (!agent) return missingAgent(subject.type);
   // Begun as the executor does it, a script would run a second time beside this one.
   if (agent.begin === script.begin) return runScript(tool, subject, action, level);
   let wait = call((each) => agent.begin(each));

@@ -4,7 +4,7 @@ import { activeNodes, isActive } from '../../../../pacemaker/scheduler/model/tre
 import type { Element } from '../../../../world/xml';
 import { xml } from '../output';
 import { EX } from '../tool';
-import { isUnhealthy, isUnmanaged, unhealthyLine } from './check';
+import { isUnhealthy, isUnmanaged, lockedTo, unhealthyLine } from './check';
 import { type Context, fail } from './context';
 
 /** Why resources run or don't: one with -r, those of a node with -N, or all. */
@@ -43,7 +43,7 @@ function reasonsOf(resource: Resource): { id: string; stopped: boolean; unmanage
     id: top.id,
     stopped: top.meta.get('target-role')?.toLowerCase() === 'stopped',
     unmanaged: isUnmanaged(top),
-    lock: (top.kind === 'primitive' && top.status.lock?.node.name) || null,
+    lock: lockedTo(top),
   };
 }
 

@@ -261,9 +261,12 @@ export function enablement(verb: 'enable' | 'disable') {
       if (contact.kind !== 'connected') return { host, failure: oldComplaint(host, contact) };
       return { host, failure: value ?? null };
     });
-    for (const { host, failure } of outcomes) pcs.note(`${host}: ${failure ?? done}`);
-    if (outcomes.some((outcome) => outcome.failure !== null))
-      throw failedNodes(`unable to ${verb} all nodes`, withHosts(outcomes));
+    // Of a host that refuses the token, pcs shows the raw answer first and explains it at the end.
+    const refused = answers.filter(({ contact }) => contact.kind === 'unauthorized').map(({ host }) => host);
+    for (const { host, failure } of outcomes)
+      pcs.note(`${host}: ${refused.includes(host) ? '{"notauthorized":"true"}' : (failure ?? done)}`);
+    const summary = outcomes.flatMap((outcome) => (refused.includes(outcome.host) ? outcome : withHosts([outcome])));
+    if (outcomes.some((outcome) => outcome.failure !== null)) throw failedNodes(`unable to ${verb} all nodes`, summary);
   };
 }
 
