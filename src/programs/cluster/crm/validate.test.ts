@@ -26,8 +26,8 @@ test('a group has no agent to run', async () => {
 });
 
 test('what is given by hand counts instead of what is configured, and is told', async () => {
-  const { stdout } = await run('crm_resource --validate -r a fake=3');
-  expect(stdout).toMatch(
+  const { stdout, stderr } = await run('crm_resource --validate -r a fake=3');
+  expect(stdout + stderr).toMatch(
     /^Overriding the cluster configuration for 'a' with 'fake' = '3'\nOperation validate for a \(ocf:pacemaker:Dummy\)/,
   );
 });

@@ -2,7 +2,7 @@ import { profileOf } from '../../../machine/distribution/profile';
 import { enablementOf } from '../../../machine/enablement';
 import { lookup, makeSymlink, readFileIfThere, removeFileIfThere } from '../../../machine/files';
 import { forgetUnit } from '../../../machine/systemd/forget';
-import { unitProcesses } from '../../../machine/systemd/processes';
+import { processName, unitProcesses } from '../../../machine/systemd/processes';
 import { realUnitName, unitLog } from '../../../machine/systemd/state';
 import { dropInPaths, findUnitFile } from '../../../machine/unitload';
 import { killProcess, reloadDaemon } from '../../../machine/units';
@@ -191,9 +191,10 @@ const kill: RunVerb = async (call) => {
     const victims = mainOnly ? [main] : [...pids.filter((pid) => pid !== main), main];
     process.transact((world, machine) => {
       const target = machine.processes[main];
-      const program = target?.command.split(' ')[0]?.replace(/.*\//, '');
-      const sent = `Sent signal SIG${signal} to main process ${main} (${program})`;
-      if (target) unitLog(world, machine, unit, `${unit}: ${sent} on client request.`);
+      if (target) {
+        const sent = `Sent signal SIG${signal} to main process ${main} (${processName(target)})`;
+        unitLog(world, machine, unit, `${unit}: ${sent} on client request.`);
+      }
       for (const pid of victims) killProcess(world, process.machineName, pid, signal);
     });
   }
