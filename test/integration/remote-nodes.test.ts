@@ -141,11 +141,14 @@ describe('a remote node', () => {
     expect(await status()).toContain(reason);
   });
 
-  it('is forgotten after remove-remote', async () => {
-    const { sh, status, wasFenced } = await cluster();
-    await sh(`pcs node attribute ${EDGE} rack=1 && pcs cluster node remove-remote ${EDGE} && sleep 30`);
-    expect(await status()).not.toContain('node3');
-    expect(await status()).toMatch(ELSEWHERE);
-    expect(wasFenced()).toBe(false);
-  });
+  it.each([`attribute ${EDGE} rack=1`, `standby ${EDGE} --wait`])(
+    'is removed unfenced after pcs node %s',
+    async (change) => {
+      const { sh, status, wasFenced } = await cluster();
+      await sh(`pcs node ${change} && pcs cluster node remove-remote ${EDGE} && sleep 30`);
+      expect(await status()).not.toContain('node3');
+      expect(await status()).toMatch(ELSEWHERE);
+      expect(wasFenced()).toBe(false);
+    },
+  );
 });

@@ -6,6 +6,8 @@ import { isAddress } from '../../network/addresses';
 import { connect, type Failure } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import { listenerAt } from '../../network/sockets';
+import { liveCib } from '../../pacemaker/cib/live';
+import { isRemoteNode } from '../../pacemaker/cib/status';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { STATUS } from '../../pacemaker/executor/history';
 import { say } from '../../pacemaker/journal';
@@ -48,6 +50,9 @@ const keyOf = (machine: Machine) =>
   readFileIfThere(machine, settingsOf(machine, 'pacemaker').PCMK_authkey_location ?? '/etc/pacemaker/authkey');
 
 function open({ world, action, resource, parameters, scratch }: AgentCall, host: PacemakerMachine): Outcome {
+  // remove-remote stops the daemon first. A reconnection that then failed would have the removed node fenced.
+  const cib = liveCib(host);
+  if (cib && !isRemoteNode(cib, resource.id)) return failure('', OCF.notRunning, STATUS.cancelled);
   const name = parameters.server ?? resource.id;
   const port = Number(parameters.port ?? settingsOf(host, 'pacemaker').PCMK_remote_port) || REMOTE_PORT;
   const [address] = isAddress(name) ? [name] : resolveHost(world, host.name, name);

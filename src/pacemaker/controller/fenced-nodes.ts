@@ -10,7 +10,7 @@ import { unixSeconds } from '../time';
 /** Writes into the CIB that a node was fenced: nothing runs there any more. */
 export function writeFenced(world: World, machine: PacemakerMachine, target: string): void {
   editLiveCib(world, machine.name, (cib) => {
-    if (isRemoteNode(cib, target)) {
+    if (isRemoteNode(cib, target) || nodeStateOf(cib, target)?.attributes.remote_node) {
       const facts = { in_ccm: 'false', 'crm-debug-origin': 'send_stonith_update' };
       const fenced = withRemoteState(cib, target, { ...facts, node_fenced: String(unixSeconds(world)) });
       return withNodeStateChild(fenced, target, 'lrm', null);

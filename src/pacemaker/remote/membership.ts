@@ -3,7 +3,7 @@ import type { World } from '../../world/world';
 import { sendAlert } from '../alerts/send';
 import { attributesOf } from '../attributes/table';
 import { liveCib } from '../cib/live';
-import { nodeStateOf, withNodeStateChild, withRemoteState } from '../cib/status';
+import { isRemoteNode, nodeStateOf, withNodeStateChild, withRemoteState } from '../cib/status';
 import { editLiveCib } from '../cib/write';
 import { requestDecision } from '../controller/decide';
 import { say } from '../journal';
@@ -31,12 +31,15 @@ function decideAgain(world: World, host: PacemakerMachine, reason: string): void
 
 /** Its history stays: resources that weren't seen to stop are a reason to fence it. */
 export function remoteNodeDown(world: World, host: PacemakerMachine, node: string): void {
+  const cib = liveCib(host);
   const hadAttributes = attributesOf(host, node).length > 0;
   announce(world, host, node, 'lost');
   const facts = { in_ccm: 'false', 'crm-debug-origin': 'remote_node_down' };
-  editLiveCib(world, host.name, (cib) => withRemoteState(cib, node, facts));
+  editLiveCib(world, host.name, (present) => withRemoteState(present, node, facts));
   // Its wish to shut down goes with its attributes, so the cluster tries to connect again.
   if (hadAttributes) decideAgain(world, host, 'Transient attribute change');
+  // The history of a connection that was deleted while it ran can go only now.
+  else if (cib && !isRemoteNode(cib, node)) decideAgain(world, host, 'Remote node removal');
 }
 
 function announce(world: World, host: PacemakerMachine, node: string, desc: 'member' | 'lost'): void {
