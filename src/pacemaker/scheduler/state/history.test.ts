@@ -64,6 +64,17 @@ describe('one resource on one node', () => {
     expect(bansOf(cluster)).toEqual(bans);
   });
 
+  it.each([
+    ['probe=7 start=0 monitor=0', [2, 3]],
+    ['start=0 stop=0 monitor=0', []],
+    ['start=0 stop=?', [1, -1]],
+    ['stop=0 probe=7 probe=0 monitor=0', [3, 4]],
+    ['probe=0 promote=0 monitor=0', [2, 3]],
+  ])('after %s, the present run is made of the calls %j', (results, calls) => {
+    const [recorded] = statusOf(read({ history: { node1: history(results) } })).histories;
+    expect(recorded?.sinceStart.map(({ callId }) => callId)).toEqual(calls);
+  });
+
   it('may be stopped by hand while it is unmanaged', () => {
     const resources = dummy('a', { 'is-managed': 'false' });
     expect(shown(read({ resources, history: { node1: history('start=0 monitor=7') } }))).toEqual([
@@ -126,6 +137,16 @@ describe('fail counts', () => {
     expect(statusOf(cluster).histories[0]?.monitors).toEqual([]);
   });
 
+  it('leave a failed monitor standing on a lost node, where the resource may still run', () => {
+    const cluster = read({
+      options: FENCING,
+      resources: dummy('a', { 'failure-timeout': '60' }) + DEVICE,
+      states: { node1: LOST },
+      history: { node1: history('monitor=1') },
+    });
+    expect(statusOf(cluster).activeOn.map(({ name }) => name)).toEqual(['node1']);
+  });
+
   it('do not expire under on-fail=block', () => {
     expect(shown(failed(100, {}, 'block'))).toEqual(['FAILED node1 (blocked)']);
   });
@@ -161,6 +182,16 @@ describe('an interrupted migration', () => {
 
   it('has come to nothing if a later probe of the target finds nothing', () => {
     expect(shown(migrating('start=0 migrate_to=0', 'probe=7', 50))).toEqual(['FAILED node1']);
+  });
+
+  it('is stopped on the target if the source is lost while it is under way', () => {
+    const cluster = read({
+      options: FENCING,
+      resources: dummy('a') + DEVICE,
+      states: { node1: LOST },
+      history: { node1: history('start=0 migrate_to=?'), node2: history('probe=7', { ago: 200 }) },
+    });
+    expect(demandsOf(cluster)).toEqual(['stop node2 migration']);
   });
 
   it('may have left the resource on both nodes if it failed', () => {

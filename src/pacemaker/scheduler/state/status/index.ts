@@ -1,17 +1,14 @@
-import type { Element } from '../../../../world/xml';
-import { childNamed, descendant } from '../../../../xml/walk';
+import { childNamed } from '../../../../xml/walk';
 import type { Node } from '../../model/resource';
 import { Role } from '../../model/role';
 import { isRemote } from '../../model/tree';
 import { putInContainer } from '../configuration';
 import type { NodeDraft } from '../configuration/nodes';
 import { childrenNamed } from '../reader';
-import { type Elsewhere, readHistory } from './history';
 import type { Ledger } from './ledger';
-import { deriveFromConnection, readAttributes, readClusterNode } from './membership';
-
-const recordedIn = (state: Element | undefined): Element[] =>
-  childrenNamed(state && descendant(state, 'lrm', 'lrm_resources'), 'lrm_resource');
+import { observeCarriers, observeClusterNode, observeRemoteNode } from './presence';
+import { replay } from './replay';
+import { recordedIn, Timeline } from './timeline';
 
 /** Without fencing, what a lost node was running is taken to have stopped. A remote node has to wait until the history of
  * other nodes has shown its connection to be up. */
@@ -37,12 +34,11 @@ export function readStatusSection(ledger: Ledger): void {
     if (!node) {
       const message = `Ignoring recorded node state for '${state.attributes.uname}' because it is no longer in the configuration`;
       if (state.attributes.uname !== undefined) reader.complain('warning', 'unpack_node_state', message);
-    } else if (!isRemote(node)) readClusterNode(ledger, node, state);
+    } else if (!isRemote(node)) observeClusterNode(ledger, node, state);
     else if (node.kind === 'remote') node.fenced = Number(state.attributes.node_fenced) > 0;
   }
 
-  const elsewhere: Elsewhere = (node, id) =>
-    recordedIn(states.find((state) => nodes.of(state) === node)).find(({ attributes }) => attributes.id === id);
+  const timelineOf = (id: string) => new Timeline(states, nodes, id);
   const done = new Set<Node>();
   /** Reads the nodes that are ready, and says whether there were any. */
   const readRound = (isReady: (node: NodeDraft) => boolean): boolean => {
@@ -51,12 +47,9 @@ export function readStatusSection(ledger: Ledger): void {
       const node = nodes.of(state);
       if (!node || done.has(node) || !isReady(node)) continue;
       done.add(node);
-      if (isRemote(node)) {
-        deriveFromConnection(node);
-        readAttributes(ledger, node, state);
-      }
+      if (isRemote(node)) observeRemoteNode(ledger, node, state);
       const recorded = recordedIn(state);
-      for (const xml of recorded) readHistory(ledger, xml, node, elsewhere);
+      for (const xml of recorded) replay(ledger, xml, node, timelineOf);
       for (const { attributes } of recorded) {
         const orphan = attributes.container === undefined ? undefined : tree.byId.get(attributes.id ?? '');
         if (orphan?.kind === 'primitive' && orphan.orphan && !orphan.container)
@@ -67,5 +60,5 @@ export function readStatusSection(ledger: Ledger): void {
   };
   while (readRound((node) => isReadable(node, options)));
   if (options.stonithEnabled) readRound(() => true);
-  for (const node of nodes.sorted()) if (isRemote(node) && !done.has(node)) deriveFromConnection(node);
+  for (const node of nodes.sorted()) if (isRemote(node) && !done.has(node)) observeCarriers(node);
 }

@@ -3,7 +3,7 @@
 import { Execution, Exit, type HistoryEntry } from '../../model/history';
 import type { Primitive } from '../../model/resource';
 import { Role } from '../../model/role';
-import { isProbe } from './entries';
+import { isProbe } from './operation-log';
 
 export interface Result {
   /** `unavailable`: a probe has found that the resource can't run on the node, which is no failure of it. */

@@ -3,7 +3,7 @@ import { primitiveLine, resourceLines } from '../../../../pacemaker/display/reso
 import type { Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../../pacemaker/scheduler/model/role';
 import { isActive, primitivesOf } from '../../../../pacemaker/scheduler/model/tree';
-import { readEntries, sinceStart } from '../../../../pacemaker/scheduler/state/status/entries';
+import { readEntries, sinceStart } from '../../../../pacemaker/scheduler/state/status/operation-log';
 import { ctime } from '../../../../pacemaker/time';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';

@@ -2,7 +2,7 @@ import { createPatch } from '../../../../pacemaker/cib/patch';
 import { deviceDigests } from '../../../../pacemaker/scheduler/plan/device-digests';
 import { readStatus } from '../../../../pacemaker/scheduler/state';
 import { digestTask, parameterDigest } from '../../../../pacemaker/scheduler/state/status/digests';
-import { readEntry } from '../../../../pacemaker/scheduler/state/status/entries';
+import { readEntry } from '../../../../pacemaker/scheduler/state/status/operation-log';
 import type { Element } from '../../../../world/xml';
 import { childNamed, copyElement, walk } from '../../../../xml/walk';
 import { plural } from '../../../kit/text';

@@ -1,0 +1,63 @@
+/** Which recorded failures no longer count, and when a fail count is to be cleared. */
+
+import { Execution, type HistoryEntry } from '../../model/history';
+import type { Demand, Node, Primitive } from '../../model/resource';
+import { ADDRESS_OF_HOST } from '../configuration/bundle';
+import { definitionChange } from './digests';
+import { awaitsAdministrator } from './fail-counts';
+import type { Ledger } from './ledger';
+
+export interface Age {
+  /** An unexpected result in such an entry is disregarded. */
+  readonly isOutdated: (entry: HistoryEntry) => boolean;
+  /** Why the fail count has to be cleared, and for which entry. */
+  readonly clearing: { readonly cause: Demand['cause']; readonly entry: HistoryEntry } | null;
+}
+
+/** The extra entry that keeps a resource's latest unexpected result. */
+const isFailureCopy = ({ id }: HistoryEntry): boolean => id.endsWith('_last_failure_0');
+
+const TIMELESS: Age = { isOutdated: () => false, clearing: null };
+
+/** Whether a failed start or monitor ran with other parameters than it would now. */
+function isRedefined(ledger: Ledger, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
+  if (entry.task !== 'start' && entry.task !== 'monitor') return false;
+  const { definitions } = ledger.configuration;
+  // The address of a bundle's connection is not known before its container is found.
+  const needsHost = definitions.parameters(resource, node).get('addr') === ADDRESS_OF_HOST;
+  if (needsHost && resource.container?.status.activeOn.length === 0) return false;
+  return !['none', 'unknown'].includes(definitionChange(definitions, resource, node, entry, ledger.sanitized));
+}
+
+export function ageOf(ledger: Ledger, resource: Primitive, node: Node, log: readonly HistoryEntry[]): Age {
+  const { reader, options } = ledger.configuration;
+  const { failureTimeout, reconnectIntervalMs, remoteNode } = resource;
+  if (failureTimeout === 0 && !log.some(isFailureCopy)) return TIMELESS;
+  const { count, recorded, lastFailure } = ledger.failCounts.of(resource, node);
+  if (failureTimeout > 0 && count > 0 && lastFailure > 0) reader.changesAt(lastFailure + failureTimeout + 1);
+
+  if (failureTimeout > 0 && lastFailure > 0 && awaitsAdministrator(resource, node)) {
+    const message = `Ignoring failure timeout ${failureTimeout} for ${resource.id} because it conflicts with on-fail=block`;
+    reader.complain('warning', 'pe_get_failcount', message);
+  }
+
+  const mayExpire = failureTimeout > 0 && count === 0;
+  const awaitsFencing = reconnectIntervalMs > 0 && options.stonithEnabled && remoteNode?.fenced === false;
+  const isOld = ({ changedAt, intervalMs }: HistoryEntry) =>
+    mayExpire && changedAt !== null && reader.now >= changedAt + failureTimeout && !(awaitsFencing && intervalMs > 0);
+  const isSound = node.online && !node.unclean;
+  const isOutdated = (entry: HistoryEntry) =>
+    isOld(entry) && entry.execution !== Execution.NotInstalled && (isSound || entry.intervalMs === 0);
+
+  const reasons: readonly [Demand['cause'], (entry: HistoryEntry) => boolean][] = [
+    ['failure-expired', (entry) => recorded > 0 && isOld(entry)],
+    ['reconnect-interval', (entry) => reconnectIntervalMs > 0 && isFailureCopy(entry) && isOld(entry)],
+    [
+      'parameters-changed',
+      (entry) => isFailureCopy(entry) && !isOld(entry) && isRedefined(ledger, resource, node, entry),
+    ],
+  ];
+  for (const entry of log)
+    for (const [cause, applies] of reasons) if (applies(entry)) return { isOutdated, clearing: { cause, entry } };
+  return { isOutdated, clearing: null };
+}

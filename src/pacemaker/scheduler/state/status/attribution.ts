@@ -1,0 +1,61 @@
+/** Which primitive an `lrm_resource` is about. */
+
+import type { Element } from '../../../../world/xml';
+import type { Clone, Group, Node, Primitive, Resource } from '../../model/resource';
+import { cloneOf, primitivesOf } from '../../model/tree';
+import { connect } from '../configuration';
+import { isConnectionAgent } from '../configuration/resource-options';
+import type { Ledger } from './ledger';
+
+const isActive = ({ status }: Primitive): boolean => status.activeOn.length > 0;
+
+/** Where its first active member is. */
+const placeOf = (instance: Primitive | Group): Node | undefined =>
+  (instance.kind === 'group' ? instance.children.find(isActive) : instance)?.status.activeOn[0];
+
+/** The instances of an anonymous clone are interchangeable, so they are handed out as histories turn up. */
+function instanceFor({ configuration: { tree, nodes } }: Ledger, clone: Clone, baseId: string, node: Node) {
+  const memberOf = (instance: Resource | null | undefined) =>
+    instance ? primitivesOf(instance).find((member) => member.baseId === baseId) : undefined;
+  const present = clone.children.filter((instance) => placeOf(instance) === node);
+  const lacksMember = (instance: Resource) => !memberOf(instance)?.status.activeOn.includes(node);
+  const isFree = (instance: Primitive | Group) =>
+    !placeOf(instance) &&
+    primitivesOf(instance).every(({ status, blocked }) => !blocked && (status.pending?.node ?? node) === node);
+
+  const needsFencing = ['fencing', 'unfencing'].includes(memberOf(clone.children[0])?.requires ?? '');
+  const isLost = (!node.online || node.unclean !== null) && node.kind !== 'guest';
+  const isSurplus = present.length > 0 || (isLost && !needsFencing && clone.cloneMax !== nodes.count);
+  const vacant = isSurplus ? undefined : clone.children.find(isFree);
+  return memberOf(present.find(lacksMember) ?? vacant ?? tree.addInstance(clone, true));
+}
+
+function configuredFor(ledger: Ledger, id: string, node: Node): Resource | undefined {
+  const { tree } = ledger.configuration;
+  const named = tree.byId.get(id);
+  const namesake = named ?? tree.byBaseId.get(id.replace(/:\d+$/, ''))?.[0];
+  if (namesake?.kind !== 'primitive') return named;
+  const clone = cloneOf(namesake);
+  if (!clone || clone.unique) return named;
+  if (clone.top.kind !== 'bundle') return instanceFor(ledger, clone, namesake.baseId, node);
+  return (
+    clone.top.replicas.find(({ connection }) => connection?.remoteNode === node)?.instance ?? named ?? clone.children[0]
+  );
+}
+
+function addOrphan(ledger: Ledger, recorded: Element): Primitive {
+  const { configuration } = ledger;
+  const orphan = configuration.tree.addOrphan(recorded);
+  if (isConnectionAgent(orphan.agent)) {
+    connect(configuration, orphan);
+    configuration.nodes.remote(orphan.id).shuttingDown = true;
+  }
+  if (configuration.options.stopOrphanResources) ledger.ban(orphan, null, 'orphan');
+  return orphan;
+}
+
+/** Null if the id is now that of a group, clone or bundle. */
+export function subjectOf(ledger: Ledger, recorded: Element, node: Node): Primitive | null {
+  const resource = configuredFor(ledger, recorded.attributes.id ?? '', node) ?? addOrphan(ledger, recorded);
+  return resource.kind === 'primitive' ? resource : null;
+}

@@ -1,0 +1,78 @@
+/** The `lrm_rsc_op` elements of one resource on one node, parsed and in order. */
+
+import type { Element } from '../../../../world/xml';
+import { Execution, Exit, type HistoryEntry } from '../../model/history';
+import { childrenNamed } from '../reader';
+
+function integer(text: string | undefined): number | null {
+  const value = Number.parseInt(text ?? '', 10);
+  return Number.isNaN(value) ? null : value;
+}
+
+/** `transition-key` is `ACTION:TRANSITION:EXPECTED:CONTROLLER`. It is read for every entry, so it is not split. */
+function expectedExit(key = ''): number | null {
+  const end = key.indexOf(':', key.indexOf(':') + 1);
+  return end < 0 ? null : integer(key.slice(end + 1, end + 5));
+}
+
+function transitionKey({ attributes }: Element) {
+  const [, transition, , controller] = attributes['transition-key']?.split(':') ?? [];
+  return { transition: integer(transition) ?? -1, controller };
+}
+
+export function readEntry(xml: Element): HistoryEntry {
+  const { attributes } = xml;
+  const { id = '', operation = '', operation_key: key = id } = attributes;
+  return {
+    xml,
+    id,
+    key,
+    task: operation,
+    intervalMs: integer(attributes.interval) ?? 0,
+    callId: integer(attributes['call-id']) ?? -1,
+    exit: integer(attributes['rc-code']) ?? Exit.Success,
+    expected: expectedExit(attributes['transition-key']),
+    execution: integer(attributes['op-status']) ?? Execution.Done,
+    changedAt: integer(attributes['last-rc-change']),
+  };
+}
+
+export const isProbe = ({ task, intervalMs }: HistoryEntry): boolean => task === 'monitor' && intervalMs === 0;
+
+/** Only the transitions of one controller are numbered in sequence. What a tool has recorded has the number -1. */
+function isOfLaterTransition(entry: HistoryEntry, other: HistoryEntry): boolean {
+  const [own, theirs] = [transitionKey(entry.xml), transitionKey(other.xml)];
+  return own.controller === theirs.controller && theirs.transition >= 0 && own.transition > theirs.transition;
+}
+
+/** Oldest first. A pending operation has no call id yet, and goes before the first entry of a later transition. */
+export function readEntries(recorded: Element): HistoryEntry[] {
+  // Of two entries that nothing tells apart, the one written first has the last word.
+  const all = childrenNamed(recorded, 'lrm_rsc_op').map(readEntry).reverse();
+  if (all.length < 2) return all;
+  const log = all
+    .filter(({ callId }) => callId >= 0)
+    .sort((a, b) => a.callId - b.callId || (a.changedAt ?? 0) - (b.changedAt ?? 0));
+  for (const pending of all.filter(({ callId }) => callId < 0)) {
+    const place = log.findIndex((entry) => isOfLaterTransition(entry, pending));
+    log.splice(place < 0 ? log.length : place, 0, pending);
+  }
+  return log;
+}
+
+const isStop = ({ task, execution }: HistoryEntry): boolean => task === 'stop' && execution === Execution.Done;
+const isStart = ({ task }: HistoryEntry): boolean => task === 'start' || task === 'migrate_from';
+const isRoleChange = ({ task }: HistoryEntry): boolean => task === 'promote' || task === 'demote';
+const findsActive = ({ task, exit }: HistoryEntry): boolean =>
+  task === 'monitor' && (exit === Exit.Success || exit === Exit.Promoted);
+
+/** What belongs to the resource's present run. Where no start is recorded, another sign of life stands in for it. */
+export function sinceStart(log: readonly HistoryEntry[]): HistoryEntry[] {
+  const lastStop = log.findLastIndex(isStop);
+  const lastStart = log.findLastIndex(isStart);
+  if (lastStart >= 0) return lastStart > lastStop ? log.slice(lastStart) : [];
+  const run = log.slice(lastStop + 1);
+  const beginning = run.findLast(isRoleChange) ?? run.find(findsActive);
+  if (beginning) return run.slice(run.indexOf(beginning));
+  return lastStop < 0 ? run : [];
+}

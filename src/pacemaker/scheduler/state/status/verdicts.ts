@@ -1,0 +1,82 @@
+/** What an entry counts as, given the configuration and its age, and what a failure rules out. */
+
+import { Execution, type HistoryEntry, type OnFail } from '../../model/history';
+import type { Node, Primitive } from '../../model/resource';
+import { Role } from '../../model/role';
+import { answerableFor } from '../../model/tree';
+import type { Event } from './fold';
+import type { Ledger } from './ledger';
+import { exitOf, isAnsweredProbe, type Result, resultOf } from './results';
+
+export interface Verdict extends Event, Pick<Result, 'rulesOut'> {
+  /** A failure that passes for a success. */
+  readonly excused: boolean;
+}
+
+const LASTING: readonly OnFail[] = ['stop', 'standby', 'fence', 'migrate'];
+
+export function verdictOn(
+  { configuration: { definitions } }: Ledger,
+  resource: Primitive,
+  node: Node,
+  entry: HistoryEntry,
+  isOutdated: boolean,
+): Verdict {
+  const { outcome, reported, rulesOut } = resultOf(entry, resource);
+  const plain: Verdict = {
+    entry,
+    outcome,
+    reported,
+    rulesOut,
+    onFail: 'ignore',
+    roleLimit: null,
+    lasting: false,
+    excused: false,
+  };
+  if (isOutdated && exitOf(entry) !== entry.expected && !isAnsweredProbe(entry))
+    return { ...plain, outcome: 'expired', rulesOut: null };
+  if (outcome !== 'failure') return plain;
+
+  const asked = definitions.operation(resource, entry.task, entry.intervalMs, node).onFail;
+  // Without its agent a resource cannot stay, whatever is asked for.
+  const onFail = asked === 'ignore' && entry.execution === Execution.NotInstalled ? 'migrate' : asked;
+  // Restarting the container will stop what has failed to stop in it.
+  if (onFail === 'ignore' || (onFail === 'restart-container' && entry.task === 'stop'))
+    return { ...plain, onFail, outcome: 'success', rulesOut: null, excused: true };
+  const waitsToReconnect = onFail === 'reconnect' && resource.reconnectIntervalMs > 0;
+  const ownLimit = entry.task === 'promote' ? Role.Unpromoted : null;
+  return {
+    ...plain,
+    onFail,
+    roleLimit: onFail === 'stop' || waitsToReconnect ? Role.Stopped : ownLimit,
+    lasting: waitsToReconnect || LASTING.includes(onFail),
+  };
+}
+
+function reportFailure(ledger: Ledger, resource: Primitive, node: Node, { entry, rulesOut }: Verdict): void {
+  const { findings } = ledger.configuration.reader;
+  const about = { resource, node, entry };
+  const isHard = rulesOut !== null && entry.execution !== Execution.NotInstalled;
+  if (entry.task === 'stop') {
+    ledger.ban(resource, node, 'failed-stop', entry.key);
+    if (isHard && rulesOut === 'node' && !ledger.canFence(node)) {
+      ledger.block(resource, 'failure');
+      findings.push({ kind: 'stop-failed-unfenced', ...about });
+    }
+  }
+  findings.push({ kind: 'unexpected-result', ...about });
+  if (isHard) findings.push({ kind: 'hard-failure', everywhere: rulesOut === 'cluster', ...about });
+  if (entry.execution === Execution.NotConnected && node.connection) ledger.breakDown(node.connection);
+}
+
+/** Enters what stands whether or not the resource has been recovered since: listings, findings and bans. */
+export function enterVerdict(ledger: Ledger, resource: Primitive, node: Node, verdict: Verdict): void {
+  const { entry, outcome, onFail, roleLimit, rulesOut, excused } = verdict;
+  if (outcome === 'expired')
+    ledger.configuration.reader.findings.push({ kind: 'failure-expired', resource, node, entry });
+  if (excused) ledger.status(resource).failureIgnored = true;
+  if (excused || outcome === 'failure') ledger.list({ resource, node, entry, onFail });
+  if (outcome === 'failure') reportFailure(ledger, resource, node, verdict);
+  if (roleLimit === Role.Stopped) ledger.ban(answerableFor(resource), null, 'on-fail', entry.key);
+  if (rulesOut) ledger.ban(answerableFor(resource), rulesOut === 'node' ? node : null, 'hard-failure', entry.key);
+}
