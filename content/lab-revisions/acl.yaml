@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: c50c69593a9f4f85
   lab:
     id: acl

@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 11685723da404e99
   lab:
     id: alert-smtp

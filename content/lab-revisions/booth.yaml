@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: ddc4c0e5f310ecfe
   lab:
     id: booth

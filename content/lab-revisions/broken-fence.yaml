@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 8236a1edb9d91a04
   lab:
     id: broken-fence
@@ -116,7 +115,7 @@
     - 0.3.0
   lab:
     id: broken-fence
-    format: 2
+    format: 3
     title:
       ko: 고장 난 펜스 장치
       en: A broken fence device

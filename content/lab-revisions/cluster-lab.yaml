@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 476c9d6284ba0978
   lab:
     id: cluster-lab

@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 7d7bc8bb5f5803d7
   lab:
     id: dr

@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 4bfa4e1bd65c661a
   lab:
     id: fence-race
@@ -128,7 +127,7 @@
     - 0.3.0
   lab:
     id: fence-race
-    format: 2
+    format: 3
     title:
       ko: 두 노드와 펜싱 경쟁
       en: Two nodes and their fence race

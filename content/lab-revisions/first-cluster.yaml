@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 4f0ca67db515d108
   lab:
     id: first-cluster

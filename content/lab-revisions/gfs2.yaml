@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: e4d0f4d2023cdb9d
   lab:
     id: gfs2

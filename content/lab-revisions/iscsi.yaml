@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 8651529867b4b1d2
   lab:
     id: iscsi

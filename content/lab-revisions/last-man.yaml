@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 63e4060fe9b1b25a
   lab:
     id: last-man

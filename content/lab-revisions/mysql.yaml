@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 03fd6a1f7ba69b9a
   lab:
     id: mysql

@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: d2e37757d6b2044b
   lab:
     id: nfs-vdo

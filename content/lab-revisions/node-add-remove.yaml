@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 8f75ff4f12ba1dfd
   lab:
     id: node-add-remove

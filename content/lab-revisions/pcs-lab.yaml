@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 3e8ad130460620b6
   lab:
     id: pcs-lab

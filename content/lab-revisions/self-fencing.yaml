@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: fef9e3d911a9930c
   lab:
     id: self-fencing

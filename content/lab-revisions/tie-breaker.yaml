@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: e5ab807458b69424
   lab:
     id: tie-breaker

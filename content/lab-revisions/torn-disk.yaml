@@ -3,7 +3,6 @@
   releases:
     - 0.1.0
     - 0.2.0
-    - 0.3.0
   print: 2921a795ad2bb398
   lab:
     id: torn-disk
