@@ -56,6 +56,13 @@ describe('a cause with a fix is gone after the fix', () => {
     ['no-device', 'There is /dev/data/files', store, 'node1# pcs resource update fs device=/dev/data/filez'],
     ['wrong-fstype', 'holds xfs', store, 'node1# pcs resource update fs fstype=ext4'],
     ['no-volume-group', 'There is data', store, 'node1# pcs resource update vg vgname=date'],
+    [
+      'fail-count',
+      'on-fail=stop',
+      vip,
+      'node1# pcs resource update vip op monitor interval=5s on-fail=stop --wait',
+      ...['node1', 'node2'].map((node) => `${node}# ip addr del 192.168.90.200/24 dev eth1; sleep 10`),
+    ],
     ['bad-parameter', 'There is eth1', vip, 'node1# pcs resource update vip nic=eht1'],
     [
       'unknown-parameter',

@@ -115,6 +115,13 @@ async function failureCauses(
   const base = { resource: id, machine: name, look: on(cluster.machine, 'pcs status --full') };
   const { operation, reason, timedOut, rc } = again ?? failure;
   const said = timedOut ? 'Timed Out' : reason || `exit status ${rc}`;
+  if (!again && outcome.why.is === 'stopped-by-failure') {
+    const text = {
+      ko: `${name}에서 ${id} 리소스의 ${operation} 작업이 실패했습니다(${said}). 이 작업에 on-fail=stop 설정이 있어, 실패 기록을 지울 때까지 어느 노드에서도 시작하지 않습니다.`,
+      en: `The ${operation} of ${id} failed on ${name} (${said}). It has on-fail=stop, so ${id} stays stopped on every node until that is cleaned up.`,
+    };
+    return [{ ...base, kind: 'fail-count', text, fix: cleanup }];
+  }
   if (!again) {
     const text = {
       ko: `${name}에서 ${id} 리소스의 ${operation} 작업이 실패한 기록(${said})이 남아 있어, 클러스터가 그 노드에서 다시 시도하지 않습니다.`,
@@ -123,9 +130,19 @@ async function failureCauses(
     return [{ ...base, kind: 'fail-count', text, fix: cleanup }];
   }
   const where = machineOfNode(world, again.node)?.name ?? again.node;
+  // Pacemaker only says that a unit failed. Why it did is in the unit's own journal.
+  const journal = primitive.class === 'systemd' ? `journalctl -u ${primitive.type}` : null;
   const text = {
-    ko: `${where}에서 ${id} 리소스의 ${operation} 작업이 실패합니다: ${said}`,
-    en: `The ${operation} of ${id} fails on ${where}: ${said}`,
+    ko: `${where}에서 ${id} 리소스의 ${operation} 작업이 실패합니다: ${said}${journal ? `. 원인은 그 노드에서 ${journal} 명령으로 확인합니다.` : ''}`,
+    en: `The ${operation} of ${id} fails on ${where}: ${said}${journal ? `. Run ${journal} there to see why.` : ''}`,
   };
-  return [{ ...base, machine: where, kind: outcome.why.is === 'blocked' ? 'blocked' : 'agent-failed', text }];
+  return [
+    {
+      ...base,
+      ...(journal && { look: on(where, journal) }),
+      machine: where,
+      kind: outcome.why.is === 'blocked' ? 'blocked' : 'agent-failed',
+      text,
+    },
+  ];
 }

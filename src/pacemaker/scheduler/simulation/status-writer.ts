@@ -84,16 +84,18 @@ export function hasHistory(cib: Element, name: string): boolean {
   return descendant(cib, 'status')?.children.some((state) => hasHistoryOn(state, name)) ?? false;
 }
 
-function historyOf(state: Element, { name, agent }: Result): Element {
+function historyOf(state: Element, { name, agent }: Result): { history: Element; lastCall: number } {
   const resources = childOf(childOf(state, 'lrm', { id: state.attributes.id ?? '' }), 'lrm_resources');
-  // Where the name is there twice, neither is taken to be the one.
-  const isAmbiguous = resources.children.filter(({ attributes }) => attributes.id === name).length > 1;
-  const history = isAmbiguous ? element('lrm_resource', { id: name }) : childWithId(resources, 'lrm_resource', name);
-  if (isAmbiguous) resources.children.push(history);
+  const history = childWithId(resources, 'lrm_resource', name);
+  // Where the name is there twice, the first history takes the other's entries, and calls are counted from the start.
+  const others = resources.children.filter((each) => each !== history && each.attributes.id === name);
+  for (const { attributes } of others.flatMap(({ children }) => children))
+    Object.assign(childWithId(history, 'lrm_rsc_op', attributes.id ?? '').attributes, attributes);
   Object.assign(history.attributes, { class: agent.class }, agent.provider && { provider: agent.provider }, {
     type: agent.type,
   });
-  return history;
+  const calls = others.length > 0 ? [] : history.children.map(({ attributes }) => Number(attributes['call-id']) || 0);
+  return { history, lastCall: Math.max(0, ...calls) };
 }
 
 /** The entries that a result replaces: a failure is kept in a second one, which later successes leave alone. */
@@ -106,10 +108,10 @@ function entryIds(task: string, { name, intervalMs, attributes, exit, expected, 
 
 export function recordResult(cib: Element, state: Element, result: Result): void {
   const { name, intervalMs, attributes, exit, expected } = result;
-  const history = historyOf(state, result);
+  const { history, lastCall } = historyOf(state, result);
   // After a reload the resource is as if it had been started with the new parameters.
   const task = result.task.startsWith('reload') ? 'start' : result.task;
-  const callId = Math.max(0, ...history.children.map((entry) => Number(entry.attributes['call-id']) || 0)) + 1;
+  const callId = lastCall + 1;
   const key = `${callId}:-1:${expected}:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx`;
   const digested = Object.entries(attributes).filter(
     ([each]) => !each.startsWith('CRM_meta_') || (intervalMs > 0 && each === 'CRM_meta_timeout'),
