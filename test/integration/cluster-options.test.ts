@@ -175,7 +175,7 @@ describe('resources that the cluster leaves alone', () => {
     await sh(
       `pcs node standby node2 node3; ${dummy('a', 'op monitor interval=5s --wait')}; pcs resource unmanage a; pcs node unstandby --all`,
     );
-    expect(await refusal('node1', 'pcs resource move a node2')).toContain('Unable to move');
+    expect(await refusal('node1', 'pcs resource move a node2')).toContain("'a' is unmanaged");
     expect(await sh('pcs resource debug-stop a; sleep 10; pcs resource')).toMatch(/(FAILED|Stopped).*unmanaged/);
     expect(await sh('pcs resource debug-start a; sleep 10; pcs resource')).toMatch(/Started node1.*unmanaged/);
     expect(await refusal('node1', `${dummy('b', '--disabled')}; pcs resource move b node2`)).toContain('not running');
