@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
 import { ROOT } from './graph.ts';
@@ -18,12 +19,30 @@ const sourceUrls: Plugin = {
   },
 };
 
+/** The site in the same package has SQLite's binary already, and it is half a megabyte. The site must be built first. */
+const sharedSqlite: Plugin = {
+  name: 'quorate-shared-sqlite',
+  enforce: 'pre',
+  resolveId: {
+    filter: { id: /sqlite3\.wasm\?/ },
+    handler() {
+      const assets = join(ROOT, 'dist/assets');
+      const chunk = readdirSync(assets).find(
+        (name) =>
+          name.startsWith('sqlite3-') && readFileSync(join(assets, name), 'utf8').includes('data:application/wasm'),
+      );
+      if (!chunk) throw new Error('the site has no chunk with SQLite');
+      return { id: `../dist/assets/${chunk}`, external: true };
+    },
+  },
+};
+
 /** The `quorate` command with all its dependencies, as dist-command/main.js, for the npm package. */
 export default defineConfig({
   root: ROOT,
   publicDir: false,
   logLevel: 'warn',
-  plugins: [sourceUrls, notices()],
+  plugins: [sourceUrls, sharedSqlite, notices()],
   ssr: { noExternal: true },
   build: {
     ssr: 'src/cli/main.ts',

@@ -139,7 +139,7 @@ async function failureCauses(
   return [
     {
       ...base,
-      ...(journal && { look: on(where, journal) }),
+      ...(journal && { look: on({ name: where }, journal) }),
       machine: where,
       kind: outcome.why.is === 'blocked' ? 'blocked' : 'agent-failed',
       text,
