@@ -106,3 +106,11 @@ test('a cluster with fencing enabled and no fence device still stops', async () 
   const running = 'pcs resource create web ocf:pacemaker:Dummy --wait && pcs property set stonith-enabled=true';
   expect(await run(`${running} && timeout 60 pcs cluster stop --all`)).toMatch(/rc 0\n$/);
 });
+
+test('a cleanup has a resource probed again where its agent was missing', async () => {
+  const agent = '/usr/lib/ocf/resource.d/shop/till';
+  const create = 'pcs node standby node2.example.com; pcs resource create till ocf:shop:till --force; sleep 10';
+  const install = `mkdir /usr/lib/ocf/resource.d/shop; cp /usr/lib/ocf/resource.d/heartbeat/Dummy ${agent}`;
+  const output = await run(`${create}; ${install}; pcs resource cleanup; sleep 10; pcs resource`);
+  expect(output).toMatch(/till.*Started node1/);
+});

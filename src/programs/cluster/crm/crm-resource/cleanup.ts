@@ -47,10 +47,12 @@ function isMeant(context: Context, operationKey: string, resource: string): bool
   return operationKey === `${resource}_${operation}_${parseInterval(interval)}`;
 }
 
+/** A probe that found the agent missing counts too, although the status doesn't list it as a failure. */
 function hasFailed(context: Context, resource: string, nodeName: string): boolean {
-  return context.cluster.failures.some(
-    ({ node, entry }) => node.name === nodeName && isMeant(context, entry.key, resource),
-  );
+  const { cluster } = context;
+  const listed = cluster.failures.filter(({ node }) => node.name === nodeName).map(({ entry }) => entry);
+  const probes = cluster.node(nodeName)?.histories.flatMap(({ unavailable }) => unavailable ?? []) ?? [];
+  return [...listed, ...probes].some(({ key }) => isMeant(context, key, resource));
 }
 
 /** Replies that are still waited for, and what is done while they come. */
