@@ -1,13 +1,23 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parse } from 'yaml';
+import { LAB_FORMAT } from '../../src/lab/format/schema';
+import { DEMANDS, type Demand } from '../../src/lab/prover/demands';
 import { ensureChromium, ensureHeadlessShell } from '../browsers.mjs';
 import { playwrightCounts, vitestCounts } from './reports';
 import type { Check } from './runner';
 
 const SHARED = fileURLToPath(new URL('../../../shared', import.meta.url));
 const RECORDINGS = join(SHARED, 'oracle', 'cluster');
+
+const LAB_CHECK = ['node', 'bin/quorate.mjs', 'lab', 'check'] as const;
+const MUTANT_DEMANDS: readonly Demand[] = ['spelling', 'harm', 'typo'];
+const PLAIN_DEMANDS = DEMANDS.filter((demand) => !MUTANT_DEMANDS.includes(demand));
+
+const labsOfFormat = (format: number): string[] =>
+  readdirSync('labs').filter((id) => parse(readFileSync(join('labs', id, 'lab.yaml'), 'utf8')).format === format);
 
 /** Every check, in the order in which each queue runs them. Test runners write their reports into the given folder. */
 export function allChecks(reports: string): Check[] {
@@ -49,7 +59,13 @@ export function allChecks(reports: string): Check[] {
       },
       count: () => playwrightCounts(browserReport),
     },
-    { name: 'labs', command: ['node', 'bin/quorate.mjs', 'lab', 'check'], background: true },
+    { name: 'labs', command: [...LAB_CHECK, '--only', PLAIN_DEMANDS.join()], background: true },
+    // In labs of earlier formats a mutant can only warn, which is not worth minutes of every run.
+    {
+      name: 'mutants of labs',
+      command: [...LAB_CHECK, '--only', MUTANT_DEMANDS.join(), ...labsOfFormat(LAB_FORMAT)],
+      background: true,
+    },
     {
       name: 'conformance',
       command: ['node', 'tools/run.mjs', 'tools/conformance.ts', SHARED],
