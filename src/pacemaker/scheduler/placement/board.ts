@@ -9,9 +9,6 @@ import type { ScoreSheet } from './score-sheet';
 import { startingScores } from './starting-scores';
 import type { Score } from './terms';
 
-/** Gives a resource its turn, unless it has had it or is having it. */
-export type Settle = (resource: Resource) => void;
-
 export const NOWHERE: Assignment = { node: null, role: Role.Stopped };
 
 /** What has been decided so far. Resources are placed one at a time, and each sees the decisions before it. */
@@ -22,6 +19,8 @@ export class Board {
   readonly promotionScores = new Map<Resource, Score>();
   /** The instances of each clone in the order of their claim to a node or, once that is decided, to promotion. */
   readonly rankings = new Map<Resource, readonly Resource[]>();
+  /** The node that an instance, or each of its members, is trying to keep. */
+  readonly claims = new Map<Primitive, Node | null>();
   /** Resources whose turn has begun and not ended. */
   readonly waiting = new Set<Resource>();
   /** Clones, groups and bundles whose turn is over. */
@@ -97,8 +96,9 @@ export class Board {
     if (node) this.#assignments.set(primitive, { node, role });
   }
 
-  /** Takes a decision back, so that the resource can have another turn. */
-  revoke(primitive: Primitive): void {
+  /** Takes a decision back, so that the resource can have another turn with the scores that it had. */
+  revoke(primitive: Primitive, sheet: ScoreSheet): void {
+    this.write(primitive, sheet);
     const node = this.nodeOf(primitive);
     this.#assignments.delete(primitive);
     if (!node) return;

@@ -1,17 +1,16 @@
 import type { Cluster } from '../model/cluster';
+import { giveTurn } from './agenda';
 import { Board, NOWHERE } from './board';
 import { rankNodes } from './node-choice';
 import type { Placement } from './placement';
 import { capacityLine, momentLines } from './report';
 import { connectionsAmong, turnOrder } from './turn-order';
-import { Turns } from './turns';
 
 /** Decides on a node and a role for each resource: see docs/scheduler-placement.md. */
 export function place(cluster: Cluster): Placement {
   const board = new Board(cluster);
   const order = turnOrder(board);
-  const { settle } = new Turns(board);
-  for (const resource of [...connectionsAmong(order), ...order]) settle(resource);
+  for (const resource of [...connectionsAmong(order), ...order]) giveTurn(board, resource);
   return {
     order,
     of: (primitive) => board.assignment(primitive) ?? NOWHERE,

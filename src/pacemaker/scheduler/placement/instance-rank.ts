@@ -35,11 +35,7 @@ export const byNumber: Comparison<Resource> = (a, b) =>
   (a.instance ?? 0) - (b.instance ?? 0) || compareText(a.id, b.id);
 
 /** Instances that can stay where they are come first, so that no other takes their node. */
-export function byClaim(
-  board: Board,
-  priorityOf: (instance: Resource) => number,
-  load: (node: Node) => number = () => 0,
-): Comparison<Resource> {
+export function byClaim(board: Board, priorityOf: (instance: Resource) => number): Comparison<Resource> {
   const nodesOf = remembered(activeNodes);
   const homeOf = remembered((instance: Resource) => {
     const [node] = nodesOf(instance);
@@ -51,7 +47,6 @@ export function byClaim(
   };
   const comfortOf = remembered((instance: Resource) => comfort(board, instance, homeOf(instance) as Node));
   const atHome = byCriteria<Resource>(
-    higher((instance) => -load(homeOf(instance) as Node)),
     higher((instance) => !hasFailed(instance)),
     higher(comfortOf),
   );

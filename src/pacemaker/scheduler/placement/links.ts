@@ -80,8 +80,9 @@ class Side {
     this.#links.set(resource, links);
   }
 
-  clear(resource: Resource): void {
-    this.#links.delete(resource);
+  move(from: Resource, to: Resource): void {
+    for (const link of this.of(from)) this.add(to, link);
+    this.#links.delete(from);
   }
 }
 

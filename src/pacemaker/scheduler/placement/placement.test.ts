@@ -158,6 +158,25 @@ describe('a clone', () => {
     expect(placed({ resources }).nodes('k')).toEqual(['node1', 'node2', 'node3', 'node1']);
   });
 
+  it('counts a colocation twice for an instance that has not kept its node', () => {
+    const { terms, nodes } = placed({
+      resources: clone({ 'clone-max': 1 }) + dummy('b'),
+      constraints: on('b', 1, 'INFINITY') + together('k', 'b', 100),
+      history: { node2: ran('a', 'start') },
+    });
+    const pull = ['colocation', 'k-with-b', 100];
+    expect([nodes('k'), terms('a:0', 1)]).toEqual([['node1'], [pull, pull]]);
+  });
+
+  it('runs unpromoted on a node that only its promoted role has to avoid', () => {
+    const { nodes, promoted } = placed({
+      resources: clone({ promotable: 'true' }) + dummy('b'),
+      constraints: on('b', 1, 'INFINITY') + together('k', 'b', '-INFINITY', 'rsc-role="Promoted"'),
+      transient: { node1: { 'master-a': '10' }, node2: { 'master-a': '5' } },
+    });
+    expect([nodes('k').sort(), promoted('k')]).toEqual([['node1', 'node2', 'node3'], ['node2']]);
+  });
+
   it('promotes the highest score, and none without a score', () => {
     const resources = clone({ promotable: 'true' });
     const transient = { node1: { 'master-a': '5' }, node2: { 'master-a': '10' } };

@@ -1,0 +1,102 @@
+/** Which instances of a promotable clone are promoted. */
+
+import type { Clone, Node, Resource } from '../../model/resource';
+import { Role } from '../../model/role';
+import { INFINITY } from '../../model/score';
+import { currentRole, primitivesOf } from '../../model/tree';
+import type { Board } from '../board';
+import { byClaim } from '../instance-rank';
+import { byCriteria, higher, ranked, remembered } from '../ranking';
+import type { ScoreSheet } from '../score-sheet';
+import { banSource } from '../starting-scores';
+import { type Score, source, sumOfTerms } from '../terms';
+import { hasInfluence, wishOf, withWishes } from '../wishes';
+import { fitnessTerms } from './fitness';
+
+function fitnessOf(board: Board, clone: Clone, instance: Resource): Score {
+  const node = board.nodeOf(instance);
+  const terms = node ? fitnessTerms(board, { clone, instance, node }) : [];
+  return { node, terms, value: sumOfTerms(terms) };
+}
+
+const isFit = (score: Score): score is Score & { node: Node } => score.node !== null && score.value >= 0;
+
+function withFitness(start: ScoreSheet, { node, value, terms }: Score): ScoreSheet {
+  const here = (amount: number) => (each: Node) => (each === node ? amount : undefined);
+  const itemized = terms.reduce((sheet, term) => sheet.add(term, here(term.value)), start);
+  const whole = start.add(source('promotion'), here(value));
+  // Sums saturate, so the terms one by one may not come to what their sum does.
+  return node && itemized.scoreOn(node) === whole.scoreOn(node) ? itemized : whole;
+}
+
+/** The clone's scores as they count for the promoted role. */
+function promotionSheet(board: Board, clone: Clone, fitness: readonly Score[]): ScoreSheet {
+  const { primaries, dependents } = board.links;
+  const above = primaries
+    .of(clone)
+    .filter(({ dependentRole }) => dependentRole === Role.Promoted)
+    .flatMap((link) => wishOf(board, link.primary, link, 'dependents', new Set([clone])));
+  const below = dependents
+    .of(clone)
+    .filter((link) => link.primaryRole === Role.Promoted && hasInfluence(link))
+    .flatMap((link) => wishOf(board, link.dependent, link, 'dependents', new Set([clone])));
+  let sheet = fitness.filter(isFit).reduce(withFitness, board.sheet(clone));
+  for (const wish of above)
+    sheet = withWishes(board, sheet, [wish], { drops: wish.link.score >= INFINITY ? 'onward' : 'any' });
+  sheet = withWishes(board, sheet, below, { drops: 'any', keepsNodes: true });
+  for (const ban of board.cluster.bans)
+    if (ban.resource === clone && ban.role === Role.Promoted) sheet = sheet.ban(banSource(ban), () => true);
+  return sheet;
+}
+
+function mayBePromoted(
+  board: Board,
+  instance: Resource,
+  { node, value }: Score,
+  taken: readonly Node[],
+  clone: Clone,
+): boolean {
+  const { hasQuorum, options } = board.cluster;
+  if (!node) return false;
+  const leftAlone = primitivesOf(instance).filter((each) => board.isLeftAlone(each));
+  if (leftAlone.length > 0) return leftAlone.some(({ status }) => status.role === Role.Promoted);
+  if (currentRole(instance) !== Role.Promoted && !hasQuorum && options.noQuorumPolicy === 'freeze') return false;
+  const machine = node.connection?.container;
+  if (value < 0 || !board.isUsable(node) || (machine && !board.nodeOf(machine))) return false;
+  return taken.length < clone.promotedMax && taken.filter((each) => each === node).length < clone.promotedNodeMax;
+}
+
+/** The instances with their promotion scores, best first. */
+function rankForPromotion(board: Board, clone: Clone): [Resource, Score][] {
+  const instances = board.rankings.get(clone) ?? clone.children;
+  const fitness = remembered((instance: Resource) => fitnessOf(board, clone, instance));
+  const sheet = promotionSheet(board, clone, instances.map(fitness));
+  board.write(clone, sheet);
+  const scoreOf = remembered((instance: Resource) => {
+    const own = fitness(instance);
+    return isFit(own) && own.terms[0]?.kind !== 'unmanaged' ? sheet.explain(own.node) : own;
+  });
+  const byMerit = byCriteria<Resource>(
+    higher((instance) => scoreOf(instance).value),
+    higher(currentRole),
+    byClaim(board, (instance) => fitness(instance).value),
+  );
+  return ranked(instances, byMerit).map((instance) => [instance, scoreOf(instance)]);
+}
+
+export function electPromoted(board: Board, clone: Clone): void {
+  if (!clone.promotable) return;
+  const ranking = rankForPromotion(board, clone);
+  board.rankings.set(
+    clone,
+    ranking.map(([instance]) => instance),
+  );
+  const taken: Node[] = [];
+  for (const [instance, score] of ranking) {
+    board.promotionScores.set(instance, score);
+    board.moments.push({ kind: 'promotion', instance, node: score.node, score: score.value });
+    if (!score.node || !mayBePromoted(board, instance, score, taken, clone)) continue;
+    taken.push(score.node);
+    for (const member of primitivesOf(instance)) board.setRole(member, Role.Promoted);
+  }
+}

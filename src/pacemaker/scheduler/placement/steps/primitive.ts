@@ -1,0 +1,65 @@
+/** The turn of a primitive: the last terms of its scores, and the choice of a node. */
+
+import type { Primitive } from '../../model/resource';
+import { Role } from '../../model/role';
+import { INFINITY } from '../../model/score';
+import { homeOf, isPromotable } from '../../model/tree';
+import { type Board, NOWHERE, roleLimit } from '../board';
+import { fitToCapacity } from '../capacity';
+import { concernsRole, following, isAboutRoleOfClone } from '../follow';
+import type { Link } from '../links';
+import { chooseNode } from '../node-choice';
+import { type Source, source } from '../terms';
+import { wishesAround, withWishes } from '../wishes';
+import { type Prerequisites, reportScores, type Step } from './step';
+
+/** A colocation of its promoted role, or a mere preference about the primary's role, never costs a resource its last node. */
+const givesWay = (link: Link, primitive: Primitive): boolean =>
+  (concernsRole(link, primitive) && link.dependentRole === Role.Promoted) ||
+  (isAboutRoleOfClone(link) && Math.abs(link.score) < INFINITY);
+
+function* followPrimaries(board: Board, primitive: Primitive): Prerequisites {
+  for (const link of board.links.primaries.of(primitive)) {
+    yield link.primary;
+    const sheet = following(board, board.sheet(primitive), link, primitive);
+    if (!givesWay(link, primitive) || board.hasOpenNode(sheet)) board.write(primitive, sheet);
+  }
+}
+
+function hearDependents(board: Board, primitive: Primitive): void {
+  const wishes = wishesAround(board, primitive, 'dependents');
+  board.write(primitive, withWishes(board, board.sheet(primitive), wishes, { drops: 'any' }));
+}
+
+/** What is behind a limit to a primitive's role. */
+export const limitSource = ({ targetRole }: Primitive): Source =>
+  source(targetRole === null ? 'failed-operation' : 'target-role');
+
+function banIfStopped(board: Board, primitive: Primitive): void {
+  if (roleLimit(primitive) !== Role.Stopped) return;
+  board.write(
+    primitive,
+    board.sheet(primitive).admit(limitSource(primitive), () => -INFINITY),
+  );
+}
+
+function takeNode(board: Board, primitive: Primitive): void {
+  if (board.isLeftAlone(primitive)) {
+    const node = homeOf(primitive);
+    board.assign(primitive, node ? { node, role: primitive.status.role } : NOWHERE);
+    return;
+  }
+  const roomiest = fitToCapacity(board, primitive);
+  const node = board.cluster.options.stopAllResources
+    ? null
+    : chooseNode(board, primitive, board.claims.get(primitive) ?? roomiest);
+  board.assign(primitive, node ? { node, role: isPromotable(primitive) ? Role.Unpromoted : Role.Started } : NOWHERE);
+}
+
+export const PRIMITIVE_STEPS: readonly Step<Primitive>[] = [
+  followPrimaries,
+  hearDependents,
+  banIfStopped,
+  reportScores,
+  takeNode,
+];

@@ -1,0 +1,115 @@
+/** Spreads the instances of a clone, or the containers of a bundle, over the nodes. */
+
+import type { Bundle, Clone, Node, Resource } from '../../model/resource';
+import { INFINITY } from '../../model/score';
+import { activeNodes, primitivesOf } from '../../model/tree';
+import { bestAgentScore } from '../agent-scores';
+import type { Board } from '../board';
+import { byClaim } from '../instance-rank';
+import { ranked, remembered } from '../ranking';
+import { source } from '../terms';
+import { hasInfluence } from '../wishes';
+import type { Prerequisites } from './step';
+
+interface Quota {
+  readonly owner: Clone | Bundle;
+  readonly instances: readonly Resource[];
+  readonly total: number;
+  readonly perNode: number;
+}
+
+/** An instance's chance of a node: of the one that it is active on, or of any. */
+interface Offer {
+  readonly instance: Resource;
+  readonly home: Node | null;
+}
+
+/** The places that a quota allows, and which of them are taken. */
+class Seats {
+  readonly #taken = new Map<Node, number>();
+  readonly #open: ReadonlySet<Node>;
+  #left: number;
+
+  constructor(
+    board: Board,
+    private readonly quota: Quota,
+  ) {
+    const sheet = board.sheet(quota.owner);
+    this.#open = new Set(sheet.candidates.filter((node) => board.isOpen(sheet, node)));
+    this.#left = quota.total;
+  }
+
+  get areGone(): boolean {
+    return this.#left <= 0;
+  }
+
+  isFree(node: Node): boolean {
+    return this.#open.has(node) && this.#takenOn(node) < this.quota.perNode;
+  }
+
+  hasEvenShare(node: Node): boolean {
+    return this.#takenOn(node) >= Math.max(1, Math.floor(this.quota.total / Math.max(1, this.#open.size)));
+  }
+
+  take(node: Node): void {
+    this.#taken.set(node, this.#takenOn(node) + 1);
+    this.#left--;
+  }
+
+  #takenOn(node: Node): number {
+    return this.#taken.get(node) ?? 0;
+  }
+}
+
+/** Each offer is drawn up once the one before it has been answered. */
+function* offers(board: Board, queue: readonly Resource[], seats: Seats): Iterable<Offer> {
+  for (const instance of queue) {
+    const [home] = activeNodes(instance);
+    const hasFailed = instance.kind === 'primitive' && instance.status.failed;
+    if (home && !hasFailed && board.isUsable(home) && !seats.areGone && !seats.hasEvenShare(home))
+      yield { instance, home };
+  }
+  for (const instance of queue) yield { instance, home: null };
+}
+
+/** Mere preferences only matter to instances that are too few for all the nodes. */
+function inheritLinks({ links }: Board, owner: Resource, instance: Resource, areFew: boolean): void {
+  for (const link of links.primaries.of(owner))
+    if (areFew || link.score < 0 || link.score >= INFINITY) links.primaries.add(instance, link);
+  for (const link of links.dependents.of(owner))
+    if ((areFew || link.score < 0) && hasInfluence(link, instance)) links.dependents.add(instance, link);
+}
+
+function* answer(board: Board, { instance, home }: Offer, seats: Seats): Prerequisites {
+  if (home && board.sheet(instance).scoreOn(home) < 0) return;
+  board.writeAll(instance, (sheet) =>
+    sheet.ban(source('clone-node-max'), (node) => instance.orphan || !seats.isFree(node)),
+  );
+  const before = board.sheet(instance);
+  const members = primitivesOf(instance);
+  for (const member of members) board.claims.set(member, home);
+  yield instance;
+  const [node] = board.nodesOf(instance);
+  if (!node) return;
+  if (!home || node === home) seats.take(node);
+  else if (instance.kind === 'primitive') board.revoke(instance, before);
+}
+
+export function* spread(board: Board, quota: Quota): Prerequisites {
+  const { owner, instances, total } = quota;
+  const priorityOf = remembered((instance: Resource) => Math.max(instance.priority, bestAgentScore(board, instance)));
+  const queue = ranked(instances, byClaim(board, priorityOf));
+  board.rankings.set(owner, queue);
+  const areFew = total < board.sheet(owner).candidates.filter((node) => board.isUsable(node)).length;
+  const seats = new Seats(board, quota);
+  for (const offer of offers(board, queue, seats)) {
+    const { instance } = offer;
+    if (board.isSettled(instance)) continue;
+    if (seats.areGone) {
+      board.writeAll(instance, (sheet) => sheet.admit(source('clone-max'), () => -INFINITY));
+    } else {
+      inheritLinks(board, owner, instance, areFew);
+      yield* answer(board, offer, seats);
+    }
+  }
+}
