@@ -1,97 +1,138 @@
-/** What a plan does to each resource, in one word, with the action that tells why. */
+/** What the summary says of each resource: a verb, and the cause that is worth naming. */
 
-import type { Node, Primitive } from '../model/resource';
+import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
 import { homeOf, primitivesOf } from '../model/tree';
 import type { Plan } from '../plan';
 import { type Action, type Cause, runs } from '../plan/action';
 import { isLeftAlone } from '../plan/obstacles';
-
-export type Verb =
-  | 'Start'
-  | 'Stop'
-  | 'Restart'
-  | 'Recover'
-  | 'Move'
-  | 'Migrate'
-  | 'Reload'
-  | 'Promote'
-  | 'Demote'
-  | 'Re-promote';
+import { requiresFencing } from '../plan/recovery';
 
 export interface Change {
-  readonly verb: Verb;
+  readonly verb: (typeof LINES)[number][0];
   readonly resource: Primitive;
   readonly from: Node | null;
   readonly to: Node | null;
-  /** The action that stands for the change. If it is blocked, so is the change. */
+  /** The action that stands for the change. */
   readonly action: Action;
-  /** What has brought the change about or holds it up, if that lies outside the resource and its placement. */
   readonly cause: Cause | null;
 }
 
-/** These are worth a remark; the other causes go without saying. */
-const REMARKABLE = new Set(['nowhere-to-run', 'definition-changed', 'no-quorum', 'quorum-freeze', 'colocation']);
-
-/** The first thing that was concluded about an action because of something else. */
-function causeOf(plan: Plan, action: Action | undefined): Cause | null {
-  if (!action) return null;
-  const { resource, required, blocked } = action;
-  const migration = resource && plan.migrations.get(resource);
-  const grounding = migration?.stop === action ? migration.ruledOut.cause : null;
-  if (grounding?.kind === 'no-migration') return grounding;
-  const facts = blocked.turn <= required.turn ? [blocked, required] : [required, blocked];
-  for (const { cause } of facts) {
-    // Pacemaker names a changed definition only for a resource that requires quorum or more.
-    if (!cause || (cause.kind === 'definition-changed' && resource?.requires === 'nothing')) continue;
-    if (REMARKABLE.has(cause.kind) || ('other' in cause && cause.other.resource !== resource)) return cause;
-    if (cause.kind === 'multiple-active' && resource?.multipleActive === 'stop_unexpected' && action.task === 'stop')
-      return cause;
-  }
-  return null;
+/** A resource as one line of the summary sees it: from one of the nodes that it is active on. */
+interface Subject {
+  readonly resource: Primitive;
+  readonly from: Node | null;
+  readonly to: Node | null;
+  readonly role: Role;
+  action(task: string): Action | undefined;
 }
 
+const needs = (subject: Subject, task: string): boolean => subject.action(task)?.required.holds === true;
+
+const TRAITS = {
+  inactive: ({ from }) => !from,
+  unplaced: ({ to }) => !to,
+  elsewhere: ({ from, to }) => from !== to,
+  // A failure that a demotion deals with is not what a restart recovers from.
+  failed: ({ resource: { status } }) =>
+    status.failed && (status.mustStop || !status.histories.some(({ failure }) => failure?.onFail === 'demote')),
+  'to be promoted': ({ role }) => role === Role.Promoted,
+  rises: ({ resource, role }) => role > resource.status.role,
+  'goes down': (subject) => needs(subject, subject.action('stop') ? 'stop' : 'start'),
+  'cannot start': ({ action }) => action('start')?.blocked.holds !== false,
+  migrates: ({ action }) => {
+    const arrival = action('migrate_from');
+    return arrival !== undefined && runs(arrival);
+  },
+  reloads: (subject) => needs(subject, 'reload-agent'),
+  promotes: (subject) => needs(subject, 'promote'),
+  demotes: (subject) => needs(subject, 'demote'),
+} satisfies Record<string, (subject: Subject) => boolean>;
+
+type Line = readonly [
+  verb: string,
+  when: readonly (keyof typeof TRAITS)[],
+  task: string,
+  explainedBy: readonly string[],
+];
+
+/** The first row whose traits all hold gives the verb, the task that stands for it, and the tasks that may tell why. */
+const LINES = [
+  ['Promote', ['inactive', 'to be promoted'], 'promote', ['promote']],
+  ['Start', ['inactive'], 'start', ['start']],
+  ['Stop', ['unplaced'], 'stop', ['stop', 'start']],
+  ['Stop', ['goes down', 'cannot start'], 'stop', ['stop', 'start']],
+  ['Migrate', ['migrates'], 'start', ['start']],
+  ['Recover', ['goes down', 'failed'], 'stop', ['stop']],
+  ['Move', ['goes down', 'elsewhere'], 'stop', ['stop']],
+  ['Restart', ['goes down'], 'start', ['start']],
+  ['Re-promote', ['demotes', 'promotes', 'to be promoted'], 'demote', ['demote']],
+  ['Demote', ['demotes'], 'demote', ['demote']],
+  ['Promote', ['promotes', 'rises'], 'promote', ['promote']],
+  ['Reload', ['reloads'], 'reload-agent', []],
+] as const satisfies readonly Line[];
+
 export function changesOf(plan: Plan): Change[] {
-  return plan.resources.flatMap((resource) => {
-    const parts =
-      resource.kind === 'bundle'
-        ? resource.replicas.flatMap(({ ip, container, connection, instance }) => [ip, container, connection, instance])
-        : primitivesOf(resource);
-    return parts.flatMap((part) => (part && !isLeftAlone(plan.cluster, part) ? changesTo(plan, part) : []));
+  return plan.resources
+    .flatMap(inSummaryOrder)
+    .flatMap((resource) => subjectsOf(plan, resource))
+    .flatMap((subject) => changeTo(plan, subject) ?? []);
+}
+
+function inSummaryOrder(resource: Resource): readonly Primitive[] {
+  if (resource.kind !== 'bundle') return primitivesOf(resource);
+  return resource.replicas.flatMap(({ ip, container, connection, instance }) =>
+    [ip, container, connection, instance].filter((part) => part !== null),
+  );
+}
+
+const isAtRest = ({ task, required, blocked }: Action): boolean =>
+  task === 'probe' || !(required.holds || blocked.holds);
+
+/** A resource without a place has a line for each node that it leaves. Any other has one at most. */
+function subjectsOf(plan: Plan, resource: Primitive): Subject[] {
+  if (isLeftAlone(plan.cluster, resource) || plan.actionsOf(resource).every(isAtRest)) return [];
+  const { node: to, role } = plan.target(resource);
+  const origins = to ? [originOf(plan, resource)] : resource.status.activeOn;
+  return origins.map((from) => {
+    const action = (task: string) =>
+      plan.find(resource, task, task === 'stop' || task === 'demote' ? from : to) ?? plan.find(resource, task);
+    return { resource, from, to, role, action };
   });
 }
 
-function changesTo(plan: Plan, resource: Primitive): Change[] {
-  const { role, activeOn, failed, mustStop } = resource.status;
-  // What waits for fencing is reported from the first node that has it, lost or not.
-  const waits = resource.requires === 'fencing' || resource.requires === 'unfencing';
-  const { node: to, role: nextRole } = plan.target(resource);
-  const { partialMigration } = resource.status;
-  const isFromFirst = partialMigration ? partialMigration.target !== to : waits;
-  const from = (isFromFirst && activeOn[0]) || homeOf(resource);
-  if (!from && !to) return [];
-  const needed = (task: string) => plan.all(resource, task).findLast((action) => action.required.holds);
-  const start = (to && plan.find(resource, 'start', to)) ?? plan.find(resource, 'start');
-  const stop = plan.find(resource, 'stop', from) ?? plan.find(resource, 'stop');
-  const change = (verb: Verb, action: Action | undefined, cause = causeOf(plan, action)): Change[] =>
-    action ? [{ verb, resource, from, to, action, cause }] : [];
+/** Of several nodes, the first. One that is to be fenced counts only for a resource that waits for the fencing. */
+function originOf(plan: Plan, resource: Primitive): Node | null {
+  if (plan.migrations.has(resource)) return homeOf(resource);
+  const { activeOn } = resource.status;
+  return activeOn.find((node) => requiresFencing(resource) || (node.online && !node.unclean)) ?? activeOn[0] ?? null;
+}
 
-  if (stop && (nextRole === Role.Stopped || (start?.blocked.holds && (role !== nextRole || start.required.holds))))
-    return (role === nextRole ? [from] : activeOn).flatMap((node) => {
-      const action = plan.find(resource, 'stop', node) ?? stop;
-      const cause = causeOf(plan, action) ?? causeOf(plan, start);
-      return { verb: 'Stop', resource, from: node, to: null, action, cause };
-    });
-  const arrival = plan.find(resource, 'migrate_from');
-  if (arrival && runs(arrival)) return change('Migrate', start, null);
-  if (role === nextRole && needed('reload-agent')) return change('Reload', start, null);
-  if (role === nextRole && !start?.required.holds)
-    return needed('demote') && needed('promote') ? change('Re-promote', needed('promote')) : [];
-  if (from && to && from !== to) return change(failed ? 'Recover' : 'Move', stop);
-  if (failed && (role === nextRole || (mustStop && stop?.required.holds))) return change('Recover', stop);
-  if (needed('reload-agent')) return change('Reload', start, null);
-  if (role === nextRole || stop?.required.holds) return change('Restart', start);
-  if (role === Role.Promoted) return change('Demote', plan.find(resource, 'demote'));
-  if (nextRole === Role.Promoted) return change('Promote', plan.find(resource, 'promote'));
-  return role <= Role.Stopped ? change(from ? 'Restart' : 'Start', start) : [];
+function changeTo(plan: Plan, subject: Subject): Change | null {
+  const line = LINES.find(([, when]) => when.every((trait) => TRAITS[trait](subject)));
+  const action = line && subject.action(line[2]);
+  if (!line || !action) return null;
+  const [verb, , , explainedBy] = line;
+  const { resource, from, to } = subject;
+  const causes = explainedBy.flatMap((task) => causesOf(plan, resource, subject.action(task)));
+  const cause = causes.find((each) => isWorthNaming(resource, each)) ?? null;
+  return { verb, resource, from, to: verb === 'Stop' ? null : to, action, cause };
+}
+
+/** In the order in which they were found, except that a stop in place of a migration is explained by that. */
+function causesOf(plan: Plan, resource: Primitive, action: Action | undefined): Cause[] {
+  if (!action) return [];
+  const { task, required, blocked } = action;
+  const facts = required.turn < blocked.turn ? [required, blocked] : [blocked, required];
+  const causes = facts.flatMap(({ cause }) => cause ?? []);
+  if (task !== 'stop') return causes.filter(({ kind }) => kind !== 'multiple-active');
+  const ruledOut = plan.migrations.get(resource)?.ruledOut.cause;
+  return ruledOut?.kind === 'no-migration' ? [ruledOut, ...causes] : causes;
+}
+
+function isWorthNaming(resource: Primitive, cause: Cause): boolean {
+  if ('other' in cause) return cause.other.resource !== resource;
+  if (cause.kind === 'multiple-active') return resource.multipleActive === 'stop_unexpected';
+  if (cause.kind === 'definition-changed') return resource.requires !== 'nothing';
+  return cause.kind === 'nowhere-to-run' || cause.kind === 'no-quorum' || cause.kind === 'quorum-freeze';
 }

@@ -7,8 +7,8 @@ import type { Placement } from '../placement/placement';
 import { hashOrder } from '../values/hash-order';
 import { addThresholds, orderConstraints } from './constraints';
 import { addDefinitionChanges, dropNeedlessReloads } from './definitions';
+import { addDepartures, orderDepartures } from './departures';
 import { Draft } from './draft';
-import { addNodeActions, orderNodeActions } from './fencing';
 import { addHistoryActions, clearObsoleteFailures, orderCleanUps } from './history';
 import { drawConclusions } from './implications';
 import { interleave } from './interleave';
@@ -16,7 +16,7 @@ import { addMigration, orderMigrations, settleMigrations } from './migration';
 import { addMilestones, phasesOf } from './milestones';
 import { addMonitors, orderMonitors } from './monitors';
 import { addNotifications } from './notifications';
-import { orderBundleProbes, orderProbes, orderProbesBeforeRestarts, orderProbesLikeStops } from './probe-orderings';
+import { deriveProbeOrderings, orderProbesBeforeStart } from './probe-orderings';
 import { addProbes } from './probes';
 import { findStrandedNodes, orderRemoteActions } from './remote';
 import { addRoleChanges } from './roles';
@@ -47,20 +47,19 @@ export function plan(cluster: Cluster, placement: Placement, { isDaemon = false 
   clearObsoleteFailures(draft);
   for (const resource of draft.resources) addActions(draft, resource);
   findStrandedNodes(draft);
-  const nodeActions = addNodeActions(draft);
+  const departures = addDepartures(draft);
 
   const thresholds = orderConstraints(draft);
   for (const resource of cluster.resources) orderStructure(draft, resource);
   for (const resource of primitives)
-    for (const order of [orderUnfencing, orderLoad, orderCleanUps, orderProbes, orderMonitors]) order(draft, resource);
-  for (const resource of cluster.resources) if (resource.kind === 'bundle') orderBundleProbes(draft, resource);
+    for (const order of [orderUnfencing, orderLoad, orderCleanUps, orderProbesBeforeStart, orderMonitors])
+      order(draft, resource);
   for (const [first, next] of probeSubstitutes) draft.order(first, next);
   orderRemoteActions(draft);
-  orderNodeActions(draft, nodeActions);
+  orderDepartures(draft, departures);
   orderMigrations(draft);
-  orderProbesLikeStops(draft);
   interleave(draft);
-  orderProbesBeforeRestarts(draft);
+  deriveProbeOrderings(draft);
 
   drawConclusions(draft, thresholds);
   dropNeedlessReloads(draft);

@@ -4,10 +4,9 @@ import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
 import { activeNodes, primitivesOf } from '../model/tree';
 import { isTrue } from '../values/interval';
-import { type Action, isCancellation, type Ordering } from './action';
+import type { Action, Ordering } from './action';
 import type { Draft } from './draft';
 import { isReplicated, partsIn } from './milestones';
-import { blockActivity } from './monitors';
 import { lastMilestone, phaseOf } from './phases';
 
 /** The dependent clone decides: the later one in starting, the earlier one in stopping. */
@@ -91,7 +90,6 @@ function withdraw(draft: Draft, resource: Primitive): void {
   if (!draft.target(resource).node) return;
   draft.revise(resource, { node: null, role: Role.Stopped });
   for (const stop of draft.all(resource, 'stop')) stop.required.assert({ kind: 'placement' });
-  blockActivity(draft, resource);
-  for (const action of draft.actionsOf(resource))
-    if (isCancellation(action)) action.blocked.assert({ kind: 'not-planned' });
+  for (const { task, intervalMs, blocked } of draft.actionsOf(resource))
+    if (intervalMs > 0 || task === 'start' || task === 'promote') blocked.assert({ kind: 'not-planned' });
 }

@@ -1,107 +1,117 @@
-/** Recurring operations: those that suit a resource's next role are scheduled, the others cancelled. */
+/** Recurring operations: the difference between those that are wanted after the transition and those that run now. */
 
 import { Exit } from '../model/history';
 import type { ConfiguredOperation, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
-import { type Action, type Cause, type Implication, isCancellation } from './action';
+import { type Action, type Implication, isCancellation } from './action';
 import { type Draft, step } from './draft';
-import { isPhase } from './phases';
 
-const NOT_MONITORED: Cause = { kind: 'not-monitored' };
-const FOLLOWS: readonly Implication[] = ['triggers', 'gates'];
+const EXPECT_STOPPED = { op_target_rc: String(Exit.NotRunning) };
+const EXPECT_PROMOTED = { op_target_rc: String(Exit.Promoted) };
 
-/** Turns the action of a running monitor into its cancellation. */
-export function cancel(monitor: Action, callId?: number): void {
-  monitor.operation = 'cancel';
-  const call = callId === undefined ? null : { call_id: String(callId) };
-  monitor.meta = { ...call, ...monitor.meta, operation: monitor.task };
-  monitor.required.assert({ kind: 'obsolete' });
-}
+const isSame = (a: ConfiguredOperation, b: ConfiguredOperation): boolean =>
+  a.task === b.task && a.intervalMs === b.intervalMs;
+
+const suits = (op: ConfiguredOperation, role: Role): boolean =>
+  op.role === Role.Unknown ? role !== Role.Promoted : op.role === role;
 
 export function addMonitors(draft: Draft, resource: Primitive): void {
-  const { node, role } = draft.target(resource);
-  if (!node) blockActivity(draft, resource);
   if (resource.maintenance || resource.blocked) return;
-  const recurring = resource.operations.filter(
-    (op, _, all) =>
-      op.intervalMs > 0 &&
-      op.enabled &&
-      !isPhase(op.task) &&
-      // Two that have the same name and interval cannot be told apart, so neither runs.
-      !all.some((each) => each !== op && each.task === op.task && each.intervalMs === op.intervalMs),
-  );
-  if (node && !node.maintenance)
-    for (const op of recurring) if (op.role !== Role.Stopped) monitorActive(draft, resource, op, node, role);
-  if (resource.unique && !node?.maintenance)
-    for (const op of recurring) if (op.role === Role.Stopped) monitorInactive(draft, resource, op, node);
-}
-
-/** A resource without a place is neither started nor monitored, whatever an ordering says. */
-export function blockActivity(draft: Draft, resource: Primitive): void {
-  const watchesStopped = ({ task, intervalMs }: Action) =>
-    resource.operations.some((op) => op.role === Role.Stopped && op.task === task && op.intervalMs === intervalMs);
-  for (const action of draft.actionsOf(resource))
-    if (action.task === 'start' || (action.intervalMs > 0 && !isCancellation(action) && !watchesStopped(action)))
-      action.blocked.assert({ kind: 'not-planned' });
-}
-
-function monitorActive(draft: Draft, resource: Primitive, op: ConfiguredOperation, node: Node, role: Role): void {
-  const running = draft.find(resource, op.task, node, op.intervalMs);
-  const start = draft.find(resource, 'start', node);
-  if (op.role === Role.Unknown ? role === Role.Promoted : op.role !== role) {
-    // A restart ends it anyway. One that has been redefined is neither renewed nor cancelled.
-    if (!running || isCancellation(running)) return;
-    const restarts = start?.required.holds && role >= resource.status.role;
-    if (running.required.holds || restarts) running.blocked.assert({ kind: 'obsolete' });
-    else cancel(running);
-    return;
-  }
-  const isDue = !running || start?.required.holds;
-  const monitor = draft.operation(resource, op.task, node, isDue ? NOT_MONITORED : null, op.intervalMs);
-  if (start?.blocked.holds) monitor.blocked.assert({ kind: 'blocked', other: start, source: null });
-  if (role === Role.Promoted) monitor.meta = { op_target_rc: String(Exit.Promoted) };
-  if (draft.unclean.has(node)) monitor.blocked.assert({ kind: 'node-unclean' });
-}
-
-/** A monitor of the role Stopped watches the nodes on which the resource is not to be. */
-function monitorInactive(draft: Draft, resource: Primitive, op: ConfiguredOperation, target: Node | null): void {
-  for (const node of draft.cluster.nodes) {
+  const target = draft.target(resource);
+  for (const [op, node] of possibleMonitors(draft, resource)) {
+    const role = node === target.node ? target.role : Role.Stopped;
     const running = draft.find(resource, op.task, node, op.intervalMs);
-    if (node === target) {
-      if (running) cancel(running);
-      continue;
+    if (suits(op, role)) {
+      const monitor = running ?? draft.operation(resource, op.task, node, { kind: 'not-monitored' }, op.intervalMs);
+      if (role === Role.Stopped) monitor.meta = EXPECT_STOPPED;
+      else if (role === Role.Promoted) monitor.meta = EXPECT_PROMOTED;
+      if (node.kind !== 'guest' && draft.unclean.has(node)) monitor.blocked.assert({ kind: 'node-unclean' });
+    } else if (running && !isCancellation(running)) {
+      if (isSpent(draft, resource, running)) running.blocked.assert({ kind: 'obsolete' });
+      else {
+        cancel(running);
+        if (op.role === Role.Stopped) draft.order(running, step(resource, 'start'), ['gates']);
+      }
     }
-    const stop = draft.find(resource, 'stop', node);
-    const isDue = !running || stop?.required.holds;
-    const monitor = draft.operation(resource, op.task, node, isDue ? NOT_MONITORED : null, op.intervalMs);
-    monitor.meta = { op_target_rc: String(Exit.NotRunning) };
-    if (stop?.blocked.holds) monitor.blocked.assert({ kind: 'blocked', other: stop, source: null });
-    if (draft.unclean.has(node)) monitor.blocked.assert({ kind: 'node-unclean' });
   }
 }
+
+/** Each usable `op` with each node on which it may be wanted, in the order in which they are numbered. */
+function possibleMonitors(draft: Draft, resource: Primitive): (readonly [ConfiguredOperation, Node])[] {
+  const { operations, unique } = resource;
+  const { node } = draft.target(resource);
+  const usable = operations.filter(
+    (op) => op.intervalMs > 0 && op.enabled && !operations.some((other) => other !== op && isSame(op, other)),
+  );
+  const whereActive = node && !node.maintenance ? usable.filter((op) => op.role !== Role.Stopped) : [];
+  // An agent cannot tell one anonymous instance from another, so it cannot report one of them as stopped.
+  const whereStopped = unique ? usable.filter((op) => op.role === Role.Stopped) : [];
+  return [
+    ...whereActive.map((op) => [op, node as Node] as const),
+    ...whereStopped.flatMap((op) => draft.cluster.nodes.map((each) => [op, each] as const)),
+  ];
+}
+
+/** Not cancelled, only left out: one whose definition has changed, or whose instance restarts to be promoted. */
+function isSpent(draft: Draft, resource: Primitive, { node, required }: Action): boolean {
+  const restarts = draft.find(resource, 'start', node)?.required.holds === true;
+  return required.holds || (restarts && draft.find(resource, 'promote', node) !== undefined);
+}
+
+/** Turns the action of a running monitor into its cancellation. With `callId`, it is cancelled whatever the role. */
+export function cancel(monitor: Action, callId?: number): void {
+  if (isCancellation(monitor)) return;
+  monitor.operation = 'cancel';
+  monitor.meta = { ...(callId !== undefined && { call_id: String(callId) }), operation: monitor.task };
+  monitor.required.cause = { kind: 'obsolete' };
+}
+
+/** A task of the same resource, on the monitor's node or on any, and what the ordering after it implies. */
+type Prerequisite = readonly [task: string, where: 'there' | 'anywhere', ...Implication[]];
+
+const WHILE_ACTIVE: readonly Prerequisite[] = [
+  ['start', 'there', 'triggers', 'gates'],
+  ['reload-agent', 'anywhere', 'triggers', 'gates'],
+];
+
+/** What a monitor waits for, by the role that it is to find. */
+const PREREQUISITES: Readonly<Record<Role, readonly Prerequisite[]>> = {
+  [Role.Unknown]: [],
+  [Role.Stopped]: [
+    ['probe', 'there', 'gates'],
+    ['stop', 'there', 'triggers', 'gates'],
+  ],
+  [Role.Started]: [...WHILE_ACTIVE, ['demote', 'anywhere', 'gates']],
+  [Role.Unpromoted]: [...WHILE_ACTIVE, ['demote', 'anywhere', 'gates']],
+  [Role.Promoted]: [...WHILE_ACTIVE, ['promote', 'anywhere', 'gates']],
+};
+
+/** The operation that ends a role without a stop. A monitor that is still running would take it for a failure. */
+const ROLE_CHANGE: Partial<Record<Role, string>> = { [Role.Unpromoted]: 'promote', [Role.Promoted]: 'demote' };
 
 export function orderMonitors(draft: Draft, resource: Primitive): void {
-  const { node, role } = draft.target(resource);
-  const current = resource.status.role;
+  const target = draft.target(resource);
   for (const action of draft.actionsOf(resource)) {
     if (action.intervalMs === 0) continue;
-    const op = resource.operations.find((each) => each.task === action.task && each.intervalMs === action.intervalMs);
-    if (isCancellation(action)) {
-      if (action.meta?.call_id !== undefined) draft.order(step(resource, 'stop'), action);
-      const change = op?.role === Role.Stopped ? 'start' : current === Role.Promoted ? 'demote' : 'promote';
-      if (op && action.node === node && (change !== 'promote' || role === Role.Promoted))
-        draft.order(action, step(resource, change), ['gates']);
-    } else if (!op || resource.unmanaged) {
-    } else if (op.role === Role.Stopped) {
-      for (const task of ['probe', 'stop']) {
-        const before = draft.find(resource, task, action.node);
-        if (before) draft.order(before, action, task === 'stop' ? FOLLOWS : ['gates']);
-      }
-    } else if (action.node === node) {
-      draft.order(step(resource, 'start'), action, FOLLOWS);
-      for (const reload of draft.all(resource, 'reload-agent')) draft.link(reload, action, FOLLOWS);
-      if (role === Role.Promoted) draft.order(step(resource, 'promote'), action, ['gates']);
-      else if (current === Role.Promoted) draft.order(step(resource, 'demote'), action, ['gates']);
-    }
+    if (isCancellation(action)) orderCancellation(draft, resource, action);
+    else if (action.meta === EXPECT_STOPPED) awaitPrerequisites(draft, resource, action, Role.Stopped);
+    else if (action.node === target.node) awaitPrerequisites(draft, resource, action, target.role);
+    else if (!target.node) action.blocked.assert({ kind: 'not-planned' });
   }
+}
+
+function awaitPrerequisites(draft: Draft, resource: Primitive, monitor: Action, role: Role): void {
+  for (const [task, where, ...implies] of PREREQUISITES[role])
+    for (const first of draft.all(resource, task)) {
+      if (!first.node || (where === 'there' && first.node !== monitor.node)) continue;
+      // The monitors of an unmanaged resource wait for nothing, but are blocked with what they would have waited for.
+      if (!resource.unmanaged) draft.link(first, monitor, implies);
+      else if (first.blocked.holds) monitor.blocked.assert({ kind: 'blocked', other: first, source: null });
+    }
+}
+
+function orderCancellation(draft: Draft, resource: Primitive, cancellation: Action): void {
+  if (cancellation.meta?.call_id) for (const stop of draft.all(resource, 'stop')) draft.link(stop, cancellation);
+  const change = ROLE_CHANGE[resource.status.role];
+  if (change) draft.order(cancellation, step(resource, change), ['gates']);
 }

@@ -203,3 +203,26 @@ describe('a simulated transition', () => {
     expect(transitionSummary(runScheduler(cib, NOW).plan)[0]).toMatch(/Recover +a/);
   });
 });
+
+it('names no changed definition for a resource that requires nothing', () => {
+  const { summary } = decide({
+    resources: dummy('a', { requires: 'nothing' }),
+    history: { node1: started('a').replace('op-digest="f', 'op-digest="0') },
+  });
+  expect(summary).toEqual(['Restart a ( node1 )']);
+});
+
+it('delays the fencing of the lost node with the highest priority, in a partition without a majority', () => {
+  const delays = (states: Record<string, string>) =>
+    decide({
+      options: { 'stonith-enabled': 'true', 'priority-fencing-delay': '15' },
+      resources: device() + dummy('a', { priority: '1' }),
+      history: { node3: started('a') },
+      states,
+    })
+      .transition.synapses.flatMap(({ actions }) => actions)
+      .filter(({ operation }) => operation === 'stonith')
+      .map(({ node, attributes }) => `${node} ${attributes.CRM_meta_priority_fencing_delay}`);
+  expect(delays({ node2: LOST, node3: LOST })).toEqual(['node3 15', 'node2 0']);
+  expect(delays({ node3: LOST })).toEqual(['node3 0']);
+});

@@ -1,114 +1,121 @@
-/** What waits for a probe: everything that would be wrong if the resource turned out to be active. */
+/** What waits for probes: whatever would be wrong to do if a probe were to find its resource active. */
 
-import type { Bundle, Primitive, Resource } from '../model/resource';
-import { primitivesOf } from '../model/tree';
-import type { Action, Ordering } from './action';
-import { type Draft, step } from './draft';
-import { outermost } from './phases';
+import type { Collective, Primitive, Resource } from '../model/resource';
+import { cloneOf, primitivesOf } from '../model/tree';
+import type { Action, Implication, Ordering } from './action';
+import type { Declaration, Draft } from './draft';
+import { partsIn } from './milestones';
+import { lastMilestone, type Phase } from './phases';
 
-const GATES = ['gates'] as const;
+/** Actions that wait for a resource's probes on all nodes, or only for the one on their own. */
+type Waiting = readonly [actions: readonly Action[], scope: 'all' | 'own node'];
 
-/** A clone's probes hold up the whole clone. */
-function startedAs(resource: Primitive): Resource {
-  const outer = outermost(resource);
-  return outer.kind === 'clone' ? outer : resource;
-}
+// Shared, since a new cluster has a probe for every resource on every node.
+const PRECEDES: readonly Implication[] = [];
+const GATES: readonly Implication[] = ['gates'];
 
-export function orderProbes(draft: Draft, resource: Primitive): void {
-  // One without a node only stands in for a probe that is not planned.
-  const probes = draft.all(resource, 'probe').filter(({ node }) => node);
-  if (probes.length === 0) return;
-  const starts = draft.all(startedAs(resource), 'start');
-  const reloads = draft.all(resource, 'reload-agent');
-  // A probe that cannot run keeps a resource from starting, but doesn't stop one that is active.
-  const isInactive = resource.status.activeOn.length === 0;
-  for (const probe of probes) {
-    for (const start of starts) draft.link(probe, start, isInactive && probe.blocked.holds ? GATES : undefined);
-    for (const reload of reloads) draft.link(probe, reload);
+/** A clone's probes concern all its instances. */
+const startsOf = (draft: Draft, resource: Primitive) => draft.all(cloneOf(resource) ?? resource, 'start');
+
+export function orderProbesBeforeStart(draft: Draft, resource: Primitive): void {
+  const starts = startsOf(draft, resource);
+  for (const probe of draft.all(resource, 'probe')) {
+    // What is active already needn't stop for a probe that cannot run.
+    const isBinding = probe.blocked.holds && resource.status.activeOn.length === 0;
+    if (isOnANode(probe)) for (const start of starts) draft.link(probe, start, isBinding ? GATES : PRECEDES);
   }
 }
 
-export function orderBundleProbes(draft: Draft, { replicas, replicasPerHost }: Bundle): void {
-  for (const { container, connection } of replicas) {
-    // Another replica might be found on the host.
-    if (replicasPerHost === 1)
-      for (const probe of draft.all(container, 'probe'))
-        for (const other of replicas)
-          if (other.container !== container) draft.order(probe, step(other.container, 'start'), [], { sameNode: true });
-    if (connection)
-      for (const probe of draft.all(connection, 'probe')) draft.order(step(container, 'start'), probe, GATES);
-  }
-}
-
-/** A probe may bring about a stop, so what waits for a resource's stop waits for its probes. */
-export function orderProbesLikeStops(draft: Draft): void {
-  for (const { first, next, sameNode } of draft.declarations) {
-    const { resource } = first;
-    if (first.task !== 'stop' || resource?.kind !== 'primitive' || resource === next.resource) continue;
-    // The probe of a guest's connection comes after its machine's start.
-    if (next.task === 'stop' && resource.container === next.resource) continue;
-    const nexts = draft.resolve(next);
-    for (const probe of draft.all(resource, 'probe'))
-      for (const action of nexts)
-        if (!sameNode || !action.node || action.node === probe.node) draft.link(probe, action);
-  }
-}
-
-const UNDOES: Readonly<Record<string, string>> = { start: 'stop', promote: 'demote' };
-
-/** If a probe finds the resource active, its start falls away, and so do the restarts that the start would cause. */
-export function orderProbesBeforeRestarts(draft: Draft): void {
-  const probed = draft.cluster.all.filter((each) => draft.all(each, 'probe').length > 0) as Primitive[];
-  if (!probed.length || !draft.actions.some((action) => action.task === 'stop' && action.node)) return;
-  const outputs = new Map<Action, Ordering[]>();
+/** The other orderings have to be complete: most of these are derived from them. */
+export function deriveProbeOrderings(draft: Draft): void {
+  const probed = draft.cluster.all.filter((each) => draft.all(each, 'probe').some(isOnANode)) as Primitive[];
+  if (probed.length === 0) return;
+  const afterStops = groupBy(draft.declarations, ({ first }) => (first.task === 'stop' ? first.resource : null));
+  const triggering: Ordering[] = [];
   for (const { inputs } of draft.actions)
-    for (const ordering of inputs) {
-      if (ordering.first.task === 'probe') continue;
-      const known = outputs.get(ordering.first);
-      if (known) known.push(ordering);
-      else outputs.set(ordering.first, [ordering]);
-    }
+    for (const ordering of inputs) if (ordering.implies.includes('triggers')) triggering.push(ordering);
+  const triggers = groupBy(triggering, ({ first }) => first);
+  const triggeredBy = (action: Action) => triggers.get(action)?.map(({ next }) => next) ?? [];
+
   for (const resource of probed) {
-    const undoings = undoingsAfter(draft, resource, outputs);
-    for (const probe of draft.all(resource, 'probe')) for (const action of undoings) draft.link(probe, action);
+    const waiting: Waiting[] = [
+      [draft.all(resource, 'reload-agent'), 'all'],
+      [rivalStarts(draft, resource), 'own node'],
+      ...(afterStops.get(resource) ?? []).map((each) => waitingForStop(draft, resource, each)),
+      [restartsAfter(draft, resource, triggeredBy), 'all'],
+    ];
+    const probes = draft.all(resource, 'probe');
+    for (const [actions, scope] of waiting)
+      for (const next of actions)
+        for (const probe of probes)
+          if (isOnANode(probe) && (scope === 'all' || !next.node || next.node === probe.node))
+            draft.link(probe, next, PRECEDES);
   }
 }
 
-function undoingsAfter(draft: Draft, resource: Primitive, outputs: ReadonlyMap<Action, readonly Ordering[]>): Action[] {
-  const isInClonedGroup = resource.parent?.kind === 'group' && resource.instance !== null;
-  const reached = new Set([
-    ...(isInClonedGroup ? [] : draft.all(resource, 'start')),
-    ...draft.all(startedAs(resource), 'start'),
-  ]);
-  const undoings = new Set<Action>();
-  for (const action of reached)
-    for (const ordering of outputs.get(action) ?? []) {
-      if (!passesOnStart(draft, ordering, resource)) continue;
-      const { next } = ordering;
-      reached.add(next);
-      const undo = UNDOES[next.task];
-      if (undo && next.resource?.kind === 'primitive')
-        for (const each of draft.all(next.resource, undo)) if (!each.pseudo) undoings.add(each);
-    }
-  return [...undoings];
+/** The others only stand in for a probe that nobody has planned. */
+const isOnANode = ({ node }: Action): boolean => node !== null;
+
+function groupBy<Key, Item>(items: readonly Item[], keyOf: (item: Item) => Key | null): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (key === null) continue;
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
 }
 
-/** Whether an ordering can carry the start of the probed resource any further. */
-function passesOnStart(
+/** Where a node takes only one of a bundle's containers, the starts of the others. */
+function rivalStarts(draft: Draft, resource: Primitive): Action[] {
+  const { parent } = resource;
+  const containers = parent?.kind === 'bundle' && parent.replicasPerHost === 1 ? partsIn(parent, 'start') : [];
+  if (!containers.includes(resource)) return [];
+  return containers.flatMap((other) => (other === resource ? [] : draft.all(other, 'start')));
+}
+
+/** A probe may bring a stop with it, so what is ordered after the stop waits for the probe too. */
+function waitingForStop(draft: Draft, resource: Primitive, { next, sameNode }: Declaration): Waiting {
+  // A connection may be probed only after its container has started, so the container's stop cannot wait for that.
+  const isExempt =
+    !next.resource || next.resource === resource || (next.resource === resource.container && next.task === 'stop');
+  return [isExempt ? [] : draft.resolve(next), sameNode ? 'own node' : 'all'];
+}
+
+const UNDO: Readonly<Record<string, string>> = { start: 'stop', promote: 'demote' };
+
+/** The stops and demotions that a resource's start would bring about in others. A probe may show them to be needless. */
+function restartsAfter(
   draft: Draft,
-  { first: { resource: from }, next: { resource: to, task }, implies }: Ordering,
-  probed: Primitive,
-): boolean {
-  if (implies.includes('triggers')) return true;
-
-  if (to && from?.parent === to && to.kind !== 'bundle') {
-    // What starts on a guest because its machine does is no restart of the whole group or clone.
-    if (probed.contents.length > 0) return false;
-    return to.kind === 'clone' || to.parent !== null || to !== probed.parent;
+  resource: Primitive,
+  triggeredBy: (action: Action) => readonly Action[],
+): Action[] {
+  const isPeer = (other: Resource) => other === resource || (!!cloneOf(resource) && other.parent === resource.parent);
+  const restarts: Action[] = [];
+  const reached = new Set(startsOf(draft, resource));
+  for (const action of reached) {
+    for (const next of triggeredBy(action)) reached.add(next);
+    const { resource: owner, task } = action;
+    const undo = UNDO[task];
+    if (!owner || !undo || isPeer(owner)) continue;
+    if (owner.kind === 'primitive') restarts.push(...draft.all(owner, undo).filter(({ pseudo }) => !pseudo));
+    else {
+      reached.add(lastMilestone(draft, action));
+      for (const part of partsIn(owner, task as Phase))
+        if (!isPeer(part) && isWithinReach(draft, owner, part, resource))
+          for (const each of draft.all(part, task)) if (follows(each, action)) reached.add(each);
+    }
   }
-  if (to?.kind === 'clone' && from === to) return task === 'running';
-  if (!from || to?.parent !== from || from === probed.parent || to.kind === 'clone') return false;
-  if (from.kind !== 'clone' || !from.interleave) return true;
-  const target = draft.target(probed).node;
-  return primitivesOf(to).some((each) => target && draft.target(each).node === target);
+  return restarts;
+}
+
+const follows = ({ inputs }: Action, earlier: Action): boolean => inputs.some(({ first }) => first === earlier);
+
+/** Of an interleaved clone, only the instance that is placed with the probed resource is concerned. */
+function isWithinReach(draft: Draft, whole: Collective, part: Resource, probed: Primitive): boolean {
+  if (whole.kind !== 'clone' || !whole.interleave) return true;
+  const { node } = draft.target(probed);
+  return node !== null && primitivesOf(part).some((each) => draft.target(each).node === node);
 }

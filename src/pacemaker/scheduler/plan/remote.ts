@@ -1,4 +1,4 @@
-/** An action on a remote or guest node needs that node's connection: it runs after its start, or before its stop. */
+/** Actions on remote and guest nodes go through a connection, so they are ordered with its start or stop. */
 
 import type { Node, Primitive } from '../model/resource';
 import { homeOf } from '../model/tree';
@@ -6,83 +6,99 @@ import { type Action, type Implication, isCancellation } from './action';
 import { type Draft, step } from './draft';
 import { condemn } from './fencing';
 
-type Connection =
-  /** It runs, and will go on or move. */
-  | 'up'
-  /** It is down, or its host is lost, and it will be started. */
-  | 'coming'
-  /** It is to stop in good order. */
-  | 'closing'
-  /** It has failed and will not come back. */
-  | 'lost'
-  | 'guest'
-  | 'failed-guest';
+/**
+ * How a node can be reached. `open`: by the connection that is there. `closing`: the same, but none will follow it.
+ * `awaited`: only once the connection has started. `lost`: not at all.
+ */
+type Reach = 'open' | 'closing' | 'awaited' | 'lost';
 
-type Kind = 'activate' | 'stop' | 'demote' | 'recurring' | 'other';
+type Work = 'start' | 'stop' | 'demote' | 'migration' | 'probe' | 'monitor' | 'cancel' | 'other';
 
-/** `after`: it waits for the start. `anew`: it is also repeated if there is a start. `before`: the stop waits for it. */
-type Place = 'after' | 'anew' | 'before' | null;
+/** An action's place relative to an operation of the connection, or of the guest's machine. */
+type Tie = readonly ['after' | 'before', 'connection' | 'machine', 'start' | 'stop', ...Implication[]];
 
-const PLACES: Readonly<Record<Connection, Readonly<Record<Kind, Place>>>> = {
-  up: { activate: 'after', stop: 'before', demote: null, recurring: 'anew', other: 'after' },
-  coming: { activate: 'after', stop: 'after', demote: 'after', recurring: 'anew', other: 'after' },
-  closing: { activate: 'after', stop: 'before', demote: null, recurring: 'anew', other: 'before' },
-  lost: { activate: 'anew', stop: null, demote: null, recurring: 'anew', other: 'after' },
-  guest: { activate: 'after', stop: 'before', demote: 'before', recurring: 'anew', other: 'after' },
-  'failed-guest': { activate: 'after', stop: null, demote: null, recurring: 'anew', other: 'after' },
+const CONNECTED: Tie = ['after', 'connection', 'start', 'gates'];
+const RECONNECTED: Tie = ['after', 'connection', 'start', 'triggers', 'gates'];
+const BOOTED: Tie = ['after', 'machine', 'start', 'triggers', 'gates'];
+const STILL_CONNECTED: Tie = ['before', 'connection', 'stop', 'yields'];
+const STILL_UP: Tie = ['before', 'connection', 'stop', 'insists'];
+
+type Row = readonly [Node['kind'], readonly Work[], readonly Reach[] | 'any', ...Tie[]];
+
+/** The first row that fits applies. Work that has none is not ordered. */
+const TIES: readonly Row[] = [
+  ['guest', ['start'], 'any', BOOTED, CONNECTED],
+  ['guest', ['stop', 'demote', 'migration'], ['open'], STILL_UP],
+  ['guest', ['monitor'], 'any', RECONNECTED],
+  ['guest', ['probe', 'other'], 'any', CONNECTED],
+  ['remote', ['stop', 'migration'], ['open', 'closing'], STILL_CONNECTED],
+  ['remote', ['stop', 'demote'], ['awaited'], CONNECTED],
+  ['remote', ['probe', 'other'], ['closing'], STILL_CONNECTED],
+  ['remote', ['monitor', 'cancel'], 'any', RECONNECTED],
+  ['remote', ['start', 'migration', 'probe', 'other'], 'any', CONNECTED],
+];
+
+const WORK: Readonly<Record<string, Work>> = {
+  start: 'start',
+  promote: 'start',
+  stop: 'stop',
+  demote: 'demote',
+  migrate_to: 'migration',
+  migrate_from: 'migration',
+  probe: 'probe',
 };
 
-const ANEW: readonly Implication[] = ['triggers', 'gates'];
+/** The tasks that cannot be left undone, and the cause of the fencing that takes their place. */
+const STRANDED = [
+  ['stop', 'stranded-resources'],
+  ['probe', 'unprobed-resources'],
+] as const;
 
-function stateOf(draft: Draft, node: Node, connection: Primitive): Connection {
-  if (connection.container) return connection.container.status.failed ? 'failed-guest' : 'guest';
+function workOf(action: Action): Work {
+  if (isCancellation(action)) return 'cancel';
+  return action.intervalMs > 0 ? 'monitor' : (WORK[action.task] ?? 'other');
+}
+
+function reachOf(draft: Draft, node: Node, connection: Primitive): Reach {
+  if (node.kind === 'guest') return connection.container?.status.failed ? 'lost' : 'open';
   const host = homeOf(connection);
-  const isHostLost = host !== null && (!host.online || host.unclean !== null);
-  if (draft.target(connection).node)
-    return host && !isHostLost && !connection.status.partialMigration ? 'up' : 'coming';
-  if (!connection.status.failed && !isHostLost) return 'closing';
-  const waitsToReconnect = connection.reconnectIntervalMs > 0 && node.fenced && !host;
-  return waitsToReconnect ? 'coming' : 'lost';
+  const isUp = host?.online === true && !host.unclean && !connection.status.partialMigration;
+  if (draft.target(connection).node) return isUp ? 'open' : 'awaited';
+  return isUp && !connection.status.failed ? 'closing' : 'lost';
 }
 
-function kindOf({ task, intervalMs }: Action): Kind {
-  if (task === 'start' || task === 'promote') return 'activate';
-  if (task === 'stop' || task === 'demote') return task;
-  if (task === 'migrate_to' || task === 'migrate_from') return 'stop';
-  return intervalMs > 0 ? 'recurring' : 'other';
-}
-
-function remoteActions(draft: Draft): { action: Action; node: Node; connection: Primitive; state: Connection }[] {
-  if (!draft.cluster.nodes.some((node) => node.connection)) return [];
-  return draft.actions.flatMap((action) => {
-    const { node, resource, pseudo } = action;
-    // A migration's start is a milestone, and its arrival is ordered instead.
-    if (!node?.connection || !resource || pseudo || draft.migrations.get(resource)?.start === action) return [];
-    return [{ action, node, connection: node.connection, state: stateOf(draft, node, node.connection) }];
-  });
-}
-
-/** Only fencing can tell the state of resources on a node that cannot be reached any more. */
+/** What is or may be active on a remote node that nobody can connect to is ended by fencing. */
 export function findStrandedNodes(draft: Draft): void {
-  for (const { action, node, state } of remoteActions(draft).reverse()) {
-    if (state !== 'lost' || draft.unclean.has(node)) continue;
-    if (action.task === 'stop') condemn(draft, node, { kind: 'stranded-resources' });
-    if (action.task === 'probe') condemn(draft, node, { kind: 'unprobed-resources' });
-  }
+  const lost = draft.cluster.nodes.filter(
+    (node) => node.kind === 'remote' && node.connection && reachOf(draft, node, node.connection) === 'lost',
+  );
+  for (const [task, kind] of STRANDED)
+    for (const node of lost)
+      if (!draft.unclean.has(node) && draft.actions.some((each) => each.node === node && each.task === task))
+        condemn(draft, node, { kind });
 }
 
 export function orderRemoteActions(draft: Draft): void {
-  for (const { action, connection, state } of remoteActions(draft)) {
-    const kind = kindOf(action);
-    const { container } = connection;
-    if (container && isCancellation(action)) continue;
-    if (container && kind === 'activate') draft.order(step(container, 'start'), action, ANEW);
-    // A resource that moves there stays where it is if the connection fails to start.
-    if (action.task === 'start')
-      for (const stop of draft.all(action.resource, 'stop'))
-        if (stop.node !== action.node) draft.order(step(connection, 'start'), stop);
-    const place = PLACES[state][kind];
-    if (place === 'before') draft.order(action, step(connection, 'stop'), container ? ['insists'] : ['yields']);
-    else if (place) draft.order(step(connection, 'start'), action, place === 'anew' ? ANEW : ['gates']);
+  for (const action of draft.actions.filter(({ node }) => node?.connection)) {
+    const { node, resource, task } = action;
+    const connection = node?.connection;
+    if (!connection || !resource) continue;
+    if (task === 'start') {
+      if (draft.migrations.has(resource)) continue;
+      // A resource that moves here stays where it is until the connection is up.
+      for (const stop of draft.all(resource, 'stop'))
+        if (stop.node !== node) draft.order(step(connection, 'start'), stop);
+    }
+    for (const [side, party, operation, ...implies] of tiesOf(node, workOf(action), reachOf(draft, node, connection))) {
+      const end = step((party === 'machine' && connection.container) || connection, operation);
+      if (side === 'after') draft.order(end, action, implies);
+      else draft.order(action, end, implies);
+    }
   }
+}
+
+function tiesOf(node: Node, work: Work, reach: Reach): readonly Tie[] {
+  for (const [kind, works, reaches, ...ties] of TIES)
+    if (kind === node.kind && works.includes(work) && (reaches === 'any' || reaches.includes(reach))) return ties;
+  return [];
 }

@@ -99,7 +99,7 @@ const PROMOTABLE_INSTANCE = table<'clone' | 'instance' | 'previous'>(
   ['instance.demote', 'previous.demote'],
 );
 
-const REPLICA = table<'bundle' | 'ip' | 'container' | 'instance'>(
+const REPLICA = table<'bundle' | 'ip' | 'container' | 'connection' | 'instance'>(
   ['bundle.start', 'container.start', 'gates'],
   ['bundle.stop', 'instance.stop', 'opens'],
   ['bundle.stop', 'container.stop'],
@@ -107,6 +107,7 @@ const REPLICA = table<'bundle' | 'ip' | 'container' | 'instance'>(
   ['container.stop', 'bundle.stopped'],
   ['ip.start', 'container.start', 'gates'],
   ['container.stop', 'ip.stop', 'yields'],
+  ['container.start', 'connection.probe', 'gates'],
 );
 
 const BUNDLE = table<'bundle' | 'clone' | 'promotable'>(
@@ -212,7 +213,7 @@ function orderBundle(draft: Draft, bundle: Bundle): void {
   BUNDLE(draft, { bundle, clone, promotable: clone?.promotable ? clone : null });
   for (const { ip, container, connection, instance } of bundle.replicas) {
     for (const part of [container, ip, connection]) if (part) orderPrimitive(draft, part);
-    REPLICA(draft, { bundle, ip, container, instance });
+    REPLICA(draft, { bundle, ip, container, connection, instance });
   }
   if (!clone) return;
   orderClone(draft, clone);

@@ -1,0 +1,92 @@
+/** Nodes that leave the cluster, by fencing or by shutdown, and the order in which they do. */
+
+import type { Node } from '../model/resource';
+import { homeOf } from '../model/tree';
+import type { Action } from './action';
+import type { Draft } from './draft';
+import { fencingOf, stonith } from './fencing';
+import { isLeftAlone } from './obstacles';
+import { orderRecovery } from './recovery';
+
+/** An action that takes its node out of the cluster. */
+type Departure = Action & { readonly node: Node };
+
+export function addDepartures(draft: Draft): Departure[] {
+  const { nodes } = draft.cluster;
+  const departures = nodes.flatMap((node) => departureOf(draft, node) ?? []) as Departure[];
+  // Remote nodes learn of maintenance mode only from the controller.
+  if (nodes.some((node) => node.connection && node.maintenance !== node.toldMaintenance))
+    draft.event(null, 'maintenance_nodes', null, true).required.assert({ kind: 'routine' });
+  return departures;
+}
+
+function departureOf(draft: Draft, node: Node): Action | null {
+  const { cluster } = draft;
+  const isFenceable = () => cluster.canFence(node) && cluster.all.some((each) => !each.unmanaged);
+  const machine = node.connection?.container;
+  if (machine) {
+    if (!node.needsReset || !isFenceable()) return null;
+    return stonith(draft, node, draft.target(machine).node ? 'reboot' : 'off', { kind: 'guest-unclean' });
+  }
+  if (draft.unclean.has(node)) return isFenceable() ? fencingOf(draft, node) : null;
+  if (node.kind !== 'cluster' || !node.online || !node.shuttingDown) return null;
+  const shutdown = draft.event(null, `do_shutdown-${node.name}`, node, false);
+  shutdown.operation = 'do_shutdown';
+  shutdown.meta = { op_no_wait: 'true' };
+  shutdown.required.assert({ kind: 'shutdown' });
+  return shutdown;
+}
+
+export function orderDepartures(draft: Draft, departures: readonly Departure[]): void {
+  const shutdowns = departures.filter(({ operation }) => operation === 'do_shutdown');
+  const fencings = departures.filter(({ operation }) => operation === 'stonith');
+  const byDevice = fencings.filter(({ pseudo }) => !pseudo);
+  takeTurns(draft, shutdowns, true);
+  takeTurns(
+    draft,
+    [...byDevice, ...shutdowns.filter(({ node }) => node.isDc)],
+    draft.cluster.options.concurrentFencing,
+  );
+  for (const shutdown of shutdowns) awaitStops(draft, shutdown);
+  for (const fencing of fencings) {
+    if (fencing.pseudo) awaitMachine(draft, fencing, byDevice);
+    orderRecovery(draft, fencing, fencing.node);
+  }
+}
+
+/** The designated controller runs the transition, so its node goes last. */
+function takeTurns(draft: Draft, departures: readonly Departure[], isConcurrent: boolean): void {
+  const last = departures.find(({ node }) => node.isDc);
+  const others = departures.filter((each) => each !== last);
+  for (const [at, each] of others.entries()) {
+    const next = isConcurrent ? last : (others[at + 1] ?? last);
+    if (next) draft.link(each, next);
+  }
+}
+
+/** What is left alone on purpose stays behind. What is blocked holds the shutdown up. */
+function awaitStops(draft: Draft, shutdown: Departure): void {
+  const { node } = shutdown;
+  if (node.maintenance) return;
+  for (const resource of node.active) {
+    const stop = draft.find(resource, 'stop', node);
+    if (!stop || resource.maintenance || (isLeftAlone(draft.cluster, resource) && !resource.blocked)) continue;
+    stop.required.assert({ kind: 'shutdown' });
+    draft.link(stop, shutdown, ['gates']);
+  }
+}
+
+/**
+ * A guest is down once its machine has stopped, or if that has no stop, its connection. It waits directly for the fencing
+ * of a host whose name comes before its own.
+ */
+function awaitMachine(draft: Draft, fencing: Departure, byDevice: readonly Departure[]): void {
+  const { connection } = fencing.node;
+  const machine = connection?.container;
+  if (!machine) return;
+  const end =
+    byDevice.find(({ node }) => node === homeOf(machine) && node.index < fencing.node.index) ??
+    draft.find(machine, 'stop');
+  if (end) draft.link(end, fencing, ['triggers', 'gates']);
+  else for (const stop of draft.all(connection, 'stop')) draft.link(stop, fencing);
+}
