@@ -37,7 +37,12 @@ export function tamper(file: string): string {
 export const rowOf = (page: Page, fileName: string): Locator => page.locator(`tr[data-source="${fileName}"]`);
 
 /** Opens the class page for a lab link, uploads the files and waits until all of them are checked. */
-export async function checkResults(page: Page, labLink: string, files: Record<string, string>): Promise<void> {
+export async function checkResults(
+  page: Page,
+  labLink: string,
+  files: Record<string, string>,
+  rows = Object.keys(files).length,
+): Promise<void> {
   await page.goto('./class.html');
   await page.locator('input[name="link"]').fill(labLink);
   await page.keyboard.press('Enter');
@@ -47,7 +52,7 @@ export async function checkResults(page: Page, labLink: string, files: Record<st
     buffer: Buffer.from(text),
   }));
   await page.locator('input[name="results"]').setInputFiles(chosen);
-  await expect(page.locator('tr[data-standing]:not([data-standing="waiting"])')).toHaveCount(chosen.length, {
+  await expect(page.locator('tr[data-standing]:not([data-standing="waiting"])')).toHaveCount(rows, {
     timeout: 90_000,
   });
 }

@@ -118,8 +118,12 @@ test('a SCORM 1.2 package from the class page reports to scorm-again, and goes o
   expect(whole.core).toMatchObject({ lesson_status: 'passed', score: { raw: '100' } });
   await elsewhere.close();
 
-  await checkResults(page, LINK, { 'report.json': JSON.stringify(whole) });
-  await expect(rowOf(page, 'report.json')).toHaveText(/학생 가 s1.*Complete/);
+  // The report has a code from each of the two sittings, and the later one counts.
+  await checkResults(page, LINK, { 'report.json': JSON.stringify(whole) }, 2);
+  await expect(page.locator('tr[data-source^="report.json"]')).toHaveText([
+    /학생 가 s1.*Not complete.*A later result of this student counts/,
+    /학생 가 s1.*Complete/,
+  ]);
 });
 
 test('a cmi5 package from the command line keeps the rules for assignable units', async ({ page }, info) => {
