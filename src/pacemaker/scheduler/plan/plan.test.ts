@@ -1,4 +1,7 @@
-/** Outcomes of planning. The summaries and inputs are those that the real `crm_simulate` gives for the same CIBs. */
+/**
+ * Outcomes of planning. The summaries and inputs are those that the real `crm_simulate` gives for the same CIBs, except for
+ * `priority-fencing-delay`, whose values follow the documentation.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { runScheduler } from '..';
