@@ -114,3 +114,9 @@ test('a cleanup has a resource probed again where its agent was missing', async 
   const output = await run(`${create}; ${install}; pcs resource cleanup; sleep 10; pcs resource`);
   expect(output).toMatch(/till.*Started node1/);
 });
+
+test('a move does not revive a deleted monitor of the role Stopped', async () => {
+  const steps = ['create d ocf:heartbeat:Dummy', 'op add d monitor interval=45s role=Stopped', 'op delete d monitor'];
+  const prepared = steps.map((step) => `pcs resource ${step}; sleep 5`).join('; ');
+  expect(await run(`${prepared}; timeout 60 pcs resource move d`)).toMatch(/is running on node.*\nrc 0\n$/);
+});

@@ -9,7 +9,7 @@ import { type Draft, step } from './draft';
 const EXPECT_STOPPED = { op_target_rc: String(Exit.NotRunning) };
 const EXPECT_PROMOTED = { op_target_rc: String(Exit.Promoted) };
 
-const isSame = (a: ConfiguredOperation, b: ConfiguredOperation): boolean =>
+const isSame = (a: ConfiguredOperation, b: ConfiguredOperation | Action): boolean =>
   a.task === b.task && a.intervalMs === b.intervalMs;
 
 const suits = (op: ConfiguredOperation, role: Role): boolean =>
@@ -95,8 +95,10 @@ export function orderMonitors(draft: Draft, resource: Primitive): void {
     if (action.intervalMs === 0) continue;
     if (isCancellation(action)) orderCancellation(draft, resource, action);
     else if (action.meta === EXPECT_STOPPED) awaitPrerequisites(draft, resource, action, Role.Stopped);
-    else if (action.node === target.node) awaitPrerequisites(draft, resource, action, target.role);
     else if (!target.node) action.blocked.assert({ kind: 'not-planned' });
+    // A start doesn't renew a monitor that is no longer configured.
+    else if (action.node === target.node && resource.operations.some((op) => isSame(op, action)))
+      awaitPrerequisites(draft, resource, action, target.role);
   }
 }
 

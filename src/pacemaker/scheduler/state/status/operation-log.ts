@@ -52,7 +52,7 @@ export function readEntries(recorded: Element): HistoryEntry[] {
   if (all.length < 2) return all;
   const log = all
     .filter(({ callId }) => callId >= 0)
-    .sort((a, b) => a.callId - b.callId || (a.changedAt ?? 0) - (b.changedAt ?? 0));
+    .sort((a, b) => a.callId - b.callId || (a.changedAt && b.changedAt ? a.changedAt - b.changedAt : 0));
   for (const pending of all.filter(({ callId }) => callId < 0)) {
     const place = log.findIndex((entry) => isOfLaterTransition(entry, pending));
     log.splice(place < 0 ? log.length : place, 0, pending);
