@@ -22,7 +22,7 @@ export type TermKind =
   | 'failures'
   /** It failed to stop there, or an operation's on-fail bans it. */
   | 'failed-operation'
-  /** A failure that trying again won't mend: a wrong configuration, a missing agent. */
+  /** A failure that trying again won't fix: a wrong configuration, a missing agent. */
   | 'hard-failure'
   | 'target-role'
   | 'ticket'

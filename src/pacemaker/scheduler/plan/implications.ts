@@ -30,7 +30,7 @@ const because = (kind: 'required' | 'blocked' | 'no-migration', other: Action, {
   source,
 });
 
-/** The stop that closes a finished migration is no reason to start the resource anew on the target. */
+/** The stop that closes a finished migration is no reason to start the resource again on the target. */
 const isClosingStop = ({ first: { resource, task, node }, next }: Link): boolean =>
   task === 'stop' &&
   resource === next.resource &&

@@ -22,7 +22,7 @@ export function awaitUnfencing(
     stonith(draft, node, 'on', { kind: 'never-unfenced', before: action });
 }
 
-/** A device that has changed has to let the nodes in anew. */
+/** A device that has changed has to unfence the nodes again. */
 export function unfenceAgain(
   draft: Draft,
   device: Primitive,

@@ -85,7 +85,7 @@ export class Ledger {
     if (failure.node.online && !isListed) this.failures.push(failure);
   }
 
-  /** It has failed, and nothing short of a stop will mend that. */
+  /** It has failed, and only a stop can recover it. */
   breakDown(resource: Primitive): void {
     Object.assign(this.status(resource), { failed: true, mustStop: true });
   }
