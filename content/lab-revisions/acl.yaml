@@ -169,6 +169,7 @@
 - revision: 0d0d520eddea3a1d
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: acl
     format: 2

@@ -99,6 +99,7 @@
 - revision: ce1dca8f725abb9d
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: alert-smtp
     format: 2

@@ -128,6 +128,7 @@
 - revision: eb6ac950e3c591d1
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: apache
     format: 2

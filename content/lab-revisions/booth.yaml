@@ -162,6 +162,7 @@
 - revision: d5b895d582c5f35e
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: booth
     format: 2

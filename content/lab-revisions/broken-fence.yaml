@@ -113,6 +113,7 @@
 - revision: bf8c4179556b200c
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: broken-fence
     format: 3

@@ -170,6 +170,7 @@
 - revision: 6e7c219008cdf622
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: building
     format: 2

@@ -204,6 +204,7 @@
 - revision: 3d508fe991e3a599
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: cluster-lab
     format: 2

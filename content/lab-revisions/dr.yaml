@@ -77,6 +77,7 @@
 - revision: 7beaaf285848ffdb
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: dr
     format: 2

@@ -125,6 +125,7 @@
 - revision: ef97f834ad70b114
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: fence-race
     format: 3

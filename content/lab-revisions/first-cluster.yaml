@@ -94,6 +94,7 @@
 - revision: 40ea0408bf4ee9f1
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: first-cluster
     format: 2

@@ -136,6 +136,7 @@
 - revision: 28167b76e87fe29d
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: gfs2
     format: 2

@@ -142,6 +142,7 @@
 - revision: 06cdef9f6cf18ffb
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: iscsi
     format: 2

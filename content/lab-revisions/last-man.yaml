@@ -101,6 +101,7 @@
 - revision: 07bde8e658c07de0
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: last-man
     format: 2

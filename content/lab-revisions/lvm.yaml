@@ -145,6 +145,7 @@
 - revision: f76f0642d43a8186
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: lvm
     format: 2

@@ -171,6 +171,7 @@
 - revision: 172b6df95fc3288d
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: mysql
     format: 2

@@ -145,6 +145,7 @@
 - revision: d281c2ce684a6bb1
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: nfs-vdo
     format: 2

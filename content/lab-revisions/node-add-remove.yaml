@@ -139,6 +139,7 @@
 - revision: cf7fe1ee67070551
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: node-add-remove
     format: 2

@@ -137,6 +137,7 @@
 - revision: ae86a60eba24b5bf
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: pcs-lab
     format: 2

@@ -146,6 +146,7 @@
 - revision: 8007247db5eea9d1
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: score
     format: 2

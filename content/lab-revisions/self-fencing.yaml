@@ -106,6 +106,7 @@
 - revision: 59e6ba834526f6aa
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: self-fencing
     format: 2

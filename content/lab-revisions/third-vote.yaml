@@ -117,6 +117,7 @@
 - revision: 08fc0bb8d32711b5
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: third-vote
     format: 2

@@ -93,6 +93,7 @@
 - revision: 5db19d540796039a
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: tie-breaker
     format: 2

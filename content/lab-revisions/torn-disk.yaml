@@ -129,6 +129,7 @@
 - revision: 3ebc0293cfaef1af
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: torn-disk
     format: 2

@@ -324,6 +324,7 @@
 - revision: 6da276498d905ea0
   releases:
     - 0.3.0
+    - 0.4.0
   lab:
     id: wordpress
     format: 2
