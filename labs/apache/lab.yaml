@@ -5,6 +5,8 @@ exercise: ex12
 title:
   ko: 아파치 서비스
   en: Apache service
+duration: 25
+difficulty: intermediate
 world: san
 machines: [node1, node4, node2, node3]
 

@@ -5,6 +5,8 @@ exercise: ex07
 title:
   ko: 'Booth: 두 사이트와 티켓 하나'
   en: 'Booth: two sites, one ticket'
+duration: 45
+difficulty: advanced
 world: sites
 machines: [node1, node3, arbitrator, node2, node4, host]
 

@@ -5,6 +5,8 @@ exercise: quorum5
 title:
   ko: 고장 난 펜스 장치
   en: A broken fence device
+duration: 15
+difficulty: intermediate
 world: ready
 machines: [node1, node2, node3]
 

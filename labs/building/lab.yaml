@@ -5,6 +5,8 @@ exercise: ex00
 title:
   ko: 실습 환경 구축
   en: Building the lab
+duration: 30
+difficulty: intermediate
 world: empty
 machines: [host, node1, node2, node3, node4]
 

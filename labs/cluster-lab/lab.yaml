@@ -5,6 +5,8 @@ exercise: ex01
 title:
   ko: 클러스터 만들기
   en: Create the cluster cluster-lab
+duration: 40
+difficulty: beginner
 world: bare
 machines: [node1, node2, node3, node4, host]
 

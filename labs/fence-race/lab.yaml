@@ -5,6 +5,8 @@ exercise: quorum1
 title:
   ko: 두 노드와 펜싱 경쟁
   en: Two nodes and their fence race
+duration: 15
+difficulty: beginner
 world: ready
 machines: [node1, node2]
 

@@ -5,6 +5,8 @@ format: 2
 title:
   ko: 1분 만에 첫 클러스터
   en: Your first cluster in a minute
+duration: 5
+difficulty: beginner
 world: ready
 machines: [node1, node2, node3, host]
 

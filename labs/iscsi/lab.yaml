@@ -3,6 +3,8 @@ id: iscsi
 format: 2
 exercise: ex03
 title: {ko: iSCSI로 디스크 함께 쓰기, en: Share disks over iSCSI}
+duration: 30
+difficulty: intermediate
 world: ready
 machines: [node4, node1, node2, node3]
 

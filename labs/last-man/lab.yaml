@@ -5,6 +5,8 @@ exercise: quorum4
 title:
   ko: 마지막 노드까지
   en: Last man standing
+duration: 15
+difficulty: intermediate
 world: ready
 machines: [node1, node2, node3, node4, host]
 

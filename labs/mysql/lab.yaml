@@ -5,6 +5,8 @@ exercise: ex13
 title:
   ko: MySQL 서비스
   en: MySQL service
+duration: 25
+difficulty: intermediate
 world: ready
 machines: [node3, node2, node1, node4]
 

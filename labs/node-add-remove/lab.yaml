@@ -5,6 +5,8 @@ exercise: ex02
 title:
   ko: 노드 추가와 제거
   en: Add and remove a node
+duration: 20
+difficulty: beginner
 world: bare
 after: cluster-lab
 machines: [node1, node2, node3, node4, host]

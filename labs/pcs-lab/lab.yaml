@@ -3,6 +3,8 @@ id: pcs-lab
 format: 2
 exercise: ex04
 title: {ko: 'pcs-lab: 스토리지가 있는 클러스터', en: 'pcs-lab: a cluster with its storage'}
+duration: 25
+difficulty: beginner
 world: ready
 machines: [node1, node2, node3, node4]
 

@@ -5,6 +5,8 @@ exercise: ex08
 title:
   ko: INFINITY와 점수
   en: INFINITY and scores
+duration: 20
+difficulty: intermediate
 world: ready
 machines: [node4, node1, node2, node3]
 

@@ -5,6 +5,8 @@ exercise: quorum6
 title:
   ko: 워치독을 이용한 자체 펜싱
   en: Self-fencing with a watchdog
+duration: 20
+difficulty: intermediate
 world: ready
 machines: [node1, node2, node3]
 

@@ -5,6 +5,8 @@ exercise: quorum2
 title:
   ko: 세 번째 표
   en: The third vote
+duration: 20
+difficulty: intermediate
 world: qdevice
 machines: [node1, node2, qdevice, host]
 

@@ -5,6 +5,8 @@ exercise: quorum3
 title:
   ko: 타이브레이커
   en: The tie breaker
+duration: 15
+difficulty: intermediate
 world: ready
 machines: [node1, node2, node3, node4, host]
 

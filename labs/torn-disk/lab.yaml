@@ -5,6 +5,8 @@ exercise: san2
 title:
   ko: 찢어진 디스크
   en: A torn disk
+duration: 20
+difficulty: advanced
 world: san
 machines: [node1, node2]
 

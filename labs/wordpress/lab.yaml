@@ -5,6 +5,8 @@ exercise: ex14
 title:
   ko: '종합문제: WordPress와 MariaDB'
   en: 'Final exercise: WordPress and MariaDB'
+duration: 60
+difficulty: advanced
 world: san
 machines: [node1, node2, node3, node4, host]
 

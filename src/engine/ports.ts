@@ -2,6 +2,7 @@ import type { Patches } from 'mutative';
 import type { Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
+import type { Difficulty } from '../lab/format/schema';
 import type { DisplayedGoal, LabDisplay } from '../lab/grading/display';
 import type { LabHost } from '../lab/lab-command';
 import type { ProcessTable } from '../shell/table';
@@ -79,6 +80,9 @@ export type Translated = Readonly<Record<Language, string>>;
 export interface LabSummary {
   readonly id: string;
   readonly title: Translated;
+  /** Expected minutes of work. */
+  readonly duration?: number;
+  readonly difficulty?: Difficulty;
   /** Name of the lab's start world. */
   readonly world: string;
   /** The start world needs preparation: another lab's solution, or a set-up script. */

@@ -10,6 +10,8 @@ interface Summary {
   id: string;
   exercise?: string;
   title: { ko: string; en: string };
+  duration?: number;
+  difficulty?: 'beginner' | 'intermediate' | 'advanced';
   world: string;
   /** It begins in a world of its own: another lab's end, or after its `before.sh`. */
   prepared: boolean;
@@ -48,11 +50,14 @@ export function summaries(folder: string): Summary[] {
   const found = readdirSync(folder)
     .filter((name) => statSync(join(folder, name)).isDirectory())
     .map((name) => {
-      const { id, exercise, title, world, ...rest } = parseOnce(readFileSync(join(folder, name, 'lab.yaml'), 'utf8'));
+      const { id, exercise, title, duration, difficulty, world, ...rest } = parseOnce(
+        readFileSync(join(folder, name, 'lab.yaml'), 'utf8'),
+      );
       const prepared =
         ['after', 'topology', 'variables', 'files', 'faults', 'minutes', 'locked'].some((field) => field in rest) ||
         existsSync(join(folder, name, 'before.sh'));
-      return { id, exercise, title: typeof title === 'string' ? { ko: title, en: title } : title, world, prepared };
+      const titles = typeof title === 'string' ? { ko: title, en: title } : title;
+      return { id, exercise, title: titles, duration, difficulty, world, prepared };
     });
   // A letter behind `ex01` and its like: languages sort marks before letters.
   const place = (lab: Summary) => lab.exercise ?? 'z';
@@ -60,8 +65,7 @@ export function summaries(folder: string): Summary[] {
 }
 
 /** What the engine knows of each lab before it reads it. */
-export const cards = (folder: string): Summary[] =>
-  summaries(folder).map(({ id, title, world, prepared }) => ({ id, title, world, prepared }));
+export const cards = (folder: string): Summary[] => summaries(folder).map(({ exercise: _exercise, ...card }) => card);
 
 /** The name of the prebuilt world that a lab starts in. */
 export const worldNameOf = ({ id, world, prepared }: Summary): string => (prepared ? `lab/${id}` : world);

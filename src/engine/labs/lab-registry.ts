@@ -28,8 +28,8 @@ export class LabRegistry implements LabRegistryPort {
   }
 
   add(files: LabFiles): LabSummary {
-    const { id, title, world } = readLab(labKey(files), files);
-    const summary = { id, title, world, prepared: true };
+    const { id, title, duration, difficulty, world } = readLab(labKey(files), files);
+    const summary = { id, title, duration, difficulty, world, prepared: true };
     this.list(summary, async () => files);
     return summary;
   }

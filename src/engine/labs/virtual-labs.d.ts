@@ -1,4 +1,4 @@
 declare module 'virtual:labs' {
-  export const labs: readonly { id: string; title: { ko: string; en: string }; world: string; prepared: boolean }[];
+  export const labs: readonly import('../ports').LabSummary[];
   export function read(id: string): Promise<Record<string, string>>;
 }

@@ -6,6 +6,8 @@ export interface Mark {
   readonly done: boolean;
   /** The exam has been passed at some point. */
   readonly examPassed: boolean;
+  /** It has been completed in challenge mode at some point. A lab that is `done` without this was completed guided. */
+  readonly challenge?: true;
 }
 
 export type Marks = Readonly<Record<string, Mark>>;

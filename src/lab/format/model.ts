@@ -6,6 +6,7 @@ import type { Path, Source } from './reading/source';
 import type {
   ActionFile,
   BehaviourFile,
+  Difficulty,
   HandoutFile,
   LabFile,
   ProbeFile,
@@ -83,6 +84,9 @@ export interface Lab {
   readonly format: number;
   readonly exercise: string | null;
   readonly title: Translated;
+  /** Expected minutes of work. */
+  readonly duration: number | undefined;
+  readonly difficulty: Difficulty | undefined;
   readonly world: string;
   readonly topology: TopologyFile | null;
   readonly after: string | null;

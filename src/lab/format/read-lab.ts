@@ -111,6 +111,8 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     format: file.format ?? 1,
     exercise: file.exercise ?? null,
     title: file.title,
+    duration: file.duration,
+    difficulty: file.difficulty,
     world: file.world,
     topology: file.topology ?? null,
     after: file.after ?? null,

@@ -19,8 +19,9 @@ const PROSE = ['title', 'text', 'otherwise'];
 
 /** Throws LabError. */
 export function gradingDefinition(all: LabFiles): GradingDefinition {
-  const { exercise, edition, hints, unaided, symptoms, exempt, files, ...rest } = new Source(all['lab.yaml'] ?? '')
-    .value as LabFile;
+  const { exercise, duration, difficulty, edition, hints, unaided, symptoms, exempt, files, ...rest } = new Source(
+    all['lab.yaml'] ?? '',
+  ).value as LabFile;
   const handouts = files?.filter(({ machine }) => machine !== undefined) ?? [];
   const paths = ['before.sh', rest.world, ...handouts.map(({ from }) => from)];
   return {

@@ -473,6 +473,16 @@ export const labSchema = z.strictObject({
     '과정의 연습 번호(ex01)나 시리즈의 순서입니다. 실습은 이 순서로 나열됩니다.',
   ),
   title: field(translated, 'Its name in the list of labs.', '실습 목록에 보이는 이름입니다.'),
+  duration: optional(
+    z.int().check(z.minimum(1), z.maximum(LIMITS.seconds / 60)),
+    'The minutes that a student is expected to need. It is shown in the list of labs, and is no time limit.',
+    '예상 소요 시간(분)입니다. 실습 목록에 표시되며, 제한 시간은 아닙니다.',
+  ),
+  difficulty: optional(
+    z.enum(['beginner', 'intermediate', 'advanced']),
+    'beginner, intermediate or advanced. It is shown in the list of labs.',
+    '난이도(beginner, intermediate, advanced)입니다. 실습 목록에 표시됩니다.',
+  ),
   world: field(
     z.string(),
     "A start world (bare, ready, after-first-cluster …), or an exported world in the lab's folder (start.json.gz).",
@@ -548,6 +558,7 @@ export const labSchema = z.strictObject({
 });
 
 export type LabFile = z.infer<typeof labSchema>;
+export type Difficulty = NonNullable<LabFile['difficulty']>;
 export type TopologyFile = z.infer<typeof topology>;
 export type GoalFile = z.infer<typeof goal>;
 export type BehaviourFile = z.infer<typeof behaviour>;
