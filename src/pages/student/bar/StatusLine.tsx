@@ -6,6 +6,7 @@ import { summarizeResources } from '../../shared/state/resource-summary';
 import { isSaved, useSession } from '../../shared/state/session';
 import { exportWorld } from '../../shared/state/world-files';
 import { OfflineIndicator } from '../offline/OfflineIndicator';
+import { topologyMessages } from '../topology/messages';
 
 const dismissNotice = () => useSession.setState({ notice: null });
 const exportCopy = () => void exportWorld();
@@ -84,7 +85,7 @@ export function StatusLine() {
 
 /** Counts of running and failed resources. A click explains the first one that needs attention. */
 function Resources() {
-  const t = useMessages().resource;
+  const t = useMessages(topologyMessages).resource;
   const { running, total, failed } = summarizeResources(useSession((session) => session.view.resources));
   if (total === 0) return null;
   const tone = failed > 0 ? 'is-bad' : running < total ? 'is-warn' : 'is-good';

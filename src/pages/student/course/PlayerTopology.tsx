@@ -5,6 +5,7 @@ import { DiskRail } from '../disks/DiskRail';
 import { textWidth } from '../topology/chips';
 import { drawTopology } from '../topology/draw';
 import type { TopologyActions } from '../topology/drawing';
+import { topologyMessages } from '../topology/messages';
 import { layoutScene } from '../topology/scene';
 import '../../shared/styles/resources.css';
 
@@ -27,7 +28,8 @@ const actions: TopologyActions = {
 
 /** A read-only topology. It is hidden from screen readers because the player's log has the same information. */
 export function PlayerTopology({ view }: { view: PublicView }) {
-  const t = useMessages();
+  const [core, own] = [useMessages(), useMessages(topologyMessages)];
+  const t = useMemo(() => ({ ...core, ...own }), [core, own]);
   const svg = useRef<SVGSVGElement>(null);
   const [width, setWidth] = useState(320);
   const scene = useMemo(

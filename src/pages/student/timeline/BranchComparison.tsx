@@ -4,11 +4,13 @@ import { useMessages } from '../../messages';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { clockText } from '../../shared/time-text';
+import { topologyMessages } from '../topology/messages';
 import { timelineMessages } from './messages';
 
 /** Compares two timeline branches at the selected time, or else at the end of each. Differences are highlighted. */
 export function BranchComparison() {
   const core = useMessages();
+  const { picture } = useMessages(topologyMessages);
   const t = useMessages(timelineMessages);
   const epoch = useSession((session) => session.view.clock.epoch);
   const isPast = useSession((session) => session.view.past !== null);
@@ -19,10 +21,7 @@ export function BranchComparison() {
       ...guests.map(({ name, state, cluster }): [string, string] => {
         const votes =
           cluster &&
-          core.picture[cluster.quorate ? 'partitionQuorate' : 'partitionInquorate'](
-            cluster.votes,
-            cluster.expectedVotes,
-          );
+          picture[cluster.quorate ? 'partitionQuorate' : 'partitionInquorate'](cluster.votes, cluster.expectedVotes);
         return [name, [core.state[state], votes ?? []].flat().join(' · ')];
       }),
       ...Object.values(resources).map(({ id, places }): [string, string] => {

@@ -1,12 +1,12 @@
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
-import type { Messages } from '../../messages/en';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { Causes } from './Causes';
 import { entryText, isNotable, toneOf } from './entry-text';
+import { type TimelineMessages, timelineMessages } from './messages';
 
 /** Only this many of the newest entries are rendered. */
 const SHOWN_MAX = 300;
@@ -14,7 +14,7 @@ const SHOWN_MAX = 300;
 const Row = memo(function Row(props: {
   entry: HistoryEntry;
   epoch: number;
-  t: Messages;
+  t: TimelineMessages;
   open: boolean;
   toggle: (id: number) => void;
   history: readonly HistoryEntry[];
@@ -24,7 +24,7 @@ const Row = memo(function Row(props: {
   return (
     <li className="event" data-kind={entry.kind}>
       <time>{clockText(epoch, entry.time).time}</time>
-      <span className="event-machine">{entry.machine ?? t.timeline.cluster}</span>
+      <span className="event-machine">{entry.machine ?? t.cluster}</span>
       <span className={`event-text event-${toneOf(entry)}`}>{entryText(entry, language)}</span>
       {entry.cause !== null && (
         <button
@@ -33,7 +33,7 @@ const Row = memo(function Row(props: {
           aria-expanded={props.open}
           onClick={() => props.toggle(entry.id)}
         >
-          {t.timeline.why}
+          {t.why}
         </button>
       )}
       {props.open && <Causes entry={entry} history={props.history} />}
@@ -45,7 +45,8 @@ const NOTHING: readonly HistoryEntry[] = [];
 
 /** The history as a list, newest last. Each entry can expand to show its causes. */
 export function EventList({ history }: { history: readonly HistoryEntry[] }) {
-  const t = useMessages();
+  const t = useMessages(timelineMessages);
+  const { landmarks } = useMessages();
   const epoch = useSession((session) => session.view.clock.epoch);
   const [open, setOpen] = useState<number | null>(null);
   const list = useRef<HTMLOListElement>(null);
@@ -66,17 +67,17 @@ export function EventList({ history }: { history: readonly HistoryEntry[] }) {
     <>
       <label className="timeline-all">
         <input type="checkbox" checked={everything} onChange={(event) => setEverything(event.target.checked)} />
-        {t.timeline.everything}
+        {t.everything}
       </label>
       {shown.length === 0 ? (
-        <p className="empty">{t.timeline.empty}</p>
+        <p className="empty">{t.empty}</p>
       ) : (
         <ol
           className="events"
           ref={list}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
           tabIndex={0}
-          aria-label={t.landmarks.timeline}
+          aria-label={landmarks.timeline}
           onScroll={({ currentTarget: { scrollTop, scrollHeight, clientHeight } }) => {
             following.current = scrollHeight - scrollTop - clientHeight < 24;
           }}

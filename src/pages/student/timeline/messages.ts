@@ -1,6 +1,10 @@
 import type { Catalog } from '../../messages/catalog';
 
 const en = {
+  empty: 'What happens in the cluster appears here: boots, memberships, elections, faults.',
+  why: 'Why?',
+  everything: 'Every unit',
+  cluster: 'cluster',
   asList: 'As a list',
   moment: 'Moment shown',
   now: 'now',
@@ -32,6 +36,10 @@ const en = {
 export type TimelineMessages = typeof en;
 
 const ko: TimelineMessages = {
+  empty: '부팅, 멤버십, 선출, 장애처럼 클러스터에서 일어나는 일이 여기에 나타납니다.',
+  why: '왜?',
+  everything: '모든 유닛',
+  cluster: '클러스터',
   asList: '목록으로',
   moment: '보고 있는 순간',
   now: '지금',

@@ -3,6 +3,7 @@ import type { FaultRequest } from '../../../engine/protocol';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { topologyMessages } from './messages';
 
 /** A link or cable that was just cut by a click in the topology. */
 export type Cut =
@@ -22,7 +23,7 @@ function isRepairOf(cut: Cut, repair: FaultRequest): boolean {
 
 /** Reports a cut and offers to undo it, since the thin lines are easy to click by mistake. */
 export function CutNote({ cut, close }: { cut: Cut; close: () => void }) {
-  const t = useMessages();
+  const t = { ...useMessages(), ...useMessages(topologyMessages) };
   const isActive = useSession(({ view }) => view.repairs.some((repair) => isRepairOf(cut, repair)));
   const wasActive = useRef(false);
   useEffect(() => {

@@ -1,11 +1,12 @@
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { topologyMessages } from './messages';
 import { ResourceButton } from './ResourceButton';
 
 /** Details of the selected machine. */
 export function MachineDetails({ machine: name }: { machine: string }) {
-  const t = useMessages();
+  const t = { ...useMessages(), ...useMessages(topologyMessages) };
   const machine = useSession((session) => session.view.machines[name]);
   if (!machine) return null;
   const { cluster } = machine;
@@ -59,7 +60,7 @@ export function MachineDetails({ machine: name }: { machine: string }) {
 
 /** The resources on a machine, each linked to its explanation. */
 function MachineResources({ machine }: { machine: string }) {
-  const t = useMessages().resource;
+  const t = useMessages(topologyMessages).resource;
   const resources = useSession((session) => session.view.resources);
   const here = Object.values(resources).flatMap((resource) => {
     const place = resource.places.find((each) => each.machine === machine);

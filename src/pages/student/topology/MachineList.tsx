@@ -5,12 +5,13 @@ import { useSession } from '../../shared/state/session';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { StateMark } from '../../shared/ui/StateMark';
 import { DiskList } from '../disks/DiskList';
+import { topologyMessages } from './messages';
 import { powerItems } from './power';
 import { ResourceButton } from './ResourceButton';
 
 /** The topology as a list, for keyboard and screen reader users. */
 export function MachineList() {
-  const t = useMessages();
+  const t = { ...useMessages(), ...useMessages(topologyMessages) };
   const view = useSession((session) => session.view);
   const { partitions } = groupByPartition(view);
   return (
@@ -75,7 +76,7 @@ export function MachineList() {
 
 /** All resources and their locations, in configuration order. */
 function ResourceList() {
-  const t = useMessages().resource;
+  const t = useMessages(topologyMessages).resource;
   const resources = Object.values(useSession((session) => session.view.resources));
   if (resources.length === 0) return null;
   return (

@@ -2,11 +2,12 @@ import type { ResourceView } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import type { ChipState } from './chips';
+import { topologyMessages } from './messages';
 import { ResourceMark } from './ResourceMark';
 
 /** A resource in a list. A click opens its explanation. */
 export function ResourceButton({ resource, state }: { resource: ResourceView; state: ChipState }) {
-  const t = useMessages().resource;
+  const t = useMessages(topologyMessages).resource;
   return (
     <button
       type="button"

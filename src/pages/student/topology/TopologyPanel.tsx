@@ -16,6 +16,7 @@ import { drawTopology } from './draw';
 import type { TopologyActions } from './drawing';
 import { MachineDetails } from './MachineDetails';
 import { MachineList } from './MachineList';
+import { topologyMessages } from './messages';
 import { powerItems } from './power';
 import { layoutScene } from './scene';
 import '../../shared/styles/resources.css';
@@ -33,7 +34,7 @@ const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
 /** The cluster's topology, as a diagram or a list. */
 export function TopologyPanel() {
-  const t = useMessages();
+  const t = { ...useMessages(), ...useMessages(topologyMessages) };
   const [asList, setAsList] = useState(false);
   const [cut, setCut] = useState<Cut | null>(null);
   const closeNote = useCallback(() => setCut(null), []);
@@ -94,7 +95,7 @@ export function TopologyPanel() {
 
 /** A one-line summary: members or partitions, and running resources. */
 function Summary() {
-  const t = useMessages();
+  const t = { ...useMessages(), ...useMessages(topologyMessages) };
   const view = useSession((session) => session.view);
   const { partitions } = groupByPartition(view);
   const [first] = partitions;
@@ -123,7 +124,7 @@ function Summary() {
 
 /** Shows why no resource can run, or how to create the first one. */
 function Notice() {
-  const t = useMessages().resource;
+  const t = useMessages(topologyMessages).resource;
   const view = useSession((session) => session.view);
   const { partitions } = groupByPartition(view);
   const first = Object.values(view.resources).find(({ idle }) => idle !== null) ?? Object.values(view.resources)[0];
@@ -156,7 +157,8 @@ function Diagram(props: {
   onCut: (cut: Cut | null) => void;
 }) {
   const { selected, resource, showList, onCut } = props;
-  const t = useMessages();
+  const [core, own] = [useMessages(), useMessages(topologyMessages)];
+  const t = useMemo(() => ({ ...core, ...own }), [core, own]);
   const view = useSession((session) => session.view);
   const box = useRef<HTMLDivElement>(null);
   const svg = useRef<SVGSVGElement>(null);

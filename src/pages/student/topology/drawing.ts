@@ -1,6 +1,7 @@
 import type { BaseType, Selection } from 'd3-selection';
 import type { Messages } from '../../messages/en';
 import type { Link } from './links';
+import type { TopologyMessages } from './messages';
 import type { Plug } from './rails';
 
 /** Duration of transitions in real ms. */
@@ -19,7 +20,7 @@ export interface TopologyActions {
 }
 
 export interface DrawOptions {
-  readonly t: Messages;
+  readonly t: Omit<Messages, keyof TopologyMessages> & TopologyMessages;
   readonly actions: TopologyActions;
   /** The selected machine. */
   readonly selected: string | null;

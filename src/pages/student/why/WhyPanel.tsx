@@ -7,6 +7,8 @@ import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { entryText } from '../timeline/entry-text';
+import { timelineMessages } from '../timeline/messages';
+import { topologyMessages } from '../topology/messages';
 import { ResourceMark } from '../topology/ResourceMark';
 import { Causes } from './Causes';
 import { type WhyMessages, whyMessages } from './messages';
@@ -26,6 +28,7 @@ function closePanel(resource: string): void {
 /** Explains a resource's placement: a summary, a suggested fix, scores, constraints, failures and recent decisions. */
 export default function WhyPanel({ resource }: { resource: string }) {
   const core = useMessages();
+  const states = useMessages(topologyMessages).resource.state;
   const t = useMessages(whyMessages);
   const answer = useWhy(resource);
   const view = useSession((session) => session.view.resources[resource]);
@@ -37,7 +40,7 @@ export default function WhyPanel({ resource }: { resource: string }) {
       onKeyDown={(event) => event.key === 'Escape' && closePanel(resource)}
     >
       <header>
-        {state && <ResourceMark state={state} label={core.resource.state[state]} />}
+        {state && <ResourceMark state={state} label={states[state]} />}
         <h2>{resource}</h2>
         <span className="why-agent">{view?.agent}</span>
         <button type="button" className="icon-button" aria-label={core.app.close} onClick={() => closePanel(resource)}>
@@ -210,7 +213,7 @@ function Failures({ explanation, t }: { explanation: ResourceExplanation; t: Why
 function Decisions({ decisions, t }: { decisions: readonly Decision[]; t: WhyMessages }) {
   const epoch = useSession((session) => session.view.clock.epoch);
   const language = useSettings((settings) => settings.language);
-  const timeline = useMessages().timeline;
+  const timeline = useMessages(timelineMessages);
   const [open, setOpen] = useState<number | null>(null);
   return (
     <>
