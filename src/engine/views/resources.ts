@@ -31,10 +31,13 @@ const cibStates = new WeakMap<Element, CibState>();
 function readCib(cib: Element, now: number): CibState {
   const known = cibStates.get(cib);
   if (known) return known;
-  const cluster = readStatus(cib, now);
-  const cibState = { resources: cluster.resources.flatMap((top) => withMembers(cluster, top)), hold: holdOf(cluster) };
+  const cibState = cibStateOf(readStatus(cib, now));
   cibStates.set(cib, cibState);
   return cibState;
+}
+
+export function cibStateOf(cluster: Cluster): CibState {
+  return { resources: cluster.resources.flatMap((top) => withMembers(cluster, top)), hold: holdOf(cluster) };
 }
 
 function holdOf(cluster: Cluster): ClusterHold {

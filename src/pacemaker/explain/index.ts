@@ -1,6 +1,6 @@
 import type { Element } from '../../world/xml';
 import { agentName } from '../display/agent-name';
-import { runScheduler } from '../scheduler/index';
+import { runScheduler, type SchedulerResult } from '../scheduler/index';
 import type { Cluster } from '../scheduler/model/cluster';
 import type { Resource } from '../scheduler/model/resource';
 import { primitivesOf } from '../scheduler/model/tree';
@@ -18,7 +18,11 @@ export type * from './explanation';
  * explained as its clone. Null when the CIB has no such resource.
  */
 export function explainResource(cib: Element, now: number, id: string): ResourceExplanation | null {
-  const result = runScheduler(cib, now, { isDaemon: true });
+  return explainResult(runScheduler(cib, now, { isDaemon: true }), id);
+}
+
+/** As `explainResource`, from a run that has been made already. */
+export function explainResult(result: SchedulerResult, id: string): ResourceExplanation | null {
   const { cluster } = result;
   const resource = findNamed(cluster, id);
   if (!resource) return null;

@@ -1,7 +1,7 @@
+import type { WhyMessages } from '../../../lab/why/messages';
+import { shortNode, termValue } from '../../../lab/why/sentence';
 import type { NodeScore, ResourceExplanation } from '../../../pacemaker/explain/index';
 import type { ScoreTerm } from '../../../pacemaker/scheduler/placement/terms';
-import type { WhyMessages } from './messages';
-import { shortNode, termValue } from './sentence';
 
 const keyOf = ({ kind, from, other }: ScoreTerm): string => `${kind} ${from} ${other}`;
 

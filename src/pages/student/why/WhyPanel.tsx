@@ -1,5 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { Decision, ResourceAnswer } from '../../../engine/protocol';
+import { type WhyMessages, whyMessages } from '../../../lab/why/messages';
+import { countText, describePlacement, failureText, type Remedy, shortNode } from '../../../lab/why/sentence';
 import type { ConstraintView, ResourceExplanation } from '../../../pacemaker/explain/index';
 import { useMessages } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';
@@ -11,9 +13,7 @@ import { timelineMessages } from '../timeline/messages';
 import { topologyMessages } from '../topology/messages';
 import { ResourceMark } from '../topology/ResourceMark';
 import { Causes } from './Causes';
-import { type WhyMessages, whyMessages } from './messages';
 import { ScoreTable } from './ScoreTable';
-import { countText, describePlacement, failureText, type Remedy, shortNode } from './sentence';
 import { useWhy } from './use-why';
 import './why.css';
 

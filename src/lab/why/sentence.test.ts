@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { explainResource } from '../../../pacemaker/explain/index';
-import { dummy, ran, type TestCluster, testCib } from '../../../pacemaker/scheduler/testcib';
+import { explainResource } from '../../pacemaker/explain/index';
+import { dummy, ran, type TestCluster, testCib } from '../../pacemaker/scheduler/testcib';
 import { whyMessages } from './messages';
 import { describePlacement } from './sentence';
 

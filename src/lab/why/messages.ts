@@ -1,6 +1,5 @@
-import type { Fencing, Obstacle } from '../../../pacemaker/explain/index';
-import type { TermKind } from '../../../pacemaker/scheduler/placement/terms';
-import type { Catalog } from '../../messages/catalog';
+import type { Fencing, Obstacle } from '../../pacemaker/explain/index';
+import type { TermKind } from '../../pacemaker/scheduler/placement/terms';
 
 const list = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
@@ -412,4 +411,4 @@ const ko: WhyMessages = {
   infinity: '∞',
 };
 
-export const whyMessages: Catalog<typeof en> = { en, ko };
+export const whyMessages = { en, ko };

@@ -6,8 +6,8 @@ import type {
   ResourceExplanation,
   RuledOut,
   Why,
-} from '../../../pacemaker/explain/index';
-import type { ScoreTerm } from '../../../pacemaker/scheduler/placement/terms';
+} from '../../pacemaker/explain/index';
+import type { ScoreTerm } from '../../pacemaker/scheduler/placement/terms';
 import type { WhyMessages } from './messages';
 
 const INFINITY = 1_000_000;
