@@ -2,6 +2,8 @@
 export const en = {
   app: {
     name: 'Quorate',
+    tagline: 'Learn Pacemaker high-availability clustering in your browser',
+    home: 'Home',
     loading: 'Starting the lab…',
     more: 'Menu',
     close: 'Close',

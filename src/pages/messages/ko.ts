@@ -3,6 +3,8 @@ import type { Messages } from './en';
 export const ko: Messages = {
   app: {
     name: 'Quorate',
+    tagline: '브라우저에서 배우는 Pacemaker 고가용성 클러스터',
+    home: '홈',
     loading: '랩을 시작하는 중입니다…',
     more: '메뉴',
     close: '닫기',

@@ -1,52 +1,42 @@
-import { lazy, Suspense, useEffect, useState, useSyncExternalStore } from 'react';
-import { useMessages } from '../messages';
-import { PanelBoundary } from '../shared/ui/PanelBoundary';
-import { ResetDialog } from './bar/ResetDialog';
-import { StatusLine } from './bar/StatusLine';
-import { TopBar } from './bar/TopBar';
+import { lazy, Suspense, useEffect, useState } from 'react';
 import { Trouble } from './bar/Trouble';
-import { Dock } from './dock/Dock';
-import { installShortcuts } from './palette/shortcuts';
+import { ImportedLabs } from './lab/ImportedLabs';
+import { usePage } from './pages';
+import { installShortcuts, type ShortcutHandlers } from './palette/shortcuts';
+import { useTabTitle } from './tab-title';
+import { Workspace } from './Workspace';
 
-const NarrowLayout = lazy(async () => ({ default: (await import('./dock/NarrowLayout')).NarrowLayout }));
+const SitePage = lazy(() => import('./site/SitePage'));
 const Palette = lazy(() => import('./palette/Palette'));
 const ShortcutList = lazy(() => import('./palette/ShortcutList'));
 
-const narrow = matchMedia('(max-width: 899px)');
-
-function useNarrow(): boolean {
-  return useSyncExternalStore(
-    (changed) => {
-      narrow.addEventListener('change', changed);
-      return () => narrow.removeEventListener('change', changed);
-    },
-    () => narrow.matches,
-  );
-}
-
 export function App() {
-  const t = useMessages();
-  const [palette, setPalette] = useState(false);
-  const [keys, setKeys] = useState(false);
-  const isNarrow = useNarrow();
+  const { page } = usePage();
+  const [dialog, setDialog] = useState<'palette' | 'keys' | null>(null);
+  const [handlers] = useState<ShortcutHandlers>({
+    openPalette: () => setDialog('palette'),
+    openKeys: () => setDialog('keys'),
+  });
+  const close = () => setDialog(null);
 
-  useEffect(() => installShortcuts({ openPalette: () => setPalette(true), openKeys: () => setKeys(true) }), []);
+  useEffect(() => installShortcuts(handlers), [handlers]);
+  useTabTitle();
 
   return (
-    <div className="app">
-      <TopBar openPalette={() => setPalette(true)} openKeys={() => setKeys(true)} />
-      <main className="work" aria-label={t.landmarks.work}>
-        <PanelBoundary>
-          <Suspense>{isNarrow ? <NarrowLayout /> : <Dock />}</Suspense>
-        </PanelBoundary>
-      </main>
-      <StatusLine />
+    <>
+      {page === null ? (
+        <Workspace {...handlers} />
+      ) : (
+        <Suspense>
+          <SitePage page={page} openPalette={handlers.openPalette} />
+        </Suspense>
+      )}
       <Suspense>
-        {palette && <Palette close={() => setPalette(false)} />}
-        {keys && <ShortcutList close={() => setKeys(false)} />}
+        {dialog === 'palette' && <Palette close={close} />}
+        {dialog === 'keys' && <ShortcutList close={close} />}
       </Suspense>
-      <ResetDialog />
+      <ImportedLabs />
       <Trouble />
-    </div>
+    </>
   );
 }

@@ -1,18 +1,22 @@
 import { act } from '../shared/state/actions';
 import { useSession } from '../shared/state/session';
 import { EXTRAS, openExtra } from './dock/extras';
+import { pageOf, usePage } from './pages';
 
 /** Follows a URL fragment that was changed in an open tab. When the page loads, the engine opens `#lab=ID` itself. */
 export async function followChangedAddress(): Promise<void> {
+  usePage.setState({ page: pageOf(location.hash) });
   const lab = new URLSearchParams(location.hash.slice(1)).get('lab');
   if (lab && lab !== useSession.getState().view.lab?.id) act.openLab(lab);
   await followAddress();
 }
 
-/** Opens what the URL fragment names: a panel, an imported lab, an LMS session, a lecture or a shared run. */
+/** Opens what the URL fragment names: a panel, a prepared cluster, an imported lab, an LMS session, a lecture or a run. */
 export async function followAddress(): Promise<void> {
   const address = new URLSearchParams(location.hash.slice(1));
   for (const name of Object.keys(EXTRAS)) if (address.has(name)) openExtra(name);
+  const cluster = address.get('cluster');
+  if (cluster) await (await import('./practice/open-cluster')).openCluster(cluster);
   if (address.has('labzip') || address.has('laburl')) await (await import('./lab/import-lab')).openAddress(address);
   const student = address.get('student');
   if (student) (await import('../class/student/name')).useName.setState({ name: student });
@@ -28,7 +32,7 @@ export async function followAddress(): Promise<void> {
 export function dropStaleLabAddress(): void {
   useSession.subscribe(({ view }, previous) => {
     const left = previous.view.lab?.id;
-    if (left !== view.lab?.id && location.hash === `#lab=${left}`)
+    if (left !== view.lab?.id && location.hash.replace(/&mode=\w+$/, '') === `#lab=${left}`)
       history.replaceState(null, '', location.pathname + location.search);
   });
 }

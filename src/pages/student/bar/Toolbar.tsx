@@ -3,12 +3,12 @@ import { usePresenting } from '../../class/student/presenting';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { SearchIcon, UndoIcon } from '../../shared/ui/icons';
-import { ImportedLabs } from '../lab/ImportedLabs';
+import { UndoIcon } from '../../shared/ui/icons';
 import type { ShortcutHandlers } from '../palette/shortcuts';
 import { Clock } from './Clock';
 import { FaultMenu } from './FaultMenu';
 import { LanguageMenu, LayoutMenu, MoreMenu, OpenMenu, ThemeMenu } from './menus';
+import { SearchButton } from './SearchButton';
 
 const Presenter = lazy(() => import('../../class/student/Presenter'));
 
@@ -21,7 +21,6 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
     <>
       <Clock />
       <Suspense>{presenting && <Presenter />}</Suspense>
-      <ImportedLabs />
       <div className="bar-group">
         <button
           type="button"
@@ -37,16 +36,7 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
         <OpenMenu />
       </div>
       <span className="bar-space" />
-      <button
-        type="button"
-        className="bar-button palette-button"
-        title={`${t.palette.open} (Ctrl+K)`}
-        onClick={openPalette}
-      >
-        <SearchIcon />
-        <span className="wide-only">{t.palette.open}</span>
-        <kbd className="wide-only">Ctrl K</kbd>
-      </button>
+      <SearchButton open={openPalette} />
       <div className="bar-group">
         <LayoutMenu />
         <LanguageMenu />

@@ -1,4 +1,4 @@
-import { type IJsonModel, type IJsonTabNode, Model } from 'flexlayout-react';
+import { Actions, type IJsonModel, type IJsonTabNode, Model } from 'flexlayout-react';
 import { create } from 'zustand';
 import { type Preset, useSettings } from '../../shared/state/settings';
 
@@ -122,4 +122,9 @@ export function resetLayout(): void {
   const { [preset]: _dropped, ...rest } = layouts;
   set({ layouts: rest });
   useDock.setState({ model: defaultModel(preset) });
+}
+
+/** Brings the lab panel to the front. */
+export function showLab(): void {
+  useDock.getState().model.doAction(Actions.selectTab('lab'));
 }

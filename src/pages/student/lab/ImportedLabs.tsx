@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
-import { createPortal } from 'react-dom';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { Dialog } from '../../shared/ui/Dialog';
+import { showWorkspace } from '../pages';
 import { isImported, useImportState } from './import-state';
 import { labMessages } from './messages';
 import { reportStoppedLab, stopLab, watchEngine } from './watchdog';
@@ -29,6 +29,7 @@ function useDrop(): boolean {
     on('dragleave', ({ relatedTarget }) => setOver(relatedTarget !== null));
     on('drop', (_, { items }) => {
       setOver(false);
+      showWorkspace();
       const entries = [...items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile());
       import('./import-lab').then(({ openDropped }) => openDropped(entries), showError);
     });
@@ -39,11 +40,6 @@ function useDrop(): boolean {
 
 /** Handles imported labs: accepts drops, restores stored labs and reports problems. */
 export function ImportedLabs() {
-  // The toolbar mounts this component, but its overlays must not be nested in the toolbar.
-  return createPortal(<ImportStatus />, document.body);
-}
-
-function ImportStatus() {
   const t = useMessages(labMessages);
   const translate = useTranslate();
   const isOver = useDrop();

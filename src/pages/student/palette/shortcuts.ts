@@ -1,5 +1,6 @@
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { usePage } from '../pages';
 
 export interface ShortcutHandlers {
   openPalette(): void;
@@ -31,8 +32,12 @@ export function installShortcuts(handlers: ShortcutHandlers): () => void {
 function actionOf(event: KeyboardEvent, handlers: ShortcutHandlers): (() => void) | null {
   const { code, target } = event;
   if (document.querySelector('dialog[open]')) return null;
+  const isSearchKey = code === 'KeyK' && (event.ctrlKey || event.metaKey) && !event.altKey;
+  // In a terminal, Ctrl+K belongs to readline.
+  if (isSearchKey && (event.shiftKey || event.metaKey || !inTerminal(target))) return handlers.openPalette;
+  // The other keys act on the workspace, and must not change it unseen.
+  if (usePage.getState().page !== null) return null;
   if (event.ctrlKey && !event.altKey) {
-    if (code === 'KeyK' && (event.shiftKey || !inTerminal(target))) return handlers.openPalette;
     if (code === 'KeyZ' && event.shiftKey) return act.undo;
     if (code === 'F6') return leaveTerminal;
   }

@@ -1,0 +1,40 @@
+import { lazy, Suspense } from 'react';
+import { useMessages } from '../messages';
+import { useSession } from '../shared/state/session';
+import { PanelBoundary } from '../shared/ui/PanelBoundary';
+import { useNarrow } from '../shared/ui/use-narrow';
+import { ResetDialog } from './bar/ResetDialog';
+import { StatusLine } from './bar/StatusLine';
+import { TopBar } from './bar/TopBar';
+import { Dock } from './dock/Dock';
+import type { ShortcutHandlers } from './palette/shortcuts';
+
+const NarrowLayout = lazy(async () => ({ default: (await import('./dock/NarrowLayout')).NarrowLayout }));
+
+/** The terminals and panels of the current world, between the top bar and the status line. */
+export function Workspace(handlers: ShortcutHandlers) {
+  const t = useMessages();
+  const isNarrow = useNarrow();
+  const isSwitching = useSession(({ preparing, start }) => preparing && start !== null);
+  return (
+    <div className="app">
+      <TopBar {...handlers} />
+      <main className="work" aria-label={t.landmarks.work}>
+        <PanelBoundary>
+          <Suspense>{isNarrow ? <NarrowLayout /> : <Dock />}</Suspense>
+        </PanelBoundary>
+        {/* The panels still show the previous world. Screen readers hear this from the status line. */}
+        {isSwitching && (
+          <div className="work-loading" aria-hidden="true">
+            <p>
+              <span className="spinner" />
+              {t.app.loading}
+            </p>
+          </div>
+        )}
+      </main>
+      <StatusLine />
+      <ResetDialog />
+    </div>
+  );
+}

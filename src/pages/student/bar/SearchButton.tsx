@@ -1,0 +1,20 @@
+import { useMessages } from '../../messages';
+import { SearchIcon } from '../../shared/ui/icons';
+
+export function SearchButton({ open }: { open: () => void }) {
+  const t = useMessages().palette;
+  return (
+    <button
+      type="button"
+      className="bar-button palette-button"
+      aria-label={t.open}
+      aria-keyshortcuts="Control+K"
+      title={`${t.open} (Ctrl+K)`}
+      onClick={open}
+    >
+      <SearchIcon />
+      <span className="wide-only">{t.open}</span>
+      <kbd className="wide-only">Ctrl K</kbd>
+    </button>
+  );
+}

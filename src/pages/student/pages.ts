@@ -1,0 +1,33 @@
+import { type ComponentType, lazy } from 'react';
+import { create } from 'zustand';
+import type { Translated } from '../../engine/ports';
+
+/** A page that replaces the workspace while the URL fragment names it, as in `#practice`. */
+interface Page {
+  readonly title: Translated;
+  readonly Content: ComponentType;
+}
+
+export const PAGES = {
+  practice: { title: { ko: '연습', en: 'Practice' }, Content: lazy(() => import('./practice/PracticePage')) },
+} as const satisfies Record<string, Page>;
+
+export type PageName = keyof typeof PAGES;
+
+export function pageOf(fragment: string): PageName | null {
+  const address = new URLSearchParams(fragment.replace(/^#/, ''));
+  return (Object.keys(PAGES) as PageName[]).find((name) => address.has(name)) ?? null;
+}
+
+/** The page on screen. Null is the workspace. */
+export const usePage = create<{ page: PageName | null }>()(() => ({ page: pageOf(location.hash) }));
+
+/** Acts like a click on a link to `fragment`, even if the URL already has it. An empty one leads to the workspace. */
+export function navigate(fragment: string): void {
+  if (fragment !== location.hash) history.pushState(null, '', location.pathname + location.search + fragment);
+  dispatchEvent(new HashChangeEvent('hashchange'));
+}
+
+export function showWorkspace(): void {
+  if (usePage.getState().page !== null) navigate('');
+}

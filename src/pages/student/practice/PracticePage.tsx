@@ -1,0 +1,49 @@
+import { CHAPTERS } from '../../../lab/worlds/chapters';
+import { useMessages, useTranslate } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { Card } from '../site/Card';
+import { ACTIVITIES } from './activities';
+import { ClusterSketch } from './ClusterSketch';
+import { CLUSTER_IDS, CLUSTERS, clusterOf } from './clusters';
+import { practiceMessages } from './messages';
+import './practice.css';
+
+export default function PracticePage() {
+  const t = useMessages(practiceMessages);
+  const translate = useTranslate();
+  const open = useSession(({ view }) => (view.lab ? undefined : clusterOf(view.world)));
+  return (
+    <div className="site-content">
+      <h1>{t.title}</h1>
+      <p className="site-lead">{t.lead}</p>
+      <h2>{t.clusters}</h2>
+      <div className="site-cards">
+        {CLUSTER_IDS.map((id) => (
+          <Card
+            key={id}
+            href={`#cluster=${id}`}
+            title={translate(CLUSTERS[id].title)}
+            text={translate(CLUSTERS[id].text)}
+            figure={<ClusterSketch id={id} />}
+            badge={id === open ? t.open : undefined}
+          />
+        ))}
+      </div>
+      <h2>{t.activities}</h2>
+      <div className="site-cards">
+        {ACTIVITIES.map(({ href, title, text, Icon }) => (
+          <Card key={href} href={href} title={translate(title)} text={translate(text)} figure={<Icon />} />
+        ))}
+      </div>
+      <h2>{t.checkpoints}</h2>
+      <p className="site-lead">{t.checkpointsLead}</p>
+      <ol className="checkpoints">
+        {Object.entries(CHAPTERS).map(([id, title]) => (
+          <li key={id}>
+            <a href={`#cluster=${id}`}>{translate(title)}</a>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+import { Suspense, useEffect, useRef } from 'react';
+import { PanelBoundary } from '../../shared/ui/PanelBoundary';
+import { PAGES, type PageName } from '../pages';
+import { SiteHeader } from './SiteHeader';
+import './site.css';
+
+/** The frame of every page outside the workspace. */
+export default function SitePage({ page, openPalette }: { page: PageName; openPalette: () => void }) {
+  const { Content } = PAGES[page];
+  const main = useRef<HTMLElement>(null);
+  // The link that led here is gone, so keyboard focus would otherwise be lost.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each new page
+  useEffect(() => main.current?.focus(), [page]);
+  return (
+    <div className="site">
+      <SiteHeader page={page} openPalette={openPalette} />
+      <main className="site-main" key={page} ref={main} tabIndex={-1}>
+        <PanelBoundary>
+          <Suspense>
+            <Content />
+          </Suspense>
+        </PanelBoundary>
+      </main>
+    </div>
+  );
+}
