@@ -1,217 +1,384 @@
 topics:
-  basics: {ko: 고가용성의 원리, en: Ideas of high availability}
+  basics: {ko: 고가용성의 기본, en: High availability basics}
   machines: {ko: 머신과 네트워크, en: Machines and networks}
-  quorum: {ko: 멤버십과 정족수, en: Membership and quorum}
+  quorum: {ko: 멤버십과 쿼럼, en: Membership and quorum}
   fencing: {ko: 펜싱, en: Fencing}
   placement: {ko: 리소스 배치, en: Placing resources}
-  operation: {ko: 클러스터 운영, en: Running a cluster}
+  operation: {ko: 클러스터 운영, en: Operating a cluster}
   storage: {ko: 공유 스토리지, en: Shared storage}
   services: {ko: 서비스, en: Services}
+# The learning order: a chapter relies only on those before it.
 parts:
-  - title: {ko: 고가용성이란, en: What high availability is}
+  - title: {ko: 클러스터의 기본, en: Cluster basics}
     chapters:
       - id: intro
-        title: {ko: 페이스메이커가 하는 일, en: What Pacemaker does}
+        title: {ko: Pacemaker가 하는 일, en: What Pacemaker does}
         topic: basics
+        minutes: 10
+        difficulty: beginner
+        keywords: [high availability, failover, cluster, node, active/passive, migration-threshold, 고가용성, 페일오버, 클러스터, 노드]
         explainers: [restart]
-      - id: drbd
-        title: {ko: "데이터도 따라가야 합니다: DRBD", en: "The data must follow: DRBD"}
-        topic: storage
-        slides: [drbd]
-        explainers: [mirror]
-      - id: stack
-        title: {ko: 구성 요소와 에이전트, en: The parts and their agents}
+      - id: status
+        title: {ko: pcs status 읽기, en: Reading pcs status}
+        topic: operation
+        minutes: 10
+        difficulty: beginner
+        keywords: [pcs status, crm_mon, UNCLEAN, OFFLINE, Failed Resource Actions, 상태 확인, 실패 기록]
+      - id: resource
+        title: {ko: 리소스와 그룹, en: Resources and groups}
         topic: placement
+        minutes: 15
+        difficulty: beginner
+        keywords: [pcs resource create, resource agent, OCF, IPaddr2, virtual IP, group, 리소스 에이전트, 가상 IP, 그룹]
+        slides: [resource, stonith-class, status]
+        explainers: [group]
+      - id: stack
+        title: {ko: Pacemaker의 구조와 클론, en: Architecture and clones}
+        topic: placement
+        minutes: 12
+        difficulty: beginner
+        keywords: [CIB, DC, Corosync, scheduler, daemons, clone, promotable, 스케줄러, 데몬, 클론, 승격]
         explainers: [promotion]
       - id: nines
-        title: {ko: "숫자 9, 그리고 HA와 DR", en: "The nines, HA and DR"}
+        title: {ko: 가용성과 중단 시간, en: Availability and downtime}
         topic: basics
+        minutes: 10
+        difficulty: beginner
+        keywords: [nines, SLA, downtime, monitor interval, RTO, RPO, 가용성, 중단 시간, 모니터 주기]
         explainers: [nines]
-      - id: spof
-        title: {ko: 단일 장애점과 스플릿 브레인, en: Single points of failure and split brain}
-        topic: fencing
-        explainers: [split-brain]
-  - title: {ko: 실습 환경 만들기, en: Building the lab}
+  - title: {ko: 클러스터 구축, en: Building a cluster}
     chapters:
-      - id: ipmi
-        title: {ko: "IPMI: 밖에서 누르는 전원 버튼", en: "IPMI: a power button from outside"}
-        topic: machines
-        slides: [ipmi]
-        explainers: [bmc]
-      - id: hypervisor
-        title: {ko: "하이퍼바이저, 네트워크, 가상머신", en: "Hypervisor, networks and machines"}
-        topic: machines
-        slides: [vm-prepare, vm-network, vm-image]
-        explainers: [networks]
-        labs: [building]
-      - id: snapshot
-        title: {ko: 스냅샷, en: Snapshots}
-        topic: machines
-        slides: [snapshot]
-        explainers: [revert]
       - id: net
-        title: {ko: "주소, 이름, 시각", en: "Addresses, names and time"}
+        title: {ko: "주소, 호스트 이름, 시간", en: "Addresses, host names and time"}
         topic: machines
+        minutes: 10
+        difficulty: beginner
+        keywords: [nmcli, hostnamectl, chrony, NTP, static address, 고정 주소, 시간 동기화]
         slides: [net, ntp]
         explainers: [address]
       - id: hosts-ssh
-        title: {ko: "호스트 파일, SSH, 패키지", en: "Hosts file, SSH and packages"}
+        title: {ko: 노드 준비, en: Preparing the nodes}
         topic: machines
+        minutes: 12
+        difficulty: beginner
+        keywords: [/etc/hosts, ssh, dnf, firewall-cmd, pcsd, hacluster, 방화벽, 패키지, 이름 해석]
         slides: [hosts-ssh]
         explainers: [firewall]
-  - title: {ko: 첫 클러스터, en: The first cluster}
-    chapters:
       - id: first-cluster
         title: {ko: 클러스터 구성, en: Setting up a cluster}
         topic: quorum
+        minutes: 15
+        difficulty: beginner
+        keywords: [pcs host auth, pcs cluster setup, pcs cluster start, corosync.conf, 인증, 클러스터 생성]
         slides: [first-cluster]
         explainers: [forming]
         labs: [first-cluster, cluster-lab]
+  - title: {ko: 쿼럼과 펜싱, en: Quorum and fencing}
+    chapters:
+      - id: spof
+        title: {ko: 단일 장애점과 스플릿 브레인, en: Single points of failure and split brain}
+        topic: fencing
+        minutes: 12
+        difficulty: beginner
+        keywords: [split brain, SPOF, partition, fencing, 스플릿 브레인, 파티션, 펜싱]
+        explainers: [split-brain]
+      - id: quorum
+        title: {ko: 쿼럼, en: Quorum}
+        topic: quorum
+        minutes: 12
+        difficulty: beginner
+        keywords: [pcs quorum status, votes, majority, two_node, 과반수, 투표]
+        slides: [quorum]
+        explainers: [votes]
       - id: nodes
         title: {ko: 노드 추가와 제거, en: Adding and removing nodes}
         topic: quorum
+        minutes: 10
+        difficulty: beginner
+        keywords: [pcs cluster node add, pcs cluster node remove, expected votes, 노드 교체]
         slides: [add-vm, node-add, node-remove]
         explainers: [leaving]
         labs: [node-add-remove]
-      - id: iscsi-server
-        title: {ko: iSCSI 타깃, en: The iSCSI target}
-        topic: storage
-        slides: [iscsi-server, iscsi-acl, iscsi-chap]
-        explainers: [initiator]
-      - id: iscsi-client
-        title: {ko: iSCSI 이니시에이터, en: iSCSI initiators}
-        topic: storage
-        slides: [iscsid-error, iscsi-client]
-        explainers: [stale]
-        labs: [iscsi]
       - id: token
-        title: {ko: 네 노드 클러스터와 토큰, en: "The cluster of four, and its token"}
+        title: {ko: 토큰과 멤버십, en: The token and membership}
         topic: quorum
+        minutes: 12
+        difficulty: intermediate
+        keywords: [token timeout, consensus, totem, knet, corosync-cfgtool, 토큰 타임아웃, 장애 감지]
         slides: [ha-firewall, ha-rebuild]
         explainers: [token, pause]
-      - id: fencing
-        title: {ko: 펜싱과 복구, en: Fencing and coming back}
-        topic: fencing
-        slides: [fencing, fence-recover]
-        explainers: [fence-first, keys]
-        labs: [pcs-lab]
-      - id: gui
-        title: {ko: pcsd와 웹 화면, en: pcsd and its web page}
+      - id: property
+        title: {ko: 클러스터 속성, en: Cluster properties}
         topic: operation
+        minutes: 10
+        difficulty: intermediate
+        keywords: [pcs property, no-quorum-policy, stonith-enabled, node attribute, 노드 속성]
+        slides: [host, node-cmd, property]
+        explainers: [policy]
+      - id: stonith
+        title: {ko: 전원 펜싱과 SBD, en: Power fencing and SBD}
+        topic: fencing
+        minutes: 20
+        difficulty: intermediate
+        keywords: [fencing, STONITH, pcs stonith, fence_ipmilan, fence_virsh, fence race, watchdog, 펜스 장치, 펜스 레이스, 워치독]
+        slides: [stonith]
+        explainers: [reasons]
+        labs: [broken-fence, fence-race, self-fencing]
+  - title: {ko: 리소스 배치, en: Placing resources}
+    chapters:
+      - id: constraint
+        title: {ko: "제약 조건: 위치, 코로케이션, 순서", en: "Constraints: location, colocation, order"}
+        topic: placement
+        minutes: 15
+        difficulty: intermediate
+        keywords: [pcs constraint, prefers, avoids, 배치, 의존 관계]
+        slides: [constraint]
+        explainers: [colocation, order]
+      - id: score
+        title: {ko: 점수와 스티키니스, en: Scores and stickiness}
+        topic: placement
+        minutes: 15
+        difficulty: intermediate
+        keywords: [INFINITY, resource-stickiness, failback, priority, crm_simulate, 페일백, 우선순위]
+        explainers: [arithmetic, stickiness]
+        labs: [score]
+      - id: move
+        title: {ko: "리소스 이동, 금지, 정리", en: "Move, ban and cleanup"}
+        topic: placement
+        minutes: 15
+        difficulty: intermediate
+        keywords: [pcs resource move, pcs resource ban, pcs resource clear, pcs resource cleanup, fail count, 실패 횟수, 수동 전환]
+  - title: {ko: 클러스터 운영, en: Operating a cluster}
+    chapters:
+      - id: maintenance
+        title: {ko: 스탠바이와 유지보수 모드, en: Standby and maintenance mode}
+        topic: operation
+        minutes: 12
+        difficulty: intermediate
+        keywords: [pcs node standby, maintenance-mode, unmanage, rolling update, 점검, 롤링 업데이트]
+        explainers: [standby]
+      - id: logs
+        title: {ko: 로그 읽기, en: Reading logs}
+        topic: operation
+        minutes: 15
+        difficulty: intermediate
+        keywords: [journalctl, pacemaker.log, troubleshooting, debug-start, exit code, 문제 해결, 종료 코드]
+      - id: config
+        title: {ko: 설정 백업과 복원, en: Backing up and restoring the configuration}
+        topic: operation
+        minutes: 10
+        difficulty: intermediate
+        keywords: [pcs config, checkpoint, backup, restore, cib-push, 체크포인트]
+        slides: [config]
+        explainers: [copy]
+      - id: cluster
+        title: {ko: 노드 용량과 사용량, en: Node capacity and utilization}
+        topic: operation
+        minutes: 10
+        difficulty: intermediate
+        keywords: [utilization, placement-strategy, pcs cluster, local-auth, 배치 전략]
+        slides: [client, cluster, cluster-cmd]
+        explainers: [capacity]
+      - id: gui
+        title: {ko: pcsd와 웹 UI, en: pcsd and the web UI}
+        topic: operation
+        minutes: 8
+        difficulty: beginner
+        keywords: [GUI, port 2224, browser, 브라우저]
         slides: [gui]
         explainers: [pcsd]
-  - title: {ko: 클러스터 다루기, en: Working with the cluster}
-    chapters:
       - id: acl
-        title: {ko: "ACL: 누가 무엇을 바꿀 수 있는가", en: "ACLs: who may change what"}
+        title: {ko: 접근 제어 목록(ACL), en: Access control lists}
         topic: operation
+        minutes: 10
+        difficulty: intermediate
+        keywords: [ACL, pcs acl, role, haclient, permission, 역할, 권한]
         slides: [acl]
         explainers: [roles]
         labs: [acl]
       - id: alert
         title: {ko: 알림, en: Alerts}
         topic: operation
+        minutes: 10
+        difficulty: intermediate
+        keywords: [pcs alert, alert agent, recipient, SMTP, mail, 메일, 수신자]
         slides: [alert]
         explainers: [alerts]
         labs: [alert-smtp]
-      - id: booth
-        title: {ko: 티켓과 Booth, en: Tickets and booth}
-        topic: quorum
-        explainers: [ticket, arbitrator]
-        labs: [booth]
-      - id: cluster
-        title: {ko: "대기, 점검, 용량", en: "Standby, maintenance and capacity"}
-        topic: operation
-        slides: [client, cluster, cluster-cmd]
-        explainers: [standby, capacity]
-      - id: config
-        title: {ko: 설정의 보관과 복원, en: Keeping and restoring the configuration}
-        topic: operation
-        slides: [config]
-        explainers: [copy]
-      - id: constraint
-        title: {ko: "제약 조건: 위치, 코로케이션, 순서", en: "Constraints: location, colocation, order"}
-        topic: placement
-        slides: [constraint]
-        explainers: [colocation, order]
-      - id: score
-        title: {ko: 점수와 INFINITY, en: Scores and INFINITY}
-        topic: placement
-        explainers: [arithmetic, stickiness]
-        labs: [score]
-      - id: dr
-        title: {ko: 재해 복구 사이트, en: A recovery site}
-        topic: basics
-        slides: [dr]
-        explainers: [disaster]
-        labs: [dr]
-      - id: property
-        title: {ko: "호스트, 노드, 속성", en: "Hosts, nodes and properties"}
-        topic: operation
-        slides: [host, node-cmd, property]
-        explainers: [policy]
+  - title: {ko: 동수 분할 대비, en: Breaking ties}
+    chapters:
       - id: qdevice
-        title: {ko: 정족수 장치, en: A quorum device}
+        title: {ko: 쿼럼 장치, en: Quorum devices}
         topic: quorum
+        minutes: 12
+        difficulty: intermediate
+        keywords: [qdevice, qnetd, ffsplit, lms, pcs quorum device, 2노드]
         slides: [qdevice]
         explainers: [device]
         labs: [third-vote]
-      - id: quorum
-        title: {ko: 정족수, en: Quorum}
-        topic: quorum
-        slides: [quorum]
-        explainers: [votes]
-      - id: resource
-        title: {ko: "리소스, 그룹, 상태", en: "Resources, groups and status"}
-        topic: placement
-        slides: [resource, stonith-class, status]
-        explainers: [group]
-      - id: stonith
-        title: {ko: 전원 펜싱, en: Fencing by power}
-        topic: fencing
-        slides: [stonith]
-        explainers: [reasons]
-        labs: [broken-fence, fence-race, self-fencing]
-  - title: {ko: 서비스, en: Services}
-    chapters:
-      - id: lvm
-        title: {ko: LVM과 시스템 ID, en: LVM and system IDs}
-        topic: storage
-        slides: [lvm]
-        explainers: [system-id]
-        labs: [lvm, torn-disk]
-      - id: nfs
-        title: {ko: NFS 서버, en: An NFS server}
-        topic: services
-        slides: [nfs]
-        explainers: [export]
-        labs: [nfs-vdo]
-      - id: apache
-        title: {ko: Apache 웹 서버, en: An Apache web server}
-        topic: services
-        slides: [apache-prep, apache]
-        explainers: [forgotten]
-        labs: [apache]
-      - id: gfs2
-        title: {ko: GFS2와 DLM, en: GFS2 and the DLM}
-        topic: storage
-        slides: [gfs2, dlm]
-        explainers: [locks, journals]
-        labs: [gfs2]
       - id: split
-        title: {ko: 반으로 갈린 클러스터, en: A cluster in halves}
+        title: {ko: 쿼럼 옵션, en: Quorum options}
         topic: quorum
+        minutes: 12
+        difficulty: advanced
+        keywords: [auto_tie_breaker, last_man_standing, wait_for_all, pcs quorum update, 타이브레이커]
         slides: [split]
         explainers: [tie, last-man]
         labs: [tie-breaker, last-man]
+  - title: {ko: 스토리지, en: Storage}
+    chapters:
+      - id: iscsi-server
+        title: {ko: iSCSI 타깃, en: The iSCSI target}
+        topic: storage
+        minutes: 12
+        difficulty: intermediate
+        keywords: [targetcli, LUN, backstore, IQN, CHAP, SAN, 공유 스토리지]
+        slides: [iscsi-server, iscsi-acl, iscsi-chap]
+        explainers: [initiator]
+      - id: iscsi-client
+        title: {ko: iSCSI 이니시에이터, en: iSCSI initiators}
+        topic: storage
+        minutes: 10
+        difficulty: intermediate
+        keywords: [iscsiadm, discovery, login, partprobe, WWN, 로그인]
+        slides: [iscsid-error, iscsi-client]
+        explainers: [stale]
+        labs: [iscsi]
+      - id: fencing
+        title: {ko: "스토리지 펜싱: fence_scsi", en: Storage fencing with fence_scsi}
+        topic: fencing
+        minutes: 15
+        difficulty: intermediate
+        keywords: [unfencing, SCSI reservation, sg_persist, 언펜싱, 예약]
+        slides: [fencing, fence-recover]
+        explainers: [fence-first, keys]
+        labs: [pcs-lab]
+      - id: lvm
+        title: {ko: HA-LVM과 시스템 ID, en: HA-LVM and system IDs}
+        topic: storage
+        minutes: 18
+        difficulty: intermediate
+        keywords: [LVM-activate, Filesystem, volume group, XFS, xfs_repair, 볼륨 그룹, 파일 시스템]
+        slides: [lvm]
+        explainers: [system-id]
+        labs: [lvm, torn-disk]
+      - id: gfs2
+        title: {ko: GFS2와 DLM, en: GFS2 and the DLM}
+        topic: storage
+        minutes: 20
+        difficulty: advanced
+        keywords: [active/active, lvmlockd, journal, cluster file system, 클러스터 파일 시스템, 저널, 잠금]
+        slides: [gfs2, dlm]
+        explainers: [locks, journals]
+        labs: [gfs2]
+      - id: drbd
+        title: {ko: DRBD로 디스크 복제, en: Replicating disks with DRBD}
+        topic: storage
+        minutes: 15
+        difficulty: advanced
+        keywords: [drbdadm, replication, mirror, primary, secondary, 복제, 미러]
+        slides: [drbd]
+        explainers: [mirror]
+  - title: {ko: 서비스, en: Services}
+    chapters:
+      - id: apache
+        title: {ko: Apache 웹 서버, en: An Apache web server}
+        topic: services
+        minutes: 15
+        difficulty: intermediate
+        keywords: [httpd, server-status, website, 웹 사이트]
+        slides: [apache-prep, apache]
+        explainers: [forgotten]
+        labs: [apache]
+      - id: nfs
+        title: {ko: NFS 서버, en: An NFS server}
+        topic: services
+        minutes: 15
+        difficulty: advanced
+        keywords: [nfsserver, exportfs, fsid, nfsnotify, 파일 서버]
+        slides: [nfs]
+        explainers: [export]
+        labs: [nfs-vdo]
       - id: databases
         title: {ko: 데이터베이스와 Tomcat, en: Databases and Tomcat}
         topic: services
+        minutes: 15
+        difficulty: advanced
+        keywords: [MariaDB, MySQL, PostgreSQL, pgsql, datadir, 데이터 디렉터리]
         slides: [pgsql]
         explainers: [datadir]
         labs: [mysql]
+  - title: {ko: 여러 사이트, en: Multiple sites}
+    chapters:
+      - id: dr
+        title: {ko: 재해 복구 사이트, en: A disaster recovery site}
+        topic: basics
+        minutes: 10
+        difficulty: advanced
+        keywords: [DR, pcs dr, recovery site, 재해 복구]
+        slides: [dr]
+        explainers: [disaster]
+        labs: [dr]
+      - id: booth
+        title: {ko: 티켓과 Booth, en: Tickets and Booth}
+        topic: quorum
+        minutes: 18
+        difficulty: advanced
+        keywords: [pcs booth, arbitrator, geo cluster, loss-policy, crm_ticket, 중재자]
+        explainers: [ticket, arbitrator]
+        labs: [booth]
+  - title: {ko: 실습 환경, en: The lab environment}
+    chapters:
+      - id: hypervisor
+        title: {ko: 하이퍼바이저와 가상 머신, en: The hypervisor and virtual machines}
+        topic: machines
+        minutes: 12
+        difficulty: beginner
+        keywords: [libvirt, KVM, virsh, virt-install, virt-builder, 가상 네트워크]
+        slides: [vm-prepare, vm-network, vm-image]
+        explainers: [networks]
+        labs: [building]
+      - id: snapshot
+        title: {ko: 스냅샷, en: Snapshots}
+        topic: machines
+        minutes: 6
+        difficulty: beginner
+        keywords: [virsh snapshot-create-as, revert, 되돌리기]
+        slides: [snapshot]
+        explainers: [revert]
+      - id: ipmi
+        title: {ko: IPMI와 BMC, en: IPMI and the BMC}
+        topic: machines
+        minutes: 8
+        difficulty: intermediate
+        keywords: [ipmitool, VirtualBMC, vbmc, power, 전원 제어]
+        slides: [ipmi]
+        explainers: [bmc]
+  - title: {ko: 마무리, en: Putting it together}
+    chapters:
       - id: final
-        title: {ko: "종합 문제: WordPress", en: "The final exercise: WordPress"}
+        title: {ko: "종합 실습: WordPress", en: "The final exercise: WordPress"}
         topic: services
+        minutes: 15
+        difficulty: advanced
+        keywords: [PHP, MariaDB, project, 종합]
         explainers: [blog]
         labs: [wordpress]
+      - id: checklist
+        title: {ko: 클러스터 검증, en: Verifying a cluster}
+        topic: operation
+        minutes: 10
+        difficulty: advanced
+        keywords: [checklist, failover test, exam, crm_verify, 점검표, 모의시험]
+# The same chapters in the order of the lecture slides.
+slideParts:
+  - title: {ko: 고가용성이란, en: What high availability is}
+    chapters: [intro, drbd, stack, nines, spof]
+  - title: {ko: 실습 환경 만들기, en: Building the lab}
+    chapters: [ipmi, hypervisor, snapshot, net, hosts-ssh]
+  - title: {ko: 첫 클러스터, en: The first cluster}
+    chapters: [first-cluster, nodes, iscsi-server, iscsi-client, token, fencing, gui]
+  - title: {ko: 클러스터 다루기, en: Working with the cluster}
+    chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
+  - title: {ko: 서비스, en: Services}
+    chapters: [lvm, nfs, apache, gfs2, split, databases, final, checklist]

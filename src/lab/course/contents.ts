@@ -2,10 +2,19 @@ import { parse } from 'yaml';
 import source from '../../../content/course/contents.yaml?raw';
 import { type Chapter, chapterSchema, contentsSchema, type Entry } from './schema';
 
-export const { topics: TOPICS, parts: PARTS } = contentsSchema.parse(parse(source));
+const contents = contentsSchema.parse(parse(source));
 
-/** All chapters in the order of the course. */
+/** `PARTS` groups the chapters in the learning order. */
+export const { topics: TOPICS, parts: PARTS } = contents;
+
+/** All chapters in the learning order. */
 export const ENTRIES: readonly Entry[] = PARTS.flatMap(({ chapters }) => chapters);
+
+/** The same chapters in the order of the lecture slides. */
+export const SLIDE_PARTS: typeof PARTS = contents.slideParts.map(({ title, chapters }) => ({
+  title,
+  chapters: chapters.flatMap((id) => ENTRIES.filter((entry) => entry.id === id)),
+}));
 
 const files = import.meta.glob<string>('../../../content/course/chapters/*.yaml', { query: '?raw', import: 'default' });
 

@@ -52,13 +52,18 @@ export const chapterSchema = z.strictObject({
   /** The chapter's commands assume the world `after-NAME`. */
   after: z.string(),
   text: z.array(z.union([translated, z.strictObject({ type: z.string() })])),
-  explainers: z.array(explainer).check(z.minLength(1)),
+  explainers: z._default(z.array(explainer), []),
 });
 
 const entry = z.strictObject({
   id: z.string(),
   title: translated,
   topic: z.string(),
+  /** Time to read the chapter and try its commands, without its labs. */
+  minutes: z.int(),
+  difficulty: z.enum(['beginner', 'intermediate', 'advanced']),
+  /** Search words in both languages, besides the title. */
+  keywords: z.array(z.string()),
   /** The slide chapters whose commands this chapter covers. */
   slides: names,
   explainers: names,
@@ -68,6 +73,19 @@ const entry = z.strictObject({
 export const contentsSchema = z.strictObject({
   topics: z.record(z.string(), translated),
   parts: z.array(z.strictObject({ title: translated, chapters: z.array(entry) })),
+  slideParts: z.array(z.strictObject({ title: translated, chapters: z.array(z.string()) })),
+});
+
+export const termSchema = z.strictObject({
+  id: z.string(),
+  name: translated,
+  /** The chapter that teaches the term. */
+  chapter: z.string(),
+  /** Other names to search by. */
+  also: names,
+  /** Variants that user text must not contain. */
+  avoid: names,
+  definition: translated,
 });
 
 export type Gauge = z.infer<typeof gauge>;
@@ -75,3 +93,4 @@ export type Setting = z.infer<typeof setting>;
 export type Explainer = z.infer<typeof explainer>;
 export type Chapter = z.infer<typeof chapterSchema>;
 export type Entry = z.infer<typeof entry>;
+export type Term = z.infer<typeof termSchema>;
