@@ -6,11 +6,13 @@ import { labPrint } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import { labRevision } from '../../lab/format/revision';
 import { gradeAll } from '../grade';
-import { localGrader } from '../grade/graders';
+import { threadGrader } from '../grade/graders';
 import { labCatalogue } from '../labs';
 import type { Bench } from './figure';
 
 const STUDENTS = 30;
+const JOBS = 2;
+const RESULT_LIMIT_S = 60;
 const HOUR_MS = 3_600_000;
 const KEY_MS = 200;
 /** What a student looks at after each step of the solution. */
@@ -37,7 +39,7 @@ function hourOf({ id, machines, solutions }: Lab, seed: number): Run {
   return { start: { lab: id, world: 'bare', seed }, legs: [{ release: RELEASE, log, time }] };
 }
 
-/** `quorate grade lvm` for a class, in one thread, with the start world and each student's exam. */
+/** `quorate grade lvm --jobs 2` for a class, with the start world and each student's exam. */
 export const gradeBench: Bench = async () => {
   const lab = await labCatalogue().lab('lvm');
   const { files } = lab;
@@ -58,14 +60,19 @@ export const gradeBench: Bench = async () => {
     return { source: result.name, text: codeOf(result) };
   });
   const before = process.cpuUsage();
-  const graded = await gradeAll(submissions, { files }, [localGrader()]);
+  const began = performance.now();
+  const graders = Array.from({ length: JOBS }, () => threadGrader(RESULT_LIMIT_S));
+  const graded = await gradeAll(submissions, { files }, graders);
+  const seconds = (performance.now() - began) / 1000;
   const { user, system } = process.cpuUsage(before);
   const failed = graded.find(({ verified }) => !verified?.score.passed || verified.elapsed < HOUR_MS);
   if (failed)
     throw new Error(
       `${failed.source} did not pass after an hour: ${JSON.stringify(failed.refused ?? failed.verified?.score)}`,
     );
+  const name = `grading of ${STUDENTS} results of an hour each`;
   return [
-    { name: `grading of ${STUDENTS} results of an hour each`, unit: 'CPU s', value: (user + system) / 1e6, limit: 60 },
+    { name: `${name}, in ${JOBS} threads`, unit: 's', value: seconds, limit: 60 },
+    { name, unit: 'CPU s', value: (user + system) / 1e6 },
   ];
 };

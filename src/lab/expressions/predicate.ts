@@ -40,36 +40,37 @@ export class ExpressionLimitError extends PredicateError {}
 export type Predicate = (view: WorldFacts, world: World) => boolean;
 
 /** Converts to CEL input: objects become maps, and whole numbers become integers. */
+/** Facts are immutable, and most are shared between one world and the next. */
+const converted = new WeakMap<object, CelInput>();
+
 function celInput(value: unknown): CelInput {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
   if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : value;
-  if (Array.isArray(value)) return value.map(celInput);
-  if (typeof value === 'object') {
-    return new Map(
-      Object.entries(value)
-        .filter(([, entry]) => entry !== undefined)
-        .map(([key, entry]) => [key, celInput(entry)]),
-    );
+  if (typeof value !== 'object') throw new TypeError(`a ${typeof value} has no place in a view`);
+  let input = converted.get(value);
+  if (!input) {
+    input = Array.isArray(value)
+      ? value.map(celInput)
+      : new Map(
+          Object.entries(value)
+            .filter(([, entry]) => entry !== undefined)
+            .map(([key, entry]) => [key, celInput(entry)]),
+        );
+    converted.set(value, input);
   }
-  throw new TypeError(`a ${typeof value} has no place in a view`);
+  return input;
 }
 
-const inputs = new WeakMap<WorldFacts, Record<string, CelInput>>();
-
-function bindings(view: WorldFacts): Record<string, CelInput> {
-  let bound = inputs.get(view);
-  if (!bound) {
-    bound = Object.fromEntries(Object.entries(view).map(([name, value]) => [name, celInput(value)]));
-    inputs.set(view, bound);
-  }
-  return bound;
+/** Only the named facts, because an exam evaluates its `always` after every event and the others may not be needed. */
+function bindings(view: WorldFacts, names: readonly string[]): Record<string, CelInput> {
+  return Object.fromEntries(names.map((name) => [name, celInput(view[name as keyof WorldFacts])]));
 }
 
 type CelMap = Map<string, CelInput>;
 
 /** The facts hold only the most common units. This adds the others that an expression names. */
 function withUnits(bound: Record<string, CelInput>, world: World, names: readonly string[]): Record<string, CelInput> {
-  if (names.length === 0) return bound;
+  if (names.length === 0 || !bound.machines) return bound;
   const machines = Object.values(world.machines).map((machine): [string, CelInput] => {
     const facts = new Map((bound.machines as CelMap).get(machine.name) as CelMap);
     const units = new Map(facts.get('units') as CelMap);
@@ -178,7 +179,8 @@ export interface Formula {
 export function compileFormula(source: string): Formula {
   const expression = parseExpression(source);
   if (isDeeperThan(expression, DEPTH_MAX)) throw new ExpressionLimitError(EXPRESSIONS.heavy());
-  const unknownName = freeNames(expression).find((name) => !Object.hasOwn(VIEW, name));
+  const names = freeNames(expression);
+  const unknownName = names.find((name) => !Object.hasOwn(VIEW, name));
   if (unknownName !== undefined) {
     const isMisspelt = nearest(unknownName, Object.keys(VIEW)) !== undefined && !unknownName.startsWith('node');
     throw new PredicateError(
@@ -204,7 +206,7 @@ export function compileFormula(source: string): Formula {
     chains: chains.filter(([first]) => first !== ANY),
     evaluate(view, world) {
       currentWorld = world;
-      const result = metered(() => run(withUnits(bindings(view), world, units)));
+      const result = metered(() => run(withUnits(bindings(view, names), world, units)));
       if (result === undefined) throw new ExpressionLimitError(EXPRESSIONS.heavy());
       if (isCelError(result)) throw new PredicateError(EXPRESSIONS.failed(source, result.message));
       return result;

@@ -4,6 +4,7 @@ import { Config, ConfigError } from '../../storage/lvm/config';
 import { deviceOf, extentsPlace } from '../../storage/lvm/mapper';
 import { freeExtents, type Group, type Host } from '../../storage/lvm/metadata';
 import { scan } from '../../storage/lvm/scan';
+import type { World } from '../../world/world';
 
 /** LVM as one machine sees it. */
 interface LvmFacts {
@@ -54,7 +55,17 @@ function groupFacts(host: Host, group: Group): GroupFacts {
   };
 }
 
+const cache = new WeakMap<World, Map<string, LvmFacts>>();
+
+/** Cached per world, because a scan reads every disk and one condition often asks several times. */
 export function lvmFacts(host: Host): LvmFacts {
+  const known = cache.get(host.world) ?? new Map<string, LvmFacts>();
+  const facts = known.get(host.machine.name) ?? readFacts(host);
+  cache.set(host.world, known.set(host.machine.name, facts));
+  return facts;
+}
+
+function readFacts(host: Host): LvmFacts {
   try {
     const config = new Config(host.machine);
     const groups = scan(host, config).groups.map((group) => [group.vg.name, groupFacts(host, group)]);

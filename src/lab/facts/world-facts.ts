@@ -120,6 +120,7 @@ const worldCache = new WeakMap<World, WorldFacts>();
 export function worldFacts(world: World): WorldFacts {
   let view = worldCache.get(world);
   if (!view) {
+    let machines: WorldFacts['machines'] | undefined;
     view = {
       now: world.now / 1000,
       // Just after a command, the DC hasn't been notified of the change yet.
@@ -127,9 +128,13 @@ export function worldFacts(world: World): WorldFacts {
         Object.values(world.machines).every(isIdle) &&
         !world.queue.some(({ type }) => type === 'pacemaker.cib-changed'),
       networks: Object.fromEntries(Object.values(world.networks).map((each) => [each.name, networkFacts(each)])),
-      machines: Object.fromEntries(
-        Object.entries(world.machines).map(([name, machine]) => [name, machineFacts(machine, world.epoch + world.now)]),
-      ),
+      // By far the most expensive part, which many conditions don't read.
+      get machines() {
+        machines ??= Object.fromEntries(
+          Object.values(world.machines).map((each) => [each.name, machineFacts(each, world.epoch + world.now)]),
+        );
+        return machines;
+      },
     };
     worldCache.set(world, view);
   }
