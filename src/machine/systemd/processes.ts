@@ -226,8 +226,8 @@ function complain(
   command: ExecCommand,
   { step, message, reason }: Obstacle,
 ): void {
-  const say = (text: string) =>
-    logTo(world, machine, { identifier: `(${baseOf(command)})`, pid, unit, priority: 4, message: `${unit}: ${text}` });
-  say(message);
-  say(`Failed at step ${step} spawning ${command.argv[0] ?? ''}: ${reason}`);
+  const say = (priority: 3 | 4, text: string) =>
+    logTo(world, machine, { identifier: `(${baseOf(command)})`, pid, unit, priority, message: `${unit}: ${text}` });
+  say(4, message);
+  say(3, `Failed at step ${step} spawning ${command.argv[0] ?? ''}: ${reason}`);
 }

@@ -1,4 +1,5 @@
 import { checkPassword, findUser } from '../../../machine/accounts';
+import { lookup } from '../../../machine/files';
 import { accountCredentials, findAccount, loginEnvironment } from '../../../shell/login';
 import type { Process, Program } from '../../../shell/process';
 import { harmless, optionList } from '../../kit/options';
@@ -70,6 +71,9 @@ export const su: Program = async (process) => {
     6,
     `pam_unix(${name}:session): session opened for user ${call.user}(uid=${account.uid}) by ${who.user}(uid=${who.uid})`,
   );
+  const hasHome = lookup(process.machine, account.home)?.kind === 'directory';
+  if (call.login && !hasHome)
+    await process.stderr.write(`su: warning: cannot change directory to ${account.home}: No such file or directory\n`);
   const shell = call.shell ?? account.shell;
   const base = shell.slice(shell.lastIndexOf('/') + 1);
   const found = findCommand(process, shell);
@@ -91,7 +95,7 @@ export const su: Program = async (process) => {
   const status = await process.run(argv, {
     env,
     credentials: accountCredentials(process.machine, account),
-    ...(call.login ? { cwd: account.home } : {}),
+    ...(call.login && hasHome ? { cwd: account.home } : {}),
     title: call.login && call.command === null ? `-${base}` : argv.join(' '),
   });
   logAuth(process, 'su', 6, `pam_unix(${name}:session): session closed for user ${call.user}`);

@@ -16,6 +16,12 @@ export const userdel = tool(
     if (busy && !options.has('force'))
       throw new CommandError(`user ${name} is currently used by process ${busy.pid}`, 8);
     const group = findGroup(machine, name);
+    if (options.has('remove')) {
+      const spool = `${findUser(machine, 'mail')?.home ?? '/var/mail'}/${name}`;
+      if (!lookup(machine, spool)) await process.stderr.write(`userdel: ${name} mail spool (${spool}) not found\n`);
+      if (!lookup(machine, user.home))
+        await process.stderr.write(`userdel: ${name} home directory (${user.home}) not found\n`);
+    }
     process.transact((world, draft) => {
       const time = world.epoch + world.now;
       removeUser(draft, name, time);

@@ -158,11 +158,18 @@ function chassis(process: Process): string {
   return fact(machine, 'chassis') ?? { kvm: 'vm', container: 'container', none: 'server' }[machine.virtualization];
 }
 
+/** Only a virtual machine's is known. */
+function hardwareOf({ machine }: Process): { vendor: string; model: string; firmware: string } | undefined {
+  if (machine.virtualization !== 'kvm') return undefined;
+  const firmware = profileOf(machine).virtualization.seabiosVersion;
+  return { vendor: 'QEMU', model: 'Standard PC _Q35 + ICH9, 2009_', firmware };
+}
+
 function hostStatus(process: Process): string {
   const { machine } = process;
   const symbols: Record<string, string> = { vm: '🖴', container: '☐', server: '🖳', desktop: '🖥️', laptop: '💻' };
   const symbol = symbols[chassis(process)] ?? '';
-  const guest = machine.virtualization === 'kvm';
+  const hardware = hardwareOf(process);
   const kind = chassis(process);
   const name = staticName(process);
   const rows: Labelled[] = [
@@ -180,15 +187,16 @@ function hostStatus(process: Process): string {
     ['CPE OS Name', osField(process, 'CPE_NAME') ?? undefined],
     ['Kernel', `Linux ${machine.kernel}`],
     ['Architecture', 'x86-64'],
-    ['Hardware Vendor', guest ? 'QEMU' : undefined],
-    ['Hardware Model', guest ? 'Standard PC _Q35 + ICH9, 2009_' : undefined],
-    ['Firmware Version', guest ? profileOf(machine).virtualization.seabiosVersion : undefined],
+    ['Hardware Vendor', hardware?.vendor],
+    ['Hardware Model', hardware?.model],
+    ['Firmware Version', hardware?.firmware],
   ];
   return labels(rows, { align: 'right', between: ': ' });
 }
 
 function hostJson(process: Process): string {
   const { machine } = process;
+  const hardware = hardwareOf(process);
   return `${JSON.stringify({
     Hostname: machine.hostname,
     StaticHostname: staticName(process),
@@ -201,8 +209,14 @@ function hostJson(process: Process): string {
     Location: fact(machine, 'location') ?? null,
     KernelName: 'Linux',
     KernelRelease: machine.kernel,
+    KernelVersion: profileOf(machine).kernel.build,
     OperatingSystemPrettyName: osField(process, 'PRETTY_NAME'),
     OperatingSystemCPEName: osField(process, 'CPE_NAME'),
     OperatingSystemHomeURL: osField(process, 'HOME_URL'),
+    HardwareVendor: hardware?.vendor ?? null,
+    HardwareModel: hardware?.model ?? null,
+    HardwareSerial: null,
+    FirmwareVersion: hardware?.firmware ?? null,
+    ProductUUID: null,
   })}\n`;
 }

@@ -254,7 +254,8 @@ function tree(process: Process, processes: readonly ProcessRecord[]): string {
   const width = Math.max(...processes.map(({ pid }) => String(pid).length));
   return processes
     .map(({ pid, command }, at) => {
-      const line = `${String(pid).padStart(width)} ${command}`;
+      // A title that a daemon gives itself is one argument with spaces, which systemctl quotes.
+      const line = `${String(pid).padStart(width)} ${/^[\w.-]+: /.test(command) ? `"${command}"` : command}`;
       return row('', `${at === processes.length - 1 ? '└─' : '├─'}${colour(process, ansi.grey, line)}`);
     })
     .join('');
