@@ -45,13 +45,13 @@ test('the final exercise, typed from its Korean text: the post is read before an
   const active = (await status.textContent())?.match(/node\d/)?.[0] ?? 'none';
   // Pause the clock, so that even a slow test sees the outage.
   await page.getByRole('button', { name: '일시 정지' }).click();
-  await page.getByRole('tab', { name: '그림' }).click();
+  await page.getByRole('tab', { name: '구성도' }).click();
   await page.getByRole('button', { name: `${active} 전원`, exact: true }).click();
   await page.getByRole('menuitem', { name: '전원 뽑기' }).click();
   await page.getByRole('tab').filter({ hasText: '브라우저' }).click();
   const reload = panel.getByRole('button', { name: '새로 고침' });
   await reload.click();
-  await expect(status).toContainText('시계가 멈춰');
+  await expect(status).toContainText('일시 정지 상태');
   await page.getByRole('radio', { name: '10배' }).click();
   await expect(status).toHaveText(/호스트에 도달할 수 없습니다|연결이 거부되었습니다/);
   await expect(async () => {

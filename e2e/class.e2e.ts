@@ -53,18 +53,18 @@ test('results are played again by the class page, which tells the good from the 
     [9, 'while :; do :; done\r'],
   ];
   endless.run.legs = [{ log, time: 1e12 }];
-  await page.getByLabel('Time for each replay').selectOption('10');
+  await page.getByLabel('Time limit per replay').selectOption('10');
   await page
     .locator('input[name="results"]')
     .setInputFiles({ name: 'endless.json', mimeType: '', buffer: Buffer.from(JSON.stringify(sealed(endless))) });
   await expect(rowOf(page, 'endless.json').locator('.spinner')).toBeVisible();
-  await page.getByLabel('Time for each replay').selectOption('60');
-  await page.getByLabel('Or codes').fill(`mine: ${half.code} thanks`);
+  await page.getByLabel('Time limit per replay').selectOption('60');
+  await page.getByLabel('Or paste result codes').fill(`mine: ${half.code} thanks`);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(rowOf(page, 'endless.json')).toContainText('time limit (10 s)', { timeout: 30_000 });
   await expect(rowOf(page, 'pasted')).toHaveText(/Not complete.*The same run as 학생 가/);
-  await expect(page.locator('.hurdles')).toContainText('Holds up 1: =1+1');
+  await expect(page.locator('.hurdles')).toContainText('1 stuck here: =1+1');
   await rowOf(page, 'pasted').getByRole('button').press('Enter');
   await expect(page.locator('.roll-detail')).toContainText(SETUP);
   await expectAccessible(page);
@@ -81,7 +81,7 @@ test('results are played again by the class page, which tells the good from the 
   await expect(page.locator('.printout')).not.toContainText('solution.sh');
   await expectAccessible(page);
   await page.getByRole('button', { name: '수업으로' }).click();
-  await page.getByRole('button', { name: '강사용 실습지' }).click();
+  await page.getByRole('button', { name: '강사용 정답지' }).click();
   await expect(page.locator('.printout')).toContainText('solution.sh');
 });
 
@@ -119,7 +119,7 @@ test('a lecturer presents by remote, and a student follows the run', async ({ pa
   await page.getByRole('button', { name: 'Leave' }).click();
   await openFromMenu(page, /Follow me/);
   await page.getByRole('button', { name: 'Copy a link to my run' }).click();
-  await expect(page.locator('.follow')).toContainText('The link is copied');
+  await expect(page.locator('.follow')).toContainText('Link copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
   const student = new Student(await (await browser.newContext()).newPage());

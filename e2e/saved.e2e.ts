@@ -48,10 +48,10 @@ test('a corrupted saved world is told, kept, and can be left behind', async ({ p
   const dialog = page.getByRole('dialog', { name: 'The saved world cannot be read' });
   await expect(dialog).toBeVisible();
   const download = page.waitForEvent('download');
-  await dialog.getByRole('button', { name: 'Save the damaged data as a file' }).click();
+  await dialog.getByRole('button', { name: 'Download the damaged data' }).click();
   expect((await download).suggestedFilename()).toMatch(/^quorate-broken-.*\.json$/);
   expect(await savedWorld(page)).toBe('{"format": 2, "machines": {"node1"');
-  await dialog.getByRole('button', { name: 'Delete it and go on with the fresh world' }).click();
+  await dialog.getByRole('button', { name: 'Delete it and start over' }).click();
   await expect(dialog).toBeHidden();
   await student.waitForPrompt('node1');
   await expect.poll(async () => (await savedWorld(page))?.includes('"node4"')).toBe(true);

@@ -114,7 +114,7 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
   await expect(other.editor).toBeVisible();
   await instructor.append('en.md', 'Mine');
   await other.append('en.md', 'Theirs');
-  await expect(other.page.locator('.notice')).toContainText('Both are kept');
+  await expect(other.page.locator('.notice')).toContainText('Both versions are kept');
   await other.page.close();
   await page.reload();
   await expect(preview).toContainText('Mine');
@@ -130,7 +130,7 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
   const link = await instructor.link({ withSolutions: true });
   const [zip] = await Promise.all([page.waitForEvent('download'), instructor.saveAs('Zip file')]);
   await instructor.button('New or open').click();
-  await expect(instructor.button(/^A new lab/)).toHaveCount(2);
+  await expect(instructor.button(/^New lab from/)).toHaveCount(2);
   await instructor.importZip(Buffer.from('no zip'));
   await expect(page.locator('.notice')).toContainText('lab.zip');
   expect.soft(await accessibilityProblems(page)).toEqual([]);
@@ -158,7 +158,7 @@ test("a lab begins in the student's cluster, which stays as it is", async ({ pag
   await student.type('touch of-student', 'node1');
   await expect(page.locator('.status-line')).toContainText('Saved');
   const instructor = new Instructor(page);
-  await instructor.startDraft(/^The cluster in front/);
+  await instructor.startDraft(/^My current cluster/);
   await instructor.type('node1', 'mv of-student of-studio');
   expect(await student.type('ls', 'node1')).toContain('of-studio');
   expect.soft(await accessibilityProblems(page)).toEqual([]);

@@ -23,7 +23,7 @@ test('two labs side by side: each is as it was left', async ({ page }) => {
   await student.focusTerminal('node1');
   expect(await student.type('ls /root/first', 'node1')).toContain('No such file');
   await openLab(page, 'Create the cluster cluster-lab');
-  await expect.poll(() => student.screen('node1')).toContain('You are back in this lab');
+  await expect.poll(() => student.screen('node1')).toContain('Lab resumed');
   await student.focusTerminal('node1');
   expect(await student.type('cat /root/first', 'node1')).toContain('here');
   expect(await student.screen('node1')).toContain('echo here > /root/first');
@@ -106,7 +106,7 @@ test('with site data blocked the page runs, and says that nothing is kept', asyn
   await student.waitForPrompt('node1');
   await student.focusTerminal('node1');
   expect(await student.type('hostname', 'node1')).toContain('localhost');
-  await expect(page.getByText('Not saved: this browser allows no storage')).toBeVisible();
+  await expect(page.getByText('Not saved: browser storage is blocked')).toBeVisible();
   await context.close();
   rmSync(profile, { recursive: true, force: true });
 });

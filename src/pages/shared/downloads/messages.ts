@@ -2,7 +2,7 @@
 const en = {
   slow: 'The network is slow. Quorate is waiting for a download.',
   offline:
-    'The network is down, or the server cannot be reached. Quorate has paused and keeps retrying. It continues by itself, and your work is not affected.',
+    'The network is down, or the server cannot be reached. Quorate has paused and keeps retrying. It will resume automatically, and your work is not affected.',
   outdated: 'Quorate was updated on the server. Reload the page to continue. Your work is kept.',
   reload: 'Reload the page',
 };

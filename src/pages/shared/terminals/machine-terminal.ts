@@ -24,6 +24,12 @@ const SAVED_LINES = 200;
 
 type CloseReason = Extract<EngineNotice, { kind: 'terminal.closed' }>['why'];
 
+/** A world that was asked for by name is new to the user. One from undo or a file is not. */
+function replacedNote(): string {
+  const t = getMessages().terminal;
+  return useSession.getState().preparing ? t.prepared : t.replaced;
+}
+
 export type Connection = 'none' | 'opening' | 'open' | 'ended';
 
 /**
@@ -322,7 +328,7 @@ export class MachineTerminal {
     this.hasUserInput = false;
     const t = getMessages().terminal;
     if (why === 'lab') this.#restoreScreen(screens.load(this.#machine, to), t.returned);
-    else this.xterm.write(`\x1b[90m${t.replaced}\x1b[0m\r\n`);
+    else this.xterm.write(`\x1b[90m${replacedNote()}\x1b[0m\r\n`);
     this.#connection = 'none';
     this.connect();
   }
@@ -330,7 +336,7 @@ export class MachineTerminal {
   #handleClose(why: CloseReason): void {
     this.offer(null);
     const t = getMessages().terminal;
-    const text = why === 'exit' ? t.ended : why === 'power' ? t.lostPower : t.replaced;
+    const text = why === 'exit' ? t.ended : why === 'power' ? t.lostPower : replacedNote();
     // Resets the modes that the ended program may have set, then prints a grey note. Leave the alternate screen only if
     // it is active: otherwise xterm restores an old cursor position and the note overwrites text.
     const leave = this.xterm.buffer.active.type === 'alternate' ? '\x1b[?1049l' : '';
