@@ -1,30 +1,20 @@
 import { live, type ProgramTable } from '../../../shell/process';
-import { chronyc } from './chronyc';
-import { hostnamectl } from './hostnamectl';
-import { journalctl } from './journalctl';
-import { localectl } from './localectl';
-import { loginctl } from './loginctl';
-import { systemctl } from './systemctl';
-import { systemdAnalyze } from './systemd-analyze';
-import { systemdCat } from './systemd-cat';
-import { detectVirtualization } from './systemd-detect-virt';
-import { systemdEscape } from './systemd-escape';
-import { systemdNotify } from './systemd-notify';
-import { systemdRun } from './systemd-run';
-import { timedatectl } from './timedatectl';
 
+const follows = (argv: readonly string[]) => argv.some((word) => /^(-[a-z0-9]*[fw]|--follow)/.test(word));
+
+/** Each loads by itself, because setting up a cluster runs only systemctl. */
 export const programs: ProgramTable = {
-  chronyc,
-  hostnamectl,
-  journalctl: live(journalctl, (argv) => argv.some((word) => /^(-[a-z0-9]*[fw]|--follow)/.test(word))),
-  localectl,
-  loginctl,
-  systemctl,
-  'systemd-analyze': systemdAnalyze,
-  'systemd-cat': systemdCat,
-  'systemd-detect-virt': detectVirtualization,
-  'systemd-escape': systemdEscape,
-  'systemd-notify': systemdNotify,
-  'systemd-run': systemdRun,
-  timedatectl,
+  chronyc: { load: async () => (await import('./chronyc')).chronyc },
+  hostnamectl: { load: async () => (await import('./hostnamectl')).hostnamectl },
+  journalctl: { load: async () => live((await import('./journalctl')).journalctl, follows) },
+  localectl: { load: async () => (await import('./localectl')).localectl },
+  loginctl: { load: async () => (await import('./loginctl')).loginctl },
+  systemctl: { load: async () => (await import('./systemctl')).systemctl },
+  'systemd-analyze': { load: async () => (await import('./systemd-analyze')).systemdAnalyze },
+  'systemd-cat': { load: async () => (await import('./systemd-cat')).systemdCat },
+  'systemd-detect-virt': { load: async () => (await import('./systemd-detect-virt')).detectVirtualization },
+  'systemd-escape': { load: async () => (await import('./systemd-escape')).systemdEscape },
+  'systemd-notify': { load: async () => (await import('./systemd-notify')).systemdNotify },
+  'systemd-run': { load: async () => (await import('./systemd-run')).systemdRun },
+  timedatectl: { load: async () => (await import('./timedatectl')).timedatectl },
 };
