@@ -362,3 +362,32 @@ test('a pair of faults can be too much for a cluster that survives each', async 
 test('a world without a cluster has no scenario', async () => {
   expect((await allResults(await startWorld('ready', 1))).size).toBe(0);
 });
+
+const withRemote = once(() =>
+  after(
+    startWorld('ready', 1),
+    ...cluster(2),
+    `node1# pcs stonith update kvm pcmk_delay_base=node1.example.com:5s ${hostMap('node1:node1', 'node2:node2', 'node3:node3')}`,
+    'node3# dnf -y --enablerepo=highavailability install pacemaker-remote',
+    'node1# pcs host auth -u hacluster -p centos node3.example.com; pcs cluster node add-remote node3.example.com --wait',
+    DUMMY,
+    'node1# pcs resource defaults update resource-stickiness=0; pcs constraint location app prefers node3.example.com=50',
+    'node1# crm_resource --wait',
+  ),
+);
+
+test('a sound cluster with a remote node has no findings', async () => {
+  const results = await allResults(await withRemote());
+  expect([...results.values()].filter(({ findings }) => findings.length > 0)).toEqual([]);
+  expect(results.get('power-off:node3')).toMatchObject({
+    fenced: ['node3'],
+    outages: [{ service: 'app', recovered: true }],
+  });
+});
+
+test('finds that a remote node has no fence device', async () => {
+  const world = await after(withRemote(), `node1# pcs stonith update kvm ${hostMap('node1:node1', 'node2:node2')}`);
+  expect((await resultOf(world, 'power-off:node3')).findings).toContainEqual(
+    expect.objectContaining({ kind: 'not-fenced', causes: [expect.objectContaining({ kind: 'node-not-covered' })] }),
+  );
+});

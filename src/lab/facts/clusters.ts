@@ -66,6 +66,9 @@ export function findNode(world: World, name: string): { cluster: Cluster; node: 
   for (const cluster of clustersOf(world)) {
     const node = cluster.nodes.find((each) => each.machine === machine);
     if (node) return { cluster, node };
+    const remote = machine?.pacemaker?.remote && machine.pacemaker;
+    if (remote && cluster.nodes.some((each) => each.machine.name === remote.remote?.host))
+      return { cluster, node: { name: remote.nodeName, machine, online: true } };
   }
   return undefined;
 }

@@ -32,10 +32,11 @@ export function unfencedMachines(world: World, observer: Observer): string[] {
   const survivors = quorateNodes(world, observer);
   const clusterOf = (name: string) => topology.nodes.find(({ machine }) => machine === name)?.cluster;
   return topology.nodes
-    .filter(({ machine, cluster }) => {
+    .filter(({ machine, cluster, isRemote }) => {
+      const isGone = world.machines[machine]?.power !== 'running' || observer.isolated.has(machine);
       const id = before.machines[machine]?.corosync?.nodeId ?? 0;
       const hasLost = ({ name, corosync }: Machine) =>
-        clusterOf(name) === cluster && !corosync?.quorum.members.includes(id);
+        clusterOf(name) === cluster && (isRemote ? isGone : !corosync?.quorum.members.includes(id));
       return !fenced.includes(machine) && survivors.some(hasLost);
     })
     .map(({ machine }) => machine);

@@ -61,12 +61,15 @@ export async function inject(sandbox: Sandbox, topology: Topology, fault: Stress
 
 /** A ban is used, because a preference would lose against infinite stickiness. */
 async function move(sandbox: Sandbox, { nodes, services }: Topology, id: string, machine: string): Promise<boolean> {
-  const node = nodes.find((each) => each.machine === machine)?.name ?? '';
+  const target = nodes.find((each) => each.machine === machine);
+  const voter = target?.isRemote
+    ? nodes.find(({ cluster, isRemote }) => cluster === target.cluster && !isRemote)
+    : target;
   const role = services.find((each) => each.id === id)?.kind === 'promotable' ? ' role="Promoted"' : '';
   const ban = `<rsc_location id="stress-test" rsc="${id}"><rule id="stress-test-rule" score="-INFINITY"${role}>
-<expression id="stress-test-node" attribute="#uname" operation="ne" value="${node}"/></rule></rsc_location>`;
+<expression id="stress-test-node" attribute="#uname" operation="ne" value="${target?.name}"/></rule></rsc_location>`;
   const command = 'cibadmin --create --scope constraints --xml-pipe';
-  return (await sandbox.command(machine, command, { stdin: ban, limit: 60_000 })).status === 0;
+  return (await sandbox.command(voter?.machine ?? machine, command, { stdin: ban, limit: 60_000 })).status === 0;
 }
 
 /**

@@ -57,6 +57,7 @@ function faultsOf(world: World, topology: Topology): StressFault[] {
   const clusters = [...new Set(nodes.map(({ cluster }) => cluster))].map((id) =>
     nodes.filter(({ cluster }) => cluster === id).map(({ machine }) => machine),
   );
+  const remotes = nodes.filter(({ isRemote }) => isRemote).map(({ machine }) => machine);
   const moves = services.flatMap((service) => {
     const holder = members.find((machine) => runsOn(machine, service))?.name;
     const others = clusters.find((cluster) => holder && cluster.includes(holder))?.filter((name) => name !== holder);
@@ -65,7 +66,7 @@ function faultsOf(world: World, topology: Topology): StressFault[] {
   });
   return [
     ...(['power-off', 'freeze', 'isolate'] as const).flatMap((kind) => machines.map((machine) => ({ kind, machine }))),
-    ...clusters.flatMap(splitsOf),
+    ...clusters.flatMap((cluster) => splitsOf(cluster.filter((machine) => !remotes.includes(machine)))),
     ...services
       .flatMap(({ primitives }) => primitives)
       .filter(({ id }) => members.some((machine) => roleOn(machine, id)))

@@ -35,7 +35,7 @@ export function servicesOf(world: World, nodes: readonly Machine[]): Service[] {
       const primitives: Primitive[] = [];
       for (const element of walk(top)) {
         const known = element.name === 'primitive' && facts[element.attributes.id ?? ''];
-        if (!known || known.agent.startsWith('stonith:')) continue;
+        if (!known || known.agent.startsWith('stonith:') || known.agent === 'ocf:pacemaker:remote') continue;
         // The rest of a group waits for a disabled member.
         if (known.meta['target-role']?.toLowerCase() === 'stopped') break;
         primitives.push(primitiveOf(element, known.agent));

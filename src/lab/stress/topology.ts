@@ -22,6 +22,8 @@ export interface ClusterNode {
   /** Its name in the cluster. */
   readonly name: string;
   readonly cluster: string;
+  /** A Pacemaker Remote node: it runs resources, but has no vote. */
+  readonly isRemote: boolean;
 }
 
 /** A node's connection to an iSCSI target that the cluster doesn't manage. */
@@ -36,11 +38,16 @@ const DISK_FENCING = /^stonith:fence_(scsi|mpath|sbd)$/;
 export function topologyOf(world: World): Topology {
   const facts = worldFacts(world).machines;
   const machines = Object.values(world.machines);
-  const nodes = machines.flatMap(({ name: machine, power, pacemaker, corosync }) =>
+  const voters = machines.flatMap(({ name: machine, power, pacemaker, corosync }) =>
     power === 'running' && pacemaker?.cib && corosync
-      ? [{ machine, name: pacemaker.nodeName, cluster: clusterOf(corosync) }]
+      ? [{ machine, name: pacemaker.nodeName, cluster: clusterOf(corosync), isRemote: false }]
       : [],
   );
+  const remotes = machines.flatMap(({ name: machine, power, pacemaker }) => {
+    const host = power === 'running' && voters.find((voter) => voter.machine === pacemaker?.remote?.host);
+    return host && pacemaker ? [{ machine, name: pacemaker.nodeName, cluster: host.cluster, isRemote: true }] : [];
+  });
+  const nodes = [...voters, ...remotes];
   const members = nodes.map(({ machine }) => world.machines[machine] as Machine);
   const services = servicesOf(world, members);
   const floating = services.flatMap(({ primitives }) => primitives.flatMap(({ address }) => address ?? []));
