@@ -19,6 +19,7 @@ const WRITERS: readonly (readonly [begin: RegExp, writer: string])[] = [
   [/^Completed cib_/, 'cib_process_request'],
   [/^Processing graph/, 'do_te_invoke'],
   [/^Transition \d+ action/, 'process_graph_event'],
+  [/^(Resource agent|Process) \S+ timed out/, 'async_action_complete'],
   [/^executing - /, 'log_execute'],
   [/^\S+ \w+ \(call \d+/, 'log_finished'],
   [/^Unexpected result|^If it is not possible/, 'unpack_rsc_op_failure'],

@@ -82,3 +82,10 @@ test.each([
   await run(`cp ${conf}.good ${conf}; ${restart}`, simulation, 'node2');
   expect(await recent()).not.toContain('decrypt');
 });
+
+test('pacemaker.log names an agent that timed out, as the real executor does', async () => {
+  const create = 'pcs resource create lazy ocf:heartbeat:Delay startdelay=20 stopdelay=0 op start timeout=3s';
+  const log = await run(`${create}; sleep 20; grep pacemaker-execd ${LOG}`);
+  expect(log).toMatch(/\(async_action_complete\) \tinfo: Resource agent lazy_start_0\[\d+\] timed out after 3s\n/);
+  expect(log).toContain('could not be executed: Timed Out (Resource agent did not complete within 3s)');
+});

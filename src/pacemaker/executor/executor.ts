@@ -209,6 +209,8 @@ function giveUp(world: World, machine: PacemakerMachine, operation: RunningOpera
     return { rc: 1, status: STATUS.timeout, reason, output: '' };
   }
   const kind = operation.primitive.class === 'ocf' ? 'Resource agent' : 'Process';
+  const child = `${kind} ${operation.operationKey}[${operation.scratch.pid ?? machine.nextPid}]`;
+  inform(world, machine, 'execd', `${child} timed out after ${readableDuration(operation.timeoutMs)}`);
   const reason = said ?? `${kind} did not complete within ${readableDuration(operation.timeoutMs)}`;
   return { rc: 1, status: STATUS.timeout, reason, output: said === undefined ? '' : exitReasonLine(said) };
 }
@@ -287,7 +289,8 @@ function announce(
   if (operation.operation !== 'monitor') {
     const took = `execution time ${readableDuration(world.now - (operation.startedAt ?? world.now))}`;
     const call = `${operation.resource} ${name} (call ${operation.callId})`;
-    if (!late) inform(world, machine, 'execd', `${call} exited with status ${outcome.rc} (${took})`);
+    const end = late ? `could not be executed: Timed Out (${outcome.reason})` : `exited with status ${outcome.rc}`;
+    inform(world, machine, 'execd', `${call} ${end} (${took})`);
   }
   const message = `Result of ${name} operation for ${operation.resource} on ${nodeName}: ${text}`;
   const details = `call=${operation.callId} key=${operation.operationKey}${late ? '' : ` rc=${outcome.rc}`}`;
