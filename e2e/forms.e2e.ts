@@ -8,6 +8,8 @@ const ONE_FILE = 'dist-file/quorate.html';
 test('the page in one file runs without a server', async ({ page }) => {
   test.skip(!existsSync(ONE_FILE), 'npm run build:file makes it');
   await page.goto(pathToFileURL(ONE_FILE).href);
+  await expect(page.locator('.demo-break')).toBeEnabled();
+  await page.locator('.site-workspace').click();
   const student = new Student(page);
   await student.waitForPrompt('node1');
   await student.focusTerminal('node1');
@@ -27,6 +29,7 @@ test('a phone has the keys that its keyboard lacks, and everything within its wi
   const page = await context.newPage();
   const student = new Student(page);
   await student.open('en');
+  await page.getByRole('button', { name: 'Terminals' }).tap();
   await page.locator('.terminal-panel[data-machine="node1"]').waitFor();
   await student.focusTerminal('node1');
   await student.type('echo phone', 'node1');

@@ -112,7 +112,7 @@ test('a page whose own script fails to load says so, and starts when it can', as
   await page.goto('./');
   await expect(page.getByRole('alert')).toContainText('The network is down');
   site.fault = () => null;
-  await expect(page.locator('.terminal-panel').first()).toBeVisible();
+  await expect(page.locator('.home-ways')).toBeVisible();
 });
 
 test('the studio starts although the first requests for its worker and editor fail', async ({ page, site }) => {

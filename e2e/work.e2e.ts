@@ -7,9 +7,10 @@ import { Student } from './student';
 
 const saved = (page: Page) => page.locator('.status-line').getByText('Saved', { exact: true });
 
-async function openLab(page: Page, title: string): Promise<void> {
+async function openLab(page: Page, id: string): Promise<void> {
   await page.locator('.lab-title').click();
-  await page.getByRole('menuitemradio', { name: title }).click();
+  await page.getByRole('menuitem', { name: 'All chapters and labs' }).click();
+  await page.locator(`.catalogue a[href="#lab=${id}"]`).click();
 }
 
 test('two labs side by side: each is as it was left', async ({ page }) => {
@@ -18,11 +19,11 @@ test('two labs side by side: each is as it was left', async ({ page }) => {
   await student.focusTerminal('node1');
   await student.type('echo here > /root/first', 'node1');
   await expect(saved(page)).toBeVisible();
-  await openLab(page, 'Add and remove a node');
+  await openLab(page, 'node-add-remove');
   await expect.poll(() => student.screen('node1')).not.toContain('/root/first');
   await student.focusTerminal('node1');
   expect(await student.type('ls /root/first', 'node1')).toContain('No such file');
-  await openLab(page, 'Create the cluster cluster-lab');
+  await openLab(page, 'cluster-lab');
   await expect.poll(() => student.screen('node1')).toContain('Lab resumed');
   await student.focusTerminal('node1');
   expect(await student.type('cat /root/first', 'node1')).toContain('here');
@@ -92,7 +93,7 @@ test('with site data blocked the page runs, and says that nothing is kept', asyn
     locale: 'en-US',
   });
   const page = context.pages()[0] ?? (await context.newPage());
-  await page.goto(baseURL ?? '');
+  await page.goto(`${baseURL}#lab=cluster-lab`);
   expect(
     await page.evaluate(() => {
       try {

@@ -13,7 +13,15 @@ import { SavePoint } from './persistence/save-point';
 import type { WorldStore } from './persistence/world-store';
 import type { WriteLock } from './persistence/write-lock';
 import type { ExamResult, LabCatalogue, Language, SimulationFactory, SimulationPort } from './ports';
-import type { EngineNotice, FaultRequest, PageNotice, QuorumAnswer, ResourceAnswer, StartAnswer } from './protocol';
+import type {
+  EngineNotice,
+  FaultRequest,
+  FirstWorld,
+  PageNotice,
+  QuorumAnswer,
+  ResourceAnswer,
+  StartAnswer,
+} from './protocol';
 import type { Origin } from './replay/input-log';
 import { installFirstWorld, parseSaved } from './startup';
 import { Terminals } from './terminals/terminals';
@@ -131,9 +139,9 @@ export class Engine implements EngineContext {
   }
 
   /** Runs the saved world, or a new one if there is none or `fresh` is set. */
-  async start(lab: string | null, fresh: boolean): Promise<StartAnswer> {
+  async start(lab: string | null, fresh: boolean, first?: FirstWorld): Promise<StartAnswer> {
     const { writeLock } = this.#options;
-    const { answer, saved } = await installFirstWorld(this, this.#options, lab, fresh);
+    const { answer, saved } = await installFirstWorld(this, this.#options, lab, fresh, first);
     this.loop.start();
     if (writeLock) void this.persistence.acquire(writeLock, saved);
     else this.persistence.autosave.start();

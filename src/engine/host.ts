@@ -55,9 +55,9 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
   };
   const importedLabs = async () => new (await import('./persistence/imported-labs')).ImportedLabs(engine, store);
   return {
-    start: ({ language, lab, fresh }) => {
+    start: ({ language, lab, fresh, first }) => {
       engine.language = language;
-      return engine.start(lab, fresh);
+      return engine.start(lab, fresh, first);
     },
     'terminal.open': ({ terminal, machine, columns, rows }) =>
       done(() => engine.openTerminal(terminal, machine, columns, rows))(),

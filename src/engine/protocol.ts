@@ -26,7 +26,10 @@ export type { PowerAction };
 /** Requests by name: parameters and answer. */
 export interface Requests {
   /** The first request: runs the saved world, or a new one. */
-  start: { params: { language: Language; lab: string | null; fresh: boolean }; answer: StartAnswer };
+  start: {
+    params: { language: Language; lab: string | null; fresh: boolean; first?: FirstWorld };
+    answer: StartAnswer;
+  };
   'terminal.open': { params: { terminal: number; machine: string; columns: number; rows: number }; answer: null };
   'terminal.close': { params: { terminal: number }; answer: null };
   speed: { params: { speed: Speed }; answer: null };
@@ -153,6 +156,12 @@ export interface OpenedRun {
   readonly error: string | null;
   readonly print: string;
   readonly difference?: ReplayDifference;
+}
+
+/** What to open if nothing is saved and no lab is named: a lab, or a start world outside any lab. */
+export interface FirstWorld {
+  readonly lab?: string;
+  readonly world?: string;
 }
 
 export interface StartAnswer {

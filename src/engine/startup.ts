@@ -3,7 +3,7 @@ import type { EngineContext } from './context';
 import { switchLab } from './labs/lab-switching';
 import type { WorldStore } from './persistence/world-store';
 import type { LabCatalogue, SimulationFactory } from './ports';
-import type { StartAnswer } from './protocol';
+import type { FirstWorld, StartAnswer } from './protocol';
 
 const FRESH: StartAnswer = { outcome: 'fresh', reason: null };
 
@@ -16,6 +16,7 @@ export async function installFirstWorld(
   { store, labs, factory }: { store: WorldStore; labs: LabCatalogue; factory: SimulationFactory },
   lab: string | null,
   fresh: boolean,
+  first: FirstWorld = {},
 ): Promise<{ answer: StartAnswer; saved: string | null }> {
   const { autosave, checkpoints } = engine.persistence;
   let saved: string | null = null;
@@ -32,8 +33,9 @@ export async function installFirstWorld(
     checkpoints.push('fresh', world);
     [answer, world] = [FRESH, null];
   }
-  // A first visit opens the first lab that has machines. The lab that builds them is opened only on request.
-  const wanted = lab ?? (world ? world.lab?.id : labs.labs.find((each) => each.world !== 'empty')?.id);
+  // By default, the first lab that has machines. The lab that builds them is opened only on request.
+  const firstLab = first.world ? null : (first.lab ?? labs.labs.find((each) => each.world !== 'empty')?.id);
+  const wanted = lab ?? (world ? world.lab?.id : firstLab);
   const known = labs.labs.find(({ id }) => id === wanted)?.id ?? null;
   if (world) {
     engine.install(world, { world });
@@ -45,7 +47,7 @@ export async function installFirstWorld(
     });
     if (known !== null) await switchLab(engine, known);
   } else {
-    const { world, start } = await engine.startWorlds.of(known);
+    const { world, start } = await engine.startWorlds.of(known, first.world);
     engine.install(world, { start });
   }
   return { answer, saved };

@@ -1,5 +1,5 @@
 import './downloads/worker-setup';
-import { indexedDbStore } from './persistence/stores';
+import { indexedDbStore, memoryStore } from './persistence/stores';
 import { requestWriteLock } from './persistence/write-lock';
 import type { FromEngine, ToEngine } from './protocol';
 import { expectWorldOf } from './worlds/prebuilt-worlds';
@@ -22,15 +22,15 @@ if (self.name === 'checker') {
 } else if (self.name === 'stress') {
   // Runs scenarios of the stress test, without the store.
   self.onmessage = async ({ data }) => self.postMessage(await (await import('./stress/worker')).answerStress(data));
-} else if (self.name === 'quorate') {
+} else if (self.name === 'quorate' || self.name === 'demo') {
   // The store opens while the engine downloads. Messages from the page wait for both.
-  const store = indexedDbStore();
-  const writeLock = requestWriteLock();
-  const serving = import('./serve').then(({ serve }) =>
-    serve((message) => scope.postMessage(message), { store, writeLock }),
-  );
+  // The home page's demo must neither read nor overwrite the user's work.
+  const storage =
+    self.name === 'demo' ? { store: memoryStore() } : { store: indexedDbStore(), writeLock: requestWriteLock() };
+  const serving = import('./serve').then(({ serve }) => serve((message) => scope.postMessage(message), storage));
   scope.onmessage = async ({ data }) => {
-    if ('request' in data && data.request === 'start') expectWorldOf(data.params.lab);
+    if ('request' in data && data.request === 'start')
+      expectWorldOf(data.params.lab ?? data.params.first?.lab, data.params.first?.world);
     void (await serving).receive(data);
   };
 }

@@ -7,7 +7,7 @@ import { startWorld } from '../../src/lab/worlds/worlds';
 import { families } from '../../src/programs/families';
 import type { World } from '../../src/world/world';
 import { cards, readFolder, worldNameOf } from './labs';
-import type { PrebuiltWorlds } from './worlds';
+import { DEMO_WORLDS, type PrebuiltWorlds } from './worlds';
 
 /** The families whose commands or packages a lab's files mention, or whose daemons its start world has. */
 function familiesUsed(text: string, world: World): string[] {
@@ -35,6 +35,7 @@ for (const lab of labs) {
   worlds.set(worldNameOf(lab), world);
   needs[lab.id] = { world: worldNameOf(lab), families: familiesUsed(Object.values(read(lab.id)).join('\n'), world) };
 }
+for (const name of DEMO_WORLDS) worlds.set(name, await startWorld(name, 1));
 
 const { common, folded } = foldWorlds(worlds);
 const files = [['common', common] as const, ...folded].map(([name, value]) => [name, JSON.stringify(value)]);

@@ -13,6 +13,9 @@ const CACHE = join(ROOT, 'node_modules/.cache/quorate-worlds');
 const INPUTS = ['src', 'content', 'labs', 'tools/build'];
 const NOT_INPUTS = /^src\/(pages|cli)\/|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs)/;
 
+/** The clusters of the home page's demo, which a first visit must not wait for. */
+export const DEMO_WORLDS = ['after-practice-trio', 'after-practice-unfenced', 'after-practice-pair'];
+
 /** What a lab loads besides the engine. */
 export interface LabNeeds {
   readonly world: string;
@@ -42,7 +45,7 @@ export function startWorlds({ inline = false } = {}): Plugin {
       filter: { id: new RegExp(`^\0${ID}$`) },
       async handler() {
         const labWorlds = cards('labs').map((lab) => [lab.id, worldNameOf(lab)] as const);
-        const names = new Set(building ? ['common', 'bare', ...labWorlds.map(([, name]) => name)] : []);
+        const names = new Set(building ? ['common', 'bare', ...DEMO_WORLDS, ...labWorlds.map(([, name]) => name)] : []);
         const files = inline ? (await makeWorlds()).files : null;
         // The files lie beside the worker's chunks.
         const urls = [...names].map((name) => [

@@ -31,6 +31,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     saving: persistence.view,
     labs,
     lab: lab && { ...lab, exam },
+    isOutsideLabs: engine.lab === null,
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
     marks: progress.marks,
   };

@@ -205,6 +205,8 @@ export interface PublicView {
   readonly saving: SavingView;
   readonly labs: readonly LabSummary[];
   readonly lab: LabView | null;
+  /** The world belongs to no lab. `lab` is also null while a lab is loading. */
+  readonly isOutsideLabs: boolean;
   /** The id of the world's lab, if that lab isn't in the catalogue. */
   readonly unknownLab: string | null;
   /** Progress in each lab. */
@@ -232,6 +234,7 @@ export interface ViewDiff {
   saving?: SavingView;
   labs?: readonly LabSummary[];
   lab?: LabView | null;
+  isOutsideLabs?: boolean;
   unknownLab?: string | null;
   marks?: Marks;
   /** New history entries. With `restart`, they replace the existing ones. */
@@ -267,6 +270,7 @@ const WHOLE_PARTS = [
   'saving',
   'labs',
   'lab',
+  'isOutsideLabs',
   'unknownLab',
   'marks',
 ] as const;
@@ -331,6 +335,7 @@ export const EMPTY_VIEW: PublicView = {
   saving: { state: 'saved', reason: null, actions: 0 },
   labs: [],
   lab: null,
+  isOutsideLabs: false,
   unknownLab: null,
   marks: {},
 };

@@ -11,9 +11,9 @@ const early = new Map<string, Promise<unknown>>();
 
 let common: Promise<Parts | undefined> | undefined;
 
-/** Starts to download a lab's start world while the engine is still loading. */
-export function expectWorldOf(lab: string | null): void {
-  const name = labWorlds.get(lab ?? '') ?? FIRST_WORLD;
+/** Starts to download a lab's start world, or else `world`, while the engine is still loading. */
+export function expectWorldOf(lab: string | undefined, world = FIRST_WORLD): void {
+  const name = labWorlds.get(lab ?? '') ?? world;
   early.set(name, fetchPrebuilt(name));
   void commonParts();
 }

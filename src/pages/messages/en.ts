@@ -103,7 +103,7 @@ export const en = {
   lab: {
     title: 'Lab',
     choose: 'Choose a lab',
-    none: 'No lab is open. The machines are yours: type what you like, or choose a lab above.',
+    started: 'In progress',
     unknown: (id: string) =>
       `This world belongs to the lab “${id}”, which isn’t here. You can go on, but nothing is graded.`,
     done: 'All required goals are met. Run the exam to see whether your cluster survives a failure.',
@@ -206,14 +206,14 @@ export const en = {
     placeholder: 'Search topics, labs, commands and actions…',
     none: 'No results.',
     goTo: (machine: string) => `Go to ${machine}'s terminal`,
-    openLab: (title: string) => `Open lab: ${title}`,
+    loading: 'Searching…',
     explain: (resource: string) => `Explain the placement of ${resource}`,
   },
   keys: {
     title: 'Keyboard shortcuts',
+    help: 'Help: keyboard shortcuts',
     palette: 'Search (in a terminal, add Shift)',
     list: 'Show this list (outside terminals)',
-    terminal: (n: number) => `Terminal ${n}`,
     terminals: 'Switch to the terminal of host, node1 … node4',
     undo: 'Undo',
     pause: 'Pause or resume the simulation',

@@ -32,7 +32,7 @@ export function App() {
         </Suspense>
       )}
       <Suspense>
-        {dialog === 'palette' && <Palette close={close} />}
+        {dialog === 'palette' && <Palette close={close} openKeys={handlers.openKeys} />}
         {dialog === 'keys' && <ShortcutList close={close} />}
       </Suspense>
       <ImportedLabs />

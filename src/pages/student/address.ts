@@ -1,7 +1,23 @@
+import type { StartAnswer } from '../../engine/protocol';
+import { usePresenting } from '../class/student/presenting';
 import { act } from '../shared/state/actions';
 import { useSession } from '../shared/state/session';
+import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { EXTRAS, openExtra } from './dock/extras';
+import { showLab } from './dock/presets';
 import { pageOf, usePage } from './pages';
+
+/** Follows the URL that the page was loaded with, and from then on remembers the page for the next visit. */
+export async function followFirstAddress({ outcome }: StartAnswer): Promise<void> {
+  const hasUnexpectedWork = seemsNew && cameWithoutTarget && outcome !== 'fresh';
+  if (hasUnexpectedWork && usePage.getState().page === 'home') {
+    history.replaceState(null, '', location.pathname + location.search);
+    usePage.setState({ page: null });
+  }
+  rememberPage(usePage.getState().page);
+  usePage.subscribe(({ page }) => rememberPage(page));
+  await followAddress();
+}
 
 /** Follows a URL fragment that was changed in an open tab. When the page loads, the engine opens `#lab=ID` itself. */
 export async function followChangedAddress(): Promise<void> {
@@ -12,8 +28,10 @@ export async function followChangedAddress(): Promise<void> {
 }
 
 /** Opens what the URL fragment names: a panel, a prepared cluster, an imported lab, an LMS session, a lecture or a run. */
-export async function followAddress(): Promise<void> {
+async function followAddress(): Promise<void> {
   const address = new URLSearchParams(location.hash.slice(1));
+  if (address.has('lab')) showLab();
+  if (address.has('present')) usePresenting.setState(true);
   for (const name of Object.keys(EXTRAS)) if (address.has(name)) openExtra(name);
   const cluster = address.get('cluster');
   if (cluster) await (await import('./practice/open-cluster')).openCluster(cluster);

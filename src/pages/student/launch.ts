@@ -1,4 +1,6 @@
 import '../shared/downloads/page-setup';
 import { launchEngine } from '../shared/state/engine';
+import { returnToLastPage } from './arrival';
 
+returnToLastPage();
 launchEngine();

@@ -9,6 +9,12 @@ interface Page {
 }
 
 export const PAGES = {
+  home: { title: { ko: '홈', en: 'Home' }, Content: lazy(() => import('./home/HomePage')) },
+  catalogue: { title: { ko: '과정', en: 'Course' }, Content: lazy(() => import('./catalogue/CataloguePage')) },
+  instructors: {
+    title: { ko: '강사용', en: 'For instructors' },
+    Content: lazy(() => import('./site/InstructorsPage')),
+  },
   practice: { title: { ko: '연습', en: 'Practice' }, Content: lazy(() => import('./practice/PracticePage')) },
 } as const satisfies Record<string, Page>;
 

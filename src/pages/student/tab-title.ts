@@ -9,7 +9,7 @@ export function useTabTitle(): void {
   const translate = useTranslate();
   const { page } = usePage();
   const lab = useSession(({ view }) => view.labs.find(({ id }) => id === view.lab?.id)?.title);
-  const subject = page === null ? lab : PAGES[page].title;
+  const subject = page === null ? lab : page !== 'home' && PAGES[page].title;
   const title = subject ? `${translate(subject)} · ${t.name}` : `${t.name} · ${t.tagline}`;
   useEffect(() => {
     document.title = title;

@@ -30,9 +30,15 @@ export function CommandLine({ machine, text }: { machine: string; text: string }
           <span>{t.app.typeForMe}</span>
         </button>
       </div>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: long lines scroll sideways by keyboard */}
-      <pre tabIndex={0}>
-        <code>{text}</code>
+      <pre>
+        <code>
+          {text.split(/^/m).map((line, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: lines may repeat, and never move
+            <span key={index} className="command-line">
+              {line}
+            </span>
+          ))}
+        </code>
       </pre>
     </div>
   );

@@ -28,6 +28,8 @@ export function launchEngine(worker = startWorker('quorate', window.quorateWorke
     language: document.documentElement.lang === 'en' ? 'en' : 'ko',
     lab: address.get('lab'),
     fresh: address.has('fresh'),
+    // A newcomer who goes from the home page to the workspace should find the easiest lab there.
+    ...(address.has('home') && { first: { lab: 'first-cluster' } }),
   });
   downloads.subscribe((state) => engine().tell({ kind: 'network', down: hasFailed(state) }));
   // Sent right away, so that the shell logs in while the page is still loading.

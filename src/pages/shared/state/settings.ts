@@ -4,6 +4,8 @@ import type { Language } from '../../../engine/ports';
 
 export type Theme = 'system' | 'light' | 'dark';
 export type Preset = 'student' | 'two-terminals' | 'picture-first' | 'timeline';
+/** `reading` is the form that the student preset takes while the course is in front. */
+export type LayoutName = Preset | 'reading';
 
 export interface Settings {
   language: Language;
@@ -13,8 +15,8 @@ export interface Settings {
   /** Announces terminal output to screen readers. */
   screenReader: boolean;
   preset: Preset;
-  /** Dock layouts customised by the user, keyed by preset. */
-  layouts: Partial<Record<Preset, unknown>>;
+  /** Dock layouts customised by the user. */
+  layouts: Partial<Record<LayoutName, unknown>>;
   set(change: Partial<Omit<Settings, 'set'>>): void;
 }
 

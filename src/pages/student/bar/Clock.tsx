@@ -4,6 +4,8 @@ import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { clockText } from '../../shared/time-text';
 import { PauseIcon, PlayIcon, StepIcon } from '../../shared/ui/icons';
+import { MenuButton } from '../../shared/ui/MenuButton';
+import { useNarrow } from '../../shared/ui/use-narrow';
 
 const SPEEDS: readonly Speed[] = [1, 10, 60];
 
@@ -12,6 +14,7 @@ export function Clock() {
   const t = useMessages().clock;
   const clock = useSession((session) => session.view.clock);
   const { date, time } = clockText(clock.epoch, clock.now);
+  const isNarrow = useNarrow();
   const paused = clock.speed === 0;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset can't be laid out in the bar
@@ -33,6 +36,16 @@ export function Clock() {
       >
         {paused ? <PlayIcon /> : <PauseIcon />}
       </button>
+      {isNarrow ? <SpeedMenu speed={clock.speed} /> : <SpeedButtons speed={clock.speed} />}
+      <span className="clock-note">{paused ? t.paused : clock.fastForwarding ? t.hurrying : ''}</span>
+    </div>
+  );
+}
+
+function SpeedButtons({ speed: current }: { speed: Speed }) {
+  const t = useMessages().clock;
+  return (
+    <>
       <button
         type="button"
         className="bar-button"
@@ -49,14 +62,24 @@ export function Clock() {
             type="button"
             role="radio"
             key={speed}
-            aria-checked={clock.speed === speed}
+            aria-checked={current === speed}
             onClick={() => act.speed(speed)}
           >
             {t.times(speed)}
           </button>
         ))}
       </div>
-      <span className="clock-note">{paused ? t.paused : clock.fastForwarding ? t.hurrying : ''}</span>
-    </div>
+    </>
+  );
+}
+
+function SpeedMenu({ speed: current }: { speed: Speed }) {
+  const t = useMessages().clock;
+  const items = () =>
+    SPEEDS.map((speed) => ({ label: t.times(speed), checked: speed === current, run: () => act.speed(speed) }));
+  return (
+    <MenuButton label={`${t.speed}: ${current}×`} items={items}>
+      <span className="bar-text">{current}×</span>
+    </MenuButton>
   );
 }

@@ -1,9 +1,11 @@
 import { lazy, Suspense } from 'react';
 import { usePresenting } from '../../class/student/presenting';
-import { useMessages } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { UndoIcon } from '../../shared/ui/icons';
+import { useNarrow } from '../../shared/ui/use-narrow';
+import { PAGES } from '../pages';
 import type { ShortcutHandlers } from '../palette/shortcuts';
 import { Clock } from './Clock';
 import { FaultMenu } from './FaultMenu';
@@ -16,6 +18,8 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
   const t = useMessages();
   const undo = useSession((session) => session.view.undo);
   const presenting = usePresenting();
+  const isNarrow = useNarrow();
+  const translate = useTranslate();
   const undoTitle = undo ? t.undo.what(undo.label) : t.undo.nothing;
   return (
     <>
@@ -26,6 +30,7 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
           type="button"
           className="bar-button"
           disabled={!undo}
+          aria-label={t.undo.action}
           title={`${undoTitle} (Ctrl+Shift+Z)`}
           onClick={act.undo}
         >
@@ -36,11 +41,20 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
         <OpenMenu />
       </div>
       <span className="bar-space" />
+      {!isNarrow && (
+        <div className="bar-group">
+          {(['catalogue', 'practice'] as const).map((page) => (
+            <a key={page} className="bar-button" href={`#${page}`}>
+              {translate(PAGES[page].title)}
+            </a>
+          ))}
+        </div>
+      )}
       <SearchButton open={openPalette} />
       <div className="bar-group">
-        <LayoutMenu />
+        {!isNarrow && <LayoutMenu />}
         <LanguageMenu />
-        <ThemeMenu />
+        {!isNarrow && <ThemeMenu />}
         <MoreMenu openKeys={openKeys} />
       </div>
     </>

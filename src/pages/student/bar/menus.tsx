@@ -1,21 +1,16 @@
 import { getMessages, useMessages } from '../../messages';
 import { licenseMessages, openLicenses } from '../../shared/licenses';
+import { act } from '../../shared/state/actions';
 import { confirmReset } from '../../shared/state/confirmation';
-import {
-  FONT_SIZE_MAX,
-  FONT_SIZE_MIN,
-  FONT_SIZE_STEP,
-  type Preset,
-  type Theme,
-  useSettings,
-} from '../../shared/state/settings';
+import { FONT_SIZE_MAX, FONT_SIZE_MIN, FONT_SIZE_STEP, type Theme, useSettings } from '../../shared/state/settings';
 import { exportWorld, importWorld } from '../../shared/state/world-files';
 import { BookIcon, GlobeIcon, LayoutIcon, MoreIcon, ThemeIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
-import { resetLayout, usePreset } from '../dock/presets';
+import type { MenuItem } from '../../shared/ui/PopupMenu';
+import { useNarrow } from '../../shared/ui/use-narrow';
+import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
 import { OPEN_MENU_TITLE, openMenuItems } from './open-menu';
 
-const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 
 export function OpenMenu() {
@@ -34,13 +29,13 @@ export function OpenMenu() {
 
 export function LayoutMenu() {
   const t = useMessages().layout;
-  const [preset, choose] = usePreset();
+  const preset = useSettings((settings) => settings.preset);
   return (
     <MenuButton
       label={t.menu}
       title={t.menu}
       items={() => [
-        ...PRESETS.map((name) => ({ label: t[name], checked: name === preset, run: () => choose(name) })),
+        ...PRESETS.map((name) => ({ label: t[name], checked: name === preset, run: () => choosePreset(name) })),
         { label: t.reset, run: resetLayout },
       ]}
     >
@@ -67,15 +62,16 @@ export function LanguageMenu() {
   );
 }
 
+function themeItems(): MenuItem[] {
+  const t = getMessages().settings;
+  const { theme, set } = useSettings.getState();
+  return THEMES.map((name) => ({ label: t[name], checked: name === theme, run: () => set({ theme: name }) }));
+}
+
 export function ThemeMenu() {
   const t = useMessages().settings;
-  const { theme, set } = useSettings();
   return (
-    <MenuButton
-      label={t.theme}
-      title={t.theme}
-      items={() => THEMES.map((name) => ({ label: t[name], checked: name === theme, run: () => set({ theme: name }) }))}
-    >
+    <MenuButton label={t.theme} title={t.theme} items={themeItems}>
       <ThemeIcon />
     </MenuButton>
   );
@@ -84,6 +80,11 @@ export function ThemeMenu() {
 export function MoreMenu({ openKeys }: { openKeys: () => void }) {
   const t = useMessages();
   const { fontSize, screenReader, set } = useSettings();
+  const isNarrow = useNarrow();
+  const offBar = (): MenuItem[] => [
+    { heading: t.clock.title, label: t.clock.step, run: act.step },
+    ...themeItems().map((item, index) => (index === 0 ? { ...item, heading: t.settings.theme } : item)),
+  ];
   return (
     <MenuButton
       label={t.app.more}
@@ -110,6 +111,7 @@ export function MoreMenu({ openKeys }: { openKeys: () => void }) {
         { label: t.settings.fullScreen, note: 'F11', run: () => void document.documentElement.requestFullscreen() },
         { label: t.keys.title, note: '?', run: openKeys },
         { label: getMessages(licenseMessages).title, run: openLicenses },
+        ...(isNarrow ? offBar() : []),
       ]}
     >
       <MoreIcon />

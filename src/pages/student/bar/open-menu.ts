@@ -2,18 +2,28 @@ import type { Language, Translated } from '../../../engine/ports';
 import { usePresenting } from '../../class/student/presenting';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { EXTRAS, openExtra } from '../dock/extras';
+import { navigate, PAGES, showWorkspace } from '../pages';
 
 interface Destination {
   readonly title: Translated;
   readonly run: () => void;
 }
 
+export const CATALOGUE: Translated = { ko: '과정과 실습 목록', en: 'All chapters and labs' };
+
+const inWorkspace = (run: () => void) => () => {
+  showWorkspace();
+  run();
+};
+
 const FOR_LEARNERS: readonly Destination[] = [
-  ...Object.entries(EXTRAS).map(([name, { title }]) => ({ title, run: () => openExtra(name) })),
+  { title: CATALOGUE, run: () => navigate('#catalogue') },
+  { title: PAGES.practice.title, run: () => navigate('#practice') },
+  ...Object.entries(EXTRAS).map(([name, { title }]) => ({ title, run: inWorkspace(() => openExtra(name)) })),
 ];
 
 const FOR_INSTRUCTORS: readonly Destination[] = [
-  { title: { ko: '발표 모드', en: 'Presenter mode' }, run: () => usePresenting.setState((on) => !on) },
+  { title: { ko: '발표 모드', en: 'Presenter mode' }, run: inWorkspace(() => usePresenting.setState((on) => !on)) },
   // The single-file build has no other pages to link to.
   ...(location.protocol === 'file:'
     ? []

@@ -1,4 +1,4 @@
-import { Actions, DockLocation, I18nLabel, Layout, type Model, type TabNode } from 'flexlayout-react';
+import { Actions, DockLocation, I18nLabel, type ILayoutApi, Layout, type Model, type TabNode } from 'flexlayout-react';
 import { useEffect, useRef, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import type { Messages } from '../../messages/en';
@@ -8,7 +8,9 @@ import { terminalOf } from '../../shared/terminals/pool';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
-import { type PanelKind, saveLayout, terminalTab, terminalTabId, useDock } from './presets';
+import { EXTRAS } from './extras';
+import { type PanelKind, terminalTab, terminalTabId } from './layouts';
+import { useDock } from './presets';
 import { SidePanel } from './SidePanel';
 
 function machineOf(node: TabNode): string {
@@ -153,17 +155,23 @@ export function Dock() {
     chosen.current = null;
   }, [labMachine, startedFresh]);
 
+  const translator = (key: string) => {
+    const extra = EXTRAS[key];
+    return extra ? translated(extra.title) : translate(key, t);
+  };
+  const layout = useRef<ILayoutApi>(null);
+  // Layout installs a new translator only after rendering, which would leave the tabs in the previous language.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `t` changes with the language
+  useEffect(() => layout.current?.redraw(), [t, model]);
+
   return (
     <Layout
+      ref={layout}
       model={model}
       factory={(node) => <Panel node={node} />}
       realtimeResize={false}
       keyMap={{ closeTab: undefined, renameTab: undefined }}
-      onModelChange={saveLayout}
-      i18nTranslator={(key) => {
-        const tab = model.getNodeById(key) as TabNode | undefined;
-        return tab?.getComponent?.() === 'extra' ? translated(tab.getConfig()) : translate(key, t);
-      }}
+      i18nTranslator={translator}
       onRenderTab={(node, values) => {
         if (node.getComponent() === 'terminal') values.content = <TerminalTab machine={machineOf(node)} />;
       }}

@@ -2,88 +2,62 @@ import { useEffect, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { onShowTerminal, onShowTopology } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
-import { StateMark } from '../../shared/ui/StateMark';
-import { EXTRAS, useRequestedExtra } from './extras';
-import { COURSE_MACHINES } from './presets';
+import { EXTRAS } from './extras';
+import { NarrowTerminals } from './NarrowTerminals';
+import { useRequestedPanel } from './presets';
 import { type SideKind, SidePanel } from './SidePanel';
+import './narrow.css';
 
-const DRAWERS: readonly SideKind[] = ['lab', 'picture', 'timeline'];
+const FIXED = ['lab', 'terminal', 'picture', 'timeline'];
 
-/** The layout below 900 px, where three columns don't fit: one tabbed terminal and a drawer for everything else. */
+/** The layout below 900 px: one panel at a time, chosen from a bar. A tablet keeps the terminal above it. */
 export function NarrowLayout() {
   const t = useMessages();
-  const active = useSession((session) => session.activeMachine);
-  const machines = useSession((session) => session.view.machines);
-  const [drawer, setDrawer] = useState<SideKind | null>('lab');
-  const names = Object.keys(machines).length > 0 ? Object.keys(machines) : COURSE_MACHINES;
-  const machine = names.includes(active) ? active : (names[0] ?? active);
-
-  const translated = useTranslate();
-  const asked = useRequestedExtra((extras) => extras.asked);
-  const extra = asked && EXTRAS[asked.name];
-  useEffect(() => {
-    if (asked) setDrawer('extra');
-  }, [asked]);
-  // Switch to the lab drawer when a lab is opened from the course.
-  useEffect(
-    () =>
-      useSession.subscribe(({ view }, before) => {
-        if (view.lab && view.lab.id !== before.view.lab?.id && before.actions > 0) setDrawer((open) => open && 'lab');
-      }),
-    [],
-  );
+  const translate = useTranslate();
+  const { asked } = useRequestedPanel();
+  // Panels stay mounted once shown, so that a text keeps its scroll position while a command is typed.
+  const [shown, setShown] = useState([asked?.name ?? 'lab']);
+  const [show] = useState(() => (name: string) => setShown((all) => [name, ...all.filter((each) => each !== name)]));
+  const [front] = shown;
 
   useEffect(() => {
-    onShowTerminal(() => setDrawer(null));
-    onShowTopology(() => setDrawer('picture'));
-  }, []);
+    if (asked) show(asked.name);
+  }, [asked, show]);
+  useEffect(() => {
+    onShowTerminal(() => show('terminal'));
+    onShowTopology(() => show('picture'));
+    return useSession.subscribe(({ view }, before) => {
+      if (view.lab && view.lab.id !== before.view.lab?.id && before.actions > 0) show('lab');
+    });
+  }, [show]);
 
+  const extras = Object.keys(EXTRAS).filter((name) => shown.includes(name));
+  const names = [...extras, ...FIXED];
+  const titleOf = (name: string) => {
+    const extra = EXTRAS[name];
+    if (extra) return translate(extra.title);
+    return name === 'terminal' ? t.landmarks.terminals : t[name as Exclude<SideKind, 'extra'>].title;
+  };
   return (
-    <div className="small-page">
-      <nav className="small-tabs" aria-label={t.landmarks.terminals}>
-        {names.map((name) => {
-          const state = machines[name]?.state;
-          return (
-            <button
-              type="button"
-              key={name}
-              aria-pressed={name === machine}
-              onClick={() => useSession.setState({ activeMachine: name })}
-            >
-              {state && <StateMark state={state} label={t.state[state]} />}
-              {name}
-            </button>
-          );
-        })}
-      </nav>
-      <div className="small-terminal">
-        <PanelBoundary key={machine}>
-          <TerminalPanel machine={machine} visible />
-        </PanelBoundary>
-      </div>
-      <div className="small-drawer">
-        <nav className="small-tabs" aria-label={t.app.drawer}>
-          {DRAWERS.concat(extra ? 'extra' : []).map((name) => (
-            <button
-              type="button"
-              key={name}
-              aria-expanded={drawer === name}
-              onClick={() => setDrawer(drawer === name ? null : name)}
-            >
-              {name === 'extra' ? extra && translated(extra.title) : t[name].title}
-            </button>
-          ))}
-        </nav>
-        {drawer && (
-          <div className="small-drawer-body">
-            <PanelBoundary key={drawer}>
-              <SidePanel kind={drawer} name={asked?.name ?? ''} />
+    <div className="small-page" data-front={front}>
+      <NarrowTerminals />
+      {names
+        .filter((name) => name !== 'terminal' && shown.includes(name))
+        .map((name) => (
+          <div key={name} className="small-panel" inert={name !== front}>
+            <PanelBoundary>
+              <SidePanel kind={EXTRAS[name] ? 'extra' : (name as SideKind)} name={name} />
             </PanelBoundary>
           </div>
-        )}
-      </div>
+        ))}
+      <nav className="small-tabs small-switch" aria-label={t.app.drawer}>
+        {names.map((name) => (
+          <button type="button" key={name} aria-pressed={name === front} onClick={() => show(name)}>
+            {titleOf(name)}
+          </button>
+        ))}
+      </nav>
     </div>
   );
 }

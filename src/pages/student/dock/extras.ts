@@ -1,8 +1,7 @@
 import { Actions, DockLocation } from 'flexlayout-react';
 import { type ComponentType, lazy } from 'react';
-import { create } from 'zustand';
 import type { Translated } from '../../../engine/ports';
-import { useDock } from './presets';
+import { useDock, useRequestedPanel } from './presets';
 
 /** An optional panel, added to the layout on request. */
 interface Extra {
@@ -39,14 +38,11 @@ export const EXTRAS: Readonly<Record<string, Extra>> = {
   },
 };
 
-/** The optional panel requested last. The narrow layout shows it as a drawer. */
-export const useRequestedExtra = create<{ asked: { name: string } | null }>()(() => ({ asked: null }));
-
 /** Brings an optional panel to the front, adding its tab if necessary. */
 export function openExtra(name: string): void {
   const extra = EXTRAS[name];
   if (!extra) throw new Error(`no panel "${name}"`);
-  useRequestedExtra.setState({ asked: { name } });
+  useRequestedPanel.setState({ asked: { name } });
   const { model } = useDock.getState();
   const tabSet = model.getNodeById(extra.beside)?.getParent() ?? model.getFirstTabSet();
   const tab = { type: 'tab', id: name, name, component: 'extra', enableClose: true, config: extra.title };

@@ -1,130 +1,110 @@
-import { Actions, type IJsonModel, type IJsonTabNode, Model } from 'flexlayout-react';
+import { Actions, DockLocation, type IJsonModel, Model, TabNode, type TabSetNode } from 'flexlayout-react';
 import { create } from 'zustand';
-import { type Preset, useSettings } from '../../shared/state/settings';
+import { useSession } from '../../shared/state/session';
+import { type LayoutName, type Preset, useSettings } from '../../shared/state/settings';
+import { defaultLayout, refitted, type Screen, terminalTabId } from './layouts';
 
-/** These names are stored in saved layouts. `picture` is the topology panel. */
-export type PanelKind = 'lab' | 'picture' | 'timeline' | 'extra' | 'terminal';
+export const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
 
-/** The machines of the standard world. Their tabs are shown before the engine has reported any. */
-export const COURSE_MACHINES: readonly string[] = ['host', 'node1', 'node2', 'node3', 'node4'];
-const FIRST_MACHINE = 'node1';
+const screen = (): Screen => ({ width: innerWidth, fontSize: useSettings.getState().fontSize });
 
-export const terminalTabId = (machine: string) => `terminal:${machine}`;
-
-const panel = (component: PanelKind): IJsonTabNode => ({ type: 'tab', id: component, name: component, component });
-
-export const terminalTab = (machine: string): IJsonTabNode => ({
-  type: 'tab',
-  id: terminalTabId(machine),
-  name: machine,
-  component: 'terminal',
-  config: { machine },
-});
-
-const tabset = (weight: number, children: IJsonTabNode[], selected = 0, id?: string) => ({
-  type: 'tabset' as const,
-  weight,
-  selected,
-  children,
-  // Keep empty terminal tab sets, since machines may be created later.
-  ...(id && { id, enableDeleteWhenEmpty: false }),
-});
-
-const terminals = (weight: number, machines = COURSE_MACHINES, selected = FIRST_MACHINE, id = 'terminals') =>
-  tabset(weight, machines.map(terminalTab), Math.max(0, machines.indexOf(selected)), id);
-
-const column = (weight: number, children: IJsonModel['layout']['children']) => ({
-  type: 'row' as const,
-  weight,
-  children,
-});
-
-const LAYOUTS: Record<Preset, () => IJsonModel['layout']> = {
-  student: () => ({
-    type: 'row',
-    children: [
-      tabset(28, [panel('lab')]),
-      terminals(42),
-      column(30, [tabset(68, [panel('picture')]), tabset(32, [panel('timeline')])]),
-    ],
-  }),
-  'two-terminals': () => ({
-    type: 'row',
-    children: [
-      tabset(26, [panel('lab'), panel('picture'), panel('timeline')]),
-      terminals(37, ['node1', 'node2', 'node3'], 'node1', 'terminals-left'),
-      terminals(37, ['node4', 'host']),
-    ],
-  }),
-  'picture-first': () => ({
-    type: 'row',
-    children: [
-      tabset(56, [panel('picture'), panel('timeline')]),
-      column(44, [terminals(62), tabset(38, [panel('lab')])]),
-    ],
-  }),
-  timeline: () => ({
-    type: 'row',
-    children: [
-      column(60, [terminals(58), tabset(42, [panel('timeline')])]),
-      column(40, [tabset(55, [panel('picture')]), tabset(45, [panel('lab')])]),
-    ],
-  }),
-};
-
-function defaultModel(preset: Preset): Model {
-  return Model.fromJson({
-    global: {
-      tabEnableClose: false,
-      tabEnableRename: false,
-      tabEnablePopout: false,
-      tabSetEnableMaximize: true,
-      tabSetMinWidth: 160,
-      tabSetMinHeight: 90,
-      tabEnableRenderOnDemand: true,
-    },
-    borders: [],
-    layout: LAYOUTS[preset](),
-  });
-}
-
-function loadModel(preset: Preset): Model {
-  const saved = useSettings.getState().layouts[preset];
+function loadModel(name: LayoutName): Model {
+  const saved = useSettings.getState().layouts[name] as IJsonModel | undefined;
   if (saved) {
     try {
-      return Model.fromJson(saved as IJsonModel);
+      return Model.fromJson(name === 'student' ? refitted(saved, screen()) : saved);
     } catch {
-      // The layout was saved by an incompatible version, so fall back to the preset.
+      // The layout was saved by an incompatible version, so fall back to the default.
     }
   }
-  return defaultModel(preset);
+  return Model.fromJson(defaultLayout(name, screen()));
 }
 
-export const useDock = create<{ model: Model }>()(() => ({ model: loadModel(useSettings.getState().preset) }));
+const tabSetOf = (model: Model, id: string) => model.getNodeById(id)?.getParent() as TabSetNode | undefined;
 
-export function usePreset(): [Preset, (preset: Preset) => void] {
-  return [useSettings((settings) => settings.preset), choosePreset];
+/** The tab in front, among the lab and the panels that share its place. */
+const frontOf = (model: Model): string | undefined => tabSetOf(model, 'lab')?.getSelectedNode()?.getId();
+
+/** The student preset has a second form while the course is in front, because chapters need a wider column. */
+const layoutFor = (preset: Preset, model: Model): LayoutName =>
+  preset === 'student' && frontOf(model) === 'course' ? 'reading' : preset;
+
+function extrasOf(model: Model): TabNode[] {
+  const tabs: TabNode[] = [];
+  model.visitNodes((node) => {
+    if (node instanceof TabNode && node.getComponent() === 'extra') tabs.push(node);
+  });
+  return tabs;
 }
+
+/** Gives `to` the optional panels that `from` has open, with the same text and terminal in front. */
+function carryPanels(from: Model, to: Model): void {
+  for (const tab of extrasOf(to)) if (!from.getNodeById(tab.getId())) to.doAction(Actions.deleteTab(tab.getId()));
+  for (const tab of extrasOf(from)) {
+    const place = tabSetOf(to, tab.getParent() === tabSetOf(from, 'lab') ? 'lab' : 'picture');
+    if (place && !to.getNodeById(tab.getId()))
+      to.doAction(Actions.addTab(tab.toJson(), place.getId(), DockLocation.CENTER, -1, false));
+  }
+  for (const id of [frontOf(from), terminalTabId(useSession.getState().activeMachine)])
+    if (id && to.getNodeById(id)) to.doAction(Actions.selectTab(id));
+}
+
+function save(name: LayoutName, model: Model): void {
+  const { layouts, set } = useSettings.getState();
+  set({ layouts: { ...layouts, [name]: model.toJson() } });
+}
+
+/** Saves each change of the model, and switches between the student and the reading layout. */
+function watched(name: LayoutName, model: Model): { model: Model } {
+  let front = frontOf(model);
+  model.addChangeListener((action) => {
+    save(name, model);
+    const before = front;
+    front = frontOf(model);
+    if (front === before || action.type === Actions.MOVE_NODE) return;
+    const wanted = layoutFor(useSettings.getState().preset, model);
+    if (wanted !== name) switchTo(wanted);
+  });
+  return { model };
+}
+
+function switchTo(name: LayoutName): void {
+  const model = loadModel(name);
+  carryPanels(useDock.getState().model, model);
+  save(name, model);
+  useDock.setState(watched(name, model));
+}
+
+function firstLayout(): { model: Model } {
+  const { preset, layouts } = useSettings.getState();
+  const model = loadModel(preset);
+  if (layoutFor(preset, model) === preset) return watched(preset, model);
+  const reading = loadModel('reading');
+  if (!layouts.reading) carryPanels(model, reading);
+  return watched('reading', reading);
+}
+
+export const useDock = create<{ model: Model }>()(firstLayout);
 
 export function choosePreset(preset: Preset): void {
+  const { model } = useDock.getState();
   useSettings.getState().set({ preset });
-  useDock.setState({ model: loadModel(preset) });
-}
-
-/** Saves the user's arrangement for the current preset. */
-export function saveLayout(model: Model): void {
-  const { preset, layouts, set } = useSettings.getState();
-  set({ layouts: { ...layouts, [preset]: model.toJson() } });
+  // A reload looks at the preset's own layout to see whether the course was in front.
+  switchTo(preset);
+  if (layoutFor(preset, model) !== preset) switchTo('reading');
 }
 
 export function resetLayout(): void {
   const { preset, layouts, set } = useSettings.getState();
-  const { [preset]: _dropped, ...rest } = layouts;
-  set({ layouts: rest });
-  useDock.setState({ model: defaultModel(preset) });
+  set({ layouts: { ...layouts, [preset]: undefined, reading: undefined } });
+  choosePreset(preset);
 }
+
+/** The panel that was requested last. The narrow layout, which has no dock, follows this. */
+export const useRequestedPanel = create<{ asked: { name: string } | null }>()(() => ({ asked: null }));
 
 /** Brings the lab panel to the front. */
 export function showLab(): void {
+  useRequestedPanel.setState({ asked: { name: 'lab' } });
   useDock.getState().model.doAction(Actions.selectTab('lab'));
 }

@@ -5,6 +5,8 @@ import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
+import { CATALOGUE } from '../bar/open-menu';
+import { navigate, PAGES } from '../pages';
 import { isImported } from './import-state';
 import { labMessages } from './messages';
 
@@ -18,7 +20,10 @@ function pickLab(source: 'zip' | 'folder'): void {
   input.click();
 }
 
-/** The open lab's title, which opens a menu of the built-in labs followed by the imported ones. */
+const underHeading = (heading: string, items: readonly MenuItem[]): MenuItem[] =>
+  items.map((item, at) => (at === 0 ? { ...item, heading } : item));
+
+/** The open lab's title, which opens a menu: the catalogue, unfinished labs and imported ones. */
 export function LabMenu() {
   const t = useMessages().lab;
   const panelText = useMessages(labMessages);
@@ -54,9 +59,12 @@ export function LabMenu() {
         label: panelText.remove,
         run: () => void engine().ask('lab.remove', { lab: open }).catch(showError),
       });
+    const unfinished = labs.filter(({ id }) => !isImported(id) && (id === open || marks[id]?.done === false));
     return [
-      ...labs.filter(({ id }) => !isImported(id)).map(itemOf),
-      ...imported.map((item, at) => (at === 0 ? { ...item, heading: panelText.imported } : item)),
+      { label: translate(CATALOGUE), run: () => navigate('#catalogue') },
+      { label: translate(PAGES.practice.title), run: () => navigate('#practice') },
+      ...underHeading(t.started, unfinished.map(itemOf)),
+      ...underHeading(panelText.imported, imported),
     ];
   };
   const summary = labs.find(({ id }) => id === open);

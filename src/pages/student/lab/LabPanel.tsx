@@ -1,7 +1,6 @@
-import { useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { ChapterMenu } from './ChapterMenu';
 import { ExamSection } from './ExamSection';
 import { Finish } from './Finish';
 import { Goals } from './Goals';
@@ -11,19 +10,20 @@ import { LabMenu } from './LabMenu';
 import { LabText } from './LabText';
 import './lab.css';
 
+const PracticeNotes = lazy(() => import('../practice/PracticeNotes'));
+
 /** The lab's text, goals, hints and exam. */
 export function LabPanel() {
   const t = useMessages().lab;
   const lab = useSession((session) => session.view.lab);
   const unknownLab = useSession((session) => session.view.unknownLab);
-  const started = useSession((session) => session.start !== null);
+  const isOutsideLabs = useSession(({ view }) => view.isOutsideLabs);
   const isLookingUp = useImportState(({ lastLookup }) => isImported(unknownLab) && lastLookup !== unknownLab);
   const [goalsOnly, setGoalsOnly] = useState(false);
   return (
     <section className={`lab-panel ${goalsOnly ? 'goals-only' : ''}`} aria-label={t.title}>
       <header className="lab-header">
         <LabMenu />
-        <ChapterMenu />
         {lab && (
           <button
             type="button"
@@ -37,9 +37,8 @@ export function LabPanel() {
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       <section className="lab-scroll" id="lab-text" tabIndex={0} aria-label={t.text}>
-        {lab === null && started && !isLookingUp && (
-          <p className="empty">{unknownLab ? t.unknown(unknownLab) : t.none}</p>
-        )}
+        {unknownLab && !isLookingUp && <p className="empty">{t.unknown(unknownLab)}</p>}
+        <Suspense>{isOutsideLabs && <PracticeNotes />}</Suspense>
         {lab && !goalsOnly && <LabText lab={`${lab.id} ${lab.seed}`} />}
         {lab?.downloads && <Handouts paths={lab.downloads} />}
         {lab && !lab.without?.exam && <ExamSection lastResult={lab.exam} />}

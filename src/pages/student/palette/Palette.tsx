@@ -1,23 +1,27 @@
-import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react';
-import { useMessages } from '../../messages';
-import { type Command, currentCommands, findCommands } from './commands';
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { useMessages, useTranslate } from '../../messages';
+import type { SearchItem } from './search';
+import { useResults } from './use-results';
+import './palette.css';
 
-/** The command palette: finds and runs any action by name. */
-export default function Palette({ close }: { close: () => void }) {
+/** The search dialog: finds topics, labs, shell commands and the page's actions. */
+export default function Palette({ close, openKeys }: { close: () => void; openKeys: () => void }) {
   const t = useMessages();
   const dialog = useRef<HTMLDialogElement>(null);
   const [query, setQuery] = useState('');
   const [activeIndex, setActiveIndex] = useState(0);
-  const commands = useMemo(() => currentCommands(t), [t]);
-  const found = useMemo(() => findCommands(commands, query).slice(0, 60), [commands, query]);
+  const translate = useTranslate();
+  const { results: found, isComplete } = useResults(query, openKeys);
 
   useEffect(() => dialog.current?.showModal(), []);
   useEffect(() => {
     document.getElementById(`palette-${activeIndex}`)?.scrollIntoView({ block: 'nearest' });
   }, [activeIndex]);
 
-  const run = (command: Command | undefined) => {
+  const run = (command: SearchItem | undefined) => {
     if (!command) return;
+    // Closing it first returns the focus to where it was.
+    dialog.current?.close();
     close();
     command.run();
   };
@@ -57,7 +61,7 @@ export default function Palette({ close }: { close: () => void }) {
         {found.map((command, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the text field has the keys
           <div
-            key={`${command.group} ${command.label}`}
+            key={`${command.group.en} ${command.title.en} ${command.keywords?.[0]}`}
             id={`palette-${index}`}
             role="option"
             tabIndex={-1}
@@ -66,13 +70,20 @@ export default function Palette({ close }: { close: () => void }) {
             onMouseMove={() => setActiveIndex(index)}
             onClick={() => run(command)}
           >
-            <span>{command.label}</span>
-            <span className="palette-group">{command.group}</span>
+            <span>
+              {translate(command.title)}
+              {command.detail && <span className="palette-detail">{translate(command.detail)}</span>}
+            </span>
+            <span className="palette-group">{translate(command.group)}</span>
             {command.keys && <kbd>{command.keys}</kbd>}
           </div>
         ))}
       </div>
-      {found.length === 0 && <p className="empty">{t.palette.none}</p>}
+      {found.length === 0 && (
+        <p className="empty" role="status">
+          {isComplete ? t.palette.none : t.palette.loading}
+        </p>
+      )}
     </dialog>
   );
 }

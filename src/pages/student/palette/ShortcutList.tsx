@@ -1,5 +1,6 @@
 import { useMessages } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
+import './palette.css';
 
 /** The dialog that lists the keyboard shortcuts. */
 export default function ShortcutList({ close }: { close: () => void }) {

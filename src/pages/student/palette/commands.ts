@@ -1,30 +1,35 @@
-import type { Messages } from '../../messages/en';
+import type { Language, Translated } from '../../../engine/ports';
+import type { PublicView } from '../../../engine/views/view';
+import { en, type Messages } from '../../messages/en';
+import { ko } from '../../messages/ko';
 import { act } from '../../shared/state/actions';
 import { confirmReset } from '../../shared/state/confirmation';
-import { type Session, useSession } from '../../shared/state/session';
-import { type Preset, useSettings } from '../../shared/state/settings';
+import { useSettings } from '../../shared/state/settings';
 import { exportWorld, importWorld } from '../../shared/state/world-files';
 import { OPEN_MENU_TITLE, openMenuItems } from '../bar/open-menu';
-import { choosePreset, resetLayout } from '../dock/presets';
+import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
 import { faultItems } from './faults';
+import type { SearchItem } from './search';
 
-export interface Command {
+interface Command extends Omit<SearchItem, 'title' | 'group'> {
   readonly label: string;
   readonly group: string;
-  readonly keys?: string;
-  readonly run: () => void;
 }
 
-const PRESETS: readonly Preset[] = ['student', 'two-terminals', 'picture-first', 'timeline'];
+const HELP = ['help', '도움말'];
 
-function allCommands(t: Messages, session: Session): Command[] {
-  const { language, set } = useSettings.getState();
-  const { view } = session;
+const inGroup = (group: string, commands: readonly Omit<Command, 'group'>[]): Command[] =>
+  commands.map((command) => ({ ...command, group }));
+
+function workspaceCommands(t: Messages, view: PublicView): Command[] {
   const machines = Object.keys(view.machines).map((name, index) => ({
     label: t.palette.goTo(name),
-    group: t.landmarks.terminals,
     keys: index < 10 ? `Alt+${index}` : undefined,
     run: () => act.showTerminal(name),
+  }));
+  const resources = Object.keys(view.resources).map((id) => ({
+    label: t.palette.explain(id),
+    run: () => act.explain(id),
   }));
   const clock = [
     { label: t.clock.pause, keys: 'Alt+P', run: act.togglePause },
@@ -33,71 +38,66 @@ function allCommands(t: Messages, session: Session): Command[] {
       label: `${t.clock.speed}: ${t.clock.times(speed)}`,
       run: () => act.speed(speed),
     })),
-    { label: t.undo.action, keys: 'Ctrl+Shift+Z', run: act.undo },
-    { label: t.undo.reset, run: confirmReset },
-  ].map((command) => ({ ...command, group: t.clock.title }));
-  const labs = view.labs.map((lab) => ({
-    label: t.palette.openLab(lab.title[language]),
-    group: t.lab.title,
-    run: () => act.openLab(lab.id),
-  }));
-  const faults = faultItems(view, t).map((item) => ({
-    label: item.note ? `${item.label} (${item.note})` : item.label,
-    group: t.faults.menu,
-    run: item.run,
-  }));
-  const resources = Object.keys(view.resources).map((id) => ({
-    label: t.palette.explain(id),
-    group: t.resource.title,
-    run: () => act.explain(id),
-  }));
-  const power = Object.values(view.machines)
+  ];
+  const powerOn = Object.values(view.machines)
     .filter((machine) => machine.power === 'off')
-    .map(({ name }) => ({
-      label: `${name}: ${t.power.on}`,
-      group: t.power.on,
-      run: () => act.power(name, 'on'),
-    }));
-  const layout = [
-    ...PRESETS.map((preset) => ({ label: t.layout[preset], run: () => choosePreset(preset) })),
-    { label: t.layout.reset, run: resetLayout },
-  ].map((command) => ({ ...command, group: t.layout.menu }));
-  const settings = [
-    { label: '한국어', run: () => set({ language: 'ko' }) },
-    { label: 'English', run: () => set({ language: 'en' }) },
-    { label: `${t.settings.theme}: ${t.settings.light}`, run: () => set({ theme: 'light' }) },
-    { label: `${t.settings.theme}: ${t.settings.dark}`, run: () => set({ theme: 'dark' }) },
-    { label: `${t.settings.theme}: ${t.settings.system}`, run: () => set({ theme: 'system' }) },
-    { label: t.settings.export, run: () => void exportWorld() },
-    { label: t.settings.import, run: importWorld },
-  ].map((command) => ({ ...command, group: t.app.more }));
-  const places = openMenuItems(language).map(({ label, run }) => ({
-    label,
+    .map(({ name }) => ({ label: `${name}: ${t.power.on}`, run: () => act.power(name, 'on') }));
+  const faults = faultItems(view, t).map(({ label, note, run }) => ({
+    label: note ? `${label} (${note})` : label,
     run,
-    group: OPEN_MENU_TITLE[language],
   }));
-  const mayInject = !view.locked.includes('faults');
   return [
-    ...machines,
-    ...resources,
-    ...(mayInject ? power : []),
-    ...clock,
-    ...places,
-    ...labs,
-    ...(mayInject ? faults : []),
-    ...layout,
-    ...settings,
+    ...inGroup(t.landmarks.terminals, machines),
+    ...inGroup(t.resource.title, resources),
+    ...inGroup(t.clock.title, clock),
+    ...inGroup(t.faults.menu, view.locked.includes('faults') ? [] : [...powerOn, ...faults]),
+    ...inGroup(t.layout.menu, [
+      ...PRESETS.map((preset) => ({ label: t.layout[preset], run: () => choosePreset(preset) })),
+      { label: t.layout.reset, run: resetLayout },
+    ]),
+    ...inGroup(t.app.more, [
+      { label: t.undo.action, keys: 'Ctrl+Shift+Z', run: act.undo },
+      { label: t.undo.reset, run: confirmReset },
+      { label: t.settings.export, run: () => void exportWorld() },
+      { label: t.settings.import, run: importWorld },
+    ]),
   ];
 }
 
-/** Returns the commands that contain every word of the query. Those that start with its first word come first. */
-export function findCommands(commands: readonly Command[], query: string): Command[] {
-  const parts = query.toLowerCase().split(/\s+/).filter(Boolean);
-  const text = (command: Command) => `${command.label} ${command.group}`.toLowerCase();
-  const found = commands.filter((command) => parts.every((part) => text(command).includes(part)));
-  const first = parts[0];
-  if (first === undefined) return found;
-  return found.sort((a, b) => Number(text(b).startsWith(first)) - Number(text(a).startsWith(first)));
+function generalCommands(t: Messages, language: Language, openKeys: () => void): Command[] {
+  const { set } = useSettings.getState();
+  return [
+    ...inGroup(OPEN_MENU_TITLE[language], openMenuItems(language)),
+    ...inGroup(t.app.more, [
+      { label: t.keys.help, keywords: HELP, keys: '?', run: openKeys },
+      { label: '한국어', keywords: ['Korean', 'language', '언어'], run: () => set({ language: 'ko' }) },
+      { label: 'English', keywords: ['영어', 'language', '언어'], run: () => set({ language: 'en' }) },
+      ...(['light', 'dark', 'system'] as const).map((theme) => ({
+        label: `${t.settings.theme}: ${t.settings[theme]}`,
+        run: () => set({ theme }),
+      })),
+    ]),
+  ];
 }
 
-export const currentCommands = (t: Messages): Command[] => allCommands(t, useSession.getState());
+/** The page's own actions, named in both languages. `view` is null outside the workspace. */
+export function actionItems(view: PublicView | null, openKeys: () => void): SearchItem[] {
+  const commandsIn = (t: Messages, language: Language) => [
+    ...generalCommands(t, language, openKeys),
+    ...(view ? workspaceCommands(t, view) : []),
+  ];
+  const korean = commandsIn(ko, 'ko');
+  return commandsIn(en, 'en').map((command, index) => {
+    const both = (field: 'label' | 'group'): Translated => ({
+      en: command[field],
+      ko: (korean[index] ?? command)[field],
+    });
+    return {
+      title: both('label'),
+      group: both('group'),
+      keywords: command.keywords,
+      keys: command.keys,
+      run: command.run,
+    };
+  });
+}

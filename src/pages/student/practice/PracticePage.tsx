@@ -11,7 +11,7 @@ import './practice.css';
 export default function PracticePage() {
   const t = useMessages(practiceMessages);
   const translate = useTranslate();
-  const open = useSession(({ view }) => (view.lab ? undefined : clusterOf(view.world)));
+  const open = useSession(({ view }) => view.isOutsideLabs && clusterOf(view.world));
   return (
     <div className="site-content">
       <h1>{t.title}</h1>

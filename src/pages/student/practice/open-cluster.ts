@@ -19,7 +19,7 @@ function until(isMet: (session: Session) => boolean): Promise<void> {
 export async function openCluster(id: string): Promise<void> {
   const stage = Object.hasOwn(CLUSTERS, id) ? `practice-${id}` : Object.hasOwn(CHAPTERS, id) ? id : null;
   if (stage === null) return;
-  const isOpen = ({ view }: Session) => view.world === `after-${stage}` && view.lab === null;
+  const isOpen = ({ view }: Session) => view.world === `after-${stage}` && view.isOutsideLabs;
   showLab();
   await until(({ view }) => view.world !== '');
   if (!isOpen(useSession.getState())) act.openChapter(stage);

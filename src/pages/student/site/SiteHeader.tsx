@@ -6,7 +6,7 @@ import { SearchButton } from '../bar/SearchButton';
 import { PAGES, type PageName, showWorkspace } from '../pages';
 import { siteMessages } from './messages';
 
-const SECTIONS: readonly PageName[] = ['practice'];
+const SECTIONS: readonly PageName[] = ['catalogue', 'practice', 'instructors'];
 
 export function SiteHeader({ page, openPalette }: { page: PageName; openPalette: () => void }) {
   const t = useMessages(siteMessages);

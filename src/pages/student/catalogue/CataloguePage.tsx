@@ -1,0 +1,87 @@
+import { useState } from 'react';
+import type { LabSummary } from '../../../engine/ports';
+import { ENTRIES, PARTS } from '../../../lab/course/contents';
+import type { Entry } from '../../../lab/course/schema';
+import { useMessages, useTranslate } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { useProgress } from '../course/progress';
+import { completion } from '../course/statistics';
+import { catalogueMessages } from './messages';
+import { ChapterRow, LabRow } from './rows';
+import './catalogue.css';
+
+const FILTERS = ['all', 'chapters', 'labs'] as const;
+type Filter = (typeof FILTERS)[number];
+
+/** Every chapter and lab in the learning order, with the user's progress. */
+export default function CataloguePage() {
+  const t = useMessages(catalogueMessages);
+  const translate = useTranslate();
+  const progress = useProgress();
+  const labs = useSession(({ view }) => view.labs);
+  const marks = useSession(({ view }) => view.marks);
+  const [filter, setFilter] = useState<Filter>('all');
+
+  const labsOf = (entries: readonly Entry[]) =>
+    entries.flatMap((entry) => entry.labs.flatMap((id) => labs.filter((lab) => lab.id === id)));
+  const inCourse = labsOf(ENTRIES);
+  const others = labs.filter((lab) => !inCourse.includes(lab));
+  const labRows = (shown: readonly LabSummary[]) =>
+    filter === 'chapters' ? [] : shown.map((lab) => <LabRow key={lab.id} lab={lab} mark={marks[lab.id]} />);
+  const minutesOf = (entries: readonly Entry[]) =>
+    (filter === 'labs' ? 0 : entries.reduce((sum, { minutes }) => sum + minutes, 0)) +
+    (filter === 'chapters' ? 0 : labsOf(entries).reduce((sum, { duration = 0 }) => sum + duration, 0));
+
+  const whole = completion(ENTRIES, progress, marks);
+  const last = ENTRIES.find(({ id }) => id === progress.chapter);
+  const next = last ?? ENTRIES[0];
+  return (
+    <div className="site-content catalogue">
+      <h1>{t.title}</h1>
+      <p className="site-lead">{t.lead(ENTRIES.length)}</p>
+      <div className="catalogue-bar">
+        {next && (
+          <a className="button primary" href={`#course=${next.id}`}>
+            {last ? t.resume : t.begin}: {translate(next.title)}
+          </a>
+        )}
+        <a className="button" href="#course=glossary">
+          {t.glossary}
+        </a>
+        <label className="catalogue-progress">
+          <progress value={whole.done} max={whole.of} />
+          {t.whole(whole.done, whole.of)}
+        </label>
+        <fieldset className="site-switch" aria-label={t.show}>
+          {FILTERS.map((name) => (
+            <button type="button" key={name} aria-pressed={name === filter} onClick={() => setFilter(name)}>
+              {t.filters[name]}
+            </button>
+          ))}
+        </fieldset>
+      </div>
+      {PARTS.filter(({ chapters }) => filter !== 'labs' || labsOf(chapters).length > 0).map(({ title, chapters }) => (
+        <section key={title.en} className="catalogue-part">
+          <header>
+            <h2>{translate(title)}</h2>
+            <p>{t.duration(minutesOf(chapters))}</p>
+          </header>
+          <ul>
+            {chapters.flatMap((entry) => [
+              filter !== 'labs' && <ChapterRow key={`chapter ${entry.id}`} entry={entry} />,
+              ...labRows(labsOf([entry])),
+            ])}
+          </ul>
+        </section>
+      ))}
+      {labRows(others).length > 0 && (
+        <section className="catalogue-part">
+          <header>
+            <h2>{t.otherLabs}</h2>
+          </header>
+          <ul>{labRows(others)}</ul>
+        </section>
+      )}
+    </div>
+  );
+}

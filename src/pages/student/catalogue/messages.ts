@@ -1,0 +1,50 @@
+import type { Catalog } from '../../messages/catalog';
+
+function duration(minutes: number, hour: string, minute: string): string {
+  const hours = Math.floor(minutes / 60);
+  return [hours > 0 && `${hours}${hour}`, minutes % 60 > 0 && `${minutes % 60}${minute}`].filter(Boolean).join(' ');
+}
+
+const en = {
+  title: 'Course',
+  lead: (chapters: number) =>
+    `${chapters} chapters explain the concepts, and graded labs let you apply them. Do each lab in guided mode first, then in challenge mode without the commands.`,
+  begin: 'Start',
+  resume: 'Continue',
+  glossary: 'Glossary',
+  whole: (done: number, of: number) => `${done} of ${of} questions and labs completed`,
+  show: 'Show',
+  filters: { all: 'All', chapters: 'Chapters', labs: 'Labs' },
+  otherLabs: 'Other labs',
+  lab: 'Lab',
+  duration: (minutes: number) => duration(minutes, ' h', ' min'),
+  difficulty: { beginner: 'Beginner', intermediate: 'Intermediate', advanced: 'Advanced' },
+  chapterDone: 'Completed',
+  questions: (done: number, of: number) => `${done} of ${of} questions`,
+  goals: (met: number, of: number) => `${met} of ${of} goals`,
+  guidedDone: 'Guided completed',
+  challengeDone: 'Challenge completed',
+};
+
+const ko: typeof en = {
+  title: '과정',
+  lead: (chapters) =>
+    `${chapters}개 장에서 개념을 배우고 자동 채점 실습으로 익힙니다. 실습은 먼저 안내 모드로 해 본 뒤, 명령을 알려 주지 않는 도전 모드로 다시 해 보십시오.`,
+  begin: '시작하기',
+  resume: '이어서 읽기',
+  glossary: '용어집',
+  whole: (done, of) => `문제와 실습 ${of}개 중 ${done}개 완료`,
+  show: '표시할 항목',
+  filters: { all: '전체', chapters: '본문', labs: '실습' },
+  otherLabs: '그 밖의 실습',
+  lab: '실습',
+  duration: (minutes) => duration(minutes, '시간', '분'),
+  difficulty: { beginner: '초급', intermediate: '중급', advanced: '고급' },
+  chapterDone: '완료',
+  questions: (done, of) => `문제 ${done}/${of}`,
+  goals: (met, of) => `목표 ${met}/${of}`,
+  guidedDone: '안내 모드 완료',
+  challengeDone: '도전 모드 완료',
+};
+
+export const catalogueMessages: Catalog<typeof en> = { en, ko };

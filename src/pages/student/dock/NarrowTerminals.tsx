@@ -1,0 +1,40 @@
+import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
+import { PanelBoundary } from '../../shared/ui/PanelBoundary';
+import { StateMark } from '../../shared/ui/StateMark';
+import { COURSE_MACHINES } from './layouts';
+
+/** One terminal, with a button for each machine. */
+export function NarrowTerminals() {
+  const t = useMessages();
+  const active = useSession((session) => session.activeMachine);
+  const machines = useSession((session) => session.view.machines);
+  const names = Object.keys(machines).length > 0 ? Object.keys(machines) : COURSE_MACHINES;
+  const machine = names.includes(active) ? active : (names[0] ?? active);
+  return (
+    <div className="small-terminals">
+      <nav className="small-tabs" aria-label={t.landmarks.terminals}>
+        {names.map((name) => {
+          const state = machines[name]?.state;
+          return (
+            <button
+              type="button"
+              key={name}
+              aria-pressed={name === machine}
+              onClick={() => useSession.setState({ activeMachine: name })}
+            >
+              {state && <StateMark state={state} label={t.state[state]} />}
+              {name}
+            </button>
+          );
+        })}
+      </nav>
+      <div className="small-terminal">
+        <PanelBoundary key={machine}>
+          <TerminalPanel machine={machine} visible />
+        </PanelBoundary>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,125 @@
+import type { Catalog } from '../../messages/catalog';
+import type { ScenarioId } from './demo-scenarios';
+import type { Step } from './narration';
+
+/** For each kind of step, its name and a sentence. */
+type StepTexts = { [Kind in Step['kind']]: (step: Step & { kind: Kind }) => [string, string] };
+
+const list = (names: readonly string[]) => names.join(', ');
+const groups = (partitions: readonly (readonly string[])[]) => partitions.map((each) => `[${list(each)}]`).join(' ');
+
+const en = {
+  title: 'Live demo',
+  scenario: 'Scenario',
+  loading: 'Starting the cluster…',
+  failed: 'The demo could not run. Reload the page to try again.',
+  reset: 'Reset',
+  learn: 'Read the chapter',
+  log: 'What happens',
+  waiting: 'This cluster is being simulated in your browser. Break it, and each step of its response appears here.',
+  seconds: (seconds: string) => `${seconds} s`,
+  scenarios: {
+    failover: {
+      name: 'Failover',
+      text: 'Three nodes keep a web service available. It is running on node1.',
+      action: 'Pull node1’s plug',
+    },
+    quorum: {
+      name: 'Quorum',
+      text: 'This time node1 stays alive, but loses contact with the other two.',
+      action: 'Isolate node1',
+    },
+    'split-brain': {
+      name: 'Split brain',
+      text: 'Two nodes with fencing disabled. What if they can’t hear each other?',
+      action: 'Cut the link',
+    },
+    fencing: {
+      name: 'Fencing',
+      text: 'The same two nodes, but now each can power the other off.',
+      action: 'Cut the link',
+    },
+  } satisfies Record<ScenarioId, unknown>,
+  steps: {
+    power: ({ node }) => ['Fault', `${node} loses power.`],
+    cable: ({ node }) => ['Fault', `A network cable of ${node} is unplugged.`],
+    cut: ({ node, peers }) => ['Fault', `${node} can no longer reach ${peers.join(' or ')}.`],
+    token: () => ['Token timeout', 'Corosync notices that a node has gone silent.'],
+    membership: ({ partitions }) => [
+      'New membership',
+      partitions.length > 1
+        ? `The cluster splits into ${groups(partitions)}.`
+        : `Remaining nodes: ${groups(partitions)}.`,
+    ],
+    rejoined: ({ partitions }) => ['Rejoined', `A node is back. The members are ${groups(partitions)}.`],
+    quorum: ({ node, votes, of }) => [
+      'Quorum lost',
+      `${node} has ${votes} of ${of} votes, so it may not run resources.`,
+    ],
+    'two-quorums': () => ['Two quorums', 'Each side assumes that the other is dead, and nothing makes sure.'],
+    fenced: ({ node, by }) => ['Fencing', `${by} power-cycles ${node}, so it can’t still be running the service.`],
+    failover: ({ node }) => ['Failover', `The web service is running again, on ${node}.`],
+    'split-brain': ({ nodes }) => [
+      'Split brain',
+      `${nodes.join(' and ')} both run the service. Shared data would be corrupted.`,
+    ],
+  } as StepTexts,
+};
+
+const ko: typeof en = {
+  title: '라이브 데모',
+  scenario: '시나리오',
+  loading: '클러스터를 시작하는 중…',
+  failed: '데모를 실행하지 못했습니다. 페이지를 새로 고치십시오.',
+  reset: '초기화',
+  learn: '관련 장 읽기',
+  log: '진행 과정',
+  waiting: '지금 브라우저 안에서 시뮬레이션 중인 클러스터입니다. 장애를 일으키면 대응 과정이 여기에 차례로 표시됩니다.',
+  seconds: (seconds) => `${seconds}초`,
+  scenarios: {
+    failover: {
+      name: '페일오버',
+      text: '노드 3대가 웹 서비스를 지킵니다. 서비스는 node1에서 시작합니다.',
+      action: 'node1 전원 뽑기',
+    },
+    quorum: {
+      name: '쿼럼',
+      text: '이번에는 node1이 살아 있는 채로 다른 노드와 통신만 끊깁니다.',
+      action: 'node1 격리하기',
+    },
+    'split-brain': {
+      name: '스플릿 브레인',
+      text: '펜싱을 끈 2노드 클러스터입니다. 통신이 끊기면 어떻게 될까요?',
+      action: '링크 끊기',
+    },
+    fencing: {
+      name: '펜싱',
+      text: '같은 2노드 클러스터이지만 이제 서로의 전원을 끌 수 있습니다.',
+      action: '링크 끊기',
+    },
+  },
+  steps: {
+    power: ({ node }) => ['장애 발생', `${node}의 전원이 꺼졌습니다.`],
+    cable: ({ node }) => ['장애 발생', `${node}의 네트워크 케이블이 빠졌습니다.`],
+    cut: ({ node, peers }) => ['장애 발생', `${node}에서 ${list(peers)} 노드로 가는 통신이 끊겼습니다.`],
+    token: () => ['토큰 타임아웃', 'Corosync가 응답 없는 노드를 감지했습니다.'],
+    membership: ({ partitions }) => [
+      '새 멤버십',
+      partitions.length > 1 ? `클러스터가 나뉘었습니다: ${groups(partitions)}` : `남은 노드: ${groups(partitions)}`,
+    ],
+    rejoined: ({ partitions }) => ['재합류', `노드가 돌아왔습니다. 현재 멤버: ${groups(partitions)}`],
+    quorum: ({ node, votes, of }) => [
+      '쿼럼 상실',
+      `${node} 노드는 ${of}표 중 ${votes}표뿐이어서 리소스를 실행할 수 없습니다.`,
+    ],
+    'two-quorums': () => ['양쪽 모두 쿼럼', '서로 상대가 멈췄다고 판단하지만 확인할 수단이 없습니다.'],
+    fenced: ({ node, by }) => ['펜싱', `중복 실행을 막기 위해 ${by}에서 ${node}의 전원을 껐다 켰습니다.`],
+    failover: ({ node }) => ['페일오버', `웹 서비스가 ${node}에서 다시 실행됩니다.`],
+    'split-brain': ({ nodes }) => [
+      '스플릿 브레인',
+      `${list(nodes)} 양쪽에서 서비스가 실행됩니다. 공유 데이터가 있다면 손상됩니다.`,
+    ],
+  },
+};
+
+export const demoMessages: Catalog<typeof en> = { en, ko };

@@ -1,0 +1,38 @@
+import { useEffect, useMemo, useState } from 'react';
+import { act, showError } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { navigate, showWorkspace, usePage } from '../pages';
+import { actionItems } from './commands';
+import { type SearchItem, search } from './search';
+
+const RESULTS_MAX = 50;
+/** Hundreds of shell commands share a word such as "resource", and must not bury the rest. */
+const SHELL_COMMANDS_MAX = 6;
+
+function typeCommand(command: string): void {
+  const { activeMachine, view } = useSession.getState();
+  showWorkspace();
+  act.type(activeMachine in view.machines ? activeMachine : 'host', command);
+}
+
+/** The results for a query. The index of the course is a large download, so actions are found before it arrives. */
+export function useResults(query: string, openKeys: () => void): { results: SearchItem[]; isComplete: boolean } {
+  const labs = useSession(({ view }) => view.labs);
+  const [actions] = useState(() =>
+    actionItems(usePage.getState().page === null ? useSession.getState().view : null, openKeys),
+  );
+  const [index, setIndex] = useState<{ content: SearchItem[]; commands: SearchItem[] } | null>(null);
+  useEffect(() => {
+    import('./content-index').then(
+      ({ contentItems, commandItems }) =>
+        setIndex({ content: contentItems(labs, navigate), commands: commandItems(typeCommand) }),
+      showError,
+    );
+  }, [labs]);
+  const results = useMemo(() => {
+    if (index === null || query.trim() === '') return search(actions, query);
+    const commands = search(index.commands, query).slice(0, SHELL_COMMANDS_MAX);
+    return search([...actions, ...index.content, ...commands], query);
+  }, [actions, index, query]);
+  return { results: results.slice(0, RESULTS_MAX), isComplete: index !== null };
+}

@@ -1,0 +1,37 @@
+import { useMessages } from '../../messages';
+import { ListIcon, PlayIcon } from '../../shared/ui/icons';
+import { Card } from './Card';
+import { BoardIcon, PencilIcon } from './icons';
+import { instructorMessages } from './instructor-messages';
+
+export default function InstructorsPage() {
+  const t = useMessages(instructorMessages);
+  // The single-file build has no other pages to link to.
+  const hasOtherPages = location.protocol !== 'file:';
+  return (
+    <div className="site-content">
+      <h1>{t.title}</h1>
+      <p className="site-lead">{t.lead}</p>
+      <h2>{t.lecture}</h2>
+      <div className="site-cards is-wide">
+        <Card href="#present" {...t.presenter} figure={<BoardIcon />} />
+        <Card href="#follow" {...t.follow} figure={<PlayIcon />} />
+      </div>
+      <h2>{t.assignments}</h2>
+      {hasOtherPages ? (
+        <div className="site-cards is-wide">
+          <Card href="studio.html" {...t.studio} figure={<PencilIcon />} />
+          <Card href="class.html" {...t.class} figure={<ListIcon />} />
+        </div>
+      ) : (
+        <p className="site-lead">{t.notInFile}</p>
+      )}
+      <h2>{t.howTo}</h2>
+      <ol className="site-steps">
+        {t.steps.map((step) => (
+          <li key={step}>{step}</li>
+        ))}
+      </ol>
+    </div>
+  );
+}
