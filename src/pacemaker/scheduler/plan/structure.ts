@@ -1,221 +1,183 @@
-/** The orderings that are built into each kind of resource, as tables. */
+/**
+ * The orderings that a resource's kind and structure imply, as the graphs of `crm_simulate -a -D` show them. Each rule
+ * is a relation between resources, and the tasks that are ordered between any two that stand in it.
+ */
 
 import type { Bundle, Clone, Group, Primitive, Resource } from '../model/resource';
-import { Role } from '../model/role';
-import { activeNodes, isPromotable } from '../model/tree';
-import type { Action, Implication } from './action';
+import type { Implication } from './action';
 import { type Draft, step } from './draft';
 import { phasesOf } from './milestones';
-import { notificationTasks, type Phase } from './phases';
+import { END, notificationTasks, type Phase } from './phases';
 
-/** `['self.stop', 'self.start', …]` orders the stop of the party `self` before its start, and says what that implies. */
-type Row<Party extends string> = readonly [`${Party}.${string}`, `${Party}.${string}`, ...Implication[]];
+/** A task of one resource, a task of the other, and what the ordering implies. With `after`, the other's comes first. */
+type Row = readonly [own: string, side: 'before' | 'after', other: string, ...Implication[]];
 
-/** Gives a function that applies the rows to resources. A row that names a party which is missing doesn't apply. */
-function table<Party extends string>(...rows: Row<Party>[]) {
-  const parsed = rows.map(([first, next, ...implies]) => ({
-    first: first.split('.') as [Party, string],
-    next: next.split('.') as [Party, string],
-    implies,
-  }));
-  return (draft: Draft, parties: Readonly<Record<Party, Resource | null | undefined>>): void => {
-    for (const { first, next, implies } of parsed) {
-      const a = parties[first[0]];
-      const b = parties[next[0]];
-      if (a && b) draft.order(step(a, first[1]), step(b, next[1]), implies);
-    }
-  };
+type Pair = readonly [Resource | null, Resource | null];
+
+interface Rule<Subject> {
+  /** The pairs that a resource gives rise to. Those with a null say nothing. */
+  readonly pairs: (subject: Subject, draft: Draft) => readonly Pair[];
+  readonly rows: readonly Row[];
 }
 
-const PRIMITIVE = table<'self' | 'promotable' | 'promoted' | 'container' | 'guest'>(
-  ['self.stop', 'self.start', 'triggers', 'restarts'],
-  ['promoted.demote', 'self.stop', 'demands'],
-  ['promotable.demote', 'self.stop'],
-  ['promotable.start', 'self.promote', 'gates'],
-  ['container.probe', 'guest.stop'],
-  ['container.start', 'self.start', 'triggers', 'gates'],
-  ['self.stop', 'container.stop', 'yields'],
+const itself = (resource: Resource): Pair[] => [[resource, resource]];
+const withParts = (whole: Resource): Pair[] => whole.children.map((part) => [whole, part]);
+const neighbours = (resources: readonly Resource[]): Pair[] =>
+  resources.slice(1).map((later, at) => [resources[at] as Resource, later]);
+
+const only =
+  <Subject>(holds: (subject: Subject) => boolean, pairs: Rule<Subject>['pairs']): Rule<Subject>['pairs'] =>
+  (subject, draft) =>
+    holds(subject) ? pairs(subject, draft) : [];
+
+/** The other's actions in these phases lie between the milestones of the first. */
+const enclosing = (...phases: Phase[]): Row[] =>
+  phases.flatMap((phase): Row[] => [
+    [phase, 'before', phase, 'opens'],
+    [END[phase], 'after', phase, 'closes'],
+  ]);
+
+const ACTIVITY = enclosing('start', 'stop');
+const PROMOTION = enclosing('promote', 'demote');
+
+const chain = (...tasks: string[]): Row[] => tasks.slice(1).map((task, at) => [tasks[at] as string, 'before', task]);
+
+/** The phases follow each other in this order, whichever of them a transition has. */
+const PHASE_PAIRS = (['demote', 'stop', 'start', 'promote'] as const).flatMap((earlier, at, all) =>
+  all.slice(at + 1).map((later) => [earlier, later] as const),
 );
 
-const GROUP_OR_CLONE = table<'self'>(
-  ['self.stopped', 'self.start'],
-  ['self.start', 'self.running', 'gates'],
-  ['self.stop', 'self.stopped', 'gates'],
-);
+const PHASES_IN_TURN = PHASE_PAIRS.flatMap(([earlier, later]) => chain(END[earlier], later));
 
-const MEMBER = table<'group' | 'member' | 'promotable'>(
-  ['group.demote', 'promotable.demote'],
-  ['promotable.demote', 'group.demoted'],
-  ['promotable.promote', 'group.promoted'],
-  ['group.promote', 'promotable.promote'],
-  ['group.start', 'member.start'],
-  ['group.stop', 'member.stop'],
-  ['member.stop', 'group.stopped', 'closes'],
-  ['member.start', 'group.running', 'insists'],
-);
-
-/** `active` is the nearest earlier member that is active, if those in between are not. */
-const ORDERED_MEMBER = table<'previous' | 'member' | 'promotable' | 'active'>(
-  ['previous.start', 'member.start', 'triggers', 'gates'],
-  ['member.stop', 'previous.stop', 'restarts'],
-  ['previous.promote', 'promotable.promote', 'triggers', 'gates'],
-  ['promotable.demote', 'previous.demote'],
-  ['member.stop', 'active.stop'],
-);
-
-const UNORDERED_MEMBER = table<'group' | 'member' | 'promotable'>(
-  ['group.start', 'member.start', 'gates'],
-  ['group.promote', 'promotable.promote', 'gates'],
-);
-
-/** `previous` is given only in an ordered clone. */
-const INSTANCE = table<'clone' | 'instance' | 'previous'>(
-  ['clone.start', 'instance.start', 'gates'],
-  ['instance.start', 'clone.running', 'insists'],
-  ['previous.start', 'instance.start'],
-  ['clone.stop', 'instance.stop'],
-  ['instance.stop', 'clone.stopped', 'closes'],
-  ['instance.stop', 'previous.stop'],
-);
-
-const PROMOTABLE = table<'self' | 'clone'>(
-  ['clone.running', 'clone.promote', 'gates'],
-  ['self.stopped', 'self.start'],
-  ['self.stopped', 'self.promote'],
-  ['self.demoted', 'self.start'],
-  ['self.running', 'self.promote'],
-  ['self.demoted', 'self.stop'],
-  ['self.demote', 'self.demoted'],
-  ['self.demoted', 'self.promote'],
-);
-
-const PROMOTABLE_INSTANCE = table<'clone' | 'instance' | 'previous'>(
-  ['instance.demote', 'instance.promote'],
-  ['clone.promote', 'instance.promote'],
-  ['instance.promote', 'clone.promoted'],
-  ['previous.promote', 'instance.promote'],
-  ['clone.demote', 'instance.demote'],
-  ['instance.demote', 'clone.demoted'],
-  ['instance.demote', 'previous.demote'],
-);
-
-const REPLICA = table<'bundle' | 'ip' | 'container' | 'connection' | 'instance'>(
-  ['bundle.start', 'container.start', 'gates'],
-  ['bundle.stop', 'instance.stop', 'opens'],
-  ['bundle.stop', 'container.stop'],
-  ['container.start', 'bundle.running'],
-  ['container.stop', 'bundle.stopped'],
-  ['ip.start', 'container.start', 'gates'],
-  ['container.stop', 'ip.stop', 'yields'],
-  ['container.start', 'connection.probe', 'gates'],
-);
-
-const BUNDLE = table<'bundle' | 'clone' | 'promotable'>(
-  ['bundle.start', 'clone.start', 'opens'],
-  ['bundle.stop', 'clone.stop', 'opens'],
-  ['clone.start', 'bundle.running', 'closes'],
-  ['clone.stop', 'bundle.stopped', 'closes'],
-  ['bundle.demote', 'promotable.demote', 'opens'],
-  ['promotable.demote', 'bundle.demoted', 'closes'],
-  ['bundle.promote', 'promotable.promote', 'opens'],
-  ['promotable.promote', 'bundle.promoted', 'closes'],
-);
-
-/** The notifications of the first phase are over before those of the second begin. */
-const PHASE_ORDER: readonly (readonly [Phase, Phase])[] = [
-  ['stop', 'start'],
-  ['stop', 'promote'],
-  ['start', 'promote'],
-  ['demote', 'promote'],
-  ['demote', 'start'],
-  ['demote', 'stop'],
+const NOTIFICATIONS: readonly Row[] = [
+  ...(Object.keys(END) as Phase[]).flatMap((phase) => {
+    const [pre, preDone, post, postDone] = notificationTasks(phase);
+    return [...chain(pre, preDone, phase), ...chain(preDone, post), ...chain(END[phase], post, postDone)];
+  }),
+  ...PHASE_PAIRS.flatMap(([earlier, later]) => chain(notificationTasks(earlier)[3], notificationTasks(later)[0])),
 ];
 
+const BEGINNING_AND_END: readonly Row[] = [
+  ['start', 'before', 'running', 'gates'],
+  ['stop', 'before', 'stopped', 'gates'],
+];
+
+const hasPromotion = (resource: Group | Clone | Bundle): boolean => phasesOf(resource).length > 2;
+
+const PRIMITIVE: readonly Rule<Primitive>[] = [
+  {
+    pairs: itself,
+    rows: [
+      ['stop', 'before', 'start', 'triggers', 'restarts'],
+      ['demote', 'before', 'stop', 'demands'],
+      ['start', 'before', 'promote', 'gates'],
+    ],
+  },
+  { pairs: only(({ parent }) => parent !== null && parent.kind !== 'group', itself), rows: chain('demote', 'promote') },
+  {
+    pairs: (content) => [[content.container, content]],
+    rows: [
+      ['start', 'before', 'start', 'triggers', 'gates'],
+      ['stop', 'after', 'stop', 'yields'],
+    ],
+  },
+  {
+    pairs: only(
+      ({ remoteNode, parent }) => remoteNode !== null && parent === null,
+      (connection, draft) => (draft.find(connection.container, 'probe') ? [[connection.container, connection]] : []),
+    ),
+    rows: [['probe', 'before', 'stop']],
+  },
+];
+
+const isActive = ({ status }: Primitive): boolean => status.activeOn.length > 0;
+
+const GROUP: readonly Rule<Group>[] = [
+  { pairs: itself, rows: [...BEGINNING_AND_END, ...chain('stopped', 'start'), ...chain('demote', 'promote')] },
+  { pairs: withParts, rows: ACTIVITY },
+  { pairs: only(hasPromotion, withParts), rows: PROMOTION },
+  {
+    pairs: only(
+      ({ ordered }) => ordered,
+      ({ children }) => neighbours(children),
+    ),
+    rows: [
+      ['start', 'before', 'start', 'triggers', 'gates'],
+      ['promote', 'before', 'promote', 'triggers', 'gates'],
+      ['stop', 'after', 'stop', 'restarts', 'yields'],
+      ['demote', 'after', 'demote'],
+    ],
+  },
+  {
+    // Stops keep their order across members that are not active.
+    pairs: only(
+      ({ ordered, children }) => ordered && !children.every(isActive),
+      ({ children }) => neighbours(children.filter(isActive)),
+    ),
+    rows: [['stop', 'after', 'stop']],
+  },
+];
+
+/** The instances of an ordered clone; with a task, only those that need it in any case. */
+const instances = (task?: Phase) =>
+  only<Clone>(
+    ({ ordered }) => ordered,
+    ({ children }, draft) =>
+      neighbours(children.filter((each) => !task || draft.all(each, task).some(({ required }) => required.holds))),
+  );
+
+const CLONE: readonly Rule<Clone>[] = [
+  { pairs: itself, rows: [...BEGINNING_AND_END, ...chain('demote', 'demoted'), ...PHASES_IN_TURN] },
+  { pairs: withParts, rows: ACTIVITY },
+  { pairs: only(hasPromotion, withParts), rows: PROMOTION },
+  {
+    pairs: instances(),
+    rows: [
+      ['start', 'before', 'start'],
+      ['promote', 'before', 'promote'],
+      ['stop', 'after', 'stop'],
+      ['demote', 'after', 'demote'],
+    ],
+  },
+  { pairs: instances('start'), rows: [['start', 'before', 'start']] },
+  { pairs: instances('stop'), rows: [['stop', 'after', 'stop']] },
+  { pairs: only(({ notify }) => notify, itself), rows: NOTIFICATIONS },
+];
+
+const BUNDLE: readonly Rule<Bundle>[] = [
+  { pairs: only(hasPromotion, itself), rows: [...chain('demote', 'demoted'), ...PHASES_IN_TURN] },
+  { pairs: (bundle) => [[bundle, bundle.clone]], rows: ACTIVITY },
+  { pairs: only<Bundle>(hasPromotion, (bundle) => [[bundle, bundle.clone]]), rows: PROMOTION },
+  { pairs: (bundle) => bundle.replicas.map(({ container }) => [bundle, container]), rows: ACTIVITY },
+  {
+    pairs: (bundle) => bundle.replicas.map(({ instance }) => [bundle, instance]),
+    rows: [['stop', 'before', 'stop', 'opens']],
+  },
+  {
+    pairs: ({ replicas }) => replicas.map(({ ip, container }) => [ip, container]),
+    rows: [
+      ['start', 'before', 'start', 'gates'],
+      ['stop', 'after', 'stop', 'yields'],
+    ],
+  },
+  {
+    pairs: ({ replicas }) => replicas.map(({ container, connection }) => [container, connection]),
+    rows: [['start', 'before', 'probe', 'gates']],
+  },
+];
+
+const RULES = { primitive: PRIMITIVE, group: GROUP, clone: CLONE, bundle: BUNDLE };
+
 export function orderStructure(draft: Draft, resource: Resource): void {
-  if (resource.kind === 'primitive') orderPrimitive(draft, resource);
-  else if (resource.kind === 'group') orderGroup(draft, resource);
-  else if (resource.kind === 'clone') orderClone(draft, resource);
-  else orderBundle(draft, resource);
+  for (const part of resource.children) orderStructure(draft, part);
+  for (const { pairs, rows } of RULES[resource.kind] as readonly Rule<Resource>[])
+    for (const [own, other] of pairs(resource, draft))
+      if (own && other) for (const row of rows) apply(draft, own, other, row);
 }
 
-function orderPrimitive(draft: Draft, self: Primitive): void {
-  if (self.unmanaged) return;
-  const promoted = self.status.role === Role.Promoted ? self : null;
-  const promotable = promoted || isPromotable(self) ? self : null;
-  PRIMITIVE(draft, { self, promoted, promotable, container: self.container, guest: self.remoteNode && self });
-}
-
-function orderGroup(draft: Draft, group: Group): void {
-  GROUP_OR_CLONE(draft, { self: group });
-  let previous: Primitive | undefined;
-  let lastActive: Primitive | undefined;
-  for (const member of group.children) {
-    orderPrimitive(draft, member);
-    const promotable = isPromotable(group) ? member : null;
-    const isActive = activeNodes(member).length > 0;
-    const active = isActive && lastActive !== previous ? lastActive : null;
-    MEMBER(draft, { group, member, promotable });
-    if (!group.ordered) UNORDERED_MEMBER(draft, { group, member, promotable });
-    else ORDERED_MEMBER(draft, { previous, member, promotable, active });
-    previous = member;
-    if (isActive) lastActive = member;
-  }
-}
-
-function orderClone(draft: Draft, clone: Clone): void {
-  GROUP_OR_CLONE(draft, { self: clone });
-  const parties = clone.children.map((instance, at) => ({
-    clone,
-    instance,
-    previous: clone.ordered ? clone.children[at - 1] : null,
-  }));
-  for (const each of parties) {
-    orderStructure(draft, each.instance);
-    INSTANCE(draft, each);
-  }
-  if (clone.ordered) orderBusyInstances(draft, clone);
-  if (clone.promotable) {
-    PROMOTABLE(draft, { self: clone, clone });
-    for (const each of parties) PROMOTABLE_INSTANCE(draft, each);
-  }
-  if (clone.notify) orderNotificationMilestones(draft, clone);
-}
-
-/** Instances that start or stop keep their order even where those between them have nothing to do. */
-function orderBusyInstances(draft: Draft, clone: Clone): void {
-  for (const task of ['start', 'stop']) {
-    const actions = clone.children
-      .flatMap((each) => draft.find(each, task) ?? [])
-      .filter((each) => each.required.holds);
-    if (task === 'stop') actions.reverse();
-    for (const [at, action] of actions.slice(1).entries()) draft.link(actions[at] as Action, action);
-  }
-}
-
-function orderNotificationMilestones(draft: Draft, clone: Clone): void {
-  const order = (first: string, next: string, ...implies: Implication[]) => {
-    const [a, b] = [draft.find(clone, first), draft.find(clone, next)];
-    if (a && b) draft.link(a, b, implies);
-  };
-  for (const phase of phasesOf(clone)) {
-    const [pre, preDone, post, postDone] = notificationTasks(phase);
-    order(pre, preDone);
-    order(preDone, phase);
-    order(post.replace('post_notify_', ''), post, 'triggers');
-    order(preDone, post);
-    order(post, postDone, 'triggers');
-  }
-  for (const [first, next] of PHASE_ORDER) order(notificationTasks(first)[3], notificationTasks(next)[0]);
-}
-
-function orderBundle(draft: Draft, bundle: Bundle): void {
-  const { clone } = bundle;
-  BUNDLE(draft, { bundle, clone, promotable: clone?.promotable ? clone : null });
-  for (const { ip, container, connection, instance } of bundle.replicas) {
-    for (const part of [container, ip, connection]) if (part) orderPrimitive(draft, part);
-    REPLICA(draft, { bundle, ip, container, connection, instance });
-  }
-  if (!clone) return;
-  orderClone(draft, clone);
-  if (clone.promotable) PROMOTABLE(draft, { self: bundle, clone: null });
+function apply(draft: Draft, own: Resource, other: Resource, [ownTask, side, otherTask, ...implies]: Row): void {
+  // A resource doesn't wait for a task of its own that it doesn't have.
+  if (own === other && draft.all(own, ownTask).length === 0) return;
+  if (side === 'before') draft.order(step(own, ownTask), step(other, otherTask), implies);
+  else draft.order(step(other, otherTask), step(own, ownTask), implies);
 }

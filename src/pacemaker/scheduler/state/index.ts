@@ -78,7 +78,7 @@ export function readStatus(cib: Element, nowMs: number, { ticketLoss = false, pe
 export function readCluster(cib: Element, nowMs: number, options: ReadOptions = {}): Cluster {
   const [cluster, ledger] = read(cib, nowMs, options);
   for (const dependency of cluster.constraints.tickets) applyTicketLoss(ledger, dependency);
-  applyFailCounts(ledger, cluster.nodes);
+  applyFailCounts(ledger);
   updateLocks(ledger);
   // A copy has no getter, with which every look at the cluster is slow.
   return { ...cluster };

@@ -26,6 +26,10 @@ export class NodeList {
     }
   }
 
+  get all(): readonly NodeDraft[] {
+    return this.#nodes;
+  }
+
   get count(): number {
     return this.#nodes.length;
   }

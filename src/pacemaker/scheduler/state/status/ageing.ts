@@ -50,7 +50,7 @@ export function ageOf(ledger: Ledger, resource: Primitive, node: Node, log: read
     isOld(entry) && entry.execution !== Execution.NotInstalled && (isSound || entry.intervalMs === 0);
 
   const reasons: readonly [Demand['cause'], (entry: HistoryEntry) => boolean][] = [
-    ['failure-expired', (entry) => recorded > 0 && isOld(entry)],
+    ['failure-expired', (entry) => recorded > 0 && isOld(entry) && entry.execution !== Execution.NotInstalled],
     ['reconnect-interval', (entry) => reconnectIntervalMs > 0 && isFailureCopy(entry) && isOld(entry)],
     [
       'parameters-changed',

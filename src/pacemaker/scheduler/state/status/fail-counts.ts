@@ -1,74 +1,75 @@
+/** Fail counts, from the node attributes `fail-count-…` and `last-failure-…`. */
+
 import type { FailCount } from '../../model/cluster';
-import type { Node, Resource } from '../../model/resource';
+import type { Node, Primitive, Resource } from '../../model/resource';
 import { addScores, parseScore } from '../../model/score';
+import { primitivesOf } from '../../model/tree';
 
-interface Recorded {
-  count: number;
-  last: number;
-}
-
-/** `fail-count-web:1#monitor_10000`; before Pacemaker 1.1.17 without the operation. */
-const ATTRIBUTE = /^(fail-count|last-failure)-([^#:]+)(:\d+)?(#.+_\d+)?$/;
+type Tally = Omit<FailCount, 'count'>;
 
 const NO_FAILURES: FailCount = { count: 0, recorded: 0, lastFailure: 0 };
 
-/** The failures that node attributes record. */
+/** The kind, the resource without and with its instance number, and the operation, which old releases left out. */
+const ATTRIBUTE = /^(fail-count|last-failure)-(([^#:]+)(?::\d+)?)(?:#.+_\d+)?$/;
+
+const sum = (a: Tally, b: Tally): Tally => ({
+  recorded: addScores(a.recorded, b.recorded),
+  lastFailure: Math.max(a.lastFailure, b.lastFailure),
+});
+
+/** By resource. What has an instance number counts under the bare name as well. */
+function talliesOf({ attributes }: Node): Map<string, Tally> {
+  const tallies = new Map<string, Tally>();
+  for (const [name, value] of attributes) {
+    const [, kind, numbered, bare] = ATTRIBUTE.exec(name) ?? [];
+    if (!numbered || !bare) continue;
+    const share =
+      kind === 'fail-count'
+        ? { recorded: parseScore(value), lastFailure: 0 }
+        : { recorded: 0, lastFailure: Number.parseInt(value, 10) || 0 };
+    for (const id of new Set([numbered, bare])) tallies.set(id, sum(tallies.get(id) ?? NO_FAILURES, share));
+  }
+  return tallies;
+}
+
+/** Whether an operation that is configured with `on-fail=block` has failed there. Such a failure never expires. */
+export function awaitsAdministrator({ operations, status }: Primitive, node: Node): boolean {
+  const entries = status.histories.flatMap((history) => (history.node === node ? history.entries : []));
+  return operations.some(
+    (op) =>
+      op.xml.attributes['on-fail'] === 'block' &&
+      entries.some(
+        ({ task, intervalMs, exit, expected }) => task === op.task && intervalMs === op.intervalMs && exit !== expected,
+      ),
+  );
+}
+
 export class FailCounts {
-  readonly #byNode = new Map<Node, Map<string, Recorded>>();
+  readonly #byNode = new Map<Node, ReadonlyMap<string, Tally>>();
 
-  constructor(
-    private readonly now: number,
-    private readonly perOperation: boolean,
-  ) {}
+  /** `now` is in Unix seconds. */
+  constructor(private readonly now: number) {}
 
-  /** Must not be asked before the node's transient attributes have been read. */
+  /** To be called once the node's transient attributes are known. */
+  read(node: Node): void {
+    const tallies = talliesOf(node);
+    if (tallies.size > 0) this.#byNode.set(node, tallies);
+  }
+
+  /** The nodes that have any. */
+  get nodes(): Node[] {
+    return [...this.#byNode.keys()];
+  }
+
   of(resource: Resource, node: Node): FailCount {
-    const found = this.#on(node).get(resource.unique ? resource.id : `${resource.baseId}:*`);
-    if (!found) return NO_FAILURES;
+    const tally = this.#byNode.get(node)?.get(resource.unique ? resource.id : resource.baseId);
+    if (!tally) return NO_FAILURES;
     const { failureTimeout } = resource;
     const hasExpired =
       failureTimeout > 0 &&
-      found.last > 0 &&
-      this.now > found.last + failureTimeout &&
-      !awaitsAdministrator(resource, node);
-    return { count: hasExpired ? 0 : found.count, recorded: found.count, lastFailure: found.last };
+      tally.lastFailure > 0 &&
+      this.now > tally.lastFailure + failureTimeout &&
+      !primitivesOf(resource).some((each) => awaitsAdministrator(each, node));
+    return { ...tally, count: hasExpired ? 0 : tally.recorded };
   }
-
-  hasAny(node: Node): boolean {
-    return this.#on(node).size > 0;
-  }
-
-  #on(node: Node): Map<string, Recorded> {
-    const known = this.#byNode.get(node);
-    if (known) return known;
-    const totals = new Map<string, Recorded>();
-    for (const [name, value] of node.attributes) {
-      const [, kind, id, instance = '', operation] = ATTRIBUTE.exec(name) ?? [];
-      if (id === undefined || (operation !== undefined) !== this.perOperation) continue;
-      // The instances of an anonymous clone answer for one another.
-      for (const key of [id + instance, `${id}:*`]) {
-        const total = totals.get(key) ?? { count: 0, last: 0 };
-        if (kind === 'fail-count') total.count = addScores(total.count, parseScore(value));
-        else total.last = Math.max(total.last, Number.parseInt(value, 10) || 0);
-        totals.set(key, total);
-      }
-    }
-    this.#byNode.set(node, totals);
-    return totals;
-  }
-}
-
-/** The failure of an operation with on-fail=block doesn't expire. */
-export function awaitsAdministrator(resource: Resource, node: Node): boolean {
-  if (resource.kind !== 'primitive') return false;
-  const blocking = resource.operations.filter(({ xml }) => xml.attributes['on-fail'] === 'block');
-  return resource.status.histories.some(
-    (history) =>
-      history.node === node &&
-      history.entries.some(
-        (entry) =>
-          entry.exit !== entry.expected &&
-          blocking.some(({ task, intervalMs }) => task === entry.task && intervalMs === entry.intervalMs),
-      ),
-  );
 }

@@ -1,6 +1,8 @@
+/** Reads the status section: cluster nodes first, then each remote or guest node once what carries it is known. */
+
+import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
-import type { Node } from '../../model/resource';
-import { Role } from '../../model/role';
+import type { Primitive } from '../../model/resource';
 import { isRemote } from '../../model/tree';
 import { putInContainer } from '../configuration';
 import type { NodeDraft } from '../configuration/nodes';
@@ -10,55 +12,57 @@ import { observeCarriers, observeClusterNode, observeRemoteNode } from './presen
 import { replay } from './replay';
 import { recordedIn, Timeline } from './timeline';
 
-/** Without fencing, what a lost node was running is taken to have stopped. A remote node has to wait until the history of
- * other nodes has shown its connection to be up. */
-function isReadable(node: Node, { shutdownLock, stonithEnabled }: Ledger['configuration']['options']): boolean {
-  const { connection } = node;
-  if (!isRemote(node)) return node.online || stonithEnabled || shutdownLock;
-  if (!connection) return false;
-  const isStarted = [connection, connection.container].every((each) => !each || each.status.role === Role.Started);
-  return isStarted || (shutdownLock && node.kind === 'remote');
-}
-
-/** Reads the status section into the nodes and resources. */
 export function readStatusSection(ledger: Ledger): void {
-  const { configuration } = ledger;
-  const { reader, options, nodes, tree } = configuration;
+  const { reader, nodes, options, tree } = ledger.configuration;
   const states = childrenNamed(childNamed(reader.cib, 'status'), 'node_state');
+  const timelineOf = (id: string) => new Timeline(states, nodes, id);
+  const holdsLock = (xml: Element) => options.shutdownLock && xml.attributes['shutdown-lock'] !== undefined;
+  const unread = new Set(states);
 
-  if (options.stonithEnabled && options.startupFencing)
-    for (const node of nodes.sorted())
-      if (node.kind === 'cluster' || (node.kind === 'remote' && node.connection)) node.unclean = { kind: 'never-seen' };
-  for (const state of states) {
-    const node = nodes.of(state);
-    if (!node) {
-      const message = `Ignoring recorded node state for '${state.attributes.uname}' because it is no longer in the configuration`;
-      if (state.attributes.uname !== undefined) reader.complain('warning', 'unpack_node_state', message);
-    } else if (!isRemote(node)) observeClusterNode(ledger, node, state);
-    else if (node.kind === 'remote') node.fenced = Number(state.attributes.node_fenced) > 0;
+  /** Reads the states of those nodes, and gives their number. An orphaned connection may add a node on the way. */
+  function read(isDue: (node: NodeDraft) => boolean): number {
+    const due = [...unread].flatMap((state) => {
+      const node = nodes.of(state);
+      return node && isDue(node) ? { node, state } : [];
+    });
+    for (const { node, state } of due) {
+      unread.delete(state);
+      (isRemote(node) ? observeRemoteNode : observeClusterNode)(ledger, node, state);
+      ledger.failCounts.read(node);
+    }
+    for (const { node, state } of due) {
+      const isBelieved = node.online || options.stonithEnabled || isRemote(node);
+      readHistories(node, isBelieved ? recordedIn(state) : recordedIn(state).filter(holdsLock));
+    }
+    return due.length;
   }
 
-  const timelineOf = (id: string) => new Timeline(states, nodes, id);
-  const done = new Set<Node>();
-  /** Reads the nodes that are ready, and says whether there were any. */
-  const readRound = (isReady: (node: NodeDraft) => boolean): boolean => {
-    const before = done.size;
-    for (const state of states) {
-      const node = nodes.of(state);
-      if (!node || done.has(node) || !isReady(node)) continue;
-      done.add(node);
-      if (isRemote(node)) observeRemoteNode(ledger, node, state);
-      const recorded = recordedIn(state);
-      for (const xml of recorded) replay(ledger, xml, node, timelineOf);
-      for (const { attributes } of recorded) {
-        const orphan = attributes.container === undefined ? undefined : tree.byId.get(attributes.id ?? '');
-        if (orphan?.kind === 'primitive' && orphan.orphan && !orphan.container)
-          putInContainer(configuration, orphan, attributes.container);
-      }
+  function readHistories(node: NodeDraft, recorded: readonly Element[]): void {
+    for (const xml of recorded) replay(ledger, xml, node, timelineOf);
+    // Only the history says what an orphan has lived in.
+    for (const { attributes } of recorded) {
+      const resource = attributes.container === undefined ? undefined : tree.byId.get(attributes.id ?? '');
+      if (resource?.kind === 'primitive' && resource.orphan && !resource.container)
+        putInContainer(ledger.configuration, resource, attributes.container);
     }
-    return done.size > before;
-  };
-  while (readRound((node) => isReadable(node, options)));
-  if (options.stonithEnabled) readRound(() => true);
-  for (const node of nodes.sorted()) if (isRemote(node) && !done.has(node)) observeCarriers(node);
+  }
+
+  // The history of a connection is read before the state of its node, and depends on this.
+  for (const state of states) {
+    const node = nodes.of(state);
+    if (node) node.fenced = Number(state.attributes.node_fenced) > 0;
+  }
+  read((node) => !isRemote(node));
+  while (read(({ connection }) => connection !== null && isCarried(connection)) > 0);
+  // Without fencing, what is recorded of a node that nothing is connected to is disregarded.
+  if (options.stonithEnabled) read(() => true);
+  for (const node of nodes.all) {
+    if (!node.unseen || node.unclean) continue;
+    const couldRunResources = node.kind === 'cluster' || (node.kind === 'remote' && node.connection !== null);
+    if (couldRunResources && options.stonithEnabled && options.startupFencing) node.unclean = { kind: 'never-seen' };
+    else observeCarriers(node);
+  }
 }
+
+const isCarried = ({ status, container }: Primitive): boolean =>
+  status.activeOn.length > 0 && container?.status.activeOn.length !== 0;

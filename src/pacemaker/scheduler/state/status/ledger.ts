@@ -1,10 +1,11 @@
+/** Where the conclusions from the status section are entered, each with its cause. */
+
 import type { Ban } from '../../model/cluster';
 import type { HistoryEntry } from '../../model/history';
 import type {
   Demand,
   Failure,
   FenceCause,
-  History,
   Node,
   Primitive,
   Resource,
@@ -12,26 +13,24 @@ import type {
   UnmanagedCause,
 } from '../../model/resource';
 import { Role } from '../../model/role';
+import { primitivesOf } from '../../model/tree';
 import { isTrue } from '../../values/interval';
-import { compareVersionText } from '../../values/version-text';
 import type { Configuration } from '../configuration';
 import { blankStatus, NO_HISTORY } from '../configuration/resources';
 import type { Draft } from '../reader';
 import { FailCounts } from './fail-counts';
 
-type StatusDraft = Draft<Status> & {
-  activeOn: Node[];
-  knownOn: Set<Node>;
-  histories: History[];
-  demands: Demand[];
-  danglingOn: Node[];
-};
+type Open<T> = T extends readonly (infer Item)[] ? Item[] : T extends ReadonlySet<infer Item> ? Set<Item> : T;
 
-/** Collects what the status section implies. It is the only writer of a resource's status. */
+/** A status that can still be added to. */
+type OpenStatus = { -readonly [Key in keyof Status]: Open<Status[Key]> };
+
+const edit = <T>(value: T): Draft<T> => value;
+
 export class Ledger {
+  readonly failures: Failure[] = [];
   readonly bans: Ban[] = [];
   readonly demands: Demand[] = [];
-  readonly failures: Failure[] = [];
   readonly failCounts: FailCounts;
   readonly hasQuorum: boolean;
   readonly hasFenceDevice: boolean;
@@ -42,16 +41,22 @@ export class Ledger {
     readonly sanitized: boolean,
   ) {
     const { reader, options, tree } = configuration;
-    const { 'have-quorum': quorum, crm_feature_set: featureSet = '' } = reader.cib.attributes;
-    this.failCounts = new FailCounts(reader.now, compareVersionText(featureSet, '3.0.13') >= 0);
-    this.hasQuorum = isTrue(quorum);
+    this.failCounts = new FailCounts(reader.now);
+    this.hasQuorum = isTrue(reader.cib.attributes['have-quorum']);
     this.hasFenceDevice =
       options.haveWatchdog || tree.all.some((each) => each.kind === 'primitive' && each.isFenceDevice);
   }
 
-  status(resource: Draft<Primitive>): StatusDraft {
-    if (resource.status === NO_HISTORY) resource.status = blankStatus();
-    return resource.status as StatusDraft;
+  /** Resources share one blank status until something is entered for them. */
+  status(resource: Primitive): OpenStatus {
+    if (resource.status === NO_HISTORY) edit(resource).status = blankStatus();
+    return resource.status as OpenStatus;
+  }
+
+  /** A failure is in the history twice as long as it is the latest result of its operation. */
+  list(failure: Failure): void {
+    const isListed = this.failures.some(({ node, entry }) => node === failure.node && entry.key === failure.entry.key);
+    if (!isListed) this.failures.push(failure);
   }
 
   ban(
@@ -71,68 +76,55 @@ export class Ledger {
     cause: Demand['cause'],
     entry: HistoryEntry | null = null,
   ): void {
-    const { demands } = this.status(resource);
-    if (demands.some((each) => each.task === task && each.node === node)) return;
     const demand = { task, resource, node, cause, entry };
-    demands.push(demand);
     this.demands.push(demand);
-    const isOutOfReach = !node.online && !node.unclean && node.kind !== 'guest';
-    if (task === 'stop' && isOutOfReach && !resource.unmanaged) this.fence(node, { kind: 'actions-unrunnable' });
+    this.status(resource).demands.push(demand);
   }
 
-  list(failure: Failure): void {
-    const isListed = this.failures.some(({ node, entry }) => node === failure.node && entry.key === failure.entry.key);
-    if (failure.node.online && !isListed) this.failures.push(failure);
-  }
-
-  /** It has failed, and only a stop can recover it. */
-  breakDown(resource: Primitive): void {
-    Object.assign(this.status(resource), { failed: true, mustStop: true });
-  }
-
-  block(resource: Draft<Resource>, cause: UnmanagedCause): void {
-    resource.unmanaged ??= cause;
-    resource.blocked = true;
-  }
-
-  activate(resource: Draft<Primitive>, node: Node): void {
+  activate(resource: Primitive, node: Node): void {
     const { activeOn } = this.status(resource);
     if (activeOn.includes(node)) return;
     activeOn.push(node);
     (node.active as Primitive[]).push(resource);
-    if (node.maintenance) {
-      resource.unmanaged ??= 'node-maintenance';
-      resource.maintenance = true;
-    }
-    if (activeOn.length < 2 || resource.unmanaged || resource.multipleActive !== 'block') return;
+    if (node.maintenance) edit(resource).unmanaged ??= 'node-maintenance';
+    if (activeOn.length < 2 || resource.multipleActive !== 'block' || resource.unmanaged) return;
     const { parent } = resource;
-    const together =
-      parent && parent.kind !== 'clone' && parent.multipleActive === 'block' ? parent.children : [resource];
-    for (const each of together) this.block(each, 'multiple-active');
+    const affected = parent?.kind === 'group' && parent.multipleActive === 'block' ? parent : resource;
+    for (const each of primitivesOf(affected)) this.block(each, 'multiple-active');
   }
 
-  /** A guest is fenced by restarting its machine. */
-  fence(node: Draft<Node>, cause: FenceCause): void {
-    const machine = node.connection?.container;
-    if (machine) {
-      if (machine.status.failed || machine.unmanaged) return;
-      this.breakDown(machine);
-    } else {
-      const isKnown = node.connection ? node.needsReset : node.unclean !== null;
-      node.unclean ??= cause;
-      if (isKnown || node.connection?.unmanaged) return;
-      node.unclean = cause;
-    }
-    node.needsReset = node.connection !== null;
+  /** It has failed, and has to stop before it can be trusted again. */
+  breakDown(resource: Primitive): void {
+    const status = this.status(resource);
+    status.failed = true;
+    status.mustStop = true;
+  }
+
+  block(resource: Primitive, cause: UnmanagedCause): void {
+    edit(resource).blocked = true;
+    edit(resource).unmanaged ??= cause;
+  }
+
+  standBy(node: Node): void {
+    edit(node).standby = 'on-fail';
+  }
+
+  /** The first cause is kept. A guest is not marked unclean: the restart of its machine is all that it needs. */
+  fence(node: Node, cause: FenceCause): void {
+    const { connection } = node;
+    const machine = connection?.container;
+    if (machine ? machine.status.failed || machine.unmanaged : node.unclean) return;
+    if (machine) this.breakDown(machine);
+    else edit(node).unclean = cause;
+    if (connection) edit(node).needsReset = true;
     this.configuration.reader.findings.push({ kind: 'fencing', node, cause, possible: this.canFence(node) });
   }
 
   canFence(node: Node): boolean {
-    const { options } = this.configuration;
     const machine = node.connection?.container;
     if (machine) return machine.status.activeOn.every((host) => host.online || this.canFence(host));
-    if (!options.stonithEnabled || !this.hasFenceDevice) return false;
-    // A partition without quorum may still fence its own members.
-    return this.hasQuorum || options.noQuorumPolicy === 'ignore' || node.online;
+    const { stonithEnabled, noQuorumPolicy } = this.configuration.options;
+    const isInPartition = node.online || node.connection?.status.activeOn.some((host) => host.online) === true;
+    return stonithEnabled && this.hasFenceDevice && (this.hasQuorum || noQuorumPolicy === 'ignore' || isInPartition);
   }
 }

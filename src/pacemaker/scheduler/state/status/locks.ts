@@ -1,35 +1,42 @@
 /** `shutdown-lock`: a resource waits for the node that was shut down under it. */
 
-import type { History, Node } from '../../model/resource';
+import type { History, Node, Primitive } from '../../model/resource';
 import type { Ledger } from './ledger';
 
-function lock(ledger: Ledger, resource: History['resource'], node: Node, since: number): void {
-  const { reader, options } = ledger.configuration;
-  ledger.status(resource).lock = { node, since };
-  if (options.shutdownLockLimit > 0) reader.changesAt(since + options.shutdownLockLimit + 1);
+/** Unix seconds; null without a limit. */
+function endOf({ configuration: { options } }: Ledger, since: number): number | null {
+  return options.shutdownLockLimit > 0 ? since + options.shutdownLockLimit : null;
 }
 
-export function readRecordedLock(ledger: Ledger, { resource, node, xml }: History): void {
-  const { reader, options } = ledger.configuration;
-  const since = Number(xml.attributes['shutdown-lock']);
-  if (!options.shutdownLock || !since) return;
-  const limit = options.shutdownLockLimit;
-  if (limit > 0 && reader.now > since + limit) ledger.demand('clear-history', resource, node, 'shutdown-lock-expired');
-  else lock(ledger, resource, node, since);
+export function readRecordedLock(ledger: Ledger, { resource, node, xml, entries }: History): void {
+  const { options, reader } = ledger.configuration;
+  const since = options.shutdownLock && Number(xml.attributes['shutdown-lock']);
+  if (!since) return;
+  if (reader.now <= (endOf(ledger, since) ?? reader.now)) ledger.status(resource).lock = { node, since };
+  else if (entries.length > 0 || !node.online) ledger.demand('clear-history', resource, node, 'shutdown-lock-expired');
 }
 
-/** Locks what runs on a node that is shutting down, and drops the lock of what has been started all the same. */
+/** The lock that holds from now on: a new one if its only node is shutting down, the recorded one while it is stopped. */
+function lockOf({ status: { activeOn, lock }, isFenceDevice, remoteNode, parent }: Primitive, now: number) {
+  const [home, ...others] = activeOn;
+  if (!home) return lock;
+  const mayBeLocked = !isFenceDevice && !remoteNode && (!parent || parent.top.kind === 'group');
+  if (!mayBeLocked || others.length > 0 || !isShuttingDownCleanly(home)) return null;
+  return { node: home, since: Number(home.attributes.get('shutdown')) || now };
+}
+
+const isShuttingDownCleanly = ({ shuttingDown, unclean }: Node): boolean => shuttingDown && !unclean;
+
 export function updateLocks(ledger: Ledger): void {
-  const { reader, options, tree } = ledger.configuration;
+  const { options, reader, tree } = ledger.configuration;
   if (!options.shutdownLock) return;
   for (const resource of tree.all) {
-    if (resource.kind !== 'primitive' || resource.isFenceDevice || resource.remoteNode) continue;
-    const [node, second] = resource.status.activeOn;
+    if (resource.kind !== 'primitive') continue;
     const recorded = resource.status.lock;
-    if (node && recorded) {
-      ledger.demand('clear-history', resource, recorded.node, 'shutdown-lock-expired');
-      ledger.status(resource).lock = null;
-    } else if (node?.shuttingDown && !node.unclean && !second)
-      lock(ledger, resource, node, Number(node.attributes.get('shutdown')) || reader.now);
+    const lock = lockOf(resource, reader.now);
+    if (recorded && !lock) ledger.demand('clear-history', resource, recorded.node, 'shutdown-lock-expired');
+    if (lock !== recorded) ledger.status(resource).lock = lock;
+    const end = lock && endOf(ledger, lock.since);
+    if (end) reader.changesAt(end + 1);
   }
 }

@@ -76,7 +76,6 @@ function readModes({ configuration: { reader, options, nodes } }: Ledger, node: 
   node.maintenance = isTrue(attributes.get('maintenance'));
   node.shuttingDown ||= isShutdownRequested(node);
   node.unseen = false;
-  node.unclean = node.unclean?.kind === 'never-seen' ? null : node.unclean;
 }
 
 export function observeClusterNode(ledger: Ledger, node: NodeDraft, state: Element): void {

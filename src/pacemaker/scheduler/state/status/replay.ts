@@ -13,7 +13,7 @@ import { followHandover, isMigration } from './handovers';
 import type { Ledger } from './ledger';
 import { readRecordedLock } from './locks';
 import { isProbe, readEntries, sinceStart } from './operation-log';
-import { RESPONSES } from './responses';
+import { mostDrastic, respond } from './responses';
 import type { Timeline } from './timeline';
 import { enterVerdict, type Verdict, verdictOn } from './verdicts';
 
@@ -34,7 +34,7 @@ function runningMonitors({ node, sinceStart }: History, verdicts: readonly Verdi
   const hasExpired = (monitor: HistoryEntry) =>
     verdicts.some(
       ({ outcome, entry }) =>
-        outcome === 'expired' && entry.key === monitor.key && (entry.callId < 0 || entry.callId >= monitor.callId),
+        outcome === 'expired' && entry.key === monitor.key && (entry.callId < 0 || entry === monitor),
     );
   return sinceStart.filter(
     (entry) => isRecurring(entry) && entry.execution !== Execution.Pending && !hasExpired(entry),
@@ -50,17 +50,18 @@ function noteStranded(ledger: Ledger, { resource, node }: History): void {
   ledger.fence(node, { kind: 'active-there', resource });
 }
 
-function conclude(ledger: Ledger, history: History, { roleLimit }: LocalState): void {
+function conclude(ledger: Ledger, history: History, { open }: LocalState): void {
   const { resource, node, role, failure } = history;
   const status = ledger.status(resource);
   const isActive = role > Role.Stopped;
   status.role = Math.max(status.role, role) as Role;
   if (role !== Role.Unknown) status.knownOn.add(node);
-  if (roleLimit !== null) status.roleLimit = Math.min(status.roleLimit ?? roleLimit, roleLimit) as Role;
+  for (const { roleLimit } of open)
+    if (roleLimit !== null) status.roleLimit = Math.min(status.roleLimit ?? roleLimit, roleLimit) as Role;
   if (isActive) noteStranded(ledger, history);
   if (failure && !node.unclean) {
     status.failed ||= isActive;
-    RESPONSES[failure.onFail](ledger, resource, failure, isActive);
+    respond(ledger, failure, isActive);
   }
   if (!isActive) return;
   if (resource.orphan) ledger.configuration.reader.findings.push({ kind: 'active-orphan', resource, node });
@@ -104,7 +105,8 @@ export function replay(ledger: Ledger, xml: Element, node: Node, timelineOf: (id
   }
 
   history.role = state.role === Role.Started && isPromotable(resource) ? Role.Unpromoted : state.role;
-  history.failure = state.failure && { resource, node, entry: state.failure.entry, onFail: state.failure.onFail };
+  const worst = mostDrastic(state.open);
+  if (worst) history.failure = { resource, node, entry: worst.entry, onFail: worst.onFail };
   history.monitors = runningMonitors(history, verdicts);
   conclude(ledger, history, state);
 }

@@ -1,48 +1,60 @@
-/** What is done about a failure, by `on-fail`. */
+/** What the cluster does about a failure that nothing has made up for. */
 
 import type { OnFail } from '../../model/history';
-import type { Failure, Node, Primitive } from '../../model/resource';
-import { Role } from '../../model/role';
-import type { Draft } from '../reader';
+import type { Failure } from '../../model/resource';
+import type { Event } from './fold';
 import type { Ledger } from './ledger';
 
-type Response = (ledger: Ledger, resource: Primitive, failure: Failure, isActive: boolean) => void;
-
-const restart: Response = (ledger, resource, { node, entry }, isActive) => {
-  if (!isActive) return;
-  ledger.breakDown(resource);
-  ledger.demand('stop', resource, node, 'failure', entry);
-};
-
-export const RESPONSES: Readonly<Record<OnFail, Response>> = {
-  ignore() {},
-  restart,
-  demote(ledger, resource, { node, entry }) {
-    ledger.status(resource).failed = true;
-    ledger.demand('demote', resource, node, 'failure', entry);
+const MEASURES = {
+  demote: (ledger, { resource, node, entry }) => ledger.demand('demote', resource, node, 'failure', entry),
+  distrust: (ledger, { resource }) => ledger.breakDown(resource),
+  stop: (ledger, { resource, node, entry }) => ledger.demand('stop', resource, node, 'failure', entry),
+  'stop-container'(ledger, { resource: { container, remoteNode }, node, entry }) {
+    if (!container) return;
+    if (remoteNode && !container.unmanaged) ledger.breakDown(container);
+    ledger.demand('stop', container, node, 'container', entry);
   },
-  migrate: (ledger, resource, { node, entry }) => ledger.ban(resource, node, 'on-fail', entry.key),
-  block: (ledger, resource) => ledger.block(resource, 'failure'),
-  fence: (ledger, resource, { node }) => ledger.fence(node, { kind: 'resource-failed', resource }),
-  standby(_ledger, _resource, { node }) {
-    (node as Draft<Node>).standby = 'on-fail';
-  },
-  stop(ledger, resource) {
-    ledger.status(resource).roleLimit = Role.Stopped;
-  },
-  'restart-container'(ledger, resource, { node, entry }) {
-    ledger.breakDown(resource);
-    const { container } = resource;
-    // A bundle's connection may be on another node than its container.
-    const host = resource.top.kind === 'bundle' ? (container?.status.activeOn[0] ?? node) : node;
-    if (container) ledger.demand('stop', container, host, 'container', entry);
-  },
-  reconnect(ledger, resource, failure, isActive) {
-    const { remoteNode } = resource;
-    ledger.breakDown(resource);
+  'ban-node': (ledger, { resource, node, entry }) => ledger.ban(resource, node, 'on-fail', entry.key),
+  'leave-alone': (ledger, { resource }) => ledger.block(resource, 'failure'),
+  standby: (ledger, { node }) => ledger.standBy(node),
+  'fence-node': (ledger, { resource, node }) => ledger.fence(node, { kind: 'resource-failed', resource }),
+  'fence-remote'(ledger, { resource: { remoteNode } }) {
     if (remoteNode && !remoteNode.fenced && ledger.configuration.options.stonithEnabled)
       ledger.fence(remoteNode, { kind: 'connection-unrecoverable' });
-    restart(ledger, resource, failure, isActive);
-    if (resource.reconnectIntervalMs > 0) ledger.status(resource).roleLimit = Role.Stopped;
   },
+} satisfies Record<string, (ledger: Ledger, failure: Failure) => void>;
+
+type Measure = keyof typeof MEASURES;
+
+interface Response {
+  readonly always?: readonly Measure[];
+  /** Only if the resource is still active on that node. */
+  readonly ifActive?: readonly Measure[];
+}
+
+/** From the mildest to the most drastic. */
+const RESPONSES: Readonly<Record<OnFail, Response>> = {
+  ignore: {},
+  demote: { ifActive: ['demote'] },
+  restart: { ifActive: ['distrust', 'stop'] },
+  migrate: { always: ['ban-node'] },
+  reconnect: { always: ['distrust', 'fence-remote'], ifActive: ['stop'] },
+  'restart-container': { always: ['distrust', 'stop-container'] },
+  block: { always: ['leave-alone'] },
+  stop: {},
+  standby: { always: ['standby'] },
+  fence: { always: ['fence-node'] },
 };
+
+const BY_SEVERITY = Object.keys(RESPONSES);
+
+/** Of equals, the first. */
+export const mostDrastic = (failures: readonly Event[]): Event | undefined =>
+  failures.length < 2
+    ? failures[0]
+    : failures.toSorted((a, b) => BY_SEVERITY.indexOf(b.onFail) - BY_SEVERITY.indexOf(a.onFail))[0];
+
+export function respond(ledger: Ledger, failure: Failure, isActive: boolean): void {
+  const { always = [], ifActive = [] } = RESPONSES[failure.onFail];
+  for (const measure of isActive ? [...always, ...ifActive] : always) MEASURES[measure](ledger, failure);
+}

@@ -1,89 +1,93 @@
-/** What the result of one operation means, before any earlier one is considered. */
+/** What an entry says by itself, whatever is configured for its failure and however old it is. */
 
 import { Execution, Exit, type HistoryEntry } from '../../model/history';
 import type { Primitive } from '../../model/resource';
 import { Role } from '../../model/role';
+import type { Event } from './fold';
 import { isProbe } from './operation-log';
 
-export interface Result {
-  /** `unavailable`: a probe has found that the resource can't run on the node, which is no failure of it. */
-  readonly outcome: 'pending' | 'cancelled' | 'success' | 'failure' | 'unavailable' | 'expired';
-  /** The role that the agent has reported, if it is more telling than the operation. */
-  readonly reported: Role | null;
-  /** Where trying again is pointless. */
+export interface Result extends Pick<Event, 'outcome' | 'reported'> {
+  /** Where trying again would be of no use. */
   readonly rulesOut: 'node' | 'cluster' | null;
 }
 
-const UNDEGRADED: Readonly<Record<number, number>> = {
+const result = (outcome: Result['outcome'], more?: Partial<Result>): Result => ({
+  outcome,
+  reported: null,
+  rulesOut: null,
+  ...more,
+});
+
+const PENDING = result('pending');
+const SUCCEEDED = result('success');
+const FOUND_STOPPED = result('success', { reported: Role.Stopped });
+const FOUND_PROMOTED = result('success', { reported: Role.Promoted });
+const UNAVAILABLE = result('unavailable', { reported: Role.Stopped, rulesOut: 'node' });
+const FAILED = result('failure');
+const FAILED_PROMOTED = result('failure', { reported: Role.Promoted });
+const FAILED_HERE = result('failure', { rulesOut: 'node' });
+const FAILED_ANYWHERE = result('failure', { rulesOut: 'cluster' });
+
+/** Where the agent has given no answer, its exit status means nothing. */
+const UNANSWERED: Readonly<Record<number, Result>> = {
+  [Execution.Pending]: PENDING,
+  [Execution.HardError]: FAILED_HERE,
+  [Execution.FatalError]: FAILED_ANYWHERE,
+  [Execution.NotInstalled]: FAILED_HERE,
+  [Execution.NoFenceDevice]: FAILED_HERE,
+  [Execution.NoSecrets]: FAILED_HERE,
+};
+
+interface Answer {
+  readonly usually: Result;
+  /** The first of these that applies takes its place. */
+  readonly except?: readonly (readonly [(entry: HistoryEntry, resource: Primitive) => boolean, Result])[];
+}
+
+const isExpected = (entry: HistoryEntry): boolean => exitOf(entry) === entry.expected;
+
+const ANSWERS: Readonly<Record<number, Answer>> = {
+  [Exit.Success]: {
+    usually: FAILED,
+    except: [[(entry) => isExpected(entry) || isProbe(entry) || entry.expected === null, SUCCEEDED]],
+  },
+  [Exit.NotRunning]: {
+    usually: FAILED,
+    except: [[(entry, { unmanaged }) => isExpected(entry) || isProbe(entry) || unmanaged !== null, FOUND_STOPPED]],
+  },
+  [Exit.Promoted]: {
+    usually: FAILED_PROMOTED,
+    except: [[(entry) => isExpected(entry) || isProbe(entry), FOUND_PROMOTED]],
+  },
+  [Exit.FailedPromoted]: { usually: FAILED_PROMOTED },
+  [Exit.InvalidArguments]: {
+    usually: FAILED_HERE,
+    except: [[(entry, { top }) => isProbe(entry) && top.kind !== 'bundle', UNAVAILABLE]],
+  },
+  [Exit.Unimplemented]: { usually: FAILED_HERE, except: [[({ intervalMs }) => intervalMs > 0, FAILED]] },
+  [Exit.NoPermission]: { usually: FAILED_HERE },
+  [Exit.NotInstalled]: { usually: FAILED_HERE, except: [[isProbe, UNAVAILABLE]] },
+  [Exit.NotConfigured]: { usually: FAILED_ANYWHERE },
+};
+
+const DEGRADED: Readonly<Record<number, number>> = {
   [Exit.Degraded]: Exit.Success,
   [Exit.DegradedPromoted]: Exit.Promoted,
 };
 
-const REPORTED: Readonly<Record<number, Role>> = {
-  [Exit.Promoted]: Role.Promoted,
-  [Exit.FailedPromoted]: Role.Promoted,
-};
+/** To a monitor, a degraded resource is a running one. */
+export const exitOf = ({ task, exit }: HistoryEntry): number =>
+  exit >= Exit.Degraded && task === 'monitor' ? (DEGRADED[exit] ?? exit) : exit;
 
-const HOPELESS_EXIT: Readonly<Record<number, Result['rulesOut']>> = {
-  [Exit.InvalidArguments]: 'node',
-  [Exit.Unimplemented]: 'node',
-  [Exit.NoPermission]: 'node',
-  [Exit.NotInstalled]: 'node',
-  [Exit.NotConfigured]: 'cluster',
-};
-
-const HOPELESS_EXECUTION: Readonly<Record<number, Result['rulesOut']>> = {
-  [Execution.HardError]: 'node',
-  [Execution.NotInstalled]: 'node',
-  [Execution.NoFenceDevice]: 'node',
-  [Execution.NoSecrets]: 'node',
-  [Execution.FatalError]: 'cluster',
-};
-
-const PROBE_ANSWERS: readonly number[] = [Exit.Success, Exit.NotRunning, Exit.Promoted];
-
-/** A degraded resource counts as a working one. */
-export const exitOf = ({ exit, task }: HistoryEntry): number =>
-  task === 'monitor' ? (UNDEGRADED[exit] ?? exit) : exit;
-
-/** A probe that has told the resource's state, whatever was expected. */
-export const isAnsweredProbe = (entry: HistoryEntry): boolean => isProbe(entry) && PROBE_ANSWERS.includes(entry.exit);
-
-function isUnavailable(entry: HistoryEntry, { top }: Primitive): boolean {
-  const { exit, execution } = entry;
-  return (
-    isProbe(entry) &&
-    ((exit === Exit.InvalidArguments && top.kind !== 'bundle') ||
-      exit === Exit.NotInstalled ||
-      execution === Execution.NotInstalled)
-  );
-}
-
-const result = (
-  outcome: Result['outcome'],
-  reported: Role | null = null,
-  rulesOut: Result['rulesOut'] = null,
-): Result => ({
-  outcome,
-  reported,
-  rulesOut,
-});
+/** A probe that has found out the role, even if it is not the expected one. */
+export const isAnsweredProbe = (entry: HistoryEntry): boolean =>
+  isProbe(entry) && ([Exit.Success, Exit.NotRunning, Exit.Promoted] as number[]).includes(exitOf(entry));
 
 export function resultOf(entry: HistoryEntry, resource: Primitive): Result {
-  const { execution, expected } = entry;
-  if (isUnavailable(entry, resource)) return result('unavailable', Role.Stopped, 'node');
-  if (execution === Execution.Pending) return result('pending');
-  if (execution === Execution.Cancelled) return result('cancelled');
-  if (execution !== Execution.Done && execution !== Execution.Error)
-    return result('failure', null, HOPELESS_EXECUTION[execution]);
-
-  const exit = exitOf(entry);
-  // An unmanaged resource may be stopped by hand.
-  if (exit === Exit.NotRunning && (isProbe(entry) || exit === expected || resource.unmanaged))
-    return result('success', Role.Stopped);
-  const isFound = isProbe(entry) && (exit === Exit.Promoted || (exit === Exit.Success && expected === Exit.NotRunning));
-  if (isFound || (exit === expected && PROBE_ANSWERS.includes(exit))) return result('success', REPORTED[exit]);
-  // A recurring operation that the agent lacks says nothing against the node.
-  const isOptional = exit === Exit.Unimplemented && entry.intervalMs > 0;
-  return result('failure', REPORTED[exit], isOptional ? null : HOPELESS_EXIT[exit]);
+  const { execution } = entry;
+  if (execution === Execution.NotInstalled && isProbe(entry)) return UNAVAILABLE;
+  if (execution !== Execution.Done && execution !== Execution.Error) return UNANSWERED[execution] ?? FAILED;
+  const answer = ANSWERS[exitOf(entry)];
+  for (const [applies, instead] of answer?.except ?? []) if (applies(entry, resource)) return instead;
+  return answer?.usually ?? FAILED;
 }

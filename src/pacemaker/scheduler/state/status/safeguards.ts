@@ -1,3 +1,5 @@
+/** The warnings that come first: quorum or fencing is missing, so the cluster holds back. */
+
 import type { Ledger } from './ledger';
 
 const NO_DEVICE = [
@@ -6,7 +8,6 @@ const NO_DEVICE = [
   'NOTE: Clusters with shared data need STONITH to ensure data integrity',
 ];
 
-/** Notes it if the cluster lacks what it needs to act at all: quorum, and a way to fence. */
 export function checkSafeguards({ configuration: { reader, options }, hasQuorum, hasFenceDevice }: Ledger): void {
   if (!hasQuorum && options.noQuorumPolicy !== 'ignore') reader.findings.push({ kind: 'no-quorum' });
   if (options.stonithEnabled && !hasFenceDevice)

@@ -1,6 +1,6 @@
 /** What an entry counts as, given the configuration and its age, and what a failure rules out. */
 
-import { Execution, type HistoryEntry, type OnFail } from '../../model/history';
+import { Execution, Exit, type HistoryEntry, type OnFail } from '../../model/history';
 import type { Node, Primitive } from '../../model/resource';
 import { Role } from '../../model/role';
 import { answerableFor } from '../../model/tree';
@@ -57,23 +57,24 @@ function reportFailure(ledger: Ledger, resource: Primitive, node: Node, { entry,
   const { findings } = ledger.configuration.reader;
   const about = { resource, node, entry };
   const isHard = rulesOut !== null && entry.execution !== Execution.NotInstalled;
-  if (entry.task === 'stop') {
-    ledger.ban(resource, node, 'failed-stop', entry.key);
-    if (isHard && rulesOut === 'node' && !ledger.canFence(node)) {
-      ledger.block(resource, 'failure');
-      findings.push({ kind: 'stop-failed-unfenced', ...about });
-    }
-  }
+  if (entry.task === 'stop') ledger.ban(resource, node, 'failed-stop', entry.key);
   findings.push({ kind: 'unexpected-result', ...about });
   if (isHard) findings.push({ kind: 'hard-failure', everywhere: rulesOut === 'cluster', ...about });
   if (entry.execution === Execution.NotConnected && node.connection) ledger.breakDown(node.connection);
 }
 
+const isHopelessStop = ({ task, exit, execution }: HistoryEntry): boolean =>
+  task === 'stop' && execution === Execution.Done && exit >= Exit.InvalidArguments && exit <= Exit.NotInstalled;
+
 /** Enters what stands whether or not the resource has been recovered since: listings, findings and bans. */
 export function enterVerdict(ledger: Ledger, resource: Primitive, node: Node, verdict: Verdict): void {
   const { entry, outcome, onFail, roleLimit, rulesOut, excused } = verdict;
-  if (outcome === 'expired')
-    ledger.configuration.reader.findings.push({ kind: 'failure-expired', resource, node, entry });
+  const { findings } = ledger.configuration.reader;
+  if (isHopelessStop(entry) && !ledger.canFence(node)) {
+    ledger.block(resource, 'failure');
+    findings.push({ kind: 'stop-failed-unfenced', resource, node, entry });
+  }
+  if (outcome === 'expired') findings.push({ kind: 'failure-expired', resource, node, entry });
   if (excused) ledger.status(resource).failureIgnored = true;
   if (excused || outcome === 'failure') ledger.list({ resource, node, entry, onFail });
   if (outcome === 'failure') reportFailure(ledger, resource, node, verdict);
