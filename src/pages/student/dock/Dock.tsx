@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import type { Messages } from '../../messages/en';
 import { act, onShowTerminal, onShowTopology } from '../../shared/state/actions';
+import { afterPaint } from '../../shared/state/after-paint';
 import { useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
@@ -154,6 +155,12 @@ export function Dock() {
     else if (chosen.current === false && document.activeElement === document.body) focusVisibleTerminal();
     chosen.current = null;
   }, [labMachine, startedFresh]);
+
+  const isOutsideLabs = useSession((session) => session.view.isOutsideLabs);
+  useEffect(() => {
+    // The dock renders its panels one frame after it has mounted.
+    if (isOutsideLabs) afterPaint(() => document.activeElement === document.body && focusVisibleTerminal());
+  }, [isOutsideLabs]);
 
   const translator = (key: string) => {
     const extra = EXTRAS[key];

@@ -21,7 +21,7 @@ const en = {
   scenarios: {
     failover: {
       name: 'Failover',
-      text: 'Three nodes keep a web service available. It is running on node1.',
+      text: 'Three nodes keep a web service available. It starts out on node1.',
       action: 'Pull node1’s plug',
     },
     quorum: {
@@ -56,7 +56,10 @@ const en = {
       'Quorum lost',
       `${node} has ${votes} of ${of} votes, so it may not run resources.`,
     ],
-    'two-quorums': () => ['Two quorums', 'Each side assumes that the other is dead, and nothing makes sure.'],
+    'two-quorums': () => [
+      'Two quorums',
+      'In two-node mode both sides keep quorum, and each thinks the other has failed.',
+    ],
     fenced: ({ node, by }) => ['Fencing', `${by} power-cycles ${node}, so it can’t still be running the service.`],
     failover: ({ node }) => ['Failover', `The web service is running again, on ${node}.`],
     'split-brain': ({ nodes }) => [
@@ -112,7 +115,7 @@ const ko: typeof en = {
       '쿼럼 상실',
       `${node} 노드는 ${of}표 중 ${votes}표뿐이어서 리소스를 실행할 수 없습니다.`,
     ],
-    'two-quorums': () => ['양쪽 모두 쿼럼', '서로 상대가 멈췄다고 판단하지만 확인할 수단이 없습니다.'],
+    'two-quorums': () => ['양쪽 모두 쿼럼', '2노드 모드에서는 양쪽 모두 쿼럼을 유지한 채 상대가 멈췄다고 판단합니다.'],
     fenced: ({ node, by }) => ['펜싱', `중복 실행을 막기 위해 ${by}에서 ${node}의 전원을 껐다 켰습니다.`],
     failover: ({ node }) => ['페일오버', `웹 서비스가 ${node}에서 다시 실행됩니다.`],
     'split-brain': ({ nodes }) => [

@@ -55,7 +55,8 @@ const COMMANDS = [
   ...new Set(
     readReference(reference)
       .filter(({ kind, state }) => state === 'works' && (kind === 'command' || kind === 'verb'))
-      .map(({ kind, of, name }) => (kind === 'verb' ? `${of} ${name}` : name)),
+      // The reference lists `pcs status nodes`, but not `pcs status`.
+      .flatMap(({ kind, of, name }) => (kind === 'verb' ? [`${of} ${name.split(' ')[0]}`, `${of} ${name}`] : name)),
   ),
 ].sort((a, b) => a.length - b.length);
 

@@ -109,28 +109,28 @@ export const SUGGESTIONS: Record<ClusterId, readonly Suggestion[]> = {
   ],
   san: [
     {
-      title: { en: 'Write to the shared disk', ko: '공유 디스크에 쓰기' },
+      title: { en: 'Look at the shared disk', ko: '공유 디스크 살펴보기' },
       text: {
-        en: 'Only the node that runs the group `web` has the volume mounted. Change the page there.',
-        ko: '`web` 그룹을 실행하는 노드만 볼륨을 마운트합니다. 그 노드에서 페이지를 바꾸십시오.',
+        en: 'All three nodes see the disk, but only the one that runs the group `web` has its volume mounted.',
+        ko: '세 노드 모두 디스크를 볼 수 있지만, 볼륨은 `web` 그룹을 실행하는 노드만 마운트합니다.',
       },
       machine: 'node1',
-      command: 'echo "Written on node1" > /var/www/html/index.html; sync',
+      command: 'lsblk /dev/sdb',
     },
     {
       title: { en: 'Move the service', ko: '서비스 옮기기' },
       text: {
-        en: 'Put node1 in standby. The volume moves with the service, so the new node serves your page.',
-        ko: 'node1을 스탠바이로 전환하십시오. 볼륨이 서비스와 함께 이동하므로 새 노드가 방금 쓴 페이지를 제공합니다.',
+        en: 'Change the page and put node1 in standby. The volume moves with the service, so the new node serves your page.',
+        ko: '페이지를 바꾸고 node1을 스탠바이로 전환하십시오. 볼륨이 서비스와 함께 이동하므로 새 노드가 방금 쓴 페이지를 제공합니다.',
       },
       machine: 'node1',
-      command: 'pcs node standby node1 --wait; curl 192.168.90.200',
+      command: 'echo "Written on node1" > /var/www/html/index.html; pcs node standby node1 --wait; curl 192.168.90.200',
     },
     {
       title: { en: 'Find the single point of failure', ko: '단일 장애점 찾기' },
       text: {
-        en: 'node4 is the iSCSI target. Without it, no node can reach the data.',
-        ko: 'node4는 iSCSI 타깃입니다. 이 머신이 멈추면 어느 노드도 데이터에 접근할 수 없습니다.',
+        en: 'node4 is the iSCSI target. Without it no node can reach the data, so a failover would not help.',
+        ko: 'node4는 iSCSI 타깃입니다. 이 머신이 멈추면 어느 노드도 데이터에 접근할 수 없어 페일오버로는 해결되지 않습니다.',
       },
       machine: 'host',
       command: 'virsh destroy node4',
