@@ -19,21 +19,11 @@ async function wait(student: Student, seconds: number): Promise<void> {
   await student.type(`sleep ${seconds}`, 'node1');
 }
 
-/** Clicks a link at its midpoint. A straight line has an empty bounding box, so Playwright can't click it. */
-async function clickLine(page: Page, name: string): Promise<void> {
-  const line = button(page, name);
-  await expect(async () => {
-    const { x, y } = await line.locator('path.link-cut').evaluate((mark) => mark.getBoundingClientRect().toJSON());
-    await page.mouse.move(x + 5, y + 5);
-    expect(await line.evaluate((element) => element.matches(':hover'))).toBe(true);
-  }).toPass({ timeout: 15_000 });
-  await page.mouse.down();
-  await page.mouse.up();
-}
+const clickLine = (page: Page, name: string) => button(page, name).locator('.link-handle').click();
 
-/** Counts the overlapping pairs among cards, vote labels and plugs. */
+/** Counts the overlapping pairs among cards, vote labels, link handles, plugs and tags. */
 function overlaps(page: Page): Promise<number> {
-  return page.locator('.card-box, .hull-votes text, .plug-box').evaluateAll((parts) => {
+  return page.locator('.card, .hull-votes, .plug, .link-handle, .tag').evaluateAll((parts) => {
     const boxes = parts.map((part) => part.getBoundingClientRect());
     const meet = (a: DOMRect, b: DOMRect) =>
       a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
@@ -45,7 +35,7 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
   const student = await openLab(page, 'fence-race');
   const cut = 'Cut the link node1 – node2';
   await clickLine(page, cut);
-  await page.locator('.picture-head').getByRole('button', { name: 'Undo' }).click();
+  await page.locator('.picture-notice').getByRole('button', { name: 'Undo' }).click();
   await expect(button(page, cut)).toHaveCount(1);
   await expect(page.locator('.mark-fault')).toHaveCount(0);
 
@@ -53,7 +43,7 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
   await clickLine(page, cut);
   await wait(student, 120);
   await expect(voteLabels(page)).toHaveCount(2);
-  await expect(page.locator('.picture-panel').getByRole('alert').first()).toContainText('node1, node2');
+  await expect(page.locator('.picture-panel').getByRole('alert').first()).toContainText(/Split brain.*node1 and node2/);
   await expect.poll(() => overlaps(page)).toBe(0);
 
   await student.scrub(0.6);
@@ -65,7 +55,7 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
   await button(page, cut).press('Enter');
   await wait(student, 20);
   await expect(voteLabels(page)).toHaveCount(2);
-  await button(page, 'Heal the link node1 – node2').press('Enter');
+  await button(page, 'Restore the link node1 – node2').press('Enter');
   await wait(student, 20);
   await expect(voteLabels(page)).toHaveText(['quorate · 2/2 votes']);
   await expect(page.locator('.picture-panel').getByRole('alert')).toHaveCount(0);
@@ -82,7 +72,7 @@ test('a prediction is asked for, held against what happened, and kept', async ({
   await page.getByRole('button', { name: /halves/i }).click();
   const quorum = page.getByRole('group', { name: 'Who keeps quorum?' });
   await quorum.getByLabel('node1').check();
-  await expect(page.locator('g.link-cut')).toHaveCount(0);
+  await expect(page.locator('.link-cut')).toHaveCount(0);
   await button(page, 'Break it and see').click();
   await button(page, 'Faster').click();
   await expect(quorum).toContainText('Not so. It was: no node');

@@ -88,7 +88,7 @@ test('what the picture shows of resources can be reached by keyboard, as a list 
   await page.keyboard.press('Escape');
   await expect(page.locator('aside.why')).toHaveCount(0);
   await expect(page.locator('.chip[data-resource="b"]')).toBeFocused();
-  await page.getByRole('tabpanel', { name: 'Topology' }).getByRole('button', { name: 'As a list' }).click();
+  await page.getByRole('tabpanel', { name: 'Topology' }).getByRole('button', { name: 'Show as a list' }).click();
   await page.locator('.machine-list [data-resource="g"]').click();
   await expect(page.locator('.why-sentence')).toContainText('g runs on');
 });

@@ -1,4 +1,3 @@
-import type { Danger } from '../world/danger';
 import type { PresetName } from './fault';
 
 interface Label {
@@ -44,37 +43,5 @@ export const presetMessages: Readonly<Record<PresetName, Bilingual>> = {
   random: {
     en: { name: 'Fault of the day', what: 'One fault that a number chooses: the same number, the same fault.' },
     ko: { name: '오늘의 장애', what: '번호가 장애 하나를 고릅니다. 번호가 같으면 장애도 같습니다.' },
-  },
-};
-
-/** Names and descriptions of the safety violations that the watchers report. */
-export const dangerMessages: Readonly<Record<Danger['kind'], Bilingual>> = {
-  'two-partitions': {
-    en: { name: 'Two quorate partitions', what: 'Parts of one cluster that don’t hear each other both have quorum.' },
-    ko: {
-      name: '정족수를 가진 파티션이 둘',
-      what: '한 클러스터에서 서로 통신하지 못하는 파티션들이 모두 정족수를 가지고 있습니다.',
-    },
-  },
-  'active-twice': {
-    en: { name: 'Active twice', what: 'A resource that may run on one node only runs on several.' },
-    ko: { name: '이중 실행', what: '한 노드에서만 실행되어야 할 리소스가 여러 노드에서 실행되고 있습니다.' },
-  },
-  'ticket-twice': {
-    en: {
-      name: 'A ticket on two sites',
-      what: 'Two clusters with quorum both have the right to run the same service.',
-    },
-    ko: {
-      name: '티켓 이중 부여',
-      what: '정족수를 가진 두 클러스터가 모두 같은 서비스를 실행할 권한을 가지고 있습니다.',
-    },
-  },
-  'mounted-twice': {
-    en: {
-      name: 'Mounted twice',
-      what: 'Several machines write to a file system that has no cluster locks: it is being destroyed.',
-    },
-    ko: { name: '이중 마운트', what: '클러스터 잠금이 없는 파일 시스템에 여러 머신이 쓰고 있어 데이터가 손상됩니다.' },
   },
 };

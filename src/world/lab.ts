@@ -17,6 +17,8 @@ export interface LabProgress<World> {
   tries?: Record<string, string[]>;
   /** Kept in the world, so that locks hold before the lab's files are loaded, and in every fork. */
   locked?: Lock[];
+  /** With the lock `causes`: the first history id after the lab's set-up, which is hidden. */
+  began?: number;
   /** When the time limit ends. */
   deadline?: Millis;
   /** The world at the deadline. Once set, it is graded instead of the current one. */

@@ -31,6 +31,11 @@ export class ExamPlayback {
     return this.#frames.findLast(({ due }) => due <= now)?.world ?? this.#start;
   }
 
+  /** The frames before `shown`, newest first. */
+  leadingTo(shown: World): World[] {
+    return [this.#start, ...this.#frames.map(({ world }) => world)].filter(({ now }) => now < shown.now).reverse();
+  }
+
   get view(): PlaybackView {
     const { world } = this;
     return { ...this.#name, elapsed: world.now - this.#start.now, over: world === this.#frames.at(-1)?.world };

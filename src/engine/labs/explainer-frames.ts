@@ -3,11 +3,8 @@ import type { Explainer } from '../../lab/course/schema';
 import type { Step } from '../../lab/course/steps';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
-import type { World } from '../../world/world';
-import { disksOf } from '../views/disks';
-import { Projector } from '../views/projector';
-import { resourcesOf } from '../views/resources';
-import { diffViews, EMPTY_VIEW, type PublicView } from '../views/view';
+import { sceneViewOf } from '../views/scene-view';
+import { diffViews, type PublicView } from '../views/view';
 
 /** One frame of an explainer: a moment at which the view changes or there is something new to read. */
 export interface Frame {
@@ -37,7 +34,7 @@ const STABLE_MS = 200;
 
 export async function explainerFrames({ explainer, knob }: ExplainerRequest): Promise<ExplainerFrames> {
   const { moments, reading } = await runExplainer(explainer, knob);
-  const projector = new Projector(() => {});
+  const worlds = moments.map(({ world }) => world);
   const start = moments[0].world;
   const frames: Frame[] = [];
   let before = start;
@@ -48,24 +45,14 @@ export async function explainerFrames({ explainer, knob }: ExplainerRequest): Pr
     before = world;
     if (!isNotable && next.world.now - world.now < STABLE_MS) continue;
     const previous = frames.at(-1)?.view ?? null;
-    const view = topologyOf(world, projector);
+    const view = sceneViewOf(world, worlds.slice(0, at));
     // An unchanged view reuses the same object. `postMessage` preserves that identity, so the page needn't redraw.
-    const same = diffViews(previous, view) ? null : previous;
+    // The clock is drawn only during an outage.
+    const clock = view.clients.some(({ downSince }) => downSince !== null) ? view.clock : (previous ?? view).clock;
+    const same = diffViews(previous, { ...view, clock }) ? null : previous;
     if (isNotable || !same) frames.push({ elapsed: world.now - start.now, view: same ?? view, entries, step, output });
   }
   return { frames, reading };
-}
-
-function topologyOf(world: World, projector: Projector): PublicView {
-  const machines = projector.machines(world);
-  return {
-    ...EMPTY_VIEW,
-    machines,
-    networks: projector.networks(world),
-    ...resourcesOf(world, machines),
-    disks: disksOf(world),
-    faults: projector.faults(world),
-  };
 }
 
 /** Runs the requested explainer and replies on the message's port. */

@@ -18,7 +18,7 @@ interface RequestedHint {
   readonly command: string;
 }
 
-type Playback = Pick<ExamPlayback, 'world' | 'view'>;
+type Playback = Pick<ExamPlayback, 'world' | 'view' | 'leadingTo'>;
 
 /** The open lab: the verdicts on its goals, the requested hints, and exam playback. */
 export class LabSession {

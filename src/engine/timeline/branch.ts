@@ -15,6 +15,8 @@ interface Frame {
   readonly until: Millis;
   /** Running total of file characters overwritten or removed up to this frame. */
   readonly discarded?: number;
+  /** Nothing is known of the time between this frame and the next. */
+  readonly isIsolated?: true;
 }
 
 /**
@@ -62,17 +64,38 @@ export class TimelineBranch {
   #record(world: World, { steps, transactions }: Runtime): void {
     const wasModified = transactions !== this.#transactions;
     const hasNewHistory = this.#appendHistory(world);
-    if (!wasModified && !hasNewHistory && steps - this.#steps < EVENTS_MAX) return;
+    const isDue = wasModified || hasNewHistory || steps - this.#steps >= EVENTS_MAX;
+    if (!isDue && !this.#socketsDiffer(world)) return;
     if (wasModified) this.#limitLastFrame(world.now);
     this.#transactions = transactions;
     this.#steps = steps;
     this.#snapshot(world);
   }
 
+  /** A server that opens or closes its port leaves no history, but begins or ends an outage for its clients. */
+  #socketsDiffer({ machines }: World): boolean {
+    const before = this.#frames.at(-1)?.world.machines;
+    if (before === machines) return false;
+    for (const name in machines) if (machines[name]?.network.sockets !== before?.[name]?.network.sockets) return true;
+    return false;
+  }
+
+  /** The snapshots of the instants before `world`, newest first, as far back as they have no gaps. */
+  *leadingTo({ now }: World): Generator<World> {
+    for (let at = this.#find(now); at >= 0; at--) {
+      const frame = this.#frames[at];
+      if (!frame || frame.isIsolated) return;
+      if (frame.world.now < now) yield frame.world;
+    }
+  }
+
   /** Adds isolated snapshots from before the start of the branch, such as restored undo steps. */
   prepend(worlds: readonly World[]): void {
     const before = worlds.filter(({ now }) => now < this.start).sort((a, b) => a.now - b.now);
-    this.#frames = [...before.map((world) => ({ world, until: world.now + 1 })), ...this.#frames];
+    this.#frames = [
+      ...before.map((world) => ({ world, until: world.now + 1, isIsolated: true as const })),
+      ...this.#frames,
+    ];
   }
 
   #snapshot(world: World): void {

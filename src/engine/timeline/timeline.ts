@@ -44,6 +44,11 @@ export class Timeline {
     return this.shown && { branch: this.shown.branch, time: this.shown.world.now };
   }
 
+  /** The recorded worlds before the displayed one, newest first. */
+  leadingTo(displayed: World): Iterable<World> {
+    return ((this.shown?.branch === 'other' && this.other?.branch) || this.branch).leadingTo(displayed);
+  }
+
   histories(present: World): BranchHistories {
     const { branch, other } = this;
     return {

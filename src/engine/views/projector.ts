@@ -5,11 +5,15 @@ import { familyLoader } from '../../simulation/families';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
 import type { World } from '../../world/world';
+import type { clientsOf } from './client-probe';
 import { clusterViewOf, isUnclean, nodeState } from './cluster-state';
 import type { DiskView } from './disk-view';
 import type { disksOf } from './disks';
+import { fencesOf } from './fence-view';
+import { rolesOf } from './machine-roles';
 import type { resourcesOf } from './resources';
-import type { FaultView, MachineState, MachineView, NetworkView, NicView } from './view';
+import { serviceViews } from './service-views';
+import type { ClientView, FaultView, MachineState, MachineView, NetworkView, NicView } from './view';
 
 const NOT_RUNNING: Partial<Record<Machine['power'], MachineState>> = {
   off: 'off',
@@ -23,10 +27,12 @@ const NOT_RUNNING: Partial<Record<Machine['power'], MachineState>> = {
 export class Projector {
   #machines: Record<string, MachineView> = {};
   #machinesFrom: World['machines'] | null = null;
-  #resources: ReturnType<typeof resourcesOf> = { resources: {}, hold: null };
+  #resources: ReturnType<typeof resourcesOf> = { resources: {}, hold: null, sites: [] };
   #resourcesFrom: Record<string, MachineView> | null = null;
   /** Loaded on demand, when the first cluster appears. */
   #readResources: typeof resourcesOf | null = null;
+  /** Loaded with it. */
+  #readClients: typeof clientsOf | null = null;
   /** Loaded on demand, when the first shared disk appears. */
   #readDisks: typeof disksOf | null = null;
   #disks: readonly DiskView[] = [];
@@ -48,7 +54,11 @@ export class Projector {
   machines(world: World): Record<string, MachineView> {
     if (world.machines !== this.#machinesFrom) {
       this.#machinesFrom = world.machines;
-      this.#machines = mapValues(world.machines, (machine) => viewOf(world, machine));
+      const fences = fencesOf(world);
+      this.#machines = mapValues(world.machines, (machine) => ({
+        ...viewOf(world, machine),
+        ...(fences[machine.name] && { fence: fences[machine.name] }),
+      }));
     }
     return this.#machines;
   }
@@ -62,10 +72,17 @@ export class Projector {
         this.#resources = this.#readResources(world, machines);
       } else if (Object.values(world.machines).some(({ pacemaker }) => pacemaker?.cib))
         void this.#load(async () => {
-          this.#readResources = (await import('./resources')).resourcesOf;
+          const [resources, probe] = await Promise.all([import('./resources'), import('./client-probe')]);
+          this.#readResources = resources.resourcesOf;
+          this.#readClients = probe.clientsOf;
         });
     }
     return this.#resources;
+  }
+
+  /** `earlier` yields the worlds that led to this one, newest first. */
+  clients(world: World, earlier: Iterable<World>): readonly ClientView[] {
+    return this.#readClients?.(world, earlier) ?? [];
   }
 
   disks(world: World): readonly DiskView[] {
@@ -145,7 +162,7 @@ function mapValues<A, B>(record: Record<string, A>, map: (value: A) => B): Recor
 
 function viewOf(world: World, machine: Machine): MachineView {
   const cluster = machine.power === 'running' ? clusterViewOf(world, machine) : null;
-  const state = NOT_RUNNING[machine.power] ?? (cluster ? nodeState(machine, cluster) : 'running');
+  const state = NOT_RUNNING[machine.power] ?? (cluster ? nodeState(machine, cluster) : stateOutsideRing(machine));
   return {
     name: machine.name,
     kind: machine.kind,
@@ -154,8 +171,14 @@ function viewOf(world: World, machine: Machine): MachineView {
     state: isUnclean(world, machine) ? 'unclean' : state,
     nics: machine.network.nics.map(nicView),
     cluster,
+    ...rolesOf(world, machine),
+    ...serviceViews(world, machine),
   };
 }
+
+/** A remote node is a member without corosync, as long as a cluster node is connected to it. */
+const stateOutsideRing = ({ pacemaker }: Machine): MachineState =>
+  pacemaker?.remote?.host && !pacemaker.remote.cutOff ? 'member' : 'running';
 
 function nicView(nic: Machine['network']['nics'][number]): NicView {
   const { name, network, plugged, up } = nic;

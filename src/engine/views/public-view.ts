@@ -1,8 +1,7 @@
-import { isLocked } from '../../lab/locks';
 import type { EngineContext } from '../context';
+import { concealed } from './concealment';
 import type { PublicView } from './view';
 
-const NO_REPAIRS: PublicView['repairs'] = [];
 const NO_LOCKS: PublicView['locked'] = [];
 
 /** Collects everything that the page displays. */
@@ -12,16 +11,19 @@ export function publicViewOf(engine: EngineContext): PublicView {
   const undo = checkpoints.newest;
   const lab = labSession.view;
   const { labs } = labSession.catalogue;
-  return {
+  const earlier =
+    labSession.playback && !timeline.shown ? labSession.playback.leadingTo(world) : timeline.leadingTo(world);
+  return concealed(engine.world, {
     world: world.name,
     clock: { now: world.now, epoch: world.epoch, ...engine.loop.view },
     machines: projector.machines(world),
     networks: projector.networks(world),
     ...projector.resources(world),
+    clients: projector.clients(world, earlier),
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),
-    repairs: isLocked(engine.world, 'faults') ? NO_REPAIRS : projector.repairs(world),
+    repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
     dangers: world.watch?.standing ?? [],
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
@@ -34,5 +36,5 @@ export function publicViewOf(engine: EngineContext): PublicView {
     isOutsideLabs: engine.lab === null,
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
     marks: progress.marks,
-  };
+  });
 }

@@ -118,6 +118,6 @@ describe('resources in the view', () => {
   });
 
   test('is empty without a cluster', () => {
-    expect(viewsOf([machine('node1', null)], {})).toEqual({ resources: {}, hold: null });
+    expect(viewsOf([machine('node1', null)], {})).toEqual({ resources: {}, hold: null, sites: [] });
   });
 });

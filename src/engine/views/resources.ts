@@ -6,6 +6,10 @@ import { isActive, isPromotable, isRemote, primitivesOf } from '../../pacemaker/
 import { readStatus } from '../../pacemaker/scheduler/state';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
+import { failedOverFrom } from './failover';
+import { machineNamed } from './fence-view';
+import type { SiteView } from './site-view';
+import { siteViewOf } from './sites';
 import type { ClusterHold, IdleState, MachineView, PlaceState, ResourceView } from './view';
 
 /** A resource according to one partition's CIB, located by node names. */
@@ -21,6 +25,7 @@ interface CibResource extends Omit<ResourceView, 'places' | 'idle'> {
 }
 
 interface CibState {
+  readonly cluster: Cluster;
   readonly resources: readonly CibResource[];
   readonly hold: ClusterHold;
 }
@@ -37,7 +42,7 @@ function readCib(cib: Element, now: number): CibState {
 }
 
 export function cibStateOf(cluster: Cluster): CibState {
-  return { resources: cluster.resources.flatMap((top) => withMembers(cluster, top)), hold: holdOf(cluster) };
+  return { cluster, resources: cluster.resources.flatMap((top) => withMembers(cluster, top)), hold: holdOf(cluster) };
 }
 
 function holdOf(cluster: Cluster): ClusterHold {
@@ -62,9 +67,19 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
   const [first] = primitives;
   const single = resource.kind === 'primitive' ? resource : resource.kind === 'clone' ? first : undefined;
   const nodes = [...new Set(primitives.flatMap(({ status }) => status.activeOn))];
-  const failed = cluster.failures.some((failure) =>
-    primitives.some(({ baseId }) => baseId === failure.resource.baseId),
-  );
+  const hasFailed = ({ baseId }: Primitive) => cluster.failures.some((failure) => failure.resource.baseId === baseId);
+  /** A member of a group that has failed and stopped leaves the members before it running. */
+  const isIncomplete = (active: readonly Primitive[]) =>
+    active.some(({ parent: group }) =>
+      (group?.kind === 'group' ? primitivesOf(group) : []).some(
+        (member) => !isActive(member) && ['failed', 'blocked'].includes(idleState([member], hasFailed(member))),
+      ),
+    );
+  const ticket = cluster.constraints.tickets.find(
+    (each) =>
+      (!each.ticket.granted || each.ticket.standby) &&
+      primitivesOf(each.resource).some((one) => primitives.includes(one)),
+  )?.ticket;
   return {
     id: resource.id,
     kind: resource.kind,
@@ -79,11 +94,15 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
       return {
         node: node.name,
         host: hostOf(node),
-        state: worst(active.map((each) => stateOn(each, node))),
+        state: worst([
+          ...active.map((each) => stateOn(each, node)),
+          ...(resource.kind !== 'primitive' && isIncomplete(active) ? (['failed'] as const) : []),
+        ]),
         managed: active.every(isManaged),
       };
     }),
-    idle: idleState(primitives, failed),
+    idle: idleState(primitives, primitives.some(hasFailed)),
+    ...(ticket && { lacksTicket: ticket.id }),
   };
 }
 
@@ -200,6 +219,7 @@ export function leadingCibs(
 interface Resources {
   readonly resources: Record<string, ResourceView>;
   readonly hold: ClusterHold;
+  readonly sites: readonly SiteView[];
 }
 
 /** The resources of all clusters. An id that occurs in several clusters becomes `ID@CLUSTER`. */
@@ -221,6 +241,7 @@ export function resourcesOf(world: World, machines: Readonly<Record<string, Mach
   return {
     resources: Object.fromEntries(views.map((each) => [each.id, each])),
     hold: clusters.find(({ hold }) => hold)?.hold ?? null,
+    sites: clusters.flatMap(({ sites }) => sites),
   };
 }
 
@@ -241,6 +262,16 @@ function resourcesIn(
   }
   for (const { members } of partitions)
     for (const { name, cluster } of members) if (cluster) machineOf.set(cluster.nodeName, name);
+  const site = partitions[0]?.members[0]?.cluster?.site ?? '';
+  const leading = partitions[0] && readCib(partitions[0].cib, world.epoch + world.now).cluster;
+  // The name of a remote node need not be its machine's.
+  for (const node of leading?.nodes ?? []) {
+    if (!leading || !node.connection || node.implied || machineOf.has(node.name)) continue;
+    const server = leading.parameters(node.connection, null);
+    const names = [node.name, server.get('server') ?? server.get('addr') ?? ''];
+    const machine = names.map((name) => machineNamed(world, name)).find((name) => name in machines);
+    if (machine) machineOf.set(node.name, machine);
+  }
   const inCluster = new Set(partitions.flatMap(({ members }) => members.map(({ name }) => name)));
   const resources: Record<string, ResourceView> = {};
   let hold: ClusterHold = null;
@@ -250,7 +281,8 @@ function resourcesIn(
     const own = new Set(members.map(({ name }) => name));
     const starting = pendingStarts(world, members);
     for (const { places: active, idle, ...resource } of cibState.resources) {
-      const startingOn = active.length === 0 && resource.kind === 'primitive' ? starting.get(resource.id) : undefined;
+      const startingOn =
+        active.length === 0 && resource.kind !== 'clone' ? starting.get(resource.parts[0] ?? resource.id) : undefined;
       const places =
         startingOn === undefined
           ? active
@@ -269,8 +301,12 @@ function resourcesIn(
             places: [...before.places, ...reported],
             idle: before.places.length + reported.length > 0 ? null : before.idle,
           }
-        : { ...resource, places: reported, idle: reported.length > 0 ? null : idle };
+        : { ...resource, site, places: reported, idle: reported.length > 0 ? null : idle };
     }
   });
-  return { resources, hold };
+  for (const resource of Object.values(resources)) {
+    const movedFrom = failedOverFrom(world, machines, resource);
+    if (movedFrom) resources[resource.id] = { ...resource, movedFrom };
+  }
+  return { resources, hold, sites: leading ? [siteViewOf(world, site, leading, (node) => machineOf.get(node))] : [] };
 }

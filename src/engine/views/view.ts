@@ -11,6 +11,8 @@ import type { Marks } from '../persistence/marks';
 import type { LargeFile } from '../persistence/world-size';
 import type { ExamResult, Hint, LabSummary, Translated, Verdict } from '../ports';
 import type { DiskView } from './disk-view';
+import type { MachineDetails } from './machine-details';
+import type { SiteView } from './site-view';
 
 /** The one state shown for a machine in the topology view, tabs and lists. */
 export type MachineState =
@@ -58,7 +60,7 @@ export interface ClusterView {
   readonly pacemaker: boolean;
 }
 
-export interface MachineView {
+export interface MachineView extends MachineDetails {
   readonly name: string;
   readonly kind: 'hypervisor' | 'guest';
   readonly hostname: string;
@@ -105,6 +107,28 @@ export interface ResourceView {
   readonly places: readonly PlaceView[];
   /** Null while it is active somewhere. */
   readonly idle: IdleState | null;
+  /** Its cluster, as in `ClusterView.site`. */
+  readonly site?: string;
+  /** A ticket that it needs and its cluster doesn't have. */
+  readonly lacksTicket?: string;
+  /** The machine that it last ran on, while that machine can't take it back. */
+  readonly movedFrom?: string;
+}
+
+/** A virtual IP as a client outside the cluster experiences it. */
+export interface ClientView {
+  readonly address: string;
+  /** Null if the client can only ping, because no server belongs to the address. */
+  readonly port: number | null;
+  /** The machine that the client runs on. */
+  readonly client: string;
+  /** The machine that answers; null if none does. */
+  readonly servedBy: string | null;
+  /** The running machines that have the address. More than one is an address conflict. */
+  readonly holders: readonly string[];
+  /** When the present outage began; null if there is none, or if the client has never had an answer. */
+  readonly downSince: Millis | null;
+  readonly lastOutage: { readonly from: Millis; readonly to: Millis } | null;
 }
 
 /** A condition that stops the whole cluster from starting resources. */
@@ -186,6 +210,8 @@ export interface PublicView {
   /** By id, in the order of the configuration; members of a group follow it. */
   readonly resources: Readonly<Record<string, ResourceView>>;
   readonly hold: ClusterHold;
+  readonly sites: readonly SiteView[];
+  readonly clients: readonly ClientView[];
   readonly disks: readonly DiskView[];
   /** Active network faults. */
   readonly faults: readonly FaultView[];
@@ -221,6 +247,8 @@ export interface ViewDiff {
   networks?: Record<string, NetworkView | null>;
   resources?: Record<string, ResourceView | null>;
   hold?: ClusterHold;
+  sites?: readonly SiteView[];
+  clients?: readonly ClientView[];
   disks?: readonly DiskView[];
   faults?: readonly FaultView[];
   blocks?: readonly Block[];
@@ -257,6 +285,8 @@ const WHOLE_PARTS = [
   'world',
   'clock',
   'hold',
+  'sites',
+  'clients',
   'disks',
   'faults',
   'blocks',
@@ -322,6 +352,8 @@ export const EMPTY_VIEW: PublicView = {
   networks: {},
   resources: {},
   hold: null,
+  sites: [],
+  clients: [],
   disks: [],
   faults: [],
   blocks: [],

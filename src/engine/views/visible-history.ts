@@ -3,17 +3,37 @@ import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import type { BranchHistories, BranchHistory } from '../protocol';
 
-const stripped = new WeakMap<readonly HistoryEntry[], readonly HistoryEntry[]>();
+const INJECTED = /^(fault\.|link\.(un)?plugged)/;
+/** What the cluster's own status and logs show of the time before the lab began. */
+const SYMPTOM =
+  /^(power\.(on|off|booted|crash)$|membership|quorum|resource|danger|ticket|corosync\.ended|pacemaker\.(?!configured))/;
 
-/** A history as the page may see it: without the links from events to their causes, if the lab locks them. */
+/** Cached, because views are compared by identity. */
+const filtered = new WeakMap<readonly HistoryEntry[], { key: string; entries: readonly HistoryEntry[] }>();
+
+/**
+ * A history as the page may see it. The lock `faults` hides the injected faults. The lock `causes` hides the links from
+ * events to their causes, and what was done to the machines before the lab began.
+ */
 export function visibleHistory(
   world: World,
   history = world.history as readonly HistoryEntry[],
 ): readonly HistoryEntry[] {
-  if (!isLocked(world, 'causes')) return history;
-  // Cached, because views are compared by identity.
-  const entries = stripped.get(history) ?? history.map((entry) => ({ ...entry, cause: null }));
-  stripped.set(history, entries);
+  const [faults, causes] = [isLocked(world, 'faults'), isLocked(world, 'causes')];
+  if (!faults && !causes) return history;
+  const began = world.lab?.began ?? 0;
+  // A branch's history grows in place, so its identity alone says too little.
+  const key = `${faults} ${causes} ${began} ${history.length}`;
+  const known = filtered.get(history);
+  if (known?.key === key) return known.entries;
+  const entries = history.flatMap((entry): HistoryEntry[] => {
+    if (faults && INJECTED.test(entry.kind)) return [];
+    if (!causes) return [entry];
+    if (entry.id >= began) return [{ ...entry, cause: null }];
+    const { how: _how, ...facts } = entry.facts;
+    return SYMPTOM.test(entry.kind) ? [{ ...entry, facts, cause: null }] : [];
+  });
+  filtered.set(history, { key, entries });
   return entries;
 }
 

@@ -3,9 +3,9 @@ import { connect, reach } from '../../network/reach';
 import { ioFailure, placeOf } from '../../storage/io';
 import { graftAt } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
-import type { ListeningSocket } from '../../world/network';
 import type { World } from '../../world/world';
-import { type Primitive, runsOn, type Service } from './services';
+import { isSocketOf } from './listeners';
+import { runsOn, type Service } from './services';
 import type { Topology } from './topology';
 
 /** Where a client finds a service. */
@@ -20,22 +20,6 @@ export interface Endpoint {
   readonly port: number | null;
 }
 
-/** The processes that listen for agents of another name. Kernel servers have none, so their port stands for them. */
-const LISTENERS: Readonly<Record<string, readonly (string | number)[]>> = {
-  apache: ['httpd', 'apache2'],
-  mysql: ['mysqld', 'mariadbd'],
-  pgsql: ['postgres', 'postmaster'],
-  tomcat: ['java'],
-  nfsserver: [2049],
-  'nfs-server': [2049],
-  iSCSITarget: [3260],
-};
-
-function isSocketOf({ type }: Primitive, { protocol, process, port, unit }: ListeningSocket): boolean {
-  const listeners = Object.hasOwn(LISTENERS, type) ? LISTENERS[type] : [type];
-  return protocol === 'tcp' && (unit === `${type}.service` || !!listeners?.some((it) => it === process || it === port));
-}
-
 /**
  * The addresses and ports at which the services answer now. A server without a virtual IP of its own is taken to be
  * used through those on its node that have no server of their own, since that is what its clients would do.
@@ -47,7 +31,7 @@ export function endpointsOf(world: World, { nodes, services }: Topology): Endpoi
     const here = services.filter((service) => runsOn(machine, service));
     const portsOf = ({ primitives }: Service) =>
       machine.network.sockets
-        .filter((socket) => primitives.some((each) => isSocketOf(each, socket)))
+        .filter((socket) => primitives.some((each) => isSocketOf(each.type, socket)))
         .map(({ port }) => port);
     const withoutAddress = here.filter(({ primitives }) => !primitives.some(({ address }) => address));
     return here.flatMap((owner) =>

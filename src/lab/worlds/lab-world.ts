@@ -37,13 +37,15 @@ export async function labWorld(
   const base = await placed(source.place([after === null ? 'world' : 'after']), () =>
     after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
+  const prepared = await applySetup(lab, base);
   const progress = {
     id: lab.id,
     reached: {},
     ...(lab.values.size > 0 && { seed }),
     ...(locked.length > 0 && { locked: [...locked] }),
+    ...(locked.includes('causes') && { began: prepared.sequence }),
   };
-  const world = { ...(await applySetup(lab, base)), lab: progress };
+  const world = { ...prepared, lab: progress };
   if (minutes === null) return world;
   const timed = new Sandbox({ ...world, lab: { ...progress, deadline: world.now + Math.ceil(minutes * 60_000) } });
   timed.runtime.transact(approachDeadline);

@@ -15,3 +15,10 @@ export function durationText(ms: number, language: Language): string {
   const units = language === 'ko' ? ['분', '초'] : [' min', ' s'];
   return rest === 0 ? `${minutes}${units[0]}` : `${minutes}${units[0]} ${rest}${units[1]}`;
 }
+
+/** Like `durationText`, but a duration under a minute keeps `digits` decimals. */
+export function preciseDuration(ms: number, language: Language, digits = 1): string {
+  if (ms >= 59_500) return durationText(ms, language);
+  if (ms < 100 && digits > 0) return `${Math.round(ms)} ms`;
+  return `${(Math.max(0, ms) / 1000).toFixed(digits)}${language === 'ko' ? '초' : ' s'}`;
+}

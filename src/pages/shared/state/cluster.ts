@@ -52,3 +52,6 @@ export function clusterNetwork(view: PublicView): string | null {
   }
   return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0] ?? Object.keys(view.networks)[0] ?? null;
 }
+
+/** A cluster's name, without the suffix that tells clusters of the same name apart. */
+export const siteName = (site: string): string => site.replace(/ .*/, '');

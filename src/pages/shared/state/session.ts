@@ -29,6 +29,7 @@ type Selection =
   | { readonly kind: 'machine'; readonly machine: string }
   | { readonly kind: 'resource'; readonly resource: string }
   | { readonly kind: 'quorum' }
+  | { readonly kind: 'legend' }
   | { readonly kind: 'disk'; readonly disk: string }
   | { readonly kind: 'nic'; readonly machine: string; readonly nic: string }
   | null;

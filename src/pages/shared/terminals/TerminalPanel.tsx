@@ -10,6 +10,7 @@ import { terminalOf } from './pool';
 const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu')).TerminalMenu }));
 const TouchKeys = lazy(async () => ({ default: (await import('./TouchKeys')).TouchKeys }));
 const PasteDialog = lazy(async () => ({ default: (await import('./PasteDialog')).PasteDialog }));
+const FenceNotice = lazy(() => import('../../student/topology/FenceNotice'));
 
 const touchScreen = matchMedia('(pointer: coarse)');
 
@@ -28,6 +29,7 @@ function Terminal({ machine, visible }: Props) {
   const t = useMessages();
   const panel = useRef<HTMLDivElement>(null);
   const power = useSession((session) => session.view.machines[machine]?.power);
+  const fence = useSession((session) => session.view.machines[machine]?.fence);
   const [pasting, setPasting] = useState<string | null>(null);
   const [offer, setOffer] = useState<Offer | null>(null);
   const [menu, setMenu] = useState<{ x: number; y: number } | null>(null);
@@ -84,6 +86,7 @@ function Terminal({ machine, visible }: Props) {
         </div>
       )}
       <Suspense>
+        {fence && <FenceNotice fence={fence} />}
         {visible && touchScreen.matches && <TouchKeys machine={machine} />}
         {menu && <TerminalMenu machine={machine} at={menu} close={() => setMenu(null)} />}
         {pasting !== null && <PasteDialog text={pasting} onClose={finishPaste} />}

@@ -1,7 +1,8 @@
 import { RELEASE } from '../../../kernel/release';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { groupByPartition, partitionCount } from '../../shared/state/cluster';
+import { groupByPartition, type Partition, partitionCount } from '../../shared/state/cluster';
+import { isInSplitBrain, violationsOf } from '../../shared/state/health';
 import { summarizeResources } from '../../shared/state/resource-summary';
 import { isSaved, useSession } from '../../shared/state/session';
 import { exportWorld } from '../../shared/state/world-files';
@@ -33,12 +34,14 @@ export function StatusLine() {
       {partitionCount(partitions) > 0 && (
         <span className="status-item is-bad">{t.status.partitions(partitionCount(partitions))}</span>
       )}
-      {partitions.slice(0, 2).map(({ id, belief }) => (
+      {partitions.slice(0, 2).map(({ id, belief }, at) => (
         <span className="status-island" key={id}>
           <span className="status-item">
             <span className="status-name">{t.status.dc}</span> {belief.dc ?? t.status.noDc}
           </span>
-          <span className={`status-item ${belief.quorate ? 'is-good' : 'is-bad'}`}>
+          <span
+            className={`status-item ${belief.quorate && !isInSplitBrain(view, partitions[at] as Partition) ? 'is-good' : 'is-bad'}`}
+          >
             <span className="status-name">{t.status.quorum}</span>{' '}
             {belief.quorate ? t.status.quorate : t.status.inquorate}
           </span>
@@ -83,10 +86,18 @@ export function StatusLine() {
   );
 }
 
-/** Counts of running and failed resources. A click explains the first one that needs attention. */
+/** A safety violation, or else counts of running and failed resources. A click explains the first one that needs attention. */
 function Resources() {
-  const t = useMessages(topologyMessages).resource;
-  const { running, total, failed } = summarizeResources(useSession((session) => session.view.resources));
+  const { resource: t, headline } = useMessages(topologyMessages);
+  const view = useSession((session) => session.view);
+  const { running, total, failed } = summarizeResources(view);
+  const violations = violationsOf(view);
+  if (violations.length > 0)
+    return (
+      <strong className="status-item status-danger">
+        {violations.some(({ isSplitBrain }) => isSplitBrain) ? headline.splitBrain : headline.danger}
+      </strong>
+    );
   if (total === 0) return null;
   const tone = failed > 0 ? 'is-bad' : running < total ? 'is-warn' : 'is-good';
   return (

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import type { FaultRequest } from '../../../engine/protocol';
-import { dangerMessages, presetMessages } from '../../../faults/messages';
+import { presetMessages } from '../../../faults/messages';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { clusterNetwork } from '../../shared/state/cluster';
@@ -31,19 +31,6 @@ export default function FaultPanel({ at, close }: { at: Position; close: () => v
       <ActiveFaults t={t} />
     </FloatingPanel>
   );
-}
-
-/** Warns about conditions that a cluster must prevent, such as split brain, while they last. */
-export function Dangers() {
-  const language = useSettings((settings) => settings.language);
-  const dangers = useSession((session) => session.view.dangers);
-  return dangers.map((danger) => (
-    <p className="fault-danger" role="alert" key={`${danger.kind} ${danger.what}`}>
-      <strong>{dangerMessages[danger.kind][language].name}</strong>{' '}
-      {danger.kind === 'two-partitions' ? '' : danger.what} ({danger.machines.join(', ')}).{' '}
-      {dangerMessages[danger.kind][language].what}
-    </p>
-  ));
 }
 
 /** Shown beside a failed exam: faults that were already active when it started. */

@@ -21,7 +21,7 @@ export function BranchComparison() {
       ...guests.map(({ name, state, cluster }): [string, string] => {
         const votes =
           cluster &&
-          picture[cluster.quorate ? 'partitionQuorate' : 'partitionInquorate'](cluster.votes, cluster.expectedVotes);
+          `${cluster.quorate ? picture.quorate : picture.inquorate} · ${picture.votes(cluster.votes, cluster.expectedVotes)}`;
         return [name, [core.state[state], votes ?? []].flat().join(' · ')];
       }),
       ...Object.values(resources).map(({ id, places }): [string, string] => {

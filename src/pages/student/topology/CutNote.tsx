@@ -9,7 +9,7 @@ import { topologyMessages } from './messages';
 export type Cut =
   | {
       readonly kind: 'link';
-      readonly network: string;
+      readonly network?: string;
       readonly from: string;
       readonly to: string;
       readonly oneWay: boolean;
@@ -40,13 +40,13 @@ export function CutNote({ cut, close }: { cut: Cut; close: () => void }) {
     close();
   };
   return (
-    <span role="status">
+    <p className="picture-notice" role="status">
       {cut.kind === 'link'
         ? t.picture.linkIsCut(`${cut.from} ${cut.oneWay ? '→' : '–'} ${cut.to}`)
         : t.picture.cableIsOut(cut.machine, cut.network)}{' '}
       <button type="button" className="quiet-button" onClick={revert}>
         {t.undo.action}
       </button>
-    </span>
+    </p>
   );
 }

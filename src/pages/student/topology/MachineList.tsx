@@ -1,36 +1,30 @@
+import type { PublicView } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { groupByPartition } from '../../shared/state/cluster';
-import { useSession } from '../../shared/state/session';
+import { groupByPartition, siteName } from '../../shared/state/cluster';
+import { isActiveTwice, isInSplitBrain, violationsOf } from '../../shared/state/health';
+import { useSettings } from '../../shared/state/settings';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { StateMark } from '../../shared/ui/StateMark';
 import { DiskList } from '../disks/DiskList';
+import type { TopologyActions } from './actions';
+import { clientText } from './client-text';
+import { MachineFacts } from './MachineFacts';
 import { topologyMessages } from './messages';
 import { powerItems } from './power';
 import { ResourceButton } from './ResourceButton';
+import { serviceMessages } from './services/messages';
+import { replicationOf, volumeNames } from './services/service-text';
 
-/** The topology as a list, for keyboard and screen reader users. */
-export function MachineList() {
-  const t = { ...useMessages(), ...useMessages(topologyMessages) };
-  const view = useSession((session) => session.view);
-  const { partitions } = groupByPartition(view);
+/** The topology as a list, for keyboard and screen reader users. It has everything that the drawing has. */
+export default function MachineList({ view, actions }: { view: PublicView; actions: TopologyActions }) {
+  const core = useMessages();
+  const t = useMessages(topologyMessages).picture;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
-    <section className="machine-list" tabIndex={0} aria-label={t.picture.list}>
-      <ul className="island-list">
-        {partitions.length === 0 && <li>{t.picture.noCluster}</li>}
-        {partitions.map(({ id, belief, members }) => (
-          <li key={id} className={belief.quorate ? 'is-good' : 'is-bad'}>
-            {members.map(({ name }) => name).join(', ')}:{' '}
-            {(belief.quorate ? t.picture.partitionQuorate : t.picture.partitionInquorate)(
-              belief.votes,
-              belief.expectedVotes,
-            )}
-            {`, ${t.status.dc}: ${belief.dc ?? t.status.noDc}`}
-          </li>
-        ))}
-      </ul>
-      <ResourceList />
+    <section className="machine-list" tabIndex={0} aria-label={t.list}>
+      <ClusterList view={view} />
+      <ResourceList view={view} />
       <DiskList />
       <ul>
         {Object.values(view.machines).map((machine) => (
@@ -39,34 +33,15 @@ export function MachineList() {
             <button type="button" className="machine-name" onClick={() => act.showTerminal(machine.name)}>
               {machine.name}
             </button>
-            <span className="machine-state">{t.state[machine.state]}</span>
-            <ul className="nic-list">
-              {machine.nics.map((nic) => (
-                <li key={nic.name}>
-                  <span>
-                    {nic.name} {nic.network} {nic.addresses.join(' ') || t.picture.noAddress}
-                  </span>
-                  {nic.network && machine.kind === 'guest' && (
-                    <button
-                      type="button"
-                      className="quiet-button"
-                      onClick={() =>
-                        act.fault({ kind: 'cable', machine: machine.name, nic: nic.name, plugged: !nic.plugged })
-                      }
-                    >
-                      {(nic.plugged ? t.picture.cut : t.picture.plug)(machine.name, nic.network)}
-                    </button>
-                  )}
-                </li>
-              ))}
-            </ul>
-            {machine.kind === 'guest' && (
+            <span className="machine-state">{core.state[machine.state]}</span>
+            {machine.kind === 'guest' && actions.powerMenu && (
               <MenuButton
                 className="quiet-button"
-                label={t.power.label(machine.name)}
-                items={() => powerItems(machine, t)}
+                label={core.power.label(machine.name)}
+                items={() => powerItems(machine, core)}
               />
             )}
+            <MachineFacts view={view} machine={machine} actions={actions} />
           </li>
         ))}
       </ul>
@@ -74,29 +49,72 @@ export function MachineList() {
   );
 }
 
+/** What concerns several machines: violations, partitions, tickets, replication and clients. */
+function ClusterList({ view }: { view: PublicView }) {
+  const { status } = useMessages();
+  const { picture, headline, client } = useMessages(topologyMessages);
+  const services = useMessages(serviceMessages);
+  const language = useSettings((settings) => settings.language);
+  const lines = [
+    ...violationsOf(view).map(({ kind, what, machines }) => headline.violation[kind]([what], machines)),
+    ...groupByPartition(view).partitions.map((partition) => {
+      const { site, quorate, votes, expectedVotes, dc } = partition.belief;
+      const facts = [
+        isInSplitBrain(view, partition) && picture.splitBrain,
+        quorate ? picture.quorate : picture.inquorate,
+        picture.votes(votes, expectedVotes),
+        `${status.dc} ${dc ?? status.noDc}`,
+      ];
+      return `${siteName(site)} (${partition.members.map(({ name }) => name).join(', ')}): ${facts.filter(Boolean).join(', ')}`;
+    }),
+    ...view.sites.flatMap(({ site, tickets }) =>
+      tickets.map(
+        ({ name, isGranted }) =>
+          `${siteName(site)}: ${isGranted ? picture.holdsTicket(name) : `${picture.noTicket} (${name})`}`,
+      ),
+    ),
+    ...volumeNames(view).map((volume) => `DRBD ${volume}: ${replicationOf(view, volume, services).text}`),
+    ...view.clients.map((each) => {
+      const { target, status: answer, outage } = clientText(each, view.clock.now, language);
+      return `${client.name}, ${target}: ${[answer, outage].filter(Boolean).join(', ')}`;
+    }),
+  ];
+  return (
+    <ul className="island-list">
+      {lines.map((line) => (
+        <li key={line}>{line}</li>
+      ))}
+    </ul>
+  );
+}
+
 /** All resources and their locations, in configuration order. */
-function ResourceList() {
+function ResourceList({ view }: { view: PublicView }) {
   const t = useMessages(topologyMessages).resource;
-  const resources = Object.values(useSession((session) => session.view.resources));
+  const resources = Object.values(view.resources);
   if (resources.length === 0) return null;
   return (
     <>
       <h2>{t.title}</h2>
       <ul className="resource-list">
-        {resources.map((resource) => (
-          <li key={resource.id} className={resource.parent === null ? '' : 'is-member'}>
-            <ResourceButton resource={resource} state={resource.places[0]?.state ?? resource.idle ?? 'stopped'} />
-            <span className="machine-state">
-              {resource.places.length === 0
-                ? t.state[resource.idle ?? 'stopped']
-                : resource.places
-                    .map(({ machine, state, managed }) =>
-                      [machine, t.state[state], !managed && t.unmanaged].filter(Boolean).join(' '),
-                    )
-                    .join(', ')}
-            </span>
-          </li>
-        ))}
+        {resources.map((resource) => {
+          const { id, parent, places, idle, lacksTicket, movedFrom } = resource;
+          const facts = [
+            idle && t.state[idle],
+            idle === 'stopped' && lacksTicket && t.noTicket,
+            ...places.map(({ machine, state, managed }) =>
+              [machine, t.state[state], !managed && t.unmanaged].filter(Boolean).join(' '),
+            ),
+            isActiveTwice(view, resource) && t.twice,
+            movedFrom && t.movedFrom(movedFrom),
+          ];
+          return (
+            <li key={id} className={parent === null ? '' : 'is-member'}>
+              <ResourceButton resource={resource} state={places[0]?.state ?? idle ?? 'stopped'} />
+              <span className="machine-state">{facts.filter(Boolean).join(', ')}</span>
+            </li>
+          );
+        })}
       </ul>
     </>
   );

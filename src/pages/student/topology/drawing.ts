@@ -1,58 +1,30 @@
-import type { BaseType, Selection } from 'd3-selection';
-import type { Messages } from '../../messages/en';
-import type { Link } from './links';
-import type { TopologyMessages } from './messages';
-import type { Plug } from './rails';
+import { createContext, use } from 'react';
+import { EMPTY_VIEW, type PublicView } from '../../../engine/views/view';
+import type { TopologyActions } from './actions';
 
-/** Duration of transitions in real ms. */
-const MOVE_MS = 320;
-
-export interface TopologyActions {
-  select(machine: string): void;
-  selectResource(resource: string): void;
-  /** Called for an overflow badge: lists the resources that didn't fit. */
-  showAll(machine: string | null): void;
-  explainQuorum(): void;
-  openTerminal(machine: string): void;
-  powerMenu(machine: string, at: { x: number; y: number }): void;
-  toggleLink(link: Link, oneWay: boolean): void;
-  toggleCable(plug: Plug): void;
-}
-
-export interface DrawOptions {
-  readonly t: Omit<Messages, keyof TopologyMessages> & TopologyMessages;
+/** What all parts of one drawing share. */
+export interface Drawing {
+  readonly view: PublicView;
   readonly actions: TopologyActions;
-  /** The selected machine. */
-  readonly selected: string | null;
+  /** The width of one machine's column, in CSS px before scaling. */
+  readonly column: number;
+  readonly selectedMachine: string | null;
   readonly selectedResource: string | null;
-  readonly reducedMotion: boolean;
 }
 
-export type Group<Datum> = Selection<SVGGElement, Datum, BaseType, unknown>;
+export const DrawingContext = createContext<Drawing>({
+  view: EMPTY_VIEW,
+  actions: {},
+  column: 0,
+  selectedMachine: null,
+  selectedResource: null,
+});
 
-export function layer(root: Selection<SVGSVGElement, unknown, null, undefined>, name: string): Group<unknown> {
-  const existing = root.select<SVGGElement>(`g.${name}`);
-  return (existing.empty() ? root.append('g').attr('class', name) : existing) as unknown as Group<unknown>;
-}
+export const useDrawing = (): Drawing => use(DrawingContext);
 
-export const duration = ({ reducedMotion }: DrawOptions): number => (reducedMotion ? 0 : MOVE_MS);
+/** Columns narrower than this get shorter labels. */
+export const NARROW = 124;
 
-/** Makes SVG elements operable as buttons by mouse and keyboard. */
-export function makeButton<Datum>(
-  group: Group<Datum>,
-  onActivate: (event: MouseEvent | KeyboardEvent, datum: Datum) => void,
-): void {
-  group
-    .attr('role', 'button')
-    .attr('tabindex', 0)
-    .on('click', (event: MouseEvent, datum) => {
-      event.stopPropagation();
-      onActivate(event, datum);
-    })
-    .on('keydown', (event: KeyboardEvent, datum) => {
-      if (event.key !== 'Enter' && event.key !== ' ') return;
-      event.preventDefault();
-      event.stopPropagation();
-      onActivate(event, datum);
-    });
-}
+/** Joins the class names that apply. */
+export const classes = (...names: readonly (string | false | null | undefined)[]): string =>
+  names.filter(Boolean).join(' ');

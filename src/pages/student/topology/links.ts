@@ -1,81 +1,89 @@
-import type { FaultView, MachineView, PublicView } from '../../../engine/views/view';
-import type { Fault, FaultOf } from '../../../faults/fault';
+import type { MachineView, PublicView } from '../../../engine/views/view';
+import type { Fault } from '../../../faults/fault';
 import { clusterNetwork } from '../../shared/state/cluster';
-import type { Card } from './cards';
-import type { Point } from './point';
+import type { Row, Span } from './arrange';
 
-/** The connection between two machines on the cluster network. */
+/** The connection between two machines, over the networks that their cluster uses. */
 export interface Link {
-  readonly id: string;
-  readonly network: string;
-  readonly from: Card;
-  readonly to: Card;
-  /** `poor` means delay or partial packet loss. */
+  /** Absent if it runs over several networks. */
+  readonly network: string | undefined;
+  readonly from: string;
+  readonly to: string;
+  /** `poor` means delay, packet loss, or that only some of its networks are cut. */
   readonly state: 'up' | 'cut' | 'poor' | 'idle';
   /** The requests that would restore the link. */
   readonly repairs: readonly Fault[];
-  /** The midpoint, moved off the straight line if that would pass behind a card. */
-  readonly middle: Point;
 }
 
-/** With more machines than this, only links between neighbours and faulty links are drawn. */
-const FULL_MESH_MAX = 5;
+/** Up to this many nodes have all their links drawn. Beyond it, neighbours only. */
+const FULL_MESH_MAX = 4;
 
-export function linksOf(view: PublicView, cards: readonly Card[], height: number): Link[] {
-  const network = clusterNetwork(view);
-  if (!network) return [];
-  const links: Link[] = [];
-  for (const [index, from] of cards.entries()) {
-    for (const to of cards.slice(index + 1)) {
-      const [a, b] = [from.machine.name, to.machine.name];
-      const connected = isConnected(from.machine, network) && isConnected(to.machine, network);
-      const faults = view.faults.filter((fault) => affectsLink(fault, network, a, b));
-      const repairs = view.repairs.filter((repair) => repair.kind === 'link' && affectsLink(repair, network, a, b));
-      const isFiltered = view.blocks.some(
-        (block) => block.services.includes('corosync') && affectsLink(block, network, a, b),
-      );
-      const state = isFiltered ? 'cut' : stateOf(faults, connected);
-      const behind = cards.find((card) => card !== from && card !== to && isCrossed(card, from, to));
-      if (behind && faults.length === 0 && !isFiltered && cards.length > FULL_MESH_MAX) continue;
-      const middle = behind ? detourAround(behind, height) : { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-      links.push({ id: [a, b].sort().join(':'), network, from, to, state, repairs, middle });
-    }
-  }
-  return links;
-}
+/** The engine leaves network faults out of the view under these locks, so no link may be called intact. */
+export const isNetworkHidden = ({ locked }: PublicView): boolean =>
+  locked.includes('faults') || locked.includes('causes');
 
-/** A point just outside a card, on the side facing the centre of the diagram. */
-function detourAround(card: Card, height: number): Point {
-  const offset = card.height / 2 + 8;
-  return { x: card.x, y: card.y < height / 2 ? card.y + offset : card.y - offset };
-}
+type Ends = Partial<Record<'network' | 'from' | 'to', string | null>>;
 
-/** Whether the straight line between two points passes behind `card`, tested by sampling. */
-function isCrossed(card: Card, from: Point, to: Point): boolean {
-  const steps = 24;
-  return Array.from({ length: steps - 1 }, (_, index) => (index + 1) / steps).some(
-    (share) =>
-      Math.abs(from.x + (to.x - from.x) * share - card.x) < card.width / 2 &&
-      Math.abs(from.y + (to.y - from.y) * share - card.y) < card.height / 2,
-  );
-}
-
-function stateOf(faults: readonly FaultView[], connected: boolean): Link['state'] {
-  if (faults.some(({ verdict, flaps, now }) => verdict === 'drop' && !(flaps && now === 'pass'))) return 'cut';
-  if (faults.length > 0) return 'poor';
-  return connected ? 'up' : 'idle';
-}
-
-function affectsLink(
-  fault: Pick<FaultView, 'network' | 'from' | 'to'> | FaultOf<'link'>,
-  network: string,
-  a: string,
-  b: string,
-): boolean {
+function affects(fault: Ends, network: string, a: string, b: string): boolean {
   const leads = (from: string, to: string) => (fault.from ?? from) === from && (fault.to ?? to) === to;
   return (fault.network ?? network) === network && (leads(a, b) || leads(b, a));
 }
 
-function isConnected(machine: MachineView, network: string): boolean {
-  return machine.nics.some((nic) => nic.network === network && nic.plugged && nic.up && nic.addresses.length > 0);
+const isOn = ({ power, nics }: MachineView, network: string): boolean =>
+  power === 'running' && nics.some((nic) => nic.network === network && nic.up && nic.addresses.length > 0);
+
+const isUnplugged = ({ nics }: MachineView, network: string): boolean => {
+  const own = nics.filter((nic) => nic.network === network);
+  return own.length > 0 && own.every(({ plugged }) => !plugged);
+};
+
+function stateOn(view: PublicView, network: string, a: MachineView, b: MachineView): Link['state'] {
+  const faults = view.faults.filter((fault) => affects(fault, network, a.name, b.name));
+  const isFiltered = view.blocks.some(
+    (block) => block.services.includes('corosync') && affects(block, network, a.name, b.name),
+  );
+  const drops = faults.some(({ verdict, flaps, lossPercent, now }) =>
+    flaps ? now !== 'pass' : verdict === 'drop' && lossPercent === undefined,
+  );
+  if (isFiltered || drops) return 'cut';
+  if (faults.length > 0) return 'poor';
+  return [a, b].every((machine) => isOn(machine, network) && !isUnplugged(machine, network)) ? 'up' : 'idle';
 }
+
+export function linkBetween(view: PublicView, a: MachineView, b: MachineView): Link {
+  const members = Object.values(view.machines).filter(({ site }) => site !== undefined && site === (a.site ?? b.site));
+  const rings = [...new Set(members.flatMap((machine) => machine.rings ?? []))];
+  const networks = rings.length > 0 ? rings : [clusterNetwork(view) ?? ''];
+  const states = new Set(networks.map((network) => stateOn(view, network, a, b)));
+  const [only = 'idle'] = states;
+  return {
+    network: networks.length === 1 ? networks[0] : undefined,
+    from: a.name,
+    to: b.name,
+    state: states.size === 1 ? only : states.has('up') || states.has('poor') ? 'poor' : 'cut',
+    repairs: view.repairs.filter(
+      (repair) => repair.kind === 'link' && networks.some((network) => affects(repair, network, a.name, b.name)),
+    ),
+  };
+}
+
+/** The links that are drawn below a row: those between corosync nodes of one cluster. */
+export function linksIn(view: PublicView, { columns }: Row): (Link & { readonly span: Span })[] {
+  if (isNetworkHidden(view)) return [];
+  const nodes = [...columns.entries()].filter(([, { site, remote }]) => site !== '' && !remote);
+  return nodes.flatMap(([from, a]) => {
+    const peers = nodes.filter(([, { site }]) => site === a.site);
+    const size = Object.values(view.machines).filter(({ site }) => site === a.site).length;
+    return peers
+      .filter(([to]) => to > from && (size <= FULL_MESH_MAX || to === from + 1))
+      .map(([to, b]) => ({ ...linkBetween(view, a.machine, b.machine), span: { from, to } }));
+  });
+}
+
+/** Those of `others` that a machine is cut off from. */
+export const cutOffFrom = (view: PublicView, machine: MachineView, others: readonly MachineView[]): string[] =>
+  view.faults.length + view.blocks.length === 0
+    ? []
+    : others.flatMap((other) =>
+        other !== machine && linkBetween(view, machine, other).state === 'cut' ? other.name : [],
+      );

@@ -14,7 +14,7 @@ const ACTIONS: Partial<Record<MachineView['power'], readonly Offered[]>> = {
 const HARMFUL: readonly Offered[] = ['off', 'reset', 'crash'];
 
 /** The power actions available in a machine's current state. */
-export function powerItems(machine: MachineView, t: Pick<Messages, 'power'>): MenuItem[] {
+export function powerItems(machine: MachineView, t: Messages): MenuItem[] {
   return (ACTIONS[machine.power] ?? ['off', 'reset']).map((action) => ({
     label: t.power[action],
     danger: HARMFUL.includes(action) && machine.power !== 'crashed',

@@ -1,0 +1,27 @@
+import type { World } from '../../world/world';
+import { clientsOf } from './client-probe';
+import { disksOf } from './disks';
+import { Projector } from './projector';
+import { resourcesOf } from './resources';
+import { EMPTY_VIEW, type PublicView } from './view';
+
+/**
+ * A view of a world that the topology can draw without an engine. `earlier` holds the worlds that led to it, oldest
+ * first; the client's outages are measured on them.
+ */
+export function sceneViewOf(world: World, earlier: readonly World[] = []): PublicView {
+  const projector = new Projector(() => {});
+  const machines = projector.machines(world);
+  return {
+    ...EMPTY_VIEW,
+    clock: { ...EMPTY_VIEW.clock, now: world.now, epoch: world.epoch },
+    machines,
+    networks: projector.networks(world),
+    ...resourcesOf(world, machines),
+    clients: clientsOf(world, earlier.toReversed()),
+    disks: disksOf(world),
+    faults: world.faults,
+    blocks: projector.blocks(world),
+    dangers: world.watch?.standing ?? [],
+  };
+}

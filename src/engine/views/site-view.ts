@@ -1,0 +1,26 @@
+/** A fence device that can act on a node. */
+export interface FencePath {
+  /** The device's resource id, or `watchdog`. */
+  readonly device: string;
+  /** False if the cluster will only find out by asking the device. */
+  readonly isCertain: boolean;
+}
+
+/** A Pacemaker Remote node or guest node. */
+export interface RemoteView {
+  readonly machine: string;
+  readonly kind: 'remote' | 'guest';
+  /** The cluster node that holds its connection; null while there is none. */
+  readonly host: string | null;
+  readonly state: 'member' | 'standby' | 'maintenance' | 'unclean' | 'offline';
+}
+
+/** What one running cluster's configuration says about the cluster as a whole. */
+export interface SiteView {
+  /** As in `ClusterView.site`. */
+  readonly site: string;
+  /** By machine; `off` with stonith-enabled=false; null if the lab withholds it. */
+  readonly fencing: Readonly<Record<string, readonly FencePath[]>> | 'off' | null;
+  readonly tickets: readonly { readonly name: string; readonly isGranted: boolean }[];
+  readonly remotes: readonly RemoteView[];
+}

@@ -1,0 +1,20 @@
+import type { DiskAccess } from '../../../engine/views/disk-view';
+import './disks.css';
+
+const CIRCLE = 'M0 -4.5a4.5 4.5 0 1 0 .01 0z';
+const SHAPES: Record<DiskAccess, string> = {
+  attached: CIRCLE,
+  mounted: CIRCLE,
+  waiting: 'M-4.5 -5h9L-4.5 5h9z',
+  fenced: `${CIRCLE}M-3 3L3 -3`,
+  lost: 'M-4 -4L4 4M4 -4L-4 4',
+};
+
+/** How a machine can use a shared disk. */
+export function DiskMark({ access }: { access: DiskAccess }) {
+  return (
+    <svg className={`disk-mark is-${access}`} viewBox="-6 -6 12 12" aria-hidden="true">
+      <path d={SHAPES[access]} />
+    </svg>
+  );
+}

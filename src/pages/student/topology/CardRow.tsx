@@ -1,0 +1,99 @@
+import type { MachineView } from '../../../engine/views/view';
+import { useMessages } from '../../messages';
+import { siteName } from '../../shared/state/cluster';
+import { isInSplitBrain } from '../../shared/state/health';
+import { type Frame, over, type Row } from './arrange';
+import { Control } from './Control';
+import { classes, NARROW, useDrawing } from './drawing';
+import { Glyph } from './Glyph';
+import { LinkArcs } from './LinkArcs';
+import { cutOffFrom, linksIn } from './links';
+import { MachineCard } from './MachineCard';
+import { topologyMessages } from './messages';
+
+interface CardRowProps {
+  readonly row: Row;
+  /** The height that each card reserves for resources. */
+  readonly room: number;
+  readonly hasTitles: boolean;
+  /** All machines that are in use, in any row. */
+  readonly drawn: readonly MachineView[];
+}
+
+/** A row of cards, inside the outlines of their partitions and above their links. */
+export function CardRow({ row, room, hasTitles, drawn }: CardRowProps) {
+  const { view } = useDrawing();
+  const links = linksIn(view, row);
+  const withoutLinkTo = ({ name }: MachineView) =>
+    drawn.filter(
+      (other) => !links.some(({ from, to }) => [from, to].includes(name) && [from, to].includes(other.name)),
+    );
+  return (
+    <>
+      <div className={classes('card-row', row.sites.some(({ site }) => site !== '') && 'has-cluster')}>
+        {hasTitles && row.sites.map((span) => <SiteTitle key={span.site} span={span} />)}
+        {row.frames.map((frame) => (
+          <PartitionFrame key={frame.from} frame={frame} />
+        ))}
+        {row.columns.map((column, at) => (
+          <div key={column.machine.name} className="card-cell" style={over({ from: at, to: at })}>
+            <MachineCard
+              column={column}
+              room={room}
+              cutOff={cutOffFrom(view, column.machine, withoutLinkTo(column.machine))}
+            />
+          </div>
+        ))}
+      </div>
+      <LinkArcs links={links} />
+    </>
+  );
+}
+
+/** A cluster's name and tickets. */
+function SiteTitle({ span }: { span: Row['sites'][number] }) {
+  const t = useMessages(topologyMessages).picture;
+  const { view } = useDrawing();
+  const tickets = view.sites.find(({ site }) => site === span.site)?.tickets ?? [];
+  const granted = tickets.filter(({ isGranted }) => isGranted);
+  return (
+    <p className="site-title" style={over(span)}>
+      <strong>{siteName(span.site)}</strong>
+      {granted.map(({ name }) => (
+        <span
+          key={name}
+          className={classes('ticket', view.dangers.some(({ what }) => what === name) && 'is-twice')}
+          data-slide={`ticket ${name}`}
+          data-place={span.site}
+          title={t.holdsTicket(name)}
+        >
+          <Glyph name="ticket" />
+          <span>{name}</span>
+        </span>
+      ))}
+      {tickets.length > 0 && granted.length === 0 && <span className="ticket is-absent">{t.noTicket}</span>}
+    </p>
+  );
+}
+
+function PartitionFrame({ frame }: { frame: Frame }) {
+  const t = useMessages(topologyMessages).picture;
+  const { view, actions, column } = useDrawing();
+  const { belief, members } = frame.partition;
+  const isSplit = isInSplitBrain(view, frame.partition);
+  const word = isSplit ? t.splitBrain : belief.quorate ? t.quorate : t.inquorate;
+  const full = `${word} · ${t.votes(belief.votes, belief.expectedVotes)}`;
+  const isNarrow = (frame.to - frame.from + 1) * column < NARROW + 12;
+  const text = isNarrow ? `${word} ${belief.votes}/${belief.expectedVotes}` : full;
+  return (
+    <div className={classes('hull', isSplit ? 'is-split' : !belief.quorate && 'is-blocked')} style={over(frame)}>
+      <Control
+        className="hull-votes"
+        title={`${members.map(({ name }) => name).join(', ')}: ${full}`}
+        onClick={actions.explainQuorum}
+      >
+        {frame.isContinued ? t.samePartition(members[0]?.name ?? '') : text}
+      </Control>
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+import type { ReactNode } from 'react';
+import type { PublicView } from '../../../engine/views/view';
+import { useMessages } from '../../messages';
+import { Glyph } from './Glyph';
+import { headlineOf } from './headline-text';
+import { topologyMessages } from './messages';
+
+/** The cluster's state in two lines. Its height never changes, so that the cards below it stay where they are. */
+export function Headline({ view, children }: { view: PublicView; children?: ReactNode }) {
+  const { tone, title, detail } = headlineOf(view, useMessages(topologyMessages));
+  return (
+    <div className={`picture-head tone-${tone}`}>
+      <p
+        key={tone === 'danger' ? 'alert' : 'status'}
+        role={tone === 'danger' ? 'alert' : 'status'}
+        title={`${title}\n${detail}`}
+      >
+        <strong>
+          {tone === 'danger' && <Glyph name="warning" />}
+          {title}
+        </strong>{' '}
+        <span>{detail}</span>
+      </p>
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,92 @@
+import type { ReactNode } from 'react';
+import { useMessages } from '../../messages';
+import { StateMark } from '../../shared/ui/StateMark';
+import { DiskMark } from '../disks/DiskMark';
+import { diskMessages } from '../disks/messages';
+import { Explanation } from '../why/Explanation';
+import { Glyph } from './Glyph';
+import { LINK_GLYPHS } from './LinkArcs';
+import { legendMessages } from './legend-messages';
+import { topologyMessages } from './messages';
+import { PLUG_GLYPHS } from './NetworkRails';
+import { ResourceMark } from './ResourceMark';
+import './legend.css';
+
+const keysOf = <Key extends string>(record: Record<Key, unknown>) => Object.keys(record) as Key[];
+
+/** Explains every symbol of the topology. */
+export default function Legend() {
+  const core = useMessages();
+  const { picture, resource } = useMessages(topologyMessages);
+  const { access } = useMessages(diskMessages);
+  const t = useMessages(legendMessages);
+  const section = (title: string, items: readonly (readonly [ReactNode, string])[], isShort = false) => (
+    <>
+      <h3>{title}</h3>
+      <ul className={isShort ? 'legend-items is-short' : 'legend-items'}>
+        {items.map(([symbol, text]) => (
+          <li key={text}>
+            <span className="legend-symbol" aria-hidden="true">
+              {symbol}
+            </span>
+            {text}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+  // biome-ignore-start lint/correctness/useJsxKeyInIterable: the symbols are values in a table, not siblings
+  return (
+    <Explanation className="legend" title={picture.legend}>
+      {section(t.partitions, [
+        [<span className="hull" />, t.quorate],
+        [<span className="hull is-blocked" />, t.inquorate],
+        [<span className="hull is-split" />, t.splitBrain],
+        [<span className="card-dc">DC</span>, picture.dc],
+      ])}
+      {section(
+        t.machines,
+        keysOf(core.state).map((state) => [<StateMark state={state} />, core.state[state]]),
+        true,
+      )}
+      {section(
+        resource.title,
+        keysOf(resource.state).map((state) => [<ResourceMark state={state} />, resource.state[state]]),
+        true,
+      )}
+      {section(t.network, [
+        ...keysOf(LINK_GLYPHS).map(
+          (state) =>
+            [
+              <span className={`link-handle link-${state}`}>
+                <Glyph name={LINK_GLYPHS[state]} />
+              </span>,
+              t.link[state],
+            ] as const,
+        ),
+        ...keysOf(PLUG_GLYPHS).map(
+          (state) =>
+            [
+              <span className={`plug plug-${state}`}>
+                <Glyph name={PLUG_GLYPHS[state]} />
+              </span>,
+              t.plug[state],
+            ] as const,
+        ),
+      ])}
+      {section(t.services, [
+        [<Glyph name="client" />, t.client],
+        [<Glyph name="bolt" />, t.fence],
+        [<Glyph name="disk" />, t.drbd],
+        [<Glyph name="ticket" />, t.ticket],
+      ])}
+      {section(
+        t.disks,
+        keysOf(access).map((state) => [<DiskMark access={state} />, access[state]]),
+        true,
+      )}
+      <p>{t.keys}</p>
+    </Explanation>
+  );
+  // biome-ignore-end lint/correctness/useJsxKeyInIterable: end of the table
+}

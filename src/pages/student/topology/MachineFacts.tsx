@@ -1,0 +1,81 @@
+import type { MachineView, PublicView } from '../../../engine/views/view';
+import { useMessages } from '../../messages';
+import type { TopologyActions } from './actions';
+import { fencingOf } from './FenceRail';
+import { fenceText } from './fence-text';
+import { isNetworkHidden, linkBetween } from './links';
+import { topologyMessages } from './messages';
+import { serviceMessages } from './services/messages';
+import { serverText } from './services/service-text';
+import './facts.css';
+
+interface FactsProps {
+  readonly view: PublicView;
+  readonly machine: MachineView;
+  readonly actions: TopologyActions;
+}
+
+/** In words, everything that the topology draws on and below a machine's card. */
+export function MachineFacts({ view, machine, actions }: FactsProps) {
+  const t = useMessages(topologyMessages);
+  const services = useMessages(serviceMessages);
+  const { name, fence, qdevice, drbd = [] } = machine;
+  const site = view.sites.find(
+    (each) => each.site === machine.site || each.remotes.some((remote) => remote.machine === name),
+  );
+  const remote = site?.remotes.find((each) => each.machine === name);
+  const fencing = fencingOf(view, site?.site ?? '');
+  const paths = fencing === null || fencing === 'off' ? null : (fencing[name] ?? []);
+  const devices = paths?.map(({ device }) => device).join(', ') ?? '';
+  const fenced = fence && fenceText(fence, t);
+  const facts = [
+    fenced && `${fenced.who}. ${fenced.why}`,
+    remote && t.picture.remote(remote.kind, remote.host),
+    serverText(view, machine, services),
+    fencing === 'off' && t.fence.disabled,
+    paths &&
+      (devices
+        ? (paths.some(({ isCertain }) => isCertain) ? t.fence.can : t.fence.may)(name, devices)
+        : t.fence.cannot(name)),
+    qdevice && `${services.role.qnetd} (${qdevice.algorithm}): ${services.qdevice[qdevice.state]}`,
+    ...drbd.map((copy) => `DRBD ${copy.name}: ${copy.role}, ${copy.disk}`),
+  ];
+  const canCut = machine.kind === 'guest' && !isNetworkHidden(view);
+  const links = Object.values(canCut ? view.machines : {})
+    .filter((other) => other !== machine && other.kind === 'guest')
+    .map((other) => ({ other, link: linkBetween(view, machine, other) }))
+    .filter(
+      ({ other, link }) =>
+        (machine.site !== undefined && other.site === machine.site) || link.repairs.length > 0 || link.state === 'cut',
+    );
+  return (
+    <ul className="machine-facts">
+      {facts.map((fact) => fact && <li key={fact}>{fact}</li>)}
+      {machine.nics.map((nic) => (
+        <li key={nic.name}>
+          <code>
+            {nic.name} {nic.network} {nic.addresses.join(' ') || t.picture.noAddress}
+            {!nic.plugged && ` (${t.picture.unplugged})`}
+          </code>
+          {nic.network && !nic.kind && canCut && (
+            <button type="button" className="quiet-button" onClick={() => actions.toggleCable?.(name, nic)}>
+              {(nic.plugged ? t.picture.cut : t.picture.plug)(name, nic.network)}
+            </button>
+          )}
+        </li>
+      ))}
+      {links.map(({ link }) => (
+        <li key={link.to}>
+          {t.picture.linkState(name, link.to, t.picture.link[link.state])}
+          <button
+            type="button"
+            className="quiet-button"
+            onClick={(event) => actions.toggleLink?.(link, event.shiftKey)}
+          >
+            {(link.repairs.length > 0 ? t.picture.healLink : t.picture.cutLink)(name, link.to)}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,16 @@
+import type { NicView } from '../../../engine/views/view';
+import type { Link } from './links';
+
+/** What the controls of the topology do. A part whose action is missing is drawn, but is not a control. */
+export interface TopologyActions {
+  select?(machine: string): void;
+  selectResource?(resource: string): void;
+  selectDisk?(disk: string): void;
+  /** Lists what did not fit into the drawing. */
+  showList?(): void;
+  explainQuorum?(): void;
+  openTerminal?(machine: string): void;
+  powerMenu?(machine: string, at: { x: number; y: number }): void;
+  toggleLink?(link: Link, oneWay: boolean): void;
+  toggleCable?(machine: string, nic: NicView): void;
+}

@@ -1,0 +1,19 @@
+import type { Language } from '../../../engine/ports';
+import type { ClientView } from '../../../engine/views/view';
+import type { Millis } from '../../../world/time';
+import { preciseDuration } from '../../shared/time-text';
+import { topologyMessages } from './messages';
+
+export function clientText(client: ClientView, now: Millis, language: Language) {
+  const t = topologyMessages[language].client;
+  const { address, port, servedBy, holders, downSince, lastOutage } = client;
+  const isConflict = holders.length > 1;
+  const down = downSince === null ? t.silent : t.downFor(preciseDuration(now - downSince, language, 0));
+  return {
+    target: port === null ? `ping ${address}` : `${address.includes(':') ? `[${address}]` : address}:${port}`,
+    isWell: servedBy !== null && !isConflict,
+    status: isConflict ? t.conflict(holders.length) : servedBy === null ? down : t.answers(servedBy),
+    outage:
+      lastOutage && servedBy !== null ? t.lastOutage(preciseDuration(lastOutage.to - lastOutage.from, language)) : '',
+  };
+}

@@ -1,0 +1,64 @@
+import type { PublicView } from '../../../engine/views/view';
+import { groupByPartition, partitionCount, siteName } from '../../shared/state/cluster';
+import { sitesWithoutQuorum, violationsOf } from '../../shared/state/health';
+import { summarizeResources } from '../../shared/state/resource-summary';
+import type { TopologyMessages } from './messages';
+
+export interface HeadlineText {
+  /** `danger` is a safety violation, `bad` a failure that the cluster has not overcome. */
+  readonly tone: 'danger' | 'bad' | 'warn' | 'good' | 'plain';
+  readonly title: string;
+  readonly detail: string;
+}
+
+/** The most important thing to know about the cluster right now. */
+export function headlineOf(view: PublicView, { headline: t, resource: counts }: TopologyMessages): HeadlineText {
+  const violations = violationsOf(view);
+  const [worst] = violations;
+  if (worst) {
+    const title = violations.some(({ isSplitBrain }) => isSplitBrain) ? t.splitBrain : t.danger;
+    const same = violations.filter(({ kind }) => kind === worst.kind).map(({ what }) => what);
+    return { tone: 'danger', title, detail: t.violation[worst.kind](same, worst.machines) };
+  }
+  const machines = Object.values(view.machines);
+  const resources = Object.values(view.resources);
+  const { partitions } = groupByPartition(view);
+  const nodes = machines.filter(({ site, cluster }) => site ?? cluster);
+  if (partitions.length === 0) return { tone: 'plain', title: nodes.length > 0 ? t.stopped : t.noCluster, detail: '' };
+
+  const unsafe = machines.find(({ fence, state }) => state === 'unclean' || (fence && fence.state !== 'done'));
+  if (unsafe) {
+    const title = (unsafe.fence?.state === 'pending' ? t.fencing : t.notFenced)(unsafe.name);
+    return { tone: 'bad', title, detail: t.waitsForFencing };
+  }
+  const { running, total, failed } = summarizeResources(view);
+  const count = total > 0 ? counts.running(running, total) : '';
+  if (sitesWithoutQuorum(view).length > 0) return { tone: 'bad', title: t.noQuorum, detail: count };
+  // The others still list a node that has died until the token times out.
+  const silent = nodes.find(
+    ({ name, cluster }) => !cluster && partitions.some(({ belief }) => belief.members.includes(name)),
+  );
+  if (silent) return { tone: 'bad', title: t.down(silent.name), detail: t.unnoticed };
+  const broken = resources.find(
+    ({ kind, idle, places }) =>
+      kind !== 'group' &&
+      [idle, ...places.map(({ state }) => state)].some((state) => state === 'failed' || state === 'blocked'),
+  );
+  if (broken) return { tone: 'bad', title: t.failed(broken.id), detail: count };
+
+  const online = nodes.filter(({ cluster, state }) => cluster?.quorate && state !== 'joining').length;
+  const summary = [t.online(online, nodes.length), count].filter(Boolean).join(' · ');
+  const moved = resources.find(({ movedFrom }) => movedFrom);
+  const fenced = machines.find(({ fence }) => fence);
+  const story = [
+    fenced && t.fenced(fenced.name),
+    moved && t.failedOver(moved.id.replace(/@.*/, ''), moved.places[0]?.machine ?? ''),
+    !fenced && !moved && partitionCount(partitions) > 0 && t.partitioned,
+  ].filter(Boolean);
+  if (story.length > 0) return { tone: 'warn', title: story.join(' · '), detail: summary };
+  const isWell = online === nodes.length && running === total && failed === 0;
+  const [holder] = view.sites.flatMap(({ site, tickets }) =>
+    tickets.flatMap(({ name, isGranted }) => (isGranted ? t.holder(siteName(site), name) : [])),
+  );
+  return { tone: isWell ? 'good' : 'warn', title: holder ?? (isWell ? t.healthy : t.degraded), detail: summary };
+}

@@ -1,0 +1,57 @@
+import type { Catalog } from '../../messages/catalog';
+
+const en = {
+  partitions: 'Partitions',
+  quorate: 'Nodes that hear each other and have quorum',
+  inquorate: 'Nodes that hear each other but lack quorum',
+  splitBrain: 'Split brain: several partitions act on their own',
+  machines: 'Machines',
+  network: 'Network',
+  link: {
+    up: 'Link between two nodes. Click to cut it.',
+    idle: 'Link with one end down',
+    poor: 'Link with packet loss, delay or a failed ring',
+    cut: 'Cut link. Click to restore it.',
+  },
+  plug: {
+    up: 'Interface that is up. Click to unplug its cable.',
+    down: 'Interface that is down',
+    unplugged: 'Unplugged cable. Click to plug it in.',
+  },
+  services: 'Services',
+  client: 'A client that keeps trying a virtual IP. The arrow points to the node that answers.',
+  fence: 'Fence device. Below a node: the devices that can fence it, dashed if the cluster has yet to ask them.',
+  drbd: 'DRBD replica with its role and disk state. The arrow shows where the data flows.',
+  ticket: 'Ticket. Only the site that holds it may run the service.',
+  disks: 'Shared disks',
+  keys: 'A key is a node’s SCSI reservation key. The key of the reservation’s holder is bold.',
+};
+
+const ko: typeof en = {
+  partitions: '파티션',
+  quorate: '서로 통신하며 쿼럼이 있는 노드',
+  inquorate: '서로 통신하지만 쿼럼이 없는 노드',
+  splitBrain: '스플릿 브레인: 여러 파티션이 따로 동작',
+  machines: '머신',
+  network: '네트워크',
+  link: {
+    up: '노드 사이의 링크. 클릭하면 끊습니다.',
+    idle: '한쪽이 다운된 링크',
+    poor: '패킷 손실, 지연, 일부 링 장애가 있는 링크',
+    cut: '끊긴 링크. 클릭하면 복구합니다.',
+  },
+  plug: {
+    up: '동작 중인 인터페이스. 클릭하면 케이블을 뽑습니다.',
+    down: '다운된 인터페이스',
+    unplugged: '뽑힌 케이블. 클릭하면 다시 꽂습니다.',
+  },
+  services: '서비스',
+  client: '가상 IP에 계속 접속하는 클라이언트. 화살표는 응답하는 노드를 가리킵니다.',
+  fence: '펜스 장치. 노드 아래에는 그 노드를 펜싱할 수 있는 장치가 나오며, 아직 확인되지 않았으면 점선입니다.',
+  drbd: 'DRBD 복제본의 역할과 디스크 상태. 화살표는 복제 방향입니다.',
+  ticket: '티켓. 티켓을 가진 사이트만 서비스를 실행할 수 있습니다.',
+  disks: '공유 디스크',
+  keys: '키는 노드의 SCSI 예약 키입니다. 예약을 보유한 노드의 키는 굵게 표시합니다.',
+};
+
+export const legendMessages: Catalog<typeof en> = { en, ko };

@@ -1,0 +1,27 @@
+import { act } from '../../shared/state/actions';
+import { type Session, useSession } from '../../shared/state/session';
+import type { TopologyActions } from './actions';
+import type { Cut } from './CutNote';
+
+const select = (selection: Session['selection']) => useSession.setState({ selection });
+
+/** The topology's controls, acting on the running lab. `onCut` gets what a click has cut, or null after a repair. */
+export function liveActions(onCut: (cut: Cut | null) => void) {
+  return {
+    select: (machine) => select({ kind: 'machine', machine }),
+    selectResource: (resource) => select({ kind: 'resource', resource }),
+    selectDisk: (disk) => select({ kind: 'disk', disk }),
+    explainQuorum: () => select({ kind: 'quorum' }),
+    openTerminal: act.showTerminal,
+    async toggleLink({ network, from, to, repairs }, oneWay) {
+      const link = { kind: 'link', ...(network !== undefined && { network }), from, to, oneWay } as const;
+      for (const repair of repairs) await act.fault(repair);
+      const isCut = repairs.length === 0 && (await act.fault({ ...link, cut: true })) === 'done';
+      onCut(isCut ? link : null);
+    },
+    async toggleCable(machine, { name: nic, network, plugged }) {
+      const result = await act.fault({ kind: 'cable', machine, nic, plugged: !plugged });
+      onCut(plugged && result === 'done' ? { kind: 'cable', machine, nic, network: network ?? '' } : null);
+    },
+  } satisfies TopologyActions;
+}

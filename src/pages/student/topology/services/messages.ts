@@ -1,0 +1,43 @@
+import type { Catalog } from '../../../messages/catalog';
+
+const en = {
+  drbd: {
+    down: 'down',
+    replicating: (from: string) => `replicating from ${from}`,
+    inSync: 'connected, no primary',
+    dualPrimary: 'connected, dual-primary',
+    syncing: (to: string, percent: number) => `syncing to ${to}: ${percent}%`,
+    paused: (percent: number) => `sync paused at ${percent}%`,
+    connecting: 'not replicating: waiting for the peer',
+    standAlone: 'not replicating: StandAlone',
+    diverged: 'split brain: the copies have diverged',
+  },
+  role: { qnetd: 'quorum device', arbitrator: 'booth arbitrator', target: 'iSCSI target' },
+  notServing: (role: string) => `${role}, not running`,
+  qdevice: { vote: 'has the vote', 'no-vote': 'no vote', disconnected: 'unreachable' },
+  booth: 'boothd',
+  lease: (ticket: string, site: string | null) => `${ticket} → ${site ?? 'no site'}`,
+};
+
+export type ServiceMessages = typeof en;
+
+const ko: ServiceMessages = {
+  drbd: {
+    down: '정지됨',
+    replicating: (from) => `${from}에서 복제 중`,
+    inSync: '연결됨, Primary 없음',
+    dualPrimary: '연결됨, 듀얼 Primary',
+    syncing: (to, percent) => `${to} 동기화 중 ${percent}%`,
+    paused: (percent) => `동기화 일시 중지 (${percent}%)`,
+    connecting: '복제 중단: 피어를 기다리는 중',
+    standAlone: '복제 중단: StandAlone',
+    diverged: '스플릿 브레인: 양쪽 데이터가 서로 다름',
+  },
+  role: { qnetd: '쿼럼 장치', arbitrator: 'booth 중재자', target: 'iSCSI 타깃' },
+  notServing: (role) => `${role}, 정지됨`,
+  qdevice: { vote: '표 받음', 'no-vote': '표 없음', disconnected: '연결 끊김' },
+  booth: 'boothd',
+  lease: (ticket, site) => `${ticket} → ${site ?? '보유 사이트 없음'}`,
+};
+
+export const serviceMessages: Catalog<ServiceMessages> = { en, ko };

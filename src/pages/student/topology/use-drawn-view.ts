@@ -1,0 +1,32 @@
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { PublicView } from '../../../engine/views/view';
+import { useSession } from '../../shared/state/session';
+
+/** The live view, but only as often as something that is drawn changes. Its clock alone changes 20 times a second. */
+export function useDrawnView(): PublicView {
+  const parts = useSession(
+    useShallow(({ view }) => {
+      const { machines, networks, resources, sites, clients, disks, faults, blocks, repairs, locked, dangers, hold } =
+        view;
+      const second = clients.some(({ downSince }) => downSince !== null) && Math.floor(view.clock.now / 1000);
+      return [
+        machines,
+        networks,
+        resources,
+        sites,
+        clients,
+        disks,
+        faults,
+        blocks,
+        repairs,
+        locked,
+        dangers,
+        hold,
+        second,
+      ];
+    }),
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: read again when a drawn part has changed
+  return useMemo(() => useSession.getState().view, [parts]);
+}
