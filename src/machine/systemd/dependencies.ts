@@ -27,17 +27,19 @@ export type DependencyKind =
  */
 export class UnitGraph {
   readonly #known = new Map<string, Partial<Record<DependencyKind, readonly string[]>>>();
+  readonly #definitions = new Map<string, UnitDefinition>();
+  readonly #realNames = new Map<string, string>();
 
   /** Units that a unit depends on in one way, in order: as written, linked, and implied by its type. */
   dependencies(machine: Machine, unit: string, kind: DependencyKind): readonly string[] {
     const known = this.#known.get(unit)?.[kind];
     if (known) return known;
-    const definition = diskDefinition(machine, unit);
+    const definition = this.#definition(machine, unit);
     const names = definition.words('Unit', kind).map((word) => expandSpecifiers(word, unit, machine.hostname));
     if (kind === 'Wants') names.push(...links(machine, unit, 'wants'));
     if (kind === 'Requires') names.push(...links(machine, unit, 'requires'));
     names.push(...this.#implied(machine, unit, kind));
-    const real = names.map((name) => findUnitFile(machine, name).name);
+    const real = names.map((name) => this.#realName(machine, name));
     const result = [...new Set(real)].filter((name) => name !== unit);
     this.#known.set(unit, { ...this.#known.get(unit), [kind]: result });
     return result;
@@ -51,9 +53,21 @@ export class UnitGraph {
     );
   }
 
+  #definition(machine: Machine, unit: string): UnitDefinition {
+    const definition = this.#definitions.get(unit) ?? diskDefinition(machine, unit);
+    this.#definitions.set(unit, definition);
+    return definition;
+  }
+
+  #realName(machine: Machine, unit: string): string {
+    const name = this.#realNames.get(unit) ?? findUnitFile(machine, unit).name;
+    this.#realNames.set(unit, name);
+    return name;
+  }
+
   /** What follows from a unit's type while DefaultDependencies= is on. */
   #implied(machine: Machine, unit: string, kind: DependencyKind): readonly string[] {
-    const definition = diskDefinition(machine, unit);
+    const definition = this.#definition(machine, unit);
     const type = unitType(unit);
     if (kind === 'Triggers') {
       const section = { timer: 'Timer', path: 'Path', socket: 'Socket' }[type];
@@ -70,7 +84,7 @@ export class UnitGraph {
       // So does a service without default dependencies.
       const ordersItself = (name: string) =>
         /\.(mount|swap)$/.test(name) ||
-        (unitType(name) === 'service' && !diskDefinition(machine, name).flag('Unit', 'DefaultDependencies', true));
+        (unitType(name) === 'service' && !this.#definition(machine, name).flag('Unit', 'DefaultDependencies', true));
       return pulled.filter((name) => !before.has(name) && !ordersItself(name));
     }
     if (!definition.flag('Unit', 'DefaultDependencies', true)) return [];
