@@ -11,6 +11,8 @@ const LOOK = /^(sleep|crm_mon|pcs status|pcs (resource|stonith)( status)?$)/;
 /** Whether a step only looks, waits or cleans up, which a solution may do without any goal noticing. */
 export async function isInessential(step: ScriptStep, before: World, after: World): Promise<boolean> {
   const commands = readCommandLine(step.command).commands.map(textOf);
+  // An agent that is at work starts again in a copy of the world, so the comparison below can't excuse every wait.
+  if (commands.length > 0 && commands.every((text) => /^sleep \d+$/.test(text))) return true;
   if (commands.some((text) => CLEANUP.test(text)))
     return commands.every((text) => CLEANUP.test(text) || LOOK.test(text));
   const idle = new Sandbox(before);

@@ -212,11 +212,28 @@ class Prover {
     const { file } = script;
     // It must fail for the intended reason, not because of a typo.
     const typos: Problem[] = [];
-    const end = await this.#after(this.start, script, async (step, result) => {
+    const { world, played } = this.#afterCommonSteps(script);
+    const end = await this.#after(world, { file, steps: script.steps.slice(played) }, async (step, result) => {
       if (await isTypo(result)) typos.push(failure(file, step, result));
     });
     if (this.log.wants('near-miss')) await this.#refused(script, end, typos);
     await this.hints(end, { ko: `${file} 뒤의 상태`, en: file });
+  }
+
+  /** A near miss often begins like the solution, and those steps needn't be played again. */
+  #afterCommonSteps({ steps }: Script): { world: World; played: number } {
+    const solution = this.lab.solutions[0] as Script;
+    const states = this.#played.get(solution) ?? [this.start];
+    const isCommon = ({ machine, user, command }: ScriptStep, at: number) => {
+      const other = solution.steps[at];
+      return at + 1 < states.length && other?.machine === machine && other.user === user && other.command === command;
+    };
+    const differing = steps.findIndex((step, at) => !isCommon(step, at));
+    // The last state has settled, which only a step that waits makes up for.
+    const common = differing < 0 ? steps.length : differing;
+    const played =
+      common === solution.steps.length && !steps[common - 1]?.command.startsWith('sleep ') ? common - 1 : common;
+    return { world: states[played] as World, played };
   }
 
   async #refused({ file, steps }: Script, end: World, typos: readonly Problem[]): Promise<void> {
