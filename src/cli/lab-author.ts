@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { bytesOf } from '../lab/format/files';
+import { bytesOf, type LabFiles } from '../lab/format/files';
 import { labJsonSchema } from '../lab/format/json-schema';
 import { packLink, packZip, SAFE_LINK_LENGTH } from '../lab/format/pack';
 import { LabError, problemText } from '../lab/format/problem';
@@ -33,29 +33,37 @@ const SCHEMA = '.lab.schema.json';
 export function newLab(args: readonly string[]): number {
   const { values, positionals } = parseArguments(args, { template: { type: 'string', default: 'small' }, ...LANGUAGE });
   const folder = onlyFolder('new', positionals);
-  const id = basename(resolve(folder));
   const template = TEMPLATES.find(({ name }) => name === values.template);
   if (!template)
     throw new CliError(
       `there is no template "${values.template}"; there are: ${TEMPLATES.map(({ name }) => name).join(', ')}`,
     );
-  if (!/^[a-z0-9-]+$/.test(id))
-    throw new CliError(`a lab's folder is named with lower-case letters, digits and hyphens, not "${id}"`);
-  if (existsSync(folder) && readdirSync(folder).length > 0) throw new CliError(`${folder} isn't empty`);
-  const files = template.files(id);
-  const all = {
+  const files = template.files(newLabId(folder));
+  writeLab(folder, {
     ...files,
     'lab.yaml': `# yaml-language-server: $schema=${SCHEMA}\n${files['lab.yaml']}`,
     [SCHEMA]: JSON.stringify(labJsonSchema(languageOf(values.language))),
-  };
-  for (const [name, content] of Object.entries(all)) {
+  });
+  return 0;
+}
+
+/** The id of the lab that is to be written into a folder. */
+export function newLabId(folder: string): string {
+  const id = basename(resolve(folder));
+  if (!/^[a-z0-9-]+$/.test(id))
+    throw new CliError(`a lab's folder is named with lower-case letters, digits and hyphens, not "${id}"`);
+  if (existsSync(folder) && readdirSync(folder).length > 0) throw new CliError(`${folder} isn't empty`);
+  return id;
+}
+
+export function writeLab(folder: string, files: LabFiles): void {
+  for (const [name, content] of Object.entries(files)) {
     const path = join(folder, name);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, bytesOf(content));
     process.stdout.write(`${path}\n`);
   }
   process.stdout.write(`Prove it with: quorate lab check ${folder.includes('/') ? folder : `./${folder}`}\n`);
-  return 0;
 }
 
 export async function packLab(args: readonly string[]): Promise<number> {

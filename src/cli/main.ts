@@ -62,6 +62,28 @@ serve shows a folder's lab in the page, as it is at each reload.
   --language ko    prints errors, and field descriptions for editors, in Korean`,
     run: async (args) => (await import('./lab')).labCommand(args),
   },
+  drill: {
+    synopsis: [
+      'drill list [--topic NAME] [--causes DIR] [--json]',
+      'drill new FOLDER --seed N [--topic NAME] [--difficulty NAME] [--cause ID] [--base NAME] [--causes DIR]',
+      'drill set FOLDER --seed N [--topic NAME] [--difficulty NAME] [--causes DIR]',
+      'drill check [CAUSE...] [--seed N] [--count N] [--causes DIR] [--json]',
+    ],
+    does: 'lists, makes and proves troubleshooting drills',
+    help: `list prints the causes. new writes one drill as a lab, and set a lab that gives each student another drill.
+check proves each named cause, or every cause, alone on each of its bases. With --count it proves drawn drills instead.
+
+  --seed N           a whole number; the same options give the same drill (check: default 1)
+  --topic NAME       membership, quorum, fencing, constraints, agents, iscsi, lvm, gfs2, drbd or nfs
+  --difficulty NAME  beginner, intermediate or advanced
+  --cause ID         the first cause
+  --base NAME        the cluster: web, pair, san, nfs, gfs2 or drbd
+  --causes DIR       adds the causes in this folder's .yaml files
+  --count N          proves the drills of so many seeds, from --seed on
+  --json             prints a JSON line for each cause or proof
+  --language ko      prints titles and errors in Korean`,
+    run: async (args) => (await import('./drill')).drillCommand(args),
+  },
   grade: {
     synopsis: ['grade LAB RESULT... [--csv|--json] [--regrade] [--limit SECONDS] [--jobs N] [--language ko]'],
     does: "replays and grades students' results",

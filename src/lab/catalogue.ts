@@ -38,10 +38,10 @@ export class LoadedLab {
   text(language: 'ko' | 'en', world?: World): string {
     return withPictures(this.variantFor(world).text[language], this.lab.files);
   }
-  async start(seed: number): Promise<World> {
+  async start(seed: number, onProgress?: (done: number, of: number) => void): Promise<World> {
     // The page has prebuilt start worlds, and rarely needs the code that makes them.
     const { labWorld } = await import('./worlds/lab-world');
-    return labWorld(this.lab, seed, (id) => this.catalogue.lab(id));
+    return labWorld(this.lab, seed, (id) => this.catalogue.lab(id), [], { onProgress });
   }
   grade(world: World): Promise<Verdict[]> {
     return grade(this.variantFor(world), world);

@@ -1,6 +1,5 @@
 import { lastValue, parseCorosyncConf, sectionsOf } from '../../corosync/config';
-import { enablementOf } from '../../machine/enablement';
-import { readFileIfThere } from '../../machine/files';
+import { look, readFileIfThere } from '../../machine/files';
 import { loadState } from '../../programs/network/firewall/permanent';
 import type { CorosyncState } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
@@ -12,6 +11,7 @@ import { type NetworkFacts, networkFacts } from './network';
 import { type ResourceFacts, resourceFacts } from './resources';
 import { type InitiatorFacts, initiatorFacts, type TargetFacts, targetFacts } from './san';
 import { type SiteFacts, siteFacts } from './sites';
+import { enablementFacts, type UnitFacts } from './units';
 
 /**
  * The facts that a lab's CEL expressions can read. Every field is always present. The field names are part of the lab
@@ -50,7 +50,7 @@ export interface MachineFacts {
   readonly addresses: Readonly<Record<string, readonly string[]>>;
   readonly packages: readonly string[];
   /** The services in `UNITS`, by name without `.service`. */
-  readonly units: Readonly<Record<string, { readonly active: boolean; readonly enabled: boolean }>>;
+  readonly units: Readonly<Record<string, UnitFacts>>;
   readonly firewall: {
     readonly running: boolean;
     readonly permanent: readonly string[];
@@ -64,6 +64,8 @@ export interface MachineFacts {
   readonly alerts: AlertFacts;
   readonly target: TargetFacts;
   readonly initiator: InitiatorFacts;
+  /** `standAlone`: the DRBD resources that are up and don't try to connect. */
+  readonly drbd: { readonly standAlone: readonly string[] };
 }
 
 /** The cluster according to one machine's configuration and daemons. */
@@ -149,30 +151,30 @@ function isIdle({ pacemaker }: Machine): boolean {
 
 /** Facts parsed from a machine's files. They are expensive, so they are cached until the files change. */
 interface FileFacts {
-  readonly enabled: Readonly<Record<string, boolean>>;
+  readonly enablement: Readonly<Record<string, Omit<UnitFacts, 'active'>>>;
   /** Services allowed by firewalld's permanent configuration. */
   readonly permanent: readonly string[];
   readonly permanentPorts: readonly string[];
   readonly cluster: Pick<ClusterFacts, 'configured' | 'name' | 'nodes'>;
 }
 
-const fileCache = new WeakMap<
-  Machine['root'],
-  { packages: Machine['packages']; mounts: Machine['mounts']; facts: FileFacts }
->();
+/** By /etc, because the root changes with every line that is logged. `sources` is whatever else the facts depend on. */
+const fileCache = new WeakMap<object, { sources: readonly unknown[]; facts: FileFacts }>();
 
 function fileFacts(machine: Machine): FileFacts {
   const { root, packages, mounts } = machine;
-  const known = fileCache.get(root);
-  if (known?.packages === packages && known.mounts === mounts) return known.facts;
+  const { etc = root, usr } = root.entries;
+  const sources = [packages, mounts, usr, look(machine, '/run/systemd')];
+  const known = fileCache.get(etc);
+  if (known?.sources.every((source, at) => source === sources[at])) return known.facts;
   const firewall = packages.firewalld ? loadState(machine) : null;
   const facts = {
-    enabled: Object.fromEntries(UNITS.map((unit) => [unit, enablementOf(machine, `${unit}.service`) === 'enabled'])),
+    enablement: Object.fromEntries(UNITS.map((unit) => [unit, enablementFacts(machine, `${unit}.service`)])),
     permanent: firewall?.zones[firewall.defaultZone]?.services ?? [],
     permanentPorts: firewall?.zones[firewall.defaultZone]?.ports ?? [],
     cluster: configuredCluster(machine),
   };
-  fileCache.set(root, { packages, mounts, facts });
+  fileCache.set(etc, { sources, facts });
   return facts;
 }
 
@@ -182,7 +184,7 @@ const facts = new WeakMap<Machine, MachineFacts>();
 function machineFacts(machine: Machine, now: number): MachineFacts {
   let known = facts.get(machine);
   if (!known) {
-    const { enabled, permanent, permanentPorts, cluster } = fileFacts(machine);
+    const { enablement, permanent, permanentPorts, cluster } = fileFacts(machine);
     known = {
       running: machine.power === 'running',
       booting: machine.power === 'booting',
@@ -203,9 +205,9 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       ),
       packages: Object.keys(machine.packages).sort(),
       units: Object.fromEntries(
-        UNITS.map((unit) => [
+        Object.entries(enablement).map(([unit, facts]) => [
           unit,
-          { active: machine.units[`${unit}.service`]?.active === 'active', enabled: enabled[unit] ?? false },
+          { active: machine.units[`${unit}.service`]?.active === 'active', ...facts },
         ]),
       ),
       firewall: { ...runtimeFirewall(machine), permanent, permanentPorts },
@@ -214,6 +216,7 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       alerts: alertFacts(machine),
       target: targetFacts(machine),
       initiator: initiatorFacts(machine),
+      drbd: { standAlone: Object.values(machine.drbd ?? {}).flatMap(({ name, link }) => (link ? [] : name)) },
     };
     facts.set(machine, known);
   }

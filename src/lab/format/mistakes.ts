@@ -522,6 +522,57 @@ export const TOPOLOGY = {
     say([`이미 쓰이는 값입니다: ${value}`, '다른 값을 씁니다.'], [`${value} is already in use`, 'choose another']),
 };
 
+export const CAUSES = {
+  name: (id: string) =>
+    say(
+      [`원인의 이름으로 쓸 수 없습니다: ${id}`, '파일 이름에 영문 소문자, 숫자, 하이픈을 씁니다.'],
+      [`a cause can't be called ${id}`, 'name the file with lower-case letters, digits and hyphens'],
+    ),
+  taken: (id: string) =>
+    say(
+      [`이미 있는 원인입니다: ${id}`, '파일 이름을 바꿉니다.'],
+      [`there is already a cause ${id}`, 'rename the file'],
+    ),
+  code: (code: string) =>
+    say(
+      [
+        `없는 드릴입니다: ${code}`,
+        '링크가 잘리지 않았는지 확인합니다. 더 새로운 릴리스에서 만든 링크일 수도 있습니다.',
+      ],
+      [`there is no drill ${code}`, 'check that the link is whole; it may also come from a later release'],
+    ),
+  set: () =>
+    say(
+      ['드릴 세트를 읽을 수 없습니다.', '세트를 만든 Quorate 릴리스나 그보다 새로운 릴리스에서 엽니다.'],
+      ["this set of drills can't be read", 'open it in the release of Quorate that made it, or a later one'],
+    ),
+  harmless: () =>
+    say(
+      ['이 원인은 아무 문제도 일으키지 않습니다.', 'incident를 쓰거나 latent: true로 지정합니다.'],
+      ['this cause leads to no trouble', 'give it an incident, or latent: true'],
+    ),
+  latent: () =>
+    say(
+      ['잠복 원인에는 change와 breaks가 필요합니다.', '무엇을 바꾸고 어떤 기능을 망가뜨리는지 씁니다.'],
+      ['a latent cause needs change and breaks', 'say what was changed, and which ability that breaks'],
+    ),
+  oneCommand: () =>
+    say(
+      ['명령 줄이 하나여야 합니다.', 'b# pcs status처럼 프롬프트 하나를 쓰고, 여러 명령은 ;로 잇습니다.'],
+      ['this takes one command line', 'write one prompt, as in b# pcs status, and join commands with ;'],
+    ),
+  fault: (text: string) =>
+    say(
+      [`장애로 읽을 수 없습니다: ${text}`, 'docs/faults.md의 형식으로 씁니다. 예: {kind: heal}'],
+      [`this is no fault: ${text}`, 'write one of docs/faults.md, such as {kind: heal}'],
+    ),
+  pattern: (why: string) =>
+    say(
+      [`정규 표현식이 잘못되었습니다: ${why}`, '괄호 같은 특수 문자 앞에 \\를 씁니다.'],
+      [`the regular expression is invalid: ${why}`, 'put \\ before brackets and other special characters'],
+    ),
+};
+
 export const MUTANTS = {
   refused: (by: string, reason: Translated) =>
     say(

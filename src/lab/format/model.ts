@@ -45,6 +45,7 @@ export interface Goal {
   readonly partial: boolean;
   readonly hidden: boolean;
   readonly guard: boolean;
+  readonly latent?: true;
   /** Null if the goal is not a question. Without choices, the answer is free text. */
   readonly question: { readonly choices: readonly string[]; readonly tries?: number } | null;
 }

@@ -234,6 +234,11 @@ const goal = z.strictObject({
     'It is met at the start and must still be at the end, such as "keep the data". Its weight is 0 by default.',
     '데이터 보존처럼 처음부터 이루어져 있고 끝까지 지켜야 하는 목표입니다. 기본 배점은 0입니다.',
   ),
+  latent: optional(
+    z.boolean(),
+    'A fault that only the exam shows may remain when it is met, so its hints with when are still given then.',
+    '이룬 뒤에도 시험에서만 드러나는 결함이 남을 수 있습니다. when이 있는 힌트는 그때에도 제공됩니다.',
+  ),
   tries: optional(
     z.int().check(z.minimum(1), z.maximum(100)),
     'How many answers the question takes; default any number. Undo and reset give none back.',
@@ -402,6 +407,11 @@ const handout = z.strictObject({
 const networkName = z.string().check(z.regex(/^[a-z][a-z0-9-]{0,30}$/));
 
 const topology = z.strictObject({
+  clock: optional(
+    z.iso.datetime({ offset: true, precision: -1 }),
+    'The time at which the machines are first switched on: 2023-06-01T03:00+09:00.',
+    '머신을 처음 켜는 시각입니다. 예: 2023-06-01T03:00+09:00',
+  ),
   networks: optional(
     list(
       z.strictObject({

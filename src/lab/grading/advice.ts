@@ -39,6 +39,12 @@ const joined = (first: Translated, second: Translated): Translated => ({
 export const ladderFor = (lab: Lab, world: World, goal: string): HintLadder | undefined =>
   lab.hints.find((hint) => hint.goal === goal && (hint.when === null || holds(hint.when, worldFacts(world), world)));
 
+/** The advice for a latent goal that is met. Nothing shows whether a command helps, so the hint's `when` alone decides. */
+export function latentAdvice(lab: Lab, world: World, goal: string): Advice | null {
+  const ladder = ladderFor(lab, world, goal);
+  return ladder?.when ? { ...ladder, ladder, command: commandOf(ladder, world) } : null;
+}
+
 /**
  * The advice for an unmet goal. Every command is tried in a copy of the world first, and passed over if it changes nothing:
  * the author's hint, the diagnosis of the failing check, the hints of other open goals, and the diagnosis of the cluster.

@@ -13,6 +13,7 @@ export interface DisplayedGoal {
   readonly hidden?: boolean;
   /** Met from the start, and to be kept so. */
   readonly guard?: boolean;
+  readonly latent?: boolean;
   readonly question?: { readonly choices: readonly string[]; readonly tries?: number } | null;
 }
 
@@ -31,6 +32,7 @@ export interface LabDisplay {
   readonly isOver?: boolean;
   /** Paths of the files that can be downloaded. */
   readonly downloads?: readonly string[];
+  readonly isDrill?: boolean;
   readonly without?: { readonly hints: boolean; readonly exam: boolean };
 }
 

@@ -28,9 +28,12 @@ const NO_COMMAND: Translated = {
 export async function hintFor(lab: Lab, world: World, goal: string | null, step: number): Promise<Hint | null> {
   if (world.lab?.handedIn || !lab.hasHints) return null;
   const open = (await unmetVisibleGoals(lab, world)).map((verdict) => verdict.goal);
-  const wanted = goal ?? open[0];
-  if (wanted === undefined || !open.includes(wanted)) return null;
-  const advice = await latestAdvice(lab, world, wanted);
+  const latent = lab.goals.flatMap(({ id, latent }) => (latent ? id : []));
+  const wanted = goal ?? open[0] ?? latent[0];
+  if (wanted === undefined || ![...open, ...latent].includes(wanted)) return null;
+  const advice = open.includes(wanted)
+    ? await latestAdvice(lab, world, wanted)
+    : (await import('./advice')).latentAdvice(lab, world, wanted);
   return advice && hintStep(advice, wanted, Math.min(Math.max(step, 0), LAST_HINT_STEP));
 }
 

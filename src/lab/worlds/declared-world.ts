@@ -50,7 +50,7 @@ export async function declaredWorld(base: string, topology: TopologyFile, seed: 
     network(name, `virbr${at + 1}`, `${addressOn(name, 1)}/24`, 'none', null),
   );
   const byName = Object.fromEntries([defaultNetwork(), ...virtual].map((each) => [each.name, each]));
-  const world = assemble(base, [host, ...guests], byName, COURSE_EPOCH);
+  const world = assemble(base, [host, ...guests], byName, topology.clock ? Date.parse(topology.clock) : COURSE_EPOCH);
   return { ...(await booted(world, Object.keys(world.machines))), random: seedRandom(seed) };
 }
 

@@ -21,6 +21,13 @@ const SETTLE_MS = 60_000;
 /** Looks up a lab by id, for labs that start where another ends. */
 export type FindLab = (id: string) => Promise<Lab>;
 
+export interface SetupObserver {
+  /** Receives the last world of each instant of the set-up. */
+  readonly onMoment?: (world: World) => void;
+  /** Called after each command of `before.sh` and each fault. */
+  readonly onProgress?: (done: number, of: number) => void;
+}
+
 /**
  * Builds the world that a lab starts in. The base is its named world, or the result of the first solution of the lab it
  * follows. Its files, `before.sh` and faults are then applied. `dependents` lists the labs being built on top of this
@@ -31,13 +38,14 @@ export async function labWorld(
   seed: number,
   find: FindLab,
   dependents: readonly string[] = [],
+  observer: SetupObserver = {},
 ): Promise<World> {
   const lab = template.variant(seed);
   const { source, after, minutes, locked } = lab;
   const base = await placed(source.place([after === null ? 'world' : 'after']), () =>
     after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
-  const prepared = await applySetup(lab, base);
+  const prepared = await applySetup(lab, base, observer);
   const progress = {
     id: lab.id,
     reached: {},
@@ -91,17 +99,29 @@ async function solvedWorld(id: string, seed: number, find: FindLab, dependents: 
   }
 }
 
-async function applySetup({ handouts, before, faults, source }: Lab, base: World): Promise<World> {
+async function applySetup(
+  { handouts, before, faults, source }: Lab,
+  base: World,
+  { onMoment, onProgress }: SetupObserver,
+): Promise<World> {
   if (handouts.length === 0 && !before && faults.length === 0) return base;
   const sandbox = new Sandbox(base);
+  if (onMoment) sandbox.runtime.onLeave = onMoment;
   for (const [at, handout] of handouts.entries())
     await placed(source.place(['files', at]), async () => installHandout(sandbox, handout));
-  if (before) await runScript(sandbox, before, mustSucceed);
+  let done = 0;
+  const advance = () => onProgress?.(++done, (before?.steps.length ?? 0) + faults.length);
+  if (before)
+    await runScript(sandbox, before, (command, result) => {
+      mustSucceed(command, result);
+      advance();
+    });
   for (const [at, action] of faults.entries()) {
     await placed(source.place(['faults', at]), async () => {
       for (const machine of machinesOf(action)) mustExist(sandbox, machine);
       const result = await performAction(sandbox, action);
       if (result && 'run' in action) mustSucceed(action.run.command, result);
+      advance();
     });
   }
   return sandbox.world;

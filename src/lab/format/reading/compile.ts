@@ -65,6 +65,7 @@ export class Compiler {
       latched: goal.latched ?? isQuestion,
       weight: goal.weight ?? (goal.guard ? 0 : 1),
       guard: goal.guard ?? false,
+      ...(goal.latent && { latent: true }),
       partial: goal.partial ?? false,
       hidden: goal.hidden ?? false,
       question: isQuestion

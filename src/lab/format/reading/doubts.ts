@@ -22,7 +22,8 @@ function ofFields({ source, goals, exam, values }: Lab): Problem[] {
       problems.push(source.problem(path, FIELDS.constant()));
     return text;
   });
-  if (goals.every(({ level, guard }) => level !== 'required' || guard))
+  const isLatent = goals.some(({ latent }) => latent) && exam.some(({ weight }) => weight !== null);
+  if (!isLatent && goals.every(({ level, guard }) => level !== 'required' || guard))
     problems.push(source.problem(['goals', 0, 'level'], FIELDS.noneRequired()));
   for (const [at, { id, expect, always }] of exam.entries()) {
     if (exam.findIndex((other) => other.id === id) < at)

@@ -26,10 +26,13 @@ const ELSEWHERE = new Map(
 );
 
 /** Throws LabError. */
-export function shaped(value: unknown, source: Source): LabFile {
-  const parsed = z.safeParse(labSchema, value);
+export const shaped = (value: unknown, source: Source): LabFile => shapedBy(labSchema, value, source);
+
+/** The same for another kind of file. Throws LabError. */
+export function shapedBy<Root extends Schema>(root: Root, value: unknown, source: Source): z.output<Root> {
+  const parsed = z.safeParse(root, value);
   if (parsed.success) return parsed.data;
-  throw new LabError(parsed.error.issues.slice(0, 50).flatMap((issue) => problemsOf(issue, issue.path, source)));
+  throw new LabError(parsed.error.issues.slice(0, 50).flatMap((issue) => problemsOf(issue, issue.path, source, root)));
 }
 
 const keysOf = (value: unknown) =>
@@ -47,8 +50,8 @@ function forms(schema: Schema, value: unknown): Schema[] {
 }
 
 /** The fields that the schema expects at a path, and the description of the nearest documented field. */
-function wanted(path: Path, source: Source): { fields: string[]; meaning: Translated } {
-  let schemas: Schema[] = [labSchema];
+function wanted(path: Path, source: Source, root: Schema): { fields: string[]; meaning: Translated } {
+  let schemas = [root];
   let meaning = { ko: '', en: '' };
   for (const [at, key] of path.entries()) {
     schemas = schemas
@@ -65,8 +68,8 @@ function wanted(path: Path, source: Source): { fields: string[]; meaning: Transl
 }
 
 /** The unknown keys at a path, each with the missing field that was probably meant. */
-function strangers(path: Path, source: Source): { key: string; meant: string | undefined }[] {
-  const { fields } = wanted(path, source);
+function strangers(path: Path, source: Source, root: Schema): { key: string; meant: string | undefined }[] {
+  const { fields } = wanted(path, source, root);
   const keys = keysOf(source.valueAt(path));
   const absent = fields.filter((field) => !keys.includes(field));
   return keys
@@ -75,20 +78,20 @@ function strangers(path: Path, source: Source): { key: string; meant: string | u
     .map((key) => ({ key, meant: absent.find((field) => field === ELSEWHERE.get(key)) ?? nearest(key, absent) }));
 }
 
-function problemsOf(issue: Issue, path: Path, source: Source): Problem[] {
+function problemsOf(issue: Issue, path: Path, source: Source, root: Schema): Problem[] {
   const value = source.valueAt(path);
-  const { fields, meaning } = wanted(path, source);
+  const { fields, meaning } = wanted(path, source, root);
   if (value === undefined) {
     const [around, field] = [path.slice(0, -1), String(path.at(-1))];
     // A misspelt field is one mistake, not two.
-    if (strangers(around, source).some(({ meant }) => meant === field)) return [];
+    if (strangers(around, source, root).some(({ meant }) => meant === field)) return [];
     return [source.problem(around, FIELDS.missing(field, meaning))];
   }
   if (issue.code === 'too_small' && path.join() === 'goals') return [{ ...source.place(path), ...FIELDS.noGoals() }];
   if (issue.code !== 'unrecognized_keys' && (issue.code !== 'invalid_union' || fields.length === 0)) {
     return [source.problem(path, mistakeOf(issue, value, fields, meaning))];
   }
-  const strange = strangers(path, source).map(({ key, meant }) => {
+  const strange = strangers(path, source, root).map(({ key, meant }) => {
     const isCutOff = meant === undefined && source.valueAt([...path, key]) === null;
     const mistake = isCutOff ? FIELDS.comma(key) : unknown('field', key, fields, meant);
     return { ...source.problem(path, mistake), ...source.place([...path, key]) };
@@ -101,7 +104,7 @@ function problemsOf(issue: Issue, path: Path, source: Source): Problem[] {
   if (!meant && keysOf(value).length > 1) return [source.problem(path, FIELDS.oneOf(keysOf(value)))];
   if (!meant || keysOf(value).length === 0)
     return [source.problem(path, FIELDS.oneOf(fields.map((field) => `${field}: …`)))];
-  return meant.slice(0, 5).flatMap((inner) => problemsOf(inner, [...path, ...inner.path], source));
+  return meant.slice(0, 5).flatMap((inner) => problemsOf(inner, [...path, ...inner.path], source, root));
 }
 
 function mistakeOf(issue: Issue, value: unknown, fields: readonly string[], meaning: Translated): Mistake {

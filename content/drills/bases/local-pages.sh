@@ -1,0 +1,1 @@
+nodes# echo {{record}} > /var/www/html/records.txt

@@ -1,0 +1,21 @@
+topic: drbd
+bases: [drbd]
+title:
+  ko: 복제 포트가 임시로만 열려 있습니다
+  en: The replication port is open only until the next boot
+explanation:
+  ko: 두 노드의 방화벽은 7788/tcp를 런타임 설정에서만 허용합니다. 재부팅하면 DRBD가 연결하지 못해 복제가 멈춥니다.
+  en: >-
+    The firewalls of both nodes allow 7788/tcp only in their runtime configuration. After a reboot DRBD can't connect, and
+    replication stops.
+breaks: [storage]
+change: nodes# firewall-cmd --permanent --remove-port=7788/tcp
+latent: true
+clues:
+  - look: b# firewall-cmd --permanent --query-port=7788/tcp
+    shows: ^no$
+cure:
+  - while: "!allows('{{b}}', '{{addressA}}', 7788)"
+    type: >-
+      b# for node in {{nodes}}; do sshpass -p centos ssh -o StrictHostKeyChecking=no $node "firewall-cmd --permanent
+      --add-port=7788/tcp; firewall-cmd --reload"; done

@@ -1,0 +1,29 @@
+topic: fencing
+bases: [web, pair, san, nfs, drbd]
+title:
+  ko: 펜싱이 꺼져 있습니다
+  en: Fencing is disabled
+explanation:
+  ko: >-
+    작업 중에 stonith-enabled=false로 바꾼 뒤 되돌리지 않았습니다. 펜싱이 없으면 연락이 끊긴 노드를 꺼졌다고 가정하므로, 네트워크가 갈라지면 양쪽이 서비스를 실행합니다(스플릿 브레인).
+  en: >-
+    stonith-enabled was set to false for some work, and never set back. Without fencing a silent node is assumed to be off, so
+    when the network splits, both sides can run the service: a split brain.
+breaks: [fencing]
+change: a# pcs property set stonith-enabled=false
+latent: true
+incident:
+  symptom: duplicate
+  bases: [pair]
+  needs: [quorum, takeover]
+  do: |
+    fault# {kind: split, network: heartbeat, island: ["{{b}}"]}
+    wait# 40
+    fault# {kind: heal}
+  log: might be active on|is active on|A processor failed
+clues:
+  - look: b# pcs property config
+    shows: "stonith-enabled: false"
+cure:
+  - while: property('stonith-enabled') == 'false'
+    type: b# pcs property set stonith-enabled=true

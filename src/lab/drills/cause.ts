@@ -1,0 +1,49 @@
+import * as z from 'zod/mini';
+import { BASE_IDS } from './bases';
+import { TOPIC_IDS } from './topics';
+
+/** The format of a cause's file. docs/drills.md describes each field. */
+
+/** The abilities of a cluster. Two causes combine unless one breaks an ability that the other breaks or needs. */
+export const ABILITIES = ['fencing', 'quorum', 'boot', 'takeover', 'stop', 'recovery', 'storage'] as const;
+
+/** What the ticket reports. The prover checks that it is true. */
+export const SYMPTOMS = ['down', 'degraded', 'restart', 'duplicate'] as const;
+
+const text = z.string().check(z.minLength(1), z.maxLength(4000));
+const translated = z.strictObject({ ko: text, en: text });
+const abilities = z.optional(z.array(z.enum(ABILITIES)));
+const bases = z.array(z.enum(BASE_IDS)).check(z.minLength(1));
+const clue = z.strictObject({ look: text, shows: text });
+const clues = z.array(clue).check(z.minLength(1), z.maxLength(5));
+
+export const causeSchema = z.strictObject({
+  topic: z.enum(TOPIC_IDS),
+  /** The edition of the library that added it. Links to a set of drills name the edition that they draw from. */
+  edition: z.optional(z.int().check(z.minimum(1))),
+  bases,
+  title: translated,
+  explanation: translated,
+  breaks: abilities,
+  change: z.optional(text),
+  /** The change alone leaves a cluster that looks healthy and fails the exam. */
+  latent: z.optional(z.boolean()),
+  incident: z.optional(
+    z.strictObject({
+      symptom: z.enum(SYMPTOMS),
+      bases: z.optional(bases),
+      needs: abilities,
+      do: text,
+      undo: z.optional(text),
+      clues: z.optional(clues),
+      log: text,
+    }),
+  ),
+  clues,
+  cure: z.array(z.strictObject({ while: text, type: text })).check(z.minLength(1), z.maxLength(5)),
+  wrong: z.optional(z.record(z.string().check(z.regex(/^[a-z0-9-]+$/)), text)),
+});
+
+export type Cause = z.infer<typeof causeSchema> & { readonly id: string };
+export type Clue = z.infer<typeof clue>;
+export type Symptom = (typeof SYMPTOMS)[number];

@@ -1,0 +1,37 @@
+import type { Cause } from './cause';
+import { formsOf } from './choose';
+import type { Drill } from './drill';
+import { drawn } from './site';
+
+/**
+ * A drill's code is its seed and a hash for each cause, such as `4711-k3f9a2x81bqe`. It names the causes instead of drawing
+ * them again, so it means the same drill when the library has grown. The hashes keep it from giving them away.
+ */
+
+const HASH_LENGTH = 6;
+const LAB_PREFIX = 'drill-';
+
+const hashOf = (seed: number, name: string) =>
+  (drawn(seed, `code ${name}`) % 36 ** HASH_LENGTH).toString(36).padStart(HASH_LENGTH, '0');
+
+const leadHash = ({ seed, base, causes, hasIncident }: Drill) => hashOf(seed, `${causes[0].id} ${base} ${hasIncident}`);
+
+export function codeOf(drill: Drill): string {
+  const { seed, causes } = drill;
+  return `${seed}-${[leadHash(drill), ...causes.slice(1).map(({ id }) => hashOf(seed, id))].join('')}`;
+}
+
+export const labIdOfDrill = (drill: Drill): string => LAB_PREFIX + codeOf(drill);
+
+/** Null if the code is damaged, or names a cause that the library lacks. */
+export function drillOfCode(library: readonly Cause[], code: string): Drill | null {
+  const [, digits, letters = ''] = /^(\d{1,10})-((?:[a-z0-9]{6}){1,3})$/.exec(code) ?? [];
+  if (digits === undefined) return null;
+  const seed = Number(digits);
+  const [first, ...others] = letters.match(/.{6}/g) ?? [];
+  const single = library.flatMap((cause) => formsOf(cause, seed)).find((drill) => leadHash(drill) === first);
+  const companions = others.flatMap((hash) => library.find(({ id }) => hashOf(seed, id) === hash) ?? []);
+  return single && companions.length === others.length
+    ? { ...single, causes: [...single.causes, ...companions] }
+    : null;
+}

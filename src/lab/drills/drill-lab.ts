@@ -1,0 +1,93 @@
+import { stringify } from 'yaml';
+import type { LabFiles } from '../format/files';
+import type { ActionFile, LabFile } from '../format/schema';
+import { answerKeyOf } from './answer-key';
+import { BASES } from './bases';
+import { labIdOfDrill } from './code';
+import { type Drill, difficultyOf, incidentOf, isAcute } from './drill';
+import { hintsOf } from './hints';
+import { ANSWER_KEY } from './lab-files';
+import { examOf, goalsOf } from './requirements';
+import { shortcutsOf } from './shortcuts';
+import { type Site, siteOf } from './site';
+import { actionsOf, fill, type Step, scriptOf, stepsOf } from './steps';
+import { subjectOf, ticketOf } from './ticket';
+
+const SCRIPTS = import.meta.glob<string>('../../../content/drills/bases/*.sh', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+/** The incident begins this far into the ticket's minute, and the student arrives this long after its last step. */
+const INTO_MINUTE_S = 2;
+const ARRIVAL_S = 240;
+
+/** The files of a drill's lab. `id` is the name of its folder. */
+export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
+  const base = BASES[drill.base];
+  const site = siteOf(drill.seed, base);
+  const lab: LabFile = {
+    id,
+    // The mutants of format 3 expect goals that know the solution, which those of a drill must not.
+    format: 2,
+    title: subjectOf(drill, site),
+    difficulty: difficultyOf(drill),
+    world: 'ready',
+    topology: site.topology,
+    machines: site.topology.machines.map(({ name }) => name),
+    locked: ['faults', 'host', 'diagnosis', 'why', 'causes'],
+    faults: historyOf(drill, site),
+    goals: goalsOf(base, site, isAcute(drill)),
+    hints: hintsOf(drill, site),
+    exam: examOf(base, site),
+  };
+  const ticket = ticketOf(drill, site);
+  const build = base.scripts.map((name) => SCRIPTS[`../../../content/drills/bases/${name}.sh`]).join('');
+  const solution = solutionOf(drill, site);
+  const wait = stepsOf('client# sleep 30', site);
+  // A shortcut must fail even when it is all that is wrong. A cause's own wrong attempts replace its cure.
+  const wrong = [
+    ...Object.entries(shortcutsOf(base)).map(
+      ([name, script]) => [name, [...solution, ...stepsOf(script, site), ...wait]] as const,
+    ),
+    ...Object.entries(drill.causes[0].wrong ?? {}).map(
+      ([name, script]) => [name, [...stepsOf(script, site), ...wait]] as const,
+    ),
+  ];
+  return {
+    'lab.yaml': stringify(JSON.parse(fill(JSON.stringify(lab), site)), { lineWidth: 0 }),
+    'ko.md': ticket.ko,
+    'en.md': ticket.en,
+    'before.sh': scriptOf(stepsOf(build, site)),
+    'solution.sh': scriptOf(solution),
+    ...Object.fromEntries(wrong.map(([name, steps]) => [`wrong/${name}.sh`, scriptOf(steps)])),
+    [ANSWER_KEY]: `${JSON.stringify(answerKeyOf(drill, site), null, 2)}\n`,
+  };
+}
+
+/** What happens to the healthy cluster: the changes, the incident, and the time until somebody looks. */
+function historyOf(drill: Drill, site: Site): ActionFile[] {
+  // By the clock, because how long the commands take depends on the world's seed.
+  const until = (time: number) => actionsOf(`host# sleep $((${time} - $(date +%s)))`, site);
+  const incident = incidentOf(drill);
+  return [
+    ...until(site.changedAt),
+    ...drill.causes.toReversed().flatMap(({ change = '' }) => actionsOf(change, site)),
+    ...until(site.incidentAt + INTO_MINUTE_S),
+    ...(incident ? [...actionsOf(incident.do, site), { wait: ARRIVAL_S }] : []),
+  ];
+}
+
+/** The incident is cured first, so that the cures of latent causes find a working cluster. */
+function solutionOf(drill: Drill, site: Site): Step[] {
+  const [lead = [], ...others] = drill.causes.map(({ cure }) => cure.flatMap(({ type }) => stepsOf(type, site)));
+  const wait = stepsOf('client# sleep 150', site);
+  return [
+    ...lead,
+    ...stepsOf(incidentOf(drill)?.undo ?? '', site),
+    ...wait,
+    ...others.flat(),
+    ...(others.length > 0 ? wait : []),
+  ];
+}

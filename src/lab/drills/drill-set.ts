@@ -1,0 +1,60 @@
+import * as z from 'zod/mini';
+import type { LabFiles } from '../format/files';
+import { CAUSES } from '../format/mistakes';
+import { LabError, problemIn } from '../format/problem';
+import { readLab } from '../format/read-lab';
+import { studentEdition } from '../format/student-edition';
+import { chooseDrill } from './choose';
+import { drillLab } from './drill-lab';
+import { SET_FILE } from './lab-files';
+import { builtInCauses, EDITION, withOwnCauses } from './library';
+import { drawn } from './site';
+import { DIFFICULTIES, TOPIC_IDS } from './topics';
+
+/**
+ * A set gives each student another drill. It is an ordinary lab, the drill of whoever has no name, with a file that says how
+ * to draw the others. They all have the set's id, so their results belong to it.
+ */
+
+const setSchema = z.strictObject({
+  /** Only the causes of this edition are drawn, so later ones change nobody's drill. */
+  edition: z.int().check(z.minimum(1), z.maximum(EDITION)),
+  seed: z.int().check(z.minimum(0)),
+  topic: z.optional(z.enum(TOPIC_IDS)),
+  difficulty: z.optional(z.enum(DIFFICULTIES)),
+  /** An instructor's own causes: the texts of their files by name. */
+  causes: z.optional(z.record(z.string(), z.string())),
+});
+
+export type DrillSet = z.infer<typeof setSchema>;
+
+/** Null if it is no set, or one of a later release. */
+export const parseSet = (value: unknown): DrillSet | null => z.safeParse(setSchema, value).data ?? null;
+
+function drawnLab({ edition, causes = {}, ...wish }: DrillSet, id: string): LabFiles {
+  return drillLab(chooseDrill(withOwnCauses(builtInCauses(edition), causes), wish), id);
+}
+
+/** Throws DrillError or LabError. */
+export const setLab = (set: DrillSet, id: string): LabFiles => ({
+  ...drawnLab(set, id),
+  [SET_FILE]: `${JSON.stringify(set, null, 2)}\n`,
+});
+
+/** A student's drill of the set in `files`. Throws LabError. */
+export function drillOfStudent(files: LabFiles, studentSeed: number): LabFiles {
+  const { id, isStudentEdition } = readLab(null, files);
+  const set = parseSet(parsedOrNull(files[SET_FILE] ?? ''));
+  if (!set) throw new LabError([problemIn(SET_FILE, CAUSES.set())]);
+  const own = drawnLab({ ...set, seed: drawn(set.seed, `student ${studentSeed}`) }, id);
+  return isStudentEdition ? studentEdition(own) : own;
+}
+
+function parsedOrNull(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return null;
+  }
+}

@@ -1,0 +1,37 @@
+import type { BaseId } from './bases';
+import type { Cause, Clue, Symptom } from './cause';
+import type { Difficulty } from './topics';
+
+/** Everything that a drill's lab follows from. */
+export interface Drill {
+  readonly seed: number;
+  readonly base: BaseId;
+  /** In the order of their cures. All but the first are latent. */
+  readonly causes: readonly [Cause, ...Cause[]];
+  /** The first cause has had its incident. Otherwise it is latent too. */
+  readonly hasIncident: boolean;
+}
+
+export const incidentOf = ({ causes: [lead], hasIncident }: Drill): Cause['incident'] =>
+  hasIncident ? lead.incident : undefined;
+
+export const symptomOf = (drill: Drill): Symptom | 'none' => incidentOf(drill)?.symptom ?? 'none';
+
+/** Whether something is still visibly wrong when the drill begins. */
+export const isAcute = (drill: Drill): boolean => ['down', 'degraded'].includes(symptomOf(drill));
+
+/** The shortest way to a cause: from the symptom, if it has one, to the mistake. */
+export const cluesOf = (drill: Drill, cause: Cause): Clue[] => [
+  ...((cause === drill.causes[0] && incidentOf(drill)?.clues) || []),
+  ...cause.clues,
+];
+
+export function difficultyOf({ causes, hasIncident }: Drill): Difficulty {
+  const weight = causes.length + (hasIncident ? 0 : 1);
+  return weight === 1 ? 'beginner' : weight === 2 ? 'intermediate' : 'advanced';
+}
+
+/** A drill that can't be made. */
+export class DrillError extends Error {
+  override readonly name = 'DrillError';
+}

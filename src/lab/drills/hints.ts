@@ -1,0 +1,89 @@
+import type { LabFile } from '../format/schema';
+import { cluesOf, type Drill } from './drill';
+import type { Site } from './site';
+import { fill, type Step, stepsOf } from './steps';
+
+type Hint = NonNullable<LabFile['hints']>[number];
+
+const lookAt = ({ machine, command }: Step) => ({
+  ko: `${machine}에서 다음 명령의 출력을 확인합니다: ${command}`,
+  en: `On ${machine}, read the output of: ${command}`,
+});
+
+/** A hint for each step of each cure, then hints for what a repair commonly leaves behind. */
+export function hintsOf(drill: Drill, site: Site): Hint[] {
+  const cures = drill.causes.flatMap((cause) =>
+    cause.cure.flatMap((step) =>
+      stepsOf(step.type, site).map(({ machine, command }) => ({
+        when: fill(step.while, site, machine),
+        nudge: lookAt(stepsOf(cluesOf(drill, cause)[0]?.look ?? '', site)[0] as Step),
+        diagnosis: cause.explanation,
+        command: { machine, type: command },
+      })),
+    ),
+  );
+  return [...cures, ...leftovers(site)].map((hint) => ({ goal: 'service', ...hint }));
+}
+
+function leftovers({ nodes }: Site): Omit<Hint, 'goal'>[] {
+  const each = [...nodes];
+  const status = (machine: string) => lookAt({ machine, command: 'pcs status --full' });
+  const isDc = "machines.$node.cluster.dc == '$node'";
+  const resources = 'machines.$node.cluster.resources';
+  return [
+    ...nodes.map((node, at) => {
+      const peer = nodes[(at + 1) % nodes.length] as string;
+      return {
+        when: `!machines.${node}.running && !machines.${node}.booting && cib('${peer}', "//node_state[@uname='${node}' and @expected='down']")`,
+        nudge: status(peer),
+        diagnosis: {
+          ko: `${node} 머신이 멈춰 있습니다. 펜스 장치로 다시 시작할 수 있습니다.`,
+          en: `${node} isn't running. Its fence device can restart it.`,
+        },
+        command: { machine: peer, type: `pcs stonith fence ${node}` },
+      };
+    }),
+    {
+      each,
+      when: 'machines.$node.running && double(now) - double(machines.$node.bootedAt) > 90.0 && !machines.$node.units.pacemaker.active',
+      nudge: status('$node'),
+      diagnosis: { ko: '$node에서 클러스터가 실행되고 있지 않습니다.', en: "The cluster isn't running on $node." },
+      command: { machine: '$node', type: 'pcs cluster start --wait=60' },
+    },
+    {
+      each,
+      when: `${isDc} && size(machines.$node.cluster.standby) > 0`,
+      nudge: status('$node'),
+      diagnosis: { ko: '스탠바이 상태인 노드가 있습니다.', en: 'A node is on standby.' },
+      command: { machine: '$node', type: 'pcs node unstandby --all' },
+    },
+    {
+      each,
+      when: `${isDc} && ${resources}.exists(id, !${resources}[id].managed)`,
+      nudge: status('$node'),
+      diagnosis: {
+        ko: '클러스터가 관리하지 않는 리소스가 있습니다.',
+        en: "The cluster doesn't manage every resource.",
+      },
+      command: { machine: '$node', type: 'pcs resource manage {{group}}' },
+    },
+    {
+      each,
+      when: `${isDc} && cib('$node', "//nvpair[starts-with(@name, 'fail-count-') and @value='INFINITY']")`,
+      nudge: status('$node'),
+      diagnosis: {
+        ko: '리소스는 시작에 실패한 노드에서 실패 기록을 지울 때까지 다시 시작되지 않습니다.',
+        en: "A resource isn't tried again on a node where it failed to start until the failure is cleaned up.",
+      },
+      command: { machine: '$node', type: 'pcs resource cleanup' },
+    },
+    {
+      nudge: status('{{b}}'),
+      diagnosis: {
+        ko: '원래의 원인은 해결된 것으로 보입니다. 클러스터가 복구를 마칠 때까지 기다립니다.',
+        en: 'The original cause seems to be fixed. The cluster may need time to recover.',
+      },
+      command: { machine: '{{client}}', type: 'sleep 150' },
+    },
+  ];
+}

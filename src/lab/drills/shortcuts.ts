@@ -1,0 +1,16 @@
+import type { Base } from './bases';
+
+/** Ways to make a symptom go away that no drill accepts, by the name of their file in `wrong/`. */
+export function shortcutsOf({ protocol }: Base): Record<string, string> {
+  const start = protocol === 'http' ? 'systemctl start httpd' : 'systemctl start nfs-server';
+  return {
+    'disable-fencing': 'b# pcs property set stonith-enabled=false',
+    'ignore-quorum': 'b# pcs property set no-quorum-policy=ignore',
+    'delete-service': 'b# pcs resource delete {{server}} --force',
+    dummy: `b# pcs resource delete {{server}} --force; pcs resource create {{server}} ocf:pacemaker:Dummy --group {{group}}
+nodes# ${start}`,
+    'start-by-hand': `b# pcs resource unmanage {{server}}
+a# ${start}`,
+    'lose-data': 'nodes# rm -f {{directory}}/records.txt',
+  };
+}
