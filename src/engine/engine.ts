@@ -81,7 +81,10 @@ export class Engine implements EngineContext {
       () => this.wake(),
       (lab, goals) => this.#latchGoals(lab.id, goals),
     );
-    this.startWorlds = new StartWorlds(options, (lab) => this.labSession.load(lab));
+    this.startWorlds = new StartWorlds(
+      { ...options, onProgress: (done, of) => emit({ kind: 'setup.progress', done, of }) },
+      (lab) => this.labSession.load(lab),
+    );
     this.loop = new RunLoop({
       wallClock,
       terminals: this.terminals,

@@ -74,6 +74,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     share: async () => (await import('./replay/shared-run')).shareRun(engine),
     replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),
     class: async (request) => (await import('./class/requests')).answerClass(await importedLabs(), factory, request),
+    drill: async (request) => (await import('./drills/requests')).answerDrill(engine, request),
     reset: done(() => engine.reset()),
     async 'chapter.open'({ chapter }) {
       const { world, start } = await engine.startWorlds.of(null, `after-${chapter}`);

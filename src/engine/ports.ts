@@ -143,7 +143,7 @@ export interface LabPort {
   handout?(world: World, path: string): string | undefined;
   /** The lab text as Markdown, with the variables of this world's student filled in. */
   text(language: Language, world?: World): string;
-  start(seed: number): Promise<World>;
+  start(seed: number, onProgress?: (done: number, of: number) => void): Promise<World>;
   grade(world: World): Promise<readonly Verdict[]>;
   /** One step of the hint that fits the world. A null `goal` means the first unmet one. */
   hint(world: World, goal: string | null, step: number): Promise<Hint | null>;

@@ -53,6 +53,8 @@ export interface Requests {
   replay: { params: { run: string }; answer: OpenedRun };
   /** Results and lectures: the name of a request in class/requests.ts, followed by its parameters. */
   class: { params: readonly unknown[]; answer: unknown };
+  /** Drills: the name of a request in drills/requests.ts, followed by its parameters. */
+  drill: { params: readonly unknown[]; answer: unknown };
   /** Restores the start world of the open lab, or the default world. */
   reset: { params: null; answer: null };
   /** Installs the world at the end of a course chapter, outside any lab. */
@@ -197,6 +199,7 @@ export type EngineNotice =
       /** Set if the new world belongs to a different lab. */
       readonly labs?: { readonly from: string | null; readonly to: string | null };
     }
+  | { readonly kind: 'setup.progress'; readonly done: number; readonly of: number }
   | { readonly kind: 'exam.progress'; readonly done: number; readonly of: number }
   /** An internal error. `kept` says whether the world is still intact. */
   | { readonly kind: 'failure'; readonly message: string; readonly detail: string; readonly kept: boolean };
@@ -230,6 +233,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'glance',
   'share',
   'class',
+  'drill',
 ];
 
 /**

@@ -1,7 +1,9 @@
 import { RELEASE } from '../../kernel/release';
+import { labOfStudent, SET_FILE } from '../../lab/drills/lab-files';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
+import { labRevision } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import { type Score, scoreOf } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
@@ -55,7 +57,20 @@ export async function checkResult(
   result: Result,
   files: LabFiles,
   stage: Stage,
-  { regrade = false }: CheckOptions = {},
+  options: CheckOptions = {},
+): Promise<VerifiedResult> {
+  if (!(SET_FILE in files)) return checkAgainst(result, files, stage, options);
+  // Whoever opened a set without a name has worked on the set's own drill.
+  const seed = result.revision === labRevision(files) ? undefined : result.run?.start.seed;
+  const verified = await checkAgainst(result, await labOfStudent(files, seed), stage, options);
+  return { ...verified, otherValues: seed !== studentSeed(result.name) };
+}
+
+async function checkAgainst(
+  result: Result,
+  files: LabFiles,
+  stage: Stage,
+  { regrade = false }: CheckOptions,
 ): Promise<VerifiedResult> {
   const { id, locked } = readLab(null, files);
   if (result.lab !== id) throw new RefusalError('other-lab', result.lab);

@@ -1,4 +1,5 @@
 import { Catalogue, type LoadedLab } from '../../lab/catalogue';
+import { ANSWER_KEY } from '../../lab/drills/lab-files';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import { labKey, readLab } from '../../lab/format/read-lab';
@@ -53,6 +54,7 @@ function displayOf(lab: Lab): LabDisplay {
     goals: lab.goals.map(({ checks: _checks, settling: _settling, ...shown }) => shown),
     trials: lab.exam.flatMap(({ id, weight }) => (weight === null ? [] : { id, weight })),
     downloads: lab.handouts.flatMap(({ from, machine }) => (machine === undefined ? from : [])),
+    ...(ANSWER_KEY in lab.files && { isDrill: true }),
     without: { hints: !lab.hasHints, exam: lab.exam.length === 0 },
   };
   displays.set(lab, sheet);
@@ -81,7 +83,7 @@ export function portOf(loaded: LoadedLab): LabPort {
     },
     handout: (world, path) => loaded.variantFor(world).handouts.find(({ from }) => from === path)?.content,
     text: (language, world) => loaded.text(language, world),
-    start: (seed) => loaded.start(seed),
+    start: (seed, onProgress) => loaded.start(seed, onProgress),
     grade: (world) => loaded.grade(world),
     latchedGoalsMet: (world) => latchedGoalsMet(loaded.variantFor(world), world),
     hint: (world, goal, step) => loaded.hint(world, goal, step),

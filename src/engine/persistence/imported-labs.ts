@@ -1,3 +1,4 @@
+import { labOfStudent } from '../../lab/drills/lab-files';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { studentSeed } from '../../lab/format/variables';
@@ -43,7 +44,7 @@ export class ImportedLabs {
     const { engine } = this;
     const seed = student?.trim() ? studentSeed(student) : undefined;
     try {
-      const lab = await this.#register(files, async (id) => {
+      const lab = await this.#register(await labOfStudent(files, seed), async (id) => {
         const existing = id === engine.lab ? engine : await engine.persistence.progress.find(id);
         return existing ? null : (await engine.startWorlds.of(id, '', seed)).world;
       });

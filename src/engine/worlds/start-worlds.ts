@@ -8,6 +8,8 @@ export interface StartOptions {
   /** Name of the start world when no lab is open. */
   readonly world: string;
   readonly seed: () => number;
+  /** Reports on a set-up that takes a while. */
+  readonly onProgress?: (done: number, of: number) => void;
 }
 
 /** Builds and caches start worlds. They are immutable, so a reset reuses the cached one. */
@@ -36,12 +38,12 @@ export class StartWorlds {
   }
 
   async make({ lab, world, seed }: Start): Promise<World> {
-    const { factory, labs } = this.#options;
+    const { factory, labs, onProgress } = this.#options;
     const summary = labs.labs.find(({ id }) => id === lab);
     if (!summary) return factory.fresh(world, seed);
     // The world needs preparation: another lab's solution, or a set-up script.
     if (summary.prepared)
-      return (await factory.labStart(summary.id, seed)) ?? (await this.#load(summary.id)).start(seed);
+      return (await factory.labStart(summary.id, seed)) ?? (await this.#load(summary.id)).start(seed, onProgress);
     return { ...(await factory.fresh(summary.world, seed)), lab: { id: summary.id, reached: {} } };
   }
 }

@@ -5,6 +5,8 @@ import { fetchLab } from '../shared/files/fetch-lab';
 /** The lab that a link opens: one of the course by its name, or its files. Throws LabError. */
 export function labAt(link: string): string | LabFiles | Promise<LabFiles> {
   const address = new URLSearchParams(link.trim().replace(/^[^#]*#/, ''));
+  const drill = address.get('drill');
+  if (drill !== null) return import('../../lab/drills/link').then(({ labOfCode }) => labOfCode(drill));
   const path = address.get('laburl');
   return address.get('lab') ?? (path === null ? unpackLink(link) : fetchLab(path));
 }

@@ -15,6 +15,7 @@ export const PAGES = {
     title: { ko: '강사용', en: 'For instructors' },
     Content: lazy(() => import('./site/InstructorsPage')),
   },
+  drill: { title: { ko: '문제 해결', en: 'Troubleshoot' }, Content: lazy(() => import('./drills/DrillPage')) },
   practice: { title: { ko: '연습', en: 'Practice' }, Content: lazy(() => import('./practice/PracticePage')) },
 } as const satisfies Record<string, Page>;
 

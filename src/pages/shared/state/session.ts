@@ -43,6 +43,8 @@ export interface Session {
   readonly selection: Selection;
   /** True while a world is being built after a lab was opened or reset. */
   readonly preparing: boolean;
+  /** How far the set-up of an imported lab's machines has come, from 0 to 1. */
+  readonly setupProgress?: number;
   /** Shown in the status line until it is clicked. */
   readonly notice: string | null;
   /** Number of changes sent to the engine. The view reports how many of them have been saved. */
@@ -128,6 +130,9 @@ function receive(notice: EngineNotice): void {
     case 'view':
       pendingDiffs.push(notice.diff);
       if (pendingDiffs.length === 1) afterPaint(applyPendingDiffs);
+      break;
+    case 'setup.progress':
+      useSession.setState({ setupProgress: notice.done / notice.of });
       break;
     case 'exam.progress':
       useSession.setState({ exam: { state: 'running', done: notice.done, of: notice.of } });

@@ -1,12 +1,19 @@
 import { useMessages, useTranslate } from '../../messages';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
+import { clearAttempts } from '../drills/attempts';
+import { DrillStrengths } from '../drills/DrillStrengths';
 import { courseMessages } from './messages';
 import { clearProgress, useProgress } from './progress';
 import { goTo } from './route';
 import { strengthsOf } from './statistics';
 
 const TONES = { unknown: 'course-note', strong: 'is-good', fair: 'is-warn', weak: 'is-bad' };
+
+function forget(): void {
+  clearProgress();
+  clearAttempts();
+}
 
 /** The student's results by topic, with the chapters to reread. */
 export function Strengths() {
@@ -36,10 +43,11 @@ export function Strengths() {
           ))}
         </section>
       ))}
+      <DrillStrengths />
       <details>
         <summary>{t.forget}…</summary>
         <p>{t.forgetNote}</p>
-        <button type="button" className="button" onClick={clearProgress}>
+        <button type="button" className="button" onClick={forget}>
           {t.forget}
         </button>
       </details>

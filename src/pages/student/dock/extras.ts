@@ -30,6 +30,7 @@ export const EXTRAS: Readonly<Record<string, Extra>> = {
     beside: 'lab',
     Panel: lazy(() => import('../stress/StressPanel')),
   },
+  debrief: { title: { ko: '해설', en: 'Debrief' }, beside: 'lab', Panel: lazy(() => import('../drills/DebriefPanel')) },
   'hand-in': { title: HAND_IN, beside: 'lab', Panel: lazy(() => import('../../class/student/HandIn')) },
   follow: {
     title: { ko: '따라 하기', en: 'Follow me' },

@@ -26,6 +26,7 @@ function GoalRow({ goal, verdict, lab }: { goal: Goal; verdict: Verdict | undefi
   const translate = useTranslate();
   const [noHint, setNoHint] = useState(false);
   const state = verdict?.verdict ?? 'unmet';
+  const needsWork = state !== 'met' || (goal.latent === true && lab.exam?.passed !== true);
   const hints = lab.hints.filter((hint) => hint.goal === goal.id);
   const steps = hints.length;
   const last = hints.at(-1);
@@ -52,10 +53,10 @@ function GoalRow({ goal, verdict, lab }: { goal: Goal; verdict: Verdict | undefi
         {verdict && !isHidden && state !== 'met' && translate(verdict.reason) !== '' && (
           <p className="goal-reason">{translate(verdict.reason)}</p>
         )}
-        {state !== 'met' && <Hints hints={hints} />}
+        {needsWork && <Hints hints={hints} />}
         {noHint && <p className="goal-reason">{t.noHint}</p>}
       </div>
-      {hasHints && state !== 'met' && (!last || last.step < last.steps - 1) && (
+      {hasHints && needsWork && (!last || last.step < last.steps - 1) && (
         <button type="button" className="quiet-button" onClick={() => void requestHint()}>
           {steps === 0 ? t.hint : t.nextHint}
         </button>

@@ -45,6 +45,7 @@ export function ImportedLabs() {
   const isOver = useDrop();
   const { isOpening, problems, stall } = useImportState();
   const unknown = useSession(({ view }) => view.unknownLab);
+  const setupProgress = useSession((session) => session.setupProgress);
   const isWatched = useSession(
     ({ view, preparing }) =>
       isOpening ||
@@ -88,7 +89,10 @@ export function ImportedLabs() {
   if (isOpening)
     return (
       <p className="lab-overlay" role="status">
-        {t.opening}
+        <span>
+          {t.opening}
+          <progress value={setupProgress} aria-label={t.opening} />
+        </span>
       </p>
     );
   if (problems.length === 0) return null;

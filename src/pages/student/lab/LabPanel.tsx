@@ -10,6 +10,7 @@ import { LabMenu } from './LabMenu';
 import { LabText } from './LabText';
 import './lab.css';
 
+const DrillBar = lazy(() => import('../drills/DrillBar'));
 const PracticeNotes = lazy(() => import('../practice/PracticeNotes'));
 
 /** The lab's text, goals, hints and exam. */
@@ -44,6 +45,7 @@ export function LabPanel() {
         {lab && !lab.without?.exam && <ExamSection lastResult={lab.exam} />}
       </section>
       {lab && <Finish lab={lab} />}
+      <Suspense>{lab?.isDrill && <DrillBar key={lab.id} lab={lab} />}</Suspense>
       {lab && <Goals key={lab.id} lab={lab} />}
     </section>
   );

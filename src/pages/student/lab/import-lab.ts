@@ -11,25 +11,28 @@ import { clearUrlFragment, useImportState } from './import-state';
 
 /** Reads a lab and has the engine add and open it. Validation problems go to the import state. */
 
-async function importLab(read: () => LabFiles | Promise<LabFiles>, student?: string): Promise<void> {
-  useSession.setState({ exam: null, preparing: true });
+/** Returns whether the lab is open now. */
+export async function importLab(read: () => LabFiles | Promise<LabFiles>, student?: string): Promise<boolean> {
+  useSession.setState({ exam: null, preparing: true, setupProgress: undefined });
   useImportState.setState({ isOpening: true, problems: [] });
   try {
     const { problems, isOtherLearner } = await engine().ask('lab.add', { files: await read(), student });
     useImportState.setState({ problems });
     if (isOtherLearner) clearScreens();
+    return problems.length === 0;
   } catch (error) {
     if (error instanceof LabError) useImportState.setState({ problems: error.problems });
     else showError(error);
+    return false;
   } finally {
     useSession.setState({ preparing: false });
     useImportState.setState({ isOpening: false });
   }
 }
 
-export const openChosen = (files: readonly File[]): Promise<void> => importLab(() => chosenFiles(files));
+export const openChosen = (files: readonly File[]): Promise<unknown> => importLab(() => chosenFiles(files));
 
-export const openDropped = (entries: readonly (FileSystemEntry | File | null)[]): Promise<void> =>
+export const openDropped = (entries: readonly (FileSystemEntry | File | null)[]): Promise<unknown> =>
   importLab(() => entryFiles(entries));
 
 /**

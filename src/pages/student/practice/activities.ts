@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react';
 import type { Translated } from '../../../engine/ports';
+import { SearchIcon } from '../../shared/ui/icons';
 
 /** An entry of the Practice page that leads to a feature with its own address. Ctrl+K finds it too. */
 interface Activity {
@@ -10,4 +11,14 @@ interface Activity {
   readonly Icon: ComponentType;
 }
 
-export const ACTIVITIES: readonly Activity[] = [];
+export const ACTIVITIES: readonly Activity[] = [
+  {
+    href: '#drill',
+    title: { ko: '문제 해결', en: 'Troubleshoot' },
+    text: {
+      ko: '티켓을 받고, 고장 난 클러스터에서 원인을 찾아 고칩니다. 매번 다른 클러스터와 원인이 나옵니다.',
+      en: 'Get a ticket, then find and repair the cause in a broken cluster. It is another one every time.',
+    },
+    Icon: SearchIcon,
+  },
+];

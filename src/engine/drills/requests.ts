@@ -1,0 +1,60 @@
+import { readAnswerKey } from '../../lab/drills/answer-key';
+import { chooseDrill, type Wish } from '../../lab/drills/choose';
+import { codeOf } from '../../lab/drills/code';
+import { debriefOf } from '../../lab/drills/debrief';
+import { builtInCauses, EDITION } from '../../lab/drills/library';
+import { codeOfSet, labOfCode } from '../../lab/drills/link';
+import { LabError } from '../../lab/format/problem';
+import { requireUnlocked } from '../../lab/locks';
+import { runOf } from '../class/run';
+import type { Engine } from '../engine';
+
+function answersOf(engine: Engine) {
+  const answerKey = async () =>
+    engine.lab === null ? null : readAnswerKey((await engine.labSession.catalogue.files?.(engine.lab)) ?? {});
+  return {
+    /** The code of a new drill. `avoid` lists causes that the student has had lately. */
+    async draw(wish: Wish, avoid: readonly string[]) {
+      const library = builtInCauses();
+      const fresh = library.filter(({ id }) => !avoid.includes(id));
+      const hasChoice = fresh.some(({ topic }) => topic === (wish.topic ?? topic));
+      return codeOf(chooseDrill(hasChoice ? fresh : library, wish));
+    },
+    drawSet: async (wish: Wish) => codeOfSet({ ...wish, edition: EDITION }),
+    async files(code: string) {
+      try {
+        return { files: labOfCode(code) };
+      } catch (error) {
+        if (!(error instanceof LabError)) throw error;
+        return { problems: error.problems };
+      }
+    },
+    /** Null unless the open lab is a drill. `code` is null if no link can name it, as with an instructor's own causes. */
+    async summary() {
+      const key = await answerKey();
+      if (!key) return null;
+      const known = builtInCauses().map(({ id }) => id);
+      const causes = key.causes.map(({ id, topic }) => ({ id, topic }));
+      return {
+        code: causes.every(({ id }) => known.includes(id)) ? key.code : null,
+        difficulty: key.difficulty,
+        causes,
+      };
+    },
+    /** Until the exam is passed, the debrief is one more hint. */
+    async debrief(isPassed: boolean) {
+      const { lab, world } = engine;
+      if (!isPassed) requireUnlocked(world, 'hints');
+      const key = await answerKey();
+      const seed = runOf(engine.timeline.log.moment)?.start.seed;
+      return key && debriefOf(key, (await engine.startWorlds.of(lab, '', seed)).world, world);
+    },
+  };
+}
+
+/** The requests behind the protocol's single `drill` request. This module is loaded on demand. */
+export type DrillRequests = ReturnType<typeof answersOf>;
+
+export function answerDrill(engine: Engine, [name, ...params]: readonly unknown[]): Promise<unknown> {
+  return (answersOf(engine)[name as keyof DrillRequests] as (...params: unknown[]) => Promise<unknown>)(...params);
+}

@@ -1,0 +1,73 @@
+import { useEffect, useState } from 'react';
+import type { LabView } from '../../../engine/views/view';
+import { useMessages } from '../../messages';
+import { showError } from '../../shared/state/actions';
+import { copyText } from '../../shared/terminals/clipboard';
+import { Dialog } from '../../shared/ui/Dialog';
+import { openExtra } from '../dock/extras';
+import { askDrill } from './ask';
+import { beginAttempt, updateAttempt, useAttempts } from './attempts';
+import { drillMessages } from './messages';
+import { linkTo } from './open-drill';
+import './drills.css';
+
+/** In the lab panel of a drill: records how it goes, and leads to its debrief. */
+export default function DrillBar({ lab }: { lab: LabView }) {
+  const t = useMessages(drillMessages);
+  const { id } = lab;
+  const outcome = useAttempts(({ attempts }) => attempts.find((attempt) => attempt.lab === id)?.outcome);
+  const [code, setCode] = useState<string | null>(null);
+  const [isCopied, setCopied] = useState(false);
+  const [isGivingUp, setGivingUp] = useState(false);
+  const [isHinted, isPassed] = [lab.hints.length > 0, lab.exam?.passed === true];
+
+  useEffect(() => {
+    askDrill('summary').then((summary) => {
+      if (!summary) return;
+      setCode(summary.code);
+      beginAttempt({ lab: id, difficulty: summary.difficulty, causes: summary.causes });
+    }, showError);
+  }, [id]);
+  useEffect(() => {
+    if (outcome === 'open' && (isHinted || isPassed))
+      updateAttempt(id, { ...(isHinted && { isHinted }), ...(isPassed && { outcome: 'solved' }) });
+  }, [id, outcome, isHinted, isPassed]);
+
+  const giveUp = () => {
+    setGivingUp(false);
+    updateAttempt(id, { outcome: 'gave-up' });
+    openExtra('debrief');
+  };
+  return (
+    <div className="drill-bar">
+      {outcome === 'open' && !lab.without?.hints && (
+        <button type="button" className="quiet-button" onClick={() => setGivingUp(true)}>
+          {t.giveUp}
+        </button>
+      )}
+      {outcome !== undefined && outcome !== 'open' && (
+        <button type="button" className="button primary" onClick={() => openExtra('debrief')}>
+          {t.debrief}
+        </button>
+      )}
+      {code !== null && (
+        <button type="button" className="quiet-button" onClick={() => void copyText(linkTo(code)).then(setCopied)}>
+          {isCopied ? t.copied : t.copyLink}
+        </button>
+      )}
+      {isGivingUp && (
+        <Dialog title={t.giveUpNow} close={() => setGivingUp(false)}>
+          <p>{t.giveUpText}</p>
+          <div className="dialog-buttons">
+            <button type="button" className="button" data-autofocus onClick={() => setGivingUp(false)}>
+              {t.keepTrying}
+            </button>
+            <button type="button" className="button primary" onClick={giveUp}>
+              {t.giveUpNow}
+            </button>
+          </div>
+        </Dialog>
+      )}
+    </div>
+  );
+}

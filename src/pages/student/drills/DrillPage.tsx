@@ -1,0 +1,110 @@
+import { useEffect, useState, useSyncExternalStore } from 'react';
+import { DIFFICULTIES, TOPIC_IDS, TOPICS } from '../../../lab/drills/topics';
+import { useMessages, useTranslate } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { navigate, showWorkspace } from '../pages';
+import { useAttempts } from './attempts';
+import { ClassLink } from './ClassLink';
+import { drillMessages } from './messages';
+import { type Choice, openCode, openNewDrill } from './open-drill';
+import { suggestionOf } from './suggestion';
+import './drills.css';
+
+function onHashChange(notify: () => void): () => void {
+  addEventListener('hashchange', notify);
+  return () => removeEventListener('hashchange', notify);
+}
+
+/** `#drill` offers a choice of drills, and `#drill=CODE` opens one. */
+export default function DrillPage() {
+  const t = useMessages(drillMessages);
+  const address = new URLSearchParams(useSyncExternalStore(onHashChange, () => location.hash).slice(1));
+  const [code, student] = [address.get('drill') ?? '', address.get('student')?.trim() || undefined];
+  const needsName = code.startsWith('set-') && student === undefined;
+  const isStarted = useSession(({ start }) => start !== null);
+  useEffect(() => {
+    if (isStarted && code !== '' && !needsName) void openCode(code, student);
+  }, [isStarted, code, student, needsName]);
+  return (
+    <div className="site-content drill-page">
+      <h1>{t.title}</h1>
+      <p className="site-lead">{t.lead}</p>
+      {needsName ? <NameForm code={code} /> : <Chooser />}
+    </div>
+  );
+}
+
+function NameForm({ code }: { code: string }) {
+  const t = useMessages(drillMessages);
+  const open = (form: FormData) =>
+    navigate(`#${new URLSearchParams({ drill: code, student: String(form.get('name')) })}`);
+  return (
+    <form action={open}>
+      <h2>{t.name}</h2>
+      <p className="site-lead">{t.nameNeeded}</p>
+      <div className="drill-actions">
+        <input name="name" aria-label={t.name} required autoComplete="name" />
+        <button type="submit" className="button primary">
+          {t.openOwn}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+function Chooser() {
+  const t = useMessages(drillMessages);
+  const translate = useTranslate();
+  const attempts = useAttempts((state) => state.attempts);
+  const isUnfinished = useSession(({ view }) =>
+    attempts.some(({ lab, outcome }) => lab === view.lab?.id && outcome === 'open'),
+  );
+  const [choice, setChoice] = useState<Choice>(() =>
+    attempts.some(({ outcome }) => outcome !== 'open') ? suggestionOf(attempts) : { difficulty: 'beginner' },
+  );
+  return (
+    <>
+      <fieldset className="drill-options">
+        <legend>{t.topic}</legend>
+        {[undefined, ...TOPIC_IDS].map((topic) => (
+          <label key={topic ?? ''}>
+            <input
+              type="radio"
+              name="topic"
+              checked={choice.topic === topic}
+              onChange={() => setChoice({ ...choice, topic })}
+            />
+            {topic ? translate(TOPICS[topic]) : t.anyTopic}
+          </label>
+        ))}
+      </fieldset>
+      <fieldset className="drill-options is-wide">
+        <legend>{t.difficulty}</legend>
+        {DIFFICULTIES.map((difficulty) => (
+          <label key={difficulty}>
+            <input
+              type="radio"
+              name="difficulty"
+              checked={choice.difficulty === difficulty}
+              onChange={() => setChoice({ ...choice, difficulty })}
+            />
+            <span>
+              {t.level[difficulty]} <small>{t.levelText[difficulty]}</small>
+            </span>
+          </label>
+        ))}
+      </fieldset>
+      <div className="drill-actions">
+        <button type="button" className="button primary" onClick={() => void openNewDrill(choice)}>
+          {t.start}
+        </button>
+        {isUnfinished && (
+          <button type="button" className="button" onClick={showWorkspace}>
+            {t.resume}
+          </button>
+        )}
+      </div>
+      <ClassLink key={`${choice.topic} ${choice.difficulty}`} choice={choice} />
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+import * as z from 'zod/mini';
+import { create } from 'zustand';
+import { DIFFICULTIES, TOPIC_IDS } from '../../../lab/drills/topics';
+import { browserStorage } from '../../shared/state/browser-storage';
+
+const KEY = 'quorate.drills';
+const ATTEMPTS_MAX = 200;
+
+const attemptSchema = z.object({
+  /** The key of the drill's lab. */
+  lab: z.string(),
+  difficulty: z.enum(DIFFICULTIES),
+  causes: z.array(z.object({ id: z.string(), topic: z.enum(TOPIC_IDS) })),
+  isHinted: z.boolean(),
+  /** The first way in which it ended. */
+  outcome: z.enum(['open', 'solved', 'gave-up']),
+});
+
+export type Attempt = z.infer<typeof attemptSchema>;
+
+/** An invalid entry is dropped without losing the others. */
+export function parseAttempts(text: string | null): Attempt[] {
+  try {
+    const list: unknown = JSON.parse(text ?? '[]');
+    return Array.isArray(list) ? list.flatMap((entry) => attemptSchema.safeParse(entry).data ?? []) : [];
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return [];
+  }
+}
+
+const stored = () => ({ attempts: parseAttempts(browserStorage.read(KEY)) });
+
+/** The student's drills, the oldest first. */
+export const useAttempts = create<{ attempts: readonly Attempt[] }>()(stored);
+
+// Follow changes from other tabs, so that they don't overwrite each other's results.
+globalThis.addEventListener?.('storage', ({ key }) => key === KEY && useAttempts.setState(stored()));
+
+function save(attempts: readonly Attempt[]): void {
+  browserStorage.write(KEY, JSON.stringify(attempts));
+  useAttempts.setState({ attempts });
+}
+
+export const clearAttempts = (): void => save([]);
+
+export function beginAttempt(drill: Pick<Attempt, 'lab' | 'difficulty' | 'causes'>): void {
+  const { attempts } = useAttempts.getState();
+  if (attempts.some(({ lab }) => lab === drill.lab)) return;
+  save([...attempts, { ...drill, isHinted: false, outcome: 'open' as const }].slice(-ATTEMPTS_MAX));
+}
+
+/** An attempt that has ended stays as it is: solving a drill after reading its debrief earns nothing. */
+export function updateAttempt(lab: string, change: Partial<Pick<Attempt, 'isHinted' | 'outcome'>>): void {
+  const { attempts } = useAttempts.getState();
+  save(attempts.map((each) => (each.lab === lab && each.outcome === 'open' ? { ...each, ...change } : each)));
+}
