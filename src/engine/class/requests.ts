@@ -39,7 +39,11 @@ function answersOf(importedLabs: ImportedLabs, factory: SimulationFactory) {
     async show(scenes: number) {
       const world = worldAfter(scenes);
       await engine.look('present', null);
-      engine.labSession.show({ world, view: { trial: '', elapsed: world.now - worldAfter(0).now, over: true } });
+      engine.labSession.show({
+        world,
+        view: { trial: '', elapsed: world.now - worldAfter(0).now, over: true },
+        leadingTo: () => [],
+      });
       engine.wake();
     },
     /** Takes the world without its log, so the lecturer's work cannot be handed in. */
