@@ -66,6 +66,8 @@ export function allChecks(reports: string): Check[] {
       command: [...LAB_CHECK, '--only', MUTANT_DEMANDS.join(), ...labsOfFormat(LAB_FORMAT)],
       background: true,
     },
+    // A sample: the drills of ten seeds take about a minute.
+    { name: 'drills', command: ['node', 'bin/quorate.mjs', 'drill', 'check', '--count', '10'], background: true },
     {
       name: 'conformance',
       command: ['node', 'tools/run.mjs', 'tools/conformance.ts', SHARED],
