@@ -90,7 +90,7 @@ async function copyOne(process: Process, from: string, to: string, options: Pars
 }
 
 /** Of a device, what it holds is copied: `cp /dev/null log` empties a file. */
-async function pour(process: Process, source: string, destination: string): Promise<void> {
+export async function pour(process: Process, source: string, destination: string): Promise<void> {
   const input = await openInput(process, source);
   const output = await openOutput(process, destination);
   for (let part = await input.read(); part !== null; part = await input.read()) await output.write(part);

@@ -5,6 +5,7 @@ import { programName } from '../../kit/program';
 import { withOptions } from '../../options';
 import { groupId, userId } from './accounts';
 import { absolute, attempt, changing, complain, quoted, shellQuoted } from './common';
+import { pour } from './cp';
 import { applyMode } from './modes';
 
 /** install: copies with a mode and owner, or makes directories (-d). */
@@ -59,28 +60,28 @@ export const install: Program = (process) =>
             : error.path === absolute(process, source)
               ? `cannot stat ${shellQuoted(source)}`
               : `cannot create regular file ${shellQuoted(to)}`;
-        const done = await attempt(process, failure, () =>
+        const done = await attempt(process, failure, async () => {
+          const settings = { ...changing(process), mode, uid, gid };
+          const from = absolute(process, source);
+          if (to === undefined) {
+            process.transact((_, machine) => void makeDirectory(machine, from, { ...settings, parents: true }));
+            return;
+          }
+          const inode = stat(process.machine, from, { as: process.credentials });
+          if (inode.kind === 'directory') throw new FileError('EISDIR', source);
+          const regular = inode.kind === 'file' ? inode : undefined;
+          const isInto = lookup(process.machine, absolute(process, to))?.kind === 'directory';
+          const target = absolute(process, isInto ? `${to}/${source.split('/').pop()}` : to);
           process.transact((_, machine) => {
-            const settings = { ...changing(process), mode, uid, gid };
-            if (to === undefined) {
-              makeDirectory(machine, absolute(process, source), { ...settings, parents: true });
-              return;
-            }
-            const inode = stat(machine, absolute(process, source), { as: process.credentials });
-            if (inode.kind !== 'file') throw new FileError('EISDIR', source);
-            const directory = lookup(machine, absolute(process, to))?.kind === 'directory';
-            const target = absolute(process, directory ? `${to}/${source.split('/').pop()}` : to);
-            const file = writeFile(machine, target, inode.content, {
-              ...settings,
-              makeParents: options.has('parents'),
-            });
+            const makeParents = options.has('parents');
             Object.assign(
-              file,
+              writeFile(machine, target, regular?.content ?? '', { ...settings, makeParents }),
               { mode, uid, gid },
-              inode.program === undefined ? {} : { program: inode.program, size: inode.size },
+              regular?.program === undefined ? {} : { program: regular.program, size: regular.size },
             );
-          }),
-        );
+          });
+          if (!regular) await pour(process, from, target);
+        });
         if (!done) status = 1;
         else if (options.has('verbose') && to !== undefined) {
           await process.stdout.write(`${shellQuoted(source)} -> ${shellQuoted(to)}\n`);
