@@ -5,7 +5,7 @@ import { useSession } from '../shared/state/session';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { EXTRAS, openExtra } from './dock/extras';
 import { showLab } from './dock/presets';
-import { pageOf, usePage } from './pages';
+import { navigate, pageOf, usePage } from './pages';
 
 /** Follows the URL that the page was loaded with, and from then on remembers the page for the next visit. */
 export async function followFirstAddress({ outcome }: StartAnswer): Promise<void> {
@@ -53,4 +53,10 @@ export function dropStaleLabAddress(): void {
     if (left !== view.lab?.id && location.hash.replace(/&mode=\w+$/, '') === `#lab=${left}`)
       history.replaceState(null, '', location.pathname + location.search);
   });
+}
+
+/** A link to the current fragment causes no `hashchange`, although its panel may have been closed or hidden since. */
+export function followRepeatedLink({ target, defaultPrevented }: MouseEvent): void {
+  const href = target instanceof Element ? target.closest('a')?.getAttribute('href') : null;
+  if (href && href === location.hash && !defaultPrevented) navigate(href);
 }

@@ -10,7 +10,7 @@ import { connectSession, isSaved, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
 import { screenText, syncTerminals, waitForLatinFont } from '../shared/terminals/pool';
 import { App } from './App';
-import { dropStaleLabAddress, followChangedAddress, followFirstAddress } from './address';
+import { dropStaleLabAddress, followChangedAddress, followFirstAddress, followRepeatedLink } from './address';
 import { keepOfflineCopy } from './offline/offline-copy';
 
 declare global {
@@ -53,6 +53,7 @@ async function start(): Promise<void> {
   // A failed start is shown by the session.
   void engineStarted().then(followFirstAddress, () => {});
   window.addEventListener('hashchange', () => void followChangedAddress());
+  window.addEventListener('click', followRepeatedLink);
   dropStaleLabAddress();
 }
 

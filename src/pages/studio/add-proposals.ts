@@ -40,7 +40,7 @@ function repairsOf(goals: readonly (Proposal & { id: string })[], steps: readonl
         ? {
             goal: id,
             when: `${repair.when} && !${holds}`,
-            nudge: { ko: 'pcs config의 출력을 목표와 비교합니다.', en: 'Compare pcs config with the goal.' },
+            nudge: { ko: 'pcs config의 출력을 목표와 비교하십시오.', en: 'Compare pcs config with the goal.' },
             diagnosis: {
               ko: '리소스는 있지만 설정이 다릅니다.',
               en: 'The resource exists, but is set up differently.',
@@ -58,14 +58,14 @@ function wordingOf({ machine, command }: Step) {
   const file = /^(?:(?:cat|echo|printf) .*?>+ *|sed -i .* )([\w/.~-]+)(?: <<\S+)?$/.exec(line)?.[1];
   if (file)
     return {
-      nudge: { ko: `${machine}에서 ${file} 파일을 살펴봅니다.`, en: `Look at ${file} on ${machine}.` },
+      nudge: { ko: `${machine}에서 ${file} 파일을 살펴보십시오.`, en: `Look at ${file} on ${machine}.` },
       diagnosis: { ko: `${file} 파일을 편집해야 합니다.`, en: `${file} has to be edited.` },
     };
   const commandName = line.match(/^\S+(?: [a-z-]+(?= |$)){0,2}/)?.[0] ?? line;
   const [tool] = commandName.split(' ');
   return {
-    nudge: { ko: `${machine}에서 ${tool} 명령을 살펴봅니다.`, en: `Look at what ${tool} can do on ${machine}.` },
-    diagnosis: { ko: `${commandName} 명령이 필요합니다.`, en: `It takes ${commandName}.` },
+    nudge: { ko: `${machine}에서 ${tool} 명령을 살펴보십시오.`, en: `Look at the ${tool} command on ${machine}.` },
+    diagnosis: { ko: `${commandName} 명령이 필요합니다.`, en: `You need ${commandName}.` },
   };
 }
 

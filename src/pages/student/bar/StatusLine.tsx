@@ -36,7 +36,7 @@ export function StatusLine() {
       )}
       {partitions.slice(0, 2).map(({ id, belief }, at) => (
         <span className="status-island" key={id}>
-          <span className="status-item">
+          <span className="status-item status-detail">
             <span className="status-name">{t.status.dc}</span> {belief.dc ?? t.status.noDc}
           </span>
           <span
@@ -45,7 +45,7 @@ export function StatusLine() {
             <span className="status-name">{t.status.quorum}</span>{' '}
             {belief.quorate ? t.status.quorate : t.status.inquorate}
           </span>
-          <span className="status-item">
+          <span className="status-item status-detail">
             <span className="status-name">{t.status.votes}</span>{' '}
             {t.status.votesOf(belief.votes, belief.expectedVotes, belief.quorum)}
           </span>

@@ -1,7 +1,9 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useMessages } from '../../messages';
 import { BoltIcon, UndoIcon } from '../../shared/ui/icons';
-import { PlayerTopology } from '../course/PlayerTopology';
+import { useSize } from '../../shared/ui/use-size';
+import type { TopologyActions } from '../topology/actions';
+import { Topology } from '../topology/Topology';
 import { DemoEngine, LOADING } from './demo-engine';
 import { demoMessages } from './demo-messages';
 import { SCENARIOS, type ScenarioId } from './demo-scenarios';
@@ -9,6 +11,8 @@ import { Narration } from './Narration';
 import { narrate } from './narration';
 import './demo.css';
 
+/** In CSS px. These clusters need less height than the topology reserves, so a taller stage can enlarge them more. */
+const TALL = 440;
 const FIRST: ScenarioId = 'failover';
 
 /** A running cluster that one click breaks, and the story of what follows. */
@@ -17,7 +21,16 @@ export function Demo() {
   const engine = useRef<DemoEngine>(null);
   const [{ view, events, isReady, error }, setState] = useState(LOADING);
   const [scenario, setScenario] = useState<ScenarioId>(FIRST);
+  const card = useRef<HTMLElement>(null);
+  const [stage, { height }] = useSize<HTMLDivElement>();
   const steps = useMemo(() => narrate(events), [events]);
+
+  const [actions] = useState<TopologyActions>({
+    toggleLink({ network, from, to, repairs }) {
+      const cut = { kind: 'link', network, from, to, cut: true } as const;
+      for (const fault of repairs.length > 0 ? repairs : [cut]) engine.current?.inject(fault);
+    },
+  });
 
   useEffect(() => {
     const demo = new DemoEngine();
@@ -35,9 +48,11 @@ export function Demo() {
   const press = () => {
     if (isBroken) load(scenario);
     else if (isReady) engine.current?.inject(SCENARIOS[scenario].fault);
+    // On a phone the narration begins below the edge of the screen.
+    card.current?.scrollIntoView({ block: 'nearest' });
   };
   return (
-    <section className="demo" aria-label={t.title}>
+    <section className="demo" ref={card} aria-label={t.title}>
       <header className="demo-head">
         <h2>{t.title}</h2>
         <fieldset className="site-switch" aria-label={t.scenario}>
@@ -63,7 +78,7 @@ export function Demo() {
           {isBroken ? t.reset : t.scenarios[scenario].action}
         </button>
       </div>
-      <div className="demo-stage">
+      <div className="demo-stage" ref={stage}>
         {error !== null ? (
           <p className="demo-note" role="alert" title={error}>
             {t.failed}
@@ -73,7 +88,12 @@ export function Demo() {
             <span className="spinner" /> {t.loading}
           </p>
         ) : (
-          <PlayerTopology view={view} />
+          <Topology
+            view={view}
+            actions={actions}
+            networks={false}
+            layoutHeight={height > TALL ? height * 1.15 : undefined}
+          />
         )}
       </div>
       <Narration steps={steps} />

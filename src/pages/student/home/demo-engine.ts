@@ -64,6 +64,9 @@ export class DemoEngine {
   #receive(diff: ViewDiff): void {
     const before = this.state.getState();
     const view = applyDiff(before.view, diff);
+    // The clock alone changes 20 times a second, and only whole seconds are shown.
+    const isTick = diff.clock !== undefined && Object.keys(diff).length === 1;
+    if (isTick && Math.floor(view.clock.now / 1000) === Math.floor(before.view.clock.now / 1000)) return;
     const { restart = false, entries = [] } = diff.history ?? {};
     if (restart && view.world === this.#awaited) this.#awaited = null;
     const isReady = this.#awaited === null;

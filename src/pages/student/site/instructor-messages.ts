@@ -22,7 +22,7 @@ const en = {
     text: 'Grade results, export a CSV file, print worksheets, and create SCORM or cmi5 packages for your LMS.',
   },
   notInFile: 'The studio and the class page are not part of this single-file edition. Open them on the Quorate site.',
-  howTo: 'How to set a lab',
+  howTo: 'How to assign a lab',
   steps: [
     'Copy the link of a lab from the course, or write your own in the studio.',
     'Students solve it, choose Open → Hand in, and send you the result as a file or a code.',

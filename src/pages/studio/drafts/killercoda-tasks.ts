@@ -28,16 +28,17 @@ const en = {
 };
 
 const ko: typeof en = {
-  noGoal: 'verify 스크립트가 있는 단계가 없습니다. lab.yaml의 임시 목표를 직접 고치거나 기록과 제안 기능으로 바꿉니다.',
+  noGoal:
+    'verify 스크립트가 있는 단계가 없습니다. lab.yaml의 임시 목표를 직접 고치거나 녹화와 목표 제안으로 바꾸십시오.',
   unchecked: (steps) => `다음 단계는 verify 스크립트가 없어 목표가 없습니다: ${steps}`,
-  noSolution: '{{exec}} 표시가 있는 명령이 없습니다. solution.sh를 쓰거나 기록합니다.',
+  noSolution: '{{exec}} 표시가 있는 명령이 없습니다. solution.sh를 작성하거나 녹화하십시오.',
   disabled: (commands) =>
-    `before.sh: 머신에 없는 다음 명령을 ":"로 비활성화했습니다: ${commands}. 패키지는 dnf로 설치합니다.`,
-  foreign: (file, commands) => `${file}: 머신에 없는 다음 명령을 바꿉니다: ${commands}`,
+    `before.sh: 머신에 없는 다음 명령을 ":"로 비활성화했습니다: ${commands}. 패키지는 dnf로 설치하십시오.`,
+  foreign: (file, commands) => `${file}: 머신에 없는 다음 명령을 바꾸십시오: ${commands}`,
   early:
-    '모든 단계의 background, foreground 스크립트가 실습 시작 전에 실행됩니다. 뒤 단계가 그대로 동작하는지 확인합니다.',
+    '모든 단계의 background, foreground 스크립트가 실습 시작 전에 실행됩니다. 뒤 단계가 그대로 동작하는지 확인하십시오.',
   noAssets: (pattern) => `assets/에 다음 패턴과 맞는 파일이 없습니다: ${pattern}`,
-  translate: 'ko.md와 en.md의 내용이 같습니다. 한쪽을 번역합니다.',
+  translate: 'ko.md와 en.md의 내용이 같습니다. 한쪽을 번역하십시오.',
 };
 
 export const taskMessages: Catalog<typeof en> = { en, ko };

@@ -33,7 +33,10 @@ function* state(subject: string, facts: ClusterFacts): Claims {
   yield {
     name: 'online',
     holds: `${subject}.online == ${celList(facts.online)}`,
-    text: { ko: `온라인 노드는 ${facts.online.join(', ')}입니다.`, en: `Online are ${facts.online.join(', ')}.` },
+    text: {
+      ko: `온라인 노드는 ${facts.online.join(', ')}입니다.`,
+      en: `The online nodes are ${facts.online.join(', ')}.`,
+    },
   };
   for (const mode of ['standby', 'maintenance'] as const)
     for (const node of facts[mode])
@@ -41,7 +44,7 @@ function* state(subject: string, facts: ClusterFacts): Claims {
         name: `${mode} ${node.split('.')[0]}`,
         holds: `${celText(node)} in ${subject}.${mode}`,
         text: { ko: `${node} 노드는 ${mode} 상태입니다.`, en: `${node} is in ${mode}.` },
-        opposite: { ko: `${node} 노드는 ${mode} 상태가 아닙니다.`, en: `${node} is out of ${mode}.` },
+        opposite: { ko: `${node} 노드는 ${mode} 상태가 아닙니다.`, en: `${node} is not in ${mode}.` },
       };
   for (const [id, { running, promoted }] of Object.entries(facts.resources)) {
     if (running.length === 0) continue;
@@ -49,8 +52,8 @@ function* state(subject: string, facts: ClusterFacts): Claims {
     yield {
       name: `${id} runs`,
       holds: `${resource}.running != []`,
-      text: { ko: `${id} 리소스가 실행 중입니다.`, en: `The resource ${id} runs.` },
-      opposite: { ko: `${id} 리소스가 실행되지 않습니다.`, en: `The resource ${id} doesn't run.` },
+      text: { ko: `${id} 리소스가 실행 중입니다.`, en: `The resource ${id} is running.` },
+      opposite: { ko: `${id} 리소스가 실행되지 않습니다.`, en: `The resource ${id} is not running.` },
     };
     yield {
       name: `${id} place`,
@@ -134,9 +137,9 @@ function* definitions(configuration: Element): Claims {
         ? { ko: `${id} 리소스(${what})가 있습니다.`, en: `There is a resource ${id} (${what}).` }
         : {
             ko: `${id} ${kind === 'group' ? '그룹' : '클론'}에 ${what} 리소스가 있습니다.`,
-            en: `The ${kind} ${id} holds ${what}.`,
+            en: `The ${kind} ${id} contains ${what}.`,
           },
-      opposite: { ko: `${id} 리소스가 없습니다.`, en: `The resource ${id} is gone.` },
+      opposite: { ko: `${id} 리소스가 없습니다.`, en: `The resource ${id} does not exist.` },
       ...(kind === 'group' && {
         repair: {
           when: `//resources${members.map((member) => `[.//primitive${having({ id: member })}]`).join('')}`,
@@ -167,10 +170,10 @@ function* definitions(configuration: Element): Claims {
 }
 
 const ENTRIES: Readonly<Record<string, Claim['text']>> = {
-  rsc_location: { ko: '위치 제약', en: 'location constraint' },
-  rsc_colocation: { ko: '코로케이션 제약', en: 'colocation constraint' },
-  rsc_order: { ko: '순서 제약', en: 'order constraint' },
-  rsc_ticket: { ko: '티켓 제약', en: 'ticket constraint' },
+  rsc_location: { ko: '위치 제약 조건', en: 'location constraint' },
+  rsc_colocation: { ko: '코로케이션 제약 조건', en: 'colocation constraint' },
+  rsc_order: { ko: '순서 제약 조건', en: 'order constraint' },
+  rsc_ticket: { ko: '티켓 제약 조건', en: 'ticket constraint' },
   'fencing-level': { ko: '펜싱 레벨', en: 'fencing level' },
   alert: { ko: '알림', en: 'alert' },
   acl_permission: { ko: 'ACL 권한', en: 'ACL permission' },
@@ -197,8 +200,8 @@ function* constraints(configuration: Element): Claims {
     yield {
       name: id,
       holds: `//${element.name}${having(fixed)}${score ? spelt('score', 'score', score) : ''}${inSets.map((each) => `[*/resource_ref${having({ id: each })}]`).join('')}${asSet(element)}`,
-      text: { ko: `${kind.ko}(${description})이 있습니다.`, en: `The ${kind.en} ${description} is there.` },
-      opposite: { ko: `${kind.ko}(${description})이 없습니다.`, en: `The ${kind.en} ${description} is gone.` },
+      text: { ko: `${kind.ko}(${description})이 있습니다.`, en: `The ${kind.en} ${description} exists.` },
+      opposite: { ko: `${kind.ko}(${description})이 없습니다.`, en: `The ${kind.en} ${description} does not exist.` },
     };
   }
 }

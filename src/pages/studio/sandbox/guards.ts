@@ -40,7 +40,7 @@ export async function proposeGuards(start: World, end: World, typed: string): Pr
     proposals.push({
       ...common,
       name: 'quorum',
-      text: { ko: '클러스터가 쿼럼를 무시하지 않습니다.', en: "The cluster doesn't ignore quorum." },
+      text: { ko: '클러스터가 쿼럼을 무시하지 않습니다.', en: "The cluster doesn't ignore quorum." },
       invariant: { check: { holds: "property('no-quorum-policy') != 'ignore'", otherwise }, guard: true },
     });
   }

@@ -15,7 +15,7 @@ export function machineClaims(world: World, machine: Machine): Claim[] {
   const power = {
     name: 'running',
     holds: `${celText(machine.name)} in machines && ${subject}.running`,
-    text: { ko: '머신이 켜져 있습니다.', en: 'The machine runs.' },
+    text: { ko: '머신이 켜져 있습니다.', en: 'The machine is running.' },
     opposite: { ko: '머신이 꺼져 있습니다.', en: 'The machine is off.' },
   };
   const claims = facts.running
@@ -49,7 +49,7 @@ function* system(subject: string, { hostname, units, cluster, mounted }: Machine
       yield {
         name: `${unit} active`,
         holds: `${subject}.units${celMember(unit)}.active`,
-        text: { ko: `${unit} 서비스가 실행 중입니다.`, en: `${unit} runs.` },
+        text: { ko: `${unit} 서비스가 실행 중입니다.`, en: `${unit} is running.` },
         opposite: { ko: `${unit} 서비스가 멈춰 있습니다.`, en: `${unit} is stopped.` },
       };
     if (enabled)
@@ -95,7 +95,7 @@ function* network(subject: string, { firewall, addresses, cluster }: MachineFact
       },
       opposite: {
         ko: `방화벽의 영구 설정에 ${service} 서비스가 없습니다.`,
-        en: `The firewall's permanent rules lack ${service}.`,
+        en: `The firewall's permanent rules don't allow ${service}.`,
       },
     };
   for (const service of firewall.runtime)
@@ -128,7 +128,7 @@ function* virtualNetworks(world: World): Claims {
       yield {
         name: `network ${name} autostart`,
         holds: `${subject}.autostart`,
-        text: { ko: `${name} 네트워크가 자동으로 시작됩니다.`, en: `The network ${name} starts by itself.` },
+        text: { ko: `${name} 네트워크가 자동으로 시작됩니다.`, en: `The network ${name} starts automatically.` },
       };
   }
 }
@@ -156,7 +156,7 @@ function* iscsi(subject: string, { target, initiator }: MachineFacts): Claims {
     yield {
       name: 'iscsi session',
       holds: `size(${subject}.initiator.sessions) > 0`,
-      text: { ko: 'iSCSI 타깃에 로그인되어 있습니다.', en: 'It is logged in to an iSCSI target.' },
+      text: { ko: 'iSCSI 타깃에 로그인되어 있습니다.', en: 'The machine is logged in to an iSCSI target.' },
       opposite: { ko: 'iSCSI 세션이 없습니다.', en: 'There is no iSCSI session.' },
     };
 }
@@ -213,7 +213,7 @@ export function fileClaims(before: Machine, after: Machine, typed: string): Clai
         {
           ...about,
           holds: `${file} == ''`,
-          text: { ko: `${path} 파일이 없거나 비어 있습니다.`, en: `${path} is gone or empty.` },
+          text: { ko: `${path} 파일이 없거나 비어 있습니다.`, en: `${path} is missing or empty.` },
         },
       ];
     // An account's number depends on the order in which accounts were made.
@@ -228,7 +228,7 @@ export function fileClaims(before: Machine, after: Machine, typed: string): Clai
     const text =
       removed.length > 0
         ? { ko: `${path} 파일이 올바르게 설정되어 있습니다.`, en: `${path} is set up correctly.` }
-        : { ko: `${path} 파일에 ${quoted} 내용이 있습니다.`, en: `${path} says ${quoted}.` };
+        : { ko: `${path} 파일에 ${quoted} 내용이 있습니다.`, en: `${path} contains ${quoted}.` };
     return lines.length > 0 ? [{ ...about, holds, text }] : [];
   });
 }

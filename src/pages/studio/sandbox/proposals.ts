@@ -92,7 +92,7 @@ function proposalOf(alike: readonly Claim[], worldsAfterStep: readonly World[], 
     const { machine } = claim;
     const otherwise = {
       ko: `${machine ?? '클러스터'}에서 아직 확인되지 않습니다.`,
-      en: `That isn't so yet ${machine ? `on ${machine}` : 'in the cluster'}.`,
+      en: `This is not yet the case ${machine ? `on ${machine}` : 'in the cluster'}.`,
     };
     return { holds: claim.holds, otherwise, repair: claim.repair, step: step < worldsAfterStep.length ? step : null };
   });

@@ -16,8 +16,8 @@ const REMARKS = {
   failed: { ko: '실패한 명령입니다:', en: 'This failed:' },
   looked: { ko: '아무것도 바꾸지 않은 명령입니다:', en: 'This changed nothing:' },
   differs: {
-    ko: '스크립트에서는 실패합니다. 터미널 없이 실행되는 형태로 고칩니다:',
-    en: 'This fails in a script. Put it so that it needs no terminal:',
+    ko: '스크립트에서는 실패합니다. 터미널 없이 실행되는 형태로 고치십시오:',
+    en: 'This fails in a script. Rewrite it so that it needs no terminal:',
   },
 } satisfies Record<string, Translated>;
 

@@ -109,7 +109,7 @@ async function probeOutcome(
   const source = `${probe.machine}# ${probe.run}`;
   try {
     const result = await runProbe(probe, world, allowance);
-    if (!result) return { source, evidence: { ko: '머신이 켜져 있지 않습니다.', en: "The machine doesn't run." } };
+    if (!result) return { source, evidence: { ko: '머신이 켜져 있지 않습니다.', en: 'The machine is not running.' } };
     return { source, evidence: untranslated(`$? = ${result.status}\n${result.stdout}${result.stderr}`) };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
