@@ -39,7 +39,7 @@ test('a test from a link is answered by keyboard, kept over a reload, and ends i
   expect(readFileSync(await (await saved).path(), 'utf8')).toContain(account);
   await goals.getByRole('textbox').focus();
   await page.keyboard.type('192.168.90.12\n');
-  await expect(goals).toContainText("isn't right");
+  await expect(goals).toContainText('is incorrect');
   await expectAccessible(page, '.lab-panel');
   await page.keyboard.type('0\n');
   await student.focusTerminal('node1');
@@ -72,7 +72,7 @@ test('a lab comes as a dropped folder, a dropped zip, or from beside the page', 
   await expect(text).toHaveText('Third');
   await page.locator('.lab-title').click();
   await expect(page.getByRole('menu').getByText(/Name a machine \(\w{6}\)/)).toHaveCount(3);
-  await page.getByText('Take this lab off the list').click();
+  await page.getByText('Remove this lab from the list').click();
   await expect(page.locator('.lab-title')).not.toContainText('Name a machine');
 });
 

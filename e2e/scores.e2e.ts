@@ -23,7 +23,7 @@ test('a lab that begins with a running cluster: scores are set, both resources m
       .locator('.picture-panel svg')
       .getByText(/standby/i)
       .first();
-    await page.getByRole('button', { name: 'Watch it in the picture' }).first().click();
+    await page.getByRole('button', { name: 'Replay in the topology' }).first().click();
     await expect(page.locator('.playback-bar')).toContainText('at the end', { timeout: 60_000 });
     await expect(standby).toBeAttached();
     await page.getByRole('button', { name: 'Back to my cluster' }).click();

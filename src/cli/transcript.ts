@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { type Fault, faultProblem } from '../faults/fault';
 import { injectFault } from '../faults/inject';
 import { decodeText } from '../lab/format/decode';
-import { parseScript, ScriptError, stepAt } from '../lab/format/script';
+import { expandRanges, parseScript, ScriptError, stepAt } from '../lab/format/script';
 import { startWorld, UnknownWorldError } from '../lab/worlds/worlds';
 import type { Simulation } from '../simulation/simulation';
 import { CliError } from './cli-error';
@@ -53,9 +53,14 @@ function readText(file: string): string {
   }
 }
 
-/** Reads a transcript, each line of which is JSON or a plain `node1# command`. Throws CliError with the line. */
+/**
+ * Reads a transcript, each line of which is JSON or a plain `node1# command`. A prompt such as `node1-3#` stands for
+ * several machines. Throws CliError with the line.
+ */
 export function readTranscript(file: string): Entry[] {
   const lines = readText(file).split('\n');
+  // A machine that the transcript creates may itself be called web1-2.
+  const known = new Set(lines.flatMap((line) => line.split(/[\s=]/).slice(1)));
   const entries: Entry[] = [];
   for (let at = 0; at < lines.length; at++) {
     const line = (lines[at] as string).trimEnd();
@@ -63,7 +68,8 @@ export function readTranscript(file: string): Entry[] {
     else if (!/^(#|# .*|#!.*|)$/.test(line)) {
       // The lines of a heredoc belong to their command, even if they look like JSON.
       const length = plainLength(lines, at);
-      for (const { machine, command, user } of parseScript(lines.slice(at, at + length).join('\n')))
+      const steps = parseScript(lines.slice(at, at + length).join('\n'));
+      for (const { machine, command, user } of expandRanges(steps, known))
         entries.push({ kind: 'step', node: machine, cmd: command, stdin: '', user, limit: DEFAULT_LIMIT });
       at += length - 1;
     }

@@ -382,7 +382,7 @@ export class Engine implements EngineContext {
   #housekeeping(): void {
     this.labSession.watch(this.world);
     this.persistence.watch(this.world, this.lab);
-    this.persistence.mark(this.labSession.view);
+    this.persistence.mark(this.labSession.view, this.timeline.log.branch);
     this.#publish();
   }
 

@@ -1,6 +1,8 @@
 import { requireUnlocked } from '../lab/locks';
 import type { Engine, EngineOptions } from './engine';
 import { answer } from './labs/answer';
+import { showHint, showText } from './labs/attempt';
+import { finish } from './labs/finish';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
 import { visibleHistories } from './views/visible-history';
 
@@ -94,11 +96,12 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.answer': ({ goal, text }) => answer(engine, goal, text),
     pulse: async () => null,
     save: () => engine.save(),
-    'lab.text': async ({ language }) => {
+    'lab.text': ({ language, lab, mode = 'guided' }) => {
       engine.language = language;
-      return engine.labSession.text(language, engine.world);
+      return showText(engine, lab, mode).finally(() => engine.wake());
     },
-    'lab.hint': ({ goal, step }) => engine.labSession.hint(engine.world, goal, step),
+    'lab.hint': ({ goal, step }) => showHint(engine, goal, step),
+    'lab.finish': () => finish(engine),
     'lab.exam': () => engine.exam(),
     'lab.watch': ({ trial }) =>
       done(async () => {

@@ -3,7 +3,7 @@ import type { Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
 import type { Difficulty } from '../lab/format/schema';
-import type { DisplayedGoal, LabDisplay } from '../lab/grading/display';
+import type { DisplayedGoal, LabDisplay, LabMode } from '../lab/grading/display';
 import type { LabHost } from '../lab/lab-command';
 import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';
@@ -137,14 +137,17 @@ export interface LabPort {
   readonly goals: readonly Goal[];
   /** The trials of the exam that count towards points and passing. */
   readonly trials?: LabDisplay['trials'];
+  readonly passMark?: number;
+  readonly topics?: LabDisplay['topics'];
   /** The goals, answers and deadline to display, with the variables of this world's student filled in. */
   display?(world: World): LabDisplay;
   /** The content of a handout file. */
   handout?(world: World, path: string): string | undefined;
   /** The lab text as Markdown, with the variables of this world's student filled in. */
-  text(language: Language, world?: World): string;
+  text(language: Language, world?: World, mode?: LabMode): string;
   start(seed: number, onProgress?: (done: number, of: number) => void): Promise<World>;
-  grade(world: World): Promise<readonly Verdict[]>;
+  /** `pause` is awaited now and then if grading takes long. */
+  grade(world: World, pause?: () => Promise<void>): Promise<readonly Verdict[]>;
   /** One step of the hint that fits the world. A null `goal` means the first unmet one. */
   hint(world: World, goal: string | null, step: number): Promise<Hint | null>;
   /** The latched goals that this world meets, among those that need no probe. */

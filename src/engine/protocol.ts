@@ -3,6 +3,7 @@ import type { Fault, PowerAction } from '../faults/fault';
 import type { Cause } from '../lab/diagnosis/cause';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
+import type { LabMode } from '../lab/grading/display';
 import type { Scenario } from '../lab/stress/scenarios';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
@@ -76,7 +77,10 @@ export interface Requests {
   pulse: { params: null; answer: null };
   /** Writes unsaved work now, even during a network outage. The answer is whether everything is stored. */
   save: { params: null; answer: boolean };
-  'lab.text': { params: { language: Language }; answer: string };
+  /** `lab` is the lab that the page shows, and `mode` the student's choice for it. */
+  'lab.text': { params: { language: Language; lab?: string; mode?: LabMode }; answer: string };
+  /** Ends the work in a lab that is graded at its end. */
+  'lab.finish': { params: null; answer: null };
   'lab.hint': { params: { goal: string | null; step: number }; answer: Hint | null };
   'lab.exam': { params: null; answer: ExamResult };
   /** Plays an exam trial in the topology view; null returns to the present. */

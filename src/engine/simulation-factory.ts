@@ -3,17 +3,23 @@ import { TerminalSession } from '../shell/terminal';
 import { parseWorld } from '../simulation/saved-world';
 import { Simulation, withoutSessions } from '../simulation/simulation';
 import type { World } from '../world/world';
+import { refundWaits } from './clock/free-waits';
 import type { SimulationFactory, SimulationPort, TerminalEvents, TerminalPort } from './ports';
 
 class EngineSimulation extends Simulation implements SimulationPort {
+  /** Only kept in a lab whose time limit depends on them. */
+  readonly #terminals: TerminalPort[] = [];
+
   openTerminal(machine: string, columns: number, rows: number, events: TerminalEvents): TerminalPort {
-    return new TerminalSession(this.processes, {
+    const terminal = new TerminalSession(this.processes, {
       machine,
       columns,
       rows,
       output: (data) => events.output(data),
       offer: (offer) => events.offer(offer),
     });
+    if (this.world.lab?.freeWaits && this.#terminals.push(terminal) === 1) refundWaits(this.runtime, this.#terminals);
+    return terminal;
   }
 }
 

@@ -6,6 +6,7 @@ import { withPictures } from './format/pictures';
 import { MistakeError } from './format/problem';
 import { readLab } from './format/read-lab';
 import type { Translated } from './format/schema';
+import type { LabMode } from './grading/display';
 import { type ExamResult, runExam } from './grading/exam';
 import { grade, type Verdict } from './grading/goals';
 import { type Hint, hintFor } from './grading/hints';
@@ -35,16 +36,17 @@ export class LoadedLab {
     const seed = world?.lab?.seed;
     return seed === undefined ? this.lab : this.lab.variant(seed);
   }
-  text(language: 'ko' | 'en', world?: World): string {
-    return withPictures(this.variantFor(world).text[language], this.lab.files);
+  text(language: 'ko' | 'en', world?: World, mode: LabMode = 'guided'): string {
+    const { text, challenge } = this.variantFor(world);
+    return withPictures(((mode === 'challenge' && challenge) || text)[language], this.lab.files);
   }
   async start(seed: number, onProgress?: (done: number, of: number) => void): Promise<World> {
     // The page has prebuilt start worlds, and rarely needs the code that makes them.
     const { labWorld } = await import('./worlds/lab-world');
     return labWorld(this.lab, seed, (id) => this.catalogue.lab(id), [], { onProgress });
   }
-  grade(world: World): Promise<Verdict[]> {
-    return grade(this.variantFor(world), world);
+  grade(world: World, pause?: () => Promise<void>): Promise<Verdict[]> {
+    return grade(this.variantFor(world), world, pause);
   }
   hint(world: World, goal: string | null, step: number): Promise<Hint | null> {
     return hintFor(this.variantFor(world), world, goal, step);

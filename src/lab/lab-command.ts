@@ -1,12 +1,21 @@
 import { type Completer, operandsBefore } from '../shell/completion';
 import type { Process, Program } from '../shell/process';
+import { finishWork } from '../simulation/deadline';
 import type { World } from '../world/world';
 import type { Translated } from './format/schema';
 import { recordAnswer } from './grading/answers';
-import { countdown, type DisplayedGoal, HIDDEN, isConcealed, type LabDisplay, triesLeft } from './grading/display';
+import {
+  awaitsGrading,
+  countdown,
+  type DisplayedGoal,
+  HIDDEN,
+  isConcealed,
+  type LabDisplay,
+  triesLeft,
+} from './grading/display';
 import type { Verdict } from './grading/goals';
 import type { Hint } from './grading/hints';
-import { isScored, scoreOf } from './grading/score';
+import { isScored, scoreOf, topicScores } from './grading/score';
 
 /** The services that the `lab` command needs from the engine or a replay. */
 export interface LabHost {
@@ -27,8 +36,8 @@ export interface LabHost {
 
 const messages = {
   usage: {
-    ko: '사용법: lab list | lab start 실습 | lab grade | lab hint [목표] | lab answer 목표 답 | lab reset\n',
-    en: 'Usage: lab list | lab start LAB | lab grade | lab hint [GOAL] | lab answer GOAL TEXT | lab reset\n',
+    ko: '사용법: lab list | lab start 실습 | lab grade | lab hint [목표] | lab answer 목표 답 | lab finish | lab reset\n',
+    en: 'Usage: lab list | lab start LAB | lab grade | lab hint [GOAL] | lab answer GOAL TEXT | lab finish | lab reset\n',
   },
   noLab: {
     ko: 'lab: 열린 실습이 없습니다. lab list와 lab start를 씁니다.\n',
@@ -52,6 +61,22 @@ const messages = {
     ko: '시간이 끝났습니다. 그 순간의 상태로 채점했습니다.\n',
     en: 'Time is up: the machines were graded as they were then.\n',
   },
+  finished: {
+    ko: '작업이 끝났습니다. 그 순간의 머신을 재시작하여 채점했습니다.\n',
+    en: 'The work is finished. The machines were restarted and graded as they were then.\n',
+  },
+  notFinished: {
+    ko: '이 실습은 끝낸 뒤에 채점합니다. 끝내려면 lab finish를 실행하십시오.\n',
+    en: 'This lab is graded when you have finished. To finish, run: lab finish\n',
+  },
+  gradedLive: {
+    ko: 'lab: 이 실습은 작업하는 동안 채점됩니다. lab grade를 실행하십시오.\n',
+    en: 'lab: this lab is graded as you work; see lab grade\n',
+  },
+  recorded: { ko: '답을 기록했습니다.\n', en: 'Your answer was recorded.\n' },
+  passed: { ko: '합격', en: 'Passed' },
+  failed: { ko: '불합격', en: 'Not passed' },
+  passMark: { ko: '합격 기준', en: 'Pass mark' },
   timeLeft: { ko: '남은 시간', en: 'Time left' },
   examCounts: {
     ko: '시험도 통과해야 합니다. 실습 패널에서 시험을 보십시오. 시험 배점',
@@ -92,6 +117,8 @@ export function labProgram(host: LabHost): Program {
         return 0;
       case 'grade':
         return host.open ? grade(process, host) : fail(process, messages.noLab[language], 1);
+      case 'finish':
+        return host.open ? finish(process, host) : fail(process, messages.noLab[language], 1);
       case 'hint':
         return host.open ? hint(process, host, operand) : fail(process, messages.noLab[language], 1);
       case 'answer':
@@ -106,7 +133,7 @@ export function labProgram(host: LabHost): Program {
 export function labCompleter(host: LabHost): Completer {
   return (context) => {
     const [action, operand] = operandsBefore(context);
-    if (action === undefined) return ['answer', 'grade', 'hint', 'list', 'reset', 'start'];
+    if (action === undefined) return ['answer', 'finish', 'grade', 'hint', 'list', 'reset', 'start'];
     if (operand !== undefined) return [];
     if (action === 'start') return host.labs.map(({ id }) => id);
     const fits = ({ hidden, question }: DisplayedGoal) =>
@@ -138,19 +165,37 @@ function verdictText({ goal: id, verdict, reason }: Verdict, display: LabDisplay
   return head + lines.map((line) => `    ${line}\n`).join('');
 }
 
+function scoreLines(display: LabDisplay, verdicts: readonly Verdict[], language: 'ko' | 'en'): string[] {
+  const { goals, trials, passMark } = display;
+  const { points, of, passed } = scoreOf(goals, verdicts, [], null, passMark);
+  const lines = topicScores(display, verdicts).map((each) => `${each.title[language]}: ${each.points} / ${each.of}\n`);
+  if (isScored(goals) || passMark !== undefined) lines.push(`${messages.score[language]}: ${points} / ${of}\n`);
+  if (passMark !== undefined) lines.push(`${messages.passMark[language]}: ${passMark}%\n`);
+  if (trials?.length) lines.push(`${messages.examCounts[language]}: ${scoreOf([], [], trials).of}\n`);
+  else if (passMark !== undefined) lines.push(`${messages[passed ? 'passed' : 'failed'][language]}\n`);
+  return lines;
+}
+
 async function grade(process: Process, host: LabHost): Promise<number> {
   const { language } = host;
   const verdicts = await host.grade();
   const display = displayOf(host, process.world);
-  const lines = verdicts.map((verdict) => verdictText(verdict, display, language));
-  const { points, of } = scoreOf(display.goals, verdicts);
-  if (isScored(display.goals)) lines.push(`${messages.score[language]}: ${points} / ${of}\n`);
-  if (display.trials?.length) lines.push(`${messages.examCounts[language]}: ${scoreOf([], [], display.trials).of}\n`);
-  if (display.isOver) lines.push(messages.timeUp[language]);
+  const lines = awaitsGrading(display)
+    ? [messages.notFinished[language]]
+    : [...verdicts.map((each) => verdictText(each, display, language)), ...scoreLines(display, verdicts, language)];
+  if (display.isOver) lines.push(messages[display.gradeAfterRestart ? 'finished' : 'timeUp'][language]);
   else if (display.deadline !== undefined)
     lines.push(`${messages.timeLeft[language]}: ${countdown(display.deadline - process.world.now)}\n`);
   for (const line of lines.join('').split(/(?<=\n)/)) await process.stdout.write(line);
+  const { goals, trials, passMark } = display;
+  if (passMark !== undefined) return scoreOf(goals, verdicts, trials, null, passMark).passed ? 0 : 1;
   return verdicts.every(({ verdict }) => verdict === 'met') ? 0 : 1;
+}
+
+async function finish(process: Process, host: LabHost): Promise<number> {
+  if (!displayOf(host, process.world).gradeAfterRestart) return fail(process, messages.gradedLive[host.language], 1);
+  process.transact(finishWork);
+  return grade(process, host);
 }
 
 async function answer(process: Process, host: LabHost, goal: string): Promise<number> {
@@ -167,6 +212,10 @@ async function answer(process: Process, host: LabHost, goal: string): Promise<nu
   if (triesLeft(asked, display) <= 0 && (await judge()).verdict !== 'met')
     return fail(process, messages.noTries[language], 1);
   process.transact((world) => recordAnswer(world, asked, text));
+  if (awaitsGrading(display)) {
+    await process.stdout.write(messages.recorded[language]);
+    return 0;
+  }
   const verdict = await judge();
   await process.stdout.write(verdictText(verdict, displayOf(host, process.world), language));
   return verdict.verdict === 'met' ? 0 : 1;

@@ -17,5 +17,10 @@ export function approachDeadline(world: World): void {
   if (lab?.deadline === undefined) return;
   const left = lab.deadline - world.now;
   if (left > 0) schedule(world, Math.min(left, 60_000), 'lab.deadline', null, { key: 'lab.deadline' });
-  else lab.handedIn ??= { ...current(world), cause: null };
+  else finishWork(world);
+}
+
+/** Stores a draft world as the one to grade. Later work changes no grade. */
+export function finishWork(world: World): void {
+  if (world.lab) world.lab.handedIn ??= { ...current(world), cause: null };
 }

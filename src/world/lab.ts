@@ -21,7 +21,9 @@ export interface LabProgress<World> {
   began?: number;
   /** When the time limit ends. */
   deadline?: Millis;
-  /** The world at the deadline. Once set, it is graded instead of the current one. */
+  /** The deadline moves on while a command keeps the student waiting. */
+  freeWaits?: boolean;
+  /** The world at the deadline, or when the student finished. Once set, it is graded instead of the current one. */
   handedIn?: World;
   /** Only in exported files: the files of a lab that isn't built in. */
   files?: Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 id: small
-format: 3
+format: 4
 title:
   ko: 머신에 이름 붙이기
   en: Name a machine

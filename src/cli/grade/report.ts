@@ -14,12 +14,17 @@ export function textLine(row: Row, language: Language): string {
     verified?.exam && `${words.columns.exam}: ${words.exam(verified.exam.passed)}`,
   ];
   const who = row.name === '' ? source : `${row.name} (${source})`;
-  return `${printable(`${who}: ${parts.filter(Boolean).join(', ')}. ${notesOf(row, language)}`).trimEnd()}\n`;
+  const lines = [
+    `${who}: ${parts.filter(Boolean).join(', ')}. ${notesOf(row, language)}`,
+    ...(verified?.topics ?? []).map(({ title, points, of }) => `  ${title[language]}: ${points} / ${of}`),
+  ];
+  return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
 
 export function jsonLine(row: Row, language: Language): string {
   const { name, standing, superseded, copies, submission } = row;
   const { source, label, verified, refused } = submission;
+  const topics = verified?.topics?.map(({ id, points, of }) => ({ id, points, of })) ?? [];
   const line = {
     name,
     source,
@@ -29,6 +34,7 @@ export function jsonLine(row: Row, language: Language): string {
     of: verified?.score.of ?? null,
     passed: verified?.score.passed ?? false,
     goals: verified?.verdicts.map(({ goal, verdict }) => ({ id: goal, verdict, points: verified.points[goal] })) ?? [],
+    ...(topics.length > 0 && { topics }),
     exam: verified?.exam?.faults.map(({ id, verdict }) => ({ id, verdict })) ?? null,
     date: label?.date ?? null,
     release: label?.release ?? null,

@@ -5,7 +5,7 @@ import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
-import { type Score, scoreOf } from '../../lab/grading/score';
+import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
 import type { ExamResult, LabPort, Verdict } from '../ports';
 import { courseLabFiles, labIdOf, stageWithLab } from '../replay/lab-stage';
@@ -33,6 +33,7 @@ export type GradedBy =
 export interface VerifiedResult {
   readonly verdicts: readonly Verdict[];
   readonly score: Score;
+  readonly topics?: readonly TopicScore[];
   /** What each goal has earned, by its id. */
   readonly points: Readonly<Record<string, number>>;
   readonly examPoints: number;
@@ -149,7 +150,8 @@ async function grade(result: Result, replayed: ReplayedResult, gradedBy?: Graded
   const exam = scoreOf(lab.goals, verdicts).passed ? await lab.exam(world, async () => {}) : null;
   return {
     verdicts,
-    score: scoreOf(lab.goals, verdicts, lab.trials, exam),
+    score: scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark),
+    topics: topicScores(lab, verdicts),
     points: Object.fromEntries(lab.goals.map((goal) => [goal.id, scoreOf([goal], verdicts).points])),
     examPoints: scoreOf([], [], lab.trials, exam).points,
     exam: exam?.passed && exam.faults.length === 0 ? null : exam,

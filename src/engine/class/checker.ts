@@ -26,7 +26,7 @@ const answers = {
   async open(lab: string | LabFiles) {
     const files = typeof lab === 'string' ? await read(lab) : lab;
     try {
-      const { id, title, goals } = readLab(null, files);
+      const { id, title, goals, topics, passMark } = readLab(null, files);
       return {
         lab: {
           id,
@@ -34,6 +34,8 @@ const answers = {
           files,
           isCourse: typeof lab === 'string',
           revision: labRevision(files),
+          topics,
+          passMark,
           goals: goals.map(({ id, level, text }) => ({ id, level, text })),
         },
       };

@@ -99,7 +99,7 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
     });
     const isExamDue = lab.trials?.length && scoreOf(lab.goals, verdicts).passed;
     const exam = isExamDue ? await lab.exam(world, async () => {}) : null;
-    candidates.push({ result, files, score: scoreOf(lab.goals, verdicts, lab.trials, exam) });
+    candidates.push({ result, files, score: scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark) });
   }
   const rank = ({ score: { passed, points, of } }: Candidate) => Number(passed) + points / (of || 1);
   return candidates.sort((a, b) => rank(b) - rank(a));

@@ -26,6 +26,7 @@ const action = z.discriminatedUnion('kind', [
       z.object({ machine: z.string(), url: z.string(), form: z.optional(z.string()), trust: z.optional(z.boolean()) }),
     ),
   }),
+  z.object({ kind: kind('finish') }),
   z.object({ kind: kind('language'), language: z.enum(['ko', 'en']) }),
 ]);
 

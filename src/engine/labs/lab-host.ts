@@ -1,5 +1,6 @@
 import type { LabHost } from '../../lab/lab-command';
 import type { EngineContext } from '../context';
+import { showHint } from './attempt';
 
 /** Connects the `lab` command in a terminal to the engine. */
 export function labHostOf(engine: EngineContext): LabHost {
@@ -17,7 +18,7 @@ export function labHostOf(engine: EngineContext): LabHost {
       return labSession.lab;
     },
     grade: async () => (await labSession.lab?.grade(engine.world)) ?? [],
-    hint: (goal, step) => labSession.hint(engine.world, goal, step),
+    hint: (goal, step) => showHint(engine, goal, step),
     start: (id) => detach(id === engine.lab ? engine.reset() : engine.openLab(id)),
     reset: () => detach(engine.reset()),
   };

@@ -53,6 +53,10 @@ function displayOf(lab: Lab): LabDisplay {
   const sheet = displays.get(lab) ?? {
     goals: lab.goals.map(({ checks: _checks, settling: _settling, ...shown }) => shown),
     trials: lab.exam.flatMap(({ id, weight }) => (weight === null ? [] : { id, weight })),
+    passMark: lab.passMark,
+    topics: lab.topics,
+    gradeAfterRestart: lab.gradeAfterRestart,
+    hasChallenge: lab.challenge !== null,
     downloads: lab.handouts.flatMap(({ from, machine }) => (machine === undefined ? from : [])),
     ...(ANSWER_KEY in lab.files && { isDrill: true }),
     without: { hints: !lab.hasHints, exam: lab.exam.length === 0 },
@@ -68,6 +72,8 @@ export function portOf(loaded: LoadedLab): LabPort {
     machines: loaded.lab.machines,
     goals: displayOf(loaded.lab).goals,
     trials: displayOf(loaded.lab).trials,
+    passMark: loaded.lab.passMark,
+    topics: loaded.lab.topics,
     display(world) {
       const { seed, answers, tries, deadline, handedIn } = world.lab ?? {};
       const lab = loaded.variantFor(world);
@@ -82,9 +88,9 @@ export function portOf(loaded: LoadedLab): LabPort {
       };
     },
     handout: (world, path) => loaded.variantFor(world).handouts.find(({ from }) => from === path)?.content,
-    text: (language, world) => loaded.text(language, world),
+    text: (language, world, mode) => loaded.text(language, world, mode),
     start: (seed, onProgress) => loaded.start(seed, onProgress),
-    grade: (world) => loaded.grade(world),
+    grade: (world, pause) => loaded.grade(world, pause),
     latchedGoalsMet: (world) => latchedGoalsMet(loaded.variantFor(world), world),
     hint: (world, goal, step) => loaded.hint(world, goal, step),
     recordTrial: (world, trial) => recordTrial(loaded.variantFor(world), trial, world),

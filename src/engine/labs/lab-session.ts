@@ -1,3 +1,4 @@
+import type { LabMode } from '../../lab/grading/display';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult, Hint, LabCatalogue, LabPort, Language, Verdict } from '../ports';
@@ -23,6 +24,8 @@ type Playback = Pick<ExamPlayback, 'world' | 'view' | 'leadingTo'>;
 /** The open lab: the verdicts on its goals, the requested hints, and exam playback. */
 export class LabSession {
   readonly catalogue: LabCatalogue;
+  /** The mode of the text that the page last asked for. */
+  mode: LabMode = 'guided';
   readonly #wallClock: WallClock;
   readonly #changed: () => void;
   readonly #latch: (lab: LabPort, goals: readonly string[]) => void;
@@ -65,11 +68,14 @@ export class LabSession {
     const { id, machines, goals } = this.#lab;
     // Use the graded world, so that a new answer is never shown beside the verdict on the previous one.
     const world = this.#verdictWorld ?? this.#latest;
+    const latest = this.#latest?.lab;
     return {
       id,
       machines,
       goals,
       ...(world && this.#lab.display?.(world)),
+      deadline: latest?.deadline,
+      isGrading: latest?.handedIn !== undefined && world?.lab?.handedIn === undefined,
       verdicts: this.#verdicts,
       hints: this.#hints,
     };
@@ -87,6 +93,7 @@ export class LabSession {
     }
     const lab = await this.catalogue.load(id);
     this.#lab = lab;
+    this.mode = 'guided';
     this.#clear();
     return lab;
   }
@@ -96,8 +103,14 @@ export class LabSession {
     this.#clear();
   }
 
-  text(language: Language, world?: World): string {
-    return this.#lab?.text(language, world) ?? '';
+  /** A new attempt begins without the hints of the last one. */
+  forgetHints(): void {
+    this.#requested.clear();
+    this.#hints = [];
+  }
+
+  text(language: Language, world?: World, mode?: LabMode): string {
+    return this.#lab?.text(language, world, mode) ?? '';
   }
 
   /** Records an intermediate world. A latched goal may hold only briefly and be over by the time goals are graded. */
@@ -135,7 +148,7 @@ export class LabSession {
     this.#firstChange = 0;
     this.#lastGraded = world;
     try {
-      const verdicts = await lab.grade(world);
+      const verdicts = await lab.grade(world, () => this.#wallClock.yieldToEventLoop());
       if (this.#lab === lab) this.#accept(lab, verdicts, world);
       await this.#refreshHints(lab, world);
     } finally {
@@ -248,8 +261,7 @@ export class LabSession {
     this.#intermediate = [];
     this.#lastObserved = null;
     this.#verdicts = [];
-    this.#requested.clear();
-    this.#hints = [];
+    this.forgetHints();
     this.#lastGraded = null;
     this.#verdictWorld = null;
     this.#latest = null;

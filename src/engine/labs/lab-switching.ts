@@ -3,6 +3,7 @@ import type { EngineContext } from '../context';
 import type { LabState } from '../persistence/world-store';
 import type { Origin } from '../replay/input-log';
 import type { TimelineBranch } from '../timeline/branch';
+import { beginAttempt, endChallenge } from './attempt';
 
 /** Restores the start world of the open lab, or the default world if no lab is open. Can be undone. */
 export async function resetLab(engine: EngineContext): Promise<void> {
@@ -13,6 +14,7 @@ export async function resetLab(engine: EngineContext): Promise<void> {
     engine.checkpoint('reset');
     persistence.setExam(null);
     engine.install(world, { start });
+    beginAttempt(engine);
   });
 }
 
@@ -51,4 +53,5 @@ export async function replaceWorld(
     await engine.act(() => persistence.switchLab(engine.lab, { undo, exam: null, learner: saved?.learner }));
   }
   engine.install(world, origin, 'replaced', branch);
+  endChallenge(engine);
 }

@@ -36,12 +36,22 @@ export class LabProgress {
   /** Updates a lab's mark, and returns whether it changed. */
   mark(lab: string, current: Mark): boolean {
     const before = this.#marks[lab];
-    const mark = {
+    return this.#set(lab, {
+      ...before,
       ...current,
       done: current.done || before?.done === true,
       examPassed: current.examPassed || before?.examPassed === true,
-    };
-    if (JSON.stringify(before) === JSON.stringify(mark)) return false;
+    });
+  }
+
+  setAttempt(lab: string, attempt: Mark['attempt']): void {
+    const before = this.#marks[lab];
+    if (attempt !== before?.attempt)
+      this.#set(lab, { met: 0, of: 0, done: false, examPassed: false, ...before, attempt });
+  }
+
+  #set(lab: string, mark: Mark): boolean {
+    if (JSON.stringify(this.#marks[lab]) === JSON.stringify(mark)) return false;
     this.#marks = { ...this.#marks, [lab]: mark };
     // A failed write is repeated with the next world, and Autosave reports storage errors.
     if (this.#marksRead && this.#mayWrite()) void this.#store.write({ marks: this.#marks }).catch(() => {});

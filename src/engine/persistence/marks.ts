@@ -1,3 +1,5 @@
+import type { LabMode } from '../../lab/grading/display';
+
 /** A student's progress in one lab, shown in the lab list. */
 export interface Mark {
   readonly met: number;
@@ -8,6 +10,11 @@ export interface Mark {
   readonly examPassed: boolean;
   /** It has been completed in challenge mode at some point. A lab that is `done` without this was completed guided. */
   readonly challenge?: true;
+  /**
+   * How the work since the lab's start or last reset counts. Absent until challenge mode is chosen, which it can only be before
+   * the first command. It is not in the world, because undo doesn't make a student forget what they have seen.
+   */
+  readonly attempt?: LabMode;
 }
 
 export type Marks = Readonly<Record<string, Mark>>;

@@ -2,7 +2,7 @@ import { scoreOf } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult } from '../ports';
-import type { Moment } from '../replay/input-log';
+import { type Branch, isUntouched, type Moment } from '../replay/input-log';
 import { type Checkpoint, Checkpoints } from '../timeline/checkpoints';
 import type { LabView, SavingView } from '../views/view';
 import { Autosave } from './autosave';
@@ -48,6 +48,7 @@ export class Persistence {
   #exam: ExamResult | null = null;
   /** The newest undo step, exam result and learner in the store; undefined until they have been read. */
   #storedExtras: readonly [Checkpoint | null, ExamResult | null, number?] | undefined;
+  #restoring: Promise<void> | undefined;
   #extrasWrite: 'pending' | 'done' | 'failed' = 'done';
   /** Wall-clock time from which the extras may be written. */
   #extrasDue = 0;
@@ -143,8 +144,12 @@ export class Persistence {
   }
 
   /** Reads the extras and marks, once. Deferred until after the first prompt. */
-  async restore(lab: string | null): Promise<void> {
-    if (this.#storedExtras) return;
+  restore(lab: string | null): Promise<void> {
+    this.#restoring ??= this.#restore(lab);
+    return this.#restoring;
+  }
+
+  async #restore(lab: string | null): Promise<void> {
     this.#storedExtras = [null, null];
     const [extras] = await Promise.all([this.#options.store.read('beside'), this.progress.readMarks()]).catch(() => []);
     if (extras?.lab === lab) {
@@ -159,14 +164,18 @@ export class Persistence {
   }
 
   /** Records the progress in the open lab. */
-  mark(lab: Pick<LabView, 'id' | 'goals' | 'verdicts' | 'trials'> | null): void {
+  mark(lab: Pick<LabView, 'id' | 'goals' | 'verdicts' | 'trials' | 'passMark'> | null, log: Branch): void {
     if (!lab || lab.verdicts.length === 0) return;
     const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
+    const done = scoreOf(lab.goals, lab.verdicts, lab.trials, this.exam, lab.passMark).passed;
+    // Just after a reset, the verdicts are still those of the previous attempt.
+    const isChallenge = done && this.progress.marks[lab.id]?.attempt === 'challenge' && !isUntouched(log);
     this.progress.mark(lab.id, {
       met: met.size,
       of: lab.goals.length,
-      done: scoreOf(lab.goals, lab.verdicts, lab.trials, this.exam).passed,
+      done,
       examPassed: this.exam?.passed ?? false,
+      ...(isChallenge && { challenge: true }),
     });
   }
 

@@ -33,6 +33,8 @@ export type InputAction =
   /** Latched goals that the engine saw met. This is a claim, not input: a replay checks it. */
   | { readonly kind: 'reached'; readonly lab: string; readonly goals: readonly string[] }
   | { readonly kind: 'answer'; readonly goal: string; readonly text: string }
+  /** The student has finished a lab that is graded at its end. */
+  | { readonly kind: 'finish' }
   /** The page's language, which the `lab` command answers in. It is the first action of every branch. */
   | { readonly kind: 'language'; readonly language: Language };
 
@@ -85,6 +87,14 @@ export interface Moment extends Instant {
 /** The branches that lead to a moment, oldest first. */
 export function branchesOf({ branch }: Moment): [Branch, ...Branch[]] {
   return 'from' in branch.origin ? [...branchesOf(branch.origin.from), branch] : [branch];
+}
+
+/** Whether a branch leads back to a start world without any command, answer or fault in between. */
+export function isUntouched({ origin, entries }: Branch, count = entries.length): boolean {
+  const isWork = ({ deed }: Entry) =>
+    deed.kind === 'fault' || deed.kind === 'answer' || (deed.kind === 'keys' && /[\r\n]/.test(deed.data));
+  if (entries.some((entry, at) => at < count && isWork(entry))) return false;
+  return 'from' in origin ? isUntouched(origin.from.branch, origin.from.entries) : 'start' in origin;
 }
 
 export const releaseOf = ({ release }: { readonly release?: string }): string => release ?? UNVERSIONED_RELEASE;

@@ -2,6 +2,7 @@ import { recordAnswer } from '../../lab/grading/answers';
 import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
 import { isTerminalLocked, LockedError, requireUnlocked } from '../../lab/locks';
+import { finishWork } from '../../simulation/deadline';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { LabPort, Language, SimulationPort } from '../ports';
@@ -149,6 +150,9 @@ export class Player {
         if (goal) runtime.transact((world) => recordAnswer(world, goal, action.text));
         break;
       }
+      case 'finish':
+        runtime.transact(finishWork);
+        break;
       case 'language':
         this.#language = action.language;
     }

@@ -1,4 +1,5 @@
 import type { EngineContext } from '../context';
+import { endChallenge } from '../labs/attempt';
 import type { BranchName } from '../views/view';
 import type { TimelineBranch } from './branch';
 import type { Checkpoint } from './checkpoints';
@@ -13,6 +14,7 @@ export function undo(engine: EngineContext): Promise<void> {
     const { branch, jumped } = timeline.before(checkpoint);
     const left = { branch: timeline.branch, world: present, moment: timeline.log.moment };
     rewind(engine, checkpoint, branch);
+    if (checkpoint.label === 'reset') endChallenge(engine);
     // Undoing a fork swaps the two branches, so both stay visible.
     timeline.keepOther(jumped ? left : null, checkpoint.world);
   });

@@ -163,6 +163,8 @@ export interface LabView extends LabDisplay {
   readonly machines: readonly string[];
   readonly verdicts: readonly Verdict[];
   readonly hints: readonly Hint[];
+  /** The work is finished or time is up, but the verdicts are not there yet. */
+  readonly isGrading?: boolean;
   /** The latest exam result in this world. */
   readonly exam: ExamResult | null;
 }

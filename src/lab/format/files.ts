@@ -96,7 +96,7 @@ export function filesOf(entries: readonly (readonly [path: string, bytes: Uint8A
       // Windows file names are case-insensitive.
       const inner = path
         .slice(outer.length)
-        .replace(/^(lab\.yaml|(ko|en)\.md|(before|solution[^/]*)\.sh)$/i, (name) => name.toLowerCase());
+        .replace(/^(lab\.yaml|(challenge\.)?(ko|en)\.md|(before|solution[^/]*)\.sh)$/i, (name) => name.toLowerCase());
       return [inner, contentOf(inner, bytes)];
     }),
   );

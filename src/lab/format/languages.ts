@@ -12,6 +12,6 @@ export const asTranslated = (text: string | Translated): Translated =>
   typeof text === 'string' ? { ko: text, en: text } : text;
 
 /** The Markdown for readers of a language: their own, or else the other. */
-export function textFor(files: LabFiles, language: keyof Translated): string {
-  return [`${language}.md`, 'ko.md', 'en.md'].map((path) => files[path]).find((text) => text?.trim()) ?? '';
+export function textFor(files: LabFiles, language: keyof Translated, prefix = ''): string {
+  return [language, 'ko', 'en'].map((each) => files[`${prefix}${each}.md`]).find((text) => text?.trim()) ?? '';
 }

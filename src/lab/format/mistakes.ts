@@ -22,6 +22,7 @@ const THINGS = {
   machine: '머신',
   network: '네트워크',
   goal: '목표',
+  topic: '주제',
   field: '필드',
   value: '값',
   fact: '항목',
@@ -436,6 +437,16 @@ export const HINTS = {
 };
 
 export const PROOFS = {
+  hangs: (command: string) =>
+    say(
+      [`10분이 지나도 끝나지 않는 명령입니다: ${command}`, '저절로 끝나게 고치거나 timeout으로 감쌉니다.'],
+      [`this command hasn't ended after ten minutes: ${command}`, 'make it end by itself, or run it with timeout'],
+    ),
+  givenAway: (command: string) =>
+    say(
+      [`도전 모드의 본문에 풀이의 명령이 있습니다: ${command}`, '명령 대신 이루어야 할 결과를 설명합니다.'],
+      [`the challenge text holds a command of the solution: ${command}`, 'describe the result instead'],
+    ),
   guardUnmet: (goal: string) =>
     say(
       [`지켜야 할 목표(${goal})가 처음부터 이루어져 있지 않습니다.`, '검사나 시작 상태를 고치거나 guard를 지웁니다.'],

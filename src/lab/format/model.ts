@@ -37,6 +37,7 @@ export interface Check {
 export interface Goal {
   readonly id: string;
   readonly level: 'required' | 'extended';
+  readonly topic?: string;
   readonly text: Translated;
   readonly checks: readonly Check[];
   readonly settling: Predicate | null;
@@ -103,11 +104,20 @@ export interface Lab {
   readonly handouts: readonly (HandoutFile & { readonly content: string })[];
   readonly faults: readonly ActionFile[];
   readonly minutes: number | null;
+  /** The time limit doesn't run while a command waits. */
+  readonly freeWaits: boolean;
+  /** Goals are graded only after the work is handed in, on a restarted copy of the machines. */
+  readonly gradeAfterRestart: boolean;
+  /** The percentage of the points that passes. */
+  readonly passMark: number | undefined;
+  readonly topics: NonNullable<LabFile['topics']>;
   readonly locked: readonly Lock[];
   /** A copy for students, which has no solutions. */
   readonly isStudentEdition: boolean;
   /** Markdown. */
   readonly text: Translated;
+  /** The Markdown of challenge mode; null if the lab has no such mode. */
+  readonly challenge: Translated | null;
   readonly solutions: readonly Script[];
   /** Plausible attempts that must not pass. */
   readonly nearMisses: readonly Script[];

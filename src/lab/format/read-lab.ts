@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { CHALLENGE_TEXTS, challengeOf } from './challenge';
 import { isBinary, isSource, type LabFiles, labPrint, sizeOf, tally } from './files';
 import { asTranslated, isTranslatedField, textFor } from './languages';
 import { LIMITS } from './limits';
@@ -6,7 +7,7 @@ import { FIELDS, FILES, unknown } from './mistakes';
 import type { Lab, Script } from './model';
 import { LabError, type Mistake, type Problem, problemIn } from './problem';
 import { Compiler } from './reading/compile';
-import { doubtsOf, TEXTS } from './reading/doubts';
+import { ALL_TEXTS, doubtsOf, TEXTS } from './reading/doubts';
 import { nearest } from './reading/nearest';
 import { shaped } from './reading/shape';
 import { Source } from './reading/source';
@@ -64,7 +65,7 @@ function checkSizes(files: LabFiles): void {
 
 function absent(path: string, files: LabFiles): Problem {
   if (files[path] !== undefined) return problemIn(path, FILES.empty());
-  const others = Object.keys(files).filter((other) => !TEXTS.some((text) => text === other));
+  const others = Object.keys(files).filter((other) => !ALL_TEXTS.some((text) => text === other));
   const misnamed = others.find((other) => other === `${path}.txt`) ?? nearest(path, others);
   return problemIn(path, misnamed === undefined ? FILES.missing() : FILES.misnamed(misnamed));
 }
@@ -75,6 +76,8 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
   const isInOneLanguage = typeof source.valueAt(['title']) === 'string';
   if (!isInOneLanguage || textFor(files, 'en') === '')
     problems.unshift(...TEXTS.flatMap((path) => (files[path]?.trim() ? [] : absent(path, files))));
+  if (!isInOneLanguage && textFor(files, 'en', 'challenge.') !== '')
+    problems.push(...CHALLENGE_TEXTS.flatMap((path) => (files[path]?.trim() ? [] : absent(path, files))));
   // Errors in the variables are reported below, with the rest of the file.
   const variables = z.safeParse(variablesSchema, source.valueAt(['variables'])).data ?? {};
   const values = valuesOf(variables, seed);
@@ -105,6 +108,9 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     if (beyond) problems.push(problemIn(script.file, FIELDS.most(String(LIMITS.commands)), beyond.line));
     return { ...script, steps };
   };
+  const text = { ko: filled(textFor(files, 'ko'), values), en: filled(textFor(files, 'en'), values) };
+  const handouts = readHandouts(file, { files, source, values }, problems);
+  const compiled = new Compiler(source, problems).compile(file);
   let other: { readonly seed: number; readonly lab: Lab } | undefined;
   return {
     id: name ?? file.id,
@@ -119,11 +125,16 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     machines: file.machines,
     faults: file.faults ?? [],
     minutes: file.minutes ?? null,
+    freeWaits: file.freeWaits ?? false,
+    gradeAfterRestart: file.gradeAfterRestart ?? false,
+    passMark: file.passMark,
+    topics: file.topics ?? [],
     locked: file.locked ?? [],
     isStudentEdition: file.edition === 'student',
-    handouts: readHandouts(file, { files, source, values }, problems),
-    text: { ko: filled(textFor(files, 'ko'), values), en: filled(textFor(files, 'en'), values) },
-    ...new Compiler(source, problems).compile(file),
+    handouts,
+    text,
+    challenge: challengeOf(files, text, compiled.goals, values),
+    ...compiled,
     before: before && withRanges(before),
     solutions: solutions.map(withRanges),
     nearMisses: nearMisses.map(withRanges),

@@ -15,7 +15,7 @@ export interface GradingDefinition {
   readonly files: LabFiles;
 }
 
-const PROSE = ['title', 'text', 'otherwise'];
+const PROSE = ['title', 'text', 'otherwise', 'topic'];
 
 /** Throws LabError. */
 export function gradingDefinition(all: LabFiles): GradingDefinition {
@@ -50,7 +50,7 @@ export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
   // The formats differ only in what the prover demands.
-  const { title, machines, format, goals, exam, ...start } = lab;
+  const { title, machines, format, topics, goals, exam, passMark, gradeAfterRestart, ...start } = lab;
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {
     start: {
@@ -58,7 +58,7 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
       'before.sh': script?.join('\n') ?? '',
       'start:': canonical(start),
     },
-    grading: withoutProse({ goals, exam: exam ?? [] }),
+    grading: withoutProse({ goals, exam: exam ?? [], passMark, gradeAfterRestart }),
   };
 }
 

@@ -198,6 +198,11 @@ const goal = z.strictObject({
     'required (default) is needed to pass; extended is what a careful administrator adds.',
     'required(기본값)는 통과에 필요하고, extended는 꼼꼼한 관리자가 더 하는 일입니다.',
   ),
+  topic: optional(
+    z.string(),
+    'The id of the topic that its points count for.',
+    '이 목표의 점수가 집계되는 주제의 id입니다.',
+  ),
   text: field(translated, 'What is to be true, or the question.', '이루어야 할 상태 또는 질문입니다.'),
   checks: field(
     list(check, 1),
@@ -464,7 +469,7 @@ const topology = z.strictObject({
 });
 
 /** The newest lab format. Raise it when the prover gets a new demand or a field changes its meaning. */
-export const LAB_FORMAT = 3;
+export const LAB_FORMAT = 4;
 
 export const labSchema = z.strictObject({
   id: field(
@@ -532,6 +537,26 @@ export const labSchema = z.strictObject({
     z.number().check(z.positive(), z.maximum(LIMITS.seconds / 60)),
     'A time limit on the simulated clock: the machines are graded as they are when it ends.',
     '시뮬레이션 시계 기준의 제한 시간(분)입니다. 끝나는 순간의 상태로 채점합니다.',
+  ),
+  freeWaits: optional(
+    z.boolean(),
+    "The time limit doesn't run while a command keeps the student waiting.",
+    '명령이 끝나기를 기다리는 동안에는 제한 시간이 줄지 않습니다.',
+  ),
+  gradeAfterRestart: optional(
+    z.boolean(),
+    'Goals are graded only when the student has finished or time is up, after a restart of all machines. There are no hints.',
+    '학생이 끝내거나 시간이 다 되었을 때 모든 머신을 재시작한 뒤에만 채점합니다. 힌트는 없습니다.',
+  ),
+  passMark: optional(
+    z.number().check(z.positive(), z.maximum(100)),
+    'The percentage of the points that passes the lab. Only guards and goals marked as required must then be met.',
+    '합격에 필요한 점수의 비율(%)입니다. 이때는 guard와 required로 표시한 목표만 필수입니다.',
+  ),
+  topics: optional(
+    list(z.strictObject({ id, title: field(translated, 'Its name in the score.', '점수표에 보이는 이름입니다.') }), 1),
+    'Groups of goals. The score is shown for each.',
+    '목표를 묶는 주제입니다. 주제별로 점수를 보여 줍니다.',
   ),
   locked: optional(
     list(z.enum(LOCKS)),

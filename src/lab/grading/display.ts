@@ -1,10 +1,14 @@
 import type { Translated } from '../format/schema';
-import type { WeightedTrial } from './score';
+import type { Topic, WeightedTrial } from './score';
+
+/** Guided mode shows a lab's commands; challenge mode only its task and goals. */
+export type LabMode = 'guided' | 'challenge';
 
 /** A goal as displayed in the lab panel and by the `lab` command. */
 export interface DisplayedGoal {
   readonly id: string;
   readonly level: 'required' | 'extended';
+  readonly topic?: string;
   readonly text: Translated;
   /** Stays met once it has been met. */
   readonly latched: boolean;
@@ -22,6 +26,12 @@ export interface LabDisplay {
   readonly goals: readonly DisplayedGoal[];
   /** The trials of the exam that count towards points and passing. */
   readonly trials?: readonly WeightedTrial[];
+  /** The percentage of the points that passes. */
+  readonly passMark?: number;
+  readonly topics?: readonly Topic[];
+  /** Goals have no verdict until the student has finished or time is up. */
+  readonly gradeAfterRestart?: boolean;
+  readonly hasChallenge?: boolean;
   /** The seed of the student's variables, if the lab has any. */
   readonly seed?: number;
   readonly answers?: Readonly<Record<string, string>>;
@@ -41,6 +51,13 @@ export const HIDDEN: Translated = { ko: '숨겨진 목표', en: 'A hidden goal' 
 /** Whether a goal's text and failure reason are still hidden from the student. */
 export const isConcealed = (goal: DisplayedGoal, verdict: string, display: LabDisplay): boolean =>
   goal.hidden === true && verdict !== 'met' && !display.isOver;
+
+export const awaitsGrading = ({ gradeAfterRestart, isOver }: LabDisplay): boolean =>
+  gradeAfterRestart === true && !isOver;
+
+/** Whether there is a score to show beyond the list of goals. */
+export const hasScoreCard = (display: LabDisplay): boolean =>
+  (display.passMark !== undefined || Boolean(display.topics?.length)) && !awaitsGrading(display);
 
 /** Infinity if the question takes any number of answers. */
 export const triesLeft = (

@@ -2,9 +2,11 @@ import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
 import type { Goal, Lab } from '../format/model';
+import { MistakeError } from '../format/problem';
 import type { Translated } from '../format/schema';
 import type { Failure } from './behaviours';
 import { failureOf, probeBudget } from './checks';
+import { isRestarted, restarted } from './restart';
 import type { TurnBudget } from './sandbox';
 
 /** The grade of one goal. `unsettled`: not met, but it may be soon without any action. */
@@ -19,26 +21,57 @@ export interface Verdict {
 
 const NO_REASON: Translated = { ko: '', en: '' };
 
-/** The world to grade: the current one or, after the time limit, the one at the deadline. */
+const NOT_FINISHED: Translated = {
+  ko: '작업을 끝낸 뒤에 채점합니다.',
+  en: 'It is graded after the work is finished.',
+};
+
+const RESTART_FAILED: Translated = {
+  ko: '재시작한 머신에서 프로그램이 끝없이 실행되어 채점할 수 없습니다.',
+  en: "It can't be graded, because a program runs without end after the restart.",
+};
+
+/** The world to grade: the current one or, once the student has finished or time is up, the one of that moment. */
 export const worldToGrade = (world: World): World => world.lab?.handedIn ?? world;
 
 const cache = new WeakMap<World, { readonly lab: Lab; readonly verdicts: Promise<Verdict[]> }>();
 
-/** Grades every goal, cached per world. Probes run on copies, so the world isn't changed. */
-export function grade(lab: Lab, present: World): Promise<Verdict[]> {
+/**
+ * Grades every goal, cached per world. Probes run on copies, so the world isn't changed. A restart takes seconds, during which
+ * `pause` is awaited now and then.
+ */
+export function grade(lab: Lab, present: World, pause?: () => Promise<void>): Promise<Verdict[]> {
   const world = worldToGrade(present);
+  const needsRestart = lab.gradeAfterRestart && !isRestarted(world);
+  if (needsRestart && world === present) return Promise.resolve(allAre('unsettled', lab, NOT_FINISHED));
   let known = cache.get(world);
   if (known?.lab !== lab) {
-    known = { lab, verdicts: gradeAll(lab, world) };
+    known = { lab, verdicts: needsRestart ? gradeRestarted(lab, world, pause) : gradeAll(lab, world) };
     cache.set(world, known);
   }
   return known.verdicts;
 }
 
-async function gradeAll(lab: Lab, world: World): Promise<Verdict[]> {
+const allAre = (verdict: Verdict['verdict'], { goals }: Lab, reason: Translated): Verdict[] =>
+  goals.map(({ id }) => ({ goal: id, verdict, reason }));
+
+async function gradeRestarted(lab: Lab, world: World, pause?: () => Promise<void>): Promise<Verdict[]> {
+  try {
+    return await gradeAll(lab, await restarted(world, pause), pause);
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return allAre('unmet', lab, RESTART_FAILED);
+  }
+}
+
+async function gradeAll(lab: Lab, world: World, pause?: () => Promise<void>): Promise<Verdict[]> {
   const budget = probeBudget();
   const verdicts: Verdict[] = [];
-  for (const goal of lab.goals) verdicts.push(await gradeGoal(goal, lab, world, budget));
+  for (const goal of lab.goals) {
+    // These goals are graded once, and one that uses up its budget must not cost the points of the others.
+    verdicts.push(await gradeGoal(goal, lab, world, lab.gradeAfterRestart ? probeBudget() : budget));
+    await pause?.();
+  }
   return verdicts;
 }
 
@@ -66,7 +99,7 @@ async function gradeGoal(goal: Goal, lab: Lab, world: World, budget: TurnBudget)
   }
   const [first] = failed;
   if (!first) return { goal: goal.id, verdict: 'met', reason: NO_REASON };
-  const hasTime = world.now < (world.lab?.deadline ?? Number.POSITIVE_INFINITY);
+  const hasTime = !lab.gradeAfterRestart && world.now < (world.lab?.deadline ?? Number.POSITIVE_INFINITY);
   const settling =
     hasTime && !first.isLasting && goal.settling !== null && holds(goal.settling, worldFacts(world), world);
   return {

@@ -9,7 +9,7 @@ import type { ScriptStep } from '../format/script';
 import { recordAnswer } from './answers';
 
 /** Simulated time limit of one command. */
-const STEP_LIMIT_MS = 600_000;
+export const STEP_LIMIT_MS = 600_000;
 
 /** Remaining process turns and kernel events. Work is counted, not timed, so every computer gives the same verdict. */
 export interface TurnBudget {

@@ -1,8 +1,18 @@
+import type { Translated } from '../format/schema';
+
 interface WeightedGoal {
   readonly id: string;
   readonly level: 'required' | 'extended';
   readonly weight?: number;
+  readonly topic?: string;
 }
+
+export interface Topic {
+  readonly id: string;
+  readonly title: Translated;
+}
+
+export type TopicScore = Topic & Pick<Score, 'points' | 'of'>;
 
 interface GoalGrade {
   readonly goal: string;
@@ -23,7 +33,7 @@ interface ExamGrade {
 export interface Score {
   readonly points: number;
   readonly of: number;
-  /** Every required goal is met, and every trial that counts is passed. */
+  /** Every required goal is met, and the pass mark is reached or, without one, every trial that counts is passed. */
   readonly passed: boolean;
 }
 
@@ -35,6 +45,7 @@ export function scoreOf(
   verdicts: readonly GoalGrade[],
   trials: readonly WeightedTrial[] = [],
   exam: ExamGrade | null = null,
+  passMark?: number,
 ): Score {
   let [points, of, passed] = [0, 0, true];
   for (const { id, level, weight = 1 } of goals) {
@@ -49,9 +60,21 @@ export function scoreOf(
     const isPassed = results.some((result) => result.id === id && result.verdict === 'passed');
     points += isPassed ? weight : 0;
     of += weight;
-    passed &&= isPassed;
+    passed &&= isPassed || passMark !== undefined;
   }
+  passed &&= rounded(points) >= rounded((of * (passMark ?? 0)) / 100);
   return { points: rounded(points), of: rounded(of), passed };
+}
+
+export function topicScores(
+  { goals, topics = [] }: { readonly goals: readonly WeightedGoal[]; readonly topics?: readonly Topic[] },
+  verdicts: readonly GoalGrade[],
+): TopicScore[] {
+  return topics.map(({ id, title }) => {
+    const own = goals.filter(({ topic }) => topic === id);
+    const { points, of } = scoreOf(own, verdicts);
+    return { id, title, points, of };
+  });
 }
 
 /** Whether the lab uses weights or partial credit, so that points add something to the count of met goals. */

@@ -12,7 +12,7 @@ import { otherSeeds } from '../format/variables';
 import { failureOf, runProbe } from '../grading/checks';
 import { recordTrial, runTrial } from '../grading/exam';
 import { grade, unmetRequiredGoals, type Verdict } from '../grading/goals';
-import { firstOutputLine, Sandbox } from '../grading/sandbox';
+import { firstOutputLine, Sandbox, STEP_LIMIT_MS } from '../grading/sandbox';
 import { settle } from '../grading/settle';
 import { type FindLab, labWorld } from '../worlds/lab-world';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
@@ -153,9 +153,17 @@ class Prover {
     const { lab } = this;
     const { file } = script;
     const failed: Problem[] = [];
-    const states = await play(lab, this.start, script.steps, file, (step, result) =>
-      failed.push(failure(file, step, result)),
+    const failing = new Set<ScriptStep>();
+    const states = await play(lab, this.start, script.steps, file, (step, result) => {
+      failing.add(step);
+      failed.push(failure(file, step, result));
+    });
+    const took = (at: number) => (states[at + 1] as World).now - (states[at] as World).now;
+    const hanging = script.steps.flatMap((step, at) =>
+      failing.has(step) && took(at) >= STEP_LIMIT_MS ? problemIn(file, PROOFS.hangs(step.command), step.line) : [],
     );
+    if (hanging.length > 0)
+      this.#find('solution', `every command of ${file} ends`, `${file}: 모든 명령이 끝납니다`, hanging, { since: 4 });
     const end = await settle(lab, states.pop() as World);
     const problems: Problem[] = [];
     if (end.lab?.handedIn) problems.push(lab.source.problem(['minutes'], PROOFS.late(file)));
@@ -237,7 +245,13 @@ class Prover {
   }
 
   async #refused({ file, steps }: Script, end: World, typos: readonly Problem[]): Promise<void> {
-    const goals = ids(unmetRequiredGoals(this.lab, await grade(this.lab, end)));
+    const verdicts = await grade(this.lab, end);
+    // Where points decide, one mistake needn't fail the lab, but it must cost some.
+    const goals = ids(
+      this.lab.passMark === undefined
+        ? unmetRequiredGoals(this.lab, verdicts)
+        : verdicts.filter(({ verdict }) => verdict !== 'met'),
+    );
     if (goals.length === 0) goals.push(...(await this.#failedTrial(end)));
     this.#find(
       'near-miss',

@@ -5,7 +5,7 @@ import { worldFacts } from '../facts/world-facts';
 import { FIELDS, unknown } from '../format/mistakes';
 import type { Behaviour, Check, Lab } from '../format/model';
 import { LabError, lineAt, type Mistake, MistakeError, type Place, type Problem, problemIn } from '../format/problem';
-import { doubtsOf, TEXTS } from '../format/reading/doubts';
+import { ALL_TEXTS, doubtsOf, TEXTS } from '../format/reading/doubts';
 import { nearest } from '../format/reading/nearest';
 import type { Path } from '../format/reading/source';
 import { machinesOf } from '../grading/actions';
@@ -13,6 +13,7 @@ import { probeBudget, runProbe } from '../grading/checks';
 import { isReference } from '../grading/machine-references';
 import { isTerminalLocked } from '../locks';
 import type { FindLab } from '../worlds/lab-world';
+import { commandsGivenAway } from './challenge';
 
 /** Finds probable mistakes in a lab that can be read and started. */
 export async function review(lab: Lab, start: World, find: FindLab): Promise<Problem[]> {
@@ -21,6 +22,7 @@ export async function review(lab: Lab, start: World, find: FindLab): Promise<Pro
     ...names,
     ...lockedTerminals(lab, start),
     ...doubtsOf(lab),
+    ...commandsGivenAway(lab),
     ...(await deadLinks(lab, find)),
     ...(await excesses(lab, start)),
   ];
@@ -133,7 +135,7 @@ function lockedTerminals({ machines, solutions, hints, source }: Lab, start: Wor
 
 async function deadLinks({ files }: Lab, find: FindLab): Promise<Problem[]> {
   const problems: Problem[] = [];
-  for (const file of TEXTS) {
+  for (const file of ALL_TEXTS) {
     const text = files[file] ?? '';
     for (const { 1: id = '', index } of [...text.matchAll(/\]\(#lab=([\w-]+)/g)].slice(0, 50)) {
       try {

@@ -55,7 +55,8 @@ export async function labWorld(
   };
   const world = { ...prepared, lab: progress };
   if (minutes === null) return world;
-  const timed = new Sandbox({ ...world, lab: { ...progress, deadline: world.now + Math.ceil(minutes * 60_000) } });
+  const limit = { deadline: world.now + Math.ceil(minutes * 60_000), ...(lab.freeWaits && { freeWaits: true }) };
+  const timed = new Sandbox({ ...world, lab: { ...progress, ...limit } });
   timed.runtime.transact(approachDeadline);
   return timed.world;
 }

@@ -8,6 +8,7 @@ import { GoalText } from './GoalText';
 import { classMessages } from './messages';
 import { StandingMark, StudentRow } from './StudentRow';
 import { type ClassLab, isChecked, setSubmissions, stop, useClass } from './state';
+import { TopicTable } from './TopicTable';
 
 /** The class's totals, a summary for each goal, and the table of results. */
 export function Overview({ lab }: { lab: ClassLab }) {
@@ -42,17 +43,19 @@ export function Overview({ lab }: { lab: ClassLab }) {
         <button
           type="button"
           className="button primary"
-          onClick={() => download(`${lab.id}.csv`, csvOf(lab.goals, roster, language), 'text/csv')}
+          onClick={() => download(`${lab.id}.csv`, csvOf(lab.goals, roster, language, lab.topics), 'text/csv')}
         >
           {words.csv}
         </button>
       </div>
+      {lab.topics.length > 0 && <TopicTable topics={lab.topics} roster={roster} />}
       <ol className="class-card hurdles" aria-label={words.goals}>
         {goalSummaryOf(lab.goals, roster).map(({ goal, met, of, held, reason }, at) => (
           <li key={goal.id} data-goal={goal.id}>
             <b>{at + 1}</b>
             <div>
-              <GoalText text={goal.text[language]} /> {goal.level === 'extended' && <small>{words.extended}</small>}
+              <GoalText text={goal.text[language]} />{' '}
+              {goal.level === 'extended' && lab.passMark === undefined && <small>{words.extended}</small>}
               {reason && (
                 <p>
                   <span className="is-warn">{words.held(held.length)}</span> {held.join(', ')} ·{' '}

@@ -1,6 +1,7 @@
 import type { StartAnswer } from '../../engine/protocol';
 import { usePresenting } from '../class/student/presenting';
 import { act } from '../shared/state/actions';
+import { chooseMode } from '../shared/state/lab-modes';
 import { useSession } from '../shared/state/session';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { EXTRAS, openExtra } from './dock/extras';
@@ -30,6 +31,8 @@ export async function followChangedAddress(): Promise<void> {
 /** Opens what the URL fragment names: a panel, a prepared cluster, an imported lab, an LMS session, a lecture or a run. */
 async function followAddress(): Promise<void> {
   const address = new URLSearchParams(location.hash.slice(1));
+  const lab = address.get('lab');
+  if (lab) chooseMode(lab, address.get('mode'));
   if (address.has('lab')) showLab();
   if (address.has('present')) usePresenting.setState(true);
   for (const name of Object.keys(EXTRAS)) if (address.has(name)) openExtra(name);

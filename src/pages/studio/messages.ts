@@ -70,7 +70,8 @@ const en = {
   remove: 'Delete',
   removeFor: (name: string) => `Delete “${name}”? That can’t be undone.`,
   fileName: 'File name',
-  fileKinds: 'before.sh runs before the lab begins. Each solution-NAME.sh must pass, and each wrong/NAME.sh must fail.',
+  fileKinds:
+    'before.sh runs before the lab begins. Each solution-NAME.sh must pass, and each wrong/NAME.sh must fail. challenge.ko.md and challenge.en.md give the task without commands.',
   nameTaken: 'That name is taken.',
   nameBad: 'Use letters, digits, dots and dashes. Separate folders with /.',
   binary: 'This file isn’t text. It is saved with the lab as it is.',
@@ -199,7 +200,7 @@ const ko: StudioMessages = {
   removeFor: (name) => `“${name}” 항목을 삭제하시겠습니까? 되돌릴 수 없습니다.`,
   fileName: '파일 이름',
   fileKinds:
-    'before.sh는 실습 시작 전에 실행됩니다. solution-이름.sh는 통과해야 하고, wrong/이름.sh는 실패해야 합니다.',
+    'before.sh는 실습 시작 전에 실행됩니다. solution-이름.sh는 통과해야 하고, wrong/이름.sh는 실패해야 합니다. challenge.ko.md와 challenge.en.md에는 명령 없이 과제만 씁니다.',
   nameTaken: '이미 있는 이름입니다.',
   nameBad: '글자, 숫자, 점, 하이픈만 쓸 수 있습니다. 폴더는 /로 구분하십시오.',
   binary: '텍스트 파일이 아닙니다. 실습과 함께 그대로 저장됩니다.',

@@ -1,3 +1,4 @@
+import type { Topic } from '../../../lab/grading/score';
 import type { Goal, Language } from '../../ports';
 import { rosterMessages } from './messages';
 import { notesOf, type Row } from './roster';
@@ -6,7 +7,12 @@ import { notesOf, type Row } from './roster';
  * Starts with a byte order mark, so that Excel reads UTF-8. Only results that count have points, so a column can be summed or
  * looked up by name.
  */
-export function csvOf(goals: readonly Pick<Goal, 'id'>[], roster: readonly Row[], language: Language): string {
+export function csvOf(
+  goals: readonly Pick<Goal, 'id'>[],
+  roster: readonly Row[],
+  language: Language,
+  topics: readonly Topic[] = [],
+): string {
   const words = rosterMessages[language];
   const { name, standing, points, of, exam, minutes, date, source, notes, release, recorded, examPoints } =
     words.columns;
@@ -24,6 +30,7 @@ export function csvOf(goals: readonly Pick<Goal, 'id'>[], roster: readonly Row[]
     release,
     recorded,
     examPoints,
+    ...topics.map(({ title }) => title[language]),
   ];
   const lines = roster.map((row) => {
     const { verified, label, source } = row.submission;
@@ -44,6 +51,7 @@ export function csvOf(goals: readonly Pick<Goal, 'id'>[], roster: readonly Row[]
       label && `Quorate ${label.release}`,
       claimed.map(([goal, verdict]) => `${goal}: ${words.verdicts[verdict]}`).join('; '),
       counted?.examPoints,
+      ...topics.map((topic) => counted?.topics?.find(({ id }) => id === topic.id)?.points),
     ];
   });
   return `\ufeff${[head, ...lines].map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;

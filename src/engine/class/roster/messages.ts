@@ -23,6 +23,7 @@ const en = {
     release: 'Release',
     recorded: 'Recorded verdicts (not verified)',
   },
+  byTopic: 'Points by topic',
   gradedBy: {
     released: (release: string) => `Graded by this lab’s goals in release ${release}.`,
     equivalent: 'Made with another version of this lab, and verified with yours.',
@@ -55,6 +56,7 @@ const ko: typeof en = {
     release: '버전',
     recorded: '기록된 판정(검증 안 됨)',
   },
+  byTopic: '주제별 점수',
   gradedBy: {
     released: (release) => `${release} 버전 당시의 목표로 채점했습니다.`,
     equivalent: '내용이 다른 실습에서 만든 결과이며, 지금 열린 실습으로 검증했습니다.',

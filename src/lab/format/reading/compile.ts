@@ -21,17 +21,24 @@ export class Compiler {
 
   compile(file: LabFile): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'exam' | 'symptoms' | 'expressions'> {
     const ids = file.goals.map(({ id }) => id);
+    const topics = file.topics?.map(({ id }) => id) ?? [];
+    for (const [at, id] of topics.entries())
+      if (topics.indexOf(id) < at) this.#note(['topics', at, 'id'], FIELDS.sameId(id));
     const isBehavioural = (check: CheckFile) => BEHAVIOURS.some((name) => check[name] !== undefined);
     return {
       hasHints:
         !file.locked?.includes('hints') &&
+        !file.gradeAfterRestart &&
         (Boolean(file.hints?.length) ||
           (!file.unaided &&
             !file.locked?.includes('diagnosis') &&
             file.goals.some(({ checks }) => checks.some(isBehavioural)))),
       goals: file.goals.map((goal, at) => {
         if (ids.indexOf(goal.id) < at) this.#note(['goals', at, 'id'], FIELDS.sameId(goal.id));
-        return this.#goal(goal, ['goals', at]);
+        if (goal.topic !== undefined && !topics.includes(goal.topic))
+          this.#note(['goals', at, 'topic'], unknown('topic', goal.topic, topics));
+        const isRequired = file.passMark === undefined || goal.guard;
+        return this.#goal(goal, goal.level ?? (isRequired ? 'required' : 'extended'), ['goals', at]);
       }),
       hints: (file.hints ?? []).flatMap((hint, at): HintLadder[] => {
         if (!ids.includes(hint.goal)) this.#note(['hints', at, 'goal'], unknown('goal', hint.goal, ids));
@@ -51,7 +58,7 @@ export class Compiler {
     };
   }
 
-  #goal(goal: GoalFile, path: Path): Goal {
+  #goal(goal: GoalFile, level: Goal['level'], path: Path): Goal {
     const isQuestion = goal.checks.some(({ answer }) => answer !== undefined);
     if (goal.choices && !isQuestion) this.#note([...path, 'choices'], FIELDS.noQuestion());
     if (goal.tries && !isQuestion) this.#note([...path, 'tries'], FIELDS.triesWithoutQuestion());
@@ -59,7 +66,8 @@ export class Compiler {
     if (goal.guard && (goal.latched ?? isQuestion)) this.#note([...path, 'guard'], FIELDS.latchedGuard());
     return {
       id: goal.id,
-      level: goal.level ?? 'required',
+      level,
+      ...(goal.topic !== undefined && { topic: goal.topic }),
       text: goal.text,
       // A correct answer stays correct when the cluster changes later.
       latched: goal.latched ?? isQuestion,

@@ -1,3 +1,4 @@
+import { CHALLENGE_TEXTS } from '../challenge';
 import { isSource } from '../files';
 import { isTranslatedField } from '../languages';
 import { FIELDS, FILES, HINTS, unknown } from '../mistakes';
@@ -7,13 +8,14 @@ import { lineAt, type Problem, problemIn } from '../problem';
 import { filled, PLACEHOLDER } from '../variables';
 
 export const TEXTS = ['ko.md', 'en.md'] as const;
+export const ALL_TEXTS = [...TEXTS, ...CHALLENGE_TEXTS];
 
 /** Finds probable mistakes in the files of a lab that can be read. */
 export function doubtsOf(lab: Lab): Problem[] {
   return [...ofFields(lab), ...ofHints(lab), ...ofScripts(lab), ...ofPictures(lab), ...ofPlaceholders(lab)];
 }
 
-function ofFields({ source, goals, exam, values }: Lab): Problem[] {
+function ofFields({ source, goals, exam, values, passMark }: Lab): Problem[] {
   const problems: Problem[] = [];
   source.mapTexts((text, path) => {
     if (text.trim() === '' && (isTranslatedField(path) || ['ko', 'en'].includes(String(path.at(-1)))))
@@ -23,7 +25,7 @@ function ofFields({ source, goals, exam, values }: Lab): Problem[] {
     return text;
   });
   const isLatent = goals.some(({ latent }) => latent) && exam.some(({ weight }) => weight !== null);
-  if (!isLatent && goals.every(({ level, guard }) => level !== 'required' || guard))
+  if (passMark === undefined && !isLatent && goals.every(({ level, guard }) => level !== 'required' || guard))
     problems.push(source.problem(['goals', 0, 'level'], FIELDS.noneRequired()));
   for (const [at, { id, expect, always }] of exam.entries()) {
     if (exam.findIndex((other) => other.id === id) < at)
@@ -33,8 +35,8 @@ function ofFields({ source, goals, exam, values }: Lab): Problem[] {
   return problems;
 }
 
-function ofHints({ source, goals, hints, locked }: Lab): Problem[] {
-  if (locked.includes('hints')) return [];
+function ofHints({ source, goals, hints, locked, gradeAfterRestart }: Lab): Problem[] {
+  if (locked.includes('hints') || gradeAfterRestart) return [];
   if (hints.length === 0 && source.valueAt(['unaided']) === true) return [];
   return [
     ...goals.flatMap(({ id, hidden, guard, checks }, at) => {
@@ -68,7 +70,7 @@ function ofScripts({ files, before, solutions, nearMisses, handouts }: Lab): Pro
 
 function ofPictures({ files }: Lab): Problem[] {
   const there = picturesOf(files);
-  return TEXTS.flatMap((file) => {
+  return ALL_TEXTS.flatMap((file) => {
     const text = files[file] ?? '';
     return picturesIn(text)
       .filter(({ path }) => !there.includes(path))

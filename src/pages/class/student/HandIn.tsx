@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { HandedIn } from '../../../engine/class/hand-in';
 import { refusalText } from '../../../engine/class/roster/refusal-messages';
+import { awaitsGrading } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { showError } from '../../shared/state/actions';
@@ -16,9 +17,10 @@ import './class.css';
 export default function HandIn() {
   const words = useMessages(classroomMessages).handIn;
   const lab = useSession((session) => session.view.lab?.id);
+  const isUnfinished = useSession(({ view }) => view.lab !== null && awaitsGrading(view.lab));
   return (
     <section className="class-panel hand-in" aria-label={words.title}>
-      {lab ? <Form key={lab} /> : <p className="empty">{words.noLab}</p>}
+      {lab && !isUnfinished ? <Form key={lab} /> : <p className="empty">{lab ? words.unfinished : words.noLab}</p>}
     </section>
   );
 }
@@ -83,6 +85,7 @@ function Standing({ made: { score, refused, actions } }: { made: Made }) {
   const words = useMessages(classroomMessages).handIn;
   const language = useSettings((settings) => settings.language);
   const isStale = useSession((session) => session.actions > actions);
+  const hasPassMark = useSession(({ view }) => view.lab?.passMark !== undefined);
   if (refused?.reason === 'unverified') {
     return (
       <p>
@@ -100,8 +103,8 @@ function Standing({ made: { score, refused, actions } }: { made: Made }) {
   return (
     <p>
       <span className={score.passed ? 'is-good' : 'is-warn'}>{words.score(score.points, score.of)}</span>{' '}
-      {score.passed ? words.passed : words.open} {refused ? words.slow : words.replays}{' '}
-      {isStale && <span className="is-warn">{words.stale}</span>}
+      {hasPassMark ? words.mark(score.passed) : score.passed ? words.passed : words.open}{' '}
+      {refused ? words.slow : words.replays} {isStale && <span className="is-warn">{words.stale}</span>}
     </p>
   );
 }

@@ -1,14 +1,17 @@
 import { type MouseEvent, useMemo } from 'react';
 import { act } from '../state/actions';
+import { chooseMode } from '../state/lab-modes';
 import { parseBlocks } from './blocks';
 import { CommandLine } from './CommandLine';
 
 /** Opens `#lab=…` links without changing the URL; otherwise every reload would open that lab again. */
 function followLab(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest('a[href^="#lab="]') : null;
-  const lab = new URLSearchParams(link?.getAttribute('href')?.slice(1)).get('lab');
+  const address = new URLSearchParams(link?.getAttribute('href')?.slice(1));
+  const lab = address.get('lab');
   if (lab === null) return;
   event.preventDefault();
+  chooseMode(lab, address.get('mode'));
   act.openLab(lab);
 }
 

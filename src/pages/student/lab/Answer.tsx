@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
-import { triesLeft } from '../../../lab/grading/display';
+import { awaitsGrading, triesLeft } from '../../../lab/grading/display';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
@@ -61,7 +61,8 @@ export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: 
         {t.answer}
       </button>
       <p className="answer-wrong" aria-live="polite">
-        {given !== '' && !isMet && t.wrong(given)} {!isMet && Number.isFinite(left) && t.triesLeft(left)}
+        {given !== '' && !isMet && (awaitsGrading(lab) ? t.recorded : t.wrong(given))}{' '}
+        {!isMet && Number.isFinite(left) && t.triesLeft(left)}
       </p>
     </form>
   );

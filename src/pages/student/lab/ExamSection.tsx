@@ -11,7 +11,7 @@ import { labMessages } from './messages';
 const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/FaultPanel')).FaultsBeforeExam }));
 
 function FaultRow({ fault }: { fault: ExamFault }) {
-  const t = useMessages().lab;
+  const t = useMessages(labMessages);
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const passed = fault.verdict === 'passed';
@@ -42,8 +42,7 @@ function FaultRow({ fault }: { fault: ExamFault }) {
  * in this world.
  */
 export function ExamSection({ lastResult }: { lastResult: ExamResult | null }) {
-  const t = useMessages().lab;
-  const panelText = useMessages(labMessages);
+  const t = useMessages(labMessages);
   const trials = useSession((session) => session.view.lab?.trials);
   const running = useSession((session) => session.exam);
   const exam = running ?? (lastResult && { state: 'done', result: lastResult });
@@ -62,7 +61,7 @@ export function ExamSection({ lastResult }: { lastResult: ExamResult | null }) {
     <section className="exam" aria-labelledby="exam-title">
       <h2 id="exam-title">{t.exam}</h2>
       <p className="exam-text">{t.examExplained}</p>
-      {trials && trials.length > 0 && <p className="exam-text">{panelText.examCounts(scoreOf([], [], trials).of)}</p>}
+      {trials && trials.length > 0 && <p className="exam-text">{t.examCounts(scoreOf([], [], trials).of)}</p>}
       <button type="button" className="button primary" disabled={isRunning} onClick={act.exam}>
         {t.runExam}
       </button>

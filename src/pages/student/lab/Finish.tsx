@@ -1,35 +1,46 @@
 import type { LabView } from '../../../engine/views/view';
 import { scoreOf } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
-import { act } from '../../shared/state/actions';
+import { act, showError } from '../../shared/state/actions';
+import { chooseMode } from '../../shared/state/lab-modes';
 import { useSession } from '../../shared/state/session';
 import { HAND_IN, openExtra } from '../dock/extras';
+import { navigate } from '../pages';
 import { isImported } from './import-state';
+import { switchMode, useIsChallenge } from './Mode';
 import { labMessages } from './messages';
 
-/** Shown once all required goals are met. Points to the exam, then to the next lab. */
+/** Shown once all required goals are met. Offers the exam, then challenge mode and the next lab. */
 export function Finish({ lab }: { lab: LabView }) {
-  const t = useMessages().lab;
-  const panelText = useMessages(labMessages);
+  const t = useMessages(labMessages);
   const translate = useTranslate();
-  const labs = useSession((session) => session.view.labs);
   const marks = useSession((session) => session.view.marks);
   const isExamRunning = useSession((session) => session.exam?.state === 'running');
-  if (!scoreOf(lab.goals, lab.verdicts).passed) return null;
-  const isExamOpen = !scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam).passed;
-  const index = labs.findIndex(({ id }) => id === lab.id);
+  const isChallenge = useIsChallenge(lab);
+  const { goals, verdicts, trials, exam, passMark } = lab;
+  const isComplete = scoreOf(goals, verdicts, trials, exam, passMark).passed;
+  // Where points decide, the goals alone don't make the exam the next step, and a finished test has its score card.
+  if (lab.gradeAfterRestart || !(passMark === undefined ? scoreOf(goals, verdicts).passed : isComplete)) return null;
+  const isExamOpen = !lab.without?.exam && !exam?.passed;
   // An imported lab is not part of the course, so it has no next lab.
   const isStandalone = isImported(lab.id);
-  const next = isStandalone
-    ? undefined
-    : [...labs.slice(index + 1), ...labs.slice(0, index)].find(({ id }) => !marks[id]?.done);
-  const message = !marks[lab.id]?.examPassed ? t.done : next || isStandalone ? t.passed : t.allDone;
+  const openNext = async () => {
+    const next = (await import('./next-lab')).nextLab(lab.id, marks);
+    if (next === undefined) return navigate('#practice');
+    if (isChallenge) chooseMode(next, 'challenge');
+    act.openLab(next);
+  };
+  const tryChallenge = () => {
+    switchMode(lab, 'challenge');
+    act.reset();
+  };
+  const completed = !lab.hasChallenge ? t.complete : t.completedIn[isChallenge ? 'challenge' : 'guided'];
   return (
     <div className="finish" role="status">
-      <p>{lab.without?.exam ? panelText.finished : isExamOpen ? panelText.examOpen : message}</p>
+      <p>{!isComplete ? t.examRequired : isExamOpen ? t.examOffered : completed}</p>
       {isExamOpen && (
         <button type="button" className="button primary" disabled={isExamRunning} onClick={act.exam}>
-          {panelText.startExam}
+          {isExamRunning ? t.examBusy : t.startExam}
         </button>
       )}
       {isStandalone && (
@@ -37,9 +48,14 @@ export function Finish({ lab }: { lab: LabView }) {
           {translate(HAND_IN)}
         </button>
       )}
-      {next && (
-        <button type="button" className="button" onClick={() => act.openLab(next.id)}>
-          {t.nextLab(translate(next.title))}
+      {isComplete && !isStandalone && (
+        <button type="button" className="button" onClick={() => void openNext().catch(showError)}>
+          {t.nextLab}
+        </button>
+      )}
+      {isComplete && !isStandalone && lab.hasChallenge && !marks[lab.id]?.challenge && (
+        <button type="button" className="button" onClick={tryChallenge}>
+          {t.tryChallenge}
         </button>
       )}
     </div>

@@ -1,12 +1,13 @@
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { Goal, Verdict } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
-import { HIDDEN, isConcealed } from '../../../lab/grading/display';
+import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { Answer } from './Answer';
 import { Hints } from './Hints';
+import { useIsChallenge } from './Mode';
 import { labMessages } from './messages';
 import { TimeLeft } from './TimeLeft';
 
@@ -21,72 +22,128 @@ function VerdictMark({ verdict, label }: { verdict: Verdict['verdict']; label: s
   );
 }
 
-function GoalRow({ goal, verdict, lab }: { goal: Goal; verdict: Verdict | undefined; lab: LabView }) {
-  const t = useMessages().lab;
+interface RowProps {
+  readonly goal: Goal;
+  readonly verdict: Verdict | undefined;
+  readonly lab: LabView;
+  readonly isCurrent: boolean;
+  readonly select: () => void;
+}
+
+function GoalRow({ goal, verdict, lab, isCurrent, select }: RowProps) {
+  const common = useMessages().lab;
+  const t = useMessages(labMessages);
   const translate = useTranslate();
+  const isChallenge = useIsChallenge(lab);
   const [noHint, setNoHint] = useState(false);
   const state = verdict?.verdict ?? 'unmet';
   const needsWork = state !== 'met' || (goal.latent === true && lab.exam?.passed !== true);
   const hints = lab.hints.filter((hint) => hint.goal === goal.id);
   const steps = hints.length;
-  const last = hints.at(-1);
-  const panelText = useMessages(labMessages);
+  const stepsLeft = (hints[0]?.steps ?? Number.POSITIVE_INFINITY) - steps;
   const isHidden = isConcealed(goal, state, lab);
+  const isGraded = !awaitsGrading(lab);
   const hasHints = !goal.hidden && !lab.isOver && !lab.without?.hints;
+  const reason = verdict && isGraded && !isHidden && state !== 'met' ? translate(verdict.reason) : '';
+  const score = scoreOf([goal], lab.verdicts);
   const requestHint = async () => {
-    const hint = await act.hint(goal.id, steps);
-    setNoHint(hint === null);
+    select();
+    setNoHint((await act.hint(goal.id, steps)) === null);
   };
+  const row = useRef<HTMLLIElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a reason or a hint makes the row taller
+  useEffect(() => {
+    if (isCurrent && row.current) scrollWithinList(row.current);
+  }, [isCurrent, steps, reason]);
   return (
-    <li className={`goal goal-${state}`} data-goal={goal.id} data-verdict={state}>
-      <VerdictMark verdict={state} label={t[state]} />
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard has the button that expands all goals
+    <li
+      ref={row}
+      className={`goal goal-${state} ${isCurrent || goal.question ? 'is-open' : ''}`}
+      data-goal={goal.id}
+      data-verdict={state}
+      onClick={select}
+    >
+      <VerdictMark verdict={state} label={isGraded ? common[state] : t.notGraded} />
       <div className="goal-body">
         <p className="goal-text">
           {translate(isHidden ? HIDDEN : goal.text)}
-          {goal.level === 'extended' && <span className="goal-level">{t.extended}</span>}
-          {goal.guard && <span className="goal-level">{panelText.guard}</span>}
+          {goal.level === 'extended' && lab.passMark === undefined && <span className="goal-level">{t.optional}</span>}
+          {goal.guard && <span className="goal-level">{t.guard}</span>}
           {isScored(lab.goals) && goal.weight !== 0 && (
-            <span className="goal-level">{panelText.points(scoreOf([goal], lab.verdicts))}</span>
+            <span className="goal-level">{isGraded ? t.points(score) : t.worth(score.of)}</span>
           )}
         </p>
         {goal.question && <Answer goal={goal} lab={lab} isMet={state === 'met'} />}
-        {verdict && !isHidden && state !== 'met' && translate(verdict.reason) !== '' && (
-          <p className="goal-reason">{translate(verdict.reason)}</p>
-        )}
+        {reason !== '' && <p className="goal-reason">{reason}</p>}
         {needsWork && <Hints hints={hints} />}
+        {isChallenge && needsWork && stepsLeft === 1 && <p className="goal-reason">{t.revealsCommand}</p>}
         {noHint && <p className="goal-reason">{t.noHint}</p>}
       </div>
-      {hasHints && needsWork && (!last || last.step < last.steps - 1) && (
+      {hasHints && needsWork && stepsLeft > 0 && (
         <button type="button" className="quiet-button" onClick={() => void requestHint()}>
-          {steps === 0 ? t.hint : t.nextHint}
+          {steps === 0 ? common.hint : t.nextHint}
         </button>
       )}
     </li>
   );
 }
 
-/** The goals with their current verdicts. They stay visible while the lab text scrolls. */
+/** Unlike `scrollIntoView`, it moves no panel around the list. Of a row that doesn't fit, the end with the newest hint is shown. */
+function scrollWithinList({ parentElement: list, offsetTop, offsetHeight }: HTMLElement): void {
+  if (list)
+    list.scrollTop = Math.max(Math.min(list.scrollTop, offsetTop), offsetTop + offsetHeight - list.clientHeight);
+}
+
+/** The goals with their verdicts, below the lab text. Only the current one is shown in full, unless the list is expanded. */
 export function Goals({ lab }: { lab: LabView }) {
-  const t = useMessages().lab;
-  const panelText = useMessages(labMessages);
+  const { progress } = useMessages().lab;
+  const t = useMessages(labMessages);
+  const [isExpanded, setExpanded] = useState(false);
   const verdicts = new Map(lab.verdicts.map((verdict) => [verdict.goal, verdict]));
-  const met = lab.goals.filter(({ id }) => verdicts.get(id)?.verdict === 'met').length;
+  const open = lab.goals.filter(({ id }) => verdicts.get(id)?.verdict !== 'met');
+  const met = lab.goals.length - open.length;
+  // A selection lasts until that goal is met, or is no longer met.
+  const [selected, setSelected] = useState<{ goal: string; wasOpen: boolean } | null>(null);
+  const isOpen = (goal: string) => open.some(({ id }) => id === goal);
+  const isGraded = !awaitsGrading(lab);
+  const next = isGraded
+    ? (open.find(({ id, guard }) => guard && verdicts.get(id)?.verdict === 'unmet') ?? open[0])
+    : undefined;
+  const current = selected && isOpen(selected.goal) === selected.wasOpen ? selected.goal : next?.id;
+  const hasPoints = isScored(lab.goals) || Boolean(lab.trials?.length);
   return (
-    <section className="goals" aria-labelledby="goals-title">
+    <section className={`goals ${isExpanded ? 'is-expanded' : 'is-compact'}`} aria-labelledby="goals-title">
       <header className="goals-header">
         <h2 id="goals-title">{t.goals}</h2>
-        <progress value={met} max={lab.goals.length} aria-label={t.goals} />
+        {isGraded && <progress value={met} max={lab.goals.length} aria-label={t.goals} />}
         <span className="goals-count" role="status">
-          {t.progress(met, lab.goals.length)}
-          {(isScored(lab.goals) || Boolean(lab.trials?.length)) &&
-            ` · ${panelText.points(scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam))}`}
+          {isGraded ? progress(met, lab.goals.length) : t.notGraded}
+          {isGraded && hasPoints && ` · ${t.points(scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam))}`}
         </span>
+        <button
+          type="button"
+          className="quiet-button"
+          aria-expanded={isExpanded}
+          onClick={() => setExpanded(!isExpanded)}
+        >
+          {isExpanded ? t.collapse : t.expand}
+        </button>
       </header>
-      {lab.deadline !== undefined && <TimeLeft deadline={lab.deadline} isOver={lab.isOver === true} />}
+      {lab.deadline !== undefined && !(lab.gradeAfterRestart && (lab.isOver || lab.isGrading)) && (
+        <TimeLeft deadline={lab.deadline} isOver={lab.isOver === true} />
+      )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard, also when no goal has a button */}
       <ul className="goal-list" tabIndex={0} aria-labelledby="goals-title">
         {lab.goals.map((goal) => (
-          <GoalRow key={goal.id} goal={goal} verdict={verdicts.get(goal.id)} lab={lab} />
+          <GoalRow
+            key={goal.id}
+            goal={goal}
+            verdict={verdicts.get(goal.id)}
+            lab={lab}
+            isCurrent={goal.id === current}
+            select={() => setSelected({ goal: goal.id, wasOpen: isOpen(goal.id) })}
+          />
         ))}
       </ul>
     </section>

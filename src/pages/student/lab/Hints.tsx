@@ -1,10 +1,11 @@
 import type { Hint } from '../../../engine/ports';
 import { useMessages, useTranslate } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';
+import { labMessages } from './messages';
 
 /** The hints revealed so far for one goal. */
 export function Hints({ hints }: { hints: readonly Hint[] }) {
-  const t = useMessages().lab;
+  const t = useMessages(labMessages);
   const translate = useTranslate();
   if (hints.length === 0) return null;
   return (

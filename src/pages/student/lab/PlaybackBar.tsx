@@ -3,12 +3,13 @@ import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { durationText } from '../../shared/time-text';
+import { labMessages } from './messages';
 
 const LECTURE = { ko: '강사의 클러스터', en: 'The lecturer’s cluster' };
 
 /** A banner above the topology while it shows an exam trial, a stress scenario or a lecture, with a button to return. */
 export function PlaybackBar() {
-  const t = useMessages().lab;
+  const t = useMessages(labMessages);
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const lab = useSession((session) => session.view.lab);

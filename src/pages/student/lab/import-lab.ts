@@ -5,6 +5,7 @@ import { chosenFiles, entryFiles } from '../../shared/files/dropped-files';
 import { fetchLab } from '../../shared/files/fetch-lab';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
+import { chooseMode } from '../../shared/state/lab-modes';
 import { useSession } from '../../shared/state/session';
 import { clearScreens } from '../../shared/terminals/clear-screens';
 import { clearUrlFragment, useImportState } from './import-state';
@@ -12,12 +13,13 @@ import { clearUrlFragment, useImportState } from './import-state';
 /** Reads a lab and has the engine add and open it. Validation problems go to the import state. */
 
 /** Returns whether the lab is open now. */
-export async function importLab(read: () => LabFiles | Promise<LabFiles>, student?: string): Promise<boolean> {
+export async function importLab(read: () => LabFiles | Promise<LabFiles>, student?: string, mode: string | null = null): Promise<boolean> {
   useSession.setState({ exam: null, preparing: true, setupProgress: undefined });
   useImportState.setState({ isOpening: true, problems: [] });
   try {
-    const { problems, isOtherLearner } = await engine().ask('lab.add', { files: await read(), student });
+    const { lab, problems, isOtherLearner } = await engine().ask('lab.add', { files: await read(), student });
     useImportState.setState({ problems });
+    if (lab !== null) chooseMode(lab, mode);
     if (isOtherLearner) clearScreens();
     return problems.length === 0;
   } catch (error) {
@@ -40,6 +42,10 @@ export const openDropped = (entries: readonly (FileSystemEntry | File | null)[])
  */
 export async function openAddress(address: URLSearchParams): Promise<void> {
   const [path, student] = [address.get('laburl'), address.get('student') ?? undefined];
-  await importLab(() => (path === null ? unpackLink(address.toString()) : fetchLab(path)), student);
+  await importLab(
+    () => (path === null ? unpackLink(address.toString()) : fetchLab(path)),
+    student,
+    address.get('mode'),
+  );
   if (path === null) clearUrlFragment();
 }

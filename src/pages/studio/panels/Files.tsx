@@ -6,6 +6,7 @@ import { MoreIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { useChecks } from '../checks';
 import { showFile, updateFiles, useDraft } from '../drafts/draft';
+import { requiredFiles } from '../drafts/required-files';
 import { attach, pickFiles } from '../drafts/sources';
 import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
@@ -17,9 +18,7 @@ const Editor = lazy(async () => {
   return import('../editor/Editor');
 });
 
-/** Files that every lab has. They can't be renamed or deleted. */
-const FIXED = ['lab.yaml', 'ko.md', 'en.md', 'solution.sh'];
-const SUGGESTED = ['before.sh', 'solution-2.sh', 'wrong/attempt.sh'];
+const SUGGESTED = ['before.sh', 'solution-2.sh', 'wrong/attempt.sh', 'challenge.ko.md', 'challenge.en.md'];
 const NAME = /^[\p{L}\d][\p{L}\w.-]*(?:\/[\p{L}\d][\p{L}\w.-]*)*$/u;
 
 /** The file tabs and the editor. */
@@ -32,8 +31,9 @@ export function Files() {
   useEffect(() => {
     if (file.endsWith('.md')) showPanel('preview');
   }, [file]);
-  const names = [...new Set([...FIXED, ...Object.keys(files).sort(), file])];
-  const fixed = FIXED.includes(file);
+  const required = requiredFiles(files);
+  const names = [...new Set([...required, ...Object.keys(files).sort(), file])];
+  const fixed = required.includes(file);
   const remove = () => {
     if (files[file] && !confirm(t.removeFor(file))) return;
     showFile({ file: 'lab.yaml' });

@@ -1,4 +1,5 @@
 import { type MouseEvent, useDeferredValue, useMemo } from 'react';
+import { textFor } from '../../../lab/format/languages';
 import { LIMITS } from '../../../lab/format/limits';
 import { withPictures } from '../../../lab/format/pictures';
 import { filled } from '../../../lab/format/variables';
@@ -23,9 +24,10 @@ function openLinkInNewTab(event: MouseEvent): void {
 export function Preview() {
   const t = useMessages(studioMessages);
   const uiLanguage = useSettings((settings) => settings.language);
-  const language = useDraft(({ shown }) => /^(ko|en)\.md$/.exec(shown.file)?.[1] ?? uiLanguage);
+  const edited = useDraft(({ shown }) => /^(challenge\.)?(ko|en)\.md$/.exec(shown.file)?.[0]);
+  const language = edited?.split('.').at(-2) ?? uiLanguage;
   const files = useDeferredValue(useDraft((draft) => draft.files));
-  const text = files[`${language}.md`]?.slice(0, LIMITS.text);
+  const text = (edited ? files[edited] : textFor(files, uiLanguage))?.slice(0, LIMITS.text);
   const source = text?.includes('{{') ? files['lab.yaml'] : '';
   const values = useMemo(() => valuesIn(source), [source]);
   return (
@@ -35,7 +37,7 @@ export function Preview() {
           <Markdown text={withPictures(filled(text, values), files)} />
         </div>
       ) : (
-        <p className="soft">{t.noText(`${language}.md`)}</p>
+        <p className="soft">{t.noText(edited ?? `${language}.md`)}</p>
       )}
     </Pane>
   );

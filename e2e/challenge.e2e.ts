@@ -1,0 +1,34 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { parseScript } from '../src/lab/format/script';
+import { Student } from './student';
+
+test('a link opens challenge mode, which is completed without seeing a command', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const student = new Student(page);
+  await student.open('en', { address: './#lab=tie-breaker&mode=challenge' });
+  const panel = page.locator('.lab-panel');
+  await expect(panel).toContainText('Your task');
+  await expect(panel.locator('.command, .attempt-note')).toHaveCount(0);
+
+  await test.step('the text has most of the height, and the current goal is in sight with its reason', async () => {
+    await expect(page.locator('[data-goal="option"] .goal-reason')).toBeInViewport({ ratio: 1 });
+    const heightOf = (selector: string) => page.locator(selector).evaluate((element) => element.clientHeight);
+    expect((await heightOf('.lab-scroll')) / (await heightOf('.lab-panel'))).toBeGreaterThan(0.65);
+  });
+
+  await student.focusTerminal('node1');
+  for (const { command } of parseScript(readFileSync('labs/tie-breaker/solution.sh', 'utf8')))
+    await student.type(command, 'node1');
+  await page.getByRole('button', { name: 'Start the exam' }).click();
+  await expect(page.locator('.finish')).toContainText('completed this lab in challenge mode', { timeout: 60_000 });
+
+  await test.step('after a look at the guided text, only a reset begins a new challenge', async () => {
+    page.once('dialog', (dialog) => dialog.accept());
+    await panel.getByRole('button', { name: 'Guided', exact: true }).click();
+    await expect(panel.locator('.command').first()).toBeVisible();
+    await panel.getByRole('button', { name: 'Challenge', exact: true }).click();
+    await panel.getByRole('button', { name: 'Start the challenge over' }).click();
+    await expect(panel.locator('.attempt-note')).toHaveCount(0);
+  });
+});

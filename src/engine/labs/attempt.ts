@@ -1,0 +1,40 @@
+import type { LabMode } from '../../lab/grading/display';
+import type { EngineContext } from '../context';
+import type { Hint } from '../ports';
+import { isUntouched } from '../replay/input-log';
+
+/** An attempt lasts from a lab's start to its reset. It counts as a challenge until the student sees a command of the solution. */
+
+const attemptOf = ({ lab, persistence }: EngineContext) => persistence.progress.marks[lab ?? '']?.attempt;
+
+/** The lab's text in one mode. Showing it decides how the attempt counts. */
+export async function showText(engine: EngineContext, wanted: string | undefined, mode: LabMode): Promise<string> {
+  await engine.persistence.restore(engine.lab);
+  const { lab, labSession, persistence, timeline } = engine;
+  // While another lab loads, the page still asks for the text of the previous one.
+  if (lab === wanted && lab === labSession.lab?.id) {
+    labSession.mode = mode;
+    if (mode === 'guided') endChallenge(engine);
+    else if (attemptOf(engine) === undefined && isUntouched(timeline.log.branch))
+      persistence.progress.setAttempt(lab, 'challenge');
+  }
+  return labSession.text(engine.language, engine.world, mode);
+}
+
+export async function showHint(engine: EngineContext, goal: string | null, step: number): Promise<Hint | null> {
+  const hint = await engine.labSession.hint(engine.world, goal, step);
+  if (hint?.type) endChallenge(engine);
+  return hint;
+}
+
+/** Begins an attempt in the mode whose text is on display. */
+export function beginAttempt({ lab, labSession, persistence }: EngineContext): void {
+  labSession.forgetHints();
+  if (lab !== null) persistence.progress.setAttempt(lab, labSession.mode === 'challenge' ? 'challenge' : undefined);
+}
+
+/** Makes a challenge count as guided: the student has seen a command, or gone on with other work than this attempt's. */
+export function endChallenge(engine: EngineContext): void {
+  if (engine.lab !== null && attemptOf(engine) === 'challenge')
+    engine.persistence.progress.setAttempt(engine.lab, 'guided');
+}

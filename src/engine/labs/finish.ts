@@ -1,0 +1,15 @@
+import { awaitsGrading } from '../../lab/grading/display';
+import { finishWork } from '../../simulation/deadline';
+import type { EngineContext } from '../context';
+
+/** Ends the work in a lab that is graded at its end. Like any other action, it is logged and can be undone. */
+export function finish(engine: EngineContext): Promise<null> {
+  return engine.act(() => {
+    const display = engine.labSession.lab?.display?.(engine.world);
+    if (!display || !awaitsGrading(display)) return null;
+    engine.checkpoint('lab finish');
+    engine.timeline.log.write({ kind: 'finish' });
+    engine.simulation.runtime.transact(finishWork);
+    return null;
+  });
+}

@@ -1,0 +1,55 @@
+import type { LabFiles } from './files';
+import { textFor } from './languages';
+import type { Goal } from './model';
+import type { Translated } from './schema';
+import { filled, type Values } from './variables';
+
+/** Challenge mode shows a lab's task without its commands. */
+
+export const CHALLENGE_TEXTS = ['challenge.ko.md', 'challenge.en.md'] as const;
+
+/** The opening line of a block of commands for a machine. */
+const COMMAND_FENCE = /^```(?:(?:sh|bash|shell|console) +\S+|host|qdevice|[a-z-]*node\d+) *$/m;
+
+const FALLBACK = {
+  ko: {
+    heading: '과제',
+    note: '이 실습에는 도전 모드용 본문이 따로 없습니다. 필요한 값이 여기에 없으면 힌트나 안내 모드를 확인하십시오.',
+  },
+  en: {
+    heading: 'Your task',
+    note: 'This lab has no text written for challenge mode. If a value that you need is missing, see the hints or guided mode.',
+  },
+};
+
+/** The author's challenge text, or else one made from the lab's introduction and goals. Null if there are no commands to hide. */
+export function challengeOf(
+  files: LabFiles,
+  text: Translated,
+  goals: readonly Goal[],
+  values: Values,
+): Translated | null {
+  const written = (language: keyof Translated) => filled(textFor(files, language, 'challenge.'), values);
+  if (written('en') !== '') return { ko: written('ko'), en: written('en') };
+  if (!COMMAND_FENCE.test(text.ko) && !COMMAND_FENCE.test(text.en)) return null;
+  const derived = (language: keyof Translated) =>
+    [
+      introductionOf(text[language]),
+      `## ${FALLBACK[language].heading}`,
+      goals.flatMap(({ text, hidden }) => (hidden ? [] : `1. ${text[language].replaceAll('\n', ' ')}`)).join('\n'),
+      `> ${FALLBACK[language].note}\n`,
+    ].join('\n\n');
+  return { ko: derived('ko'), en: derived('en') };
+}
+
+/** The paragraphs before the first section or code block, except those that quote a command or lead up to one. */
+function introductionOf(markdown: string): string {
+  const [opening = ''] = markdown.split(/^(?:##| *```| *~~~)/m, 1);
+  const quotesCommand = (paragraph: string) =>
+    paragraph.split('`').some((part, at) => at % 2 === 1 && part.includes(' '));
+  return opening
+    .trim()
+    .split(/\n\s*\n/)
+    .filter((paragraph) => !quotesCommand(paragraph) && !paragraph.endsWith(':'))
+    .join('\n\n');
+}

@@ -1,0 +1,13 @@
+import { create } from 'zustand';
+import { persist } from 'zustand/middleware';
+import type { LabMode } from '../../../lab/grading/display';
+
+/** The mode that the student chose for each lab. Guided is the default. */
+export const useLabModes = create<Readonly<Record<string, LabMode | undefined>>>()(
+  persist(() => ({}), { name: 'quorate.modes' }),
+);
+
+/** Anything but the name of a mode is ignored, since it may come from a link. */
+export function chooseMode(lab: string, mode: string | null): void {
+  if (mode === 'guided' || mode === 'challenge') useLabModes.setState({ [lab]: mode });
+}

@@ -1,0 +1,33 @@
+import type { Catalog } from '../../messages/catalog';
+
+/** The words of labs with topics, a pass mark or grading after a restart. They load only with such a lab. */
+
+const en = {
+  score: 'Score',
+  passed: 'Passed',
+  failed: 'Not passed',
+  passMark: (percent: number) => `The pass mark is ${percent}%.`,
+  restarted: 'The machines were graded after a restart. The goals below say what was missing.',
+  again: 'Try again',
+  finish: 'Finish and grade',
+  sure: 'A copy of your machines will be restarted and graded. Later work does not count.',
+  confirm: 'Grade now',
+  goOn: 'Keep working',
+  grading: 'Restarting the machines and grading…',
+};
+
+const ko: typeof en = {
+  score: '점수',
+  passed: '합격',
+  failed: '불합격',
+  passMark: (percent) => `합격 기준은 ${percent}%입니다.`,
+  restarted: '머신을 재시작한 뒤 채점했습니다. 빠진 내용은 아래 목표에서 확인할 수 있습니다.',
+  again: '다시 풀기',
+  finish: '끝내고 채점하기',
+  sure: '머신의 복사본을 재시작하여 채점합니다. 이후의 작업은 점수에 반영되지 않습니다.',
+  confirm: '지금 채점',
+  goOn: '계속 작업',
+  grading: '머신을 재시작하고 채점하는 중입니다…',
+};
+
+export const scoreMessages: Catalog<typeof en> = { en, ko };
