@@ -35,7 +35,7 @@ goals:
   - id: service
     text:
       ko: web이 다시 실행됩니다.
-      en: web runs again.
+      en: web is running again.
     settling: '!idle'
     checks:
       - fenceable: node3
@@ -58,20 +58,20 @@ hints:
     when: >-
       size(resources('fence_virsh')) > 0 && size(resources('fence_virsh password=lighthouse')) == 0
       && !has(resource('fence_virsh').parameters.password_script)
-    nudge: {ko: fence_virsh를 직접 실행하면 무엇을 출력합니까?, en: What does fence_virsh say when you run it by hand?}
+    nudge: {ko: fence_virsh를 직접 실행하면 무엇을 출력합니까?, en: What does fence_virsh print when you run it manually?}
     diagnosis: {ko: '로그인이 되지 않습니다. 호스트의 root 암호는 이제 lighthouse입니다.', en: "It can't log in. The host's root password is lighthouse now."}
     command: {machine: node1, type: pcs stonith update resource(fence_virsh) password=lighthouse}
   - goal: fenced
     when: size(resources('fence_virsh password=lighthouse')) > 0 && !machines.node3.running && !machines.node3.booting
-    nudge: {ko: node3의 전원이 켜져 있습니까?, en: Is node3 switched on?}
+    nudge: {ko: node3의 전원이 켜져 있습니까?, en: Is node3 powered on?}
     diagnosis:
       ko: 수동으로 확인(confirm)한 노드는 클러스터가 다시 켜지 않습니다. 이제 펜스 장치로 켤 수 있습니다.
-      en: The cluster doesn't restart a node that was confirmed by hand. The device can do it now.
+      en: The cluster does not restart a node whose fencing was confirmed manually. Fencing it now powers it on.
     command: {machine: node1, type: pcs stonith fence node3.example.com}
 
 exam:
   - id: again
-    title: {ko: node2가 고립됩니다., en: node2 is cut off.}
+    title: {ko: node2가 고립됩니다., en: node2 is isolated.}
     weight: 1
     do: [{fault: {kind: split, network: internal, island: [node2]}}]
     expect:
@@ -80,9 +80,9 @@ exam:
         text: {ko: node2는 멤버에서 빠집니다., en: node2 is no longer a member.}
       - within: 60
         running: web
-        text: {ko: 서비스는 계속됩니다., en: The service goes on.}
+        text: {ko: web은 계속 실행됩니다., en: web keeps running.}
   - id: dead
-    title: {ko: node3의 커널이 멈춥니다., en: node3's kernel stands still.}
+    title: {ko: node3의 커널이 멈춥니다., en: The kernel of node3 hangs.}
     weight: 1
     do: [{fault: {kind: power, machine: node3, action: freeze}}]
     expect:

@@ -1,4 +1,4 @@
-# Two nodes that lose each other: both have quorum, and only one may live.
+# Two nodes that lose contact both keep quorum, so fencing must pick the survivor.
 id: fence-race
 format: 3
 exercise: quorum1
@@ -14,7 +14,7 @@ goals:
   - id: devices
     text:
       ko: 펜스 장치가 실행됩니다.
-      en: The fence devices run.
+      en: The fence devices are running.
     settling: '!idle'
     checks:
       - holds: size(resources('stonith')) > 0
@@ -30,35 +30,35 @@ goals:
 
   - id: head-start
     text:
-      ko: 서로를 잃으면 node1이 먼저 펜싱합니다. node1을 펜싱하는 쪽이 5초를 기다립니다.
-      en: 'When they lose each other node1 shoots first: whoever shoots at node1 waits 5 seconds.'
+      ko: node1의 펜싱이 5초 지연되어 펜싱 경쟁에서 node1이 이깁니다.
+      en: node1 wins a fence race, because fencing it is delayed by 5 seconds.
     checks:
       - fenceable: {node: node1, notBefore: 5, within: 9}
       - fenceable: {node: node2, within: 3}
-        otherwise: {ko: 둘 다 기다리면 경쟁이 늦게 시작될 뿐입니다., en: 'If both wait, the race only begins later.'}
+        otherwise: {ko: 양쪽을 모두 지연하면 경쟁이 늦게 시작될 뿐입니다., en: 'A delay on both nodes only postpones the race.'}
 
 # The diagnosis covers wrong addresses, maps and user names, and stonith-enabled.
 hints:
   - goal: devices
     each: [node1, node2]
     when: &create-if "!resources('stonith').exists(d, d.id == 'kill-$node' || d.parameters.exists(name, d.parameters[name].contains('$node')))"
-    nudge: &create-look {ko: $node의 전원은 누가 끕니까?, en: Who could switch $node off?}
+    nudge: &create-look {ko: $node의 전원을 차단할 장치가 있습니까?, en: Which device could cut the power of $node?}
     diagnosis: &create-why
-      ko: 호스트의 virsh가 가상 머신의 전원을 끕니다. pcmk_host_map은 노드 이름을 가상 머신 이름에 대응시킵니다.
-      en: The host's virsh switches virtual machines off. pcmk_host_map leads from the node's name to the machine's.
+      ko: fence_virsh는 호스트를 통해 가상 머신의 전원을 끕니다. pcmk_host_map은 노드 이름을 가상 머신 이름에 대응시킵니다.
+      en: fence_virsh powers virtual machines off through the host. pcmk_host_map maps a node's name to that of its virtual machine.
     command: &create
       machine: node1
       type: pcs stonith create kill-$node fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=$node.example.com:$node
   - goal: devices
     each: [node1, node2]
     when: resources('kill-$node').exists(d, has(d.parameters.password) && d.parameters.password != 'centos')
-    nudge: {ko: kill-$node의 값으로 fence_virsh를 직접 실행해 봅니다., en: Run fence_virsh by hand with the values of kill-$node.}
+    nudge: {ko: kill-$node의 값으로 fence_virsh를 직접 실행해 봅니다., en: Run fence_virsh manually with the values of kill-$node.}
     diagnosis: {ko: 호스트의 root 암호는 centos입니다., en: The host's root password is centos.}
     command: {machine: node1, type: pcs stonith update kill-$node password=centos && pcs stonith cleanup kill-$node}
   - {goal: enabled, each: [node1, node2], when: *create-if, nudge: *create-look, diagnosis: *create-why, command: *create}
   - goal: head-start
     when: size(resources('stonith pcmk_host_map=node1.example.com:node1')) > 0 && size(resources('stonith pcmk_host_map=node2.example.com:node2')) > 0
-    nudge: {ko: '둘이 동시에 펜싱하면 누가 남습니까?', en: 'If both shoot at once, who is left?'}
+    nudge: {ko: '두 노드가 동시에 펜싱하면 어느 쪽이 살아남습니까?', en: 'If both nodes fence at once, which one survives?'}
     diagnosis:
       ko: node1을 펜싱하는 장치만 5초를 기다리게 합니다. 빈 값은 옵션을 지웁니다.
       en: Only the device that fences node1 must wait, for 5 seconds. An empty value removes an option.
@@ -70,7 +70,7 @@ hints:
 
 exam:
   - id: race
-    title: {ko: 두 노드가 서로를 잃습니다., en: The nodes lose each other.}
+    title: {ko: 두 노드 사이의 링크가 끊어집니다., en: The link between the nodes is cut.}
     weight: 1
     do: [{fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}]
     expect:
@@ -82,9 +82,9 @@ exam:
         text: {ko: 서비스는 node1에서 실행됩니다., en: The service runs on node1.}
     always:
       holds: machines.node1.running
-      text: {ko: node1은 꺼지지 않습니다., en: node1 is never switched off.}
+      text: {ko: node1은 꺼지지 않습니다., en: node1 never loses power.}
   - id: back
-    title: {ko: 링크가 돌아옵니다., en: The link comes back.}
+    title: {ko: 링크가 복구됩니다., en: The link is repaired.}
     weight: 1
     do:
       - fault: {kind: link, network: internal, from: node1, to: node2, cut: true}
@@ -93,7 +93,7 @@ exam:
     expect:
       - within: 180
         holds: machines.node1.cluster.online == ['node1.example.com', 'node2.example.com'] && machines.node1.cluster.quorate
-        text: {ko: node2가 다시 시작하여 클러스터에 들어옵니다., en: node2 has booted and is a member again.}
+        text: {ko: node2가 재시작하여 클러스터에 합류합니다., en: node2 has booted and is a member again.}
 
 symptoms:
   - {at: start, machine: node1, run: pcs stonith, shows: 'NO stonith devices configured'}

@@ -20,18 +20,18 @@ goals:
         holds: lvm('$node').systemId == machines.$node.hostname
         otherwise:
           ko: "$node의 시스템 ID가 호스트 이름이 아닙니다."
-          en: "The system ID of $node isn't its host name."
+          en: "The system ID of $node is not its host name."
 
   - id: volume
     text:
       ko: "/dev/sdc의 ha_lvm_vg_sdc에 소유자가 있고, ha_lvm_lv_sdc가 모든 공간을 씁니다."
-      en: "ha_lvm_vg_sdc on /dev/sdc has an owner, and ha_lvm_lv_sdc takes all its space."
+      en: "ha_lvm_vg_sdc on /dev/sdc has an owner, and ha_lvm_lv_sdc uses all its space."
     checks:
       - holds: >-
           has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.pvs.all(pv, pv.startsWith('/dev/sdc'))
         otherwise:
           ko: "node3의 /dev/sdc에 ha_lvm_vg_sdc가 없습니다."
-          en: "node3 finds no ha_lvm_vg_sdc on /dev/sdc."
+          en: "node3 does not see ha_lvm_vg_sdc on /dev/sdc."
       - holds: >-
           lvm('node3').vgs.ha_lvm_vg_sdc.systemId != ''
         otherwise:
@@ -51,13 +51,13 @@ goals:
   - id: seen
     text:
       ko: "node1과 node2에서도 VG가 보입니다."
-      en: "node1 and node2 find the VG too."
+      en: "node1 and node2 see the VG too."
     checks:
       - each: [node1, node2]
         holds: has(lvm('$node').vgs.ha_lvm_vg_sdc)
         otherwise:
           ko: "$node에서 VG가 보이지 않아 넘겨받을 수 없습니다."
-          en: "$node doesn't find the VG, and couldn't take it over."
+          en: "$node does not see the VG, so it could not take it over."
 
   - id: group
     text:
@@ -120,7 +120,7 @@ hints:
     when: >-
       !has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.exists(vg, '/dev/sdc1' in lvm('node3').vgs[vg].pvs)
     nudge: {ko: node3에서 pvs를 봅니다., en: Look at pvs on node3.}
-    diagnosis: {ko: /dev/sdc1의 VG 이름이 다릅니다., en: The VG on /dev/sdc1 has another name.}
+    diagnosis: {ko: /dev/sdc1의 VG 이름이 다릅니다., en: The VG on /dev/sdc1 has a different name.}
     command: {machine: node3, type: "vgrename fact(lvm('node3').vgs.filter(vg, '/dev/sdc1' in lvm('node3').vgs[vg].pvs)[0]) ha_lvm_vg_sdc"}
   - goal: volume
     when: "!has(lvm('node3').vgs.ha_lvm_vg_sdc)"
@@ -146,12 +146,12 @@ hints:
     nudge: *vgs
     diagnosis:
       ko: "논리 볼륨이 없습니다. 메타데이터도 자리를 차지하므로 -L 2G는 들어가지 않습니다."
-      en: "There is no logical volume. -L 2G doesn't fit, as the metadata takes room too."
+      en: "There is no logical volume. -L 2G doesn't fit, because the metadata needs space too."
     command: {machine: node3, type: lvcreate -l 100%FREE -n ha_lvm_lv_sdc ha_lvm_vg_sdc}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && !has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
     nudge: *vgs
-    diagnosis: {ko: 논리 볼륨의 이름이 다릅니다., en: The logical volume has another name.}
+    diagnosis: {ko: 논리 볼륨의 이름이 다릅니다., en: The logical volume has a different name.}
     command: {machine: node3, type: "lvrename ha_lvm_vg_sdc fact(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.map(lv, lv)[0]) ha_lvm_lv_sdc"}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.free > 0
@@ -205,7 +205,7 @@ hints:
   - goal: group
     when: size(resources('LVM-activate')) > 0 && size(resources('Filesystem')) == 0
     nudge: *status
-    diagnosis: {ko: 수동으로 마운트한 것은 다른 노드로 넘어가지 않습니다., en: What is mounted by hand doesn't fail over.}
+    diagnosis: {ko: 수동으로 마운트한 것은 다른 노드로 넘어가지 않습니다., en: A manual mount does not fail over.}
     command:
       machine: node3
       type: >-
@@ -239,7 +239,7 @@ hints:
 
 exam:
   - id: power
-    title: {ko: 파일을 쓴 뒤 node3의 전원이 나갑니다., en: node3 loses its power after a file was written.}
+    title: {ko: 파일을 쓴 뒤 node3의 전원이 나갑니다., en: node3 loses power after a file was written.}
     weight: 1
     do:
       - run: {machine: node3, command: echo kept > /ha_sdc/exam; sync}
