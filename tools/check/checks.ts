@@ -1,9 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parse } from 'yaml';
-import { LAB_FORMAT } from '../../src/lab/format/schema';
 import { DEMANDS, type Demand } from '../../src/lab/prover/demands';
 import { ensureChromium, ensureHeadlessShell } from '../browsers.mjs';
 import { playwrightCounts, vitestCounts } from './reports';
@@ -16,8 +14,8 @@ const LAB_CHECK = ['node', 'bin/quorate.mjs', 'lab', 'check'] as const;
 const MUTANT_DEMANDS: readonly Demand[] = ['spelling', 'harm', 'typo'];
 const PLAIN_DEMANDS = DEMANDS.filter((demand) => !MUTANT_DEMANDS.includes(demand));
 
-const labsOfFormat = (format: number): string[] =>
-  readdirSync('labs').filter((id) => parse(readFileSync(join('labs', id, 'lab.yaml'), 'utf8')).format === format);
+/** Mutants of every lab would take many minutes, so they are left to `quorate lab check`. These labs are quick. */
+const LABS_WITH_MUTANTS = ['fence-race', 'broken-fence', 'tie-breaker'];
 
 /** Every check, in the order in which each queue runs them. Test runners write their reports into the given folder. */
 export function allChecks(reports: string): Check[] {
@@ -59,11 +57,10 @@ export function allChecks(reports: string): Check[] {
       },
       count: () => playwrightCounts(browserReport),
     },
-    { name: 'labs', command: [...LAB_CHECK, '--only', PLAIN_DEMANDS.join()], background: true },
-    // In labs of earlier formats a mutant can only warn, which is not worth minutes of every run.
+    { name: 'labs', command: [...LAB_CHECK, '--strict', '--only', PLAIN_DEMANDS.join()], background: true },
     {
       name: 'mutants of labs',
-      command: [...LAB_CHECK, '--only', MUTANT_DEMANDS.join(), ...labsOfFormat(LAB_FORMAT)],
+      command: [...LAB_CHECK, '--strict', '--only', MUTANT_DEMANDS.join(), ...LABS_WITH_MUTANTS],
       background: true,
     },
     // A sample: the drills of ten seeds take about a minute.
