@@ -13,7 +13,11 @@ import { clearUrlFragment, useImportState } from './import-state';
 /** Reads a lab and has the engine add and open it. Validation problems go to the import state. */
 
 /** Returns whether the lab is open now. */
-export async function importLab(read: () => LabFiles | Promise<LabFiles>, student?: string, mode: string | null = null): Promise<boolean> {
+export async function importLab(
+  read: () => LabFiles | Promise<LabFiles>,
+  student?: string,
+  mode: string | null = null,
+): Promise<boolean> {
   useSession.setState({ exam: null, preparing: true, setupProgress: undefined });
   useImportState.setState({ isOpening: true, problems: [] });
   try {

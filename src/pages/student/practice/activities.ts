@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { Translated } from '../../../engine/ports';
-import { SearchIcon } from '../../shared/ui/icons';
+import { ListIcon, SearchIcon } from '../../shared/ui/icons';
 
 /** An entry of the Practice page that leads to a feature with its own address. Ctrl+K finds it too. */
 interface Activity {
@@ -20,5 +20,14 @@ export const ACTIVITIES: readonly Activity[] = [
       en: 'Get a ticket, then find and repair the cause in a broken cluster. It is another one every time.',
     },
     Icon: SearchIcon,
+  },
+  {
+    href: '#lab=mock-exam',
+    title: { ko: '모의시험', en: 'Mock exam' },
+    text: {
+      ko: '힌트 없이 3시간 안에 클러스터와 공유 스토리지를 구축합니다. 재시작한 뒤 주제별로 채점합니다.',
+      en: 'Build a cluster and its shared storage in three hours, without hints. It is graded by topic, after a restart.',
+    },
+    Icon: ListIcon,
   },
 ];
