@@ -70,7 +70,10 @@ export class Student {
   /** Drags the timeline's playhead to a fraction of the whole duration. */
   async scrub(shareRun: number): Promise<void> {
     const { mouse } = this.page;
-    const box = await this.page.getByRole('slider', { name: 'Moment shown' }).boundingBox();
+    const lanes = this.page.getByRole('slider', { name: 'Moment shown' });
+    // Zooms out of the latest incident.
+    await lanes.press('0');
+    const box = await lanes.boundingBox();
     if (!box) throw new Error('there are no lanes');
     await mouse.move(box.x + box.width - 12, box.y + 8);
     await mouse.down();

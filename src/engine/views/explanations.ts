@@ -1,10 +1,10 @@
 import { explainPartitions, supposeQuorum } from '../../corosync/explanation';
-import { causesOf } from '../../kernel/history';
 import type { Cause } from '../../lab/diagnosis/cause';
 import { explainResource, type ResourceExplanation, type Why } from '../../pacemaker/explain/index';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import type { Decision, QuorumAnswer, ResourceAnswer } from '../protocol';
+import { relevantCauses, withMergedFaults } from './causes';
 import { leadingCibs } from './resources';
 import type { MachineView } from './view';
 import { visibleHistory } from './visible-history';
@@ -57,10 +57,11 @@ const withoutInstance = (name: string): string => name.replace(/:\d+$/, '');
 function decisionsAbout(world: World, explanation: ResourceExplanation): Decision[] {
   const names = new Set([explanation.id, ...explanation.primitives]);
   const found: Decision[] = [];
-  for (let at = world.history.length - 1; at >= 0 && found.length < DECISIONS_MAX; at--) {
-    const entry = world.history[at];
+  const history = withMergedFaults(visibleHistory(world));
+  for (let at = history.length - 1; at >= 0 && found.length < DECISIONS_MAX; at--) {
+    const entry = history[at];
     if (!entry || !concerns(entry, names)) continue;
-    found.push({ entry, causes: causesOf({ history: visibleHistory(world) }, entry.id).slice(1, CAUSES_MAX + 1) });
+    found.push({ entry, causes: relevantCauses(history, entry.id).slice(0, CAUSES_MAX) });
   }
   return found;
 }

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { causesOf } from '../../../kernel/history';
+import { relevantCauses } from '../../../engine/views/causes';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
 import { useLocked } from '../../shared/state/locks';
@@ -14,7 +14,7 @@ export function Causes({ entry, history }: { entry: HistoryEntry; history: reado
   const t = useMessages(timelineMessages);
   const epoch = useSession((session) => session.view.clock.epoch);
   const language = useSettings((settings) => settings.language);
-  const causes = useMemo(() => causesOf({ history }, entry.id).slice(1), [history, entry]);
+  const causes = useMemo(() => relevantCauses(history, entry.id), [history, entry]);
   const { app } = useMessages();
   if (useLocked('causes')) return <p className="event-because">{app.locked}</p>;
   if (causes.length === 0) return <p className="event-because">{t.noCause}</p>;

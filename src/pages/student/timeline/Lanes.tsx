@@ -1,22 +1,27 @@
-import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
 import type { BranchHistories } from '../../../engine/protocol';
-import type { BranchName } from '../../../engine/views/view';
+import type { BranchName, PublicView } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
+import { useSize } from '../../shared/ui/use-size';
+import { textWidth } from '../topology/chips';
 import { clampRange, type Range, zoomRange } from './axis';
 import { entryText } from './entry-text';
+import type { Incident } from './incident';
+import { LaneDrawing } from './LaneDrawing';
+import { Phases, PHASES_HEIGHT } from './Phases';
 import { type Lane, lanesOf, type Mark, ticksOf } from './lanes';
 import { timelineMessages } from './messages';
 import { pendingSeek, seekTo } from './seek';
 
-const LANE_HEIGHT = 26;
-const AXIS_HEIGHT = 20;
+const LANE_HEIGHT = { min: 24, max: 72 } as const;
+const AXIS_HEIGHT = 17;
 const HEADING_HEIGHT = 18;
-const LABEL_WIDTH = 50;
+const LABEL_WIDTH_MAX = 120;
 const MARGIN = 10;
 /** Width of one tick label. */
 const TICK_WIDTH = 76;
@@ -27,20 +32,26 @@ const WHEEL_ZOOM = 1.003;
 interface LanesProps {
   readonly branches: BranchHistories;
   readonly range: Range | null;
+  /** The incident whose phases are labelled. */
+  readonly incident: Incident | undefined;
+  /** The height that the lanes may fill. */
+  readonly room: number;
   readonly setRange: (range: Range | null) => void;
   readonly selected: HistoryEntry | null;
   readonly select: (entry: HistoryEntry, branch: BranchName) => void;
 }
 
 /** The timeline chart: one lane per machine for each branch, and a playhead at the time being shown. */
-export function Lanes({ branches, range, setRange, selected, select }: LanesProps) {
+export function Lanes({ branches, range, incident, room, setRange, selected, select }: LanesProps) {
   const t = useMessages(timelineMessages);
   const language = useSettings((settings) => settings.language);
   const machines = useSession((session) => session.view.machines);
   const past = useSession((session) => session.view.past);
   const { epoch, now } = useSession((session) => session.view.clock);
-  const [box, width] = useWidth();
-  const guests = Object.values(machines).filter(({ kind }) => kind === 'guest');
+  const [box, { width }] = useSize<HTMLDivElement>();
+  const { history, start } = branches.present;
+  const guests = useMemo(() => machinesInUse(machines, history, start), [machines, history, start]);
+  const labelWidth = Math.min(LABEL_WIDTH_MAX, Math.max(30, ...guests.map(({ name }) => textWidth(name, 11.5))) + 14);
   const names = guests.map(({ name }) => name).join(' ');
   const { present, other } = branches;
   const lanes = useMemo(
@@ -55,10 +66,10 @@ export function Lanes({ branches, range, setRange, selected, select }: LanesProp
     to: Math.max(present.end, other?.end ?? 0, present.start + 1_000),
   };
   const shown = range ?? whole;
-  const scale = (width - LABEL_WIDTH - MARGIN) / (shown.to - shown.from);
-  const x = (time: Millis) => LABEL_WIDTH + (time - shown.from) * scale;
+  const scale = (width - labelWidth - MARGIN) / (shown.to - shown.from);
+  const x = (time: Millis) => labelWidth + (time - shown.from) * scale;
   const timeAt = (clientX: number) =>
-    Math.round(shown.from + (clientX - (box.current?.getBoundingClientRect().left ?? 0) - LABEL_WIDTH) / scale);
+    Math.round(shown.from + (clientX - (box.current?.getBoundingClientRect().left ?? 0) - labelWidth) / scale);
   const playhead = past?.time ?? now;
   const seek = (branch: BranchName, time: Millis) => {
     const course = (branch === 'other' && other) || present;
@@ -136,11 +147,16 @@ export function Lanes({ branches, range, setRange, selected, select }: LanesProp
     key();
   };
 
+  const hasPhases = incident !== undefined && incident.phases.length > 0 && incident.to > shown.from && incident.from < shown.to;
+  const count = lanes.present.length + (lanes.other?.length ?? 0);
+  const free = room - AXIS_HEIGHT - (hasPhases ? PHASES_HEIGHT : 0) - (lanes.other ? HEADING_HEIGHT : 0);
+  const laneHeight = Math.floor(Math.min(LANE_HEIGHT.max, Math.max(LANE_HEIGHT.min, free / Math.max(1, count))));
+  const inView = (time: Millis) => x(Math.min(shown.to, Math.max(shown.from, time)));
   const height =
     AXIS_HEIGHT +
-    lanes.present.length * LANE_HEIGHT +
-    (lanes.other ? HEADING_HEIGHT + lanes.other.length * LANE_HEIGHT : 0);
-  const otherTop = AXIS_HEIGHT + lanes.present.length * LANE_HEIGHT + HEADING_HEIGHT;
+    lanes.present.length * laneHeight +
+    (lanes.other ? HEADING_HEIGHT + lanes.other.length * laneHeight : 0);
+  const otherTop = AXIS_HEIGHT + lanes.present.length * laneHeight + HEADING_HEIGHT;
   const headText = `${clockText(epoch, playhead).time}${past ? '' : ` (${t.now})`}`;
   const valueText =
     selected && selected.time === playhead
@@ -151,13 +167,17 @@ export function Lanes({ branches, range, setRange, selected, select }: LanesProp
       <LaneDrawing
         key={lane.machine}
         lane={lane}
-        top={top + at * LANE_HEIGHT}
+        top={top + at * laneHeight}
+        height={laneHeight}
+        labelWidth={labelWidth}
         x={x}
         shown={shown}
         selected={selected}
       />
     ));
   return (
+ <>
+ {hasPhases && <Phases incident={incident} width={width} x={inView} seek={(time) => seek('present', time)} />}
     <div
       className="lanes"
       ref={box}
@@ -174,10 +194,13 @@ export function Lanes({ branches, range, setRange, selected, select }: LanesProp
     >
       {width > 0 && (
         <svg width={width} height={height} aria-hidden="true">
-          {ticksOf(shown.from, shown.to, Math.max(2, (width - LABEL_WIDTH) / TICK_WIDTH), epoch).map((time) => (
+          {hasPhases && incident.phases.map(({ name, from, to }) => (
+              <rect key={name} className={`phase-area phase-${name}`} x={inView(from)} width={Math.max(1, inView(to) - inView(from))} height={AXIS_HEIGHT + lanes.present.length * laneHeight} />
+            ))}
+          {ticksOf(shown.from, shown.to, Math.max(2, (width - labelWidth) / TICK_WIDTH), epoch).map((time) => (
             <g key={time} className="lane-tick" transform={`translate(${x(time)})`}>
               <path d={`M0 ${AXIS_HEIGHT - 4}V${height}`} />
-              <text y={AXIS_HEIGHT - 7}>{clockText(epoch, time).time}</text>
+              {x(time) < width - TICK_WIDTH / 3 && <text y={AXIS_HEIGHT - 6}>{clockText(epoch, time).time}</text>}
             </g>
           ))}
           <g data-branch="present">{draw(lanes.present, AXIS_HEIGHT)}</g>
@@ -187,13 +210,13 @@ export function Lanes({ branches, range, setRange, selected, select }: LanesProp
                 x={0}
                 y={otherTop - HEADING_HEIGHT}
                 width={width}
-                height={HEADING_HEIGHT + lanes.other.length * LANE_HEIGHT}
+                height={HEADING_HEIGHT + lanes.other.length * laneHeight}
               />
               <text className="lane-heading" x={4} y={otherTop - 5}>
                 {t.other}
               </text>
               {draw(lanes.other, otherTop)}
-              <path className="lane-parted" d={`M${Math.max(LABEL_WIDTH, x(other.start))} ${AXIS_HEIGHT}V${height}`} />
+              <path className="lane-parted" d={`M${Math.max(labelWidth, x(other.start))} ${AXIS_HEIGHT}V${height}`} />
             </g>
           )}
           {playhead >= shown.from && playhead <= shown.to && (
@@ -205,6 +228,7 @@ export function Lanes({ branches, range, setRange, selected, select }: LanesProp
         </svg>
       )}
     </div>
+</>
   );
 }
 
@@ -215,66 +239,11 @@ function nearest(marks: readonly Mark[], direction: 1 | -1): Mark | null {
   return marks.toSorted((a, b) => direction * (a.entry.id - b.entry.id))[0] ?? null;
 }
 
-function useWidth() {
-  const box = useRef<HTMLDivElement>(null);
-  const [width, setWidth] = useState(0);
-  useLayoutEffect(() => {
-    const element = box.current;
-    if (!element) return;
-    const measure = () => setWidth(element.clientWidth);
-    measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, []);
-  return [box, width] as const;
-}
 
-const SHAPES: Readonly<Record<Mark['type'], string>> = {
-  command: 'M-3 -4L2 0L-3 4',
-  fence: 'M1.5 -6L-4 1H0L-1.5 6L4 -1H0Z',
-  fault: 'M0 -5L5 0L0 5L-5 0Z',
-  members: 'M0 -3.5a3.5 3.5 0 1 0 .01 0Z',
-  started: 'M-3.5 -4.5L4.5 0L-3.5 4.5Z',
-  stopped: 'M-3.5 -3.5H3.5V3.5H-3.5Z',
-  failed: 'M-4 -4L4 4M4 -4L-4 4',
-  promoted: 'M0 -5L5 4H-5Z',
-};
-
-function LaneDrawing(props: {
-  lane: Lane;
-  top: number;
-  x: (time: Millis) => number;
-  shown: Range;
-  selected: HistoryEntry | null;
-}) {
-  const { lane, top, x, shown, selected } = props;
-  const language = useSettings((settings) => settings.language);
-  const left = (time: Millis) => x(Math.max(time, shown.from));
-  const right = (time: Millis) => x(Math.min(time, shown.to));
-  const visible = ({ from, to }: Range) => to >= shown.from && from <= shown.to;
-  return (
-    <g transform={`translate(0 ${top})`}>
-      <path className="lane-border" d={`M0 0H${right(shown.to) + MARGIN}`} />
-      {lane.states.filter(visible).map(({ from, to, state }) => (
-        <path key={from} className={`standing-${state}`} d={`M${left(from)} 8H${right(to)}`} />
-      ))}
-      {lane.dc.filter(visible).map(({ from, to }) => (
-        <path key={from} className="standing-dc" d={`M${left(from)} 3H${right(to)}`} />
-      ))}
-      {lane.marks
-        .filter(({ entry }) => entry.time >= shown.from && entry.time <= shown.to)
-        .map(({ entry, type }) => (
-          <g key={entry.id} data-entry={entry.id} transform={`translate(${x(entry.time)} 18)`}>
-            <title>{entryText(entry, language)}</title>
-            <circle r={7.5} className={entry.id === selected?.id ? 'mark-back mark-selected' : 'mark-back'} />
-            <path className={`mark-${type}`} d={SHAPES[type]} />
-          </g>
-        ))}
-      <rect className="lane-label-back" width={LABEL_WIDTH - 4} height={LANE_HEIGHT} y={1} />
-      <text className="lane-label" x={6} y={17}>
-        {lane.machine}
-      </text>
-    </g>
-  );
+/** Once there is a cluster, machines that take no part in it and to which nothing happens get no lane. */
+function machinesInUse(machines: PublicView['machines'], history: readonly HistoryEntry[], start: Millis) {
+  const guests = Object.values(machines).filter(({ kind }) => kind === 'guest');
+  if (!guests.some(({ site }) => site)) return guests;
+  const busy = new Set(history.flatMap(({ machine, kind, time }) => (time >= start && /^(command|power|fault)\./.test(kind) ? machine : [])));
+  return guests.filter(({ name, site, roles, state }) => site || roles || state === 'member' || busy.has(name));
 }

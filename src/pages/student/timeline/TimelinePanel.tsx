@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { lazy, Suspense, useEffect, useMemo, useState } from 'react';
 import type { BranchName } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
@@ -7,17 +7,21 @@ import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { ListIcon } from '../../shared/ui/icons';
+import { useSize } from '../../shared/ui/use-size';
 import { type Range, zoomRange } from './axis';
-import { BranchComparison } from './BranchComparison';
 import { Causes } from './Causes';
-import { EventList } from './EventList';
 import { entryText, toneOf } from './entry-text';
+import { incidentsOf, rangeOf } from './incident';
 import { Lanes } from './Lanes';
 import { timelineMessages } from './messages';
 import { seekTo } from './seek';
 import { shareRun, useShareStatus } from './share';
 import { useBranches } from './use-branches';
 import './timeline.css';
+
+const BranchComparison = lazy(async () => ({ default: (await import('./BranchComparison')).BranchComparison }));
+const EventList = lazy(async () => ({ default: (await import('./EventList')).EventList }));
+const Legend = lazy(() => import('./Legend'));
 
 interface Selected {
   readonly entry: HistoryEntry;
@@ -32,16 +36,25 @@ export function TimelinePanel() {
   const course = useSession((session) => session.view.timelineRevision);
   const [asList, setAsList] = useState(false);
   const [comparing, setComparing] = useState(false);
-  const [range, setRange] = useState<Range | null>(null);
+  const [hasLegend, setHasLegend] = useState(false);
+  const [box, { height }] = useSize<HTMLDivElement>();
+  const present = branches?.present;
+  const incidents = useMemo(() => (present ? incidentsOf(present.history, present.end) : []), [present]);
+  /** The user's choice of range, null for all. It holds until the next incident begins. */
+  const [chosen, choose] = useState<{ range: Range | null; during: number | undefined } | null>(null);
+  const latest = incidents.at(-1);
+  const isFollowing = chosen === null || chosen.during !== latest?.from;
+  const range = isFollowing ? (latest ? rangeOf(latest) : null) : chosen.range;
+  const setRange = (next: Range | null) => choose({ range: next, during: latest?.from });
+  const incident = range ? incidents.findLast(({ from, to }) => from < range.to && to > range.from) : undefined;
   const [selected, setSelected] = useState<Selected | null>(null);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another course has other events
   useEffect(() => {
-    setRange(null);
+    choose(null);
     setSelected(null);
   }, [course]);
 
-  const present = branches?.present;
   const whole = present && {
     from: present.history[0]?.time ?? present.start,
     to: Math.max(present.end, branches.other?.end ?? 0),
@@ -66,6 +79,11 @@ export function TimelinePanel() {
         )}
         {!asList && (
           <span className="timeline-zoom">
+            {latest && (
+              <button type="button" className="bar-button" onClick={() => (isFollowing ? setRange(null) : choose(null))}>
+                {isFollowing ? t.showAll : t.showIncident}
+              </button>
+            )}
             <button
               type="button"
               className="bar-button"
@@ -84,6 +102,9 @@ export function TimelinePanel() {
             >
               +
             </button>
+            <button type="button" className="bar-button" aria-pressed={hasLegend} onClick={() => setHasLegend(!hasLegend)}>
+              {t.legend}
+            </button>
           </span>
         )}
         <button
@@ -97,20 +118,24 @@ export function TimelinePanel() {
           <ListIcon />
         </button>
       </header>
-      {asList || !branches ? (
-        <EventList history={present?.history ?? []} />
-      ) : (
-        <div className="lanes-box">
-          {comparing && branches.other && <BranchComparison />}
+      <Suspense>{asList && <EventList history={present?.history ?? []} />}</Suspense>
+      <div className="lanes-box" ref={box} hidden={asList}>
+        <Suspense>
+          {hasLegend && <Legend />}
+          {comparing && branches?.other && <BranchComparison />}
+        </Suspense>
+        {branches && !asList && (
           <Lanes
             branches={branches}
             range={range}
+            incident={incident}
+            room={height}
             setRange={setRange}
             selected={selected?.entry ?? null}
             select={(entry, branch) => setSelected({ entry, branch })}
           />
-        </div>
-      )}
+        )}
+      </div>
       {!asList && selected && branches && (
         <EventDetails
           {...selected}

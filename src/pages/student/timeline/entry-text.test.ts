@@ -14,7 +14,7 @@ const entry = (kind: string, facts: HistoryEntry['facts'] = {}): HistoryEntry =>
 test('an entry of a known kind is a sentence with its facts', () => {
   const lost = entry('quorum.lost', { votes: 1, expected: 4, needed: 3 });
   expect(entryText(lost, 'en')).toBe('quorum lost: 1 of 4 votes, 3 needed');
-  expect(entryText(lost, 'ko')).toBe('정족수 상실: 4표 중 1표, 3표 필요');
+  expect(entryText(lost, 'ko')).toBe('쿼럼 상실: 4표 중 1표, 3표 필요');
 });
 
 test('an entry of an unknown kind shows its name and facts', () => {
@@ -33,8 +33,8 @@ test('a transition lists its resource changes, or says that there are none', () 
     actions: 3,
     changes: ['Move vip n1.example.com -> n2.example.com'],
   });
-  expect(entryText(moved, 'en')).toBe('decision 4: move vip n1 → n2');
-  expect(entryText(moved, 'ko')).toBe('결정 4: vip 이동 n1 → n2');
+  expect(entryText(moved, 'en')).toBe('transition 4: move vip n1 → n2');
+  expect(entryText(moved, 'ko')).toBe('트랜지션 4: vip 이동 n1 → n2');
   expect(entryText(entry('pacemaker.transition', { id: 5, actions: 3, changes: [] }), 'en')).toContain(
     'no resource changes',
   );

@@ -29,6 +29,9 @@ export function isNotable(entry: HistoryEntry): boolean {
 const show = (value: HistoryEntry['facts'][string]): string =>
   Array.isArray(value) ? value.join(', ') : String(value);
 
+const NODE_FACTS = ['node', 'by', 'dc'];
+const shortName = (node: string): string => node.replace(/^([a-z][\w-]*)\..*/i, '$1');
+
 /** Translates a transition summary such as `Move vip node1 -> node2`, and drops the domain from node names. */
 function changeText(change: string, language: Language): string {
   const [word = '', resource = '', ...details] = change.split(' ');
@@ -41,24 +44,52 @@ function changeText(change: string, language: Language): string {
   return messages.change(verbs[word] ?? word, resource, where).trim();
 }
 
+/** Names the template for an entry whose kind has several. */
+function variantOf({ kind, facts }: HistoryEntry): unknown {
+  switch (kind) {
+    case 'pacemaker.transition':
+      return `${facts.changes ?? ''}` === '' && 'unchanged';
+    case 'pacemaker.fencing':
+    case 'pacemaker.fenced':
+      return [facts.action === 'on' && 'on', facts.ok === false && 'failed'].filter(Boolean).join('-');
+    case 'fault.injected':
+      if (facts.downMs !== undefined) return 'flap';
+      if (facts.lossPercent !== undefined) return 'loss';
+      return facts.verdict === 'delay' && 'delay';
+    case 'fault.turned':
+      return facts.cut === true && 'cut';
+    case 'link.up':
+    case 'link.down':
+      return facts.peer !== undefined && 'knet';
+    default:
+      return facts.how ?? facts.signal ?? facts.state ?? facts.action;
+  }
+}
+
+function fill(templates: Readonly<Record<string, string>>, entry: HistoryEntry, language: Language): string | undefined {
+  const { changes, to, bothWays } = entry.facts;
+  const facts: HistoryEntry['facts'] = {
+    from: entry.machine ?? '',
+    ...entry.facts,
+    ...(Array.isArray(changes) && { changes: changes.map((change) => changeText(String(change), language)) }),
+    ...(`${to ?? ''}` === '' && { to: eventMessages[language].everyone }),
+    way: bothWays === false ? '→' : '–',
+  };
+  const text = (name: string) => (facts[name] === undefined ? '' : show(facts[name]));
+  return (templates[`${entry.kind}:${variantOf(entry)}`] ?? templates[entry.kind])
+    ?.replace(/\{(\w+)\}/g, (_, name: string) => (NODE_FACTS.includes(name) ? shortName(text(name)) : text(name)))
+    .replace(/ \(\)|: *$/g, '')
+    .replace(/\s+/g, ' ')
+    .trim();
+}
+
 /** Formats an entry from its template. Kinds without a template show their name and raw facts. */
 export function entryText(entry: HistoryEntry, language: Language): string {
-  const facts = { ...entry.facts };
-  let { kind } = entry;
-  if (kind === 'pacemaker.transition') {
-    const changes = Array.isArray(facts.changes) ? facts.changes : [];
-    if (changes.length === 0) kind = 'pacemaker.probing';
-    else facts.changes = changes.map((change) => changeText(String(change), language));
-  }
-  if (kind === 'pacemaker.fenced' && facts.ok === false) kind = 'pacemaker.not-fenced';
-  const templates: Record<string, string> = eventMessages[language].kinds;
-  const pattern = templates[kind];
-  if (pattern !== undefined) {
-    return pattern
-      .replace(/\{(\w+)\}/g, (_, name: string) => (facts[name] === undefined ? '' : show(facts[name])))
-      .replace(/\s+/g, ' ')
-      .trim();
-  }
-  const rest = Object.entries(facts).map(([name, value]) => `${name} ${show(value)}`);
-  return [entry.kind.replace(/[.-]/g, ' '), rest.join(', ')].filter(Boolean).join(': ');
+  const rest = Object.entries(entry.facts).map(([name, value]) => `${name} ${show(value)}`);
+  const raw = [entry.kind.replace(/[.-]/g, ' '), rest.join(', ')].filter(Boolean).join(': ');
+  return fill(eventMessages[language].kinds, entry, language) ?? raw;
 }
+
+/** The few words that stand beside an entry's mark. */
+export const markText = (entry: HistoryEntry, language: Language): string =>
+  fill(eventMessages[language].marks, entry, language) ?? '';

@@ -30,8 +30,19 @@ test('a lane shows the node states, DC periods and events of its machine', () =>
   ]);
   expect(node1?.dc).toEqual([{ from: 12, to: 40, state: true }]);
   // Marks go to the affected node rather than the reporting one, and two reports of one fencing count once.
-  expect(node1?.marks.map(({ type }) => type)).toEqual(['members', 'fence', 'fault']);
+  expect(node1?.marks.map(({ type }) => type)).toEqual(['members', 'members', 'fence', 'fault']);
   expect(node2?.marks.map(({ type }) => type)).toEqual(['started']);
+});
+
+test('unfencing has its own mark, and the power cut of a fencing is no fault', () => {
+  const marks = (...entries: [string, HistoryEntry['facts']][]) => {
+    const events = entries.map(([kind, facts], id) => ({ id, time: id * 2000, kind, machine: 'vm', facts, cause: null }));
+    return lanesOf(['vm'], events, 99_000)[0]?.marks.map(({ type }) => type);
+  };
+  const joined: [string, HistoryEntry['facts']] = ['pacemaker.joined', { node: 'alpha', dc: 'beta' }];
+  const [on, reboot] = ['on', 'reboot'].map((action) => ({ node: 'alpha', action, ok: true }));
+  expect(marks(joined, ['pacemaker.fencing', { ...on }], ['pacemaker.fenced', { ...on }])).toEqual(['unfence']);
+  expect(marks(joined, ['pacemaker.fencing', { ...reboot }], ['power.off', { how: 'plug' }])).toEqual(['fence']);
 });
 
 test('a branch that starts midway begins with the states at that time', () => {

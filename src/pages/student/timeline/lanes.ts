@@ -11,7 +11,7 @@ export interface Span<S> {
 }
 
 /** The marker type of an event. Each has its own shape and colour. */
-export type MarkType = 'command' | 'fence' | 'fault' | 'members' | 'started' | 'stopped' | 'failed' | 'promoted';
+export type MarkType = 'danger' | 'fence' | 'fault' | 'failed' | 'token' | 'promoted' | 'started' | 'ticket' | 'stopped' | 'members' | 'unfence' | 'command';
 
 export interface Mark {
   readonly entry: HistoryEntry;
@@ -23,6 +23,8 @@ export interface Lane {
   readonly states: readonly Span<NodeState>[];
   /** The periods in which the machine was the DC. */
   readonly dc: readonly Span<true>[];
+  /** The periods in which it took part in a safety violation, such as a split brain. */
+  readonly dangers: readonly Span<true>[];
   readonly marks: readonly Mark[];
 }
 
@@ -38,14 +40,19 @@ const MARK_TYPES: Readonly<Record<string, MarkType>> = {
   'power.off': 'fault',
   'power.crash': 'fault',
   'power.paused': 'fault',
-  'pacemaker.membership': 'members',
+  'token.lost': 'token',
+  'ticket.granted': 'ticket',
+  'ticket.revoked': 'ticket',
+  'ticket.expired': 'ticket',
+  'membership.formed': 'members',
   'quorum.lost': 'members',
-  'danger.two-partitions': 'failed',
-  'danger.ticket-twice': 'failed',
-  'danger.active-twice': 'failed',
-  'danger.mounted-twice': 'failed',
+  'danger.two-partitions': 'danger',
+  'danger.ticket-twice': 'danger',
+  'danger.active-twice': 'danger',
+  'danger.mounted-twice': 'danger',
   'link.unplugged': 'fault',
   'resource.started': 'started',
+  'resource.migrated': 'started',
   'resource.stopped': 'stopped',
   'resource.demoted': 'stopped',
   'resource.failed': 'failed',
@@ -137,19 +144,42 @@ class LaneBuilder {
 
 /** Several machines report the same fencing. Reports within this interval are merged. */
 const SAME_FENCING_MS = 1_000;
+/** Pacemaker's default stonith-timeout. */
+const FENCING_MS_MAX = 60_000;
 
 /** The machine that an entry is about. For operations and fencing, that is not the machine that recorded it. */
-function machineOf({ kind, machine, facts }: HistoryEntry): string | null {
+function machineOf({ kind, machine, facts }: HistoryEntry, machineOfNode: ReadonlyMap<unknown, string | null>) {
   if (!/^resource\.|^pacemaker\.fenc/.test(kind)) return machine;
-  return String(facts.node ?? machine).replace(/\..*/, '');
+  return machineOfNode.get(facts.node) ?? String(facts.node ?? machine).replace(/\..*/, '');
+}
+
+function typeOf({ kind, facts }: HistoryEntry): MarkType | undefined {
+  const type = MARK_TYPES[kind];
+  if (kind === 'power.off' && facts.how !== undefined && facts.how !== 'plug' && facts.how !== 'reset') return 'stopped';
+  if (type !== 'fence') return type;
+  if (facts.ok === false) return 'failed';
+  if (facts.action !== 'on') return 'fence';
+  return kind === 'pacemaker.fenced' ? 'unfence' : undefined;
 }
 
 function addMark(marks: Mark[], entry: HistoryEntry): void {
-  const type = MARK_TYPES[entry.kind];
+  const type = typeOf(entry);
   if (!type) return;
-  const last = marks.findLast((mark) => mark.type === 'fence');
-  if (type === 'fence' && last?.entry.kind === entry.kind && entry.time - last.entry.time < SAME_FENCING_MS) return;
+  const last = marks.findLast((mark) => mark.entry.kind.startsWith('pacemaker.fenc'))?.entry;
+  if (type === 'fence' && last?.kind === entry.kind && entry.time - last.time < SAME_FENCING_MS) return;
+  // The power cut that carries a fencing out is no fault.
+  if (entry.kind === 'power.off' && last?.kind === 'pacemaker.fencing' && entry.time - last.time < FENCING_MS_MAX) return;
   marks.push({ entry, type });
+}
+
+/** The periods in which a machine took part in a safety violation. */
+function dangersOf(machine: string, history: readonly HistoryEntry[], end: Millis): Span<true>[] {
+  return history
+    .filter(({ kind, facts }) => kind.startsWith('danger.') && Array.isArray(facts.machines) && facts.machines.includes(machine))
+    .map(({ id, time }) => {
+      const over = history.find(({ kind, facts }) => kind === 'danger.over' && facts.since === id);
+      return { from: time, to: over?.time ?? end, state: true };
+    });
 }
 
 /** Builds one lane per machine, starting at `since`. */
@@ -164,8 +194,10 @@ export function lanesOf(
     const first = history.find((entry) => entry.machine === machine && entry.kind.startsWith('power.'));
     builders.set(machine, new LaneBuilder(history[0]?.time ?? 0, first));
   }
+  const machineOfNode = new Map<unknown, string | null>();
   for (const entry of history) {
-    const marks = builders.get(machineOf(entry) ?? '')?.marks;
+    if (entry.kind === 'pacemaker.joined') machineOfNode.set(entry.facts.node, entry.machine);
+    const marks = builders.get(machineOf(entry, machineOfNode) ?? '')?.marks;
     if (marks) addMark(marks, entry);
     builders.get(entry.machine ?? '')?.add(entry);
     // A node that joins another DC is no longer the DC itself.
@@ -178,7 +210,7 @@ export function lanesOf(
     const builder = builders.get(machine) as LaneBuilder;
     builder.end(end);
     const marks = builder.marks.filter(({ entry }) => entry.time >= since);
-    return { machine, states: later(builder.states), dc: later(builder.dc), marks };
+    return { machine, states: later(builder.states), dc: later(builder.dc), dangers: later(dangersOf(machine, history, end)), marks };
   });
 }
 

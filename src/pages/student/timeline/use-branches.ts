@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { BranchHistories, BranchHistory } from '../../../engine/protocol';
+import type { BranchHistories } from '../../../engine/protocol';
+import { withMergedFaults } from '../../../engine/views/causes';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 
@@ -28,14 +29,14 @@ export function useBranches(): BranchHistories | null {
     };
   }, [course]);
 
-  return useMemo(() => {
-    if (!known) return null;
-    const last = known.present.history.at(-1)?.id ?? -1;
-    const present: BranchHistory = {
-      start: known.present.start,
-      end,
-      history: [...known.present.history, ...history.filter(({ id }) => id > last)],
-    };
-    return { present, other: known.other };
-  }, [known, history, end]);
+  const other = useMemo(() => known?.other && { ...known.other, history: withMergedFaults(known.other.history) }, [known]);
+  const entries = useMemo(() => {
+    const before = known?.present.history ?? [];
+    const last = before.at(-1)?.id ?? -1;
+    return withMergedFaults([...before, ...history.filter(({ id }) => id > last)]);
+  }, [known, history]);
+  return useMemo(
+    () => known && { present: { start: known.present.start, end, history: entries }, other: other ?? null },
+    [known, entries, other, end],
+  );
 }
