@@ -48,7 +48,7 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
 
   await student.scrub(0.6);
   await expect(voteLabels(page)).toHaveCount(1);
-  await button(page, 'Go on from here').click();
+  await button(page, 'Continue from here').click();
   await button(page, 'Compare').click();
   await expect(page.locator('.branch-comparison .is-different').first()).toHaveText(/node1.*2\/2 votes.*1\/2 votes/);
 
@@ -68,19 +68,19 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
 test('a prediction is asked for, held against what happened, and kept', async ({ page }) => {
   const student = await openLab(page, 'tie-breaker');
   await button(page, 'Faults').click();
-  await page.getByLabel('Ask me first what will happen').check();
+  await page.getByLabel('Let me predict the outcome first').check();
   await page.getByRole('button', { name: /halves/i }).click();
-  const quorum = page.getByRole('group', { name: 'Who keeps quorum?' });
+  const quorum = page.getByRole('group', { name: 'Which nodes keep quorum?' });
   await quorum.getByLabel('node1').check();
   await expect(page.locator('.link-cut')).toHaveCount(0);
-  await button(page, 'Break it and see').click();
+  await button(page, 'Inject the fault').click();
   await button(page, 'Faster').click();
-  await expect(quorum).toContainText('Not so. It was: no node');
-  await expect(page.getByRole('dialog')).toContainText('quorum 0/1 · fencing 1/1 · the service 1/1');
+  await expect(quorum).toContainText('Incorrect. Actual result: none');
+  await expect(page.locator('.prediction')).toContainText('quorum 0/1 · fencing 1/1 · placement 1/1');
   await expect.poll(() => overlaps(page)).toBe(0);
   expect((await new AxeBuilder({ page }).include('.fault-panel').analyze()).violations).toEqual([]);
 
-  await button(page, 'Why this quorum?').click();
+  await button(page, 'Explain the quorum').click();
   await page.getByLabel('auto_tie_breaker').check();
   await expect(page.locator('.quorum [role=status] .is-good')).toBeInViewport();
   await expect.poll(() => overlaps(page)).toBe(0);
@@ -92,9 +92,9 @@ test('a prediction is asked for, held against what happened, and kept', async ({
   await wait(student, 20);
   await page.getByRole('button', { name: /isolate/i }).click();
   for (const node of ['node2', 'node3', 'node4']) await quorum.getByLabel(node).check();
-  await button(page, 'Break it and see').click();
+  await button(page, 'Inject the fault').click();
   await wait(student, 70);
-  await expect(page.getByRole('dialog')).toContainText('quorum 1/2 · fencing 2/2 · the service 1/2');
+  await expect(page.locator('.prediction')).toContainText('quorum 1/2 · fencing 2/2 · placement 1/2');
 });
 
 test('a node that can’t be fenced is unclean until somebody confirms it', async ({ page }) => {

@@ -11,7 +11,7 @@ const labels = {
   ko: {
     trap: '펜스 장치가 없어서',
     stays: 'vip 리소스는 node1에서 실행 중입니다',
-    banned: 'node1: cli-ban-vip-on-node1.example.com 제약이 금지',
+    banned: 'node1: cli-ban-vip-on-node1.example.com 제약 조건이 금지',
     moved: 'vip 리소스는 node2에서 실행 중입니다',
     scores: '노드별 점수',
     typeForMe: '대신 입력',
@@ -82,7 +82,7 @@ test('what the picture shows of resources can be reached by keyboard, as a list 
   await expect(page.locator('.chip[data-resource="b"]')).toHaveAttribute('data-state', 'started', { timeout: 60_000 });
   await page.locator('.chip[data-resource="b"]').focus();
   await page.keyboard.press('Enter');
-  await expect(page.locator('.why-sentence')).toContainText('in the group g it follows a', { timeout: 30_000 });
+  await expect(page.locator('.why-sentence')).toContainText('it follows a in the group g', { timeout: 30_000 });
   await page.keyboard.press('Alt+w');
   await expect(page.locator('.why-body')).toBeFocused();
   await page.keyboard.press('Escape');

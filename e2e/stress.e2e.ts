@@ -21,12 +21,12 @@ test('the stress test fills its matrix, names a cause, replays a cell and can be
   const { violations } = await new AxeBuilder({ page }).include('.stress-panel').analyze();
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
 
-  await details.getByRole('button', { name: 'Replay in the picture' }).click();
+  await details.getByRole('button', { name: 'Replay in the topology' }).click();
   const picture = page.locator('.picture-panel');
   await expect(page.locator('.playback-bar')).toContainText(/Split: node1 \| node2.*at the end/, { timeout: 60_000 });
-  await expect(picture).toContainText(/twice|two nodes/);
+  await expect(picture).toContainText(/Split brain|Data at risk/);
   await page.getByRole('button', { name: 'Back to my cluster' }).click();
-  await expect(picture).not.toContainText(/twice|two nodes/);
+  await expect(picture).not.toContainText(/Split brain|Data at risk/);
 
   await panel.getByRole('checkbox', { name: 'Pairs of faults too' }).check();
   await run.click();

@@ -87,14 +87,14 @@ export class Student {
     await page.getByRole('button', { name: 'Pause' }).click();
     await page.getByRole('button', { name: 'Copy link' }).click();
     const status = page.locator('output.timeline-status');
-    await expect(status).toContainText('World');
+    await expect(status).toContainText('Checksum');
     const fingerprint = (await status.textContent())?.match(/[0-9a-f]{16}/)?.[0] ?? 'none';
     const link = await page.evaluate(() => navigator.clipboard.readText());
     const profile = await browser.newContext({ baseURL: page.url().replace(/#.*/, ''), viewport: page.viewportSize() });
     const other = new Student(await profile.newPage());
     await other.open('en', { address: link });
     await expect(other.page.locator('output.timeline-status')).toContainText(
-      `Played again to the byte. World ${fingerprint}`,
+      `Replayed exactly. Checksum ${fingerprint}`,
     );
     return other;
   }

@@ -27,12 +27,12 @@ test('back to before a fault, another way from there, and the same world in a fr
   await expect(off(page, 'node3')).toHaveCount(1);
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('ArrowLeft');
-  await expect(page.locator('.timeline-event')).toContainText('power off');
+  await expect(page.locator('.timeline-event')).toContainText('lost power');
   await page.keyboard.press('ArrowLeft');
   await expect(page.locator('.timeline-event')).toContainText('echo one > /root/note');
   await expect(off(page, 'node3')).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Go on from here' }).click();
+  await page.getByRole('button', { name: 'Continue from here' }).click();
   await expect(page.locator('.lanes-other')).toBeVisible();
   await student.focusTerminal('node1');
   expect(await student.type('cat /root/note', 'node1')).toContain('one');

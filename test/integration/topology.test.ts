@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest';
+import { relevantCauses, withMergedFaults } from '../../src/engine/views/causes';
 import { concealed } from '../../src/engine/views/concealment';
 import { sceneViewOf } from '../../src/engine/views/scene-view';
 import { visibleHistory } from '../../src/engine/views/visible-history';
 import type { Fault } from '../../src/faults/fault';
 import { injectFault } from '../../src/faults/inject';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { entryText } from '../../src/pages/student/timeline/entry-text';
+import { incidentsOf } from '../../src/pages/student/timeline/incident';
 import { headlineOf } from '../../src/pages/student/topology/headline-text';
 import { topologyMessages } from '../../src/pages/student/topology/messages';
 import type { World } from '../../src/world/world';
 import { machinesOf } from './machines';
+import { trio } from './trio';
 
 /** A practice cluster whose every instant is shown to the view's client. */
 async function watch(name: string) {
@@ -91,5 +95,55 @@ describe('the topology of a real run', () => {
     const kinds = visibleHistory(locked).map(({ kind }) => kind);
     expect(kinds).toContain('pacemaker.fenced');
     expect(kinds.filter((kind) => /^(fault|link|unit|command)\./.test(kind))).toEqual([]);
+  });
+});
+
+describe('the timeline of a real run', () => {
+  const phasesAfter = async (name: string, seconds: number, ...faults: Fault[]) => {
+    const { inject, wait, runtime } = await watch(name);
+    const began = runtime.world.now;
+    faults.forEach(inject);
+    await wait(seconds);
+    const history = withMergedFaults(runtime.world.history);
+    const incident = incidentsOf(history, runtime.world.now).at(-1);
+    expect(incident?.from).toBe(began);
+    const names = incident?.phases.map(({ name, isOpen }) => (isOpen ? `${name}…` : name));
+    return { names, incident, history };
+  };
+
+  it('has the phases of a lost node, which add up to the incident and leave out its return', async () => {
+    const { names, incident } = await phasesAfter('trio', 120, { kind: 'power', machine: 'node1', action: 'crash' });
+    expect(names).toEqual(['token', 'membership', 'fencing', 'recovery']);
+    const { from = 0, to = 0, phases = [] } = incident ?? {};
+    expect(phases.reduce((sum, phase) => sum + phase.to - phase.from, 0)).toBe(to - from);
+    expect(to - from).toBeLessThan(15_000);
+  });
+
+  it('has other phases for a crashed service, and an open one while fencing fails', async () => {
+    const killed = await phasesAfter('trio', 40, {
+      kind: 'process',
+      machine: 'node1',
+      resource: 'website',
+      action: 'kill',
+    });
+    expect(killed.names).toEqual(['detection', 'recovery']);
+    const stuck = await phasesAfter(
+      'trio',
+      90,
+      { kind: 'fence', machine: 'node1', state: 'fails' },
+      { kind: 'power', machine: 'node1', action: 'crash' },
+    );
+    expect(stuck.names).toEqual(['token', 'membership', 'fencing…']);
+  });
+
+  it('traces a lost quorum back to one fault that names only cluster nodes', async () => {
+    const { simulation, wait } = await trio();
+    simulation.runtime.transact((world) => injectFault(world, { kind: 'preset', preset: 'isolate', machine: 'node1' }));
+    await wait(20);
+    const history = withMergedFaults(simulation.world.history);
+    const lost = history.findLast(({ kind }) => kind === 'quorum.lost');
+    const causes = relevantCauses(history, lost?.id ?? -1).map((cause) => entryText(cause, 'en'));
+    expect(causes.at(-1)).toBe('link cut: node1 – node2, node3 (internal)');
+    expect(causes).toHaveLength(3);
   });
 });

@@ -53,5 +53,7 @@ export function relevantCauses(history: readonly HistoryEntry[], id: number): Hi
   // The first cause is what somebody did, whatever its kind.
   const kept = chain.filter((cause, at) => at === chain.length - 1 || !isIncidental(cause));
   // Every node reports the same token loss and the same membership.
-  return kept.filter(({ kind }, at) => kind !== (kept[at - 1] ?? entry)?.kind || !/^(token|membership|link)\./.test(kind));
+  return kept.filter(
+    ({ kind }, at) => kind !== (kept[at - 1] ?? entry)?.kind || !/^(token|membership|link)\./.test(kind),
+  );
 }

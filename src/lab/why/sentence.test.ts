@@ -31,7 +31,7 @@ const standby = { standby: 'on' };
 describe('the explanation says', () => {
   it('that a fresh resource may be anywhere', () => {
     expect(explain({ resources: vip }).en).toBe(
-      'vip is to start on node1 because all usable nodes score the same, so the one with fewer resources is taken, then the first by name.',
+      'vip will start on node1 because the scores are tied, and a tie goes to the node with the fewest resources, then to the first by name.',
     );
   });
 
@@ -41,9 +41,9 @@ describe('the explanation says', () => {
       history: { node2: ran('vip', 'start') },
       constraints: location('l', 'node2', '50'),
     };
-    expect(explain(cluster).en).toBe('vip runs on node2 because the constraint l prefers it there (+50).');
+    expect(explain(cluster).en).toBe('vip runs on node2 because the constraint l prefers that node (+50).');
     expect(explain(cluster).ko).toBe(
-      'vip 리소스는 node2에서 실행 중입니다. l 제약이 이 노드를 선호하기 때문입니다(+50).',
+      'vip 리소스는 node2에서 실행 중입니다. l 제약 조건이 이 노드를 선호하기 때문입니다(+50).',
     );
   });
 
@@ -54,7 +54,7 @@ describe('the explanation says', () => {
       constraints: location('cli-ban-vip-on-node1', 'node1', '-INFINITY'),
     };
     expect(explain(cluster).en).toBe(
-      'vip is on node1 and is to move to node2 because all usable nodes score the same, so the one with fewer resources is taken, then the first by name. node1 is banned by cli-ban-vip-on-node1.',
+      'vip will move from node1 to node2 because the scores are tied, and a tie goes to the node with the fewest resources, then to the first by name. node1 is banned by cli-ban-vip-on-node1.',
     );
     expect(explain(cluster).command).toBe('pcs resource clear vip');
   });
@@ -79,7 +79,7 @@ describe('the explanation says', () => {
       attributes: { node3: standby },
     };
     expect(explain(cluster).en).toBe(
-      'vip runs on node1 because it already runs there and no other node scores higher. Where it scores more it can’t run now: node3 is in standby.',
+      'vip runs on node1 because it already runs there and no other node scores higher. A node with a higher score is unavailable: node3 is in standby.',
     );
   });
 
@@ -89,26 +89,26 @@ describe('the explanation says', () => {
     const apart = together.replace('INFINITY', '-INFINITY');
     const history = { node1: ran('web', 'start'), node2: ran('vip', 'start') };
     expect(explain({ resources, constraints: apart + location('l', 'node3', '-INFINITY'), history }).en).toContain(
-      'no other node is left: web is on node1 and node3 is banned by l',
+      'no other node is available: web is on node1 and node3 is banned by l',
     );
   });
 
   it('that its colocation target has no node, and links to it', () => {
     const summary = explain({ resources: dummy('web', { 'target-role': 'Stopped' }) + vip, constraints: together });
-    expect(summary.en).toBe("vip isn't running because it must run where web runs, and web has no node.");
+    expect(summary.en).toBe('vip is not running because it must run where web runs, and web cannot run anywhere.');
     expect(summary.look).toBe('web');
   });
 
   it('which resource it waits for', () => {
     const constraints = '<rsc_order id="o" first="web" then="vip"/>';
     const summary = explain({ resources: dummy('web', { 'target-role': 'Stopped' }) + vip, constraints });
-    expect(summary.en).toContain('it comes after the start of web');
+    expect(summary.en).toContain('it is ordered after the start of web');
     expect(summary.look).toBe('web');
   });
 
   it('which group member it follows', () => {
     const resources = `<group id="g">${dummy('a')}${dummy('b')}</group>`;
-    expect(explain({ resources }, 'b').en).toBe('b is to start on node1 because in the group g it follows a.');
+    expect(explain({ resources }, 'b').en).toBe('b will start on node1 because it follows a in the group g.');
   });
 
   it('where a clone is and where not', () => {
@@ -118,7 +118,7 @@ describe('the explanation says', () => {
       history: { node1: ran('a', 'start'), node3: ran('a', 'start') },
     };
     expect(explain(cluster, 'c').en).toBe(
-      'c runs on node1 and node3 because it is a clone: one instance a node, 3 at most. No instance elsewhere: node2 is in standby.',
+      'c runs on node1 and node3 because it is a clone with one instance per node, up to 3. It has no instance on the other nodes: node2 is in standby.',
     );
   });
 
@@ -130,19 +130,19 @@ describe('the explanation says', () => {
       history: { node1: ran('a', 'start'), node2: ran('a', 'start'), node3: ran('a', 'start') },
     };
     expect(explain(cluster, 'c').en).toContain(
-      'c is promoted on node2 because its promotion score there is the highest (10)',
+      'c is promoted on node2 because that node has the highest promotion score (10)',
     );
   });
 
   it('how to enable a disabled one', () => {
     const summary = explain({ resources: dummy('vip', { 'target-role': 'Stopped' }) });
-    expect(summary.en).toBe("vip isn't running because it is disabled (target-role=Stopped).");
+    expect(summary.en).toBe('vip is not running because it is disabled (target-role=Stopped).');
     expect(summary.command).toBe('pcs resource enable vip');
   });
 
   it('that it is left alone, and how to end that', () => {
     const unmanaged = explain({ resources: dummy('vip', { 'is-managed': 'false' }), history: here });
-    expect(unmanaged.en).toBe('vip is left as it is on node1 because it is unmanaged (is-managed=false).');
+    expect(unmanaged.en).toBe('vip is left untouched on node1 because it is unmanaged (is-managed=false).');
     expect(unmanaged.command).toBe('pcs resource manage vip');
     const maintained = explain({ resources: vip, history: here, options: { 'maintenance-mode': 'true' } });
     expect(maintained.command).toBe('pcs property set maintenance-mode=false');
@@ -150,28 +150,39 @@ describe('the explanation says', () => {
 
   it('that it failed too often, here or everywhere', () => {
     const everywhere = explain({ resources: vip, transient: { node1: failed, node2: failed, node3: failed } });
-    expect(everywhere.en).toContain('it has failed too often on every usable node (node1: INFINITY, limit INFINITY');
+    expect(everywhere.en).toContain(
+      'it has reached its migration-threshold on every available node (node1: INFINITY of INFINITY',
+    );
     expect(everywhere.command).toBe('pcs resource cleanup vip');
     const once = explain({ resources: vip, history: { node2: ran('vip', 'start') }, transient: { node1: failed } });
-    expect(once.en).toMatch(/It failed too often on node1\.$/);
+    expect(once.en).toMatch(/It has reached its migration-threshold on node1\.$/);
   });
 
-  it('that no node can run anything', () => {
+  it('that no node can run resources', () => {
     const summary = explain({ resources: vip, attributes: { node1: standby, node2: standby, node3: standby } });
     expect(summary.en).toBe(
-      "vip isn't running because no node can run anything: node1 is in standby, node2 is in standby and node3 is in standby.",
+      'vip is not running because no node can run resources: node1 is in standby, node2 is in standby and node3 is in standby.',
     );
     expect(summary.command).toBe('pcs node unstandby node1');
   });
 
   it('that there is no quorum', () => {
-    expect(explain({ resources: vip, quorum: false }).ko).toContain('정족수가 없기 때문입니다');
+    expect(explain({ resources: vip, quorum: false }).ko).toContain('쿼럼이 없기 때문입니다');
   });
 
   it('that a failed stop blocks it', () => {
     const summary = explain({ resources: vip, history: { node1: ran('vip', 'stop', 1) } });
-    expect(summary.en).toMatch(/^vip is left as it is on node1 because its stop failed on node1/);
+    expect(summary.en).toMatch(
+      /^The stop of vip failed on node1: error \(exit status 1\)\. vip is left untouched on node1/,
+    );
     expect(summary.command).toBe('pcs resource cleanup vip');
+  });
+
+  it('first what the agent of a failed resource said', () => {
+    const start = ran('vip', 'start', 6).replaceAll('<lrm_rsc_op ', '<lrm_rsc_op exit-reason="No such device" ');
+    const summary = explain({ resources: vip, history: { node1: start }, transient: { node1: failed } });
+    expect(summary.en).toMatch(/^The start of vip failed on node1: No such device\. /);
+    expect(summary.ko).toMatch(/^node1에서 vip 리소스의 start 작업이 실패했습니다: No such device\. /);
   });
 
   it('what to do when fencing is enabled without a fence device', () => {

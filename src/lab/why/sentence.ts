@@ -1,3 +1,4 @@
+import { rcText } from '../../pacemaker/exit-status';
 import type {
   Choice,
   ConstraintView,
@@ -43,10 +44,15 @@ export function describePlacement(explanation: ResourceExplanation, t: WhyMessag
   const { outcome } = explanation;
   const isRecovering =
     outcome.failed && PLACED_NORMALLY.includes(outcome.why.is) && outcome.running.includes(outcome.next ?? '');
-  const clause = isRecovering ? failureClause(explanation, t) : reasonClause(explanation, outcome.why, t);
+  const clause = isRecovering ? null : reasonClause(explanation, outcome.why, t);
   const where = locationText(explanation, t);
   const more = otherExclusions(explanation, outcome.why, t);
-  const sentence = [clause === null ? t.plain(where) : t.because(where, clause), ...upheavals(outcome, t), more]
+  const sentence = [
+    failureSentence(explanation, t),
+    clause === null ? t.plain(where) : t.because(where, clause),
+    ...upheavals(outcome, t),
+    more,
+  ]
     .filter(Boolean)
     .join(' ');
   return { sentence, remedy: remedyOf(explanation, outcome.why, t) };
@@ -59,10 +65,16 @@ function upheavals({ restart, fencings }: Outcome, t: WhyMessages): string[] {
   return [...fenced, restart.by === 'definition' ? t.redefined : t.restartsAfter(restart.other, restart.task)];
 }
 
-/** For a resource that is being recovered in place, the reason is its latest failure. */
-function failureClause({ failures }: ResourceExplanation, t: WhyMessages): string | null {
-  const [newest] = failures;
-  return newest ? t.clause.failed(newest.operation, failureText(newest, t)) : null;
+/** For a resource that is failed or down after a failure: what its agent said. That is what the reader must fix. */
+function failureSentence({ failures, outcome }: ResourceExplanation, t: WhyMessages): string {
+  const { why, failed, running, about } = outcome;
+  const failure =
+    ('failure' in why && why.failure) || (failures.find(({ resource }) => resource === about) ?? failures[0]);
+  const isAffected =
+    failed || 'failure' in why || why.is === 'failures' || (running.length === 0 && why.is === 'ruled-out');
+  if (!failure || !isAffected) return '';
+  const text = failureText(failure, t).replace(/\.$/, '');
+  return t.failed(failure.resource, failure.operation, shortNode(failure.node), text);
 }
 
 const PLACED_NORMALLY: readonly Why['is'][] = ['placed', 'member', 'clone'];
@@ -136,7 +148,7 @@ function reasonClause(explanation: ResourceExplanation, why: Why, t: WhyMessages
     case 'failures':
       return clause.failures(failureCounts(why.counts, t));
     case 'hard-failure':
-      return why.failure ? clause.hardFailure(failureText(why.failure, t)) : clause.hardFailureUnknown;
+      return clause.hardFailure;
     case 'ruled-out':
       return clause.ruledOut(exclusionList(explanation, why.ruledOut, t));
     case 'without-primary':
@@ -177,7 +189,7 @@ const failureCounts = (counts: readonly { node: string; count: number; threshold
 /** The agent's exit reason, or else the timeout or exit status. */
 export function failureText(failure: Failure, t: WhyMessages): string {
   if (failure.reason !== '') return failure.reason;
-  return failure.timedOut ? t.timedOut : t.exit(failure.rc);
+  return failure.timedOut ? t.timedOut : `${rcText(failure.rc)} (${t.exit(failure.rc)})`;
 }
 
 function choiceClause(explanation: ResourceExplanation, choice: Choice, t: WhyMessages): string {

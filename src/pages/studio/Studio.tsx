@@ -8,6 +8,7 @@ import { LanguageMenu, ThemeMenu } from '../student/bar/menus';
 import { Trouble } from '../student/bar/Trouble';
 import { closeDraft, useDraft } from './drafts/draft';
 import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
+import { showFaults } from './layout';
 import { studioMessages } from './messages';
 import { showErrorNotice, showNotice, useNotice } from './notices';
 import { LinkDialog } from './panels/LinkDialog';
@@ -77,7 +78,7 @@ function DraftTools() {
       </span>
       <span className="bar-space" />
       <Clock />
-      <FaultMenu />
+      <FaultMenu open={showFaults} />
       {linking && <LinkDialog close={() => setLinking(false)} />}
     </>
   );

@@ -14,6 +14,8 @@ import { Proposals } from './panels/Proposals';
 import { Terminals } from './panels/Terminals';
 import { Tester } from './panels/Tester';
 
+const FaultPanel = lazy(() => import('../student/faults/FaultPanel'));
+
 const PANELS: Record<PanelName, ComponentType> = {
   files: Files,
   problems: Problems,
@@ -22,6 +24,7 @@ const PANELS: Record<PanelName, ComponentType> = {
   tester: Tester,
   proposals: Proposals,
   picture: lazy(async () => ({ default: (await import('../student/topology/TopologyPanel')).TopologyPanel })),
+  faults: () => <FaultPanel offersClusters={false} />,
   world: Terminals,
 };
 

@@ -15,10 +15,16 @@ export const layout = Model.fromJson({
   layout: {
     type: 'row',
     children: [
-      { type: 'row', weight: 52, children: [tabs(68, 'files'), tabs(32, 'problems', 'proof')] },
+      { type: 'row', weight: 52, children: [tabs(68, 'files', 'faults'), tabs(32, 'problems', 'proof')] },
       { type: 'row', weight: 48, children: [tabs(50, 'preview', 'tester', 'proposals', 'picture'), tabs(50, 'world')] },
     ],
   },
 });
 
 export const showPanel = (name: PanelName): void => void layout.doAction(Actions.selectTab(name));
+
+/** Shows the faults beside the topology that they act on. */
+export function showFaults(): void {
+  showPanel('picture');
+  showPanel('faults');
+}

@@ -10,6 +10,7 @@ const en = {
     tester: 'Goals and hints',
     proposals: 'Proposals',
     picture: 'Topology',
+    faults: 'Faults',
     world: 'World',
   },
 
@@ -141,6 +142,7 @@ const ko: StudioMessages = {
     tester: '목표와 힌트',
     proposals: '제안',
     picture: '구성도',
+    faults: '장애',
     world: '실습 환경',
   },
 

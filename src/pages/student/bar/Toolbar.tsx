@@ -5,12 +5,15 @@ import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { UndoIcon } from '../../shared/ui/icons';
 import { useNarrow } from '../../shared/ui/use-narrow';
+import { openExtra } from '../dock/extras';
 import { PAGES } from '../pages';
 import type { ShortcutHandlers } from '../palette/shortcuts';
 import { Clock } from './Clock';
 import { FaultMenu } from './FaultMenu';
 import { LanguageMenu, LayoutMenu, MoreMenu, OpenMenu, ThemeMenu } from './menus';
 import { SearchButton } from './SearchButton';
+
+const showFaults = () => openExtra('faults');
 
 const Presenter = lazy(() => import('../../class/student/Presenter'));
 
@@ -37,7 +40,7 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
           <UndoIcon />
           <span className="wide-only">{t.undo.action}</span>
         </button>
-        <FaultMenu />
+        <FaultMenu open={showFaults} />
         <OpenMenu />
       </div>
       <span className="bar-space" />

@@ -25,6 +25,7 @@ export const EXTRAS: Readonly<Record<string, Extra>> = {
     beside: 'lab',
     Panel: lazy(() => import('../support/SupportPanel')),
   },
+  faults: { title: { ko: '장애', en: 'Faults' }, beside: 'lab', Panel: lazy(() => import('../faults/FaultPanel')) },
   stress: {
     title: { ko: '스트레스 테스트', en: 'Stress test' },
     beside: 'lab',

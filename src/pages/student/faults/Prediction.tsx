@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'react';
+import { create } from 'zustand';
 import type { FaultRequest } from '../../../engine/protocol';
+import type { PublicView } from '../../../engine/views/view';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
@@ -7,7 +9,6 @@ import { engine } from '../../shared/state/engine';
 import { type Question, usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
-import { FloatingPanel, type Position } from './FloatingPanel';
 import { faultText } from './fault-text';
 import { faultMessages } from './messages';
 import { isRight, type Outcome, outcomeOf, serviceOf } from './outcome';
@@ -21,15 +22,33 @@ const QUESTIONS: readonly Question[] = ['quorate', 'fenced', 'place'];
 
 const close = () => usePredictions.setState({ open: null });
 
+/** How far a prediction has come. It is kept outside the component, which a change of layout mounts anew. */
+interface Progress {
+  readonly before: PublicView;
+  readonly predicted: Outcome;
+  readonly since: Millis | null;
+  readonly outcome: Outcome | null;
+  readonly refused: boolean;
+}
+
+const fresh = (): Progress => ({
+  before: useSession.getState().view,
+  predicted: { quorate: [], fenced: [], place: [] },
+  since: null,
+  outcome: null,
+  refused: false,
+});
+
+const useProgress = create<Progress>()(fresh);
+usePredictions.subscribe(({ open }, previous) => {
+  if (open !== previous.open) useProgress.setState(fresh());
+});
+
 /** Asks the student to predict a fault's outcome, injects the fault, and compares the answers with what happened. */
-export default function Prediction({ fault, at }: { fault: FaultRequest; at: Position }) {
+export default function Prediction({ fault }: { fault: FaultRequest }) {
   const language = useSettings((settings) => settings.language);
   const t = useMessages(predictionMessages);
-  const [before] = useState(() => useSession.getState().view);
-  const [predicted, setPredicted] = useState<Outcome>({ quorate: [], fenced: [], place: [] });
-  const [since, setSince] = useState<Millis | null>(null);
-  const [outcome, setOutcome] = useState<Outcome | null>(null);
-  const [refused, setRefused] = useState(false);
+  const { before, predicted, since, outcome, refused } = useProgress();
   const isOver = useSession(({ view }) => since !== null && !view.past && view.clock.now >= since + WATCH_MS);
   const isUndone = useSession(({ view }) => view.timelineRevision !== before.timelineRevision);
   const service = serviceOf(before);
@@ -37,8 +56,8 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: Pos
   const nodes = Object.values(before.machines).flatMap(({ name, cluster }) => (cluster ? name : []));
 
   const begin = async () => {
-    setSince((await engine().ask('glance', { branch: 'present', time: null })).time);
-    setRefused(!(await act.inject(fault)));
+    useProgress.setState({ since: (await engine().ask('glance', { branch: 'present', time: null })).time });
+    useProgress.setState({ refused: !(await act.inject(fault)) });
   };
   const grade = async (from: Millis) => {
     const after = await engine().ask('glance', { branch: 'present', time: from + WATCH_MS });
@@ -52,7 +71,7 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: Pos
       questions.map((question) => [question, isRight(predicted[question], actual[question])]),
     );
     usePredictions.setState(({ marks }) => ({ marks: [...marks, mark].slice(-MAX_PREDICTIONS) }));
-    setOutcome(actual);
+    useProgress.setState({ outcome: actual });
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: judged once, when the time is over
   useEffect(() => {
@@ -65,7 +84,13 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: Pos
     void act.inject(fault);
   };
   return (
-    <FloatingPanel title={t.title} at={at} close={close}>
+    <section className="prediction" aria-label={t.title}>
+      <div className="fault-head">
+        <h2>{t.title}</h2>
+        <button type="button" className="quiet-button" onClick={close}>
+          {t.back}
+        </button>
+      </div>
       <p className="fault-machine">{faultText(fault, language)}</p>
       {questions.map((question) => (
         <fieldset className="prediction-question" key={question} disabled={since !== null}>
@@ -73,7 +98,7 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: Pos
           <NodeCheckboxes
             nodes={nodes}
             ticked={predicted[question]}
-            set={(names) => setPredicted({ ...predicted, [question]: names })}
+            set={(names) => useProgress.setState({ predicted: { ...predicted, [question]: names } })}
           />
           {outcome && <Verdict predicted={predicted[question]} actual={outcome[question]} t={t} />}
         </fieldset>
@@ -93,7 +118,7 @@ export default function Prediction({ fault, at }: { fault: FaultRequest; at: Pos
         {refused && faultMessages[language].refused}
         {!refused && since !== null && (outcome ? <Tally t={t} /> : <Watching since={since} t={t} />)}
       </div>
-    </FloatingPanel>
+    </section>
   );
 }
 

@@ -6,7 +6,7 @@ import { type FaultMessages, faultMessages } from './messages';
 export function faultTarget(fault: FaultRequest, t: FaultMessages): string {
   switch (fault.kind) {
     case 'link':
-      return `${fault.from} ${fault.oneWay ? '→' : '–'} ${fault.to ?? t.everyone}${fault.network === undefined ? '' : ` (${fault.network})`}`;
+      return `${fault.from} ${fault.oneWay ? '→' : '–'} ${fault.to ?? t.others}${fault.network === undefined ? '' : ` (${fault.network})`}`;
     case 'cable':
       return `${fault.machine} ${fault.nic}`;
     case 'process':
@@ -18,7 +18,7 @@ export function faultTarget(fault: FaultRequest, t: FaultMessages): string {
     case 'load':
       return `${fault.machine}: ${t.load}`;
     case 'power':
-      return `${fault.machine}: ${t.freeze}`;
+      return `${fault.machine}: ${t.freeze[0]}`;
     case 'split':
       return fault.island.join(', ');
     case 'preset':
@@ -36,18 +36,18 @@ export function faultText(fault: FaultRequest, language: 'ko' | 'en'): string {
         .flat()
         .join(': ');
     case 'power': {
-      const action = (['off', 'crash', 'freeze', 'shutdown'] as const).find((each) => each === fault.action);
-      return `${fault.machine}: ${t[action ?? 'restart']}`;
+      const action = (['off', 'crash', 'freeze'] as const).find((each) => each === fault.action);
+      return `${fault.machine}: ${action ? t[action][0] : fault.action === 'shutdown' ? t.shutdown : t.restart}`;
     }
     case 'process':
       return `${fault.machine}: ${t[fault.action === 'kill' ? 'kill' : 'stop'](fault.name ?? fault.resource ?? '')}`;
     case 'disk':
-      return `${faultTarget(fault, t)}: ${fault.action === 'fill' ? t.fill : t.slow}`;
+      return `${fault.machine}: ${t[fault.action === 'fill' ? 'fill' : 'slow'][0]}`;
     case 'fence':
-      return `${faultTarget(fault, t)}: ${fault.state === 'fails' ? t.fails : t.hangs}`;
+      return `${fault.machine}: ${t[fault.state === 'fails' ? 'fails' : 'hangs'][0]}`;
     case 'load':
       return faultTarget(fault, t);
     default:
-      return `${faultTarget(fault, t)}: ${t[(['loss', 'delay', 'flap'] as const).find((how) => how in fault) ?? 'cut']}`;
+      return `${faultTarget(fault, t)}: ${t[(['loss', 'delay', 'flap'] as const).find((how) => how in fault) ?? 'cut'][0]}`;
   }
 }

@@ -8,7 +8,7 @@ import { useSettings } from '../../shared/state/settings';
 import { durationText } from '../../shared/time-text';
 import { labMessages } from './messages';
 
-const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/FaultPanel')).FaultsBeforeExam }));
+const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/ActiveFaults')).FaultsBeforeExam }));
 
 function FaultRow({ fault }: { fault: ExamFault }) {
   const t = useMessages(labMessages);

@@ -62,7 +62,12 @@ export function LaneDrawing({ lane, top, height, labelWidth, x, shown, selected 
             <circle r={7} className={entry.id === selected?.id ? 'mark-back mark-selected' : 'mark-back'} />
             <path className="mark" d={MARK_SHAPES[type]} />
             {side && (
-              <text className="mark-word" x={side === 'right' ? 8 : -8} y={3.5} textAnchor={side === 'right' ? 'start' : 'end'}>
+              <text
+                className="mark-word"
+                x={side === 'right' ? 8 : -8}
+                y={3.5}
+                textAnchor={side === 'right' ? 'start' : 'end'}
+              >
                 {word}
               </text>
             )}

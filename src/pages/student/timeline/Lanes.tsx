@@ -13,9 +13,9 @@ import { clampRange, type Range, zoomRange } from './axis';
 import { entryText } from './entry-text';
 import type { Incident } from './incident';
 import { LaneDrawing } from './LaneDrawing';
-import { Phases, PHASES_HEIGHT } from './Phases';
 import { type Lane, lanesOf, type Mark, ticksOf } from './lanes';
 import { timelineMessages } from './messages';
+import { PHASES_HEIGHT, Phases } from './Phases';
 import { pendingSeek, seekTo } from './seek';
 
 const LANE_HEIGHT = { min: 24, max: 72 } as const;
@@ -147,7 +147,8 @@ export function Lanes({ branches, range, incident, room, setRange, selected, sel
     key();
   };
 
-  const hasPhases = incident !== undefined && incident.phases.length > 0 && incident.to > shown.from && incident.from < shown.to;
+  const hasPhases =
+    incident !== undefined && incident.phases.length > 0 && incident.to > shown.from && incident.from < shown.to;
   const count = lanes.present.length + (lanes.other?.length ?? 0);
   const free = room - AXIS_HEIGHT - (hasPhases ? PHASES_HEIGHT : 0) - (lanes.other ? HEADING_HEIGHT : 0);
   const laneHeight = Math.floor(Math.min(LANE_HEIGHT.max, Math.max(LANE_HEIGHT.min, free / Math.max(1, count))));
@@ -176,59 +177,66 @@ export function Lanes({ branches, range, incident, room, setRange, selected, sel
       />
     ));
   return (
- <>
- {hasPhases && <Phases incident={incident} width={width} x={inView} seek={(time) => seek('present', time)} />}
-    <div
-      className="lanes"
-      ref={box}
-      role="slider"
-      tabIndex={0}
-      aria-label={t.moment}
-      title={t.keys}
-      aria-valuemin={whole.from}
-      aria-valuemax={whole.to}
-      aria-valuenow={playhead}
-      aria-valuetext={valueText}
-      onPointerDown={onPointerDown}
-      onKeyDown={onKeyDown}
-    >
-      {width > 0 && (
-        <svg width={width} height={height} aria-hidden="true">
-          {hasPhases && incident.phases.map(({ name, from, to }) => (
-              <rect key={name} className={`phase-area phase-${name}`} x={inView(from)} width={Math.max(1, inView(to) - inView(from))} height={AXIS_HEIGHT + lanes.present.length * laneHeight} />
+    <>
+      {hasPhases && <Phases incident={incident} width={width} x={inView} seek={(time) => seek('present', time)} />}
+      <div
+        className="lanes"
+        ref={box}
+        role="slider"
+        tabIndex={0}
+        aria-label={t.moment}
+        title={t.keys}
+        aria-valuemin={whole.from}
+        aria-valuemax={whole.to}
+        aria-valuenow={playhead}
+        aria-valuetext={valueText}
+        onPointerDown={onPointerDown}
+        onKeyDown={onKeyDown}
+      >
+        {width > 0 && (
+          <svg width={width} height={height} aria-hidden="true">
+            {hasPhases &&
+              incident.phases.map(({ name, from, to }) => (
+                <rect
+                  key={name}
+                  className={`phase-area phase-${name}`}
+                  x={inView(from)}
+                  width={Math.max(1, inView(to) - inView(from))}
+                  height={AXIS_HEIGHT + lanes.present.length * laneHeight}
+                />
+              ))}
+            {ticksOf(shown.from, shown.to, Math.max(2, (width - labelWidth) / TICK_WIDTH), epoch).map((time) => (
+              <g key={time} className="lane-tick" transform={`translate(${x(time)})`}>
+                <path d={`M0 ${AXIS_HEIGHT - 4}V${height}`} />
+                {x(time) < width - TICK_WIDTH / 3 && <text y={AXIS_HEIGHT - 6}>{clockText(epoch, time).time}</text>}
+              </g>
             ))}
-          {ticksOf(shown.from, shown.to, Math.max(2, (width - labelWidth) / TICK_WIDTH), epoch).map((time) => (
-            <g key={time} className="lane-tick" transform={`translate(${x(time)})`}>
-              <path d={`M0 ${AXIS_HEIGHT - 4}V${height}`} />
-              {x(time) < width - TICK_WIDTH / 3 && <text y={AXIS_HEIGHT - 6}>{clockText(epoch, time).time}</text>}
-            </g>
-          ))}
-          <g data-branch="present">{draw(lanes.present, AXIS_HEIGHT)}</g>
-          {lanes.other && other && (
-            <g data-branch="other" className="lanes-other">
-              <rect
-                x={0}
-                y={otherTop - HEADING_HEIGHT}
-                width={width}
-                height={HEADING_HEIGHT + lanes.other.length * laneHeight}
-              />
-              <text className="lane-heading" x={4} y={otherTop - 5}>
-                {t.other}
-              </text>
-              {draw(lanes.other, otherTop)}
-              <path className="lane-parted" d={`M${Math.max(labelWidth, x(other.start))} ${AXIS_HEIGHT}V${height}`} />
-            </g>
-          )}
-          {playhead >= shown.from && playhead <= shown.to && (
-            <g className={past ? 'lane-head lane-past' : 'lane-head'} transform={`translate(${x(playhead)})`}>
-              <path d={`M0 ${AXIS_HEIGHT - 4}V${height}`} />
-              <path className="lane-grip" d={`M-5 ${AXIS_HEIGHT - 10}h10v5l-5 5l-5 -5z`} />
-            </g>
-          )}
-        </svg>
-      )}
-    </div>
-</>
+            <g data-branch="present">{draw(lanes.present, AXIS_HEIGHT)}</g>
+            {lanes.other && other && (
+              <g data-branch="other" className="lanes-other">
+                <rect
+                  x={0}
+                  y={otherTop - HEADING_HEIGHT}
+                  width={width}
+                  height={HEADING_HEIGHT + lanes.other.length * laneHeight}
+                />
+                <text className="lane-heading" x={4} y={otherTop - 5}>
+                  {t.other}
+                </text>
+                {draw(lanes.other, otherTop)}
+                <path className="lane-parted" d={`M${Math.max(labelWidth, x(other.start))} ${AXIS_HEIGHT}V${height}`} />
+              </g>
+            )}
+            {playhead >= shown.from && playhead <= shown.to && (
+              <g className={past ? 'lane-head lane-past' : 'lane-head'} transform={`translate(${x(playhead)})`}>
+                <path d={`M0 ${AXIS_HEIGHT - 4}V${height}`} />
+                <path className="lane-grip" d={`M-5 ${AXIS_HEIGHT - 10}h10v5l-5 5l-5 -5z`} />
+              </g>
+            )}
+          </svg>
+        )}
+      </div>
+    </>
   );
 }
 
@@ -239,11 +247,14 @@ function nearest(marks: readonly Mark[], direction: 1 | -1): Mark | null {
   return marks.toSorted((a, b) => direction * (a.entry.id - b.entry.id))[0] ?? null;
 }
 
-
 /** Once there is a cluster, machines that take no part in it and to which nothing happens get no lane. */
 function machinesInUse(machines: PublicView['machines'], history: readonly HistoryEntry[], start: Millis) {
   const guests = Object.values(machines).filter(({ kind }) => kind === 'guest');
   if (!guests.some(({ site }) => site)) return guests;
-  const busy = new Set(history.flatMap(({ machine, kind, time }) => (time >= start && /^(command|power|fault)\./.test(kind) ? machine : [])));
+  const busy = new Set(
+    history.flatMap(({ machine, kind, time }) =>
+      time >= start && /^(command|power|fault)\./.test(kind) ? machine : [],
+    ),
+  );
   return guests.filter(({ name, site, roles, state }) => site || roles || state === 'member' || busy.has(name));
 }

@@ -42,7 +42,9 @@ export function Phases({ incident: { fault, phases }, width, x, seek }: PhasesPr
       about: t.aboutPhase[name],
     })),
   ];
-  const wanted = steps.map(({ name, value }) => Math.max(textWidth(t.phase[name], 11), Math.min(90, textWidth(value, 11))) + 4);
+  const wanted = steps.map(
+    ({ name, value }) => Math.max(textWidth(t.phase[name], 11), Math.min(90, textWidth(value, 11))) + 4,
+  );
   const sum = (count: number) => wanted.slice(0, count).reduce((total, each) => total + each, 0);
   const edge = (at: number) => (width * sum(at)) / sum(steps.length);
   return (

@@ -80,7 +80,11 @@ export function TimelinePanel() {
         {!asList && (
           <span className="timeline-zoom">
             {latest && (
-              <button type="button" className="bar-button" onClick={() => (isFollowing ? setRange(null) : choose(null))}>
+              <button
+                type="button"
+                className="bar-button"
+                onClick={() => (isFollowing ? setRange(null) : choose(null))}
+              >
                 {isFollowing ? t.showAll : t.showIncident}
               </button>
             )}
@@ -102,7 +106,12 @@ export function TimelinePanel() {
             >
               +
             </button>
-            <button type="button" className="bar-button" aria-pressed={hasLegend} onClick={() => setHasLegend(!hasLegend)}>
+            <button
+              type="button"
+              className="bar-button"
+              aria-pressed={hasLegend}
+              onClick={() => setHasLegend(!hasLegend)}
+            >
               {t.legend}
             </button>
           </span>

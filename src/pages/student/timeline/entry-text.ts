@@ -66,7 +66,11 @@ function variantOf({ kind, facts }: HistoryEntry): unknown {
   }
 }
 
-function fill(templates: Readonly<Record<string, string>>, entry: HistoryEntry, language: Language): string | undefined {
+function fill(
+  templates: Readonly<Record<string, string>>,
+  entry: HistoryEntry,
+  language: Language,
+): string | undefined {
   const { changes, to, bothWays } = entry.facts;
   const facts: HistoryEntry['facts'] = {
     from: entry.machine ?? '',

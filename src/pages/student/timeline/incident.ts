@@ -57,7 +57,9 @@ class IncidentBuilder {
   constructor(symptom: HistoryEntry, faults: readonly HistoryEntry[]) {
     const { kind, time, facts } = symptom;
     const token = kind === 'token.lost' ? Number(facts.token) : null;
-    const recent = faults.filter((fault) => time - fault.time <= (token === null ? DETECTION_MS : token + TOKEN_SLACK_MS));
+    const recent = faults.filter(
+      (fault) => time - fault.time <= (token === null ? DETECTION_MS : token + TOKEN_SLACK_MS),
+    );
     const last = recent.at(-1);
     const isByHand = isFencing(symptom) && String(facts.client).startsWith('stonith_admin');
     // Faults that follow each other closely are one action, such as switching a whole site off.
@@ -89,7 +91,8 @@ class IncidentBuilder {
     if (this.#awaited !== null) return entry.time - this.#active <= DETECTION_MS;
     // What follows a node's return is a failback.
     if (entry.kind === 'membership.formed' && !hasLeft(entry) && `${entry.facts.members}`.includes(',')) return false;
-    if (entry.kind === 'pacemaker.configured' && /pcs|crm_resource|cibadmin/.test(`${entry.facts.client}`)) return false;
+    if (entry.kind === 'pacemaker.configured' && /pcs|crm_resource|cibadmin/.test(`${entry.facts.client}`))
+      return false;
     // In a fence race the winner's power may be cut too, a moment after its own fencing has succeeded.
     const idle = entry.time - this.#active;
     if (isFault(entry) && idle > SAME_MOMENT_MS) return false;
@@ -105,7 +108,8 @@ class IncidentBuilder {
       this.#targets.add(facts.node);
       this.#awaited = 'fencing';
       this.#active = time;
-    } else if (kind === 'pacemaker.fenced' && facts.ok && this.#targets.delete(facts.node)) this.#close('fencing', time);
+    } else if (kind === 'pacemaker.fenced' && facts.ok && this.#targets.delete(facts.node))
+      this.#close('fencing', time);
     else if (kind === 'pacemaker.transition') this.#plan(facts.changes);
     else if (isRecovery(entry) && this.#planned.delete(baseName(facts.resource))) {
       // Without a successful fencing on record, an administrator has confirmed it.
@@ -123,7 +127,8 @@ class IncidentBuilder {
   }
 
   finish(end: Millis, isLast: boolean): Incident {
-    const open: Phase[] = this.#awaited && isLast ? [{ name: this.#awaited, from: this.#end, to: end, isOpen: true }] : [];
+    const open: Phase[] =
+      this.#awaited && isLast ? [{ name: this.#awaited, from: this.#end, to: end, isOpen: true }] : [];
     const phases = [...this.#phases, ...open];
     return { fault: this.fault, from: this.from, to: phases.at(-1)?.to ?? this.#active, phases };
   }

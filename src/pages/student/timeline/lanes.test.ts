@@ -36,7 +36,14 @@ test('a lane shows the node states, DC periods and events of its machine', () =>
 
 test('unfencing has its own mark, and the power cut of a fencing is no fault', () => {
   const marks = (...entries: [string, HistoryEntry['facts']][]) => {
-    const events = entries.map(([kind, facts], id) => ({ id, time: id * 2000, kind, machine: 'vm', facts, cause: null }));
+    const events = entries.map(([kind, facts], id) => ({
+      id,
+      time: id * 2000,
+      kind,
+      machine: 'vm',
+      facts,
+      cause: null,
+    }));
     return lanesOf(['vm'], events, 99_000)[0]?.marks.map(({ type }) => type);
   };
   const joined: [string, HistoryEntry['facts']] = ['pacemaker.joined', { node: 'alpha', dc: 'beta' }];

@@ -11,7 +11,19 @@ export interface Span<S> {
 }
 
 /** The marker type of an event. Each has its own shape and colour. */
-export type MarkType = 'danger' | 'fence' | 'fault' | 'failed' | 'token' | 'promoted' | 'started' | 'ticket' | 'stopped' | 'members' | 'unfence' | 'command';
+export type MarkType =
+  | 'danger'
+  | 'fence'
+  | 'fault'
+  | 'failed'
+  | 'token'
+  | 'promoted'
+  | 'started'
+  | 'ticket'
+  | 'stopped'
+  | 'members'
+  | 'unfence'
+  | 'command';
 
 export interface Mark {
   readonly entry: HistoryEntry;
@@ -155,7 +167,8 @@ function machineOf({ kind, machine, facts }: HistoryEntry, machineOfNode: Readon
 
 function typeOf({ kind, facts }: HistoryEntry): MarkType | undefined {
   const type = MARK_TYPES[kind];
-  if (kind === 'power.off' && facts.how !== undefined && facts.how !== 'plug' && facts.how !== 'reset') return 'stopped';
+  if (kind === 'power.off' && facts.how !== undefined && facts.how !== 'plug' && facts.how !== 'reset')
+    return 'stopped';
   if (type !== 'fence') return type;
   if (facts.ok === false) return 'failed';
   if (facts.action !== 'on') return 'fence';
@@ -168,14 +181,18 @@ function addMark(marks: Mark[], entry: HistoryEntry): void {
   const last = marks.findLast((mark) => mark.entry.kind.startsWith('pacemaker.fenc'))?.entry;
   if (type === 'fence' && last?.kind === entry.kind && entry.time - last.time < SAME_FENCING_MS) return;
   // The power cut that carries a fencing out is no fault.
-  if (entry.kind === 'power.off' && last?.kind === 'pacemaker.fencing' && entry.time - last.time < FENCING_MS_MAX) return;
+  if (entry.kind === 'power.off' && last?.kind === 'pacemaker.fencing' && entry.time - last.time < FENCING_MS_MAX)
+    return;
   marks.push({ entry, type });
 }
 
 /** The periods in which a machine took part in a safety violation. */
 function dangersOf(machine: string, history: readonly HistoryEntry[], end: Millis): Span<true>[] {
   return history
-    .filter(({ kind, facts }) => kind.startsWith('danger.') && Array.isArray(facts.machines) && facts.machines.includes(machine))
+    .filter(
+      ({ kind, facts }) =>
+        kind.startsWith('danger.') && Array.isArray(facts.machines) && facts.machines.includes(machine),
+    )
     .map(({ id, time }) => {
       const over = history.find(({ kind, facts }) => kind === 'danger.over' && facts.since === id);
       return { from: time, to: over?.time ?? end, state: true };
@@ -210,7 +227,13 @@ export function lanesOf(
     const builder = builders.get(machine) as LaneBuilder;
     builder.end(end);
     const marks = builder.marks.filter(({ entry }) => entry.time >= since);
-    return { machine, states: later(builder.states), dc: later(builder.dc), dangers: later(dangersOf(machine, history, end)), marks };
+    return {
+      machine,
+      states: later(builder.states),
+      dc: later(builder.dc),
+      dangers: later(dangersOf(machine, history, end)),
+      marks,
+    };
   });
 }
 

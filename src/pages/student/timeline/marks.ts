@@ -61,7 +61,8 @@ export function placeMarks(marks: readonly Wanted[], rows: number, left: number,
       { side: 'left', row, from: x - RADIUS - width, to: x - RADIUS },
     ] as const;
     const span = spans.find(
-      ({ from, to }) => from >= left && to <= right && !taken.some((other) => other.row === row && other.from < to && from < other.to),
+      ({ from, to }) =>
+        from >= left && to <= right && !taken.some((other) => other.row === row && other.from < to && from < other.to),
     );
     if (width === 0 || !span) continue;
     taken.push(span);

@@ -29,7 +29,10 @@ export function useBranches(): BranchHistories | null {
     };
   }, [course]);
 
-  const other = useMemo(() => known?.other && { ...known.other, history: withMergedFaults(known.other.history) }, [known]);
+  const other = useMemo(
+    () => known?.other && { ...known.other, history: withMergedFaults(known.other.history) },
+    [known],
+  );
   const entries = useMemo(() => {
     const before = known?.present.history ?? [];
     const last = before.at(-1)?.id ?? -1;

@@ -15,6 +15,7 @@ import { SmallCard } from './MachineCard';
 import { topologyMessages } from './messages';
 import { NetworkRails, networksOf } from './NetworkRails';
 import { ResourceChip } from './ResourceChip';
+import { useScrollToSelection } from './use-scroll-to-selection';
 import { useSlide } from './use-slide';
 import '../../shared/styles/resources.css';
 
@@ -68,6 +69,7 @@ export function Topology(props: TopologyProps) {
   const [box, size] = useSize<HTMLDivElement>();
   const root = useRef<HTMLDivElement>(null);
   useSlide(root);
+  useScrollToSelection(box, selectedMachine ?? selectedResource, size.height);
   const fullHeight = props.layoutHeight ?? size.height;
   const scale = Math.max(1, Math.min(SCALE_MAX, size.width / SCALE_FROM.width, fullHeight / SCALE_FROM.height));
   const arrangement = useMemo(() => arrange(view, size.width / scale - 2 * PADDING), [view, size.width, scale]);

@@ -69,8 +69,8 @@ function ExplanationBody({ answer, t }: { answer: ResourceAnswer; t: WhyMessages
       </p>
       <Causes causes={causes} title={t.causes} />
       {remedy && !causes.some(({ fix }) => fix) && <SuggestedFix remedy={remedy} t={t} />}
-      <RelatedResources explanation={explanation} t={t} />
       <ScoreTable explanation={explanation} t={t} />
+      <RelatedResources explanation={explanation} t={t} />
       <Constraints explanation={explanation} t={t} />
       <Failures explanation={explanation} t={t} />
       <Decisions decisions={decisions} t={t} />

@@ -1,0 +1,158 @@
+import { type ReactNode, useId, useState } from 'react';
+import type { FaultRequest } from '../../../engine/protocol';
+import type { PresetName } from '../../../faults/fault';
+import { presetMessages } from '../../../faults/messages';
+import { useMessages } from '../../messages';
+import { act } from '../../shared/state/actions';
+import { clusterNetwork } from '../../shared/state/cluster';
+import { useSettings } from '../../shared/state/settings';
+import { useDrawnView } from '../topology/use-drawn-view';
+import { faultMessages } from './messages';
+
+const DAY_MS = 86_400_000;
+const DAEMONS = ['corosync', 'pacemakerd', 'pacemaker-controld'] as const;
+/** Matches agents whose resources run as a process that can be killed. */
+const PROCESS_AGENTS = /^(systemd|service):|:(apache|nginx)$/;
+
+type Choice = readonly [text: readonly [name: string, what: string], fault: FaultRequest];
+
+/** Every fault that the chosen machine can suffer, each with a sentence about what it does. */
+export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
+  const t = useMessages(faultMessages);
+  const language = useSettings((settings) => settings.language);
+  const view = useDrawnView();
+  const guests = Object.values(view.machines).filter(({ kind }) => kind === 'guest');
+  const names = guests.map(({ name }) => name);
+  const [chosen, choose] = useState('');
+  const [other, chooseOther] = useState('');
+  const [chosenNetwork, chooseNetwork] = useState('');
+  const target = guests.find(({ name }) => name === chosen) ?? guests.find(({ site }) => site) ?? guests[0];
+  if (!target) return null;
+  const machine = target.name;
+  const peers = names.filter((name) => name !== machine);
+  const network = chosenNetwork in view.networks ? chosenNetwork : (clusterNetwork(view) ?? undefined);
+  const link = { kind: 'link', network, from: machine, ...(peers.includes(other) && { to: other }) } as const;
+  const servers = Object.values(view.resources).filter(
+    ({ kind, agent, places }) =>
+      kind === 'primitive' && PROCESS_AGENTS.test(agent ?? '') && places.some((place) => place.machine === machine),
+  );
+  const presets = (Object.keys(presetMessages) as PresetName[]).map((preset): Choice => {
+    const { name, what } = presetMessages[preset][language];
+    return [
+      [name, what],
+      { kind: 'preset', preset, ...(preset === 'random' ? { seed: Math.floor(Date.now() / DAY_MS) } : { machine }) },
+    ];
+  });
+  const processes = [
+    ...servers.map(
+      ({ id }): Choice => [
+        [t.kill(id), t.killed.server],
+        { kind: 'process', machine, resource: id.replace(/@.*/, ''), action: 'kill' },
+      ],
+    ),
+    ...DAEMONS.map(
+      (name): Choice => [[t.kill(name), t.killed[name]], { kind: 'process', machine, name, action: 'kill' }],
+    ),
+    [[t.stop('corosync'), t.stopped], { kind: 'process', machine, name: 'corosync', action: 'stop' }] satisfies Choice,
+  ];
+  return (
+    <>
+      <label className="fault-machine">
+        {t.on}{' '}
+        <select value={machine} onChange={(event) => choose(event.target.value)}>
+          {names.map((name) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+      </label>
+      <Group
+        title={t.groups.power}
+        choices={[
+          target.power === 'off'
+            ? [t.powerOn, { kind: 'power', machine, action: 'on' }]
+            : [t.off, { kind: 'power', machine, action: 'off' }],
+          [t.crash, { kind: 'power', machine, action: 'crash' }],
+          [t.freeze, { kind: 'power', machine, action: 'freeze' }],
+        ]}
+      />
+      {hasCluster && <Group title={t.groups.presets} choices={presets} />}
+      <Group
+        title={t.groups.link}
+        choices={[
+          [t.cut, { ...link, cut: true }],
+          [t.oneWay, { ...link, cut: true, oneWay: true }],
+          [t.loss, { ...link, loss: 30 }],
+          [t.delay, { ...link, delay: 300 }],
+          [t.flap, { ...link, flap: { down: 4, up: 10 } }],
+        ]}
+      >
+        <select aria-label={t.groups.link} value={network} onChange={(event) => chooseNetwork(event.target.value)}>
+          {Object.keys(view.networks).map((name) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+        <label>
+          {t.towards}{' '}
+          <select value={link.to ?? ''} onChange={(event) => chooseOther(event.target.value)}>
+            <option value="">{t.others}</option>
+            {peers.map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        </label>
+      </Group>
+      {hasCluster && <Group title={t.groups.processes} choices={processes} />}
+      <Group
+        title={t.groups.disk}
+        choices={[
+          [t.fill, { kind: 'disk', machine, action: 'fill' }],
+          [t.slow, { kind: 'disk', machine, action: 'slow' }],
+        ]}
+      />
+      <Group
+        title={t.groups.fence}
+        choices={[
+          [t.fails, { kind: 'fence', machine, state: 'fails' }],
+          [t.hangs, { kind: 'fence', machine, state: 'hangs' }],
+        ]}
+      />
+    </>
+  );
+}
+
+function Group({ title, choices, children }: { title: string; choices: readonly Choice[]; children?: ReactNode }) {
+  return (
+    <section aria-label={title}>
+      <div className="fault-group">
+        <h3>{title}</h3>
+        {children}
+      </div>
+      {choices.map((choice) => (
+        <ChoiceRow key={JSON.stringify(choice[1])} choice={choice} />
+      ))}
+    </section>
+  );
+}
+
+function ChoiceRow({ choice: [[name, what], fault] }: { choice: Choice }) {
+  const t = useMessages(faultMessages);
+  const id = useId();
+  const [isRefused, setRefused] = useState(false);
+  return (
+    <div className="fault-choice">
+      <button
+        type="button"
+        aria-describedby={id}
+        onClick={async () => setRefused((await act.fault(fault)) === 'refused')}
+      >
+        {name}
+      </button>
+      <span id={id}>{what}</span>
+      {isRefused && (
+        <p className="is-bad" role="alert">
+          {t.refused}
+        </p>
+      )}
+    </div>
+  );
+}
