@@ -5,7 +5,7 @@ import { PcsError } from '../errors';
 import { PcsUsageError } from '../router';
 import { askHosts, oldComplaint } from '../rpc/client';
 import { readKnownHosts } from '../rpc/hosts';
-import { destroyOn, removeClusterFiles, stopOn } from '../rpc/server';
+import { destroyOn, enabledClusterUnits, removeClusterFiles, stopOn } from '../rpc/server';
 import { killDaemons } from './start';
 
 /** What destroying takes beside stopping services, in ms. */
@@ -32,7 +32,7 @@ async function destroyHere(pcs: Pcs): Promise<void> {
   for (const unit of ['pacemaker', 'corosync-qdevice', 'corosync']) await process.capture(['systemctl', 'stop', unit]);
   pcs.note('Killing any remaining services...');
   await killDaemons(pcs);
-  await process.capture(['systemctl', 'disable', 'corosync', 'corosync-qdevice', 'pacemaker']);
+  await process.capture(['systemctl', 'disable', ...enabledClusterUnits(process.machine)]);
   pcs.note('Removing all cluster configuration files...');
   process.transact((world, machine) => removeClusterFiles(machine, world));
   await pcs.sleep(DESTROY_MS);

@@ -1,5 +1,6 @@
 import { randomInteger } from '../../../../kernel/random';
 import { findGroup, findUser } from '../../../../machine/accounts';
+import { enablementOf } from '../../../../machine/enablement';
 import {
   exists,
   listDirectory,
@@ -102,12 +103,18 @@ export const START_SPREAD_MS = 1500;
 /** From the last service's start until the asking pcs has the answer, as recorded: 1.5 s to 1.9 s. */
 const START_ANSWER_MS = 1700;
 
+/** What destroying a cluster must disable. Naming a unit that isn't installed would make systemctl disable none. */
+export const enabledClusterUnits = (machine: Machine): string[] =>
+  ['corosync', 'corosync-qdevice', 'pacemaker'].filter(
+    (unit) => enablementOf(machine, `${unit}.service`) === 'enabled',
+  );
+
 /** Stops and disables the cluster on a host and removes its files, as `pcs cluster destroy` there does. */
 export async function destroyOn(remote: RemoteHost): Promise<void> {
   await remote.capture(['systemctl', 'stop', 'pacemaker']);
   await remote.capture(['systemctl', 'stop', 'corosync-qdevice']);
   await remote.capture(['systemctl', 'stop', 'corosync']);
-  await remote.capture(['systemctl', 'disable', 'corosync', 'corosync-qdevice', 'pacemaker']);
+  await remote.capture(['systemctl', 'disable', ...enabledClusterUnits(remote.machine)]);
   remote.transact((machine, world) => removeClusterFiles(machine, world));
 }
 
