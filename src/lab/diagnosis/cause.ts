@@ -4,6 +4,8 @@ import type { Translated } from '../format/schema';
 export type Symptom =
   /** A resource (primitive, group or clone) doesn't run, or can't run on `node`. */
   | { readonly kind: 'resource'; readonly resource: string; readonly node?: string }
+  /** The configuration doesn't let the cluster move a resource to a node that should be able to take it over. */
+  | { readonly kind: 'restriction'; readonly resource: string; readonly node: string }
   /** A node can't be fenced. */
   | { readonly kind: 'fencing'; readonly node: string }
   /** A node isn't online. */

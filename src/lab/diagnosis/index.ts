@@ -8,6 +8,7 @@ import { replicationCauses } from './drbd';
 import { fencingCauses } from './fencing';
 import { iscsiCauses } from './iscsi';
 import { membershipCauses, quorumCauses } from './membership';
+import { restrictionCauses } from './placement';
 import { resourceCauses } from './resource';
 
 export type { Cause, CauseKind, Command, Symptom } from './cause';
@@ -26,6 +27,8 @@ async function causesOf(world: World, symptom: Symptom): Promise<Cause[]> {
   switch (symptom.kind) {
     case 'resource':
       return resourceCauses(world, symptom.resource, symptom.node);
+    case 'restriction':
+      return restrictionCauses(world, symptom.resource, symptom.node);
     case 'fencing':
       return fencingCauses(world, symptom.node);
     case 'cluster':

@@ -1,7 +1,9 @@
-import { explainResource, type ResourceExplanation, type RuledOut } from '../../pacemaker/explain/index';
+import { explainResource, explainResult, type ResourceExplanation, type RuledOut } from '../../pacemaker/explain/index';
+import { runScheduler } from '../../pacemaker/scheduler/index';
+import { sumOfTerms } from '../../pacemaker/scheduler/placement/terms';
 import type { World } from '../../world/world';
-import { type Cluster, type ClusterNode, shortName } from '../facts/clusters';
-import { select } from '../facts/primitives';
+import { type Cluster, type ClusterNode, machineOfNode, shortName } from '../facts/clusters';
+import { findResources, select } from '../facts/primitives';
 import { type Cause, type CauseKind, on } from './cause';
 
 /** Pacemaker's INFINITY. */
@@ -23,6 +25,30 @@ export function placementCauses(world: World, cluster: Cluster, id: string, node
     return [null, ...against].flatMap(
       (term) => nodeCause(cluster, id, { node: name, obstacle: term ? null : obstacle, term }) ?? [],
     );
+  });
+}
+
+/**
+ * What forbids the cluster to move a resource to a node: location constraints, standby, and the settings that stop it or
+ * leave it unmanaged. Colocations don't count, because they only tie it to where another resource is at the moment.
+ */
+export function restrictionCauses(world: World, selector: string, machine: string): Cause[] {
+  const { cluster, primitives = [] } = findResources(world, selector) ?? {};
+  const node = cluster?.nodes.find((each) => each.machine === machineOfNode(world, machine));
+  if (!cluster || !node) return [];
+  const result = runScheduler(cluster.cib, world.epoch + world.now, { isDaemon: true });
+  return primitives.flatMap(({ id }) => {
+    const explanation = explainResult(result, id);
+    const score = explanation?.scores.find((each) => each.node === node.name);
+    if (!explanation || !score) return [];
+    const general = settingCause(cluster, explanation);
+    if (general) return [general];
+    const locations = score.terms.filter(({ kind }) => kind === 'location');
+    const bans = sumOfTerms(locations) < 0 ? locations.filter(({ value }) => value < 0) : [];
+    return [
+      nodeCause(cluster, id, { node: node.name, obstacle: score.obstacle, term: null }) ?? [],
+      ...bans.map((term) => nodeCause(cluster, id, { node: node.name, obstacle: null, term }, true) ?? []),
+    ].flat();
   });
 }
 
@@ -78,7 +104,12 @@ function settingCause({ machine, cib }: Cluster, { id, outcome: { why } }: Resou
   }
 }
 
-function nodeCause({ machine, nodes }: Cluster, id: string, { node, obstacle, term }: RuledOut): Cause | undefined {
+function nodeCause(
+  { machine, nodes }: Cluster,
+  id: string,
+  { node, obstacle, term }: RuledOut,
+  mustBeAllowed = false,
+): Cause | undefined {
   const name = nodes.find((each) => each.name === node)?.machine.name ?? shortName(node);
   const cause = (kind: CauseKind, ko: string, en: string, look: string, fix?: string): Cause => ({
     kind,
@@ -120,13 +151,13 @@ function nodeCause({ machine, nodes }: Cluster, id: string, { node, obstacle, te
       'crm_ticket --info',
     );
   if (!term?.from || (term.kind !== 'location' && term.kind !== 'colocation')) return undefined;
-  // Only what `pcs resource move` or `ban` left behind is certain not to be part of the design.
-  const isLeftOver = term.from.startsWith('cli-');
+  // A ban may be part of the design, unless `pcs resource move` or `ban` left it behind.
+  const isMistake = mustBeAllowed || term.from.startsWith('cli-');
   return cause(
     'banned',
     `제약 조건 ${term.from} 때문에 ${id} 리소스는 ${name}에서 실행될 수 없습니다.`,
     `The constraint ${term.from} keeps ${id} off ${name}.`,
     constraints,
-    isLeftOver ? `pcs constraint remove ${term.from}` : undefined,
+    isMistake ? `pcs constraint remove ${term.from}` : undefined,
   );
 }

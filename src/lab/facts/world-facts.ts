@@ -48,6 +48,8 @@ export interface MachineFacts {
   readonly hostname: string;
   /** Addresses by interface name, e.g. `machines.node1.addresses.eth1`. */
   readonly addresses: Readonly<Record<string, readonly string[]>>;
+  /** The same with their prefix lengths: `192.168.90.110/24`. */
+  readonly cidrs: Readonly<Record<string, readonly string[]>>;
   readonly packages: readonly string[];
   /** The services in `UNITS`, by name without `.service`. */
   readonly units: Readonly<Record<string, UnitFacts>>;
@@ -202,6 +204,9 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       hostname: machine.hostname,
       addresses: Object.fromEntries(
         machine.network.nics.map((nic) => [nic.name, nic.addresses.map((each) => each.address)]),
+      ),
+      cidrs: Object.fromEntries(
+        machine.network.nics.map((nic) => [nic.name, nic.addresses.map((each) => `${each.address}/${each.prefix}`)]),
       ),
       packages: Object.keys(machine.packages).sort(),
       units: Object.fromEntries(

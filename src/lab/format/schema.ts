@@ -115,6 +115,11 @@ const behaviour = z.strictObject({
     'A resource runs, anywhere or on a given node.',
     '리소스가 어느 노드에서든, 또는 지정한 노드에서 실행됩니다.',
   ),
+  mayRun: optional(
+    z.strictObject({ resource, on: anyMachine }),
+    'No location constraint, standby or maintenance keeps the cluster from moving a resource to a node.',
+    '위치 제약 조건, 스탠바이, 유지보수 모드가 리소스를 그 노드로 옮기는 것을 막지 않습니다.',
+  ),
   servedAt: optional(
     z.strictObject({
       address: field(

@@ -17,6 +17,8 @@ const labWith = (check: string, rest = '') =>
     'solution.sh': 'node1# true\n',
   });
 
+const mayRun = (resource: string, node: string) => `{mayRun: {resource: ${resource}, on: ${node}}}`;
+
 async function typed(world: World, command: string, machine = 'node1'): Promise<World> {
   const sandbox = new Sandbox(world);
   const { status, stderr } = await sandbox.type({ machine, command });
@@ -67,6 +69,13 @@ test.each([
   [page('shop'), 'true', "node3 can't connect to http://node1.example.com/."],
   [page('shop'), openHttp, ''],
   [page('bank'), openHttp, 'http://node1.example.com/ serves something other than what is expected.'],
+  [mayRun('ab', 'node1'), 'pcs constraint colocation add ab with mine', ''],
+  [mayRun('ab', 'node1'), 'pcs constraint location ab avoids node2.example.com', ''],
+  [mayRun('ab', 'node1'), 'pcs constraint location ab avoids node1.example.com', "The cluster can't move a to node1."],
+  [mayRun('ab', 'node1'), 'pcs constraint location b avoids node1.example.com=5', "The cluster can't move b to node1."],
+  [mayRun('mine', 'node1'), 'pcs node standby node1.example.com', "The cluster can't move mine to node1."],
+  [mayRun('mine', 'node1'), 'pcs resource unmanage mine', "The cluster can't move mine to node1."],
+  [holds("'192.168.90.110/24' in machines.node1.cidrs.eth1"), 'true', ''],
   ['{startsBefore: [a, b]}', 'true', ''],
   ['{startsBefore: [b, a]}', 'true', 'Nothing makes b start before a.'],
   ['{startsBefore: [a, IPaddr2]}', 'pcs constraint order set ab c mine', ''],
@@ -107,6 +116,15 @@ test("the diagnosis replaces a hint's wrong guess", async () => {
   const lab = labWith('{running: IPaddr2}', guess);
   expect((await hintFor(lab, world, null, 1))?.text.en).toContain("nic=eht1 doesn't exist");
   expect((await hintFor(lab, world, null, LAST_HINT_STEP))?.type?.text).toContain('nic=eth1');
+});
+
+test('the diagnosis removes a ban from a node that the lab wants to take over', async () => {
+  const world = await typed(
+    cluster,
+    "pcs constraint location mine rule constraint-id=pinned score=-INFINITY '#uname' ne node2.example.com",
+  );
+  const hint = await hintFor(labWith(mayRun('mine', 'node1')), world, null, LAST_HINT_STEP);
+  expect(hint?.type?.text).toBe('pcs constraint remove pinned');
 });
 
 test('a hint whose command changes nothing says so, and offers none', async () => {

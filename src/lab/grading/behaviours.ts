@@ -26,6 +26,8 @@ type Of<Kind extends keyof Behaviour> = NonNullable<Behaviour[Kind]>;
 const failure = (ko: string, en: string, symptom?: Symptom): Failure => ({ reason: { ko, en }, symptom });
 
 const NO_CLUSTER = failure('실행 중인 클러스터가 없습니다.', 'No cluster is running.');
+const noNode = (name: string) =>
+  failure(`${name} 머신은 클러스터의 노드가 아닙니다.`, `${name} is not a node of the cluster.`);
 const noResource = (selector: string) =>
   failure(`해당하는 리소스가 없습니다: ${selector}`, `There is no such resource: ${selector}`);
 
@@ -33,6 +35,7 @@ const noResource = (selector: string) =>
 export async function behaviourFailure(behaviour: Behaviour, world: World): Promise<Failure | null> {
   if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world);
   if (behaviour.running) return running(withMachines(behaviour.running, world), world);
+  if (behaviour.mayRun) return mayRun(withMachines(behaviour.mayRun, world), world);
   if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
   return behaviour.survives ? survives(behaviour.survives, world) : null;
@@ -48,7 +51,7 @@ async function fenceable(wanted: Of<'fenceable'>, world: World): Promise<Failure
   if (all.length === 0) return NO_CLUSTER;
   for (const name of node === 'all' ? new Set(all.sort()) : [node]) {
     const found = findNode(world, name);
-    if (!found) return failure(`${name} 머신은 클러스터의 노드가 아닙니다.`, `${name} is not a node of the cluster.`);
+    if (!found) return noNode(name);
     const outcome = await tryFencing(world, found.cluster, found.node);
     if (outcome.is !== 'fenced') {
       const isLasting = peersOf(found.cluster, found.node).length > 0;
@@ -96,6 +99,19 @@ function running(wanted: Of<'running'>, world: World): Failure | null {
     }
   }
   return null;
+}
+
+async function mayRun({ resource, on }: Of<'mayRun'>, world: World): Promise<Failure | null> {
+  if (!findResources(world, resource)) return noResource(resource);
+  if (!findNode(world, on)) return noNode(on);
+  const { restrictionCauses } = await import('../diagnosis/placement');
+  const [cause] = restrictionCauses(world, resource, on);
+  if (!cause) return null;
+  return failure(
+    `클러스터가 ${cause.resource} 리소스를 ${on} 노드로 옮길 수 없습니다.`,
+    `The cluster can't move ${cause.resource} to ${on}.`,
+    { kind: 'restriction', resource, node: on },
+  );
 }
 
 async function servedAt({ address, pattern, ...client }: Of<'servedAt'>, world: World): Promise<Failure | null> {

@@ -75,10 +75,11 @@ const probesOf = (checks: readonly Check[]) =>
   checks.flatMap(({ probe, path }) => (probe ? { probe, path: [...path, 'probe'] } : []));
 
 function machinesIn(behaviour: Behaviour | null): string[] {
-  const { fenceable, running, servedAt } = behaviour ?? {};
+  const { fenceable, running, mayRun, servedAt } = behaviour ?? {};
   const names = [
     typeof fenceable === 'object' ? fenceable.node : fenceable,
     typeof running === 'object' ? running.on : undefined,
+    mayRun?.on,
     servedAt?.from,
   ];
   return names.flatMap((name) => (name === undefined || name === 'all' ? [] : name));
