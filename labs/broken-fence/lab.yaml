@@ -34,12 +34,14 @@ goals:
 
   - id: service
     text:
-      ko: web이 다시 실행됩니다.
-      en: web is running again.
+      ko: web이 다시 실행되고, 어느 노드든 넘겨받을 수 있습니다.
+      en: web is running again, and any node can take it over.
     settling: '!idle'
     checks:
       - fenceable: node3
       - running: web
+      - each: [node1, node2, node3]
+        mayRun: {resource: web, on: $node}
 
 # The diagnosis covers the other mistakes. It can't know the password, or what a deleted device looked like.
 hints:

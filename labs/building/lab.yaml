@@ -51,18 +51,18 @@ goals:
 
   - id: addresses
     text:
-      ko: nodeN의 eth1 주소는 192.168.90.1N0이고, eth1을 지나는 기본 경로는 없습니다.
-      en: eth1 of nodeN has the address 192.168.90.1N0 and carries no default route.
+      ko: nodeN의 eth1 주소는 192.168.90.1N0/24이고, eth1을 지나는 기본 경로는 없습니다.
+      en: eth1 of nodeN has the address 192.168.90.1N0/24 and carries no default route.
     settling: *booting
     checks:
-      - holds: "'192.168.90.110' in machines.node1.addresses.eth1"
-        otherwise: {ko: node1의 eth1에 192.168.90.110 주소가 없습니다., en: eth1 of node1 does not have the address 192.168.90.110.}
-      - holds: "'192.168.90.120' in machines.node2.addresses.eth1"
-        otherwise: {ko: node2의 eth1에 192.168.90.120 주소가 없습니다., en: eth1 of node2 does not have the address 192.168.90.120.}
-      - holds: "'192.168.90.130' in machines.node3.addresses.eth1"
-        otherwise: {ko: node3의 eth1에 192.168.90.130 주소가 없습니다., en: eth1 of node3 does not have the address 192.168.90.130.}
-      - holds: "'192.168.90.140' in machines.node4.addresses.eth1"
-        otherwise: {ko: node4의 eth1에 192.168.90.140 주소가 없습니다., en: eth1 of node4 does not have the address 192.168.90.140.}
+      - holds: "'192.168.90.110/24' in machines.node1.cidrs.eth1"
+        otherwise: {ko: node1의 eth1에 192.168.90.110/24 주소가 없습니다., en: eth1 of node1 does not have the address 192.168.90.110/24.}
+      - holds: "'192.168.90.120/24' in machines.node2.cidrs.eth1"
+        otherwise: {ko: node2의 eth1에 192.168.90.120/24 주소가 없습니다., en: eth1 of node2 does not have the address 192.168.90.120/24.}
+      - holds: "'192.168.90.130/24' in machines.node3.cidrs.eth1"
+        otherwise: {ko: node3의 eth1에 192.168.90.130/24 주소가 없습니다., en: eth1 of node3 does not have the address 192.168.90.130/24.}
+      - holds: "'192.168.90.140/24' in machines.node4.cidrs.eth1"
+        otherwise: {ko: node4의 eth1에 192.168.90.140/24 주소가 없습니다., en: eth1 of node4 does not have the address 192.168.90.140/24.}
       - each: *nodes
         holds: "!('eth1' in machines.$node.defaultRoutes)"
         otherwise: {ko: $node에 eth1을 지나는 기본 경로가 있습니다., en: $node has a default route through eth1.}
@@ -186,7 +186,7 @@ hints:
 
   - goal: addresses
     when: >-
-      'node1' in machines && machines.node1.running && (!('192.168.90.110' in machines.node1.addresses.eth1) || 'eth1' in machines.node1.defaultRoutes)
+      'node1' in machines && machines.node1.running && (!('192.168.90.110/24' in machines.node1.cidrs.eth1) || 'eth1' in machines.node1.defaultRoutes)
     nudge: &ip {ko: ip -br address와 ip route를 확인합니다., en: Check ip -br address and ip route.}
     diagnosis: &profile {ko: eth1에는 게이트웨이 없이 고정 주소만 설정한 프로필이 필요합니다. 같은 이름의 기존 프로필은 먼저 삭제합니다., en: eth1 needs a profile with a static address and no gateway. Delete any earlier profile of that name first.}
     command:
@@ -194,7 +194,7 @@ hints:
       type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.110/24 ipv4.never-default yes && nmcli con up eth1
   - goal: addresses
     when: >-
-      'node2' in machines && machines.node2.running && (!('192.168.90.120' in machines.node2.addresses.eth1) || 'eth1' in machines.node2.defaultRoutes)
+      'node2' in machines && machines.node2.running && (!('192.168.90.120/24' in machines.node2.cidrs.eth1) || 'eth1' in machines.node2.defaultRoutes)
     nudge: *ip
     diagnosis: *profile
     command:
@@ -202,7 +202,7 @@ hints:
       type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.120/24 ipv4.never-default yes && nmcli con up eth1
   - goal: addresses
     when: >-
-      'node3' in machines && machines.node3.running && (!('192.168.90.130' in machines.node3.addresses.eth1) || 'eth1' in machines.node3.defaultRoutes)
+      'node3' in machines && machines.node3.running && (!('192.168.90.130/24' in machines.node3.cidrs.eth1) || 'eth1' in machines.node3.defaultRoutes)
     nudge: *ip
     diagnosis: *profile
     command:
@@ -210,7 +210,7 @@ hints:
       type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.130/24 ipv4.never-default yes && nmcli con up eth1
   - goal: addresses
     when: >-
-      'node4' in machines && machines.node4.running && (!('192.168.90.140' in machines.node4.addresses.eth1) || 'eth1' in machines.node4.defaultRoutes)
+      'node4' in machines && machines.node4.running && (!('192.168.90.140/24' in machines.node4.cidrs.eth1) || 'eth1' in machines.node4.defaultRoutes)
     nudge: *ip
     diagnosis: *profile
     command:

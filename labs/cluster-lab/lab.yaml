@@ -16,12 +16,12 @@ goals:
       ko: node1부터 node3까지 eth1에 internal 네트워크의 주소가 있습니다.
       en: On node1 to node3, eth1 has an address on the internal network.
     checks:
-      - holds: "'192.168.90.110' in machines.node1.addresses.eth1"
-        otherwise: {ko: node1의 eth1에 192.168.90.110 주소가 없습니다., en: eth1 of node1 does not have the address 192.168.90.110.}
-      - holds: "'192.168.90.120' in machines.node2.addresses.eth1"
-        otherwise: {ko: node2의 eth1에 192.168.90.120 주소가 없습니다., en: eth1 of node2 does not have the address 192.168.90.120.}
-      - holds: "'192.168.90.130' in machines.node3.addresses.eth1"
-        otherwise: {ko: node3의 eth1에 192.168.90.130 주소가 없습니다., en: eth1 of node3 does not have the address 192.168.90.130.}
+      - holds: "'192.168.90.110/24' in machines.node1.cidrs.eth1"
+        otherwise: {ko: node1의 eth1에 192.168.90.110/24 주소가 없습니다., en: eth1 of node1 does not have the address 192.168.90.110/24.}
+      - holds: "'192.168.90.120/24' in machines.node2.cidrs.eth1"
+        otherwise: {ko: node2의 eth1에 192.168.90.120/24 주소가 없습니다., en: eth1 of node2 does not have the address 192.168.90.120/24.}
+      - holds: "'192.168.90.130/24' in machines.node3.cidrs.eth1"
+        otherwise: {ko: node3의 eth1에 192.168.90.130/24 주소가 없습니다., en: eth1 of node3 does not have the address 192.168.90.130/24.}
 
   - id: names
     text:
@@ -126,32 +126,32 @@ goals:
 
 hints:
   - goal: network
-    when: "!('192.168.90.110' in machines.node1.addresses.eth1) && file('node1', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
+    when: "!('192.168.90.110/24' in machines.node1.cidrs.eth1) && file('node1', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
     nudge: {ko: node1에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node1.}
     diagnosis: &modify {ko: nmcli con add를 다시 실행하면 같은 이름의 연결이 하나 더 생깁니다. 기존 연결은 nmcli con mod로 수정합니다., en: Running nmcli con add again would create a second connection of the same name. Change the existing one with nmcli con mod.}
     command: {machine: node1, type: nmcli con mod eth1 ipv4.addresses 192.168.90.110/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
   - goal: network
-    when: "!('192.168.90.110' in machines.node1.addresses.eth1)"
+    when: "!('192.168.90.110/24' in machines.node1.cidrs.eth1)"
     nudge: {ko: node1에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node1 with ip -br addr.}
     diagnosis: {ko: node1의 eth1에 192.168.90.110/24 주소를 설정해야 합니다., en: eth1 of node1 needs the address 192.168.90.110/24.}
     command: {machine: node1, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.110/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
   - goal: network
-    when: "!('192.168.90.120' in machines.node2.addresses.eth1) && file('node2', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
+    when: "!('192.168.90.120/24' in machines.node2.cidrs.eth1) && file('node2', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
     nudge: {ko: node2에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node2.}
     diagnosis: *modify
     command: {machine: node2, type: nmcli con mod eth1 ipv4.addresses 192.168.90.120/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
   - goal: network
-    when: "!('192.168.90.120' in machines.node2.addresses.eth1)"
+    when: "!('192.168.90.120/24' in machines.node2.cidrs.eth1)"
     nudge: {ko: node2에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node2 with ip -br addr.}
     diagnosis: {ko: node2의 eth1에 192.168.90.120/24 주소를 설정해야 합니다., en: eth1 of node2 needs the address 192.168.90.120/24.}
     command: {machine: node2, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.120/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
   - goal: network
-    when: "!('192.168.90.130' in machines.node3.addresses.eth1) && file('node3', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
+    when: "!('192.168.90.130/24' in machines.node3.cidrs.eth1) && file('node3', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
     nudge: {ko: node3에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node3.}
     diagnosis: *modify
     command: {machine: node3, type: nmcli con mod eth1 ipv4.addresses 192.168.90.130/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
   - goal: network
-    when: "!('192.168.90.130' in machines.node3.addresses.eth1)"
+    when: "!('192.168.90.130/24' in machines.node3.cidrs.eth1)"
     nudge: {ko: node3에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node3 with ip -br addr.}
     diagnosis: {ko: node3의 eth1에 192.168.90.130/24 주소를 설정해야 합니다., en: eth1 of node3 needs the address 192.168.90.130/24.}
     command: {machine: node3, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.130/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}

@@ -59,7 +59,7 @@ goals:
     checks:
       - startsBefore: [*lockd, &lv LVM-activate vgname=vg_gfs2]
       - holds: >-
-          resource('LVM-activate').parents == resource('heartbeat:lvmlockd').parents || cib('node1', "//rsc_colocation[not(starts-with(@score, '-'))]")
+          resource('LVM-activate').parents == resource('heartbeat:lvmlockd').parents || cib('node1', "//rsc_colocation[@score='INFINITY' or @score='+INFINITY' or @score>=1000000]")
         otherwise: {ko: 잠금 서비스가 없는 노드에도 볼륨이 배치될 수 있습니다., en: The volume could be placed on a node without the lock services.}
       - each: *nodes
         running: {resource: *lv, on: $node}
@@ -190,7 +190,13 @@ hints:
     command: {machine: node1, type: "pcs constraint order start fact(resource('heartbeat:lvmlockd').parents[0]) then fact(resource('LVM-activate').parents[0])"}
   - goal: mounted
     when: >-
-      resources('LVM-activate').exists(r, r.parents != resource('controld').parents) && !cib('node1', "//rsc_colocation[not(starts-with(@score, '-'))]")
+      size(resources('LVM-activate')) > 0 && cib('node1', "//rsc_colocation[@rsc and @score<1000000]")
+    nudge: *constraints
+    diagnosis: {ko: 점수가 INFINITY보다 작은 코로케이션은 권고일 뿐입니다. 삭제하고 다시 만듭니다., en: 'A colocation with a score below INFINITY is only a preference. Remove it, then create it again.'}
+    command: {machine: node1, type: "pcs constraint colocation remove fact(resource('LVM-activate').parents[0]) fact(resource('heartbeat:lvmlockd').parents[0])"}
+  - goal: mounted
+    when: >-
+      resources('LVM-activate').exists(r, r.parents != resource('controld').parents) && !cib('node1', "//rsc_colocation[@score='INFINITY' or @score='+INFINITY' or @score>=1000000]")
     nudge: *constraints
     diagnosis: {ko: 볼륨을 잠금 서비스와 같은 노드에 두는 제약 조건이 없습니다., en: No constraint keeps the volume on nodes that run the lock services.}
     command: {machine: node1, type: "pcs constraint colocation add fact(resource('LVM-activate').parents[0]) with fact(resource('heartbeat:lvmlockd').parents[0])"}

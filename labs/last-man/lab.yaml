@@ -32,11 +32,17 @@ goals:
         otherwise:
           ko: 2표 중 1표는 동률인데, $node의 corosync.conf에는 동률을 해소하는 옵션이 없습니다.
           en: One vote of two is a tie, and no option in corosync.conf on $node breaks it.
+      - each: *nodes
+        holds: >-
+          !file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker_node:\s*(highest|[2-9])')
+        otherwise:
+          ko: $node의 corosync.conf에서는 node1이 아닌 노드가 동률을 해소합니다.
+          en: In corosync.conf on $node, a node other than node1 breaks the tie.
 
   - id: running
     text:
-      ko: 네 노드가 모두 새 설정으로 동작하고, web이 실행 중입니다.
-      en: All four nodes use the new settings, and web is running.
+      ko: 네 노드가 모두 새 설정으로 동작하고, 실행 중인 web을 어느 노드든 넘겨받을 수 있습니다.
+      en: All four nodes use the new settings, web is running, and any node can take it over.
     settling: "!idle || ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].cluster.running) && size(machines.node1.cluster.online) < 4"
     checks:
       - each: *nodes
@@ -48,6 +54,8 @@ goals:
           ko: $node에서 실행 중인 corosync에 두 옵션이 모두 적용되어 있지는 않습니다.
           en: corosync on $node is not running with both options.
       - running: web
+      - each: *nodes
+        mayRun: {resource: web, on: $node}
 
   - id: safe
     guard: true
@@ -78,6 +86,12 @@ hints:
     diagnosis: {ko: last_man_standing은 노드를 잃고 10초 뒤에 예상 투표 수를 다시 계산합니다., en: last_man_standing recalculates the expected votes 10 seconds after a node is lost.}
     command: {machine: node1, type: pcs quorum update last_man_standing=1}
   - {goal: last, each: *nodes, when: *off, nudge: *off-look, diagnosis: *off-why, command: *power-on}
+  - goal: last
+    each: *nodes
+    when: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker_node:\s*(highest|[2-9])')
+    nudge: {ko: $node의 corosync.conf에서 quorum 섹션을 읽어 봅니다., en: Read the quorum section of corosync.conf on $node.}
+    diagnosis: {ko: auto_tie_breaker_node가 없으면 노드 ID가 가장 낮은 노드가 동률을 해소합니다., en: 'Without auto_tie_breaker_node, the node with the lowest ID breaks the tie.'}
+    command: {machine: $node, type: pcs cluster stop --all; sed -i /auto_tie_breaker_node/d /etc/corosync/corosync.conf; pcs cluster sync}
   - {goal: last, when: *runs, nudge: *refused, diagnosis: *stopped, command: *stop}
   - goal: last
     when: "!machines.node1.cluster.running"

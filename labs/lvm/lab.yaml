@@ -61,8 +61,8 @@ goals:
 
   - id: group
     text:
-      ko: "ha_sdc_group이 node3에서 볼륨을 활성화하고 /ha_sdc에 마운트합니다."
-      en: "ha_sdc_group activates the volume on node3 and mounts it on /ha_sdc."
+      ko: "ha_sdc_group이 node3에서 볼륨을 활성화하고 /ha_sdc에 마운트합니다. 어느 노드든 이 그룹을 넘겨받을 수 있습니다."
+      en: "ha_sdc_group activates the volume on node3 and mounts it on /ha_sdc. Any node can take it over."
     settling: '!idle'
     checks:
       - running: &lvm LVM-activate vgname=ha_lvm_vg_sdc
@@ -83,6 +83,8 @@ goals:
         otherwise:
           ko: "/ha_sdc의 파일 시스템이 ha_lvm_lv_sdc 전체를 쓰지 않습니다."
           en: "The file system on /ha_sdc doesn't fill ha_lvm_lv_sdc."
+      - each: [node1, node2, node3]
+        mayRun: {resource: ha_sdc_group, on: $node}
 
   - id: fencing
     guard: true

@@ -44,6 +44,8 @@ goals:
           cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
         otherwise: {ko: node3을 선호하는 제약 조건이 없습니다., en: No constraint prefers node3.}
       - running: {resource: mysql_vip, on: node3}
+      - holds: "'192.168.90.210/24' in machines.node3.cidrs.eth1"
+        otherwise: {ko: node3의 eth1에 192.168.90.210/24 주소가 없습니다., en: eth1 of node3 does not have the address 192.168.90.210/24.}
 
   - id: service
     text:
@@ -74,6 +76,8 @@ goals:
       - holds: >-
           !cib('node3', "//node_state[@uname='node2.example.com']//nvpair[starts-with(@name, 'fail-count-mysql') and @value='INFINITY']")
         otherwise: {ko: node2에 시작 실패 기록이 남아 있습니다., en: A failed start is recorded for node2.}
+      - mayRun: {resource: mysql_vip, on: node2}
+      - mayRun: {resource: mysql_srv, on: node2}
 
   - id: fencing
     guard: true
@@ -133,6 +137,11 @@ hints:
     nudge: *config
     diagnosis: {ko: ip는 서버의 bind-address와 같아야 합니다., en: Its ip must be the server's bind-address.}
     command: {machine: node3, type: pcs resource update mysql_vip ip=192.168.90.210}
+  - goal: address
+    when: runs('mysql_vip') == 'node3' && !('192.168.90.210/24' in machines.node3.cidrs.eth1)
+    nudge: {ko: node3에서 ip -br addr를 확인합니다., en: Check ip -br addr on node3.}
+    diagnosis: {ko: 가상 IP는 eth1의 네트워크에 속하므로 프리픽스 길이도 같아야 합니다., en: 'The virtual IP belongs to the network of eth1, so it needs the same prefix length.'}
+    command: {machine: node3, type: pcs resource update mysql_vip cidr_netmask=24 nic=eth1}
   - goal: address
     when: >-
       !cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")

@@ -72,6 +72,8 @@ goals:
         holds: >-
           !cib('node1', "//node_state[@uname='$node.example.com']//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']")
         otherwise: {ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다., en: A recorded failure keeps $node from taking over.}
+      - each: *nodes
+        mayRun: {resource: vdo_group, on: $node}
 
   - id: client
     text:

@@ -17,8 +17,8 @@ goals:
       ko: node4에 internal 주소와 호스트 이름이 설정되어 있고, pcsd가 실행 중입니다.
       en: node4 has its internal address and host name, and pcsd is running there.
     checks:
-      - holds: "'192.168.90.140' in machines.node4.addresses.eth1"
-        otherwise: {ko: node4의 eth1에 192.168.90.140 주소가 없습니다., en: eth1 of node4 does not have the address 192.168.90.140.}
+      - holds: "'192.168.90.140/24' in machines.node4.cidrs.eth1"
+        otherwise: {ko: node4의 eth1에 192.168.90.140/24 주소가 없습니다., en: eth1 of node4 does not have the address 192.168.90.140/24.}
       - holds: machines.node4.hostname == 'node4.example.com'
         otherwise: {ko: node4의 호스트 이름이 node4.example.com이 아닙니다., en: The host name of node4 is not node4.example.com.}
       - holds: machines.node4.units.pcsd.active && machines.node4.units.pcsd.enabled
@@ -81,12 +81,12 @@ goals:
 
 hints:
   - goal: node4-ready
-    when: "!('192.168.90.140' in machines.node4.addresses.eth1) && file('node4', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
+    when: "!('192.168.90.140/24' in machines.node4.cidrs.eth1) && file('node4', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
     nudge: {ko: node4에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node4.}
     diagnosis: {ko: nmcli con add를 다시 실행하면 같은 이름의 연결이 하나 더 생깁니다. 기존 연결은 nmcli con mod로 수정합니다., en: Running nmcli con add again would create a second connection of the same name. Change the existing one with nmcli con mod.}
     command: {machine: node4, type: nmcli con mod eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
   - goal: node4-ready
-    when: "!('192.168.90.140' in machines.node4.addresses.eth1)"
+    when: "!('192.168.90.140/24' in machines.node4.cidrs.eth1)"
     nudge: {ko: node4에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node4 with ip -br addr.}
     diagnosis: {ko: node4의 eth1에 192.168.90.140/24 주소를 설정해야 합니다., en: eth1 of node4 needs the address 192.168.90.140/24.}
     command: {machine: node4, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}

@@ -39,8 +39,8 @@ goals:
 
   - id: service
     text:
-      ko: 워치독을 사용하는 클러스터에서 web이 실행됩니다.
-      en: web is running in the watchdog-protected cluster.
+      ko: 워치독을 사용하는 클러스터에서 web이 실행되고, 어느 노드든 넘겨받을 수 있습니다.
+      en: web is running in the watchdog-protected cluster, and any node can take it over.
     settling: '!idle'
     checks:
       - holds: property('have-watchdog') == 'true'
@@ -49,6 +49,8 @@ goals:
         holds: "'$node.example.com' in machines.$node.cluster.online && machines.$node.cluster.quorate"
         otherwise: {ko: $node 노드가 온라인이 아닙니다., en: $node is not online.}
       - running: web
+      - each: *nodes
+        mayRun: {resource: web, on: $node}
 
   - id: safe
     guard: true

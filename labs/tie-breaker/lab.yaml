@@ -21,11 +21,17 @@ goals:
         otherwise:
           ko: $node의 corosync.conf에 auto_tie_breaker가 설정되어 있지 않습니다.
           en: auto_tie_breaker is not set in corosync.conf on $node.
+      - each: *nodes
+        holds: >-
+          !file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker_node:\s*(highest|[2-9])')
+        otherwise:
+          ko: $node의 corosync.conf에서는 node1이 아닌 노드가 동률을 해소합니다.
+          en: In corosync.conf on $node, a node other than node1 breaks the tie.
 
   - id: running
     text:
-      ko: 네 노드가 모두 새 설정으로 동작하고, web이 실행 중입니다.
-      en: All four nodes use the new setting, and web is running.
+      ko: 네 노드가 모두 새 설정으로 동작하고, 실행 중인 web을 어느 노드든 넘겨받을 수 있습니다.
+      en: All four nodes use the new setting, web is running, and any node can take it over.
     settling: "!idle || ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].cluster.running) && size(machines.node1.cluster.online) < 4"
     checks:
       - each: *nodes
@@ -37,6 +43,8 @@ goals:
           ko: $node의 corosync가 auto_tie_breaker 없이 실행 중입니다.
           en: corosync on $node is running without auto_tie_breaker.
       - running: web
+      - each: *nodes
+        mayRun: {resource: web, on: $node}
 
   - id: safe
     guard: true
@@ -56,6 +64,12 @@ hints:
     nudge: {ko: 구성도에서 꺼진 노드를 찾습니다., en: Look for a node that is powered off in the topology.}
     diagnosis: {ko: pcs는 모든 노드의 설정을 함께 바꾸므로 $node 노드도 켜져 있어야 합니다., en: 'pcs changes the configuration of all nodes together, so $node must be up.'}
     command: {machine: host, type: virsh start $node}
+  - goal: option
+    each: *nodes
+    when: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker_node:\s*(highest|[2-9])')
+    nudge: {ko: $node의 corosync.conf에서 quorum 섹션을 읽어 봅니다., en: Read the quorum section of corosync.conf on $node.}
+    diagnosis: {ko: auto_tie_breaker_node가 없으면 노드 ID가 가장 낮은 노드가 동률을 해소합니다., en: 'Without auto_tie_breaker_node, the node with the lowest ID breaks the tie.'}
+    command: {machine: $node, type: pcs cluster stop --all; sed -i /auto_tie_breaker_node/d /etc/corosync/corosync.conf; pcs cluster sync}
   - goal: option
     when: "['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].cluster.running)"
     nudge: {ko: pcs quorum update의 오류 메시지를 읽어 봅니다., en: Read the error message of pcs quorum update.}
