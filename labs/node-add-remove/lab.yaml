@@ -154,6 +154,13 @@ hints:
     diagnosis: {ko: --enable을 붙여야 재부팅 후에도 클러스터에 복귀합니다., en: 'With --enable, it also rejoins after a reboot.'}
     command: {machine: node1, type: pcs cluster node add node3.example.com addr=192.168.90.130 --enable --start --wait=60}
   - goal: four-nodes
+    when: >-
+      machines.node3.cluster.configured
+      && !file('node3', '/etc/corosync/corosync.conf').matches(r'ring0_addr: (192\.168\.90\.130|node3)')
+    nudge: {ko: pcs cluster config에서 node3의 링크 주소를 확인합니다., en: Check the link address of node3 in pcs cluster config.}
+    diagnosis: {ko: node3의 링크 주소가 192.168.90.130이 아닙니다. 제거한 뒤 다시 추가합니다., en: 'The link address of node3 is not 192.168.90.130. Remove the node, then add it again.'}
+    command: {machine: node1, type: pcs cluster node remove node3.example.com --force}
+  - goal: four-nodes
     when: size(machines.node1.cluster.standby) > 0
     nudge: *status
     diagnosis: {ko: standby 상태인 노드는 리소스를 실행하지 않습니다., en: A node in standby runs no resources.}
