@@ -137,3 +137,14 @@ export function wholeCharacters(text: string, at: number): number {
   const before = text.charCodeAt(at - 1);
   return at > 1 && at < text.length && before >= 0xd800 && before < 0xdc00 ? at - 1 : at;
 }
+
+/** Several lists of bytes one after the other. */
+export function concatenated(parts: readonly Uint8Array[]): Uint8Array {
+  const whole = new Uint8Array(parts.reduce((size, part) => size + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    whole.set(part, at);
+    at += part.length;
+  }
+  return whole;
+}

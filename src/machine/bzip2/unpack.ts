@@ -1,3 +1,4 @@
+import { concatenated } from '../bytes';
 import { at, BLOCK, checksum, codesOf, combined, END, GROUP, upTo } from './format';
 
 export class Bzip2Error extends Error {}
@@ -7,102 +8,159 @@ function corrupt(): never {
 }
 
 const LARGEST_BLOCK = 900_000;
+/** Codes of `codesOf` are below this. */
+const CODE_LIMIT = 2 ** 21;
+/** Codes below this are looked up in an array. Nearly all are. */
+const SHORT_CODE = 2 ** 11;
+
+class Bits {
+  place = 0;
+
+  constructor(readonly bytes: Uint8Array) {}
+
+  one(): number {
+    const place = this.place++;
+    return ((this.bytes[place >>> 3] ?? corrupt()) >> (7 - (place & 7))) & 1;
+  }
+
+  take(count: number): number {
+    let value = 0;
+    for (let left = count; left > 0; left--) value = value * 2 + this.one();
+    return value;
+  }
+}
+
+/** A list of bytes that grows. */
+class Bytes {
+  #bytes = new Uint8Array(4096);
+  length = 0;
+
+  add(byte: number, times: number): void {
+    if (this.length + times > this.#bytes.length) {
+      const larger = new Uint8Array(2 * (this.length + times));
+      larger.set(this.#bytes);
+      this.#bytes = larger;
+    }
+    if (times === 1) this.#bytes[this.length] = byte;
+    else this.#bytes.fill(byte, this.length, this.length + times);
+    this.length += times;
+  }
+
+  get all(): Uint8Array {
+    return this.#bytes.subarray(0, this.length);
+  }
+}
 
 function toFront(list: number[], place: number): number {
   const value = list[place] ?? corrupt();
-  for (let index = place; index > 0; index--) list[index] = at(list, index - 1);
+  for (let index = place; index > 0; index--) list[index] = list[index - 1] as number;
   list[0] = value;
   return value;
 }
 
-/** Sorts places by their keys; those of one key keep their order. */
-function byKey(places: Int32Array, keys: ArrayLike<number>): Int32Array {
-  const starts = new Int32Array(Math.max(256, keys.length) + 1);
-  for (const place of places) starts[at(keys, place) + 1] = at(starts, at(keys, place) + 1) + 1;
-  for (let key = 1; key < starts.length; key++) starts[key] = at(starts, key) + at(starts, key - 1);
-  const sorted = new Int32Array(places.length);
-  for (const place of places) sorted[(starts[at(keys, place)] as number)++] = place;
-  return sorted;
+/** Reads one symbol. */
+type Decoder = () => number;
+
+function decoderOf(bits: Bits, lengths: readonly number[]): Decoder {
+  const short = new Int16Array(SHORT_CODE).fill(-1);
+  const long = new Map<number, number>();
+  for (const [symbol, code] of codesOf(lengths).entries()) {
+    if (code < SHORT_CODE) short[code] = symbol;
+    else long.set(code, symbol);
+  }
+  return () => {
+    for (let code = 2 + bits.one(); code < CODE_LIMIT; code = code * 2 + bits.one()) {
+      const symbol = code < SHORT_CODE ? (short[code] as number) : (long.get(code) ?? -1);
+      if (symbol >= 0) return symbol;
+    }
+    return corrupt();
+  };
 }
 
-type Take = (bits: number) => number;
-
-/** For each group of symbols, what its codes stand for. */
-function readTables(take: Take, symbols: number): Map<number, number>[] {
-  const recent = upTo(take(3));
-  const choices = upTo(take(15)).map(() => {
+/** The decoder of each group of symbols. */
+function readDecoders(bits: Bits, symbols: number): Decoder[] {
+  const recent = upTo(bits.take(3));
+  const choices = upTo(bits.take(15)).map(() => {
     let place = 0;
-    while (take(1)) place++;
+    while (bits.one()) place++;
     return toFront(recent, place);
   });
-  const tables = recent.map(() => {
-    let length = take(5);
+  const decoders = recent.map(() => {
+    let length = bits.take(5);
     const lengths = upTo(symbols).map(() => {
-      while (take(1)) length += take(1) ? -1 : 1;
+      while (bits.one()) length += bits.one() ? -1 : 1;
       return length;
     });
-    return new Map(codesOf(lengths).map((code, symbol) => [code, symbol]));
+    return decoderOf(bits, lengths);
   });
-  return choices.map((choice) => tables[choice] ?? corrupt());
+  return choices.map((choice) => decoders[choice] ?? corrupt());
 }
 
 /** The last byte of each rotation. */
-function readColumn(take: Take): number[] {
-  const flagged = () => upTo(16).filter(() => take(1));
+function readColumn(bits: Bits): Uint8Array {
+  const flagged = () => upTo(16).filter(() => bits.one());
   const recent = flagged().flatMap((row) => flagged().map((each) => row * 16 + each));
-  const tables = readTables(take, recent.length + 2);
-  const column: number[] = [];
+  const decoders = readDecoders(bits, recent.length + 2);
+  const column = new Bytes();
   for (let count = 0, weight = 1; column.length <= LARGEST_BLOCK; count++) {
-    const table = tables[Math.floor(count / GROUP)] ?? corrupt();
-    let code = 1;
-    while (!table.has(code)) code = code * 2 + take(1);
-    const symbol = table.get(code) as number;
-    if (symbol > recent.length) return column;
-    if (symbol > 1) column.push(toFront(recent, symbol - 1));
-    else for (let run = weight << symbol; run > 0; run--) column.push(at(recent, 0));
+    const symbol = (decoders[Math.floor(count / GROUP)] ?? corrupt())();
+    if (symbol > recent.length) return column.all;
+    if (symbol > 1) column.add(toFront(recent, symbol - 1), 1);
+    else column.add(at(recent, 0), weight << symbol);
     weight = symbol > 1 ? 1 : weight * 2;
   }
   return corrupt();
 }
 
-function readBlock(take: Take): number[] {
-  let place = take(25);
-  const column = readColumn(take);
-  const next = byKey(Int32Array.from(column.keys()), column);
-  const bytes: number[] = [];
-  for (let left = column.length, run = 0; left > 0; left--) {
-    place = next[place] ?? corrupt();
-    const [byte, last] = [at(column, place), bytes.at(-1) as number];
-    if (run === 4) for (let more = byte; more > 0; more--) bytes.push(last);
-    else bytes.push(byte);
-    run = run === 4 ? 0 : byte === last ? run + 1 : 1;
-  }
-  return bytes;
+/** The places of a column, sorted by their bytes; those of one byte keep their order. */
+function sortedPlaces(column: Uint8Array): Int32Array {
+  const starts = new Int32Array(257);
+  for (let place = 0; place < column.length; place++) (starts[(column[place] as number) + 1] as number)++;
+  for (let byte = 1; byte < starts.length; byte++) starts[byte] = at(starts, byte) + at(starts, byte - 1);
+  const sorted = new Int32Array(column.length);
+  for (let place = 0; place < column.length; place++) sorted[(starts[column[place] as number] as number)++] = place;
+  return sorted;
 }
 
-/** `reserve` is told the size reached after each block, and may throw. Throws Bzip2Error. */
-export function unpackBzip2(packed: Uint8Array, reserve: (bytes: number) => void): Uint8Array {
-  let place = 0;
-  const take: Take = (bits) => {
-    let value = 0;
-    for (const end = place + bits; place < end; place++)
-      value = value * 2 + (((packed[place >> 3] ?? corrupt()) >> (7 - (place & 7))) & 1);
-    return value;
-  };
-  const bytes: number[] = [];
+function readBlock(bits: Bits): Uint8Array {
+  let place = bits.take(25);
+  const column = readColumn(bits);
+  const next = sortedPlaces(column);
+  const bytes = new Bytes();
+  for (let left = column.length, run = 0, last = -1; left > 0; left--) {
+    place = next[place] ?? corrupt();
+    const byte = column[place] as number;
+    if (run === 4) {
+      bytes.add(last, byte);
+      run = 0;
+    } else {
+      bytes.add(byte, 1);
+      run = byte === last ? run + 1 : 1;
+      last = byte;
+    }
+  }
+  return bytes.all;
+}
+
+/** After each block, `reserve` is told the size reached and the packed bytes read. It may throw. Throws Bzip2Error. */
+export function unpackBzip2(packed: Uint8Array, reserve: (bytes: number, read: number) => void): Uint8Array {
+  const bits = new Bits(packed);
+  const blocks: Uint8Array[] = [];
+  let size = 0;
   // Files that were joined by cat are one file.
-  for (; place < packed.length * 8; place += -place & 7) {
-    take(32);
+  for (; bits.place < packed.length * 8; bits.place += -bits.place & 7) {
+    bits.take(32);
     let total = 0;
-    for (let mark = take(48); mark !== END; mark = take(48)) {
-      const sum = mark === BLOCK ? take(32) : corrupt();
-      const block = readBlock(take);
+    for (let mark = bits.take(48); mark !== END; mark = bits.take(48)) {
+      const sum = mark === BLOCK ? bits.take(32) : corrupt();
+      const block = readBlock(bits);
+      size += block.length;
+      reserve(size, bits.place >>> 3);
       if (checksum(block) !== sum) corrupt();
       total = combined(total, sum);
-      reserve(bytes.length + block.length);
-      for (const byte of block) bytes.push(byte);
+      blocks.push(block.slice());
     }
-    if (take(32) !== total) corrupt();
+    if (bits.take(32) !== total) corrupt();
   }
-  return Uint8Array.from(bytes);
+  return concatenated(blocks);
 }

@@ -83,8 +83,8 @@ export function readArchive(archive: Uint8Array): Member[] | null {
       textOf(block.subarray(from, from + length)).split('\0', 1)[0] as string;
     const number = (from: number, length: number) => Number.parseInt(text(from, length).trim() || '0', 8);
     const sum = block.reduce((all, byte, i) => all + (i >= 148 && i < 156 ? 32 : byte), 0);
-    if (sum !== number(148, 8)) return members.length > 0 ? members : null;
     const size = number(124, 12);
+    if (sum !== number(148, 8) || !(size >= 0)) return members.length > 0 ? members : null;
     const content = archive.subarray(at + BLOCK, at + BLOCK + size);
     at += BLOCK + Math.ceil(size / BLOCK) * BLOCK;
     const letter = text(156, 1);
