@@ -35,6 +35,19 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
   --json         prints a JSON line for each scenario`,
     run: async (args) => (await import('./stress')).stressCommand(args),
   },
+  incident: {
+    synopsis: ['incident FILE... [--json] [--logs] [--language ko]'],
+    does: 'tells what happened in a real cluster, and why',
+    help: `FILE is the archive of "pcs cluster report" or crm_report (tar with bzip2, gzip or no compression, or zip), a folder,
+a scheduler input such as pe-input-6.bz2, a CIB, a log that goes with those, or - for standard input.
+Prints a summary, then each input's events and decisions with their reasons. Passwords are masked.
+Exits with 0, and with 2 for bad input.
+
+  --json         prints one JSON object
+  --logs         adds the nodes' logs, merged
+  --language ko  prints in Korean`,
+    run: async (args) => (await import('./incident')).incidentCommand(args),
+  },
   lab: {
     synopsis: [
       'lab list [--labs DIR] [--json]',

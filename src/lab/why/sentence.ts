@@ -112,7 +112,8 @@ function cloneLocationText(
   return running.length > 0 ? t.where.runs(id, text) : t.where.toStart(id, text);
 }
 
-function reasonClause(explanation: ResourceExplanation, why: Why, t: WhyMessages): string | null {
+/** What follows "because". */
+export function reasonClause(explanation: ResourceExplanation, why: Why, t: WhyMessages): string | null {
   const { clause } = t;
   switch (why.is) {
     case 'placed':
@@ -251,7 +252,7 @@ function exclusionList(explanation: ResourceExplanation, ruledOut: readonly Rule
   return t.list(ruledOut.map((each) => exclusionText(explanation, each, t)));
 }
 
-function exclusionText(
+export function exclusionText(
   { constraints }: ResourceExplanation,
   { node, obstacle, term }: RuledOut,
   t: WhyMessages,

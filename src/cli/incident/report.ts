@@ -1,0 +1,101 @@
+/** An incident as text and as JSON. */
+
+import type { Language } from '../../engine/ports';
+import { groupBy } from '../../lab/incident/group';
+import type { Story } from '../../lab/incident/incident';
+import type { LogLine } from '../../lab/incident/logs/parse';
+import { printable } from '../../lab/incident/problems';
+import type { Step } from '../../lab/incident/step';
+import { clockText, dateText, zoneText } from '../../lab/incident/time-text';
+import { shortNode } from '../../lab/why/sentence';
+
+const en = {
+  about: (inputs: number, zone: string) => `${inputs} ${inputs === 1 ? 'input' : 'inputs'}, times in ${zone}`,
+  note: 'Note',
+  summary: 'Summary',
+  times: (count: number) => `(${count} times)`,
+  more: (count: number) => `and ${count} more, under Sequence`,
+  sequence: 'Sequence',
+  snapshot: 'a saved CIB',
+  noQuorum: 'no quorum',
+  nothing: 'No resource or fencing action.',
+  logs: 'Logs',
+};
+
+const ko: typeof en = {
+  about: (inputs, zone) => `입력 ${inputs}개, 시각은 ${zone} 기준`,
+  note: '참고',
+  summary: '요약',
+  times: (count) => `(${count}번)`,
+  more: (count) => `그 밖에 ${count}건은 아래 경과에 있습니다`,
+  sequence: '경과',
+  snapshot: '저장된 CIB',
+  noQuorum: '쿼럼 없음',
+  nothing: '리소스 동작이나 펜싱이 없습니다.',
+  logs: '로그',
+};
+
+export function incidentText(story: Story, log: readonly LogLine[] | null, language: Language): string {
+  const t = { en, ko }[language];
+  const { cluster, version, nodes, zone, notices, summary, steps, events } = story;
+  const stamp = (time: number) => `${dateText(time, zone)} ${clockText(time, zone)}`;
+  const byStep = groupBy(events, ({ step }) => step);
+  const stepLines = (step: Step, at: number) => {
+    const told = byStep.get(at) ?? [];
+    const facts = [step.isSnapshot && t.snapshot, step.dc && `DC ${shortNode(step.dc)}`, !step.isQuorate && t.noQuorum];
+    const reasons = told.length > 0 ? [] : [...step.fencing, ...step.decisions];
+    return [
+      '',
+      `${stamp(step.time)}  ${step.name}  ${facts.filter(Boolean).join(', ')}`,
+      ...told.map(({ time, text }) => `  ${clockText(time, zone)}  ${text[language]}`),
+      ...reasons.map(({ text }) => `  ${clockText(step.time, zone)}  ${text[language]}`),
+      ...(step.transition.length > 0 ? step.transition.map((line) => `    * ${line}`) : [`    ${t.nothing}`]),
+    ];
+  };
+  const lines = [
+    [cluster, nodes.map(shortNode).join(' '), version && `Pacemaker ${version}`, t.about(steps.length, zoneText(zone))]
+      .filter(Boolean)
+      .join(' | '),
+    ...notices.map(({ text }) => `${t.note}: ${text[language]}`),
+    '',
+    t.summary,
+    ...summary.headline.map((text) => `  ${text[language]}`),
+    ...summary.topics.flatMap(({ title, lines: own, omitted }) => [
+      '',
+      title[language],
+      ...own.map(
+        ({ event, count }) => `  ${stamp(event.time)}  ${event.text[language]} ${count > 1 ? t.times(count) : ''}`,
+      ),
+      ...(omitted > 0 ? [`  ${t.more(omitted)}`] : []),
+    ]),
+    '',
+    t.sequence,
+    ...steps.flatMap(stepLines),
+    ...(log ? ['', t.logs] : []),
+    ...(log ?? []).map(({ time, node, daemon, level, text }) => `${stamp(time)} ${node} ${daemon} ${level}: ${text}`),
+  ];
+  return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
+}
+
+const TIMES = ['time', 'doneAt', 'cleanAt', 'after'];
+
+/** One line. Sentences are in the chosen language, and times in ISO 8601. */
+export function incidentJson(story: Story, log: readonly LogLine[] | null, language: Language): string {
+  const { cluster, version, nodes, zone, notices, summary, events, steps } = story;
+  const whole = {
+    cluster,
+    version,
+    nodes,
+    timeZone: zoneText(zone),
+    notices,
+    summary: summary.headline,
+    events,
+    steps,
+  };
+  const plain = (key: string, value: unknown) => {
+    if (typeof value === 'number' && TIMES.includes(key)) return new Date(value).toISOString();
+    const text = typeof value === 'object' && value !== null && 'ko' in value ? Reflect.get(value, language) : value;
+    return typeof text === 'string' ? printable(text) : text;
+  };
+  return `${JSON.stringify(log ? { ...whole, log } : whole, plain)}\n`;
+}

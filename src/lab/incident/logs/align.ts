@@ -1,0 +1,68 @@
+/** Finds the time zones of logs that don't state theirs, from events whose time is known otherwise. */
+
+import { type Input, inputName } from '../files/inputs';
+import { groupBy } from '../group';
+import type { Log, LogLine } from './parse';
+
+const QUARTER_MS = 15 * 60_000;
+const ZONE_MAX_MS = 14 * 3_600_000;
+/** How far two records of one event may lie apart, clocks that differ included. */
+const TOLERANCE_MS = 120_000;
+
+export const SAVED_INPUT = /saving inputs in (\S+)/;
+/** Messages that contain the Unix time at which they were logged. */
+const OWN_TIME = /^Setting (?:last-failure-|shutdown)\S*\[.*-> (\d{10})\b|last-rc-change="?(\d{10})/;
+/** Messages that all nodes log at the same moment, and only once. */
+const SHARED = /A new membership \(\S+\)|Diff: \+\+\+ \d+\.\d+\.\d+|^Operation '\w+' targeting .* for \S+/;
+
+function commonest(values: readonly number[]): number | null {
+  const counts = new Map<number, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0] ?? null;
+}
+
+/** The zone that most lines agree on. `timesOf` gives the true times that a line may have. */
+function vote({ lines }: Log, timesOf: (line: LogLine) => readonly number[]): number | null {
+  const zones = lines.flatMap((line) =>
+    timesOf(line).flatMap((time) => {
+      const zone = Math.round((line.time - time) / QUARTER_MS) * QUARTER_MS + 0;
+      return Math.abs(zone) <= ZONE_MAX_MS && Math.abs(line.time - time - zone) <= TOLERANCE_MS ? [zone] : [];
+    }),
+  );
+  return commonest(zones);
+}
+
+function shift(log: Log, zone: number | null): void {
+  if (zone === null) return;
+  log.zone = zone;
+  for (const line of log.lines) line.time -= zone;
+}
+
+/** Turns the logs' times into Unix time. Returns the zone that most of them are in; null if nothing tells. */
+export function alignLogs(logs: readonly Log[], inputs: readonly Input[]): number | null {
+  const open = () => logs.filter(({ zone }) => zone === null);
+  const executed = groupBy(inputs, ({ path }) => inputName(path));
+  for (const log of open()) {
+    const zone = vote(log, ({ text }) => {
+      const saved = SAVED_INPUT.exec(text)?.[1];
+      if (saved) return (executed.get(inputName(saved)) ?? []).map(({ time }) => time);
+      const own = OWN_TIME.exec(text);
+      return own ? [Number(own[1] ?? own[2]) * 1000] : [];
+    });
+    shift(log, zone);
+  }
+  const aligned = logs.filter(({ zone }) => zone !== null);
+  const shared = new Map<string, number[]>();
+  for (const { lines } of aligned) {
+    for (const { text, time } of lines) {
+      const event = SHARED.exec(text)?.[0];
+      if (event) shared.set(event, [time]);
+    }
+  }
+  const usual = commonest(aligned.flatMap(({ zone }) => zone ?? []));
+  for (const log of open()) {
+    const sibling = aligned.find(({ lines }) => lines[0]?.node === log.lines[0]?.node);
+    shift(log, vote(log, ({ text }) => shared.get(SHARED.exec(text)?.[0] ?? '') ?? []) ?? sibling?.zone ?? usual);
+  }
+  return commonest(logs.flatMap(({ zone }) => zone ?? []));
+}
