@@ -55,6 +55,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     await act();
     return null;
   };
+  const transfers = () => import('./terminals/transfers');
   const importedLabs = async () => new (await import('./persistence/imported-labs')).ImportedLabs(engine, store);
   return {
     start: ({ language, lab, fresh, first }) => {
@@ -64,6 +65,9 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'terminal.open': ({ terminal, machine, columns, rows }) =>
       done(() => engine.openTerminal(terminal, machine, columns, rows))(),
     'terminal.close': ({ terminal }) => done(() => engine.act(() => engine.terminals.close(terminal)))(),
+    'file.upload': async ({ terminal, file }) => (await transfers()).answerUpload(engine, terminal, file),
+    'file.download': async ({ terminal, path }) =>
+      (await transfers()).download(engine.world, engine.terminals.portOf(terminal)?.shell, path),
     speed: ({ speed }) => done(() => engine.setSpeed(speed))(),
     step: done(() => engine.step()),
     fault: (request) => engine.fault(request),

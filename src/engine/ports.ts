@@ -5,6 +5,7 @@ import type { LabFiles } from '../lab/format/files';
 import type { Difficulty } from '../lab/format/schema';
 import type { DisplayedGoal, LabDisplay, LabMode } from '../lab/grading/display';
 import type { LabHost } from '../lab/lab-command';
+import type { RunningProcess } from '../shell/running';
 import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';
 import type { Millis } from '../world/time';
@@ -20,6 +21,9 @@ import type { World } from '../world/world';
  */
 export type TerminalState = 'prompt' | 'work' | 'realtime' | 'closed';
 
+/** Where a shell is, and who it acts as. */
+export type ShellPort = Readonly<Pick<RunningProcess, 'machineName' | 'cwd' | 'credentials' | 'umask'>>;
+
 /** A login shell on a tty. */
 export interface TerminalPort {
   readonly machine: string;
@@ -33,6 +37,8 @@ export interface TerminalPort {
   readonly command: string;
   /** The program that the shell started for the foreground job, and when. */
   readonly job?: { readonly program: string; readonly startedAt: Millis };
+  /** The shell that the user types into, which after `su` or `ssh` is not the login shell. */
+  readonly shell?: ShellPort;
   close(): void;
 }
 

@@ -13,6 +13,7 @@ import type { HistoryEntry } from '../world/history';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import type { ExamResult, Hint, Language } from './ports';
+import type { Download, Transfer, Upload } from './terminals/transfer-types';
 import type { BranchName, PublicView, Speed, ViewDiff } from './views/view';
 
 /**
@@ -33,6 +34,10 @@ export interface Requests {
   };
   'terminal.open': { params: { terminal: number; machine: string; columns: number; rows: number }; answer: null };
   'terminal.close': { params: { terminal: number }; answer: null };
+  /** Puts a file into the directory of a terminal's shell. */
+  'file.upload': { params: { terminal: number; file: Upload }; answer: Transfer };
+  /** Reads a file, or lists a directory, as a terminal's shell would. */
+  'file.download': { params: { terminal: number; path: string }; answer: Download };
   speed: { params: { speed: Speed }; answer: null };
   /** Handles the next event and pauses. */
   step: { params: null; answer: null };
@@ -219,6 +224,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'start',
   'terminal.open',
   'terminal.close',
+  'file.download',
   'lab.text',
   'lab.recall',
   'lab.files',

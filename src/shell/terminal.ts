@@ -108,6 +108,14 @@ export class TerminalSession {
     return record && { program: (leader.argv[0] ?? '').replace(/^.*\//, ''), startedAt: record.startedAt };
   }
 
+  /** The innermost interactive shell: after `su` or `ssh`, the one that they started. */
+  get shell(): RunningProcess | undefined {
+    return [...this.#table.processes].findLast(
+      ({ onHangUp, tty, stopped, ending }) =>
+        onHangUp && !stopped && !ending && tty instanceof DeviceTty && tty.device === this.device,
+    );
+  }
+
   #foreground(): RunningProcess[] {
     const group = this.device.foreground;
     return [...this.#table.processes].filter((process) => process.group === group && process !== this.#shell);

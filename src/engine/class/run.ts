@@ -17,6 +17,7 @@ const action = z.discriminatedUnion('kind', [
   z.object({ kind: kind('size'), terminal, columns: cells, rows: cells }),
   z.object({ kind: kind('hold'), terminal, characters: count }),
   z.object({ kind: kind('release'), terminal }),
+  z.object({ kind: kind('upload'), terminal, name: z.string(), content: z.base64(), replace: z.boolean() }),
   z.object({ kind: kind('fault'), request: faultSchema }),
   z.object({ kind: kind('reached'), lab: z.string(), goals: z.readonly(z.array(z.string())) }),
   z.object({ kind: kind('answer'), goal: z.string(), text: z.string() }),

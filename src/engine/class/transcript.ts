@@ -16,11 +16,14 @@ export interface Step {
 
 const STEPS_MAX = 2_000;
 
+const uploadText = ({ name }: { readonly name: string }) => `# upload ${name}`;
+
 /** Collects the command lines that shells run during a replay, after editing and completion. */
 export class Transcript implements ReplayObserver {
   readonly steps: Step[] = [];
   readonly startedAt: Millis;
   readonly #onStep: (step: Step, world: World) => void;
+  readonly #machines = new Map<number, string>();
   #lastSeen: number;
 
   constructor(start: World, onStep: (step: Step, world: World) => void = () => {}) {
@@ -40,6 +43,8 @@ export class Transcript implements ReplayObserver {
 
   onAction(action: InputAction, world: World): void {
     if (action.kind === 'fault') this.#add(null, faultLabel(action.request), world);
+    if (action.kind === 'open') this.#machines.set(action.terminal, action.machine);
+    if (action.kind === 'upload') this.#add(this.#machines.get(action.terminal) ?? null, uploadText(action), world);
   }
 
   #add(machine: string | null, text: string, world: World): void {
@@ -61,6 +66,8 @@ export function typedSteps(run: Run): Step[] {
     if (deed.kind === 'open') terminals.set(deed.terminal, { machine: deed.machine, line: [] });
     if (deed.kind === 'fault') steps.push({ time, machine: null, text: faultLabel(deed.request) });
     if (deed.kind === 'answer') steps.push({ time, machine: 'lab', text: `answer ${deed.goal} ${deed.text}` });
+    if (deed.kind === 'upload')
+      steps.push({ time, machine: terminals.get(deed.terminal)?.machine ?? null, text: uploadText(deed) });
     const terminal = deed.kind === 'keys' && terminals.get(deed.terminal);
     if (!terminal) continue;
     for (const [key, sequence] of deed.data.matchAll(KEYS)) {

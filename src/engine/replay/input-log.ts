@@ -6,6 +6,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Language, SimulationPort, TerminalEvents, TerminalPort } from '../ports';
 import type { FaultRequest } from '../protocol';
+import type { Upload } from '../terminals/transfer-types';
 import { type Cue, TerminalMonitor } from './cues';
 
 /**
@@ -29,6 +30,8 @@ export type InputAction =
   | { readonly kind: 'release'; readonly terminal: number }
   /** A page load in the browser panel; null stops the current one. */
   | { readonly kind: 'visit'; readonly visit: Visit | null }
+  /** A file from the user's computer, for the directory of that terminal's shell. */
+  | ({ readonly kind: 'upload'; readonly terminal: number } & Upload)
   | { readonly kind: 'fault'; readonly request: FaultRequest }
   /** Latched goals that the engine saw met. This is a claim, not input: a replay checks it. */
   | { readonly kind: 'reached'; readonly lab: string; readonly goals: readonly string[] }
@@ -165,6 +168,9 @@ export class InputLog {
       },
       get command() {
         return port.command;
+      },
+      get shell() {
+        return port.shell;
       },
       input(data) {
         write({ kind: 'keys', terminal, data });

@@ -133,7 +133,7 @@ export class Player {
     const { runtime } = this.simulation;
     if (action.kind === 'open') return this.#open(action);
     if (action.kind === 'reached') return this.#checkClaim(action.goals);
-    if (action.kind === 'keys') await this.#reopenIfClosed(action.terminal);
+    if (action.kind === 'keys' || action.kind === 'upload') await this.#reopenIfClosed(action.terminal);
     this.#announce(action);
     if ('terminal' in action) return this.#sendToTerminal(action);
     this.log.write(action);
@@ -175,7 +175,7 @@ export class Player {
     if (isPending()) this.isInStep = false;
   }
 
-  #sendToTerminal(action: Exclude<Extract<InputAction, { terminal: number }>, OpenAction>): void {
+  #sendToTerminal(action: Exclude<Extract<InputAction, { terminal: number }>, OpenAction>): void | Promise<void> {
     const terminal = this.#terminals.get(action.terminal);
     if (!terminal) throw new ReplayError(`terminal ${action.terminal} was never opened`);
     switch (action.kind) {
@@ -183,6 +183,8 @@ export class Player {
         if (isTerminalLocked(this.#world, terminal.opening.machine)) throw new LockedError('host');
         terminal.port.input(action.data);
         break;
+      case 'upload':
+        return this.#upload(terminal, action);
       case 'size':
         terminal.opening = { ...terminal.opening, columns: action.columns, rows: action.rows };
         terminal.port.resize(action.columns, action.rows);
@@ -193,6 +195,16 @@ export class Player {
       case 'close':
         terminal.port.close();
     }
+  }
+
+  async #upload({ port }: Terminal, action: Extract<InputAction, { kind: 'upload' }>): Promise<void> {
+    const { upload } = await import('../terminals/transfers');
+    const { problem } = upload(this.simulation.runtime, port.shell, action, () =>
+      this.log.write({ ...action, terminal: port.number }),
+    );
+    if (problem === 'locked') throw new LockedError('host');
+    // Only uploads that succeeded are logged.
+    if (problem !== null) this.isInStep = false;
   }
 
   /** A reboot or a fence may now come later than it did, and end a terminal that the user opened after it. */

@@ -1,10 +1,15 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { toBase64 } from '../../lab/format/files';
+import { look } from '../../machine/files';
+import { momentOf, runOf, runSchema } from '../class/run';
+import { typedSteps } from '../class/transcript';
 import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { memoryStore } from '../persistence/stores';
 import type { EngineNotice } from '../protocol';
 import { simulations } from '../simulations';
 import { answerVisit } from '../terminals/page-loads';
+import { answerUpload, download } from '../terminals/transfers';
 import { fakeLabs } from '../testing';
 import { openRun, shareRun } from './shared-run';
 
@@ -99,4 +104,63 @@ test('what the browser does is replayed and undone, also where it is cut short',
   await engine.fault({ kind: 'power', machine: 'node4', action: 'off' });
   expect(await unplugged).toMatchObject({ trouble: 'off' });
   await expectReplay();
+}, 60_000);
+
+const send = (name: string, bytes: Uint8Array, replace = false) =>
+  answerUpload(engine, 1, { name, content: toBase64(bytes), replace });
+const fetched = (path: string) => download(engine.world, engine.terminals.portOf(1)?.shell, path);
+const inodeAt = (machine: string, path: string) => {
+  const found = engine.world.machines[machine];
+  return found && look(found, path);
+};
+const EVERY_BYTE = Uint8Array.from({ length: 600 }, (_, at) => (at * 7) % 256);
+
+test('an upload arrives intact, overwrites only when told to, and is undone and replayed', async () => {
+  await type('cd /tmp');
+  const name = "-a b'$(c) 한글.bin";
+  expect(await send(name, EVERY_BYTE)).toEqual({ machine: 'node1', path: `/tmp/${name}`, problem: null });
+  expect(await send(name, Uint8Array.of(1))).toMatchObject({ problem: 'EEXIST' });
+  await type('cat ./-a* > copy');
+  expect(fetched('copy').bytes).toEqual(EVERY_BYTE);
+  expect(await send(name, Uint8Array.of(1), true)).toMatchObject({ problem: null });
+  expect(fetched(name).bytes).toEqual(Uint8Array.of(1));
+  await expectReplay();
+
+  await engine.undo();
+  await engine.openTerminal(1, 'node1', 80, 24);
+  await type('true');
+  expect(fetched(`/tmp/${name}`).bytes).toEqual(EVERY_BYTE);
+  await expectReplay();
+
+  // A result carries the log in another form.
+  const run = runSchema.parse(JSON.parse(JSON.stringify(runOf(await engine.act(() => engine.timeline.log.moment)))));
+  expect(typedSteps(run).map(({ text }) => text)).toContain(`# upload ${name}`);
+  expect(JSON.stringify(momentOf(run))).toContain(toBase64(EVERY_BYTE));
+}, 60_000);
+
+test('files come and go as the innermost shell, and within the limits', async () => {
+  await type('useradd alice; echo x > /root/private');
+  for (const name of ['', '..', '../up', 'a\nb', 'x'.repeat(256)])
+    expect(await send(name, EVERY_BYTE)).toMatchObject({ problem: 'bad-name' });
+  expect(await send('big', new Uint8Array(2 ** 20 + 1))).toMatchObject({ problem: 'too-large' });
+  expect(fetched('/usr/bin/ls')).toMatchObject({ problem: 'not-regular' });
+  await type('su - alice');
+  expect(await send('constructor', EVERY_BYTE)).toMatchObject({ path: '/home/alice/constructor', problem: null });
+  expect(inodeAt('node1', '/home/alice/constructor')?.uid).toBe(inodeAt('node1', '/home/alice')?.uid);
+  expect(fetched('~').names).toContain('constructor');
+  expect(fetched('/root/private')).toMatchObject({ problem: 'EACCES' });
+  await type('cd /etc');
+  expect(await send('hosts', EVERY_BYTE, true)).toMatchObject({ problem: 'EACCES' });
+  expect(await send('ssh', EVERY_BYTE, true)).toMatchObject({ problem: 'not-regular' });
+  await type('exit');
+  await type('ssh -o StrictHostKeyChecking=no 192.168.122.1');
+  if (engine.terminals.portOf(1)?.shell?.machineName === 'node1') await type('centos');
+  expect(await send('there', EVERY_BYTE)).toEqual({ machine: 'host', path: '/root/there', problem: null });
+  await expectReplay();
+
+  await engine.act(() =>
+    engine.simulation.runtime.transact((world) => void Object.assign(world, { lab: { id: 'x', locked: ['host'] } })),
+  );
+  expect(await send('again', EVERY_BYTE)).toMatchObject({ problem: 'locked' });
+  expect(fetched('there')).toMatchObject({ problem: 'locked' });
 }, 60_000);

@@ -3,7 +3,8 @@ import type { EngineNotice } from '../protocol';
 import { OutputBuffer } from './output';
 
 interface OpenTerminal {
-  readonly port: TerminalPort;
+  /** `number` is its number in the input log. */
+  readonly port: TerminalPort & { readonly number?: number };
   readonly output: OutputBuffer;
 }
 
@@ -70,6 +71,10 @@ export class Terminals {
     if (!entry) return;
     if (data.includes(INTERRUPT)) entry.output.discard();
     entry.port.input(data);
+  }
+
+  portOf(terminal: number): OpenTerminal['port'] | undefined {
+    return this.#open.get(terminal)?.port;
   }
 
   resize(terminal: number, columns: number, rows: number): void {

@@ -1,9 +1,10 @@
-import { lazy, type MouseEvent, Suspense, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, lazy, type MouseEvent, Suspense, useEffect, useRef, useState } from 'react';
 import type { Offer } from '../../../shell/tty';
 import { useMessages } from '../../messages';
 import { act } from '../state/actions';
 import { useLocked } from '../state/locks';
 import { useSession } from '../state/session';
+import { useTransfer } from '../transfer/state';
 import { LockedNote } from '../ui/LockedNote';
 import { terminalOf } from './pool';
 
@@ -11,6 +12,7 @@ const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu'
 const TouchKeys = lazy(async () => ({ default: (await import('./TouchKeys')).TouchKeys }));
 const PasteDialog = lazy(async () => ({ default: (await import('./PasteDialog')).PasteDialog }));
 const FenceNotice = lazy(() => import('../../student/topology/FenceNotice'));
+const TransferView = lazy(() => import('../transfer/TransferView'));
 
 const touchScreen = matchMedia('(pointer: coarse)');
 
@@ -33,6 +35,7 @@ function Terminal({ machine, visible }: Props) {
   const [pasting, setPasting] = useState<string | null>(null);
   const [offer, setOffer] = useState<Offer | null>(null);
   const [menu, setMenu] = useState<{ x: number; y: number } | null>(null);
+  const isTransferring = useTransfer(({ shown }) => shown?.machine === machine);
 
   useEffect(() => {
     const element = panel.current;
@@ -55,6 +58,14 @@ function Terminal({ machine, visible }: Props) {
     event.preventDefault();
     setMenu({ x: event.clientX, y: event.clientY });
   };
+  // xterm would send Shift+F10 to the shell.
+  const openMenuByKey = (event: KeyboardEvent) => {
+    if (event.key !== 'ContextMenu' && !(event.key === 'F10' && event.shiftKey)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const { left, top } = event.currentTarget.getBoundingClientRect();
+    setMenu({ x: left + 24, y: top + 24 });
+  };
   const finishPaste = (text: string | null) => {
     setPasting(null);
     if (text !== null) terminalOf(machine).xterm.paste(text);
@@ -63,7 +74,7 @@ function Terminal({ machine, visible }: Props) {
 
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the menu repeats what keys do
-    <div className="terminal-panel" data-machine={machine} onContextMenu={openMenu}>
+    <div className="terminal-panel" data-machine={machine} onContextMenu={openMenu} onKeyDownCapture={openMenuByKey}>
       <div className="terminal-slot" ref={panel} />
       {power !== undefined && power !== 'running' && (
         <div className="terminal-notice" role="status">
@@ -90,6 +101,7 @@ function Terminal({ machine, visible }: Props) {
         {visible && touchScreen.matches && <TouchKeys machine={machine} />}
         {menu && <TerminalMenu machine={machine} at={menu} close={() => setMenu(null)} />}
         {pasting !== null && <PasteDialog text={pasting} onClose={finishPaste} />}
+        {isTransferring && <TransferView />}
       </Suspense>
     </div>
   );

@@ -1,4 +1,5 @@
 import { useMessages } from '../../messages';
+import { transferMessages } from '../../shared/transfer/messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import './palette.css';
 
@@ -20,6 +21,7 @@ export default function ShortcutList({ close }: { close: () => void }) {
     ['Ctrl+C', t.interrupt],
     ['Ctrl+Shift+C', t.copy],
     ['Ctrl+V · Shift+Insert', t.paste],
+    ['Shift+F10', useMessages(transferMessages).menuKey],
   ];
   return (
     <Dialog title={t.title} close={close}>
