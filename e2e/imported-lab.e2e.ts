@@ -8,6 +8,7 @@ import { zipSync } from 'fflate';
 import type { LabFiles } from '../src/lab/format/files';
 import { packLink, packZip } from '../src/lab/format/pack';
 import { readFolder } from '../tools/build/labs';
+import { drop } from './drop';
 import { Student } from './student';
 
 const SMALL = resolve('content/templates/small');
@@ -15,14 +16,6 @@ const small = readFolder(SMALL);
 const timed = readFolder('content/templates/test');
 
 const openLabLink = (page: Page, files: LabFiles) => page.goto(`./#${packLink(files)}`);
-
-/** Drops a file or folder on the page, as from a file manager. */
-async function drop(page: Page, path: string): Promise<void> {
-  const session = await page.context().newCDPSession(page);
-  const data = { items: [], files: [path], dragOperationsMask: 1 };
-  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await session.send('Input.dispatchDragEvent', { type, x: 600, y: 300, data });
-}
 
 async function expectAccessible(page: Page, part: string): Promise<void> {
   expect((await new AxeBuilder({ page }).include(part).analyze()).violations).toEqual([]);

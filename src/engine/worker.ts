@@ -22,6 +22,12 @@ if (self.name === 'checker') {
 } else if (self.name === 'stress') {
   // Runs scenarios of the stress test, without the store.
   self.onmessage = async ({ data }) => self.postMessage(await (await import('./stress/worker')).answerStress(data));
+} else if (self.name === 'incident') {
+  // Holds a real cluster's report, without the store.
+  self.onmessage = ({ data }) =>
+    import('./incident/worker')
+      .then(({ serveIncident }) => serveIncident(data, (message) => self.postMessage(message)))
+      .catch(reportError);
 } else if (self.name === 'quorate' || self.name === 'demo') {
   // The store opens while the engine downloads. Messages from the page wait for both.
   // The home page's demo must neither read nor overwrite the user's work.

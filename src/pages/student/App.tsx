@@ -1,5 +1,6 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
 import { Trouble } from './bar/Trouble';
+import { DropTarget } from './drop/DropTarget';
 import { ImportedLabs } from './lab/ImportedLabs';
 import { usePage } from './pages';
 import { installShortcuts, type ShortcutHandlers } from './palette/shortcuts';
@@ -36,6 +37,7 @@ export function App() {
         {dialog === 'keys' && <ShortcutList close={close} />}
       </Suspense>
       <ImportedLabs />
+      <DropTarget />
       <Trouble />
     </>
   );

@@ -11,6 +11,10 @@ interface Page {
 export const PAGES = {
   home: { title: { ko: '홈', en: 'Home' }, Content: lazy(() => import('./home/HomePage')) },
   catalogue: { title: { ko: '과정', en: 'Course' }, Content: lazy(() => import('./catalogue/CataloguePage')) },
+  incident: {
+    title: { ko: '내 장애 열기', en: 'Open your own incident' },
+    Content: lazy(() => import('./incident/IncidentPage')),
+  },
   instructors: {
     title: { ko: '강사용', en: 'For instructors' },
     Content: lazy(() => import('./site/InstructorsPage')),

@@ -19,10 +19,12 @@ export async function entryFiles(entries: readonly (FileSystemEntry | File | nul
 }
 
 /** Lists the dropped files, descending into folders. Rejects with LabError. */
-export async function listDroppedFiles(entries: readonly (FileSystemEntry | File | null)[]): Promise<PathAndFile[]> {
+export async function listDroppedFiles(
+  entries: readonly (FileSystemEntry | File | null)[],
+  // Enforces the limits while walking, in case the user dropped a huge folder.
+  count = tally(),
+): Promise<PathAndFile[]> {
   const found: PathAndFile[] = [];
-  // Enforce the limits while walking, in case the user dropped a huge folder.
-  const count = tally();
   const visit = async (entry: FileSystemEntry): Promise<void> => {
     if (isLitter(entry.name)) return;
     const path = entry.fullPath.slice(1);

@@ -21,17 +21,17 @@ export function importWorld(): void {
   const input = document.createElement('input');
   input.type = 'file';
   input.accept = '.json,.gz,application/json,application/gzip';
-  input.onchange = async () => {
-    const file = input.files?.[0];
-    if (!file) return;
-    const bytes = new Uint8Array(await file.arrayBuffer());
-    const answer = await engine().ask('import', { bytes }).catch(showError);
-    if (!answer || answer.error === null) return;
-    useSession.setState({
-      trouble: { kind: 'import', defect: answer.defect, message: answer.error, detail: file.name },
-    });
-  };
+  input.onchange = () => input.files?.[0] && openWorldFile(input.files[0]);
   input.click();
+}
+
+export async function openWorldFile(file: File): Promise<void> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const answer = await engine().ask('import', { bytes }).catch(showError);
+  if (!answer || answer.error === null) return;
+  useSession.setState({
+    trouble: { kind: 'import', defect: answer.defect, message: answer.error, detail: file.name },
+  });
 }
 
 /** Downloads the unreadable saved data unchanged, so that it can be recovered by hand. */

@@ -1,48 +1,18 @@
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { Dialog } from '../../shared/ui/Dialog';
-import { showWorkspace } from '../pages';
 import { isImported, useImportState } from './import-state';
 import { labMessages } from './messages';
 import { reportStoppedLab, stopLab, watchEngine } from './watchdog';
 import './lab.css';
 
-/** Opens labs that are dropped on the page. Returns whether files are being dragged over it. */
-function useDrop(): boolean {
-  const [isOver, setOver] = useState(false);
-  useEffect(() => {
-    const listening = new AbortController();
-    const on = (type: 'dragover' | 'dragleave' | 'drop', handle: (event: DragEvent, transfer: DataTransfer) => void) =>
-      window.addEventListener(
-        type,
-        (event) => {
-          if (!event.dataTransfer?.types.includes('Files')) return;
-          event.preventDefault();
-          handle(event, event.dataTransfer);
-        },
-        { signal: listening.signal, capture: true },
-      );
-    on('dragover', () => setOver(true));
-    on('dragleave', ({ relatedTarget }) => setOver(relatedTarget !== null));
-    on('drop', (_, { items }) => {
-      setOver(false);
-      showWorkspace();
-      const entries = [...items].map((item) => item.webkitGetAsEntry() ?? item.getAsFile());
-      import('./import-lab').then(({ openDropped }) => openDropped(entries), showError);
-    });
-    return () => listening.abort();
-  }, []);
-  return isOver;
-}
-
-/** Handles imported labs: accepts drops, restores stored labs and reports problems. */
+/** Handles imported labs: restores stored labs and reports problems. */
 export function ImportedLabs() {
   const t = useMessages(labMessages);
   const translate = useTranslate();
-  const isOver = useDrop();
   const { isOpening, problems, stall } = useImportState();
   const unknown = useSession(({ view }) => view.unknownLab);
   const setupProgress = useSession((session) => session.setupProgress);
@@ -63,7 +33,6 @@ export function ImportedLabs() {
   }, [unknown]);
 
   const close = () => useImportState.setState({ problems: [], stall: null });
-  if (isOver) return <p className="lab-overlay">{t.drop}</p>;
   if (stall === 'stopped')
     return (
       <Dialog title={t.stopped} close={close}>

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { Translated } from '../../../engine/ports';
-import { ListIcon, SearchIcon } from '../../shared/ui/icons';
+import { BoltIcon, ListIcon, SearchIcon } from '../../shared/ui/icons';
 
 /** An entry of the Practice page that leads to a feature with its own address. Ctrl+K finds it too. */
 interface Activity {
@@ -29,5 +29,14 @@ export const ACTIVITIES: readonly Activity[] = [
       en: 'Build a cluster and its shared storage in three hours, without hints. It is graded by topic, after a restart.',
     },
     Icon: ListIcon,
+  },
+  {
+    href: '#incident',
+    title: { ko: '내 장애 열기', en: 'Open your own incident' },
+    text: {
+      ko: '실제 클러스터의 보고서, pe-input, cib.xml을 열어 무엇이 실패했고 누가 왜 펜싱되었는지 봅니다.',
+      en: 'Open a real cluster’s report, pe-input or cib.xml, and see what failed and who was fenced and why.',
+    },
+    Icon: BoltIcon,
   },
 ];

@@ -1,0 +1,105 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Page, test } from '@playwright/test';
+import { drop } from './drop';
+import { Student } from './student';
+
+const REAL_REPORT = '../shared/oracle/troubles/reports/failed-stop/failed-stop.tar.bz2';
+const TOP_BAR = { x: 600, y: 12 };
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+async function expectAccessible(page: Page, part: string): Promise<void> {
+  expect((await new AxeBuilder({ page }).include(part).analyze()).violations).toEqual([]);
+}
+
+async function dropOnTerminal(page: Page, path: string): Promise<void> {
+  const box = await page.locator('.terminal-panel[data-machine="node1"]').boundingBox();
+  await drop(page, path, { x: (box?.x ?? 0) + 100, y: (box?.y ?? 0) + 100 });
+}
+
+test('files leave and enter a terminal, and the simulator’s report opens as an incident', async ({ page }, info) => {
+  const student = new Student(page);
+  await student.open('en', { address: './#cluster=pair' });
+  await expect(page.locator('.card[data-state="member"]')).toHaveCount(2);
+  await student.focusTerminal('node1');
+  await student.type(
+    "ssh-keygen -qN '' -f .ssh/id_rsa; cp .ssh/{id_rsa.pub,authorized_keys}; echo StrictHostKeyChecking no >.ssh/config",
+    'node1',
+  );
+  await student.type(
+    `from=$(date '+%F %T'); sleep 15; logger '<img src=x onerror=alert(1)> password=hunter22'; pcs stonith fence node2 --off; sleep 30; pcs cluster report --from "$from" r; mv r.tar.* report.tar; cp "$(ls -t /var/lib/pacemaker/pengine/*.bz2 | head -1)" input.bz2`,
+    'node1',
+  );
+  const save = async (name: string) => {
+    await page.keyboard.press('Shift+F10');
+    await page.getByRole('menuitem', { name: 'Download a file…' }).click();
+    const file = page.getByRole('dialog').getByRole('button', { name });
+    await file.waitFor();
+    await expectAccessible(page, 'dialog');
+    const [download] = await Promise.all([page.waitForEvent('download'), file.click()]);
+    await download.saveAs(info.outputPath(name));
+    return info.outputPath(name);
+  };
+  const [report, input] = [await save('report.tar'), await save('input.bz2')];
+
+  await student.type('cd /tmp', 'node1');
+  await dropOnTerminal(page, input);
+  await expect(page.locator('.transfer-notice')).toContainText('Uploaded node1:/tmp/input.bz2');
+  expect(await student.type('cmp input.bz2 ~/input.bz2 && crm_simulate -x input.bz2', 'node1')).toContain('Node List');
+  writeFileSync(input, 'other');
+  await page.keyboard.press('Shift+F10');
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByRole('menuitem', { name: 'Upload a file…' }).click(),
+  ]);
+  await chooser.setFiles(input);
+  await page.getByRole('button', { name: 'Replace', exact: true }).click();
+  await expect(page.locator('.transfer-notice')).toBeVisible();
+
+  await drop(page, report, TOP_BAR);
+  await expect(page.locator('.incident-summary')).toContainText('node2 was fenced because that was requested');
+  await page.getByRole('searchbox').fill('onerror');
+  await expect(page.locator('.incident-lines li')).toHaveText([/<img src=x onerror=alert\(1\)> password=\*{4}$/]);
+  await expectAccessible(page, '.incident');
+
+  writeFileSync(report, readFileSync(report).subarray(0, 2000));
+  await drop(page, report);
+  await expect(page.getByRole('alert')).toContainText('report.tar is damaged');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.incident-summary')).toContainText('node2 was fenced');
+
+  await page.goto('./');
+  await student.focusTerminal('node1');
+  expect(await student.type('cat /tmp/input.bz2; echo', 'node1')).toContain('other');
+});
+
+test('a real report tells why node2 was fenced, in Korean', async ({ page }) => {
+  test.skip(!existsSync(REAL_REPORT), 'the recordings are not in ../shared');
+  await page.addInitScript(() =>
+    localStorage.setItem('quorate.settings', JSON.stringify({ state: { language: 'ko' }, version: 1 })),
+  );
+  const sent: string[] = [];
+  page.on('request', (request) => request.method() !== 'GET' && sent.push(request.url()));
+  await page.goto('./#practice');
+  await page.getByRole('link', { name: /내 장애 열기/ }).click();
+  await page.getByRole('button', { name: '파일 선택' }).waitFor();
+  await expectAccessible(page, 'main');
+  await page.locator('input[type=file]').setInputFiles(REAL_REPORT);
+  await expect(page.locator('.incident-summary')).toContainText(
+    'node2 노드는 ledger 리소스의 stop 작업이 제한 시간(10초)을 초과했기 때문에 펜싱되었습니다.',
+  );
+  await expect(page.locator('.incident .card[data-machine="node2"]')).toHaveAttribute('data-state', 'unclean');
+  await expect(page.locator('.incident-lines li', { hasText: 'Timed Out after 10s' })).toBeInViewport();
+  await expectAccessible(page, '.incident');
+
+  await page.getByRole('button', { name: '이전 입력' }).click();
+  await page.getByRole('button', { name: '이유: front' }).click();
+  await expect(page.locator('.why-scores')).toContainText('location-books-node3.example.com-50');
+  await page.getByRole('button', { name: /10s → 60s/ }).click();
+  await expect(page.getByRole('combobox', { name: '스케줄러 입력' })).toHaveAttribute('title', /pe-input-7/);
+  await expect(
+    page.locator('.incident-lines li', { hasText: 'saving inputs in' }).filter({ hasText: 'input-7' }),
+  ).toBeInViewport();
+  expect(sent).toEqual([]);
+});

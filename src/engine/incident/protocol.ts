@@ -1,0 +1,31 @@
+/** The messages between the page and the worker that holds one incident. */
+
+import type { Phase, Story } from '../../lab/incident/incident';
+import type { LogQuery, LogWindow } from '../../lab/incident/logs/search';
+import type { ResourceExplanation } from '../../pacemaker/explain/index';
+import type { Translated } from '../ports';
+import type { PublicView } from '../views/view';
+
+export interface ChosenFile {
+  readonly path: string;
+  readonly file: File;
+}
+
+export interface IncidentRequests {
+  /** The first request. */
+  open: { params: readonly ChosenFile[]; answer: { story: Story } | { refusal: Translated } };
+  view: { params: { step: number }; answer: PublicView | null };
+  explain: { params: { step: number; resource: string }; answer: { explanation: ResourceExplanation | null } | null };
+  log: { params: LogQuery; answer: LogWindow };
+}
+
+export type ToIncident = {
+  [N in keyof IncidentRequests]: { id: number; request: N; params: IncidentRequests[N]['params'] };
+}[keyof IncidentRequests];
+
+export interface Progress {
+  readonly phase: Phase;
+  readonly percent: number;
+}
+
+export type FromIncident = { readonly answerTo: number; readonly answer: unknown } | { readonly progress: Progress };

@@ -1,0 +1,50 @@
+import { type Incident, openIncident } from '../../lab/incident/incident';
+import { searchLog } from '../../lab/incident/logs/search';
+import { checkGivenSize, IncidentError } from '../../lab/incident/problems';
+import { explainResult } from '../../pacemaker/explain/index';
+import type { ChosenFile, FromIncident, IncidentRequests, ToIncident } from './protocol';
+import { stepView } from './view';
+
+type Send = (message: FromIncident) => void;
+
+let incident: Incident | undefined;
+
+export async function serveIncident(message: ToIncident, send: Send): Promise<void> {
+  send({ answerTo: message.id, answer: await answer(message, send) });
+}
+
+function answer({ request, params }: ToIncident, send: Send): unknown {
+  if (request === 'open') return open(params, send);
+  if (request === 'log') return searchLog(incident?.log ?? [], params);
+  const result = incident?.resultAt(params.step);
+  if (!incident || !result) return null;
+  if (request === 'explain') return { explanation: explainResult(result, params.resource) };
+  return stepView(
+    result,
+    incident.story.events.filter(({ step }) => step <= params.step),
+  );
+}
+
+async function open(chosen: readonly ChosenFile[], send: Send): Promise<IncidentRequests['open']['answer']> {
+  try {
+    checkGivenSize(chosen.map(({ file }) => file.size));
+    const files = await Promise.all(chosen.map(read));
+    let last = '';
+    incident = openIncident(files, (phase, fraction) => {
+      const percent = Math.floor(fraction * 100);
+      if (last !== `${phase}${percent}`) send({ progress: { phase, percent } });
+      last = `${phase}${percent}`;
+    });
+    return { story: incident.story };
+  } catch (error) {
+    if (error instanceof IncidentError) return { refusal: error.text };
+    throw error;
+  }
+}
+
+async function read({ path, file }: ChosenFile) {
+  const content = await file.arrayBuffer().catch(() => {
+    throw new IncidentError('damaged', path);
+  });
+  return { path, bytes: new Uint8Array(content), time: file.lastModified, isFromArchive: path.includes('/') };
+}

@@ -1,0 +1,45 @@
+import type { ChosenFile } from '../../../engine/incident/protocol';
+import { listDroppedFiles } from '../../shared/files/dropped-files';
+import { openWorldFile } from '../../shared/state/world-files';
+import { navigate, showWorkspace, usePage } from '../pages';
+import { kindOf } from './kind';
+
+interface Drop {
+  readonly entries: readonly (FileSystemEntry | File | null)[];
+  /** The same items, without looking into folders. */
+  readonly files: readonly File[];
+  /** The machine on whose terminal they were dropped. */
+  readonly machine: string | undefined;
+}
+
+/** A folder with more is neither a lab nor a report, and takes long to list. */
+const FILES_MAX = 20_000;
+
+async function listed({ entries, files }: Drop): Promise<ChosenFile[]> {
+  const hasFolder = entries.some((entry) => entry && 'isDirectory' in entry && entry.isDirectory);
+  if (!hasFolder) return files.map((file) => ({ path: file.name, file }));
+  let count = 0;
+  const found = await listDroppedFiles(entries, () => {
+    if (++count > FILES_MAX) throw new RangeError();
+  }).catch(() => []);
+  return found.map(([path, file]) => ({ path, file }));
+}
+
+/** Opens dropped files as what they are, or uploads them. A lab is of no use on a machine, so it opens anywhere. */
+export async function openDrop(drop: Drop): Promise<void> {
+  const files = await listed(drop);
+  const kind = (await kindOf(files)) ?? (usePage.getState().page === 'incident' ? 'incident' : null);
+  const openIncident = async () => {
+    navigate('#incident');
+    await (await import('../incident/session')).openFiles(files);
+  };
+  if (drop.machine && kind !== 'lab') {
+    const { uploadFiles } = await import('../../shared/transfer/upload');
+    return uploadFiles(drop.machine, drop.files, kind === 'incident' ? openIncident : undefined);
+  }
+  if (kind === 'incident') return openIncident();
+  showWorkspace();
+  if (kind === 'world' && files[0]) return openWorldFile(files[0].file);
+  // The lab reader says best what is wrong with anything else.
+  await (await import('../lab/import-lab')).openDropped(drop.entries);
+}

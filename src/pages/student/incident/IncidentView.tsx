@@ -1,0 +1,63 @@
+import type { Story } from '../../../lab/incident/incident';
+import { dateText, zoneText } from '../../../lab/incident/time-text';
+import { useMessages, useTranslate } from '../../messages';
+import { ChooseButton } from './ChooseButton';
+import { LogPanel } from './LogPanel';
+import { incidentMessages } from './messages';
+import { StepPanel } from './StepPanel';
+import { StoryPanel } from './StoryPanel';
+import { closeIncident } from './session';
+
+/** The summary, and below it the story, the chosen step and the logs. */
+export function IncidentView({ story, name }: { story: Story; name: string }) {
+  const t = useMessages(incidentMessages);
+  const translate = useTranslate();
+  const { cluster, version, steps, zone, summary, notices } = story;
+  const dates = new Set([steps[0], steps.at(-1)].map((step) => dateText(step?.time ?? 0, zone)));
+  const facts = [
+    cluster,
+    version && `Pacemaker ${version}`,
+    [...dates].join(' – '),
+    t.about(steps.length, zoneText(zone)),
+  ];
+  // These two change what the decisions mean, so they are never folded away.
+  const urgent = notices.filter(({ kind }) => kind === 'newer' || kind === 'no-status');
+  const others = notices.filter((notice) => !urgent.includes(notice));
+  return (
+    <div className="incident">
+      <div className="incident-head">
+        <h1>{name}</h1>
+        <p>{facts.filter(Boolean).join(' · ')}</p>
+        <ChooseButton label={t.another} />
+        <button type="button" className="button" onClick={closeIncident}>
+          {t.close}
+        </button>
+      </div>
+      <section className={`incident-summary ${summary.turningPoint ? 'is-trouble' : ''}`} aria-label={t.summary}>
+        {summary.headline.map((text) => (
+          <p key={text.en}>{translate(text)}</p>
+        ))}
+      </section>
+      {notices.length > 0 && (
+        <div className="incident-notices" role="note">
+          {urgent.map(({ text }) => (
+            <p key={text.en}>{translate(text)}</p>
+          ))}
+          {others.length > 0 && (
+            <details open={others.length === 1}>
+              <summary hidden={others.length === 1}>{t.notices(others.length)}</summary>
+              {others.map(({ text }) => (
+                <p key={text.en}>{translate(text)}</p>
+              ))}
+            </details>
+          )}
+        </div>
+      )}
+      <div className="incident-panels">
+        <StoryPanel story={story} />
+        <StepPanel story={story} />
+        <LogPanel story={story} />
+      </div>
+    </div>
+  );
+}
