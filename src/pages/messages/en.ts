@@ -105,7 +105,7 @@ export const en = {
     choose: 'Choose a lab',
     started: 'In progress',
     unknown: (id: string) =>
-      `This world belongs to the lab “${id}”, which isn’t here. You can go on, but nothing is graded.`,
+      `The lab “${id}” is not available here. You can keep using its machines, but nothing is graded.`,
     doneMark: 'done',
     met: 'met',
     unmet: 'not yet',

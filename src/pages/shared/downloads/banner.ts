@@ -30,7 +30,10 @@ export function showDownloadBanner(): void {
       banner.dataset.state = kind;
       banner.replaceChildren(messages[kind], ...(kind === 'outdated' ? [reloadButton(messages.reload)] : []));
     }
-    if (!banner.isConnected) document.body.append(banner);
+    if (banner.isConnected) return;
+    // index.html shows a note of its own if a script of the first load fails.
+    document.querySelector('.download-banner')?.remove();
+    document.body.append(banner);
   };
 
   const checkVersion = async (state: DownloadState) => {

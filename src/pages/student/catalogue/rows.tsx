@@ -6,6 +6,8 @@ import type { Entry } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { useProgress } from '../course/progress';
 import { completion } from '../course/statistics';
+import { isImported } from '../lab/import-state';
+import { ACTIVITIES } from '../practice/activities';
 import { catalogueMessages } from './messages';
 
 interface RowProps {
@@ -61,7 +63,7 @@ export function ChapterRow({ entry }: { entry: Entry }) {
       title={translate(entry.title)}
       minutes={entry.minutes}
       difficulty={entry.difficulty}
-      status={done === 0 ? null : done === of ? t.chapterDone : t.questions(done, of)}
+      status={done === 0 ? null : done === of ? t.done : t.questions(done, of)}
       isDone={done === of}
     />
   );
@@ -70,7 +72,9 @@ export function ChapterRow({ entry }: { entry: Entry }) {
 export function LabRow({ lab, mark }: { lab: LabSummary; mark: Mark | undefined }) {
   const t = useMessages(catalogueMessages);
   const translate = useTranslate();
-  const completed = mark?.challenge ? t.challengeDone : t.guidedDone;
+  // An exam or an instructor's lab need not have a guided mode.
+  const mayBeUnguided = isImported(lab.id) || ACTIVITIES.some(({ href }) => href === `#lab=${lab.id}`);
+  const completed = mark?.challenge ? t.challengeDone : mayBeUnguided ? t.done : t.guidedDone;
   return (
     <Row
       kind="lab"

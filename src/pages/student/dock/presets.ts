@@ -62,6 +62,8 @@ function watched(name: LayoutName, model: Model): { model: Model } {
     const before = front;
     front = frontOf(model);
     if (front === before || action.type === Actions.MOVE_NODE) return;
+    // A panel that is opened while reading, such as the faults, must not rearrange the screen.
+    if (name === 'reading' && front !== 'lab' && model.getNodeById('course')) return;
     const wanted = layoutFor(useSettings.getState().preset, model);
     if (wanted !== name) switchTo(wanted);
   });

@@ -17,7 +17,7 @@ export const ACTIVITIES: readonly Activity[] = [
     title: { ko: '문제 해결', en: 'Troubleshoot' },
     text: {
       ko: '티켓을 받고, 고장 난 클러스터에서 원인을 찾아 고칩니다. 매번 다른 클러스터와 원인이 나옵니다.',
-      en: 'Get a ticket, then find and repair the cause in a broken cluster. It is another one every time.',
+      en: 'Get a ticket, then find and repair the cause in a broken cluster. Every drill is different.',
     },
     Icon: SearchIcon,
   },
