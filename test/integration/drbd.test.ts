@@ -155,6 +155,12 @@ describe('DRBD', { timeout: 60_000 }, () => {
       pcs resource enable fs; sleep 60; echo kept > /mnt/a; sync`,
     );
     const stale = labOf(simulation.world);
+    // Without its resource file the agent fails every action. A failed notification must not hold up the stop.
+    const unconfigured = labOf(simulation.world);
+    await unconfigured.run('node2', 'pcs node standby; sleep 30; rm /etc/drbd.d/r0.res; pcs node unstandby; sleep 30');
+    expect(await unconfigured.run('node2', 'journalctl | grep -c "Result of notify.*not installed"')).toMatch(/^\d\n/);
+    expect(await unconfigured.run('node1', 'pcs status')).not.toContain('notify');
+
     await run('host', 'virsh destroy node1; sleep 60');
     expect(await run('node2', 'cat /mnt/a')).toBe('kept\n');
 

@@ -305,6 +305,11 @@ function announce(
 function report(world: World, machine: PacemakerMachine, operation: RunningOperation, outcome: OperationOutcome): void {
   const { nodeName } = machine.pacemaker;
   announce(world, machine, operation, outcome);
+  // Pacemaker logs a failed notification and otherwise ignores it.
+  if (operation.operation === 'notify' && outcome.rc !== OCF.ok && outcome.status === STATUS.done) {
+    sendReport(world, machine, operation, { rc: OCF.ok, status: STATUS.done, reason: '' });
+    return;
+  }
   const history = historyOf(machine, operation);
   keepParameters(history, operation, outcome);
   const entries = remember(history, operation, nodeName, outcome).map((entry) => ({
