@@ -5,16 +5,16 @@ title:
   en: The unit also starts outside the cluster
 explanation:
   ko: >-
-    {{b}}에서 httpd 유닛이 enable되어 있어 재부팅하자 스스로 시작했습니다. 클러스터는 서버가 두 노드에서 실행되는 것을 발견했고, multiple-active=stop_only에 따라 모두 중지한 채로 두었습니다.
+    {{b}}의 클러스터를 잠시 중지한 동안 누군가 httpd 유닛을 enable하고 시작했습니다. 클러스터는 서버가 두 노드에서 실행되는 것을 발견했고, multiple-active=block에 따라 그 리소스에서 손을 뗐습니다.
   en: >-
-    The httpd unit is enabled on {{b}}, so it started by itself after a reboot. The cluster found the server active on two nodes
-    and, as multiple-active=stop_only demands, stopped both and left them stopped.
+    While the cluster was stopped on {{b}}, somebody enabled and started the httpd unit there. The cluster then found the server
+    active on two nodes and, as multiple-active=block demands, stopped managing it.
 breaks: [boot]
-change: b# systemctl enable httpd; pcs resource meta {{server}} multiple-active=block
+change: b# pcs resource meta {{server}} multiple-active=block
 incident:
   symptom: degraded
   needs: [quorum, stop, fencing]
-  do: b# pcs cluster stop --force; systemctl start httpd; pcs cluster start
+  do: b# pcs cluster stop --force; systemctl enable --now httpd; pcs cluster start
   log: active on 2 nodes
 clues:
   - look: b# pcs status

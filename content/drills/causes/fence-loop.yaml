@@ -9,6 +9,7 @@ explanation:
     wait_for_all was switched off so that one node could start alone. During a split, the fenced node would boot, have quorum at
     once and fence the survivor, over and over.
 breaks: [quorum, fencing]
+needs: [boot, stop]
 change: a# pcs cluster stop --all; pcs quorum update wait_for_all=0; pcs cluster start --all --wait=120
 latent: true
 clues:

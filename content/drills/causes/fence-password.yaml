@@ -32,4 +32,4 @@ cure:
   - while: resources('fence_virsh password={{password}}').size() > 0
     type: b# for node in {{nodes}}; do pcs stonith update fence-$node password={{newPassword}}; done
 wrong:
-  confirm: b# pcs stonith confirm {{a}} --force
+  confirm: b# pcs stonith confirm {{a}} --force; sleep 90

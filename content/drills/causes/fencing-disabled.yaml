@@ -15,7 +15,7 @@ latent: true
 incident:
   symptom: duplicate
   bases: [pair]
-  needs: [quorum, takeover]
+  needs: [quorum, takeover, stop]
   do: |
     fault# {kind: split, network: heartbeat, island: ["{{b}}"]}
     wait# 40

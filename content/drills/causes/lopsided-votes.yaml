@@ -9,6 +9,7 @@ explanation:
     With quorum_votes 3, {{a}} has three of five votes. Without it the other two nodes lack quorum, and can neither fence it nor
     take over.
 breaks: [quorum]
+needs: [boot, stop]
 change: >-
   a# pcs cluster stop --all; sed -i '/name: {{a}}$/a\        quorum_votes: 3' /etc/corosync/corosync.conf; pcs cluster sync; pcs
   cluster start --all --wait=120

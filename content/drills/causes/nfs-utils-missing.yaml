@@ -17,11 +17,11 @@ incident:
   undo: b# pcs node unstandby {{a}}
   clues:
     - look: b# pcs status
-      shows: "{{server}} start on {{b}}"
+      shows: "{{server}}.*not installed"
   log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing"
 clues:
   - look: b# rpm -q nfs-utils
     shows: not installed
 cure:
   - while: "!('nfs-utils' in machines.{{b}}.packages)"
-    type: b# dnf -y install nfs-utils; pcs resource cleanup
+    type: b# dnf -y install nfs-utils; pcs resource refresh {{server}}

@@ -19,7 +19,7 @@ incident:
   clues:
     - look: client# curl -m 5 http://{{address}}/
       shows: Connection refused
-  log: Cancel|code=killed|cancel
+  log: code=killed|-- .*{{server}}-monitor
 clues:
   - look: b# pcs resource config {{server}} | grep -c monitor
     shows: ^0$

@@ -19,7 +19,7 @@ incident:
   undo: b# pcs node unstandby {{a}}
   clues:
     - look: b# pcs status
-      shows: "{{server}} start on {{b}}.*not installed"
+      shows: "{{server}} start on {{b}}.*[Nn]ot installed"
   log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing"
 clues:
   - look: b# rpm -q httpd

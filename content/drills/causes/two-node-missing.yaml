@@ -9,6 +9,7 @@ explanation:
     two_node was lost when corosync.conf was edited by hand. The majority of two votes is two, so the loss of either node costs
     the other its quorum.
 breaks: [quorum]
+needs: [boot, stop]
 change: >-
   a# pcs cluster stop --all; sed -i /two_node/d /etc/corosync/corosync.conf; pcs cluster sync; pcs cluster start --all --wait=120
 latent: true

@@ -25,6 +25,7 @@ export const causeSchema = z.strictObject({
   title: translated,
   explanation: translated,
   breaks: abilities,
+  needs: abilities,
   change: z.optional(text),
   /** The change alone leaves a cluster that looks healthy and fails the exam. */
   latent: z.optional(z.boolean()),

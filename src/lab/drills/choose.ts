@@ -57,6 +57,10 @@ export function formsOf(cause: Cause, seed: number): Drill[] {
 /** A latent cause may join a drill if it neither changes the incident nor hides or shares another cause's failure. */
 function canJoin({ base, causes, hasIncident }: Drill, next: Cause): boolean {
   if (!next.latent || !next.bases.includes(base) || causes.includes(next)) return false;
-  const taken = [...causes.flatMap(({ breaks = [] }) => breaks), ...((hasIncident && causes[0].incident?.needs) || [])];
-  return !next.breaks?.some((ability) => taken.includes(ability));
+  const overlap = (some: Cause['breaks'] = [], others: Cause['breaks'] = []) =>
+    some.some((each) => others.includes(each));
+  if (hasIncident && overlap(next.breaks, causes[0].incident?.needs)) return false;
+  return !causes.some(
+    ({ breaks, needs }) => overlap(next.breaks, breaks) || overlap(next.breaks, needs) || overlap(next.needs, breaks),
+  );
 }

@@ -1,4 +1,5 @@
 import type { LabFile } from '../format/schema';
+import { BASES, type Base } from './bases';
 import { cluesOf, type Drill } from './drill';
 import type { Site } from './site';
 import { fill, type Step, stepsOf } from './steps';
@@ -22,12 +23,13 @@ export function hintsOf(drill: Drill, site: Site): Hint[] {
       })),
     ),
   );
-  return [...cures, ...leftovers(site)].map((hint) => ({ goal: 'service', ...hint }));
+  return [...cures, ...leftovers(site, BASES[drill.base])].map((hint) => ({ goal: 'service', ...hint }));
 }
 
-function leftovers({ nodes }: Site): Omit<Hint, 'goal'>[] {
+function leftovers({ nodes }: Site, { storage }: Base): Omit<Hint, 'goal'>[] {
   const each = [...nodes];
   const status = (machine: string) => lookAt({ machine, command: 'pcs status --full' });
+  const isUp = 'machines.$node.running && double(now) - double(machines.$node.bootedAt) > 90.0';
   const isDc = "machines.$node.cluster.dc == '$node'";
   const resources = 'machines.$node.cluster.resources';
   return [
@@ -45,11 +47,21 @@ function leftovers({ nodes }: Site): Omit<Hint, 'goal'>[] {
     }),
     {
       each,
-      when: 'machines.$node.running && double(now) - double(machines.$node.bootedAt) > 90.0 && !machines.$node.units.pacemaker.active',
+      when: `${isUp} && !machines.$node.units.pacemaker.active`,
       nudge: status('$node'),
       diagnosis: { ko: '$node에서 클러스터가 실행되고 있지 않습니다.', en: "The cluster isn't running on $node." },
       command: { machine: '$node', type: 'pcs cluster start --wait=60' },
     },
+    ...(storage === 'iscsi' ? [each] : []).map((each) => ({
+      each,
+      when: `${isUp} && size(machines.$node.initiator.sessions) == 0`,
+      nudge: lookAt({ machine: '$node', command: 'iscsiadm -m session' }),
+      diagnosis: {
+        ko: '$node 노드는 부팅할 때 타깃에 로그인하지 못했고, 스스로 다시 시도하지 않습니다.',
+        en: "$node couldn't log in to the target at boot, and doesn't try again by itself.",
+      },
+      command: { machine: '$node', type: 'iscsiadm -m node --login' },
+    })),
     {
       each,
       when: `${isDc} && size(machines.$node.cluster.standby) > 0`,

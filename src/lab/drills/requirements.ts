@@ -171,15 +171,19 @@ export function examOf(base: Base, site: Site): TrialFile[] {
             },
           }),
     },
-    ...(base.storage === 'iscsi'
-      ? [
-          {
-            id: 'storage-path',
-            title: { ko: '스토리지 경로가 하나씩 끊어집니다.', en: 'Each storage path fails in turn.' },
-            expect: [{ survives: ['storage-path' as const], text: SERVED }],
-          },
-        ]
-      : []),
+    ...(base.storage === 'iscsi' ? [1, 2] : []).map((path) => ({
+      id: `storage-path-${path}`,
+      title: { ko: `스토리지 네트워크 san${path}의 케이블이 빠집니다.`, en: `The storage network san${path} fails.` },
+      do: [{ unplug: `{{store}} eth${path}` }],
+      expect: nodes.toSorted().map((machine) => ({
+        within: 30,
+        text: { ko: `${machine} 노드가 LUN을 읽을 수 있습니다.`, en: `${machine} can read the LUN.` },
+        probe: {
+          machine,
+          run: 'dd if=$(ls /dev/disk/by-id/dm-uuid-mpath-* | head -1) of=/dev/null count=1 iflag=direct',
+        },
+      })),
+    })),
     {
       id: 'power-cut',
       title: { ko: '정전에서 복구된 뒤 페일오버합니다.', en: 'After a power cut, the service fails over.' },

@@ -75,13 +75,13 @@ ${summary.ko}
 
 사용자가 보는 상태는 {{client}}에서 확인합니다.
 
-\`\`\`sh {{client}}
+\`\`\`
 ${test}
 \`\`\`
 
 ## 완료 조건
 
-원인은 하나가 아닐 수도 있습니다. 시험은 클러스터의 복사본에 장애를 일으켜 수리 결과를 확인합니다. 펜싱을 끄거나, 쿼럼을 무시하거나, 서비스를 클러스터 밖에서 실행하거나, 데이터를 잃으면 통과하지 못합니다.
+원인은 하나가 아닐 수도 있습니다. 어느 노드든 서비스를 넘겨받을 수 있어야 하고, 재부팅한 노드는 스스로 합류해야 합니다. 시험은 클러스터의 복사본에 장애를 일으켜 수리 결과를 확인합니다. 펜싱을 끄거나, 쿼럼을 무시하거나, 서비스를 클러스터 밖에서 실행하거나, 데이터를 잃으면 통과하지 못합니다.
 `;
   const en = `# ${subject.en}
 
@@ -101,13 +101,13 @@ ${summary.en}
 
 To see what users see, type on {{client}}:
 
-\`\`\`sh {{client}}
+\`\`\`
 ${test}
 \`\`\`
 
 ## When you are done
 
-There may be more than one cause. The exam tests your repair by breaking copies of the cluster. You can't pass by disabling fencing, ignoring quorum, running the service outside the cluster or losing its data.
+There may be more than one cause. Every node must be able to take over, and must rejoin by itself after a reboot. The exam tests your repair by breaking copies of the cluster. You can't pass by disabling fencing, ignoring quorum, running the service outside the cluster or losing its data.
 `;
   return { ko: fill(ko, site), en: fill(en, site) };
 }
