@@ -1,9 +1,11 @@
 import { labs, read } from 'virtual:labs';
+import { labOfStudent } from '../../lab/drills/lab-files';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
 import { studentEdition } from '../../lab/format/student-edition';
+import { studentSeed } from '../../lab/format/variables';
 import { labCatalogue } from '../labs/catalogue';
 import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
@@ -49,7 +51,11 @@ const answers = {
   studentEdition: async (files: LabFiles) => studentEdition(files),
   sheets: async (files: LabFiles, names: readonly string[]) => {
     const lab = readLab(null, files);
-    return names.map((name) => sheetOf(lab, name));
+    const labOf = async (name: string) => {
+      const own = await labOfStudent(files, name === '' ? undefined : studentSeed(name));
+      return own === files ? lab : readLab(null, own);
+    };
+    return Promise.all(names.map(async (name) => sheetOf(await labOf(name), name)));
   },
 };
 

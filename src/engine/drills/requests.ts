@@ -8,6 +8,7 @@ import { LabError } from '../../lab/format/problem';
 import { requireUnlocked } from '../../lab/locks';
 import { runOf } from '../class/run';
 import type { Engine } from '../engine';
+import { endWarmUp, warmUp } from './warm-up';
 
 function answersOf(engine: Engine) {
   const answerKey = async () =>
@@ -21,7 +22,9 @@ function answersOf(engine: Engine) {
       return codeOf(chooseDrill(hasChoice ? fresh : library, wish));
     },
     drawSet: async (wish: Wish) => codeOfSet({ ...wish, edition: EDITION }),
+    warmUp,
     async files(code: string) {
+      endWarmUp();
       try {
         return { files: labOfCode(code) };
       } catch (error) {

@@ -24,8 +24,8 @@ export type FindLab = (id: string) => Promise<Lab>;
 export interface SetupObserver {
   /** Receives the last world of each instant of the set-up. */
   readonly onMoment?: (world: World) => void;
-  /** Called after each command of `before.sh` and each fault. */
-  readonly onProgress?: (done: number, of: number) => void;
+  /** Awaited after each command of `before.sh` and each fault. */
+  readonly onProgress?: (done: number, of: number) => unknown;
 }
 
 /**
@@ -115,14 +115,14 @@ async function applySetup(
   if (before)
     await runScript(sandbox, before, (command, result) => {
       mustSucceed(command, result);
-      advance();
+      return advance();
     });
   for (const [at, action] of faults.entries()) {
     await placed(source.place(['faults', at]), async () => {
       for (const machine of machinesOf(action)) mustExist(sandbox, machine);
       const result = await performAction(sandbox, action);
       if (result && 'run' in action) mustSucceed(action.run.command, result);
-      advance();
+      await advance();
     });
   }
   return sandbox.world;
@@ -160,12 +160,16 @@ function mustSucceed(command: string, result: CommandResult): void {
 }
 
 /** Runs a script, then lets the world settle. */
-async function runScript(sandbox: Sandbox, { file, steps }: Script, check?: typeof mustSucceed): Promise<void> {
+async function runScript(
+  sandbox: Sandbox,
+  { file, steps }: Script,
+  check?: (command: string, result: CommandResult) => unknown,
+): Promise<void> {
   for (const step of steps) {
     await placed({ file, line: step.line }, async () => {
       mustExist(sandbox, step.machine);
       const result = await sandbox.type(step);
-      check?.(step.command, result);
+      await check?.(step.command, result);
     });
   }
   await placed({ file, line: steps.at(-1)?.line ?? 1 }, () => sandbox.wait(SETTLE_MS));

@@ -1,8 +1,10 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { DIFFICULTIES, TOPIC_IDS, TOPICS } from '../../../lab/drills/topics';
 import { useMessages, useTranslate } from '../../messages';
+import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { navigate, showWorkspace } from '../pages';
+import { askDrill } from './ask';
 import { useAttempts } from './attempts';
 import { ClassLink } from './ClassLink';
 import { drillMessages } from './messages';
@@ -23,7 +25,9 @@ export default function DrillPage() {
   const needsName = code.startsWith('set-') && student === undefined;
   const isStarted = useSession(({ start }) => start !== null);
   useEffect(() => {
-    if (isStarted && code !== '' && !needsName) void openCode(code, student);
+    if (!isStarted) return;
+    if (code !== '' && !needsName) void openCode(code, student);
+    else askDrill('warmUp').catch(showError);
   }, [isStarted, code, student, needsName]);
   return (
     <div className="site-content drill-page">
