@@ -1,0 +1,66 @@
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Page, test } from '@playwright/test';
+import { checkResults, handIn, rowOf, tamper } from './class';
+import { Student } from './student';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+async function expectAccessible(page: Page): Promise<void> {
+  const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
+  expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
+}
+
+const SET = '#drill=set-1-34-constraints-beginner';
+
+test('a student solves their own drill of a set, reads the debrief, and the class page verifies it', async ({
+  page,
+}) => {
+  const student = new Student(page);
+  await student.open('ko', { lab: 'first-cluster' });
+  await page.goto(`./${SET}`);
+  await page.getByRole('textbox', { name: '이름' }).fill('김민준');
+  await page.getByRole('button', { name: '내 드릴 열기' }).click();
+  await expect(page.locator('.lab-overlay progress')).toBeVisible();
+  await expect(page.locator('.lab-title')).toContainText(/\d\d:\d\d부터 응답하지 않습니다/, { timeout: 60_000 });
+  await expect(page.locator('[data-goal="service"]')).toHaveAttribute('data-verdict', 'unmet');
+
+  await student.focusTerminal('ulsan2');
+  expect(await student.type('history', 'ulsan2')).not.toContain('pcs');
+  expect(await student.type('pcs status', 'ulsan2')).toContain('Stopped (disabled)');
+  await student.type('systemctl start httpd; systemctl stop httpd', 'ulsan2');
+  await student.type('pcs resource enable licence --wait', 'ulsan2');
+  await student.waitForGoals();
+  await page.locator('.finish .primary').click();
+  await page.getByRole('button', { name: '해설', exact: true }).click({ timeout: 90_000 });
+
+  const debrief = page.locator('.debrief');
+  await expect(debrief.getByRole('heading', { level: 2 })).toHaveText('해결');
+  await expect(debrief.locator('[data-cause="disabled-dependency"]')).toContainText(
+    /pacemaker-schedulerd: notice: Actions: Stop +licence/,
+  );
+  await expect(debrief.locator('[data-debrief="risks"]')).toContainText('클러스터 모르게 리소스를 시작합니다');
+  await expectAccessible(page);
+
+  const { file } = await handIn(page, '김민준');
+  await page.goto('./#course');
+  await page.getByRole('button', { name: '나의 강점' }).click();
+  await expect(page.locator('[data-drills]')).toContainText('제약 조건과 배치 · 1개 가운데 1개를 힌트 없이 해결');
+
+  await checkResults(page, SET, { 'good.json': file, 'tampered.json': tamper(file) });
+  await expect(rowOf(page, 'good.json')).toHaveAttribute('data-standing', 'passed');
+  await expect(rowOf(page, 'tampered.json')).toHaveAttribute('data-standing', 'refused');
+});
+
+test('Practice leads to a ticket, and giving up to the debrief', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'first-cluster' });
+  await page.goto('./#practice');
+  await page.getByRole('link', { name: /Troubleshoot/ }).click();
+  await page.getByRole('radio', { name: 'NFS' }).check();
+  await expectAccessible(page);
+  await page.getByRole('button', { name: 'Get a ticket' }).click();
+  await page.getByRole('button', { name: 'Give up…' }).click({ timeout: 60_000 });
+  await page.getByRole('dialog').getByRole('button', { name: 'Give up and read the debrief' }).click();
+  await expect(page.locator('.debrief [data-cause]')).toContainText('NFS');
+  await expect(page.getByRole('button', { name: 'Suggested: NFS, beginner' })).toBeVisible();
+});

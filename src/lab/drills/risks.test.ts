@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { risksOf } from './risks';
+
+const typed = (...commands: string[]) => commands.map((command) => ({ machine: 'node1', command }));
+
+test.each([
+  ['pcs property set stonith-enabled=false', /Without fencing/],
+  ['date; sudo pcs quorum expected-votes 1', /Forcing quorum/],
+  ['pcs stonith confirm node2 --force', /promises/],
+  ['ssh node2 "mkfs.xfs -f /dev/sdb"', /erases/],
+  ['drbdadm -- --discard-my-data connect r0', /throws away/],
+  ['systemctl start httpd', /behind the cluster's back/],
+  ['ip addr add 10.0.0.1/24 dev eth2', /behind the cluster's back/],
+  ['systemctl stop firewalld', /all protection/],
+])('%s is risky', (command, why) => {
+  expect(risksOf(typed(command), [])[0]?.why.en).toMatch(why);
+});
+
+test('looking is not', () => {
+  const looks = [
+    'pcs property set stonith-enabled=true',
+    'grep reboot /var/log/messages',
+    'mkfs.xfs --help',
+    'dd if=/dev/sdb of=/dev/null',
+  ];
+  expect(risksOf(typed(...looks), [])).toEqual([]);
+});
+
+test('a cleanup is risky only before the first look at the status', () => {
+  expect(risksOf(typed('pcs resource cleanup', 'pcs status'), [])).toHaveLength(1);
+  expect(risksOf(typed('pcs status', 'pcs resource cleanup'), [])).toEqual([]);
+});
+
+test('a risk that the cure takes too is marked, and a repeated one is listed once', () => {
+  const risks = risksOf(
+    typed('pcs cluster stop --all', 'reboot', 'reboot'),
+    typed('pcs cluster stop --all; pcs cluster start --all'),
+  );
+  expect(risks.map(({ isNeeded }) => isNeeded)).toEqual([true, false]);
+});

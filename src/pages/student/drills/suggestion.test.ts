@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { type Difficulty, TOPIC_IDS, type Topic } from '../../../lab/drills/topics';
+import { type Attempt, parseAttempts } from './attempts';
+import { suggestionOf } from './suggestion';
+
+const attempt = (
+  topic: Topic,
+  outcome: Attempt['outcome'],
+  difficulty: Difficulty = 'beginner',
+  isHinted = false,
+): Attempt => ({
+  lab: topic,
+  difficulty,
+  causes: [{ id: topic, topic }],
+  isHinted,
+  outcome,
+});
+
+test('an untried topic comes after a failed one and before a solved one', () => {
+  expect(suggestionOf([attempt('membership', 'solved')])).toEqual({ topic: 'quorum', difficulty: 'beginner' });
+  expect(suggestionOf([attempt('lvm', 'gave-up', 'advanced')])).toEqual({ topic: 'lvm', difficulty: 'intermediate' });
+  expect(suggestionOf([attempt('nfs', 'solved', 'advanced', true)])).toEqual({ topic: 'nfs', difficulty: 'advanced' });
+});
+
+test('an unfinished drill counts for nothing', () => {
+  expect(suggestionOf([attempt('lvm', 'open')])).toEqual(suggestionOf([]));
+});
+
+test('once every topic is solved, drills get harder, up to advanced', () => {
+  const solved = (difficulty: Difficulty) => TOPIC_IDS.map((topic) => attempt(topic, 'solved', difficulty));
+  expect(suggestionOf(solved('beginner')).difficulty).toBe('intermediate');
+  expect(suggestionOf(solved('advanced')).difficulty).toBe('advanced');
+});
+
+test('a damaged entry of the stored results costs no other', () => {
+  const good = attempt('lvm', 'solved');
+  expect(parseAttempts(JSON.stringify([{ lab: 1 }, good]))).toEqual([good]);
+  expect(parseAttempts('{')).toEqual([]);
+});
