@@ -18,12 +18,14 @@ parts:
         difficulty: beginner
         keywords: [high availability, failover, cluster, node, active/passive, migration-threshold, 고가용성, 페일오버, 클러스터, 노드]
         explainers: [restart]
+        questions: [intro-failover]
       - id: status
         title: {ko: pcs status 읽기, en: Reading pcs status}
         topic: operation
         minutes: 10
         difficulty: beginner
         keywords: [pcs status, crm_mon, UNCLEAN, OFFLINE, Failed Resource Actions, 상태 확인, 실패 기록]
+        questions: [status-disabled, status-unclean]
       - id: resource
         title: {ko: 리소스와 그룹, en: Resources and groups}
         topic: placement
@@ -32,6 +34,7 @@ parts:
         keywords: [pcs resource create, resource agent, OCF, IPaddr2, virtual IP, group, 리소스 에이전트, 가상 IP, 그룹]
         slides: [resource, stonith-class, status]
         explainers: [group]
+        questions: [resource-vip]
       - id: stack
         title: {ko: Pacemaker의 구조와 클론, en: Architecture and clones}
         topic: placement
@@ -39,6 +42,7 @@ parts:
         difficulty: beginner
         keywords: [CIB, DC, Corosync, scheduler, daemons, clone, promotable, 스케줄러, 데몬, 클론, 승격]
         explainers: [promotion]
+        questions: [stack-clone]
       - id: nines
         title: {ko: 가용성과 중단 시간, en: Availability and downtime}
         topic: basics
@@ -46,6 +50,7 @@ parts:
         difficulty: beginner
         keywords: [nines, SLA, downtime, monitor interval, RTO, RPO, 가용성, 중단 시간, 모니터 주기]
         explainers: [nines]
+        questions: [nines-interval]
   - title: {ko: 클러스터 구축, en: Building a cluster}
     chapters:
       - id: net
@@ -56,6 +61,7 @@ parts:
         keywords: [nmcli, hostnamectl, chrony, NTP, static address, 고정 주소, 시간 동기화]
         slides: [net, ntp]
         explainers: [address]
+        questions: [net-hostname]
       - id: hosts-ssh
         title: {ko: 노드 준비, en: Preparing the nodes}
         topic: machines
@@ -64,6 +70,7 @@ parts:
         keywords: [/etc/hosts, ssh, dnf, firewall-cmd, pcsd, hacluster, 방화벽, 패키지, 이름 해석]
         slides: [hosts-ssh]
         explainers: [firewall]
+        questions: [hosts-ssh-unreachable]
       - id: first-cluster
         title: {ko: 클러스터 구성, en: Setting up a cluster}
         topic: quorum
@@ -72,6 +79,7 @@ parts:
         keywords: [pcs host auth, pcs cluster setup, pcs cluster start, corosync.conf, 인증, 클러스터 생성]
         slides: [first-cluster]
         explainers: [forming]
+        questions: [first-cluster-enable]
         labs: [first-cluster, cluster-lab]
   - title: {ko: 쿼럼과 펜싱, en: Quorum and fencing}
     chapters:
@@ -82,6 +90,7 @@ parts:
         difficulty: beginner
         keywords: [split brain, SPOF, partition, fencing, 스플릿 브레인, 파티션, 펜싱]
         explainers: [split-brain]
+        questions: [spof-twice]
       - id: quorum
         title: {ko: 쿼럼, en: Quorum}
         topic: quorum
@@ -90,6 +99,7 @@ parts:
         keywords: [pcs quorum status, votes, majority, two_node, 과반수, 투표]
         slides: [quorum]
         explainers: [votes]
+        questions: [quorum-blocked]
       - id: nodes
         title: {ko: 노드 추가와 제거, en: Adding and removing nodes}
         topic: quorum
@@ -98,6 +108,7 @@ parts:
         keywords: [pcs cluster node add, pcs cluster node remove, expected votes, 노드 교체]
         slides: [add-vm, node-add, node-remove]
         explainers: [leaving]
+        questions: [nodes-remove]
         labs: [node-add-remove]
       - id: token
         title: {ko: 토큰과 멤버십, en: The token and membership}
@@ -107,6 +118,7 @@ parts:
         keywords: [token timeout, consensus, totem, knet, corosync-cfgtool, 토큰 타임아웃, 장애 감지]
         slides: [ha-firewall, ha-rebuild]
         explainers: [token, pause]
+        questions: [token-raise]
       - id: property
         title: {ko: 클러스터 속성, en: Cluster properties}
         topic: operation
@@ -115,6 +127,7 @@ parts:
         keywords: [pcs property, no-quorum-policy, stonith-enabled, node attribute, 노드 속성]
         slides: [host, node-cmd, property]
         explainers: [policy]
+        questions: [property-fencing]
       - id: stonith
         title: {ko: 전원 펜싱과 SBD, en: Power fencing and SBD}
         topic: fencing
@@ -123,6 +136,7 @@ parts:
         keywords: [fencing, STONITH, pcs stonith, fence_ipmilan, fence_virsh, fence race, watchdog, 펜스 장치, 펜스 레이스, 워치독]
         slides: [stonith]
         explainers: [reasons]
+        questions: [stonith-delay]
         labs: [broken-fence, fence-race, self-fencing]
   - title: {ko: 리소스 배치, en: Placing resources}
     chapters:
@@ -134,6 +148,7 @@ parts:
         keywords: [pcs constraint, prefers, avoids, 배치, 의존 관계]
         slides: [constraint]
         explainers: [colocation, order]
+        questions: [constraint-follow]
       - id: score
         title: {ko: 점수와 스티키니스, en: Scores and stickiness}
         topic: placement
@@ -141,6 +156,7 @@ parts:
         difficulty: intermediate
         keywords: [INFINITY, resource-stickiness, failback, priority, crm_simulate, 페일백, 우선순위]
         explainers: [arithmetic, stickiness]
+        questions: [score-stay]
         labs: [score]
       - id: move
         title: {ko: "리소스 이동, 금지, 정리", en: "Move, ban and cleanup"}
@@ -148,6 +164,7 @@ parts:
         minutes: 15
         difficulty: intermediate
         keywords: [pcs resource move, pcs resource ban, pcs resource clear, pcs resource cleanup, fail count, 실패 횟수, 수동 전환]
+        questions: [move-cleanup, move-forgotten]
   - title: {ko: 클러스터 운영, en: Operating a cluster}
     chapters:
       - id: maintenance
@@ -157,12 +174,14 @@ parts:
         difficulty: intermediate
         keywords: [pcs node standby, maintenance-mode, unmanage, rolling update, 점검, 롤링 업데이트]
         explainers: [standby]
+        questions: [maintenance-empty]
       - id: logs
         title: {ko: 로그 읽기, en: Reading logs}
         topic: operation
         minutes: 15
         difficulty: intermediate
         keywords: [journalctl, pacemaker.log, troubleshooting, debug-start, exit code, 문제 해결, 종료 코드]
+        questions: [logs-restart]
       - id: config
         title: {ko: 설정 백업과 복원, en: Backing up and restoring the configuration}
         topic: operation
@@ -171,6 +190,7 @@ parts:
         keywords: [pcs config, checkpoint, backup, restore, cib-push, 체크포인트]
         slides: [config]
         explainers: [copy]
+        questions: [config-backup]
       - id: cluster
         title: {ko: 노드 용량과 사용량, en: Node capacity and utilization}
         topic: operation
@@ -179,6 +199,7 @@ parts:
         keywords: [utilization, placement-strategy, pcs cluster, local-auth, 배치 전략]
         slides: [client, cluster, cluster-cmd]
         explainers: [capacity]
+        questions: [cluster-full]
       - id: gui
         title: {ko: pcsd와 웹 UI, en: pcsd and the web UI}
         topic: operation
@@ -187,6 +208,7 @@ parts:
         keywords: [GUI, port 2224, browser, 브라우저]
         slides: [gui]
         explainers: [pcsd]
+        questions: [gui-offline]
       - id: acl
         title: {ko: 접근 제어 목록(ACL), en: Access control lists}
         topic: operation
@@ -195,6 +217,7 @@ parts:
         keywords: [ACL, pcs acl, role, haclient, permission, 역할, 권한]
         slides: [acl]
         explainers: [roles]
+        questions: [acl-enable]
         labs: [acl]
       - id: alert
         title: {ko: 알림, en: Alerts}
@@ -204,6 +227,7 @@ parts:
         keywords: [pcs alert, alert agent, recipient, SMTP, mail, 메일, 수신자]
         slides: [alert]
         explainers: [alerts]
+        questions: [alert-recipient]
         labs: [alert-smtp]
   - title: {ko: 동수 분할 대비, en: Breaking ties}
     chapters:
@@ -215,6 +239,7 @@ parts:
         keywords: [qdevice, qnetd, ffsplit, lms, pcs quorum device, 2노드]
         slides: [qdevice]
         explainers: [device]
+        questions: [qdevice-lost]
         labs: [third-vote]
       - id: split
         title: {ko: 쿼럼 옵션, en: Quorum options}
@@ -224,6 +249,7 @@ parts:
         keywords: [auto_tie_breaker, last_man_standing, wait_for_all, pcs quorum update, 타이브레이커]
         slides: [split]
         explainers: [tie, last-man]
+        questions: [split-running]
         labs: [tie-breaker, last-man]
   - title: {ko: 스토리지, en: Storage}
     chapters:
@@ -235,6 +261,7 @@ parts:
         keywords: [targetcli, LUN, backstore, IQN, CHAP, SAN, 공유 스토리지]
         slides: [iscsi-server, iscsi-acl, iscsi-chap]
         explainers: [initiator]
+        questions: [iscsi-server-acl]
       - id: iscsi-client
         title: {ko: iSCSI 이니시에이터, en: iSCSI initiators}
         topic: storage
@@ -243,6 +270,7 @@ parts:
         keywords: [iscsiadm, discovery, login, partprobe, WWN, 로그인]
         slides: [iscsid-error, iscsi-client]
         explainers: [stale]
+        questions: [iscsi-client-refused]
         labs: [iscsi]
       - id: fencing
         title: {ko: "스토리지 펜싱: fence_scsi", en: Storage fencing with fence_scsi}
@@ -252,6 +280,7 @@ parts:
         keywords: [unfencing, SCSI reservation, sg_persist, 언펜싱, 예약]
         slides: [fencing, fence-recover]
         explainers: [fence-first, keys]
+        questions: [fencing-refused]
         labs: [pcs-lab]
       - id: lvm
         title: {ko: HA-LVM과 시스템 ID, en: HA-LVM and system IDs}
@@ -261,6 +290,7 @@ parts:
         keywords: [LVM-activate, Filesystem, volume group, XFS, xfs_repair, 볼륨 그룹, 파일 시스템]
         slides: [lvm]
         explainers: [system-id]
+        questions: [lvm-device]
         labs: [lvm, torn-disk]
       - id: gfs2
         title: {ko: GFS2와 DLM, en: GFS2 and the DLM}
@@ -270,6 +300,7 @@ parts:
         keywords: [active/active, lvmlockd, journal, cluster file system, 클러스터 파일 시스템, 저널, 잠금]
         slides: [gfs2, dlm]
         explainers: [locks, journals]
+        questions: [gfs2-hang]
         labs: [gfs2]
       - id: drbd
         title: {ko: DRBD로 디스크 복제, en: Replicating disks with DRBD}
@@ -279,6 +310,7 @@ parts:
         keywords: [drbdadm, replication, mirror, primary, secondary, 복제, 미러]
         slides: [drbd]
         explainers: [mirror]
+        questions: [drbd-alone]
   - title: {ko: 서비스, en: Services}
     chapters:
       - id: apache
@@ -289,6 +321,7 @@ parts:
         keywords: [httpd, server-status, website, 웹 사이트]
         slides: [apache-prep, apache]
         explainers: [forgotten]
+        questions: [apache-unreachable]
         labs: [apache]
       - id: nfs
         title: {ko: NFS 서버, en: An NFS server}
@@ -298,6 +331,7 @@ parts:
         keywords: [nfsserver, exportfs, fsid, nfsnotify, 파일 서버]
         slides: [nfs]
         explainers: [export]
+        questions: [nfs-local]
         labs: [nfs-vdo]
       - id: databases
         title: {ko: 데이터베이스와 Tomcat, en: Databases and Tomcat}
@@ -307,6 +341,7 @@ parts:
         keywords: [MariaDB, MySQL, PostgreSQL, pgsql, datadir, 데이터 디렉터리]
         slides: [pgsql]
         explainers: [datadir]
+        questions: [databases-first]
         labs: [mysql]
   - title: {ko: 여러 사이트, en: Multiple sites}
     chapters:
@@ -318,6 +353,7 @@ parts:
         keywords: [DR, pcs dr, recovery site, 재해 복구]
         slides: [dr]
         explainers: [disaster]
+        questions: [dr-switch]
         labs: [dr]
       - id: booth
         title: {ko: 티켓과 Booth, en: Tickets and Booth}
@@ -326,6 +362,7 @@ parts:
         difficulty: advanced
         keywords: [pcs booth, arbitrator, geo cluster, loss-policy, crm_ticket, 중재자]
         explainers: [ticket, arbitrator]
+        questions: [booth-constraint]
         labs: [booth]
   - title: {ko: 실습 환경, en: The lab environment}
     chapters:
@@ -337,6 +374,7 @@ parts:
         keywords: [libvirt, KVM, virsh, virt-install, virt-builder, 가상 네트워크]
         slides: [vm-prepare, vm-network, vm-image]
         explainers: [networks]
+        questions: [hypervisor-autostart]
         labs: [building]
       - id: snapshot
         title: {ko: 스냅샷, en: Snapshots}
@@ -346,6 +384,7 @@ parts:
         keywords: [virsh snapshot-create-as, revert, 되돌리기]
         slides: [snapshot]
         explainers: [revert]
+        questions: [snapshot-create]
       - id: ipmi
         title: {ko: IPMI와 BMC, en: IPMI and the BMC}
         topic: machines
@@ -354,6 +393,7 @@ parts:
         keywords: [ipmitool, VirtualBMC, vbmc, power, 전원 제어]
         slides: [ipmi]
         explainers: [bmc]
+        questions: [ipmi-off]
   - title: {ko: 마무리, en: Putting it together}
     chapters:
       - id: final
@@ -363,6 +403,7 @@ parts:
         difficulty: advanced
         keywords: [PHP, MariaDB, project, 종합]
         explainers: [blog]
+        questions: [final-chain]
         labs: [wordpress]
       - id: checklist
         title: {ko: 클러스터 검증, en: Verifying a cluster}
@@ -370,6 +411,7 @@ parts:
         minutes: 10
         difficulty: advanced
         keywords: [checklist, failover test, exam, crm_verify, 점검표, 모의시험]
+        questions: [checklist-hidden]
 # The same chapters in the order of the lecture slides.
 slideParts:
   - title: {ko: 고가용성이란, en: What high availability is}

@@ -354,6 +354,13 @@
   definition:
     ko: iSCSI 타깃이 번호를 붙여 제공하는 디스크 하나(논리 장치)입니다.
     en: "A logical unit: one numbered disk of an iSCSI target."
+- id: multipath
+  name: {ko: 멀티패스, en: multipath}
+  chapter: multipath
+  also: [WWID, 다중 경로]
+  definition:
+    ko: 같은 디스크로 가는 여러 경로를 장치 하나로 묶어, 한 경로가 끊겨도 계속 쓸 수 있게 하는 기능입니다.
+    en: Combining several paths to the same disk into one device, which keeps working when a path fails.
 - id: unfencing
   name: {ko: 언펜싱, en: unfencing}
   chapter: fencing

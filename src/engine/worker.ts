@@ -17,8 +17,8 @@ if (self.name === 'checker') {
   // Replays results for the class page, without the store.
   self.onmessage = async ({ data }) => (await import('./class/checker').catch(reportError))?.answerChecker(data);
 } else if (self.name === 'films') {
-  // Simulates the course's explainers, without the store.
-  self.onmessage = async (order) => (await import('./labs/explainer-frames').catch(reportError))?.serveExplainer(order);
+  // Simulates the course's explainers and command questions, without the store.
+  self.onmessage = async (order) => (await import('./labs/course-scenarios').catch(reportError))?.serveScenario(order);
 } else if (self.name === 'stress') {
   // Runs scenarios of the stress test, without the store.
   self.onmessage = async ({ data }) => self.postMessage(await (await import('./stress/worker')).answerStress(data));

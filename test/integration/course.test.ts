@@ -1,16 +1,19 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { stringify } from 'yaml';
 import { answerFormOf, isCorrectAnswer } from '../../src/lab/course/answers';
-import { ENTRIES, loadChapter, TOPICS } from '../../src/lab/course/contents';
+import { loadChapter } from '../../src/lab/course/chapters';
+import { attempt, prepareQuestion } from '../../src/lab/course/command-question';
+import { ENTRIES } from '../../src/lab/course/contents';
+import { outputOf, perform } from '../../src/lab/course/perform';
 import { runExplainer } from '../../src/lab/course/run';
+import type { Outputs } from '../../src/lab/course/schema';
 import { stepsOf } from '../../src/lab/course/steps';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { TerminalSession } from '../../src/shell/terminal';
 import { Simulation } from '../../src/simulation/simulation';
 
 const chapters = await Promise.all(ENTRIES.map(async (entry) => ({ entry, ...(await loadChapter(entry.id)) })));
-const all = (field: 'slides' | 'explainers' | 'labs') => ENTRIES.flatMap((entry) => entry[field]);
 
 const PROMPT = '~]# ';
 const PATIENCE_MS = 900_000;
@@ -32,28 +35,40 @@ async function paste({ processes, runtime }: Simulation, machine: string, comman
   terminal.close();
 }
 
-test('the contents name every chapter and explainer once, the 15 exercises, and the 48 chapters of the slides', () => {
-  expect(ENTRIES.map(({ id }) => `${id}.yaml`).sort()).toEqual(readdirSync('content/course/chapters').sort());
-  for (const { entry, explainers } of chapters) expect(entry.explainers).toEqual(explainers.map(({ id }) => id));
-  expect(new Set(all('explainers')).size).toBe(all('explainers').length);
-  expect(new Set(ENTRIES.map(({ topic }) => topic))).toEqual(new Set(Object.keys(TOPICS)));
-  const exercises = all('labs').flatMap(
-    (id) => readFileSync(`labs/${id}/lab.yaml`, 'utf8').match(/^exercise: ex\d+/m) ?? [],
-  );
-  expect(new Set(exercises).size).toBe(15);
-  expect(new Set(all('slides')).size).toBe(48);
-});
+/** Runs the one command of a script. It may fail, since errors are worth showing too. */
+async function record(simulation: Simulation, script: string): Promise<string> {
+  const [step, ...others] = stepsOf(script);
+  if (step?.kind !== 'type' || others.length > 0) throw new Error(`not one command: ${script}`);
+  const results = await perform(simulation, step);
+  return results.map(outputOf).join('\n').replace(/ +$/gm, '');
+}
 
-describe.each(chapters)('$entry.id', { timeout: 240_000 }, ({ after, text, explainers }) => {
-  test('its commands work, one after the other', async () => {
-    const steps = text.flatMap((block) => ('type' in block ? stepsOf(block.type) : []));
+describe.each(chapters)('$entry.id', { timeout: 240_000 }, ({ entry, after, text, explainers, questions }) => {
+  test('its commands work, one after the other, and print what readers are shown', async () => {
     const simulation = Simulation.ofFork(await startWorld(`after-${after}`, 7));
-    expect(steps).not.toEqual([]);
-    for (const step of steps) {
-      if (step.kind !== 'type') throw new Error(`a reader can only type, not ${step.kind}`);
-      for (const machine of step.machines) await paste(simulation, machine, step.command);
+    const outputs: Outputs = { text: [], questions: {} };
+    for (const block of text) {
+      if ('show' in block) outputs.text.push(await record(simulation, block.show));
+      for (const step of 'type' in block ? stepsOf(block.type) : []) {
+        if (step.kind !== 'type') throw new Error(`a reader can only type, not ${step.kind}`);
+        for (const machine of step.machines) await paste(simulation, machine, step.command);
+      }
     }
+    for (const question of questions.filter((each) => 'show' in each))
+      outputs.questions[question.id] = await record(await prepareQuestion(question, after), question.show);
+    const file = `# Recorded from the simulator; see docs/course.md.\n${stringify(outputs, { lineWidth: 0 })}`;
+    await expect(file).toMatchFileSnapshot(`../../content/course/outputs/${entry.id}.yaml`);
   });
+
+  test.each(questions.filter((each) => 'task' in each))(
+    '$id tells a right command from a wrong one',
+    async (question) => {
+      const { world } = await prepareQuestion(question, after);
+      const judge = (command: string) => attempt(Simulation.ofFork(world), question, command);
+      expect(await judge(question.solution)).toMatchObject({ isCorrect: true });
+      expect(await judge(question.wrong)).toMatchObject({ isCorrect: false });
+    },
+  );
 
   test.each(explainers)('the knob of $id does what the text says', async (explainer) => {
     const { gauge, settings } = explainer;

@@ -1,25 +1,93 @@
 after: fencing
 text:
-  - ko: 클러스터가 조용히 복구해 버리면 예비 노드가 없어진 것을 아무도 모릅니다. **알림 에이전트**는 노드, 펜싱, 리소스에 사건이 생길 때마다 호출됩니다. 주기적으로 도는 것이 아니며 30초는 호출 한 번의
-      제한 시간입니다. hacluster 계정으로 실행되고, **모든 노드**에 설치해야 합니다.
-    en: "If the cluster recovers in silence, nobody learns that the spare is used up. An **alert agent** is called whenever
-      something happens to a node, a fencing or a resource. It doesn't poll: 30 seconds is how long one call may take.
-      It runs as hacluster and must be installed on **every node**."
+  - ko: |
+      페일오버가 성공하면 서비스가 계속되므로 아무도 모르고 지나가기 쉽습니다. 하지만 클러스터는 예비 노드를 이미 써 버렸고 다음 장애는 곧 서비스 중단입니다. 누군가에게 알려야 합니다.
+
+      ### 알림 에이전트
+
+      **알림 에이전트**(alert agent)는 노드가 합류하거나 떠날 때, 노드가 펜싱될 때, 리소스 작업이 끝날 때 Pacemaker가 호출하는 스크립트입니다. 자세한 내용은 `CRM_alert_`로 시작하는 환경 변수로 전달됩니다. 알림에는 수신자를 지정하며 그 의미는 에이전트에 따라 파일 이름, 메일 주소, SNMP 서버 등이 됩니다.
+
+      에이전트는 이벤트를 관찰한 노드에서 hacluster 계정으로 실행됩니다. CIB에는 스크립트의 경로만 저장되므로 스크립트는 모든 노드에 직접 설치해야 합니다.
+    en: |
+      A successful failover is easy to miss, because the service keeps working. But the cluster has used up its spare node, and the next failure will be an outage. Someone needs to be told.
+
+      ### Alert agents
+
+      An **alert agent** is a script that Pacemaker calls when a node joins or leaves, a node is fenced, or a resource operation finishes. The details arrive in environment variables whose names start with `CRM_alert_`. Each alert has recipients, whose meaning depends on the agent: a file name, a mail address or an SNMP server.
+
+      The agent runs on the node that observes the event, as the user hacluster. The CIB holds only the script's path, so you must install the script on every node.
+  - diagram:
+      ko: Pacemaker는 이벤트와 수신자마다 에이전트를 한 번씩 호출합니다.
+      en: Pacemaker calls the agent once for each event and recipient.
+    rows:
+      - - {id: a, text: {ko: 노드 이벤트, en: Node event}}
+        - {id: b, text: {ko: 펜싱, en: Fencing}}
+        - {id: c, text: {ko: 리소스 작업, en: Resource operation}}
+      - - {id: g, text: {ko: "알림 에이전트\n각 노드에서 hacluster로 실행", en: "Alert agent\non each node, as hacluster"}, tone: accent}
+      - - {id: r, text: {ko: "수신자\n파일, 메일 주소, SNMP 서버", en: "Recipient\nfile, mail address or SNMP server"}, tone: good}
+    links:
+      - {from: a, to: g}
+      - {from: b, to: g}
+      - {from: c, to: g}
+      - {from: g, to: r}
+  - ko: |
+      ### 이벤트를 파일에 기록하기
+
+      Pacemaker에는 예제 에이전트가 들어 있습니다. `install`로 복사하면서 실행 권한을 줍니다. 로그 파일에는 hacluster가 쓸 수 있어야 합니다.
+    en: |
+      ### Log events to a file
+
+      Pacemaker ships sample agents. `install` copies one and makes it executable. The log file must be writable by hacluster.
   - type: |
       node1-4# install -m 0755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert_file.sh; touch /var/log/pcmk_alert_file.log; chown hacluster:haclient /var/log/pcmk_alert_file.log
       node4# pcs alert create id=alert_file path=/var/lib/pacemaker/alert_file.sh
       node4# pcs alert recipient add alert_file value=/var/log/pcmk_alert_file.log
-      node4# pcs cluster stop node3.example.com; sleep 5; grep node3 /var/log/pcmk_alert_file.log
-  - ko: 메일은 같은 폴더의 alert_smtp 예제로 보내며, 그때 수신자는 메일 주소입니다.
-    en: For mail, take the sample alert_smtp from the same folder; its recipient is an address.
+  - ko: |
+      알림은 반드시 이벤트를 일으켜서 시험합니다.
+    en: |
+      Always test an alert by causing an event.
+  - type: |
+      node4# pcs cluster stop node3.example.com; sleep 5
+  - show: node4# cat /var/log/pcmk_alert_file.log
+    notes:
+      - at: node3
+        ko: 노드 이벤트는 남아 있는 모든 노드가 보고합니다. 리소스 이벤트는 그 작업을 수행한 노드에만 기록됩니다.
+        en: Every remaining node reports a node event. A resource event appears only on the node that ran the operation.
+  - ko: |
+      ### 메일 보내기
+
+      메일로 받으려면 같은 디렉터리의 `alert_smtp.sh.sample`을 설치하고 `root@localhost` 같은 메일 주소를 수신자로 지정합니다. 이 에이전트는 메시지를 `sendmail`에 넘기므로 모든 노드에서 postfix 같은 메일 서버가 실행 중이어야 합니다. 받은 메일은 s-nail 패키지의 `mail` 명령으로 읽습니다.
+    en: |
+      ### Send mail
+
+      For mail, install `alert_smtp.sh.sample` from the same directory, and give a mail address such as `root@localhost` as the recipient. That agent hands its message to `sendmail`, so every node also needs a running mail server, such as postfix. The package s-nail provides the `mail` command for reading the result.
+  - slides:
+      ko: 알림은 주기적으로 확인하는 방식이 아닙니다. 슬라이드의 30초는 에이전트 호출 한 번의 타임아웃입니다.
+      en: Alerts aren't polled. The 30 seconds in the slides are the timeout for one call of the agent.
+mistakes:
+  ko: |
+    - **에이전트를 한 노드에만 설치합니다.** 다른 노드의 이벤트는 사라지고 `pcs status`에는 오류도 나오지 않습니다.
+    - **스크립트를 root로 시험합니다.** Pacemaker는 hacluster로 실행하므로 권한이 없을 수 있습니다.
+    - **알림에만 의존합니다.** 모든 노드가 다운되면 알림을 보낼 노드도 없습니다. 서비스는 밖에서도 감시해야 합니다.
+  en: |
+    - **Installing the agent on one node.** Events on the other nodes are lost, and `pcs status` shows no error.
+    - **Testing the script as root.** Pacemaker runs it as hacluster, who may lack permission.
+    - **Relying on alerts alone.** If all nodes are down, none can send one. Monitor the service from outside too.
+summary:
+  ko: |
+    - 알림은 에이전트의 경로와 수신자로 이루어집니다.
+    - 에이전트는 모든 노드에 설치되어 hacluster 권한으로 동작해야 합니다.
+  en: |
+    - An alert consists of an agent's path and its recipients.
+    - The agent must be installed on every node, and work for hacluster.
 explainers:
   - id: alerts
-    title: {ko: 알림은 어디에서 울리는가, en: Where an alert goes off}
+    title: {ko: 알림을 보내는 노드, en: Which node sends the alert?}
     after: web
     story:
-      ko: 세 노드 모두 알림을 파일에 적습니다. web이 node1에서 node2로 옮겨 갑니다.
-      en: All three nodes write alerts to a file. web moves from node1 to node2.
-    knob: {ko: 로그를 읽는 노드, en: Node whose log is read}
+      ko: 세 노드 모두 알림을 로컬 파일에 기록합니다. web이 node1에서 node2로 옮겨 갑니다.
+      en: All three nodes log alerts to a local file. web moves from node1 to node2.
+    knob: {ko: 파일을 확인할 노드, en: Node whose file you read}
     prepare: |
       node1-3# install -m 0755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert.sh
       node1# pcs alert create id=log path=/var/lib/pacemaker/alert.sh; pcs alert recipient add log value=/tmp/alerts
@@ -28,22 +96,39 @@ explainers:
       wait# 5
       {{knob}}# grep web /tmp/alerts
     question:
-      ko: 그 노드의 로그에 web이 나옵니까?
-      en: Does that node's log mention web?
+      ko: 그 노드의 파일에 web이 나옵니까?
+      en: Does that node's file mention web?
     gauge: {kind: works}
     settings:
       - value: node2
         gives: yes
         because:
-          ko: 시작한 노드가 시작을 알립니다.
-          en: The node that started it reports the start.
+          ko: node2가 web을 시작했으므로 시작을 보고합니다.
+          en: node2 started web, so it reports the start.
       - value: node3
         gives: no
         because:
-          ko: 리소스 알림은 그 동작을 수행한 노드에서만 울립니다.
-          en: A resource's alert goes off only where the action ran.
+          ko: 리소스 알림은 그 작업을 수행한 노드만 보냅니다.
+          en: Resource alerts are sent only by the node that ran the operation.
       - value: node1
         gives: yes
         because:
-          ko: 정지도 사건입니다. 전체 이야기는 여러 노드의 로그를 합쳐야 나옵니다.
-          en: A stop is an event too. The whole story takes the logs of several nodes.
+          ko: node1은 정지를 보고합니다. 이동의 전 과정을 보려면 두 노드의 파일이 모두 필요합니다.
+          en: node1 reports the stop. To see the whole move, you need both nodes' files.
+questions:
+  - id: alert-recipient
+    after: web
+    prepare: |
+      node1-3# install -m 0755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert.sh
+      node1# pcs alert create id=log path=/var/lib/pacemaker/alert.sh
+    task:
+      ko: "`log` 알림은 파일 에이전트를 쓰는데 기록할 곳이 아직 없습니다. `/tmp/events`에 기록되게 하십시오."
+      en: The alert `log` uses the file agent, but has no destination yet. Make it write to `/tmp/events`.
+    machine: node1
+    solution: pcs alert recipient add log value=/tmp/events
+    wrong: touch /tmp/events
+    check: |
+      node1# pcs resource disable web --wait; sleep 2; grep web /tmp/events
+    because:
+      ko: 파일이 알림의 수신자가 되었습니다. 시험 삼아 web을 정지하자 이벤트가 그 파일에 기록되었습니다.
+      en: The file is the alert's recipient. When web was stopped as a test, the event was written to it.

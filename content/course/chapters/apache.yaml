@@ -1,8 +1,26 @@
 after: lvm
 text:
-  - ko: 클러스터는 패키지도 설정 파일도 방화벽 규칙도 복사해 주지 않습니다. 에이전트가 생사를 확인하는 상태 페이지까지 **모든 노드**에 준비합니다. httpd를 직접 시작하지는 않습니다.
-    en: The cluster copies no package, no configuration file and no firewall rule. Prepare them on **every node**, with the
-      status page by which the agent tells that the server lives. Don't start httpd yourself.
+  - ko: |
+      이제 실제 서비스를 만들 부품이 모두 갖추어졌습니다. 웹 서버에는 페이지, 클라이언트가 아는 주소, 서버 프로세스가 필요하며 모두 같은 노드에서 이 순서대로 준비되어야 합니다. 거의 모든 액티브/패시브 서비스가 같은 방식으로 구성됩니다.
+    en: |
+      You now have all the parts of a real service. A web server needs its pages, an address that clients know, and the server process, all on the same node and in that order. The same pattern applies to almost every active/passive service.
+  - diagram:
+      ko: 클러스터는 그룹만 옮깁니다. 아래 상자의 항목은 관리자가 모든 노드에 준비해야 합니다.
+      en: The cluster moves the group. Everything in the lower box is your job, on every node.
+    rows:
+      - - {id: a, text: {ko: "1\n볼륨", en: "1\nVolume"}, tone: accent}
+        - {id: b, text: {ko: "2\n파일 시스템", en: "2\nFile system"}, tone: accent}
+        - {id: c, text: {ko: "3\n가상 IP", en: "3\nVirtual IP"}, tone: accent}
+        - {id: d, text: "4\nApache", tone: accent}
+      - - {id: e, text: {ko: "클러스터가 복사하지 않는 것\n패키지, 설정 파일, 방화벽 규칙", en: "Not copied by the cluster\npackages, configuration files, firewall rules"}, tone: warn}
+  - ko: |
+      ### 모든 노드 준비
+
+      httpd를 설치하고 방화벽을 열되 서비스를 시작하거나 자동 시작으로 설정하지는 않습니다. `ocf:heartbeat:apache` 에이전트는 노드 안에서 상태 페이지를 요청해 서버를 검사하므로 그 페이지도 설정합니다.
+    en: |
+      ### Prepare every node
+
+      Install httpd and open the firewall, but don't start or enable the service. The agent `ocf:heartbeat:apache` monitors the server by fetching a status page from the node itself, so configure that page too.
   - type: |
       node1-4# dnf -y install httpd; firewall-cmd --permanent --add-service={http,https}; firewall-cmd --reload
       node1-4# cat > /etc/httpd/conf.d/server-status.conf <<END
@@ -11,25 +29,75 @@ text:
         Require local
       </Location>
       END
-  - ko: 문서는 공유 볼륨에 두고 볼륨, 파일 시스템, 주소, 서버를 한 그룹으로 묶습니다.
-    en: The pages go on a shared volume; volume, file system, address and server make one group.
+  - ko: |
+      ### 공유 볼륨에 페이지 두기
+
+      HA-LVM 장에서처럼 볼륨을 만듭니다. 잠깐 마운트해 페이지를 쓴 다음 마운트를 해제하고 비활성화합니다. 볼륨을 마운트하기 전에 `/var/www/html`에 쓴 페이지는 그 노드의 로컬 디스크에 남아 마운트 아래에 가려집니다.
+    en: |
+      ### Put the pages on a shared volume
+
+      Create the volume as in the HA-LVM chapter. Mount it briefly to write a page, then unmount and deactivate it. A page written to `/var/www/html` before the volume is mounted there would stay on one node's own disk, hidden under the mount.
   - type: |
       node1# vgcreate --setautoactivation n vg_httpd /dev/sdd; lvcreate -l 100%FREE -n lv_httpd vg_httpd; mkfs.xfs /dev/vg_httpd/lv_httpd
       node1# mount /dev/vg_httpd/lv_httpd /mnt; echo Hello Pacemaker > /mnt/index.html; umount /mnt; vgchange -an vg_httpd
       node2-4# lvmdevices --adddev /dev/sdd
+  - ko: |
+      ### 그룹 만들기
+
+      시작해야 하는 순서대로 리소스를 추가합니다.
+    en: |
+      ### Create the group
+
+      Add the resources in the order in which they must start.
+  - type: |
       node1# pcs resource create httpd_lvm LVM-activate vgname=vg_httpd vg_access_mode=system_id --group ha_httpd
       node1# pcs resource create httpd_fs Filesystem device=/dev/vg_httpd/lv_httpd directory=/var/www/html fstype=xfs --group ha_httpd
       node1# pcs resource create httpd_vip IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
       node1# pcs resource create website apache statusurl=http://127.0.0.1/server-status --group ha_httpd --wait
+  - show: node1# pcs resource status ha_httpd
+    notes:
+      - at: httpd_lvm
+        ko: 그룹이 뜨지 않으면 `Started`가 아닌 첫 리소스를 찾습니다.
+        en: If the group doesn't start, look for the first member that isn't `Started`.
+      - at: website
+        ko: 서버가 실행 중이고 상태 페이지도 응답합니다. 밖에서 접속된다는 뜻은 아닙니다.
+        en: The server is running and its status page answers. That says nothing about access from outside.
+  - ko: |
+      클라이언트처럼 클러스터 밖의 머신에서 접속해 봅니다. 그룹을 옮긴 뒤에도 다시 확인합니다.
+    en: |
+      Test as a client would, from a machine outside the cluster. Then move the group and test again.
+  - type: |
       host# curl -f http://192.168.90.210/
+      node1# pcs resource move ha_httpd
+      host# curl -f http://192.168.90.210/
+  - ko: |
+      이런 그룹이 둘이면 같은 80 포트와 같은 디렉터리를 쓰므로 한 노드에 함께 둘 수 없습니다. 점수가 `-INFINITY`인 코로케이션으로 떼어 놓습니다.
+    en: |
+      Two such groups can't share a node, because both would use port 80 and the same directory. Keep them apart with a colocation score of `-INFINITY`.
+mistakes:
+  ko: |
+    - **systemd에서 httpd를 자동 시작으로 설정합니다.** 패시브 노드에서도 부팅할 때 클러스터와 무관하게 시작됩니다.
+    - **한 노드에서 상태 페이지를 빠뜨립니다.** 그 노드에서 시작에 실패하고 `pcs resource cleanup` 전까지 후보에서 빠집니다.
+    - **방화벽을 잊습니다.** 클러스터는 정상이라고 하는데 클라이언트는 접속하지 못합니다.
+  en: |
+    - **Enabling httpd in systemd.** It starts at boot on a passive node, outside the cluster's control.
+    - **Omitting the status page on one node.** The start fails there, and the node is excluded until you run `pcs resource cleanup`.
+    - **Forgetting the firewall.** The cluster reports no problem, but clients can't connect.
+summary:
+  ko: |
+    - 볼륨, 파일 시스템, 가상 IP, 서버를 이 순서로 그룹에 넣습니다.
+    - 소프트웨어와 설정은 모든 노드에 준비하고 접속 시험은 밖에서 합니다.
+  en: |
+    - Group the volume, the file system, the virtual IP and the server, in that order.
+    - Prepare software and configuration on every node, and test from outside.
 explainers:
   - id: forgotten
-    title: {ko: 예비 노드에서 빠뜨린 것, en: What the spare node lacks}
+    title: {ko: 준비가 덜 된 노드, en: A badly prepared node}
     after: website
     story:
-      ko: 웹 서버가 node1을 떠납니다. 후보는 node2, 그다음이 node3입니다.
-      en: The web server leaves node1. node2 is next in line, then node3.
-    knob: {ko: node2에서 미리 하는 일, en: Done on node2 beforehand}
+      ko: 웹 서버가 node1을 떠나야 합니다. 다음 후보는 node2, 그다음은 node3입니다.
+      en: The web server has to leave node1. Its second choice is node2, and its third is node3.
+    knob: {ko: node2에서 미리 실행하는 명령, en: Command run on node2 beforehand}
     play: |
       node2# {{knob}}
       node1# pcs node standby node1
@@ -43,16 +111,36 @@ explainers:
       - value: ""
         gives: node2
         because:
-          ko: 주소와 서버가 함께 옮겨 가고 node2가 응답합니다.
-          en: Address and server move together, and node2 answers.
+          ko: 가상 IP와 서버가 함께 옮겨 가고 node2가 응답합니다.
+          en: The virtual IP and the server move together, and node2 answers.
       - value: rm -f /etc/httpd/conf.d/server-status.conf
         gives: node3
         because:
-          ko: 상태 페이지가 없어 시작이 실패합니다. 시작 실패는 한 번으로 그 노드를 제외시킵니다.
-          en: Without the status page the start fails, and one failed start rules a node out.
+          ko: 상태 페이지가 없어 node2에서 시작에 실패합니다. 시작 실패는 한 번으로 노드를 제외하므로 그룹이 다음 노드로 갑니다.
+          en: Without the status page, the start fails on node2. One failed start excludes a node, so the group moves on.
       - value: firewall-cmd --remove-service=http
         gives: node2
         shows: Failed to connect
         because:
-          ko: 에이전트는 노드 안에서 검사하므로 만족합니다. 그러나 밖에서는 아무도 접속하지 못합니다.
-          en: The agent tests from inside the node and is content. Yet nobody outside gets through.
+          ko: 에이전트는 노드 안에서 검사하므로 성공합니다. 클라이언트는 방화벽에 막힙니다.
+          en: The agent checks from inside the node, so it succeeds. Clients are blocked by the firewall.
+questions:
+  - id: apache-unreachable
+    after: website
+    prepare: |
+      node1# firewall-cmd --remove-service=http
+    show: node2# pcs resource status; ping -c1 192.168.90.210 | grep received; curl -sS -m 5 http://192.168.90.210/
+    ask:
+      ko: 가장 가능성이 높은 원인은 무엇입니까?
+      en: What is the most likely cause?
+    choices:
+      - ko: node1의 방화벽이 HTTP를 막고 있습니다.
+        en: The firewall on node1 blocks HTTP.
+      - ko: Apache가 실행 중이 아닙니다.
+        en: Apache isn't running.
+      - ko: 가상 IP가 어느 노드에도 없습니다.
+        en: The virtual IP isn't assigned to any node.
+    evidence:
+      at: curl
+      ko: 주소는 ping에 응답하고 에이전트의 로컬 검사도 성공합니다. 밖에서 80 포트에만 접속되지 않습니다.
+      en: The address answers ping, and the agent's local check succeeds. Only port 80 is unreachable from outside.

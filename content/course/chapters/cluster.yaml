@@ -1,62 +1,98 @@
 after: web
 text:
-  - ko: 관리 전용 노드는 필요 없습니다. `pcs`는 어느 구성원에서나 동작하고, root가 아닌 사용자는 먼저 `pcs client local-auth`로 인증합니다.
-    en: "You need no special node for administration: `pcs` works on any member. Users other than root first sign in with
-      `pcs client local-auth`."
+  - ko: |
+      기본 설정에서 Pacemaker는 노드마다 리소스의 개수를 고르게 맞춥니다. 스케줄러에게는 IP 주소 하나와 대형 데이터베이스가 같은 크기입니다. 그래서 페일오버 뒤에 무거운 서비스가 작은 노드 하나에 몰려 과부하를 일으키고, 장애 하나가 여러 장애로 번질 수 있습니다.
+
+      ### 용량 선언
+
+      **사용량**(utilization) 속성으로 각 노드가 제공하는 용량과 각 리소스가 필요로 하는 양을 선언할 수 있습니다. 그러면 스케줄러는 남은 용량이 충분한 노드에만 리소스를 배치합니다. 이름과 단위는 자유롭게 정하며 보통 `cpu`와 `memory`를 씁니다. Pacemaker가 실제 부하를 측정하지는 않습니다.
+    en: |
+      By default, Pacemaker balances the number of resources on each node. To the scheduler, an IP address and a large database are the same size. After a failover, several heavy services can end up on one small node and overload it, which turns one failure into several.
+
+      ### Declare capacities
+
+      With **utilization** attributes, you declare what each node provides and what each resource needs. The scheduler then places a resource only on a node with enough capacity left. The names and units are up to you; `cpu` and `memory` are conventional. Pacemaker never measures the real load.
+  - diagram:
+      ko: 용량을 먼저 따지고, 용량이 충분한 노드 사이에서만 점수로 결정합니다.
+      en: Capacity is checked first. Scores decide only among the nodes that are large enough.
+    rows:
+      - - {id: w, text: {ko: "web\ncpu=4 필요", en: "web\nneeds cpu=4"}, tone: accent}
+      - - {id: a, text: {ko: "node1\ncpu=2\n점수 100", en: "node1\ncpu=2\nscore 100"}, tone: bad}
+        - {id: b, text: {ko: "node2\ncpu=4\n점수 50", en: "node2\ncpu=4\nscore 50"}, tone: good}
+        - {id: c, text: {ko: "node3\ncpu=8\n점수 0", en: "node3\ncpu=8\nscore 0"}}
+    links:
+      - {from: w, to: a, style: cut}
+      - {from: w, to: b}
+  - type: |
+      node1# pcs node utilization node1 cpu=2; pcs node utilization node2 cpu=4; pcs node utilization node3 cpu=8
+      node1# pcs resource utilization web cpu=4
+  - ko: |
+      클러스터 속성 `placement-strategy`가 아직 기본값이므로 아무것도 움직이지 않았습니다.
+
+      | placement-strategy | 효과 |
+      |---|---|
+      | `default` | 사용량을 무시합니다. |
+      | `utilization` | 용량이 모자란 노드를 제외합니다. |
+      | `balanced` | 여기에 더해, 동점이면 여유가 가장 많은 노드를 고릅니다. |
+      | `minimal` | 여기에 더해, 되도록 적은 노드에 리소스를 모읍니다. |
+    en: |
+      Nothing has moved yet, because the cluster property `placement-strategy` still has its default value.
+
+      | placement-strategy | Effect |
+      |---|---|
+      | `default` | Ignores utilization. |
+      | `utilization` | Excludes nodes that are too full. |
+      | `balanced` | Also prefers the emptiest node when scores are equal. |
+      | `minimal` | Also packs resources onto few nodes. |
+  - type: |
+      node1# pcs property set placement-strategy=utilization; crm_resource --wait
+  - show: node1# pcs node utilization; pcs resource status
+    notes:
+      - at: "node1:"
+        ko: 점수는 더 높지만 web을 실행하기에는 작습니다.
+        en: Too small for web, despite its higher score.
+      - at: Started
+        ko: 용량이 되는 두 노드 중 node2의 점수가 더 높습니다.
+        en: Of the two nodes that fit, node2 has the higher score.
+  - ko: |
+      자리가 있는 노드가 없으면 리소스는 아무 실패 기록 없이 정지한 채로 남습니다. 중요한 리소스에는 `priority`를 높게 주어 먼저 배치되게 합니다.
+
+      ### 클러스터 살펴보기
+
+      `pcs cluster status`는 노드와 pcsd의 상태를 요약하고, `pcs cluster config`는 Corosync 설정을 보여 줍니다. 둘 다 어느 노드에서나 실행할 수 있습니다.
+    en: |
+      If no node has room, the resource stays stopped, without any failure being reported. Give important resources a higher `priority`, so that they are placed first.
+
+      ### Review the cluster
+
+      `pcs cluster status` gives a short summary of the nodes and their pcsd, and `pcs cluster config` shows the Corosync settings. Both work on any node.
   - type: |
       node1# pcs cluster status; pcs cluster config
-  - ko: "**standby**는 노드를 비웁니다. **maintenance**는 리소스를 그대로 둔 채 클러스터가 손을 떼게 합니다. 이름을 생략하면 입력한 노드가 대상입니다."
-    en: "**standby** empties a node. **maintenance** leaves its resources where they are and has the cluster keep its hands
-      off. Without a name, both mean the node on which you type."
-  - type: |
-      node1# pcs node standby --wait; pcs resource
-      node1# pcs node unstandby --wait
-      node1# pcs node maintenance --wait; pcs resource
-      node1# pcs node unmaintenance
-  - ko: "**utilization**은 측정값이 아니라 관리자가 적어 넣는 용량과 필요량입니다."
-    en: "**Utilization** is not measured: it is what you declare that nodes have and resources need."
-  - type: |
-      node1# pcs node utilization node1 cpu=2; pcs node utilization
+  - slides:
+      ko: 관리 전용 노드는 필요 없습니다. `pcs client local-auth`는 root가 아닌 사용자가 로컬 pcsd에 인증할 때 쓰는 명령일 뿐입니다.
+      en: You don't need a dedicated management node. `pcs client local-auth` only lets a user other than root authenticate with the local pcsd.
+mistakes:
+  ko: |
+    - **사용량만 선언하고 배치 전략은 그대로 둡니다.** 선언한 값이 무시됩니다.
+    - **모든 노드를 가득 채웁니다.** 가장 큰 노드를 잃어도 받아 줄 여유를 남겨야 합니다.
+  en: |
+    - **Declaring utilization without setting the strategy.** The values are ignored.
+    - **Filling every node.** Leave enough spare capacity to absorb the loss of the largest node.
+summary:
+  ko: |
+    - 사용량은 측정값이 아니라 선언한 값입니다.
+    - `placement-strategy`가 `default`가 아닐 때만 적용됩니다.
+  en: |
+    - Utilization is declared, not measured.
+    - It applies only when `placement-strategy` isn't `default`.
 explainers:
-  - id: standby
-    title: {ko: 노드를 손보는 방법, en: Ways to work on a node}
-    after: web
-    story:
-      ko: web은 node1에 있고 다음 후보는 node2입니다.
-      en: web is on node1, and node2 is next in line.
-    knob: {ko: node1에 내리는 명령, en: Command for node1}
-    play: |
-      node2# {{knob}}
-      wait# 5
-      node2# pcs resource
-    question:
-      ko: 마지막에 web 리소스는 어느 노드에서 실행됩니까?
-      en: Where does web run at the end?
-    gauge: {kind: runs, resource: web, nodes: 3}
-    settings:
-      - value: pcs node standby node1
-        gives: node2
-        because:
-          ko: 노드가 비워집니다. 머신을 손볼 때 씁니다.
-          en: "The node is emptied: right for work on the machine."
-      - value: pcs node maintenance node1
-        gives: node1
-        shows: unmanaged
-        because:
-          ko: 그대로 실행되지만 감시하지 않습니다. 서비스를 손볼 때 씁니다.
-          en: "It runs on, unwatched: right for work on the service."
-      - value: pcs cluster disable node1
-        gives: node1
-        because:
-          ko: disable은 다음 부팅에만 영향을 줍니다.
-          en: disable is only about the next boot.
   - id: capacity
-    title: {ko: 용량, en: Capacity}
+    title: {ko: 배치 전략, en: Placement strategies}
     after: web
     story:
-      ko: web은 node1, node2 순으로 선호하고 CPU 4개가 필요합니다. 노드에는 차례로 2개, 4개, 8개가 있습니다.
-      en: web prefers node1, then node2, and needs four CPUs. The nodes have two, four and eight.
-    knob: {ko: 배치 전략, en: Placement strategy}
+      ko: web은 node1, node2 순으로 선호하며 CPU가 4개 필요합니다. CPU는 node1에 2개, node2에 4개, node3에 8개 있습니다.
+      en: web prefers node1, then node2, and needs four CPUs. node1 has two, node2 four and node3 eight.
+    knob: {ko: placement-strategy, en: placement-strategy}
     prepare: |
       node1# for n in 1 2 3; do pcs node utilization node$n cpu=$((2 ** n)); done; pcs resource utilization web cpu=4
     play: |
@@ -70,15 +106,35 @@ explainers:
       - value: default
         gives: node1
         because:
-          ko: 기본 전략은 용량을 보지 않습니다.
-          en: The default strategy doesn't look at capacity.
+          ko: 기본 전략은 용량을 무시합니다.
+          en: The default strategy ignores capacity.
       - value: utilization
         gives: node2
         because:
-          ko: 너무 작은 node1이 빠지고, 나머지는 점수로 정합니다.
-          en: node1 is too small; among the others, the score decides.
+          ko: node1은 용량이 모자랍니다. 나머지 중에서는 점수로 결정합니다.
+          en: node1 is too small. Among the other nodes, the score decides.
       - value: balanced
         gives: node2
         because:
-          ko: 남은 용량은 점수가 같을 때만 따집니다.
-          en: Free capacity only settles a tie of scores.
+          ko: 남은 용량은 동점일 때만 따집니다. node2의 점수가 더 높습니다.
+          en: Free capacity only breaks ties. node2 has the higher score.
+questions:
+  - id: cluster-full
+    prepare: |
+      node1# for n in 1 2 3; do pcs node utilization node$n cpu=2; done; pcs resource utilization web cpu=4; pcs property set placement-strategy=balanced
+      wait# 3
+    show: node1# pcs resource status; pcs resource utilization; pcs node utilization; pcs property config | grep placement
+    ask:
+      ko: 모든 노드가 온라인이고 실패 기록도 없습니다. web이 정지해 있는 이유는 무엇입니까?
+      en: All nodes are online, and nothing has failed. Why is web stopped?
+    choices:
+      - ko: web에 필요한 용량을 가진 노드가 하나도 없습니다.
+        en: No single node has the capacity that web needs.
+      - ko: 노드의 CPU가 다른 작업으로 바쁩니다.
+        en: The nodes' CPUs are busy with other work.
+      - ko: balanced 전략은 클론에만 쓸 수 있습니다.
+        en: The balanced strategy works only with clones.
+    evidence:
+      at: "web: cpu"
+      ko: web에는 4가 필요한데 각 노드의 선언 값은 2입니다. 실제 부하와는 관계없습니다.
+      en: web needs 4, and each node declares 2. The real load plays no part.

@@ -1,27 +1,106 @@
 after: web
 text:
-  - ko: 클러스터에는 절차가 아니라 조건을 알려 줍니다. **location**은 어느 노드에서, **colocation**은 무엇과 함께, **order**는 무엇 다음에 실행할지를 정합니다. colocation에는
-      순서가 없고 order에는 장소가 없습니다. 둘 다 필요하면 둘 다 쓰거나 그룹을 만듭니다.
-    en: "You give the cluster conditions, not procedures. **location** says on which node, **colocation** together with
-      what, **order** after what. A colocation implies no order, and an order no place: if you need both, write both or
-      make a group."
+  - ko: |
+      아무것도 알려 주지 않으면 Pacemaker는 데이터베이스와 그 가상 IP를 서로 다른 노드에서 아무 순서로나 시작할 수 있습니다. 단순한 일렬 관계라면 그룹으로 해결됩니다. 그 밖의 관계는 **제약 조건**(constraint)으로 적어 두면 스케줄러가 이를 만족하는 배치와 순서를 찾습니다.
+
+      ### 세 가지 제약 조건
+
+      - **위치**(location) 제약 조건은 리소스가 어느 노드를 선호하거나(`prefers`) 피할지(`avoids`) 정합니다.
+      - **코로케이션**(colocation) 제약 조건은 한 리소스를 다른 리소스와 같은 노드에 둡니다.
+      - **순서**(order) 제약 조건은 한 리소스를 다른 리소스 다음에 시작하고 정지는 역순으로 합니다.
+
+      셋은 서로 독립적입니다. 코로케이션은 순서를 정하지 않고, 순서는 노드를 정하지 않습니다. 주소가 있어야 뜨는 서비스에는 둘 다 필요합니다.
+    en: |
+      Left alone, Pacemaker may start a database on one node and its virtual IP on another, in any order. A group fixes that for a simple chain. For anything else, you state the relationships as **constraints**, and the scheduler finds a placement and a sequence that satisfy them.
+
+      ### Three kinds of constraint
+
+      - A **location** constraint relates a resource to a node: it `prefers` or `avoids` that node.
+      - A **colocation** constraint places one resource on the same node as another.
+      - An **order** constraint starts one resource after another, and stops them in reverse.
+
+      They are independent. Colocation says nothing about sequence, and order says nothing about nodes. A service that needs its address requires both.
+  - diagram:
+      ko: vip는 node2를 선호합니다. web은 vip가 배치된 노드로 따라가고 vip 다음에 시작합니다.
+      en: vip prefers node2. web follows vip to whichever node it gets, and starts after it.
+    rows:
+      - - {id: n, text: node2}
+        - null
+      - - {id: v, text: {ko: "vip\n먼저 시작", en: "vip\nstarts first"}, tone: accent}
+        - {id: w, text: {ko: "web\n나중에 시작", en: "web\nstarts second"}, tone: accent}
+    links:
+      - {from: v, to: n, text: {ko: "위치: prefers", en: "location: prefers"}}
+      - {from: w, to: v, text: {ko: 코로케이션, en: colocation}}
+  - ko: |
+      코로케이션에는 방향이 있습니다. `web with vip`는 vip를 먼저 배치하고 web이 따라간다는 뜻입니다. vip가 어디에서도 실행될 수 없으면 web도 실행되지 못하지만, vip는 web 없이도 실행됩니다.
+    en: |
+      Colocation has a direction. `web with vip` means that vip is placed first and web follows. If vip can't run anywhere, web can't either, but vip can run without web.
   - type: |
       node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24
-      node1# pcs constraint colocation add web with vip; pcs constraint order vip then web
+      node1# pcs constraint colocation add web with vip
+      node1# pcs constraint order vip then web
       node1# pcs constraint location vip prefers node2=500
-  - ko: 제약 조건은 id로 지우며, id는 `--full`로 봅니다.
-    en: A constraint is deleted by its id, which `--full` shows.
+      node1# pcs constraint location vip avoids node3
+  - ko: |
+      ### 선호와 필수
+
+      위치와 코로케이션 제약 조건에는 점수가 있습니다. 500 같은 유한한 점수는 다른 조건에 밀릴 수 있는 선호입니다. 기본값인 `INFINITY`는 가장 강한 값으로, 코로케이션에서는 "반드시", `avoids`에서는 "절대 안 됨"을 뜻합니다. `prefers`는 `INFINITY`여도 그 노드가 다운되면 페일오버를 허용합니다. 두 리소스를 떼어 놓으려면 `pcs constraint colocation add A with B -- -INFINITY`처럼 점수를 `-INFINITY`로 줍니다.
+
+      `crm_resource --wait`는 클러스터가 반응을 마칠 때까지 기다립니다.
+    en: |
+      ### Preferences and requirements
+
+      Location and colocation constraints have a score. A finite score, such as 500, is a preference that can be outweighed. `INFINITY`, the default, is the strongest: with colocation it means "must", and `avoids` means "never". Even `prefers` with `INFINITY` still allows a failover when that node is down. To keep two resources apart, colocate them with the score `-INFINITY`: `pcs constraint colocation add A with B -- -INFINITY`.
+
+      `crm_resource --wait` waits until the cluster has finished reacting.
   - type: |
-      node1# pcs constraint config --full
+      node1# crm_resource --wait; pcs resource status
+  - show: node1# pcs constraint config --full | sed -n '/vip/,$p'
+    notes:
+      - at: score:500
+        ko: 선호입니다. 제약 조건마다 id가 있고 `--full`을 붙이면 보입니다.
+        en: A preference. Each constraint has an id, which `--full` shows.
+      - at: score:-INFINITY
+        ko: "`avoids`로 만든 조건입니다. vip는 여기서 실행되지 않으며 따라서 web도 마찬가지입니다."
+        en: "From `avoids`: vip never runs here, and therefore neither does web."
+      - at: then start web
+        ko: 필수 순서입니다. vip가 정지하거나 재시작하려면 web이 먼저 정지해야 합니다.
+        en: "Mandatory: if vip stops or restarts, web must stop first."
+      - at: web with vip
+        ko: web은 vip가 있는 노드에서만 실행됩니다.
+        en: web may run only where vip runs.
+  - ko: |
+      제약 조건은 id로 삭제합니다. 제약 조건이 필요한 리소스를 추가할 때는 `--disabled`로 만들고 조건을 건 다음 활성화합니다. 그러지 않으면 잠깐 엉뚱한 노드에서 시작될 수 있습니다.
+    en: |
+      Delete a constraint by its id. When you add a resource that will need constraints, create it with `--disabled`, add them, and then enable it. Otherwise it may briefly start in the wrong place.
+  - type: |
       node1# pcs constraint delete location-vip-node2-500
+mistakes:
+  ko: |
+    - **코로케이션 없이 순서만 겁니다.** 순서대로 시작하기는 하지만 서로 다른 노드에서 시작합니다.
+    - **코로케이션의 방향을 거꾸로 적습니다.** 의존하는 리소스를 명령의 앞쪽에 씁니다.
+    - **그룹 안의 리소스 하나에 제약 조건을 겁니다.** 그룹 이름에 거는 것이 좋습니다.
+  en: |
+    - **Using order without colocation.** The resources start in sequence, but on different nodes.
+    - **Reversing a colocation.** The dependent resource comes first in the command.
+    - **Constraining one member of a group.** Refer to the group instead.
+summary:
+  ko: |
+    - 위치는 어디에서, 코로케이션은 무엇과 함께, 순서는 무엇 다음인지를 정합니다.
+    - `A with B`에서는 A가 B를 따르고, `A then B`에서는 B가 A를 기다립니다.
+    - 그룹은 코로케이션과 순서를 한 번에 거는 방법입니다.
+  en: |
+    - Location says where, colocation with what, and order after what.
+    - In `A with B`, A follows B. In `A then B`, B waits for A.
+    - A group is shorthand for colocation plus order.
 explainers:
   - id: colocation
-    title: {ko: 코로케이션에는 방향이 있습니다, en: Colocation has a direction}
+    title: {ko: 코로케이션의 방향, en: The direction of a colocation}
     after: web
     story:
-      ko: node1을 선호하는 web을 db와 묶은 뒤 db를 끕니다.
-      en: web, which prefers node1, is tied to db. Then db is switched off.
-    knob: {ko: 제약 조건, en: The constraint}
+      ko: web은 node1을 선호합니다. web과 db 사이에 코로케이션 제약 조건을 건 뒤 db를 비활성화합니다.
+      en: web prefers node1. You add a colocation constraint between web and db, and then disable db.
+    knob: {ko: 코로케이션 제약 조건, en: Colocation constraint}
     prepare: |
       node1# pcs resource create db ocf:pacemaker:Dummy
     play: |
@@ -37,25 +116,25 @@ explainers:
       - value: web with db
         gives: ""
         because:
-          ko: web은 db가 있는 곳에만 있을 수 있는데 그런 곳이 없습니다.
-          en: web may only be where db is, and there is no such place.
+          ko: web은 db가 있는 노드에서만 실행될 수 있는데 db가 어디에도 없습니다.
+          en: web may run only where db runs, and db runs nowhere.
       - value: db with web
         gives: node1
         because:
-          ko: 따라가는 쪽은 db입니다. web은 db가 없어도 됩니다.
-          en: It is db that follows. web can do without it.
+          ko: 이번에는 db가 web에 의존하므로 web에는 영향이 없습니다.
+          en: Here db depends on web, so web is unaffected.
       - value: web with db 500
         gives: node1
         because:
-          ko: 유한한 점수는 희망일 뿐입니다. 의무가 되는 것은 기본값 INFINITY입니다.
-          en: A finite score is a wish. Only INFINITY, the default, is a must.
+          ko: 유한한 점수는 선호일 뿐이므로 web은 db 없이도 계속 실행됩니다.
+          en: A finite score is only a preference. web keeps running without db.
   - id: order
-    title: {ko: 순서와 대칭, en: Order and symmetry}
+    title: {ko: 정지에도 적용되는 순서, en: Order also applies to stopping}
     after: web
     story:
-      ko: db와 web이 실행 중이고 둘 사이에 순서가 있습니다. db를 끕니다.
-      en: db and web are running, with an order between them. db is switched off.
-    knob: {ko: 제약 조건, en: The constraint}
+      ko: db와 web이 실행 중입니다. 순서 제약 조건을 건 뒤 db를 비활성화합니다.
+      en: db and web are running. You add an order constraint, and then disable db.
+    knob: {ko: 순서 제약 조건, en: Order constraint}
     prepare: |
       node1# pcs resource create db ocf:pacemaker:Dummy --wait
     play: |
@@ -63,27 +142,42 @@ explainers:
       node1# pcs resource disable db
       wait# 5
     question:
-      ko: 무엇이 어떤 순서로 멈춥니까?
-      en: What stops, and in which order?
+      ko: 어떤 리소스가 어떤 순서로 정지합니까?
+      en: Which resources stop, and in what order?
     gauge: {kind: order, event: resource.stopped}
     settings:
       - value: db then web
         gives: web → db
         because:
-          ko: 순서는 대칭입니다. 나중에 시작하는 것이 먼저 멈춥니다.
-          en: "An order is symmetrical: what starts last stops first."
+          ko: 순서 제약 조건은 기본적으로 대칭입니다. 나중에 시작한 것이 먼저 정지합니다.
+          en: "Order constraints are symmetrical by default: what starts last stops first."
       - value: db then web symmetrical=false
         gives: db
         because:
-          ko: 이제 시작에만 적용됩니다. 이미 실행 중인 web은 그대로입니다.
-          en: Now it is about starting only. web, which runs already, is left alone.
+          ko: 조건이 시작에만 적용됩니다. 이미 실행 중인 web에는 영향이 없습니다.
+          en: The constraint now applies only to starting. web is already running and isn't affected.
       - value: db then web kind=Optional
         gives: db
         because:
-          ko: Optional은 어차피 둘 다 움직일 때만 순서를 정합니다.
-          en: Optional only sorts actions that are both due anyway.
+          ko: Optional 순서는 두 작업이 같은 트랜지션에서 일어날 때만 적용됩니다.
+          en: An optional order applies only when both actions happen in the same transition.
       - value: web then db
         gives: db
         because:
-          ko: db 뒤에 오는 것이 없으므로 db만 멈춥니다.
-          en: Nothing comes after db, so it stops alone.
+          ko: db에 의존하는 것이 없으므로 db만 정지합니다.
+          en: Nothing depends on db, so only db stops.
+questions:
+  - id: constraint-follow
+    prepare: |
+      node1# pcs resource create report ocf:pacemaker:Dummy --wait
+    task:
+      ko: "`report`는 `web`이 실행되는 노드에서만 실행되어야 하고, `web`은 `report`에 의존하면 안 됩니다. 제약 조건을 추가하십시오."
+      en: "`report` must run only on the node where `web` runs, but `web` must not depend on it. Add the constraint."
+    machine: node1
+    solution: pcs constraint colocation add report with web
+    wrong: pcs constraint colocation add web with report
+    check: |
+      node1# pcs resource status | grep 'report.*Started node1' && pcs resource disable web --wait && pcs resource status | grep 'report.*Stopped'
+    because:
+      ko: report가 web의 노드로 옮겨 갔고, web이 정지하면 함께 정지합니다.
+      en: report moved to web's node, and stops when web stops.

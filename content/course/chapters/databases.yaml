@@ -1,35 +1,100 @@
 after: volume
 text:
-  - ko: 데이터베이스도 같은 틀을 따릅니다. 프로그램과 설정은 모든 노드에, 데이터 디렉터리는 공유 볼륨에 둡니다. 이 장의 클러스터는 그룹 shop으로 node1의 `/srv`에 볼륨을 마운트해 두었습니다.
-    en: "A database follows the same pattern: program and configuration on every node, the data directory on a shared
-      volume. This chapter's cluster already has one on `/srv` of node1, in the group shop."
+  - ko: |
+      데이터베이스는 데이터가 가장 중요하면서도 실수가 가장 눈에 띄지 않는 서비스입니다. 데이터 디렉터리를 엉뚱한 곳에 두어도 페일오버는 성공한 것처럼 보입니다. 새 노드에서 서버가 빈 데이터베이스로 시작할 뿐입니다.
+
+      ### 무엇을 어디에 둘까
+
+      구성 방식은 Apache와 같습니다. 프로그램과 설정은 모든 노드에, 데이터 디렉터리는 공유 볼륨에 둡니다. 커밋된 트랜잭션은 그 디스크에 있으므로 페일오버해도 남습니다. 새 노드는 비정상 종료 뒤와 마찬가지로 데이터베이스 로그를 재생하고, 클라이언트는 가상 IP로 다시 접속합니다.
+    en: |
+      A database is the service whose data matters most, and the one where a mistake is hardest to see. If its data directory is in the wrong place, a failover appears to succeed: the server starts on the new node, with an empty database.
+
+      ### What goes where
+
+      The pattern is the same as for Apache. The program and its configuration are on every node, and the data directory is on a shared volume. Committed transactions are on that disk, so they survive a failover. The new node replays the database's log, as after any crash, and clients reconnect to the virtual IP.
+  - diagram:
+      ko: 소프트웨어는 두 노드에 모두 있지만 데이터는 한 벌뿐입니다.
+      en: Both nodes have the software, but there is only one copy of the data.
+    rows:
+      - - {id: a, text: {ko: "node1\nMariaDB 실행 중", en: "node1\nMariaDB running"}, tone: good}
+        - {id: b, text: {ko: "node2\nMariaDB 설치만 됨", en: "node2\nMariaDB installed"}, tone: idle}
+      - - {id: d, text: {ko: "공유 볼륨\n/srv/mysql", en: "Shared volume\n/srv/mysql"}, tone: accent}
+    links:
+      - {from: a, to: d}
+      - {from: b, to: d, style: line, text: {ko: 페일오버 후, en: after failover}}
+  - ko: |
+      ### MariaDB와 MySQL
+
+      이 장의 클러스터에는 공유 볼륨을 node1의 `/srv`에 마운트하는 shop 그룹이 이미 있습니다. 설정은 모든 노드에 똑같이 하고, 데이터 디렉터리는 볼륨이 마운트된 노드에서 한 번만 만듭니다.
+    en: |
+      ### MariaDB and MySQL
+
+      This chapter's cluster already mounts a shared volume on `/srv` of node1, in the group shop. Configure every node identically, but create the data directory only once, where the volume is mounted.
   - type: |
       node1-3# dnf -y install mariadb-server; printf '[mysqld]\ndatadir=/srv/mysql\nbind-address=192.168.90.210\n' > /etc/my.cnf.d/shop.cnf
+      node1-3# firewall-cmd --permanent --add-service=mysql; firewall-cmd --reload
       node1# mkdir /srv/mysql; chown mysql:mysql /srv/mysql
-  - ko: 서버는 없는 주소에 바인드할 수 없으므로 주소가 먼저입니다. 장애 뒤에는 로그를 복구하느라 오래 걸리니 시작 제한 시간을 넉넉히 줍니다.
-    en: "A server can't bind to an address that isn't there, so the address comes first. After a crash it must replay its
-      log: give the start plenty of time."
+  - ko: |
+      아직 없는 주소에는 바인드할 수 없으므로 가상 IP가 먼저입니다. 로그 재생에 시간이 걸리므로 시작 타임아웃은 넉넉히 줍니다. MySQL이라면 패키지는 mysql-server, 리소스는 `systemd:mysqld`입니다.
+    en: |
+      A server can't bind to an address that doesn't exist yet, so the virtual IP comes first. Give the start a generous timeout, because replaying the log takes time. For MySQL, the package is mysql-server and the resource is `systemd:mysqld`.
   - type: |
       node1# pcs resource create vip IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group shop
       node1# pcs resource create db systemd:mariadb op start timeout=120s --group shop --wait
       node1# mysql -e 'create database shop; show databases'
-  - ko: PostgreSQL은 데이터 디렉터리를 한 노드에서 한 번만 초기화합니다. Tomcat처럼 데이터를 갖지 않는 서버는 옮길 필요 없이 클론으로 모든 노드에서 실행해도 됩니다.
-    en: "For PostgreSQL, initialise the data directory once, on one node. A server that keeps no data, as Tomcat here,
-      needn't move at all: a clone runs it everywhere."
+  - ko: |
+      ### PostgreSQL과 Tomcat
+
+      PostgreSQL은 `initdb`로 데이터 디렉터리를 한 번만 초기화하고 pgsql 에이전트를 씁니다. 여기의 Tomcat처럼 자체 데이터가 없는 애플리케이션 서버는 옮길 필요가 없으므로 클론으로 모든 노드에서 실행합니다.
+    en: |
+      ### PostgreSQL and Tomcat
+
+      For PostgreSQL, initialize the data directory once with `initdb`, and use the agent pgsql. An application server that keeps no data of its own, like Tomcat here, doesn't need to move at all. A clone runs it on every node.
   - type: |
       node1-3# dnf -y install postgresql-server tomcat
       node1# mkdir /srv/pgsql; chown postgres:postgres /srv/pgsql; su - postgres -c 'initdb -D /srv/pgsql'
       node1# pcs resource create pg pgsql pgdata=/srv/pgsql --group shop --wait
       node1# pcs resource create app systemd:tomcat clone --wait
+  - ko: |
+      끝으로 데이터가 서비스를 따라가는지 확인합니다.
+    en: |
+      Finally, prove that the data follows the service.
+  - type: |
       node1# pcs node standby node1 --wait
-      node2# mysql shop -e 'select database()'; pg_isready
+  - show: node2# pcs resource status; mysql -Ne 'show databases' | grep shop
+    notes:
+      - at: \* db
+        ko: 그룹 전체가 node2로 옮겨 왔습니다.
+        en: The whole group has moved to node2.
+      - at: "Started:"
+        ko: Tomcat은 옮겨 오지 않았습니다. 다른 노드에서 이미 실행 중이었습니다.
+        en: Tomcat didn't move. It was already running on the other nodes.
+      - at: ^shop
+        ko: node1에서 만든 데이터베이스가 여기에 있습니다.
+        en: The database created on node1 is here.
+mistakes:
+  ko: |
+    - **페일오버 뒤에 `pcs status`만 확인합니다.** 그 전에 쓴 데이터를 조회해 보아야 합니다.
+    - **노드마다 사용자 ID가 다릅니다.** 볼륨의 파일 소유자는 숫자로 기록되므로 데이터베이스 계정의 ID가 모든 노드에서 같아야 합니다.
+    - **정상 시작을 기준으로 타임아웃을 잡습니다.** 정작 필요한 장애 복구 때 타임아웃을 넘깁니다.
+  en: |
+    - **Checking only `pcs status` after a failover.** Query data that you wrote before it.
+    - **Different user IDs on the nodes.** Files on the volume are owned by number, so the database account needs the same ID everywhere.
+    - **A start timeout sized for a clean start.** It expires during crash recovery, exactly when you need it.
+summary:
+  ko: |
+    - 데이터 디렉터리는 공유 볼륨에, 설정은 모든 노드에 둡니다.
+    - 데이터가 있는 서비스는 페일오버하고, 없는 서비스는 클론으로 실행할 수 있습니다.
+  en: |
+    - Put the data directory on the shared volume, and the configuration on every node.
+    - Services with data fail over. Services without data can be cloned.
 explainers:
   - id: datadir
-    title: {ko: 서비스는 옮겨도 데이터는?, en: The service moves. Does the data?}
+    title: {ko: 데이터도 함께 옮겨 갈까, en: Does the data move too?}
     after: volume
     story:
-      ko: 공유 볼륨은 /srv에 있습니다. node1의 MariaDB에 행을 하나 쓰고 전원을 뽑습니다.
-      en: The shared volume is on /srv. A row is written to MariaDB on node1, and the plug is pulled.
+      ko: 공유 볼륨이 /srv에 마운트되어 있습니다. node1의 MariaDB에 행을 하나 넣은 뒤 node1의 전원이 나갑니다.
+      en: The shared volume is mounted on /srv. You insert a row into MariaDB on node1, and then node1 loses power.
     knob: {ko: 데이터 디렉터리, en: Data directory}
     prepare: |
       node1-2# dnf -y install mariadb-server; printf '[mysqld]\ndatadir={{knob}}\n' > /etc/my.cnf.d/shop.cnf; mkdir -p {{knob}}; chown mysql:mysql {{knob}}
@@ -48,17 +113,33 @@ explainers:
         gives: yes
         shows: "1001"
         because:
-          ko: 커밋한 것은 공유 디스크에 있고, node2가 그대로 이어받습니다.
-          en: What was committed is on the shared disk, and node2 goes on from there.
+          ko: 커밋된 행이 공유 디스크에 있어 node2가 그대로 이어받습니다.
+          en: The committed row is on the shared disk, and node2 continues from there.
       - value: /var/lib/mysql
         gives: no
         shows: doesn't exist
         because:
-          ko: 모두 초록색이지만 node2는 자기 디스크의 빈 데이터베이스를 열었습니다.
-          en: All is green, but node2 has opened an empty database on its own disk.
+          ko: 페일오버는 성공했지만 node2는 로컬 디스크의 빈 데이터베이스를 열었습니다.
+          en: The failover succeeded, but node2 opened an empty database on its own disk.
       - value: /opt/mysql
         gives: no
         shows: doesn't exist
         because:
-          ko: 경로가 같아도 노드마다 다른 디스크입니다.
-          en: The path is the same on both nodes; the disk is not.
+          ko: 경로는 같아도 각 노드의 로컬 디스크에 있는 디렉터리입니다.
+          en: The path is the same on both nodes, but it is on each node's own disk.
+questions:
+  - id: databases-first
+    after: trio
+    prepare: |
+      node1# for r in disk db; do pcs resource create $r ocf:pacemaker:Dummy --group shop; done
+    task:
+      ko: "`shop` 그룹에 `disk`와 `db`가 있습니다. `db`보다 먼저 시작하는 가상 IP 192.168.90.210을 `vip`라는 이름으로 그룹에 추가하십시오."
+      en: The group `shop` contains `disk` and `db`. Add a virtual IP named `vip`, 192.168.90.210, that starts before `db`.
+    machine: node1
+    solution: pcs resource create vip IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group shop --before db
+    wrong: pcs resource create vip IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group shop
+    check: |
+      node1# pcs resource group list | grep 'shop:.*vip.* db' && ping -c1 192.168.90.210
+    because:
+      ko: 그룹에서 vip가 db보다 앞에 있으므로 데이터베이스가 바인드할 때 주소가 이미 있습니다.
+      en: vip now precedes db in the group, so the address exists when the database binds to it.

@@ -1,26 +1,102 @@
 after: mirror
 text:
-  - ko: 서비스를 넘겨받는 노드에는 데이터도 있어야 합니다. 디스크 하나를 함께 쓰거나(이 과정의 iSCSI), 각자의 디스크에 복제합니다. **DRBD**(Distributed Replicated Block
-      Device)는 쓰기를 네트워크 너머의 디스크에 그대로 반복하는 커널 드라이버입니다. 노드 두세 대와 짧은 지연에 알맞고, 많은 노드로 넓히려면 Ceph를 씁니다.
-    en: The node that takes a service over needs its data too. Either all share one disk (iSCSI, in this course), or each
-      keeps a copy. **DRBD**, the Distributed Replicated Block Device, is a kernel driver that repeats every write on a
-      disk across the network. It suits two or three nodes and short delays; Ceph is for spreading over many.
-  - ko: DRBD는 Pacemaker의 일부가 아니고 Corosync도 쓰지 않습니다. 클러스터는 에이전트로 역할만 바꾸며, 생성과 수리는 `drbdadm`의 일입니다. 이 장의 머신에는 ELRepo에서 설치한 미러가
-      이미 있습니다.
-    en: DRBD is not part of Pacemaker and needs no Corosync. A cluster only switches its roles, through an agent; making and
-      mending it is work for `drbdadm`. This chapter's machines already have a mirror, installed from ELRepo.
+  - ko: |
+      공유 스토리지를 쓰면 모든 노드가 데이터에 접근할 수 있지만 스토리지 서버가 단일 장애점이 되고, 이중화하려면 비용이 큽니다. 대안은 노드마다 자기 디스크를 두고 그 내용을 똑같이 유지하는 것입니다.
+
+      ### 네트워크 미러링
+
+      **DRBD**(Distributed Replicated Block Device)가 이 일을 하는 커널 드라이버입니다. `/dev/drbd0` 같은 장치를 제공하고 모든 쓰기를 로컬 디스크와 상대 노드에 함께 보냅니다. 일반적으로 쓰는 프로토콜 C에서는 양쪽 디스크에 모두 기록되어야 쓰기가 완료되므로 완료된 쓰기는 페일오버해도 잃지 않습니다. 대신 모든 쓰기가 네트워크를 기다립니다.
+
+      노드마다 역할이 있습니다. 장치는 **Primary**만 사용할 수 있고, **Secondary**는 변경 내용을 받기만 하며 마운트도 할 수 없습니다.
+    en: |
+      Shared storage lets every node reach the data, but the storage server is a single point of failure, and a redundant one is expensive. The alternative is to give each node its own disk and keep the disks identical.
+
+      ### Mirroring over the network
+
+      **DRBD** (Distributed Replicated Block Device) is a kernel driver that does this. It provides a device such as `/dev/drbd0`, and sends every write both to the local disk and to the peer. With the usual protocol C, a write completes only when both disks have it, so a failover loses nothing that was acknowledged. In return, every write waits for the network.
+
+      Each node has a role. Only the **Primary** may use the device. The **Secondary** just receives changes, and can't even mount it.
+  - diagram:
+      ko: Primary의 모든 쓰기가 양쪽 디스크에 기록됩니다. 공유하는 디스크는 없습니다.
+      en: Every write on the Primary reaches both disks. No disk is shared.
+    rows:
+      - - {id: a, text: {ko: "node1: Primary\ndrbd0 마운트", en: "node1: Primary\ndrbd0 mounted"}, tone: good}
+        - {id: b, text: {ko: "node2: Secondary\n마운트하지 않음", en: "node2: Secondary\nnot mounted"}, tone: accent}
+      - - {id: c, text: {ko: 로컬 디스크, en: Local disk}}
+        - {id: d, text: {ko: 로컬 디스크, en: Local disk}}
+    links:
+      - {from: a, to: b, text: {ko: 복제, en: replicates}}
+      - {from: a, to: c}
+      - {from: b, to: d}
+  - ko: |
+      ### 수동으로 역할 바꾸기
+
+      이 장의 머신에는 ELRepo 저장소에서 설치한 DRBD와 r0이라는 미러가 준비되어 있습니다. 설정 파일에는 각 노드의 디스크와 주소가 들어 있습니다. node1을 Primary로 만들고 파일을 써 봅니다.
+    en: |
+      ### Switch roles by hand
+
+      This chapter's machines already have a mirror named r0, with DRBD installed from the ELRepo repository. Its configuration lists each node's disk and address. Make node1 the Primary and write a file.
   - type: |
-      node1# cat /etc/drbd.d/r0.res; drbdadm status
-      node1# mount /dev/drbd0 /mnt; echo hello > /mnt/note; umount /mnt
-      node2# mount /dev/drbd0 /mnt; cat /mnt/note; umount /mnt
+      node1# cat /etc/drbd.d/r0.res
+      node1# drbdadm primary r0; mount /dev/drbd0 /mnt; echo hello > /mnt/note
+  - show: node1# drbdadm status
+    notes:
+      - at: role:Primary
+        ko: 이 노드의 역할입니다.
+        en: This node's role.
+      - at: "^ *disk:"
+        ko: 로컬 디스크의 데이터가 최신입니다.
+        en: The local disk has current data.
+      - at: role:Secondary
+        ko: 상대 노드와 연결되어 있습니다. 여기에 `Connecting`이나 `StandAlone`이 보이면 복제되지 않는 상태입니다.
+        en: The peer is connected. `Connecting` or `StandAlone` here would mean that nothing is being replicated.
+      - at: peer-disk
+        ko: 상대의 사본도 최신이므로 페일오버해도 안전합니다.
+        en: The peer's copy is current too, so a failover is safe.
+  - ko: |
+      이제 디스크를 넘깁니다. 기존 Primary가 먼저 내려놓아야 합니다.
+    en: |
+      Now hand the disk over. The old Primary must let go first.
+  - type: |
+      node1# umount /mnt; drbdadm secondary r0
+      node2# drbdadm primary r0; mount /dev/drbd0 /mnt; cat /mnt/note
+  - ko: |
+      ### Pacemaker와 함께 쓰기
+
+      Pacemaker는 바로 이 절차를 자동화합니다. `ocf:linbit:drbd` 에이전트를 승격 가능 클론으로 실행하면 Promoted가 곧 Primary입니다. Filesystem 리소스는 승격된 인스턴스와 코로케이션으로 묶고 승격 다음에 시작하도록 순서를 겁니다.
+
+      링크가 끊긴 채 두 노드가 모두 Primary가 되면 두 사본에 서로 다른 내용이 기록됩니다. DRBD는 다시 연결될 때 이 스플릿 브레인을 감지하지만 합치지는 못하므로 한쪽의 변경을 버려야 합니다. 공유 스토리지와 마찬가지로 DRBD에도 펜싱이 필요합니다.
+    en: |
+      ### With Pacemaker
+
+      Pacemaker automates exactly these steps. The agent `ocf:linbit:drbd` runs as a promotable clone, in which Promoted means Primary. A Filesystem resource is colocated with the promoted instance, and ordered after the promotion.
+
+      If the link fails and both nodes become Primary, each copy receives different writes. DRBD detects this split brain when they reconnect, but can't merge them: you must discard one node's changes. DRBD needs fencing just as shared storage does.
+  - slides:
+      ko: DRBD는 Pacemaker의 일부가 아니며 Corosync도 필요 없습니다. 빠른 네트워크로 연결된 두세 노드에 적합합니다. 많은 노드에 데이터를 분산하려면 Ceph 같은 시스템을 씁니다.
+      en: DRBD isn't part of Pacemaker and doesn't need Corosync. It suits two or three nodes on a fast network. To spread data over many nodes, use a system such as Ceph.
+mistakes:
+  ko: |
+    - **하부 디스크를 직접 마운트합니다.** 쓰기가 DRBD를 거치지 않아 두 사본이 모르는 사이에 달라집니다.
+    - **미러를 백업으로 여깁니다.** 파일을 지우면 양쪽에서 모두 지워집니다.
+  en: |
+    - **Mounting the underlying disk.** Writes then bypass DRBD, and the copies silently differ.
+    - **Treating the mirror as a backup.** A deleted file is deleted on both nodes.
+summary:
+  ko: |
+    - DRBD는 공유 디스크 대신 동기화된 로컬 디스크를 씁니다.
+    - 디스크가 `UpToDate`인 노드로만 페일오버해야 합니다.
+  en: |
+    - DRBD replaces a shared disk with synchronized local disks.
+    - Fail over only to a node whose disk is `UpToDate`.
 explainers:
   - id: mirror
-    title: {ko: 복사본은 얼마나 최신인가, en: How fresh is the copy}
+    title: {ko: 사본은 최신일까, en: Is the copy current?}
     after: mirror
     story:
-      ko: node1과 node2가 디스크를 복제합니다. node1이 파일을 쓴 뒤 전원을 잃습니다.
+      ko: node1과 node2가 디스크를 미러링합니다. node1이 파일을 쓴 뒤 전원이 나갑니다.
       en: node1 and node2 mirror a disk. node1 writes a file and then loses power.
-    knob: {ko: 쓰기 전에 고립되는 노드, en: Node cut off before the write}
+    knob: {ko: 쓰기 전에 네트워크에서 끊기는 노드, en: Node cut off before the write}
     play: |
       split# {{knob}}
       node1# mount /dev/drbd0 /mnt; echo paid > /mnt/order; sync
@@ -35,16 +111,37 @@ explainers:
       - value: ""
         gives: yes
         because:
-          ko: 두 디스크에 모두 기록된 뒤에야 쓰기가 끝납니다.
-          en: A write only ends when both disks have it.
+          ko: 양쪽 디스크에 기록된 뒤에야 쓰기가 완료되었습니다.
+          en: The write completed only after both disks had it.
       - value: node2
         gives: no
         shows: "order: No such file"
         because:
-          ko: node1은 혼자 계속 썼고 node2의 복사본은 낡았습니다. 복제에도 펜싱이 필요한 이유입니다.
-          en: node1 went on alone, and node2's copy is stale. That is why a mirror needs fencing too.
+          ko: node1이 혼자 계속 썼으므로 node2의 사본은 낡았습니다. 이런 인계를 막으려면 펜싱이 필요합니다.
+          en: node1 continued alone, so node2's copy is out of date. Fencing exists to prevent a takeover like this.
       - value: node3
         gives: yes
         because:
-          ko: 복제는 두 노드 사이의 연결만 씁니다. 다른 노드는 상관없습니다.
-          en: The mirror uses only the connection between its two ends. No other node matters.
+          ko: 미러는 두 노드 사이의 연결만 사용합니다.
+          en: The mirror uses only the connection between its two nodes.
+questions:
+  - id: drbd-alone
+    prepare: |
+      node1# drbdadm primary r0
+      split# node2
+      wait# 30
+    show: node1# drbdadm status
+    ask:
+      ko: 이 상태의 위험은 무엇입니까?
+      en: What is the risk in this state?
+    choices:
+      - ko: 새로 쓰는 내용이 node1에만 기록됩니다.
+        en: New writes exist only on node1.
+      - ko: node1의 디스크가 고장 났습니다.
+        en: node1's own disk has failed.
+      - ko: 디스크가 UpToDate이므로 위험이 없습니다.
+        en: There is none, because the disk is UpToDate.
+    evidence:
+      at: Connecting
+      ko: node1이 상대를 기다리는 중이어서 아무것도 복제되지 않습니다.
+      en: node1 is waiting for its peer, so nothing is being replicated.

@@ -1,27 +1,94 @@
 after: ha-rebuild
 text:
-  - ko: 펜스 장치가 없으면 클러스터는 리소스를 하나도 시작하지 않습니다. `fence_scsi`는 전원 대신 디스크를 빼앗습니다. 노드는 합류할 때 디스크에 키를 등록하고(**언펜싱**), 키가 지워지면 쓰지
-      못합니다. 디스크는 모든 노드에서 같은 WWN으로 가리킵니다.
-    en: "Without a fence device the cluster starts no resource at all. `fence_scsi` takes away the disks rather than the
-      power: a joining node registers a key on them (**unfencing**), and one whose key is removed can't write. Name the
-      disks by their WWNs, which are the same on every node."
+  - ko: |
+      펜싱의 목적은 연락이 끊긴 노드가 공유 데이터를 망가뜨리지 못하게 하는 것입니다. 전원을 끊는 것은 그 방법 중 하나입니다. 노드의 전원을 제어할 수 없더라도 SCSI 디스크를 공유한다면 디스크가 그 노드의 쓰기를 거부하게 할 수 있습니다.
+
+      ### SCSI 예약
+
+      `fence_scsi` 에이전트는 영구 예약(persistent reservation) 기능을 이용합니다. 각 노드가 디스크에 키를 등록하고, 디스크는 키가 등록된 노드의 쓰기만 받습니다. 노드를 펜싱할 때는 다른 노드가 그 노드의 키를 지웁니다. 스토리지가 강제하는 것이므로 펜싱되는 노드의 협조는 필요 없습니다.
+
+      따라서 노드는 클러스터에 합류할 때마다 리소스를 시작하기 전에 키를 등록해야 합니다. 이 단계를 **언펜싱**(unfencing)이라고 합니다.
+    en: |
+      The purpose of fencing is to keep a lost node from damaging shared data. Cutting its power is one way. If you can't control the nodes' power but they share a SCSI disk, there is another: make the disk refuse the node's writes.
+
+      ### SCSI reservations
+
+      The agent `fence_scsi` uses a feature called persistent reservations. Each node registers a key with the disk, and the disk accepts writes only from nodes with a registered key. To fence a node, another node removes its key. The storage enforces this, so the fenced node needn't cooperate.
+
+      A node therefore has to register its key whenever it joins the cluster, before it starts any resource. This step is called **unfencing**.
+  - diagram:
+      ko: node2는 여전히 켜져 있지만 키가 없어 더 이상 쓸 수 없습니다.
+      en: node2 is still running, but without its key it can no longer write.
+    rows:
+      - - {id: a, text: {ko: "node1\n키 등록됨", en: "node1\nkey registered"}, tone: good}
+        - {id: b, text: {ko: "node2\n키 삭제됨", en: "node2\nkey removed"}, tone: bad}
+      - - {id: d, text: {ko: "공유 디스크\n쓰기마다 키 확인", en: "Shared disk\nchecks the key on every write"}, tone: accent}
+    links:
+      - {from: a, to: d, text: {ko: 허용, en: accepted}}
+      - {from: b, to: d, style: cut, text: {ko: 거부, en: refused}}
+  - ko: |
+      ### 장치 만들기
+
+      `devices`에는 데이터가 있는 공유 디스크를 모두 적어야 하며, 모든 노드에서 똑같은 WWN 경로를 씁니다. `meta provides=unfencing`은 Pacemaker가 키를 등록하게 합니다. 이 에이전트는 접근을 끊고 허용하는 것만 할 수 있어서 `pcmk_reboot_action=off`를 명시하기도 합니다.
+    en: |
+      ### Create the device
+
+      `devices` must list every shared disk that holds data. Use the WWN paths, which are the same on all nodes. `meta provides=unfencing` tells Pacemaker to register the keys. This agent can only turn access off and on, so some configurations also set `pcmk_reboot_action=off` explicitly.
   - type: |
       node1-4# dnf --enablerepo=highavailability -y install fence-agents-scsi
       node4# pcs stonith create scsi-shooter fence_scsi pcmk_host_list="$(echo node{1..4}.example.com)" devices=$(ls /dev/disk/by-id/wwn-* | paste -sd,) meta provides=unfencing --wait
-      node4# sg_persist -k /dev/sdb
-  - ko: 시험해 보지 않은 펜싱은 믿을 수 없습니다. 펜싱된 노드는 켜진 채 남으므로 직접 재부팅해서 다시 합류시킵니다.
-    en: Trust no fencing that you haven't tried. The fenced node stays on, so reboot it yourself to bring it back.
+  - show: node4# sg_persist -n -k /dev/sdb
+    notes:
+      - at: registered
+        ko: 네 노드 모두 언펜싱되어 키를 하나씩 등록했습니다.
+        en: All four nodes have been unfenced, and each has registered a key.
+  - ko: |
+      ### 펜싱과 복귀
+
+      node2를 펜싱해 장치를 시험합니다.
+    en: |
+      ### Fence a node and bring it back
+
+      Test the device by fencing node2.
   - type: |
-      node4# pcs stonith fence node2.example.com; sg_persist -k /dev/sdb
+      node4# pcs stonith fence node2.example.com
+  - show: node4# sg_persist -n -k /dev/sdb
+    notes:
+      - at: registered
+        ko: node2의 키가 사라졌습니다.
+        en: node2's key is gone.
+  - ko: |
+      전원 펜싱과 달리 노드가 재부팅되지는 않습니다. 가상 IP를 계속 가지고 있거나 메모리에 오래된 데이터가 남아 있을 수 있으므로 직접 재부팅합니다. 다시 합류하면 언펜싱되어 키를 되찾습니다.
+    en: |
+      Unlike power fencing, this doesn't reboot the node. It may still hold a virtual IP or have stale data in memory. Reboot it yourself. When it rejoins, it is unfenced and gets its key back.
+  - type: |
       host# virsh reset node2
-      node4# sleep 60; pcs status; journalctl -b -u corosync -n 10 --no-pager
+      node4# sleep 60; pcs status; sg_persist -n -k /dev/sdb
+mistakes:
+  ko: |
+    - **`provides=unfencing`을 빠뜨립니다.** 리소스가 시작되기 전에 키가 등록되도록 명시하십시오.
+    - **`devices`에서 디스크를 빠뜨립니다.** 펜싱된 노드도 그 디스크에는 쓸 수 있습니다.
+    - **펜싱된 노드가 저절로 돌아오기를 기다립니다.** 재부팅해 주어야 합니다.
+  en: |
+    - **Omitting `provides=unfencing`.** State it, so that keys are registered before any resource starts.
+    - **Leaving a disk out of `devices`.** A fenced node can still write to that disk.
+    - **Waiting for the fenced node to return by itself.** It needs a reboot.
+summary:
+  ko: |
+    - `fence_scsi`는 노드의 전원이 아니라 디스크 접근을 끊습니다.
+    - 언펜싱은 노드가 합류할 때 키를 등록하는 단계입니다.
+    - 다른 펜싱과 마찬가지로 성공한 뒤에야 복구가 시작됩니다.
+  en: |
+    - `fence_scsi` removes a node's access to the disks, not its power.
+    - Unfencing registers the node's key when it joins.
+    - As with any fencing, recovery starts only after it has succeeded.
 explainers:
   - id: fence-first
-    title: {ko: "펜싱이 먼저, 복구는 그다음", en: Fencing before recovery}
+    title: {ko: 복구보다 펜싱이 먼저, en: Fencing comes before recovery}
     after: web
     story:
-      ko: web이 있는 node1이 전원을 잃습니다. 다음 후보는 node2이고, 펜스 장치의 올바른 암호는 centos입니다.
-      en: node1, which has web, loses power. node2 is next in line. The right password of the fence device is centos.
+      ko: 이 클러스터는 전원 펜싱을 쓰며 장치의 올바른 암호는 centos입니다. web을 실행 중인 node1의 전원이 나갑니다. 다음 후보는 node2입니다.
+      en: This cluster uses power fencing, and the device's correct password is centos. node1 runs web and loses power. The second choice is node2.
     knob: {ko: 펜스 장치의 설정, en: Setting of the fence device}
     prepare: |
       node1# pcs stonith update kvm {{knob}}
@@ -36,25 +103,25 @@ explainers:
       - value: password=centos
         gives: node2
         because:
-          ko: 순서를 보십시오. 펜싱 성공이 확인된 뒤에야 web이 시작됩니다.
-          en: "Watch the order: web starts only after the fencing is confirmed."
+          ko: 순서에 주목하십시오. 펜싱이 확인된 뒤에야 web이 시작됩니다.
+          en: "Note the sequence: web starts only after fencing has been confirmed."
       - value: password=wrong
         gives: ""
         because:
-          ko: node1은 실제로 꺼졌지만 증거가 없습니다. 클러스터는 데이터를 걸기보다 기다립니다.
-          en: node1 really is off, but there is no proof. The cluster would rather wait than risk the data.
+          ko: node1은 꺼졌지만 클러스터는 확인할 수 없습니다. 데이터를 위험에 빠뜨리는 대신 기다립니다.
+          en: node1 is off, but the cluster can't confirm it. It waits rather than risk the data.
       - value: pcmk_host_list=node2,node3
         gives: ""
         because:
-          ko: 장치는 멀쩡하지만 node1을 맡지 않습니다. 펜싱할 수 없으면 복구도 없습니다.
-          en: The device is fine, but not in charge of node1. No fencing, no recovery.
+          ko: 장치는 정상이지만 node1을 담당하지 않습니다. 펜싱하지 못하면 복구도 없습니다.
+          en: The device works, but isn't configured for node1. Without fencing there is no recovery.
   - id: keys
-    title: {ko: 디스크의 키, en: Keys on the disk}
+    title: {ko: 예약 키, en: Reservation keys}
     after: fencing
     story:
-      ko: 네 노드의 키가 fence_scsi로 등록되어 있습니다. 마지막에 node2가 디스크에 직접 씁니다.
-      en: fence_scsi has registered the keys of four nodes. At the end node2 writes straight to the disk.
-    knob: {ko: node1에서 입력하는 명령, en: Typed on node1}
+      ko: "`fence_scsi`가 네 노드의 키를 등록해 두었습니다. 마지막에 node2가 디스크에 직접 씁니다."
+      en: "`fence_scsi` has registered the keys of four nodes. At the end, node2 writes directly to the disk."
+    knob: {ko: node1에서 실행하는 명령, en: Command run on node1}
     play: |
       node1# {{knob}}
       wait# 10
@@ -68,15 +135,35 @@ explainers:
         gives: no
         shows: Invalid exchange
         because:
-          ko: node2는 켜져 있지만 키가 없어 타깃이 거절합니다.
-          en: node2 is still on, but without its key the target refuses it.
+          ko: node2는 켜져 있지만 키가 없어 디스크가 쓰기를 거부합니다.
+          en: node2 is still running, but the disk refuses writes without its key.
       - value: pcs stonith fence node3.example.com
         gives: yes
         because:
-          ko: node3의 키만 지워졌습니다.
-          en: Only the key of node3 is gone.
+          ko: node3의 키만 삭제되었습니다.
+          en: Only node3's key was removed.
       - value: pcs cluster stop node2.example.com
         gives: yes
         because:
-          ko: 정상적으로 떠난 노드는 펜싱되지 않고 키도 남습니다.
-          en: A node that leaves in good order isn't fenced, and keeps its key.
+          ko: 정상적으로 떠난 노드는 펜싱되지 않으므로 키가 그대로 남습니다.
+          en: A node that leaves cleanly isn't fenced, and keeps its key.
+questions:
+  - id: fencing-refused
+    after: fencing
+    prepare: |
+      node1# pcs stonith fence node2.example.com
+    show: node2# dd if=/dev/zero of=/dev/sdb bs=4k count=1 oflag=direct 2>&1 | head -1; sg_persist -n -k /dev/sdb
+    ask:
+      ko: 4노드 클러스터의 node2입니다. 쓰기에 실패하는 이유는 무엇입니까?
+      en: This is node2 of a four-node cluster. Why can't it write?
+    choices:
+      - ko: 펜싱되어 키가 삭제되었습니다.
+        en: It has been fenced, and its key was removed.
+      - ko: iSCSI 세션이 끊겼습니다.
+        en: It has lost its iSCSI session.
+      - ko: 디스크가 가득 찼습니다.
+        en: The disk is full.
+    evidence:
+      at: registered
+      ko: 디스크가 응답하므로 세션은 살아 있습니다. 그런데 노드는 넷인데 키는 셋뿐입니다.
+      en: The disk answers, so the session is up. But there are only three keys for four nodes.

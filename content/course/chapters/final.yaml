@@ -1,26 +1,103 @@
 after: blog
 text:
-  - ko: 마지막 랩에서는 모든 것을 직접 쌓습니다. 아래에서부터 iSCSI, 클러스터, 펜싱, 볼륨, 주소, 데이터베이스, 웹 서버 순이고, ACL과 알림을 더합니다. 한 층을 올릴 때마다 다른 노드로 옮겨 보면
-      잘못을 그 자리에서 찾을 수 있습니다.
-    en: "In the last lab you build it all yourself, from the bottom up: iSCSI, cluster, fencing, volume, address, database,
-      web server, with an ACL and an alert beside them. Move the group to another node after each layer, and you find
-      each mistake while it is fresh."
-  - ko: 먼저 완성된 모습을 봅니다. **열기** 메뉴의 브라우저로 `http://192.168.90.250/wp-admin/`에 admin, 암호 centos로 로그인해 글을 쓰고, 전원을 뽑은 뒤 다시 읽어
-      봅니다.
-    en: First see where you are going. With the browser from the menu **Open**, log in at `http://192.168.90.250/wp-admin/`
-      as admin with the password centos. Write a post, pull the plug, and read it again.
+  - ko: |
+      실제 애플리케이션에는 이 과정의 모든 내용이 함께 쓰입니다. WordPress에는 파일, 데이터베이스, 웹 서버, 주소가 필요하고, 그 아래에 공유 스토리지와 펜싱을 갖춘 클러스터가 있어야 합니다. 부품이 이만큼 많아지면 개별 명령보다, 전체가 동작하지 않을 때 실수를 찾는 일이 더 어렵습니다.
+
+      ### 한 층씩 쌓기
+
+      아래에서 위로 쌓되 다음 층을 올리기 전에 모든 노드에서 시험합니다. 그러면 문제는 항상 방금 올린 층에 있습니다.
+    en: |
+      A real application combines everything in this course. WordPress needs files, a database, a web server and an address, on a cluster with shared storage and working fencing. With that many parts, the hard thing is no longer any single command. It is finding the mistake when the whole doesn't work.
+
+      ### Build in layers
+
+      Build from the bottom up, and test each layer on every node before you add the next. A failure is then always in the layer that you just added.
+  - diagram:
+      ko: 맨 아래부터 시작합니다. 오른쪽은 각 층을 확인하는 방법입니다.
+      en: Start at the bottom. The right column is the test for each layer.
+    rows:
+      - - {id: a, text: {ko: 5. Apache와 PHP, en: 5. Apache and PHP}, tone: accent}
+        - {id: b, text: {ko: 사이트 접속, en: Open the site}}
+      - - {id: c, text: {ko: "4. 가상 IP, MariaDB", en: "4. Virtual IP, MariaDB"}, tone: accent}
+        - {id: d, text: {ko: 이동 후 조회, en: Query after a move}}
+      - - {id: e, text: {ko: "3. 볼륨, 파일 시스템", en: "3. Volume, file system"}, tone: accent}
+        - {id: f, text: {ko: 모든 노드로 이동, en: Move to every node}}
+      - - {id: g, text: {ko: "2. 클러스터, 펜싱", en: "2. Cluster, fencing"}, tone: accent}
+        - {id: h, text: {ko: 노드 펜싱, en: Fence a node}}
+      - - {id: i, text: 1. iSCSI, tone: accent}
+        - {id: j, text: {ko: 모든 노드에서 lsblk, en: lsblk on every node}}
+  - ko: |
+      ### WordPress에만 해당하는 내용
+
+      - 모든 노드에 httpd, php, php-fpm, php-mysqlnd, mariadb-server가 필요합니다. php-fpm은 데이터가 없으므로 모든 노드에서 자동 시작으로 두면 됩니다.
+      - Apache의 `DocumentRoot`와 MariaDB의 `datadir`가 모두 공유 볼륨 안을 가리켜야 합니다.
+      - `curl -sL https://wordpress.org/latest.tar.gz | tar xz --strip-components=1 -C 디렉터리`로 WordPress를 그곳에 한 번만 풀고 소유자를 apache로 바꿉니다.
+      - `mysql -e "create database wordpress; grant all on wordpress.* to wp@localhost identified by 'centos'"`로 데이터베이스와 사용자를 만듭니다.
+      - `wp-config-sample.php`를 `wp-config.php`로 복사하고 데이터베이스 이름, 사용자, 암호를 적습니다.
+      - 가상 IP로 사이트에 접속해 설치를 마칩니다.
+
+      실습에서는 클러스터 운영 부분에서 배운 ACL과 알림도 함께 설정합니다.
+
+      ### 완성된 서비스 살펴보기
+
+      이 장의 머신에는 완성된 결과가 실행되고 있습니다.
+    en: |
+      ### What is specific to WordPress
+
+      - Every node needs httpd, php, php-fpm, php-mysqlnd and mariadb-server. php-fpm keeps no data, so it can simply be enabled everywhere.
+      - Apache's `DocumentRoot` and MariaDB's `datadir` must both point into the shared volume.
+      - Unpack WordPress there once, with `curl -sL https://wordpress.org/latest.tar.gz | tar xz --strip-components=1 -C DIRECTORY`, and give the files to the user apache.
+      - Create a database and a user for it: `mysql -e "create database wordpress; grant all on wordpress.* to wp@localhost identified by 'centos'"`.
+      - Copy `wp-config-sample.php` to `wp-config.php`, and enter the database's name, user and password.
+      - Open the site at the virtual IP to finish the installation.
+
+      The lab also asks for an ACL and an alert, as in the chapters on operating a cluster.
+
+      ### See the finished service
+
+      This chapter's machines already run the result.
+  - show: node2# pcs resource status
+    notes:
+      - at: lvm
+        ko: 나머지가 모두 스토리지를 읽으므로 스토리지가 가장 먼저입니다.
+        en: Storage comes first, because everything else reads from it.
+      - at: \* db
+        ko: 데이터베이스는 이를 쓰는 웹 서버보다 먼저 시작합니다.
+        en: The database starts before the web server that needs it.
+      - at: website
+        ko: 웹 서버는 마지막에 시작하고 가장 먼저 정지합니다.
+        en: The web server starts last and stops first.
+  - ko: |
+      **브라우저** 패널에서 `http://192.168.90.250/wp-admin/`에 admin 계정과 암호 centos로 로그인해 글을 하나 올립니다. 그런 다음 액티브 노드의 전원을 끊고 글이 남아 있는지 확인합니다.
+    en: |
+      In the **Browser** panel, log in at `http://192.168.90.250/wp-admin/` as admin with the password centos, and publish a post. Then cut the power of the active node, and check that the post is still there.
   - type: |
-      node2# pcs resource config shop
       host# virsh destroy node1
-      node2# sleep 45; pcs resource; curl -fsS http://192.168.90.250/ | grep -o '<title>[^<]*'
+      node2# sleep 45; pcs resource status; curl -fsS http://192.168.90.250/ | grep -o '<title>[^<]*'
+mistakes:
+  ko: |
+    - **다 만들고 나서야 처음 시험합니다.** 여러 실수가 서로를 가립니다.
+    - **수동으로 띄운 것을 그대로 둡니다.** 준비하느라 MariaDB를 시작했거나 볼륨을 마운트했다면 리소스를 만들기 전에 되돌리십시오.
+    - **노드의 고유 주소로 접속해 설치합니다.** WordPress가 그 주소를 저장해 방문자를 계속 그리로 보냅니다.
+  en: |
+    - **Building everything before the first test.** Several mistakes then hide each other.
+    - **Leaving hand-started services running.** If you started MariaDB or mounted the volume to prepare it, undo that before you create the resources.
+    - **Installing through a node's own address.** WordPress stores that address, and keeps sending visitors there.
+summary:
+  ko: |
+    - 한 층씩 만들고 그때마다 그룹을 옮겨 봅니다.
+    - 바뀌는 것은 모두 공유 볼륨에, 나머지는 모든 노드에 둡니다.
+  en: |
+    - Build one layer at a time, and move the group after each.
+    - Everything that changes belongs on the shared volume. Everything else belongs on every node.
 explainers:
   - id: blog
-    title: {ko: 무엇까지 견디는가, en: What it survives}
+    title: {ko: 사이트가 견디는 장애, en: What does the site survive?}
     after: blog
     story:
-      ko: 세 노드 클러스터가 node1에서 WordPress를 실행합니다. 디스크는 클러스터 밖의 node4가 제공합니다.
-      en: A cluster of three runs WordPress on node1. Its disk is served by node4, which is no member.
-    knob: {ko: 전원을 잃는 머신, en: Machines that lose power}
+      ko: 3노드 클러스터의 node1에서 WordPress가 실행 중입니다. 디스크는 클러스터에 속하지 않는 node4가 제공합니다.
+      en: A three-node cluster runs WordPress on node1. Its disk is served by node4, which isn't in the cluster.
+    knob: {ko: 전원이 나가는 머신, en: Machines that lose power}
     prepare: |
       host# curl -fsS -c jar -d 'log=admin&pwd=centos' http://192.168.90.250/wp-login.php
     play: |
@@ -36,18 +113,36 @@ explainers:
       - value: node1
         gives: yes
         because:
-          ko: 토큰 유실, 새 멤버십, 펜싱, 그리고 그룹의 순서대로 시작. 이 과정의 모든 것이 여기에 있습니다.
-          en: "A lost token, a new membership, fencing, and the group's starts in order: the whole course in one run."
+          ko: 토큰 타임아웃, 새 멤버십 구성, node1 펜싱을 거쳐 그룹이 node2에서 시작됩니다.
+          en: The token times out, a new membership forms, node1 is fenced, and the group starts on node2.
       - value: node2 node3
         gives: no
         shows: "curl: (7)"
         because:
-          ko: node1은 멀쩡하지만 정족수를 잃어 서비스를 내려놓습니다.
-          en: node1 is healthy, but without quorum it lays the service down.
+          ko: node1은 정상이지만 쿼럼이 없어 리소스를 정지합니다.
+          en: node1 is healthy, but without quorum it stops its resources.
       - value: node4
         gives: no
         shows: "error: 500"
         because:
-          ko: 노드가 셋이어도 스토리지는 하나입니다. 디스크에 처음 쓰는 순간 드러납니다. 단일 장애점은 자리만 옮겼습니다.
-          en: Three nodes, but one storage server. It shows at the first write to the disk. The single point of failure has only
-            moved.
+          ko: 하나뿐인 스토리지 서버가 단일 장애점입니다. 디스크에 처음 쓰는 순간 실패합니다.
+          en: The only storage server is a single point of failure. The first write to the disk fails.
+questions:
+  - id: final-chain
+    prepare: |
+      node1# pcs resource disable db --wait
+    show: node1# pcs resource status
+    ask:
+      ko: 사이트에 접속되지 않습니다. 어느 리소스부터 살펴보아야 합니까?
+      en: The site is down. Which resource should you look at first?
+    choices:
+      - ko: db
+        en: db
+      - ko: website
+        en: website
+      - ko: vip
+        en: vip
+    evidence:
+      at: \* db
+      ko: 시작되지 않은 첫 리소스입니다. website는 그룹에서 그 뒤에 있어서 정지했을 뿐입니다.
+      en: This is the first member that isn't started. website is stopped only because it comes later in the group.

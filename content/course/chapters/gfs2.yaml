@@ -1,18 +1,57 @@
 after: fencing
 text:
-  - ko: "**GFS2**는 여러 노드가 동시에 마운트하도록 처음부터 따로 설계된 파일 시스템입니다. 노드는 무엇을 건드리기 전에 분산 잠금 관리자(**DLM**)에게 잠금을 받습니다. 그래서 잠금부터 구성합니다.
-      정족수 없이는 언마운트도 못 하므로 정책은 `freeze`입니다."
-    en: "**GFS2** is a file system of its own, designed to be mounted by many nodes at once. Before a node touches anything,
-      it gets a lock from the distributed lock manager (**DLM**), so locking is set up first. Without quorum even
-      unmounting is impossible, hence the policy `freeze`."
+  - ko: |
+      HA-LVM은 파일 시스템을 한 번에 한 노드에만 줍니다. 그런데 모든 노드가 같은 파일을 동시에 써야 하는 **액티브/액티브**(active/active) 서비스도 있습니다. XFS는 각 노드가 다른 노드와 상관없이 디스크를 캐시하고 고치므로 이렇게 쓸 수 없습니다.
+
+      ### 클러스터 전체의 잠금을 쓰는 파일 시스템
+
+      **GFS2**는 여러 노드가 함께 마운트하도록 설계된 파일 시스템입니다. 노드는 무언가를 읽거나 고치기 전에 **DLM**(Distributed Lock Manager)에서 잠금을 얻습니다. 다른 노드가 그 잠금을 가지고 있으면 그 노드가 변경 내용을 디스크에 먼저 기록합니다. lvmlockd도 같은 방식으로 DLM을 이용해 LVM의 메타데이터를 보호합니다.
+
+      노드에 장애가 나면 그 노드가 쓰기를 멈추었다는 것이 확실해질 때까지 잠금을 풀 수 없습니다. 그래서 펜싱이 성공할 때까지 모든 노드에서 GFS2가 멈춥니다. 펜싱 없이는 GFS2를 쓸 수 없습니다.
+    en: |
+      HA-LVM gives a file system to one node at a time. Some services need the same files on all nodes at once, in an **active/active** design. XFS can't do that, because each node would cache and change the disk without regard for the others.
+
+      ### A file system with cluster-wide locks
+
+      **GFS2** is a file system designed to be mounted by many nodes. Before a node reads or changes anything, it takes a lock from the **DLM** (Distributed Lock Manager). If another node holds that lock, it first writes out its changes. lvmlockd uses the DLM in the same way to protect LVM's metadata.
+
+      When a node fails, its locks can't be released until it is certain that the node has stopped writing. GFS2 therefore blocks on all nodes until fencing succeeds. It can't be used without fencing.
+  - diagram:
+      ko: 클론으로 만든 그룹 두 개가 모든 노드에서 실행됩니다. 잠금 계층이 가장 먼저 시작하고 가장 늦게 정지합니다.
+      en: Two cloned groups run on every node. Locking starts first and stops last.
+    rows:
+      - - {id: a, text: "gfs2_locking-clone\n1. dlm, 2. lvmlockd", tone: accent}
+      - - {id: b, text: "gfs2_vg-clone\n3. LVM-activate, 4. Filesystem", tone: accent}
+      - - {id: x, text: {ko: "node1\n마운트됨", en: "node1\nmounted"}, tone: good}
+        - {id: y, text: {ko: "node2\n마운트됨", en: "node2\nmounted"}, tone: good}
+        - {id: z, text: {ko: "node3\n마운트됨", en: "node3\nmounted"}, tone: good}
+    links:
+      - {from: a, to: b, text: {ko: 순서와 코로케이션, en: order and colocation}}
+      - {from: b, to: x}
+      - {from: b, to: y}
+      - {from: b, to: z}
+  - ko: |
+      ### 잠금 구성
+
+      쿼럼이 없는 파티션은 잠금을 얻지 못해 마운트 해제조차 할 수 없습니다. `no-quorum-policy=freeze`는 정지를 시도하지 않고 기다리게 합니다. `on-fail=fence`는 잠금 계층이 고장 난 노드를 펜싱합니다. `interleave=true`는 각 노드가 자기 인스턴스만 준비되면 다음 단계로 넘어가게 합니다.
+    en: |
+      ### Set up locking
+
+      A partition without quorum gets no locks, so it can't even unmount. `no-quorum-policy=freeze` makes it wait instead of trying. `on-fail=fence` fences a node whose locking fails. `interleave=true` lets each node proceed as soon as its own instances are ready.
   - type: |
       node1-4# dnf -y --enablerepo=resilientstorage install gfs2-utils dlm lvm2-lockd; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf
       node1# pcs property set no-quorum-policy=freeze
       node1# pcs resource create dlm ocf:pacemaker:controld op monitor interval=30s on-fail=fence --group gfs2_locking
       node1# pcs resource create lvmlockd lvmlockd op monitor interval=30s on-fail=fence --group gfs2_locking
       node1# pcs resource clone gfs2_locking interleave=true --wait
-  - ko: 마운트할 노드마다 저널이 하나씩(`-j`) 필요하고, `-t`의 앞부분은 클러스터 이름과 같아야 합니다.
-    en: Each node that mounts needs a journal (`-j`), and the first part of `-t` must be the cluster's name.
+  - ko: |
+      ### 파일 시스템 생성과 마운트
+
+      공유 볼륨 그룹을 만들고 볼륨을 공유 모드(`sy`)로 활성화합니다. `mkfs.gfs2`의 `-j`는 저널의 수로, 마운트할 노드마다 하나씩 필요합니다. `-t`에는 클러스터 이름과 파일 시스템 이름을 콜론으로 이어 적습니다.
+    en: |
+      ### Create and mount the file system
+
+      Create a shared volume group, and activate the volume in shared mode (`sy`). For `mkfs.gfs2`, `-j` is the number of journals: one for each node that will mount it. `-t` is the cluster's name, a colon and a name for the file system.
   - type: |
       node1# vgcreate --shared vg_gfs2 /dev/sdd; lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2
       node1# mkfs.gfs2 -O -j4 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
@@ -21,15 +60,41 @@ text:
       node1# pcs constraint order gfs2_locking-clone then gfs2_vg-clone; pcs constraint colocation add gfs2_vg-clone with gfs2_locking-clone
       node1# pcs resource create gfs2_fs Filesystem device=/dev/vg_gfs2/lv_gfs2 directory=/gfs2-share fstype=gfs2 op monitor interval=10s on-fail=fence --group gfs2_vg --wait
       node1# echo hello > /gfs2-share/note
-      node3# cat /gfs2-share/note; dlm_tool ls
+  - show: node3# cat /gfs2-share/note; dlm_tool ls gfs2disk
+    notes:
+      - at: hello
+        ko: node1이 쓴 내용이 node3에서 바로 보입니다.
+        en: node3 immediately sees what node1 wrote.
+      - at: ^name
+        ko: 파일 시스템마다 DLM에 잠금 공간이 하나씩 생깁니다.
+        en: The file system has its own lockspace in the DLM.
+      - at: ^members
+        ko: 이 파일 시스템을 마운트한 노드의 ID입니다.
+        en: The IDs of the nodes that have mounted it.
+  - slides:
+      ko: GFS2는 다른 파일 시스템 위에 얹는 계층이 아니라 독립된 파일 시스템입니다.
+      en: GFS2 is a file system in its own right, not a layer on top of another one.
+mistakes:
+  ko: |
+    - **저널을 모자라게 만듭니다.** 남는 노드는 마운트하지 못합니다. `gfs2_jadd`로 추가할 수 있습니다.
+    - **한 노드씩만 써도 되는데 GFS2를 고릅니다.** 여러 노드가 같은 파일을 다투면 잠금 때문에 느려집니다. HA-LVM이 더 단순합니다.
+  en: |
+    - **Creating too few journals.** The extra nodes can't mount. `gfs2_jadd` adds more.
+    - **Choosing GFS2 when one node at a time would do.** Locking is slow when nodes compete for the same files, and HA-LVM is simpler.
+summary:
+  ko: |
+    - GFS2는 DLM의 조정을 받아 모든 노드가 한 파일 시스템을 마운트하게 합니다.
+    - 동작하는 펜싱, `no-quorum-policy=freeze`, 노드당 저널 하나가 필요합니다.
+  en: |
+    - GFS2 lets all nodes mount one file system, coordinated by the DLM.
+    - It needs working fencing, `no-quorum-policy=freeze`, and one journal per node.
 explainers:
   - id: locks
-    title: {ko: 죽은 노드의 잠금, en: The locks of a dead node}
+    title: {ko: 죽은 노드의 잠금, en: The locks of a failed node}
     after: locking
     story:
-      ko: 세 노드가 GFS2를 마운트했습니다. node1이 파일을 쓰고 죽은 뒤, node2가 같은 파일에 쓰려고 30초까지 기다립니다.
-      en: Three nodes have a GFS2 mounted. node1 writes a file and dies. node2 wants to write the same file, and waits up to
-        30 seconds.
+      ko: 세 노드가 GFS2를 마운트하고 있습니다. node1이 파일을 쓴 뒤 전원이 나갑니다. node2가 같은 파일에 쓰면서 최대 30초를 기다립니다. 펜스 장치의 올바른 암호는 centos입니다.
+      en: Three nodes have mounted a GFS2 file system. node1 writes a file and loses power. node2 then writes to the same file, and waits up to 30 seconds. The fence device's correct password is centos.
     knob: {ko: 펜스 장치의 설정, en: Setting of the fence device}
     prepare: |
       node1# mkfs.gfs2 -O -j3 -p lock_dlm -t trio:data /dev/sdb
@@ -42,34 +107,34 @@ explainers:
       node2# dlm_tool ls
       node2# timeout -s KILL 30 sh -c 'echo two >> /mnt/log'
     question:
-      ko: node2의 쓰기가 제때 끝납니까?
-      en: Does the write of node2 end in time?
+      ko: node2의 쓰기가 제시간에 끝납니까?
+      en: Does node2's write finish in time?
     gauge: {kind: works}
     settings:
       - value: password=centos
         gives: yes
         because:
-          ko: 펜싱이 확인되면 DLM이 node1의 잠금을 풀고 저널이 복구됩니다.
-          en: Once the fencing is confirmed, the DLM frees node1's locks and its journal is replayed.
+          ko: 펜싱이 확인되면 node1의 저널을 재생하고 잠금을 풉니다.
+          en: Once fencing is confirmed, node1's journal is replayed and its locks are released.
       - value: password=wrong
         gives: no
         shows: wait fencing
         because:
-          ko: 펜싱이 실패하면 잠금은 풀리지 않습니다. 멀쩡한 노드까지 멈춥니다.
-          en: While fencing fails, the locks stay taken, and the healthy nodes hang too.
+          ko: 펜싱이 실패하는 동안 node1의 잠금이 풀리지 않아 정상 노드까지 멈춥니다.
+          en: While fencing fails, node1's locks stay held, and the healthy nodes hang too.
       - value: pcmk_delay_base=50s
         gives: no
         shows: wait fencing
         because:
-          ko: 펜싱이 늦어지는 만큼 파일 시스템도 서 있습니다.
-          en: The file system stands still for as long as the fencing is put off.
+          ko: 펜싱이 지연되는 만큼 파일 시스템도 멈춰 있습니다.
+          en: The file system is blocked for as long as fencing is delayed.
   - id: journals
     title: {ko: 저널과 잠금 테이블, en: Journals and the lock table}
     after: locking
     story:
-      ko: 클러스터 trio의 세 노드가 차례로 마운트합니다.
-      en: The three nodes of the cluster trio mount, one after the other.
-    knob: {ko: mkfs.gfs2의 옵션, en: Options of mkfs.gfs2}
+      ko: trio라는 클러스터의 세 노드가 차례로 파일 시스템을 마운트합니다.
+      en: The three nodes of a cluster named trio mount the file system, one after another.
+    knob: {ko: mkfs.gfs2의 옵션, en: Options for mkfs.gfs2}
     prepare: |
       node1# mkfs.gfs2 -O -p lock_dlm {{knob}} /dev/sdb
     play: |
@@ -77,24 +142,47 @@ explainers:
       node2# mount /dev/sdb /mnt
       node3# mount /dev/sdb /mnt
     question:
-      ko: node3도 마운트할 수 있습니까?
-      en: Can node3 mount too?
+      ko: node3이 마운트할 수 있습니까?
+      en: Can node3 mount it?
     gauge: {kind: works}
     settings:
       - value: -j3 -t trio:data
         gives: yes
         because:
-          ko: 노드마다 저널이 하나씩 돌아갑니다.
-          en: There is a journal for each.
+          ko: 노드마다 저널이 하나씩 있습니다.
+          en: There is one journal for each node.
       - value: -j2 -t trio:data
         gives: no
         shows: Too many users
         because:
-          ko: 남은 저널이 없습니다. gfs2_jadd로 늘릴 수 있습니다.
-          en: No journal is left. gfs2_jadd would add one.
+          ko: 저널 두 개가 모두 사용 중입니다. `gfs2_jadd`로 하나를 더할 수 있습니다.
+          en: Both journals are in use. `gfs2_jadd` would add a third.
       - value: -j4 -t data:trio
         gives: no
         shows: Invalid request
         because:
-          ko: 저널은 넉넉하지만 data라는 다른 클러스터의 것으로 표시되었습니다.
-          en: Journals are plenty, but it is marked as belonging to a cluster named data.
+          ko: 저널은 충분하지만 이름의 순서가 바뀌어 data라는 클러스터의 파일 시스템이 되었습니다.
+          en: "There are enough journals, but the names are reversed: the file system belongs to a cluster named data."
+questions:
+  - id: gfs2-hang
+    after: locking
+    prepare: |
+      node1# mkfs.gfs2 -O -j3 -p lock_dlm -t trio:data /dev/sdb; pcs stonith update kvm password=wrong
+      node1-3# mount /dev/sdb /mnt
+      host# virsh destroy node1
+      wait# 12
+    show: node2# dlm_tool ls
+    ask:
+      ko: node1이 죽은 뒤 다른 노드에서 파일 시스템 접근이 모두 멈추었습니다. 무엇을 고쳐야 합니까?
+      en: node1 has crashed, and all access to the file system hangs on the other nodes. What must you fix?
+    choices:
+      - ko: 펜싱
+        en: Fencing.
+      - ko: 저널의 수
+        en: The number of journals.
+      - ko: 쿼럼
+        en: Quorum.
+    evidence:
+      at: wait fencing
+      ko: DLM이 node1의 펜싱을 기다리고 있으며 그때까지 잠금을 내주지 않습니다.
+      en: The DLM is waiting for node1 to be fenced, and grants no locks until then.

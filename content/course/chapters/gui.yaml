@@ -1,21 +1,82 @@
 after: web
 text:
-  - ko: "`pcs`가 다른 노드에 시키는 일은 그 노드의 **pcsd**가 TCP 2224번에서 받아 처리합니다. 같은 포트에 관리 화면도 있습니다. **열기** 메뉴의 브라우저에서
-      `https://192.168.90.110:2224/`에 hacluster, 암호 centos로 로그인합니다."
-    en: "What `pcs` wants of another node is done by that node's **pcsd**, on TCP port 2224. The same port serves a page for
-      administrators: take the browser from the menu **Open**, go to `https://192.168.90.110:2224/`, and log in as
-      hacluster with the password centos."
+  - ko: |
+      클러스터를 돌보는 사람이 모두 터미널에서 일하는 것은 아닙니다. 전체 상황을 살펴보거나 가끔 설정을 바꿀 때를 위해 pcs는 웹 UI도 제공합니다. 노드를 준비할 때 켜 둔 pcsd가 이 화면을 서비스합니다.
+
+      ### pcsd의 역할
+
+      pcsd는 관리용 서비스이며 클러스터의 동작에는 관여하지 않습니다. `pcs cluster start --all`이나 corosync.conf 배포처럼 다른 노드에서 해야 하는 일에는 pcsd가 필요합니다. `pcs resource create`처럼 CIB만 읽고 고치는 명령은 로컬 Pacemaker와 직접 통신합니다.
+
+      따라서 pcsd가 죽어도 페일오버나 서비스 중단은 일어나지 않습니다. 그 노드의 웹 UI와 원격 명령만 쓸 수 없게 됩니다.
+    en: |
+      Not everyone who looks after a cluster works in a terminal. For an overview, or for an occasional change, pcs also offers a web UI. It is served by pcsd, the daemon that you enabled when you prepared the nodes.
+
+      ### What pcsd does
+
+      pcsd is a management service, not part of the running cluster. `pcs` needs it for anything that must happen on another node, such as `pcs cluster start --all` or distributing corosync.conf. Commands that only read or change the CIB, such as `pcs resource create`, talk to the local Pacemaker directly.
+
+      It follows that a failure of pcsd causes no failover and no outage. You lose only the web UI and remote commands for that node.
+  - diagram:
+      ko: pcsd는 클러스터 위에 얹혀 있을 뿐이어서 아래 계층은 pcsd 없이도 동작합니다.
+      en: pcsd sits on top of the cluster. The layers below keep running without it.
+    rows:
+      - - {id: a, text: {ko: 브라우저, en: Browser}}
+        - {id: b, text: {ko: 다른 노드의 pcs, en: pcs on another node}}
+      - - {id: p, text: {ko: "pcsd\nHTTPS, 2224 포트", en: "pcsd\nHTTPS, port 2224"}, tone: accent}
+      - - {id: c, text: {ko: "Pacemaker와 Corosync\n서비스 유지", en: "Pacemaker and Corosync\nkeep the services running"}, tone: good}
+    links:
+      - {from: a, to: p}
+      - {from: b, to: p}
+      - {from: p, to: c}
   - type: |
       node1# ss -ntlp | grep 2224
-      node1# pcs status pcsd
+      node3# systemctl stop pcsd
+  - show: node1# pcs status pcsd; pcs status | grep Online
+    notes:
+      - at: "node3: Offline"
+        ko: node3의 pcsd가 응답하지 않는다는 뜻일 뿐입니다.
+        en: This means only that pcsd on node3 doesn't answer.
+      - at: "Online: \\["
+        ko: node3은 여전히 클러스터의 정상 멤버입니다.
+        en: node3 is still a full member of the cluster.
+  - type: |
+      node3# systemctl start pcsd
+  - ko: |
+      ### 웹 UI 사용
+
+      시뮬레이션 **브라우저** 패널을 열어 `https://192.168.90.110:2224/`에 접속하고 hacluster 계정과 암호 centos로 로그인합니다. 실제 클러스터에서는 pcsd가 자체 서명 인증서를 쓰므로 브라우저가 먼저 경고를 표시합니다.
+
+      웹 UI와 `pcs`는 같은 CIB를 다루므로 한쪽에서 바꾼 내용이 다른 쪽에도 나타납니다. 어느 노드의 주소로 접속해도 되므로 평소 쓰던 노드가 다운되었을 때도 쓸 수 있습니다.
+    en: |
+      ### Use the web UI
+
+      Open the simulated **Browser** panel, go to `https://192.168.90.110:2224/`, and log in as hacluster with the password centos. On a real cluster, your browser warns you first, because pcsd starts with a self-signed certificate.
+
+      The web UI works on the same CIB as `pcs`, so a change made in one appears in the other. Any node's address will do, which is useful when the node that you normally use is down.
+mistakes:
+  ko: |
+    - **`http://`로 접속합니다.** pcsd는 HTTPS만 받습니다.
+    - **2224 포트를 모두에게 엽니다.** hacluster의 암호를 아는 사람은 클러스터를 장악할 수 있으므로 관리 네트워크에서만 허용하십시오.
+    - **PCSD Status의 `Offline`을 노드 장애로 읽습니다.** `pcs status`의 노드 목록을 확인하십시오.
+  en: |
+    - **Using `http://`.** pcsd accepts only HTTPS.
+    - **Exposing port 2224 to everyone.** Whoever knows hacluster's password controls the cluster. Allow only management networks.
+    - **Reading `Offline` under PCSD Status as a node failure.** Check the node list in `pcs status`.
+summary:
+  ko: |
+    - pcsd는 2224 포트에서 원격 pcs 명령을 수행하고 웹 UI를 제공합니다.
+    - pcsd가 멈춰도 리소스는 계속 실행됩니다.
+  en: |
+    - pcsd carries out remote pcs commands and serves the web UI on port 2224.
+    - Resources keep running when pcsd is down.
 explainers:
   - id: pcsd
-    title: {ko: 어느 데몬이 서비스를 지키는가, en: Which daemon keeps the service}
+    title: {ko: 서비스에 필요한 데몬, en: Which daemons does a service need?}
     after: web
     story:
-      ko: web은 node1에 있고 다음 후보는 node2입니다.
-      en: web is on node1, and node2 is next in line.
-    knob: {ko: node1에서 멈추는 데몬, en: Daemon stopped on node1}
+      ko: web이 node1에서 실행 중이고 다음 후보는 node2입니다.
+      en: web runs on node1. Its second choice is node2.
+    knob: {ko: node1에서 정지할 데몬, en: Daemon to stop on node1}
     play: |
       node1# systemctl stop {{knob}}
       wait# 15
@@ -27,15 +88,34 @@ explainers:
       - value: pcsd
         gives: node1
         because:
-          ko: pcsd는 관리용 창구일 뿐입니다. 클러스터는 pcsd 없이도 돌아갑니다.
-          en: pcsd is only the administrator's door. The cluster runs without it.
+          ko: pcsd는 관리용이므로 없어도 클러스터는 동작합니다.
+          en: pcsd is only for management. The cluster runs without it.
       - value: pacemaker
         gives: node2
         because:
-          ko: Pacemaker는 리소스를 넘겨준 뒤에 끝납니다.
-          en: Pacemaker hands its resources over before it ends.
+          ko: Pacemaker는 종료하기 전에 리소스를 다른 노드로 넘깁니다.
+          en: Pacemaker moves its resources away before it exits.
       - value: corosync
         gives: node2
         because:
-          ko: Pacemaker가 Corosync에 의존하므로 systemd가 Pacemaker부터 멈춥니다.
-          en: Pacemaker depends on Corosync, so systemd stops Pacemaker first.
+          ko: Pacemaker가 Corosync에 의존하므로 systemd가 Pacemaker를 먼저 정지하고 web이 옮겨 갑니다.
+          en: Pacemaker depends on Corosync, so systemd stops Pacemaker first, and web moves.
+questions:
+  - id: gui-offline
+    prepare: |
+      node1# systemctl stop pcsd
+    show: node2# pcs status pcsd; pcs status | grep -E 'Online|web'
+    ask:
+      ko: node1은 어떤 상태입니까?
+      en: What is the state of node1?
+    choices:
+      - ko: web을 정상적으로 서비스하고 있고 pcsd만 멈추었습니다.
+        en: It is serving web normally, but its pcsd is down.
+      - ko: 클러스터에서 빠졌고 곧 펜싱됩니다.
+        en: It has left the cluster and is about to be fenced.
+      - ko: 스탠바이 상태입니다.
+        en: It is in standby.
+    evidence:
+      at: "Online: \\["
+      ko: Pacemaker는 node1을 온라인으로 표시합니다. 위쪽 줄은 pcsd의 상태일 뿐입니다.
+      en: Pacemaker lists node1 as online. The lines above are only about pcsd.

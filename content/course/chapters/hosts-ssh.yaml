@@ -1,27 +1,97 @@
 after: net
 text:
-  - ko: DNS가 고장 나도 서로를 찾도록 이름을 `/etc/hosts`에 적고, node4에서 SSH로 모두에게 나눠 줍니다. 호스트 키 확인을 끄는 것은 실습에서만 합니다.
-    en: So that nodes find each other even without DNS, their names go into `/etc/hosts`, which node4 hands out over SSH.
-      Switch the check of host keys off in a lab only.
+  - ko: |
+      머신끼리 통신은 되지만 아직 클러스터를 만들 수는 없습니다. 각 머신이 서로의 이름을 해석할 수 있어야 하고, 클러스터 소프트웨어가 설치되어 있어야 하며, 다른 노드가 보내는 명령을 받을 수 있어야 합니다. 한 노드에서 하나만 빠져도 구성에 실패하므로 모든 노드를 똑같이 준비하는 것이 좋습니다.
+
+      ### 이름 해석과 SSH
+
+      클러스터가 DNS 서버에 의존하지 않도록 노드 이름을 모든 노드의 `/etc/hosts`에 적습니다. Pacemaker 자체는 SSH를 쓰지 않지만, 키로 로그인할 수 있게 해 두면 터미널 하나에서 모든 노드를 준비할 수 있습니다. 여기서는 node4에서 작업합니다. `ssh-copy-id`가 키를 설치할 때 필요한 root 암호(centos)는 `sshpass`가 대신 입력합니다. 호스트 키 검사는 시험 환경에서만 끄십시오.
+    en: |
+      The machines can now reach each other, but they can't form a cluster yet. Each one must be able to resolve the others' names, have the cluster software installed, and accept commands from the other nodes. If one node lacks one of these, the setup fails, so it pays to prepare all nodes in the same way.
+
+      ### Names and SSH
+
+      A cluster shouldn't depend on a DNS server, so the node names go into `/etc/hosts` on every node. Pacemaker itself doesn't need SSH, but logging in with a key lets you prepare all nodes from one terminal. Here that is node4. `sshpass` supplies the root password, centos, while `ssh-copy-id` installs the key. Turn off host key checking only in a test environment.
   - type: |
       node4# for i in 1 2 3 4; do echo 192.168.90.1${i}0 node$i.example.com node$i; done >> /etc/hosts
       node4# dnf -y install sshpass; ssh-keygen -t rsa -N '' -f ~/.ssh/id_rsa; echo StrictHostKeyChecking=no > ~/.ssh/config
       node4# for n in node{1..4}; do sshpass -p centos ssh-copy-id $n; done
       node4# for n in node{1..3}; do scp /etc/hosts $n:/etc/hosts; done
-  - ko: 모든 노드에 네 가지가 필요합니다. 패키지, 실행 중인 pcsd, 열린 방화벽, hacluster 계정의 암호입니다.
-    en: "Every node needs four things: the packages, a running pcsd, an open firewall and a password for the account
-      hacluster."
+  - ko: |
+      ### 패키지, pcsd, 방화벽
+
+      `pcs`는 다른 노드에서 할 일이 있으면 그 노드의 **pcsd**에 요청합니다. pcsd는 TCP 2224 포트에서 기다리는 데몬입니다. 이때 hacluster 계정으로 로그인하는데, 패키지가 이 계정을 만들어 주지만 암호는 설정하지 않습니다. Corosync는 이와 별도로 UDP 포트를 씁니다.
+    en: |
+      ### Packages, pcsd and the firewall
+
+      When `pcs` needs something done on another node, it asks that node's **pcsd**, a daemon that listens on TCP port 2224. It logs in as hacluster, an account that the packages create without a password. Corosync uses separate UDP ports.
+  - diagram:
+      ko: 관리 통신과 클러스터 통신은 서로 다른 포트를 씁니다. 방화벽에서 둘 다 허용해야 합니다.
+      en: Management and cluster traffic use different ports. The firewall must allow both.
+    rows:
+      - - {id: a, text: "pcs\nnode1"}
+        - {id: b, text: "pcsd\nnode2", tone: accent}
+      - - {id: c, text: "Corosync\nnode1"}
+        - {id: d, text: "Corosync\nnode2", tone: accent}
+    links:
+      - {from: a, to: b, text: TCP 2224}
+      - {from: c, to: d, style: both, text: UDP 5405}
+  - ko: |
+      패키지는 기본적으로 꺼져 있는 highavailability 저장소에 있습니다. `systemctl enable --now`는 서비스를 지금 시작하고 부팅할 때도 시작되게 합니다.
+    en: |
+      The packages are in the highavailability repository, which is disabled by default. `systemctl enable --now` starts a service and also makes it start at boot.
   - type: |
       node4# for n in node{1..4}; do ssh $n 'dnf --enablerepo=highavailability -y install pacemaker pcs firewalld && systemctl enable --now firewalld pcsd'; done
-      node4# for n in node{1..4}; do ssh $n 'firewall-cmd --add-service=high-availability && firewall-cmd --runtime-to-permanent && echo centos | passwd --stdin hacluster'; done
+      node4# for n in node{1..4}; do ssh $n 'echo centos | passwd --stdin hacluster'; done
+  - ko: |
+      firewalld의 설정은 지금 적용 중인 런타임 설정과 부팅할 때 읽는 영구 설정으로 나뉘며, 둘 다 바꾸어야 합니다. 규칙을 추가한 뒤 `--runtime-to-permanent`로 저장하거나, `--permanent`로 추가한 뒤 `firewall-cmd --reload`를 실행합니다.
+    en: |
+      firewalld has two configurations: the runtime one, which is in effect now, and the permanent one, which is loaded at boot. Change both. Either add a rule and save it with `--runtime-to-permanent`, or add it with `--permanent` and then run `firewall-cmd --reload`.
+  - type: |
+      node4# for n in node{1..4}; do ssh $n 'firewall-cmd --add-service=high-availability && firewall-cmd --runtime-to-permanent'; done
+  - show: node1# systemctl is-active pcsd; passwd -S hacluster; firewall-cmd --permanent --list-services
+    notes:
+      - at: ^active
+        ko: pcsd가 실행 중입니다.
+        en: pcsd is running.
+      - at: hacluster
+        ko: "`PS`는 암호가 설정되었다는 뜻입니다. `LK`이면 계정이 잠겨 있습니다."
+        en: "`PS` means that a password is set. `LK` would mean that the account is locked."
+      - at: high-availability
+        ko: 이 방화벽 서비스 하나로 pcsd, Corosync 등 클러스터 구성 요소의 포트가 모두 열립니다.
+        en: This one firewall service opens the ports of pcsd, Corosync and the other cluster components.
+mistakes:
+  ko: |
+    - **방화벽을 런타임 설정에서만 엽니다.** 노드를 재부팅하기 전까지만 동작합니다.
+    - **노드 이름을 127.0.0.1에 연결합니다.** 이름은 클러스터 네트워크의 주소로 해석되어야 합니다.
+    - **Corosync나 Pacemaker를 미리 시작합니다.** 아직 설정이 없습니다. 지금은 pcsd만 실행되면 됩니다.
+  en: |
+    - **Opening the firewall only at runtime.** The cluster works until a node reboots.
+    - **Mapping a node's name to 127.0.0.1.** The name must resolve to the address on the cluster network.
+    - **Starting Corosync or Pacemaker now.** They have no configuration yet. Only pcsd should be running.
+summary:
+  ko: |
+    모든 노드에 다음이 필요합니다.
+
+    - 모든 노드의 이름이 들어 있는 `/etc/hosts`
+    - pacemaker와 pcs 패키지, 그리고 자동 시작으로 설정되어 실행 중인 pcsd
+    - hacluster 계정의 암호
+    - 런타임과 영구 설정 양쪽에 추가한 방화벽 서비스 high-availability
+  en: |
+    Every node needs:
+
+    - all node names in `/etc/hosts`
+    - the packages pacemaker and pcs, with pcsd enabled and running
+    - a password for hacluster
+    - the firewall service high-availability, at runtime and permanently
 explainers:
   - id: firewall
-    title: {ko: 방화벽의 두 가지 설정, en: The firewall's two configurations}
+    title: {ko: 런타임 규칙과 영구 규칙, en: Runtime and permanent rules}
     after: hosts-ssh
     story:
-      ko: node2의 닫힌 방화벽을 열고 재부팅합니다.
-      en: The closed firewall of node2 is opened, and node2 boots again.
-    knob: {ko: 방화벽을 여는 방법, en: How the firewall is opened}
+      ko: node2의 방화벽이 클러스터 통신을 막고 있습니다. 규칙을 추가한 뒤 node2를 재부팅합니다.
+      en: The firewall of node2 blocks cluster traffic. You add a rule, and then node2 reboots.
+    knob: {ko: firewall-cmd의 옵션, en: Options for firewall-cmd}
     prepare: |
       node2# firewall-cmd --permanent --remove-service=high-availability; firewall-cmd --reload
     play: |
@@ -30,23 +100,43 @@ explainers:
       wait# 45
       node1# pcs host auth -u hacluster -p centos node2
     question:
-      ko: node1이 node2에 인증할 수 있습니까?
-      en: Can node1 authenticate with node2?
+      ko: node1의 pcs가 node2의 pcsd에 로그인할 수 있습니까?
+      en: Can pcs on node1 log in to pcsd on node2?
     gauge: {kind: works}
     settings:
       - value: --add-service=high-availability
         gives: no
         shows: Unable to communicate
         because:
-          ko: 런타임 규칙은 재부팅과 함께 사라집니다.
-          en: A runtime rule goes with the boot.
+          ko: 런타임 규칙은 재부팅하면 사라집니다.
+          en: A runtime rule is lost at reboot.
       - value: --permanent --add-service=high-availability
         gives: yes
         because:
-          ko: 영구 규칙은 reload나 부팅 때부터 적용됩니다.
-          en: A permanent rule counts from the next reload or boot.
+          ko: 영구 규칙은 다음 reload나 부팅 때부터 적용됩니다.
+          en: A permanent rule takes effect at the next reload or boot.
       - value: --permanent --add-port=2224/tcp
         gives: yes
         because:
-          ko: pcsd에는 2224번이면 됩니다. 그러나 Corosync의 UDP 포트는 여전히 닫혀 있습니다.
-          en: Port 2224 is all that pcsd needs. Corosync's UDP ports are still closed, though.
+          ko: pcsd에는 2224 포트만 있으면 됩니다. 다만 Corosync의 UDP 포트는 닫혀 있어 클러스터는 구성되지 않습니다.
+          en: pcsd needs only port 2224. Corosync's UDP ports are still closed, so the cluster would not form.
+questions:
+  - id: hosts-ssh-unreachable
+    after: hosts-ssh
+    prepare: |
+      node2# systemctl stop pcsd
+    show: node1# ping -c1 node2 | grep received; pcs host auth -u hacluster -p centos node2 node3
+    ask:
+      ko: node2에서 무엇을 확인해야 합니까?
+      en: What should you check on node2?
+    choices:
+      - ko: pcsd가 실행 중이고 2224 포트가 열려 있는지
+        en: Whether pcsd is running and port 2224 is open.
+      - ko: hacluster의 암호가 맞는지
+        en: Whether hacluster has the right password.
+      - ko: eth1에 주소가 있는지
+        en: Whether eth1 has an address.
+    evidence:
+      at: Unable to communicate
+      ko: node2는 ping에 응답하지만 pcsd에는 연결되지 않습니다. 암호가 틀렸다면 다른 오류가 나옵니다.
+      en: node2 answers ping, but its pcsd can't be reached. A wrong password gives a different error.

@@ -1,23 +1,86 @@
 after: target
 text:
-  - ko: 노드마다 **자기만의** 이름을 주고, 타깃을 검색한 뒤 로그인합니다. 다음 부팅부터는 iscsi.service가 로그인하고, 끊긴 연결은 iscsid가 되살립니다.
-    en: Give each node a name **of its own**, discover the target, and log in. From the next boot on iscsi.service logs in,
-      and iscsid revives broken connections.
+  - ko: |
+      이제 타깃이 디스크 세 개를 제공합니다. 서비스를 실행할 수 있는 모든 노드가 이 디스크를 볼 수 있어야 하고, 재부팅한 뒤에도 저절로 다시 연결되어야 합니다. 그러지 않으면 데이터가 없는 노드로 페일오버하게 됩니다.
+
+      ### 이름 설정, 검색, 로그인
+
+      연결은 세 단계입니다. 먼저 타깃의 ACL에 등록한 이름을 이니시에이터에 설정합니다. 이름은 노드마다 달라야 하며 iscsid 데몬은 시작할 때만 이 이름을 읽습니다.
+    en: |
+      The target now offers three disks. Every node that may run a service must see them, and must see them again after a reboot without anyone's help. Otherwise a failover ends on a node that has no data.
+
+      ### Name, discover, log in
+
+      Connecting takes three steps. First give the initiator the name that the target's ACL expects. Each node needs a name of its own, and the daemon iscsid reads it only when it starts.
   - type: |
       node1-4# dnf -y install iscsi-initiator-utils; echo InitiatorName=iqn.2023-02.com.example:$(hostname -s).init > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
+  - ko: |
+      검색(discovery)은 서버에 어떤 타깃이 있는지 물어 그 결과를 저장합니다. 로그인하면 세션이 열리고 LUN이 디스크로 나타납니다. 저장된 타깃에는 부팅할 때 자동으로 로그인합니다.
+    en: |
+      Discovery asks the server which targets it has, and saves a record of each. Logging in opens a session, and the LUNs appear as disks. At boot, the node logs in to the saved targets automatically.
+  - type: |
       node1-4# iscsiadm -m discovery -t sendtargets -p 192.168.90.140; iscsiadm -m node --login
-      node1# iscsiadm -m session; lsblk
-  - ko: 로그에 연결 오류 1020이 되풀이되면 두 노드가 같은 이름으로 서로를 밀어내고 있는지 봅니다. iscsid를 멈추면 메시지만 사라집니다.
-    en: If the log repeats connection error 1020, see whether two nodes with one name are pushing each other out. Stopping
-      iscsid only silences the message.
+  - show: node1# iscsiadm -m session; lsblk -d -o NAME,SIZE,WWN
+    notes:
+      - at: "tcp:"
+        ko: 타깃과의 세션 하나로 LUN 세 개를 모두 씁니다.
+        en: One session with the target carries all three LUNs.
+      - at: ^sdb
+        ko: 장치 이름은 인식된 순서로 정해져 노드마다 다를 수 있습니다. WWN은 어디서나 같은 디스크를 가리키며 `/dev/disk/by-id`에 링크가 있습니다.
+        en: Letters are assigned in order of detection, and may differ between nodes. The WWN identifies the disk everywhere, and is linked under `/dev/disk/by-id`.
+  - ko: |
+      ### 디스크는 하나, 커널은 여럿
+
+      각 노드는 공유 디스크를 자기만의 디스크로 여기고 읽은 내용을 캐시합니다. 다른 노드가 디스크를 바꾸어도 알려 주는 장치는 없습니다.
+    en: |
+      ### One disk, several kernels
+
+      Each node treats the shared disk as if it were its own, and caches what it has read. Nothing tells a node that another has changed the disk.
+  - diagram:
+      ko: node1이 파티션을 만들었지만 node2는 예전에 읽은 파티션 테이블을 그대로 씁니다.
+      en: node1 has created a partition. node2 still uses the partition table that it read earlier.
+    rows:
+      - - {id: a, text: {ko: "node1\nsdb와 sdb1이 보임", en: "node1\nsees sdb and sdb1"}, tone: good}
+        - {id: b, text: {ko: "node2\nsdb만 보임", en: "node2\nsees only sdb"}, tone: warn}
+      - - {id: d, text: {ko: 공유 LUN, en: Shared LUN}, tone: accent}
+    links:
+      - {from: a, to: d, text: parted}
+      - {from: d, to: b, text: partprobe}
+  - ko: |
+      디스크에 파티션을 만든 뒤에는 다른 노드에서 `partprobe`를 실행해 테이블을 다시 읽게 합니다. 타깃에 LUN을 추가한 뒤에는 모든 노드에서 세션을 다시 검색합니다.
+    en: |
+      After you partition a disk, run `partprobe` on the other nodes to make them reread the table. After you add a LUN to the target, rescan the session on every node.
+  - type: |
+      node2# partprobe /dev/sdb; iscsiadm -m session --rescan
+  - ko: |
+      같은 이유로 XFS나 ext4 같은 일반 파일 시스템을 두 노드에서 마운트하면 위험합니다. 서로를 모른 채 블록을 할당해 상대의 데이터를 덮어씁니다. iSCSI는 이를 막지 않으므로 클러스터가 막아야 합니다.
+    en: |
+      The same caching makes it dangerous to mount an ordinary file system, such as XFS or ext4, on two nodes. Each allocates blocks without knowing about the other, and they overwrite each other's data. iSCSI doesn't prevent this. The cluster must.
+  - slides:
+      ko: 로그에 connection error 1020이 반복되면 두 노드가 같은 이니시에이터 이름을 써서 서로의 세션을 끊고 있는지 확인하십시오. iscsid를 정지하면 메시지만 사라질 뿐입니다.
+      en: If the log repeats connection error 1020, check whether two nodes share an initiator name and keep displacing each other. Stopping iscsid only hides the message.
+mistakes:
+  ko: |
+    - **이름을 바꾸고 iscsid를 재시작하지 않습니다.** 예전 이름으로 로그인을 시도해 실패합니다.
+    - **공유 디스크를 `/etc/fstab`에 넣습니다.** 모든 노드가 부팅할 때 마운트해 버립니다.
+  en: |
+    - **Changing the name without restarting iscsid.** The login still uses the old name, and fails.
+    - **Adding the shared disk to `/etc/fstab`.** Every node then mounts it at boot.
+summary:
+  ko: |
+    - 모든 노드에서 고유한 이름을 설정하고, 검색하고, 로그인합니다.
+    - 공유 디스크는 WWN으로 식별하고 한 번에 한 노드에서만 마운트합니다.
+  en: |
+    - On every node: set a unique name, discover and log in.
+    - Identify shared disks by WWN, and mount them on only one node at a time.
 explainers:
   - id: stale
-    title: {ko: "디스크는 하나, 기억은 넷", en: "One disk, four memories"}
+    title: {ko: 갱신되지 않은 파티션 테이블, en: A stale partition table}
     after: iscsi-client
     story:
       ko: node1이 공유 디스크에 파티션을 만듭니다.
-      en: node1 makes a partition on a shared disk.
-    knob: {ko: 그다음에 하는 일, en: What is done next}
+      en: node1 creates a partition on a shared disk.
+    knob: {ko: 다음 명령, en: Next command}
     play: |
       node1# parted --script /dev/sdb mklabel gpt mkpart primary 0% 100%
       {{knob}}
@@ -25,21 +88,40 @@ explainers:
       node2# ls /dev/sdb1
     question:
       ko: node2에 /dev/sdb1이 있습니까?
-      en: Does node2 have a /dev/sdb1?
+      en: Does /dev/sdb1 exist on node2?
     gauge: {kind: works}
     settings:
       - value: node1# partprobe /dev/sdb
         gives: no
         because:
-          ko: 커널마다 예전에 읽은 파티션 표를 기억합니다. node2에는 아무도 알려 주지 않았습니다.
-          en: Each kernel remembers the table as it once read it. Nobody has told node2.
+          ko: 테이블은 커널마다 따로 기억합니다. 이 명령은 node1의 것만 갱신했습니다.
+          en: Each kernel keeps its own copy of the table. This command refreshed only node1's.
       - value: node2# partprobe /dev/sdb
         gives: yes
         because:
-          ko: node2가 표를 다시 읽었습니다. node3과 node4는 아직 모릅니다.
-          en: node2 has read the table again. node3 and node4 still don't know.
+          ko: node2가 테이블을 다시 읽었습니다. node3과 node4는 아직 예전 것을 가지고 있습니다.
+          en: node2 has reread the table. node3 and node4 still have the old one.
       - value: host# virsh reboot node2
         gives: yes
         because:
-          ko: 부팅하면서 스스로 로그인하고 디스크를 새로 읽습니다.
-          en: At boot it logs in by itself and reads the disk afresh.
+          ko: node2가 부팅하면서 다시 로그인해 현재 테이블을 읽습니다.
+          en: node2 logs in again at boot, and reads the current table.
+questions:
+  - id: iscsi-client-refused
+    prepare: |
+      node1# dnf -y install iscsi-initiator-utils
+    show: node1# iscsiadm -m discovery -t sendtargets -p 192.168.90.140; iscsiadm -m node --login
+    ask:
+      ko: 로그인에 실패하는 이유는 무엇입니까?
+      en: Why does the login fail?
+    choices:
+      - ko: node1의 이니시에이터 이름이 타깃의 ACL에 없습니다.
+        en: node1's initiator name isn't in the target's ACLs.
+      - ko: 타깃의 방화벽이 3260 포트를 막고 있습니다.
+        en: The target's firewall blocks port 3260.
+      - ko: 다른 노드가 이미 디스크를 쓰고 있습니다.
+        en: Another node is already using the disks.
+    evidence:
+      at: authorization
+      ko: 검색이 되었으므로 네트워크는 정상입니다. 타깃이 이 이니시에이터를 거부했습니다.
+      en: Discovery worked, so the network is fine. The target refused this initiator.

@@ -1,32 +1,93 @@
 after: hosts-ssh
 text:
-  - ko: iSCSI는 보통의 네트워크로 SAN(Storage Area Network)을 만듭니다. 디스크를 내주는 쪽이 **타깃**, 쓰는 쪽이 **이니시에이터**입니다. 타깃은 커널 안에 있고 `targetcli`로
-      설정합니다.
-    en: iSCSI makes a storage area network (SAN) of an ordinary one. The **target** offers disks, and **initiators** use
-      them. The target lives in the kernel and is configured with `targetcli`.
+  - ko: |
+      페일오버한 서비스는 새 노드에서도 자기 데이터가 필요합니다. 데이터가 죽은 노드의 로컬 디스크에 있다면 꺼낼 방법이 없습니다. 흔한 해법은 노드 밖에 두고 모든 노드가 접근하는 공유 스토리지입니다.
+
+      ### iSCSI
+
+      iSCSI는 일반 TCP 네트워크의 3260 포트로 디스크 명령을 전달합니다. 서버를 **iSCSI 타깃**(target), 클라이언트를 **이니시에이터**(initiator)라고 합니다. 파일 서버와 달리 타깃은 블록을 그대로 제공하므로 이니시에이터에는 디스크로 보이고, 파일 시스템은 이니시에이터가 만듭니다.
+
+      타깃과 이니시에이터는 `iqn.2023-02.com.example:blocks` 같은 IQN으로 식별합니다. IQN은 연월, 거꾸로 쓴 도메인 이름, 임의의 이름으로 이루어집니다. 이 과정에서는 node4가 스토리지 서버 역할을 합니다.
+    en: |
+      A service that fails over needs its data on the new node. If the data is on the failed node's own disk, it is out of reach. The usual solution is shared storage: disks that live outside the nodes, and that all of them can access.
+
+      ### iSCSI
+
+      iSCSI carries disk commands over an ordinary TCP network, on port 3260. The server is the **iSCSI target**, and each client is an **initiator**. Unlike a file server, a target provides raw blocks. The initiator sees a disk and puts its own file system on it.
+
+      Targets and initiators are identified by names called IQNs, such as `iqn.2023-02.com.example:blocks`: a date, a reversed domain name and a label of your choice. In this course, node4 acts as the storage server.
+  - diagram:
+      ko: 백스토어를 타깃의 LUN으로 등록합니다. ACL에 있는 이니시에이터만 사용할 수 있습니다.
+      en: A backstore becomes a LUN of the target. Only initiators listed in its ACLs can use it.
+    rows:
+      - - {id: b, text: {ko: "백스토어\nnode4의 파일 또는 디스크", en: "Backstore\na file or a disk on node4"}}
+      - - {id: t, text: {ko: "타깃\nLUN, ACL, 3260 포트", en: "Target\nLUNs, ACLs, port 3260"}, tone: accent}
+      - - {id: x, text: node1.init, tone: good}
+        - {id: y, text: node2.init, tone: good}
+        - {id: z, text: {ko: 그 밖의 이름, en: Other names}, tone: bad}
+    links:
+      - {from: b, to: t}
+      - {from: t, to: x}
+      - {from: t, to: y}
+      - {from: t, to: z, style: cut}
+  - ko: |
+      ### 타깃 구성
+
+      타깃은 커널에서 동작하며 `targetcli`로 설정합니다. target 서비스는 부팅할 때 저장된 설정을 복원합니다.
+    en: |
+      ### Build the target
+
+      The target runs in the kernel, and you configure it with `targetcli`. The service named target restores the saved configuration at boot.
   - type: |
       node4# dnf -y install targetcli; systemctl enable --now target; mkdir -p /var/lib/iscsi_disks
       node4# firewall-cmd --permanent --add-service=iscsi-target; firewall-cmd --reload
-  - ko: 파일이 **백스토어**가 되고, 백스토어가 타깃의 **LUN**이 됩니다. **ACL**에는 들어올 수 있는 이니시에이터의 이름을 적습니다.
-    en: A file becomes a **backstore**, and that a **LUN** of the target. The **ACLs** list the initiators' names that are
-      let in.
+  - ko: |
+      타깃과, 데이터를 실제로 담을 백스토어 세 개를 만듭니다. 각 백스토어는 번호가 붙은 디스크인 **LUN**으로 타깃에 연결합니다. 이어서 이니시에이터마다 ACL을 추가하고 저장합니다.
+    en: |
+      Create the target and three backstores, which hold the data. Attach each to the target as a **LUN**, a numbered disk. Then add an ACL for each initiator, and save.
   - type: |
       node4# targetcli iscsi/ create iqn.2023-02.com.example:blocks
-      node4# for d in sdb sdc sdd; do targetcli backstores/fileio create $d /var/lib/iscsi_disks/$d.img 2G; targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/$d; done
+      node4# for d in sdb sdc sdd; do targetcli backstores/fileio create $d /var/lib/iscsi_disks/$d.img 2G; done
+      node4# for d in sdb sdc sdd; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/$d; done
       node4# for n in node{1..4}; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls create iqn.2023-02.com.example:$n.init; done
-      node4# targetcli saveconfig; targetcli ls
-  - ko: 암호(**CHAP**)는 선택입니다. 쓰려면 ACL에 `set auth userid=… password=…`, tpg1에 `set attribute authentication=1`을 설정하고, 이니시에이터의
-      `/etc/iscsi/iscsid.conf`에 같은 값을 적습니다.
-    en: A password (**CHAP**) is optional. It takes `set auth userid=… password=…` on the ACL, `set attribute
-      authentication=1` on tpg1, and the same values in the initiator's `/etc/iscsi/iscsid.conf`.
+      node4# targetcli saveconfig
+  - show: node4# targetcli ls iscsi | grep -v mapped_lun | sed 's/ \.\.\.* / /'
+    notes:
+      - at: node1.init
+        ko: 이 이니시에이터는 로그인할 수 있고 LUN 세 개를 모두 봅니다.
+        en: This initiator may log in, and sees all three LUNs.
+      - at: lun0
+        ko: 첫 번째 디스크와 그 실체인 파일입니다.
+        en: The first disk, and the file behind it.
+      - at: "3260"
+        ko: 포털입니다. 타깃이 모든 주소에서 접속을 받습니다.
+        en: "The portal: the target listens on all addresses."
+  - ko: |
+      ACL은 이니시에이터가 내세우는 이름만 확인합니다. 암호까지 요구하려면 CHAP을 씁니다. ACL에서 `set auth userid=… password=…`를, tpg1에서 `set attribute authentication=1`을 실행하고, 이니시에이터의 `/etc/iscsi/iscsid.conf`에도 같은 값을 적습니다.
+    en: |
+      An ACL checks only the name that an initiator claims. To require a password, use CHAP: run `set auth userid=… password=…` on the ACL and `set attribute authentication=1` on tpg1, and put the same values in the initiator's `/etc/iscsi/iscsid.conf`.
+mistakes:
+  ko: |
+    - **`saveconfig`나 서비스 자동 시작을 빠뜨립니다.** 재부팅하면 디스크가 사라집니다.
+    - **이니시에이터 이름을 잘못 적습니다.** 검색은 되지만 로그인에 실패합니다.
+  en: |
+    - **Skipping `saveconfig` or not enabling the service.** The disks are gone after the next reboot.
+    - **Mistyping an initiator's name.** Discovery still works, but the login fails.
+summary:
+  ko: |
+    - 타깃은 백스토어를 LUN으로 만들어 ACL에 있는 이니시에이터에 제공합니다.
+    - 스토리지 서버도 이중화하지 않으면 단일 장애점입니다.
+  en: |
+    - A target exports backstores as LUNs to the initiators in its ACLs.
+    - The storage server is itself a single point of failure, unless it is redundant too.
 explainers:
   - id: initiator
-    title: {ko: 타깃은 누구를 들이는가, en: Whom the target lets in}
+    title: {ko: 로그인할 수 있는 이니시에이터, en: Who may log in?}
     after: target
     story:
-      ko: ACL에는 node1.init부터 node4.init까지 있고 CHAP은 없습니다.
-      en: The ACLs name node1.init to node4.init. There is no CHAP.
-    knob: {ko: node1이 대는 이름, en: The name that node1 gives}
+      ko: 타깃의 ACL에 node1.init부터 node4.init까지 있습니다. CHAP은 쓰지 않습니다.
+      en: The target's ACLs list node1.init through node4.init. CHAP is off.
+    knob: {ko: node1이 쓰는 이니시에이터 이름, en: Initiator name that node1 uses}
     prepare: |
       node1# dnf -y install iscsi-initiator-utils
     play: |
@@ -42,16 +103,30 @@ explainers:
       - value: node1.init
         gives: yes
         because:
-          ko: 이름이 ACL에 있어 디스크 세 개가 나타납니다.
-          en: The name is listed, and three disks appear.
+          ko: ACL에 있는 이름이므로 로그인에 성공하고 디스크 세 개가 나타납니다.
+          en: The name is in an ACL, so the login succeeds and three disks appear.
       - value: node1
         gives: no
         shows: error (24
         because:
-          ko: 검색은 누구나 하지만, 로그인은 이름이 정확해야 합니다. 오류 24가 그 뜻입니다.
-          en: Anybody may discover, but a login needs the exact name. That is what error 24 means.
+          ko: 검색은 누구나 할 수 있지만 로그인하려면 이름이 정확히 일치해야 합니다. 오류 24는 인가 실패입니다.
+          en: Anyone may discover the target, but a login needs an exact match. Error 24 is an authorization failure.
       - value: node2.init
         gives: yes
         because:
-          ko: 타깃은 이름을 그대로 믿습니다. 본인인지 확인하려면 CHAP이 필요합니다.
-          en: The target takes the name on trust. Only CHAP would prove it.
+          ko: 타깃은 이름의 진위를 확인하지 않습니다. node2의 이름을 도용하는 것은 CHAP으로만 막을 수 있습니다.
+          en: The target doesn't verify the name. Only CHAP would stop node1 from using node2's.
+questions:
+  - id: iscsi-server-acl
+    after: target
+    task:
+      ko: 이니시에이터 `iqn.2023-02.com.example:node5.init`에 타깃 `iqn.2023-02.com.example:blocks`의 사용을 허용하십시오.
+      en: Allow the initiator `iqn.2023-02.com.example:node5.init` to use the target `iqn.2023-02.com.example:blocks`.
+    machine: node4
+    solution: targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls create iqn.2023-02.com.example:node5.init
+    wrong: targetcli iscsi/ create iqn.2023-02.com.example:node5.init
+    check: |
+      node4# targetcli ls iscsi/iqn.2023-02.com.example:blocks/tpg1/acls | grep -F iqn.2023-02.com.example:node5.init
+    because:
+      ko: 새 ACL에 기존 LUN이 자동으로 연결됩니다. 유지하려면 `targetcli saveconfig`를 실행합니다.
+      en: The new ACL maps the existing LUNs automatically. Run `targetcli saveconfig` to keep it.

@@ -1,50 +1,141 @@
 after: snapshot
 text:
-  - ko: 클러스터는 eth1으로 통신하며, 그 주소와 호스트 이름은 바뀌면 안 됩니다. `never-default`는 바깥으로 가는 경로를 eth0에 남겨 둡니다.
-    en: The cluster talks over eth1, and neither that address nor the host's name may ever change. `never-default` leaves
-      the way outside to eth0.
+  - ko: |
+      클러스터 노드는 1초에도 여러 번 메시지를 주고받으며 이름과 주소로 서로를 식별합니다. 노드의 주소가 바뀌면 다른 노드는 그 노드에 장애가 났다고 판단합니다. 그래서 클러스터 소프트웨어를 설치하기 전에 모든 노드에 고정 주소와 고정된 호스트 이름을 주고 시계를 맞춥니다.
+
+      ### 네트워크 구성
+
+      이 장은 운영체제만 설치한 머신 네 대에서 시작합니다. 머신마다 네트워크 인터페이스가 두 개 있습니다. eth0은 DHCP로 주소를 받으며 패키지 저장소로 나가는 데 씁니다. eth1은 internal이라는 격리된 네트워크에 연결되어 있고 아직 주소가 없습니다. 클러스터는 eth1을 사용합니다.
+    en: |
+      Cluster nodes exchange messages several times a second, and identify each other by name and address. If a node's address changes, the others see it as failed. Before you install any cluster software, give every node a fixed address, a fixed host name and an accurate clock.
+
+      ### The networks
+
+      This chapter starts with four freshly installed machines. Each has two network interfaces. eth0 gets its address by DHCP and leads to the package repositories. eth1 is on an isolated network named internal and has no address yet. The cluster will use eth1.
+  - diagram:
+      ko: 클러스터 통신에는 고정 주소를 쓰는 전용 네트워크를 둡니다.
+      en: Cluster traffic has a network of its own, with static addresses.
+    rows:
+      - - {id: d, text: {ko: "default (eth0)\nDHCP, 외부로 나가는 경로", en: "default (eth0)\nDHCP, route to the internet"}}
+      - - {id: a, text: "node1\n.110"}
+        - {id: b, text: "node2\n.120"}
+        - {id: c, text: "node3\n.130"}
+        - {id: e, text: "node4\n.140"}
+      - - {id: i, text: "internal (eth1)\n192.168.90.0/24", tone: accent}
+    links:
+      - {from: d, to: a, style: line}
+      - {from: d, to: b, style: line}
+      - {from: d, to: c, style: line}
+      - {from: d, to: e, style: line}
+      - {from: a, to: i, style: line}
+      - {from: b, to: i, style: line}
+      - {from: c, to: i, style: line}
+      - {from: e, to: i, style: line}
+  - ko: |
+      ### 주소와 이름 설정
+
+      NetworkManager는 네트워크 설정을 연결 프로필에 저장해 두었다가 부팅할 때마다 적용합니다. 클러스터에서는 장애가 난 노드가 자동으로 재부팅되고 사람의 도움 없이 돌아와야 하므로 이 점이 중요합니다.
+
+      프로필은 `nmcli con add`로 만듭니다. `ipv4.method manual`은 DHCP를 끄고, `ipv4.never-default yes`는 기본 경로를 eth0에 그대로 둡니다. 나중에 프로필을 고칠 때는 `nmcli con mod`에 이어 `nmcli con up`을 실행합니다. 호스트 이름은 `hostnamectl`로 영구히 설정합니다.
+    en: |
+      ### Set the address and the name
+
+      NetworkManager stores network settings in connection profiles and applies them at every boot. That matters in a cluster, where a failed node is rebooted automatically and must come back without help.
+
+      `nmcli con add` creates a profile. `ipv4.method manual` turns DHCP off, and `ipv4.never-default yes` keeps the default route on eth0. To correct a profile later, run `nmcli con mod`, then `nmcli con up`. `hostnamectl` sets the host name permanently.
   - type: |
       node1# nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.110/24 ipv4.never-default yes; hostnamectl set-hostname node1.example.com
       node2# nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.120/24 ipv4.never-default yes; hostnamectl set-hostname node2.example.com
       node3# nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.130/24 ipv4.never-default yes; hostnamectl set-hostname node3.example.com
       node4# nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.140/24 ipv4.never-default yes; hostnamectl set-hostname node4.example.com
       node1# ping -c3 192.168.90.140
-  - ko: 시계가 어긋나면 노드들의 로그를 나란히 읽을 수 없고 시간 규칙과 인증서도 틀어집니다. CentOS에서는 계속 chrony가 시각을 맞춥니다. 폐쇄망이라면 `/etc/chrony.conf`에 내부 서버를
-      적습니다.
-    en: When clocks differ, the nodes' logs can't be read side by side, and timed rules and certificates go wrong. On CentOS
-      that is, and stays, chrony's job. In a closed network, name a server of your own in `/etc/chrony.conf`.
+  - show: node1# ip -4 -brief address
+    notes:
+      - at: eth0
+        ko: DHCP로 받은 주소입니다. 바뀔 수 있으므로 클러스터에 쓰면 안 됩니다.
+        en: Assigned by DHCP. It may change, so the cluster must not use it.
+      - at: eth1
+        ko: 다른 노드가 접속할 고정 주소입니다.
+        en: The static address that the other nodes will use.
+  - ko: |
+      ### 시간 동기화
+
+      페일오버를 분석하려면 여러 노드의 로그를 초 단위로 맞추어 보아야 하는데, 시계가 서로 다르면 불가능합니다. 인증서와 시간 조건이 있는 규칙도 시계에 의존합니다. CentOS에서는 chrony가 시간을 맞춥니다. 인터넷이 없는 망에서는 `/etc/chrony.conf`에 내부 시간 서버를 지정합니다.
+    en: |
+      ### Synchronize the clocks
+
+      To understand a failover, you compare the logs of several nodes second by second, which works only if their clocks agree. Certificates and time-based rules depend on the clock too. On CentOS, chrony keeps the time. In a network without internet access, name your own time server in `/etc/chrony.conf`.
   - type: |
-      node1-4# timedatectl set-ntp true; chronyc sources
+      node1-4# timedatectl set-ntp true
+  - show: node1# chronyc sources
+    notes:
+      - at: ^\^\*
+        ko: "`*`는 현재 동기화 중인 서버입니다. `?`이면 그 서버에 연결할 수 없다는 뜻입니다."
+        en: "`*` marks the server that the clock is synchronized to. `?` would mean that a server is unreachable."
+  - slides:
+      ko: CentOS Stream 9의 표준 시간 동기화 서비스는 여전히 chrony입니다. 다른 것으로 바꿀 필요가 없습니다.
+      en: chrony is still the standard time service on CentOS Stream 9. You don't need to replace it.
+mistakes:
+  ko: |
+    - **`ip addr add`로 주소를 설정합니다.** 재부팅하면 사라져서 노드가 클러스터에 다시 합류하지 못합니다.
+    - **프리픽스 길이를 빠뜨립니다.** `/24`가 없으면 `/32`가 되어 이웃 노드와 통신할 수 없습니다.
+    - **가상 IP를 프로필에 넣습니다.** 그 주소는 클러스터만 올려야 합니다.
+  en: |
+    - **Setting the address with `ip addr add`.** It works until the next reboot, and then the node can't rejoin.
+    - **Omitting the prefix length.** Without `/24`, the address gets `/32` and can't reach its neighbors.
+    - **Putting a virtual IP in a profile.** Only the cluster may add that address.
+summary:
+  ko: |
+    - 모든 노드에는 재부팅해도 유지되는 고정 주소와 호스트 이름이 필요합니다.
+    - 클러스터 통신에는 전용 네트워크를 씁니다.
+    - 시계가 맞아야 노드들의 로그를 비교할 수 있습니다.
+  en: |
+    - Every node needs a static address and a host name that survive a reboot.
+    - Keep cluster traffic on a dedicated network.
+    - Synchronized clocks make the nodes' logs comparable.
 explainers:
   - id: address
-    title: {ko: 재부팅을 견디는 주소, en: An address that outlasts a boot}
+    title: {ko: 재부팅해도 남는 주소, en: An address that survives a reboot}
     after: net
     story:
-      ko: node1에 주소를 하나 더 주고, 펜싱당했을 때처럼 리셋합니다.
-      en: node1 gets one more address and is then reset, as fencing would do.
-    knob: {ko: 주소를 주는 방법, en: How the address is given}
+      ko: node1에 주소를 하나 더 설정한 뒤 펜싱될 때처럼 리셋합니다.
+      en: node1 gets a second address and is then reset, as it would be by fencing.
+    knob: {ko: 주소를 추가하는 명령, en: Command that adds the address}
     play: |
       node1# {{knob}}; sync
       host# virsh reset node1
       wait# 30
       node2# ping -c1 192.168.90.111
     question:
-      ko: 그 주소가 응답합니까?
-      en: Does the address answer?
+      ko: 재부팅한 뒤에 그 주소가 응답합니까?
+      en: Does the address answer after the reboot?
     gauge: {kind: works}
     settings:
       - value: ip addr add 192.168.90.111/24 dev eth1
         gives: no
         because:
-          ko: ip 명령은 실행 중인 커널만 바꿉니다.
-          en: ip changes only the running kernel.
+          ko: "`ip`는 실행 중인 커널만 바꾸고 아무것도 저장하지 않습니다."
+          en: "`ip` changes only the running kernel. Nothing is saved."
       - value: nmcli con mod eth1 +ipv4.addresses 192.168.90.111/24
         gives: yes
         because:
-          ko: 프로필은 파일에 저장되고 부팅할 때 적용됩니다.
-          en: The profile is a file, and is applied at every boot.
+          ko: 프로필은 파일에 저장되어 부팅할 때마다 적용됩니다.
+          en: The profile is saved in a file and applied at every boot.
       - value: nmcli con mod eth1 +ipv4.addresses 192.168.90.111/24 autoconnect no
         gives: no
         because:
-          ko: 저장은 되었지만 아무도 프로필을 올리지 않습니다.
-          en: It is saved, but nobody brings the profile up.
+          ko: 주소는 저장되지만 `autoconnect no` 때문에 부팅할 때 프로필이 활성화되지 않습니다.
+          en: The address is saved, but with `autoconnect no` the profile isn't activated at boot.
+questions:
+  - id: net-hostname
+    task:
+      ko: 이 머신의 호스트 이름을 `node1.example.com`으로 영구히 설정하십시오.
+      en: Permanently set this machine's host name to `node1.example.com`.
+    machine: node1
+    solution: hostnamectl set-hostname node1.example.com
+    wrong: hostname node1.example.com
+    check: |
+      node1# grep -x node1.example.com /etc/hostname
+    because:
+      ko: 이름이 `/etc/hostname`에 저장되었습니다. `hostname` 명령만 썼다면 다음 부팅 때 사라집니다.
+      en: The name is now in `/etc/hostname`. The `hostname` command alone would have lasted only until the next boot.

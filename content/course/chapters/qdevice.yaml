@@ -1,26 +1,84 @@
 after: quartet
 text:
-  - ko: 노드 수가 짝수면 반으로 갈릴 수 있습니다. **정족수 장치**는 클러스터 밖에서 한쪽에만 표를 줍니다. 바깥 머신에는 corosync-qnetd를, 모든 노드에는 corosync-qdevice를 설치합니다.
-    en: An even number of nodes can fall into halves. A **quorum device** stands outside and gives its vote to just one
-      side. That machine gets corosync-qnetd, and every node corosync-qdevice.
+  - ko: |
+      노드 수가 짝수인 클러스터는 정확히 반으로 나뉠 수 있고, 그러면 어느 쪽도 과반수가 되지 못합니다. 드문 일이 아닙니다. 전산실 두 곳에 노드를 두 대씩 두었다면 케이블 하나나 정전 한 번으로 그렇게 됩니다. 노드를 한 대 더 두면 해결되지만 한 표를 위해 서버 한 대를 쓰기는 아깝습니다.
+
+      ### 클러스터 밖의 한 표
+
+      **쿼럼 장치**(quorum device)가 그 한 표를 제공합니다. 클러스터 밖의 작은 머신에서 corosync-qnetd 데몬을 실행하고, 각 노드의 corosync-qdevice가 TCP 5403 포트로 여기에 접속합니다. 클러스터가 나뉘면 qnetd는 한 파티션에만 표를 줍니다. 리소스는 실행하지 않으며 한 대로 여러 클러스터를 지원할 수 있습니다.
+    en: |
+      A cluster with an even number of nodes can split into equal halves, and then neither has a majority. This isn't far-fetched: put two nodes in each of two server rooms, and one cable or one power cut does it. A fifth node would break the tie, but a whole server is a high price for one vote.
+
+      ### A vote from outside
+
+      A **quorum device** provides that vote. A small machine outside the cluster runs the daemon corosync-qnetd, and each node runs corosync-qdevice, which connects to it on TCP port 5403. When the cluster splits, qnetd gives its vote to only one partition. It runs no resources, and can serve several clusters.
+  - diagram:
+      ko: 2:2로 나뉘면 쿼럼 장치의 표를 받은 쪽이 5표 중 3표를 얻습니다.
+      en: In a 2:2 split, the device's vote gives one side three of five votes.
+    rows:
+      - - {id: q, text: {ko: "쿼럼 장치\n1표", en: "Quorum device\n1 vote"}, tone: accent}
+      - - {id: a, text: {ko: "node1, node2\n5표 중 3표: 쿼럼", en: "node1, node2\n3 of 5: quorum"}, tone: good}
+        - {id: b, text: {ko: "node3, node4\n5표 중 2표: 정지", en: "node3, node4\n2 of 5: stops"}, tone: bad}
+    links:
+      - {from: q, to: a, text: {ko: 투표, en: vote}}
+      - {from: a, to: b, style: cut}
+  - ko: |
+      ### 구성
+
+      먼저 qdevice 머신에서 서버를 시작합니다. 이 머신에도 노드처럼 pcsd, hacluster 암호, 방화벽 서비스 high-availability가 필요한데 여기서는 이미 준비되어 있습니다. 다음으로 모든 노드에 클라이언트를 설치하고 그중 한 노드에서 장치를 추가합니다. 인증서 교환은 pcs가 처리합니다.
+    en: |
+      ### Set it up
+
+      First start the server on the machine named qdevice. Like a node, it needs pcsd, a password for hacluster and the firewall service high-availability, all of which it already has here. Then install the client on every node, and add the device from one of them. pcs exchanges the certificates for you.
   - type: |
       qdevice# dnf -y --enablerepo=highavailability install corosync-qnetd; pcs qdevice setup model net --enable --start
       node1-4# dnf -y --enablerepo=highavailability install corosync-qdevice
-      node1# pcs host auth -u hacluster -p centos qdevice; pcs quorum device add model net host=qdevice algorithm=ffsplit
-  - ko: "`ffsplit`은 동점을 깨는 한 표입니다. `lms`는 노드 수보다 하나 적은 표를 가져 마지막 한 노드까지 살리지만, 그만큼 장치에 크게 의존합니다."
-    en: "`ffsplit` is one vote to break a tie. `lms` has one vote fewer than there are nodes, enough to keep a last node
-      going; all the more then depends on the device."
+      node1# pcs host auth -u hacluster -p centos qdevice
+      node1# pcs quorum device add model net host=qdevice algorithm=ffsplit; sleep 10
+  - show: node1# pcs quorum status | sed -n '/Expected/,$p'
+    notes:
+      - at: Expected votes
+        ko: 노드 네 대와 쿼럼 장치의 표입니다.
+        en: Four nodes plus the device.
+      - at: "^Quorum:"
+        ko: 여전히 3표이지만 이제 노드 두 대와 장치로 채울 수 있습니다.
+        en: Still three, but two nodes and the device now reach it.
+      - at: node1
+        ko: "`A`는 장치가 살아 있다는 뜻이고 `V`는 이 노드에 표를 주고 있다는 뜻입니다."
+        en: "`A` means that the device is alive, and `V` that it is voting for this node."
+  - ko: |
+      `ffsplit`(fifty-fifty split) 알고리즘의 표는 한 표입니다. 양쪽 모두 장치와 통신할 수 있으면 노드 ID가 가장 낮은 노드가 있는 쪽이 받습니다. `lms`(last man standing)는 노드 수보다 하나 적은 표를 가지므로 노드가 한 대만 남아도 장치와 통신이 되는 한 계속 동작합니다.
+
+      2노드 클러스터에서는 쿼럼 장치가 `two_node`를 대신합니다. 링크가 끊겨도 한 노드만 쿼럼을 가지므로 펜스 레이스가 생기지 않습니다.
+    en: |
+      The algorithm `ffsplit` (fifty-fifty split) has one vote. If both halves can reach the device, the half with the lowest node ID gets it. `lms` (last man standing) has one vote fewer than there are nodes, so even a single node can continue, but only while it reaches the device.
+
+      In a two-node cluster, a quorum device replaces `two_node`. Only one node then has quorum after a split, so there is no fence race.
   - type: |
-      node1# pcs quorum status; pcs quorum device status
+      node1# pcs quorum device status
       qdevice# pcs qdevice status net --full
+mistakes:
+  ko: |
+    - **장치를 노드 절반과 같은 곳에 둡니다.** 그 전산실에 장애가 나면 나머지 절반은 5표 중 2표뿐입니다. 제3의 장소에 두십시오.
+    - **명령을 혼동합니다.** `pcs qdevice`는 서버에서, `pcs quorum device`는 클러스터에서 씁니다.
+  en: |
+    - **Placing the device with half of the nodes.** If that room fails, the other half has two of five votes. Use a third location.
+    - **Confusing the commands.** `pcs qdevice` is for the server, and `pcs quorum device` for the cluster.
+summary:
+  ko: |
+    - 쿼럼 장치는 한 파티션에만 표를 주어 동수를 깹니다.
+    - 노드와 함께 고장 나지 않는 곳에 두어야 하며 펜싱을 대신하지는 못합니다.
+  en: |
+    - A quorum device breaks ties by voting for one partition.
+    - It must fail independently of the nodes, and doesn't replace fencing.
 explainers:
   - id: device
     title: {ko: 다섯 번째 표, en: The fifth vote}
     after: qnetd
     story:
-      ko: 노드 넷과 ffsplit 장치가 있습니다.
-      en: Four nodes have a device with ffsplit.
-    knob: {ko: 전원을 잃는 머신, en: Machines that lose power}
+      ko: 4노드 클러스터에 ffsplit 알고리즘의 쿼럼 장치가 있습니다.
+      en: A four-node cluster has a quorum device with the algorithm ffsplit.
+    knob: {ko: 전원이 나가는 머신, en: Machines that lose power}
     prepare: |
       node1# pcs quorum device add model net host=qdevice algorithm=ffsplit
     play: |
@@ -34,15 +92,37 @@ explainers:
       - value: node3 node4
         gives: node1 node2
         because:
-          ko: 두 표에 장치의 표를 더해 다섯 중 셋입니다.
-          en: Two votes and the device's make three of five.
+          ko: 노드 두 대와 장치를 합해 5표 중 3표입니다.
+          en: Two nodes and the device have three of five votes.
       - value: node3 node4 qdevice
         gives: ""
         because:
-          ko: 장치가 노드 절반과 같은 전원을 쓰면 소용이 없습니다.
-          en: A device that shares its power with half the nodes is of no use.
+          ko: 5표 중 2표만 남습니다. 노드 절반과 함께 꺼지는 장치는 도움이 되지 않습니다.
+          en: Two of five votes remain. A device that fails together with half of the nodes doesn't help.
       - value: node4 qdevice
         gives: node1 node2 node3
         because:
-          ko: 노드 셋은 장치 없이도 과반수입니다.
+          ko: 노드 세 대는 장치 없이도 과반수입니다.
           en: Three nodes are a majority even without the device.
+questions:
+  - id: qdevice-lost
+    after: qnetd
+    prepare: |
+      node1# pcs quorum device add model net host=qdevice algorithm=ffsplit
+      host# virsh destroy qdevice
+      wait# 30
+    show: node1# pcs quorum status | sed -n '/Expected/,$p'
+    ask:
+      ko: 이 출력에서 무엇을 알 수 있습니까?
+      en: What does this output tell you?
+    choices:
+      - ko: 장치가 투표하지 않고 있어 2:2로 나뉘면 클러스터가 멈춥니다.
+        en: The device isn't voting, so a 2:2 split would stop the cluster.
+      - ko: 네 노드 중 한 대가 다운되었습니다.
+        en: One of the four nodes is down.
+      - ko: 클러스터가 쿼럼을 잃었습니다.
+        en: The cluster has lost quorum.
+    evidence:
+      at: Total votes
+      ko: 아래에 네 노드가 모두 있으므로 빠진 한 표는 장치의 것입니다.
+      en: All four nodes are listed below, so the missing fifth vote is the device's.

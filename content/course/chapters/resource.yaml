@@ -1,50 +1,151 @@
 after: trio
 text:
-  - ko: 에이전트의 이름은 `클래스:제공자:종류`입니다. **ocf** 에이전트는 매개변수를 받고 서비스를 제대로 검사하므로 먼저 고릅니다. **systemd**와 **lsb**는 기존 유닛과 init 스크립트를
-      쓰고, 펜스 에이전트는 **stonith**라는 별도 클래스입니다. 클러스터에 맡긴 유닛은 `systemctl enable`하지 않습니다.
-    en: An agent is named `class:provider:type`. Prefer **ocf** agents, which take parameters and really test their service.
-      **systemd** and **lsb** use existing units and init scripts, and fence agents are a class apart, **stonith**.
-      Never `systemctl enable` a unit that the cluster runs.
+  - ko: |
+      Pacemaker는 IP 주소나 데이터베이스, 웹 서버가 무엇인지 모릅니다. 그런데도 이 모두를 시작하고 정지하고 검사해야 합니다. 또 주소가 없는 노드에서 웹 서버만 실행해 봐야 소용이 없으므로 무엇이 함께 다녀야 하는지도 알아야 합니다.
+
+      ### 리소스 에이전트
+
+      리소스는 **리소스 에이전트**(resource agent)가 제어합니다. 한 종류의 서비스를 다룰 줄 알고 `start`, `stop`, `monitor` 동작을 제공하는 스크립트입니다. 전체 이름은 `표준:제공자:종류` 형식입니다.
+
+      - `ocf:heartbeat:IPaddr2` 같은 **ocf** 에이전트는 클러스터용으로 작성되었습니다. 파라미터를 받고 서비스가 실제로 동작하는지 검사하므로 가능하면 이쪽을 씁니다.
+      - `systemd:httpd` 같은 **systemd** 리소스는 기존 유닛을 그대로 씁니다. 유닛이 활성 상태인지만 확인합니다.
+      - `ocf:pacemaker:Dummy`는 아무 일도 하지 않아 연습에 적합합니다.
+
+      에이전트 목록은 `pcs resource list`로, 각 에이전트의 파라미터는 `pcs resource describe`로 봅니다.
+    en: |
+      Pacemaker knows nothing about IP addresses, databases or web servers. Yet it must start, stop and check all of them. It also needs to know which of them belong together, because a web server is useless on a node that doesn't have its address.
+
+      ### Resource agents
+
+      Each resource is controlled by a **resource agent**, a script that understands one kind of service and offers the actions `start`, `stop` and `monitor`. An agent's full name has the form `standard:provider:type`.
+
+      - **ocf** agents, such as `ocf:heartbeat:IPaddr2`, are written for clusters. They take parameters and test whether the service really works. Prefer them.
+      - **systemd** resources, such as `systemd:httpd`, use an existing unit. They check only that the unit is active.
+      - `ocf:pacemaker:Dummy` does nothing, which makes it useful for practice.
+
+      `pcs resource list` lists the agents, and `pcs resource describe` explains an agent's parameters.
   - type: |
-      node1# pcs resource standards; ls /usr/lib/ocf/resource.d/heartbeat; pcs stonith list
-      node1# pcs resource describe IPaddr2
-  - ko: "**그룹**의 구성원은 한 노드에서 적힌 순서대로 시작하고 거꾸로 멈춥니다. `pcs status`는 위에서부터 정족수, 노드, 리소스, 실패한 동작 순으로 읽습니다."
-    en: "The members of a **group** start on one node in the order listed, and stop in reverse. Read `pcs status` from the
-      top: quorum, nodes, resources, failed actions."
+      node1# pcs resource describe ocf:heartbeat:IPaddr2
+  - ko: |
+      ### 가상 IP 만들기
+
+      `pcs resource create`에는 원하는 이름, 에이전트, 에이전트의 파라미터를 차례로 적습니다. 작업 설정은 `op` 뒤에 씁니다. `meta` 뒤에 쓰는 것은 **메타 속성**(meta attribute)으로, 에이전트가 아니라 Pacemaker에 주는 설정입니다. `migration-threshold`가 그 예입니다. `--wait`를 붙이면 클러스터가 작업을 마칠 때까지 기다립니다.
+    en: |
+      ### Create a virtual IP
+
+      `pcs resource create` takes a name of your choice, the agent and the agent's parameters. Operation settings follow the word `op`. Settings after the word `meta` are **meta attributes**: they are meant for Pacemaker, not for the agent. `migration-threshold` is one of them. `--wait` returns only when the cluster has finished acting.
   - type: |
-      node1# pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group shop
+      node1# pcs resource create vip ocf:heartbeat:IPaddr2 ip=192.168.90.200 cidr_netmask=24 op monitor interval=5s --group shop --wait
+      host# ping -c 2 192.168.90.200
+  - show: node1# pcs resource config vip
+    notes:
+      - at: ip=192
+        ko: 에이전트에 전달되는 파라미터입니다. 노드와 같은 서브넷에서 쓰이지 않는 주소를 고릅니다.
+        en: A parameter for the agent. Choose an unused address in the nodes' subnet.
+      - at: interval=5s
+        ko: 에이전트가 5초마다 주소를 검사합니다.
+        en: The agent checks the address every five seconds.
+      - at: "start:"
+        ko: 나머지 작업은 pcs가 에이전트의 기본 타임아웃으로 채웠습니다. 타임아웃을 넘긴 작업은 실패로 처리됩니다.
+        en: pcs added the other operations with the agent's default timeouts. An operation that exceeds its timeout counts as failed.
+  - ko: |
+      ### 그룹
+
+      Pacemaker는 서로 관계없는 리소스를 여러 노드에 분산합니다. 함께 있어야 하는 리소스는 위의 `--group shop`처럼 **리소스 그룹**(resource group)에 넣습니다. 그룹의 리소스는 같은 노드에서 실행되며, 나열된 순서대로 시작하고 역순으로 정지합니다. 뒤의 리소스는 앞의 리소스에 의존합니다.
+    en: |
+      ### Groups
+
+      Pacemaker spreads unrelated resources across the nodes. To keep resources together, put them in a **resource group**, as `--group shop` did above. Its members run on the same node, start in the order listed and stop in reverse order. Each member depends on the ones before it.
+  - diagram:
+      ko: 그룹은 왼쪽부터 시작하고 오른쪽부터 정지합니다. 하나가 실행되지 못하면 그 뒤의 리소스도 시작되지 않습니다.
+      en: A group starts from left to right and stops from right to left. If one member can't run, those after it stay stopped.
+    rows:
+      - - {id: g, text: {ko: "그룹: 모두 같은 노드에서 실행", en: "A group: all on one node"}, tone: accent}
+      - - {id: a, text: {ko: "1\n파일 시스템", en: "1\nFile system"}}
+        - {id: b, text: {ko: "2\n가상 IP", en: "2\nVirtual IP"}}
+        - {id: c, text: {ko: "3\n웹 서버", en: "3\nWeb server"}}
+    links:
+      - {from: a, to: b}
+      - {from: b, to: c}
+  - type: |
       node1# pcs resource create web ocf:pacemaker:Dummy --group shop --wait
-      node1# pcs status
+  - show: node1# pcs resource status
+    notes:
+      - at: vip
+        ko: 첫 번째 리소스가 먼저 시작합니다.
+        en: The first member starts first.
+      - at: web
+        ko: 새 리소스는 맨 뒤에 추가되고 같은 노드에서 실행됩니다.
+        en: A new member is added at the end, and runs on the same node.
+  - ko: |
+      이제부터 서비스는 클러스터를 통해서만 제어합니다. `disable`은 리소스를 정지한 채로 두고, `enable`은 다시 시작하게 합니다. `update`는 파라미터를 바꾸고, `delete`는 리소스를 정지한 뒤 삭제합니다.
+    en: |
+      From now on, control the service only through the cluster. `disable` stops a resource and keeps it stopped, `enable` lets it start again, `update` changes its parameters, and `delete` stops and removes it.
+  - type: |
+      node1# pcs resource disable web --wait; pcs resource enable web --wait
+      node1# pcs resource update vip ip=192.168.90.201 --wait
+      node1# pcs resource delete web
+mistakes:
+  ko: |
+    - **클러스터가 관리하는 서비스를 `systemctl enable`합니다.** 모든 노드가 부팅할 때 클러스터와 무관하게 서비스를 시작해 버립니다.
+    - **`systemctl stop`으로 리소스를 멈춥니다.** Pacemaker는 장애로 보고 재시작합니다. `pcs resource disable`을 쓰십시오.
+    - **그룹에 넣는 순서를 틀립니다.** 그룹 안의 위치는 `--before`나 `--after`로 지정할 수 있습니다.
+  en: |
+    - **Running `systemctl enable` on a clustered service.** Every node then starts it at boot, outside the cluster's control.
+    - **Stopping a resource with `systemctl stop`.** Pacemaker sees a failure and restarts it. Use `pcs resource disable`.
+    - **Adding members in the wrong order.** Use `--before` or `--after` to place a member within its group.
+summary:
+  ko: |
+    - 리소스는 이름, 에이전트, 파라미터, 작업으로 이루어집니다.
+    - 파라미터는 에이전트의 설정이고 메타 속성은 Pacemaker의 설정입니다.
+    - 그룹은 리소스를 한 노드에 모아 순서대로 시작합니다.
+  en: |
+    - A resource consists of a name, an agent, parameters and operations.
+    - Parameters configure the agent. Meta attributes configure Pacemaker.
+    - A group keeps resources on one node and starts them in order.
 explainers:
   - id: group
-    title: {ko: 그룹은 사슬입니다, en: A group is a chain}
+    title: {ko: 그룹 안의 의존 관계, en: Dependencies in a group}
     after: trio
     story:
-      ko: 그룹에 disk, db, web이 이 순서로 있습니다.
-      en: A group holds disk, db and web, in this order.
-    knob: {ko: 끄는 구성원, en: Member that is switched off}
+      ko: 그룹에 disk, db, web이 이 순서로 들어 있습니다. 그중 하나를 비활성화합니다.
+      en: A group contains disk, db and web, in this order. One of them is disabled.
+    knob: {ko: 비활성화할 리소스, en: Resource to disable}
     prepare: |
       node1# for r in disk db web; do pcs resource create $r ocf:pacemaker:Dummy --group shop; done
     play: |
       node1# pcs resource disable {{knob}}
       wait# 5
     question:
-      ko: 무엇이 어떤 순서로 멈춥니까?
-      en: What stops, and in which order?
+      ko: 어떤 리소스가 어떤 순서로 정지합니까?
+      en: Which resources stop, and in what order?
     gauge: {kind: order, event: resource.stopped}
     settings:
       - value: disk
         gives: web → db → disk
         because:
-          ko: 모두가 첫 구성원에 기대고 있어 뒤에서부터 멈춥니다.
-          en: All rest on the first, and stop from the far end.
+          ko: db와 web이 모두 disk에 의존하므로 셋 다 역순으로 정지합니다.
+          en: Both db and web depend on disk, so all three stop, in reverse order.
       - value: web
         gives: web
         because:
-          ko: 마지막 구성원에 기대는 것은 없습니다.
-          en: Nothing rests on the last.
+          ko: 마지막 리소스에 의존하는 것은 없으므로 web만 정지합니다.
+          en: Nothing depends on the last member, so only web stops.
       - value: db
         gives: web → db
         because:
-          ko: 뒤에 있는 것은 멈추고 앞에 있는 것은 남습니다.
-          en: What comes after it stops; what comes before stays.
+          ko: db에 의존하는 web이 먼저 정지합니다. db보다 앞에 있는 disk는 계속 실행됩니다.
+          en: web depends on db and stops first. disk comes before db and keeps running.
+questions:
+  - id: resource-vip
+    task:
+      ko: 가상 IP 192.168.90.77을 제공하는 리소스를 `vip`라는 이름으로 만드십시오.
+      en: Create a resource named `vip` that provides the virtual IP 192.168.90.77.
+    machine: node1
+    solution: pcs resource create vip ocf:heartbeat:IPaddr2 ip=192.168.90.77 cidr_netmask=24
+    wrong: pcs resource create vip ocf:heartbeat:IPaddr2 address=192.168.90.77
+    check: |
+      node1# pcs resource config vip | grep -F 192.168.90.77 && ping -c1 192.168.90.77
+    because:
+      ko: 주소가 응답합니다. IPaddr2가 같은 서브넷의 인터페이스에 주소를 추가했습니다.
+      en: The address answers. IPaddr2 added it to the interface that is in the same subnet.

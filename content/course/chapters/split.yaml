@@ -1,24 +1,98 @@
 after: quartet
 text:
-  - ko: 과반수 규칙은 조정할 수 있습니다. `auto_tie_breaker`는 동점일 때 가장 낮은 노드 ID가 있는 쪽을 살립니다. `last_man_standing`은 노드를 잃고도 정족수가 10초 유지되면 전체
-      표 수를 줄입니다. `wait_for_all`은 처음에 모두가 한 번 모일 때까지 기다립니다.
-    en: The rule of the majority can be adjusted. In a tie, `auto_tie_breaker` favours the side with the lowest node ID.
-      `last_man_standing` lowers the expected votes when quorum has outlasted a loss by ten seconds. `wait_for_all`
-      holds a starting cluster back until all have met once.
-  - ko: 모두 켠다고 좋은 것은 아닙니다. `auto_tie_breaker`는 `two_node`를 밀어내고, 앞의 두 옵션은 정족수 장치와 함께 쓸 수 없습니다. 바꾸려면 클러스터를 멈춥니다.
-    en: "More is not better: `auto_tie_breaker` displaces `two_node`, and the first two don't go with a quorum device. To
-      change them, stop the cluster."
+  - ko: |
+      단순한 과반수 투표는 안전하지만, 정확히 반으로 나뉘거나 노드가 하나씩 차례로 죽으면 멀쩡한 노드가 남아 있어도 클러스터를 멈춥니다. 쿼럼 장치로 쓸 머신이 없다면 Corosync의 옵션으로 규칙을 조정할 수 있습니다. 옵션마다 도움이 되는 상황과 대가가 다릅니다.
+
+      ### auto_tie_breaker
+
+      표가 정확히 같으면 노드 ID가 가장 낮은 노드가 있는 파티션이 쿼럼을 유지합니다. 양쪽이 통신하지 않고도 같은 결론을 낼 수 있습니다. 대신 승자가 고정됩니다. 그 노드가 있는 쪽이 정전되면 살아남은 절반은 쿼럼이 없어 펜싱도 인계도 하지 못합니다.
+    en: |
+      Simple majority voting is safe, but it can stop a cluster that still has healthy nodes: after an even split, or after nodes have failed one by one. If you have no machine for a quorum device, Corosync offers options that adjust the rule. Each helps in one situation, and has a cost.
+
+      ### auto_tie_breaker
+
+      In an exact tie, the partition that contains the node with the lowest ID keeps quorum. Both sides can work this out without communicating. The cost is that the choice is fixed. If the half with that node is the one that loses power, the surviving half has no quorum, and can neither fence nor take over.
+  - diagram:
+      ko: auto_tie_breaker를 켜면 동수일 때 node1이 있는 쪽이 이깁니다.
+      en: With auto_tie_breaker, the half that contains node1 wins a tie.
+    rows:
+      - - {id: a, text: {ko: "node1, node2\n2표, 가장 낮은 ID\n쿼럼 있음", en: "node1, node2\n2 votes, lowest ID\nquorum"}, tone: good}
+        - {id: b, text: {ko: "node3, node4\n2표\n쿼럼 없음", en: "node3, node4\n2 votes\nno quorum"}, tone: bad}
+    links:
+      - {from: a, to: b, style: cut}
+  - ko: |
+      ### last_man_standing
+
+      노드를 잃은 뒤 나머지가 10초 동안 쿼럼을 유지하면 Corosync가 기대 표 수를 남은 노드 수로 낮춥니다. 그래서 클러스터가 한 단계씩 줄어들 수 있습니다. 여러 노드가 한꺼번에 죽을 때는 소용이 없습니다. 두 대에서 한 대로 줄어드는 마지막 단계에는 `auto_tie_breaker`도 필요합니다.
+    en: |
+      ### last_man_standing
+
+      After a node is lost, if the rest keep quorum for ten seconds, Corosync lowers the expected votes to the number of remaining nodes. The cluster can then shrink step by step. It doesn't help when many nodes fail at once. The last step, from two nodes to one, also needs `auto_tie_breaker`.
+  - diagram:
+      ko: 노드가 하나씩 죽을 때마다 필요한 표도 함께 줄어듭니다.
+      en: Nodes fail one at a time, and the required majority shrinks with them.
+    rows:
+      - - {id: a, text: {ko: "노드 4대\n3표 필요", en: "4 nodes\n3 needed"}}
+        - {id: b, text: {ko: "노드 3대\n2표 필요", en: "3 nodes\n2 needed"}}
+        - {id: c, text: {ko: "노드 2대\n쿼럼 유지", en: "2 nodes\nstill quorate"}, tone: good}
+    links:
+      - {from: a, to: b}
+      - {from: b, to: c}
+  - ko: |
+      ### wait_for_all
+
+      시작하는 클러스터는 모든 노드가 한 번 다 모인 뒤에야 쿼럼을 얻습니다. 고립된 채 부팅한 노드들이 또 하나의 클러스터를 만드는 것을 막아 주므로 기대 표 수가 줄어들 수 있는 구성에서 중요합니다. 대신 전체를 껐다가 켤 때 노드 하나만 고장 나도 클러스터가 시작되지 않습니다.
+
+      ### 옵션 변경
+
+      이 옵션들은 corosync.conf에 있으며 pcs는 클러스터 전체가 정지해 있을 때만 바꿔 줍니다. 서비스 중단을 계획해야 합니다.
+    en: |
+      ### wait_for_all
+
+      A cluster that is starting gets quorum only after all nodes have been seen together once. This keeps nodes that boot in isolation from forming a second cluster, which matters once the expected votes can shrink. The cost is that after a full shutdown, one broken node keeps the cluster from starting.
+
+      ### Change the options
+
+      These options are in corosync.conf, and pcs changes them only while the whole cluster is stopped. Plan for an outage.
   - type: |
-      node1# pcs cluster stop --all; pcs quorum update auto_tie_breaker=1 last_man_standing=1 wait_for_all=1
-      node1# pcs cluster start --all --wait; corosync-quorumtool | grep Flags
+      node1# pcs cluster stop --all
+      node1# pcs quorum update auto_tie_breaker=1 last_man_standing=1 wait_for_all=1
+      node1# pcs cluster start --all --wait
+  - show: node1# corosync-quorumtool | sed -n '/Expected/,/Flags/p'
+    notes:
+      - at: "^Quorum:"
+        ko: 평상시에 필요한 표는 그대로입니다.
+        en: The normal majority is unchanged.
+      - at: Flags
+        ko: 실행 중인 Corosync에 적용된 옵션입니다.
+        en: The options that the running Corosync is using.
+  - slides:
+      ko: 옵션을 많이 켠다고 더 안전해지지는 않습니다. `auto_tie_breaker`는 `two_node`를 대체하며, 이 옵션과 `last_man_standing`은 쿼럼 장치와 함께 쓸 수 없습니다.
+      en: More options aren't safer. `auto_tie_breaker` replaces `two_node`, and neither it nor `last_man_standing` can be combined with a quorum device.
+mistakes:
+  ko: |
+    - **유리한 쪽의 분할만 시험합니다.** node1이 있는 쪽도 꺼 보아야 합니다.
+    - **`last_man_standing`으로 전산실 장애를 견딜 수 있다고 기대합니다.** 기대 표 수를 낮추려면 먼저 쿼럼이 있어야 합니다.
+  en: |
+    - **Testing only the favorable split.** Also turn off the half that contains node1.
+    - **Expecting `last_man_standing` to survive a room failure.** Lowering the expected votes requires quorum.
+summary:
+  ko: |
+    - `auto_tie_breaker`는 동수일 때 정해진 노드 쪽의 손을 들어 줍니다.
+    - `last_man_standing`은 하나씩 차례로 일어나는 장애에 대응합니다.
+    - 살아남은 쪽에 표를 줄 수 있는 쿼럼 장치가 대개 더 낫습니다.
+  en: |
+    - `auto_tie_breaker` settles ties in favor of a fixed node.
+    - `last_man_standing` handles failures that come one at a time.
+    - A quorum device is usually better, because it can vote for whichever half survives.
 explainers:
   - id: tie
     title: {ko: 2 대 2, en: Two against two}
     after: auth
     story:
-      ko: 네 노드가 한순간에 둘씩 갈립니다. 표만 보려고 Corosync만 실행합니다.
-      en: Four nodes fall into pairs at one stroke. Only Corosync runs, as this is about votes alone.
-    knob: {ko: 정족수 옵션, en: Quorum option}
+      ko: node2와 node3이 node1, node4와 끊깁니다. 투표만 보기 위해 Corosync만 실행합니다.
+      en: node2 and node3 are cut off from node1 and node4. Only Corosync runs, since this is about votes alone.
+    knob: {ko: 쿼럼 옵션, en: Quorum option}
     prepare: |
       node1# pcs cluster setup quartet node1 node2 node3 node4 quorum {{knob}}
       node1-4# systemctl start corosync
@@ -34,23 +108,23 @@ explainers:
         gives: ""
         because:
           ko: 어느 쪽도 과반수가 아닙니다.
-          en: Neither side is a majority.
+          en: Neither half has a majority.
       - value: auto_tie_breaker=1
         gives: node1 node4
         because:
-          ko: 서로 말하지 못해도 node1이 있는 쪽이 이긴다는 것을 양쪽 모두 압니다.
-          en: Without a word between them, both sides know that the one with node1 wins.
+          ko: node1의 ID가 가장 낮으므로 그쪽이 쿼럼을 유지합니다.
+          en: node1 has the lowest ID, so its half keeps quorum.
       - value: last_man_standing=1
         gives: ""
         because:
-          ko: 표 수를 줄이려면 먼저 정족수가 있어야 합니다. 한꺼번에 잃으면 소용없습니다.
-          en: It takes quorum to lower the expected votes. Against a loss at one stroke it is no help.
+          ko: 기대 표 수는 쿼럼이 있는 파티션만 낮출 수 있는데 양쪽이 동시에 쿼럼을 잃었습니다.
+          en: Only a quorate partition lowers the expected votes, and both halves lost quorum at once.
   - id: last-man
-    title: {ko: 하나씩 잃을 때, en: Losing them one by one}
+    title: {ko: 노드를 하나씩 잃을 때, en: Losing nodes one by one}
     after: auth
     story:
-      ko: last_man_standing을 켠 네 노드 중 둘이 차례로 꺼집니다. 장애를 알아채는 데 약 10초가 걸립니다.
-      en: Of four nodes with last_man_standing, two go off in turn. A loss takes about ten seconds to be noticed.
+      ko: "`last_man_standing`을 켠 4노드 클러스터에서 node4와 node3의 전원이 차례로 나갑니다. 장애 감지에는 각각 10초쯤 걸립니다."
+      en: In a four-node cluster with `last_man_standing`, node4 and then node3 lose power. Each failure takes about ten seconds to detect.
     knob: {ko: 두 장애 사이의 시간(초), en: Seconds between the failures}
     prepare: |
       node1# pcs cluster setup quartet node1 node2 node3 node4 quorum last_man_standing=1 wait_for_all=1
@@ -67,15 +141,32 @@ explainers:
       - value: "60"
         gives: node1 node2
         because:
-          ko: 그사이 전체가 세 표로 줄어 두 표로 충분합니다.
-          en: Meanwhile the expected votes fell to three, so two suffice.
+          ko: 그사이 기대 표 수가 3으로 줄어 2표로 충분합니다.
+          en: The expected votes fell to three in between, so two are enough.
       - value: "1"
         gives: ""
         because:
-          ko: 다시 셀 틈이 없어 넷 중 둘입니다.
-          en: "There was no time to count anew: two of four."
+          ko: 기대 표 수를 낮출 시간이 없었습니다. 4표 중 2표는 과반수가 아닙니다.
+          en: There was no time to lower the expected votes. Two of four are not a majority.
       - value: "30"
         gives: node1 node2
         because:
-          ko: 알아채는 10초와 기다리는 10초가 모두 지났습니다.
-          en: Ten seconds to notice and ten to wait have both gone by.
+          ko: 감지에 드는 10초와 대기 시간 10초가 모두 지난 뒤였습니다.
+          en: Ten seconds for detection and the ten-second window had both passed.
+questions:
+  - id: split-running
+    show: node1# pcs quorum update auto_tie_breaker=1
+    ask:
+      ko: 이 변경을 적용하려면 어떻게 해야 합니까?
+      en: How do you get this change applied?
+    choices:
+      - ko: 모든 노드에서 클러스터를 정지한 뒤 다시 실행합니다.
+        en: Stop the cluster on all nodes, then repeat the command.
+      - ko: 모든 노드를 스탠바이로 바꾼 뒤 다시 실행합니다.
+        en: Put all nodes in standby, then repeat the command.
+      - ko: 대신 `pcs property set`으로 설정합니다.
+        en: Set it with `pcs property set` instead.
+    evidence:
+      at: running
+      ko: 모든 노드에서 Corosync 자체가 정지해야 합니다. 스탠바이에서는 Corosync가 계속 실행됩니다.
+      en: Corosync itself must be stopped everywhere. Standby would leave it running.

@@ -1,26 +1,90 @@
 after: pair
 text:
-  - ko: 하나만 고장 나도 서비스가 멈추는 부품이 **단일 장애점**입니다. 노드를 늘려도 스위치나 스토리지가 하나면 그대로 남습니다. 이 과정에서는 모든 공유 디스크를 내주는 node4가 그렇습니다.
-    en: A **single point of failure** is a part whose loss alone stops the service. More nodes don't help while there is one
-      switch or one storage server. In this course it is node4, which serves all shared disks.
-  - ko: 노드를 늘리면 새 위험도 생깁니다. 대답 없는 노드가 죽었는지 선만 끊겼는지는 알 수 없습니다. 양쪽이 모두 서비스를 맡는 **스플릿 브레인**은 데이터를 망가뜨립니다. 그래서 **정족수**로 누가 결정할지
-      정하고, **펜싱**(STONITH)으로 상대를 확실히 멈춥니다.
-    en: More nodes also bring a new danger. Nobody can tell a dead node from one whose cable is cut. If both sides take the
-      service, a **split brain**, data is ruined. So **quorum** settles who may decide, and **fencing** (STONITH) makes
-      sure that the other has stopped.
+  - ko: |
+      **단일 장애점**(single point of failure, SPOF)은 그것 하나만 고장 나도 서비스가 멈추는 구성 요소입니다. 서버를 한 대 더 두면 그중 하나가 없어질 뿐입니다. 두 노드가 같은 스위치나 전원 회로, 스토리지 서버를 쓰면 여전히 함께 멈춥니다. 단일 장애점을 찾으려면 구성 요소를 하나씩 짚으며 지금 이것이 멈추면 어떻게 되는지 따져 봅니다.
+
+      그런데 노드를 늘리면 서버가 한 대일 때는 없던 위험도 생깁니다.
+
+      ### 스플릿 브레인
+
+      어떤 노드가 응답하지 않을 때 나머지 노드는 그 노드가 죽었는지 네트워크만 끊겼는지 구별할 수 없습니다. 어느 쪽이든 응답이 없기는 마찬가지이기 때문입니다. 네트워크만 끊긴 경우 클러스터는 서로 통신하지 못하는 노드 집합으로 나뉘는데, 각각을 **파티션**(partition)이라고 합니다.
+
+      두 파티션이 서로 상대가 죽었다고 보고 서비스를 넘겨받으면 같은 서비스가 두 곳에서 실행됩니다. 이것이 **스플릿 브레인**(split brain)입니다. 두 노드가 같은 가상 IP로 응답하거나 같은 파일 시스템에 쓰면서 서로의 데이터를 덮어씁니다. 중단된 서비스는 다시 시작하면 되지만 손상된 데이터는 돌아오지 않습니다.
+    en: |
+      A **single point of failure** (SPOF) is any component whose failure alone stops the service. A second server removes one of them, but not the others: two nodes that share one switch, one power circuit or one storage server still fail together. To find them, go through every component and ask what would happen if it stopped now.
+
+      Adding a node also creates a danger that a single server never has.
+
+      ### Split brain
+
+      When a node stops answering, the others can't tell whether it has crashed or only lost its network connection. In both cases they see the same thing: silence. If only the network has failed, the cluster is divided into groups of nodes that can't reach each other, called **partitions**.
+
+      Suppose that each partition assumes the other is dead and takes over. The service then runs twice. This is **split brain**. Two nodes answer on the same virtual IP, or write to the same file system and overwrite each other's data. An outage ends when the service restarts, but corrupted data stays corrupted.
+  - diagram:
+      ko: "스플릿 브레인: 링크가 끊겼지만 두 노드 모두 살아 있고 같은 디스크에 동시에 씁니다."
+      en: "Split brain: the link is down, both nodes are alive, and both write to the same disk."
+    rows:
+      - - {id: a, text: {ko: "node1\nweb 실행\n\"node2가 죽었다\"", en: "node1\nruns web\n\"node2 is dead\""}, tone: bad}
+        - {id: b, text: {ko: "node2\nweb 실행\n\"node1이 죽었다\"", en: "node2\nruns web\n\"node1 is dead\""}, tone: bad}
+      - - {id: d, text: {ko: "공유 디스크\n데이터 손상", en: "Shared disk\ncorrupted"}, tone: warn}
+    links:
+      - {from: a, to: b, style: cut, text: {ko: 링크 끊김, en: link down}}
+      - {from: a, to: d, text: {ko: 쓰기, en: writes}}
+      - {from: b, to: d, text: {ko: 쓰기, en: writes}}
+  - ko: |
+      ### 두 가지 안전장치
+
+      **쿼럼**은 어느 파티션이 동작해도 되는지 정합니다. 보통 과반수의 노드가 있는 쪽입니다. 하지만 진 쪽 노드가 과부하나 고장 때문에 리소스를 정지하지 못할 수도 있으므로 이것만으로는 부족합니다.
+
+      **펜싱**(fencing)은 그 노드가 확실히 멈추게 합니다. 살아남은 쪽이 상대의 협조 없이 전원이나 스토리지 접근을 끊고, 그런 뒤에야 리소스를 시작합니다. Pacemaker의 명령에서는 펜싱을 STONITH(Shoot The Other Node In The Head)라고 부릅니다.
+
+      이 장의 클러스터에는 하이퍼바이저를 통해 각 노드를 끌 수 있는 펜스 장치가 있습니다. 링크를 끊고 스플릿 브레인이 어떻게 방지되는지 봅니다. 첫 명령은 node1이 살아남도록 정해 두는 설정입니다.
+    en: |
+      ### Two safeguards
+
+      **Quorum** decides which partition may act: normally the one with a majority of the nodes. That isn't enough, because the losing node may be too overloaded or too broken to stop its resources.
+
+      **Fencing** makes sure that it has stopped. The surviving side cuts the lost node off from power or storage, without needing its cooperation, and only then starts its resources. Pacemaker's commands call fencing STONITH, for "shoot the other node in the head".
+
+      In this chapter's cluster, each node has a fence device that can turn it off through the hypervisor. Cut the link and see what prevents split brain. The first command makes sure that node1 is the survivor.
   - type: |
-      node1# pcs stonith config
-      node1# pcs stonith fence node2
-      node1# pcs stonith history
+      node1# pcs stonith update kill-node1 pcmk_delay_base=10s
+      node2# ip link set eth1 down
+      node1# sleep 20
+  - show: node1# pcs stonith history; pcs status | grep -E 'Online|OFFLINE|web'
+    notes:
+      - at: reboot of node2
+        ko: node2는 정상이었지만 node1은 그 사실을 알 수 없으므로 재부팅시켰습니다.
+        en: node2 was healthy, but node1 couldn't know that, and rebooted it.
+      - at: web
+        ko: web은 한 곳에서만 실행됩니다.
+        en: web runs in exactly one place.
+mistakes:
+  ko: |
+    - **네트워크가 안정적이라며 펜싱을 끕니다.** 과부하에 걸리거나 멈춘 노드도 케이블이 끊긴 것과 똑같이 보입니다.
+    - **클러스터 통신과 같은 링크로 펜싱합니다.** 정작 필요할 때 펜스 장치에 연결할 수 없습니다.
+    - **스토리지를 간과합니다.** 이 과정에서는 모든 공유 디스크를 제공하는 node4가 단일 장애점입니다.
+  en: |
+    - **Turning fencing off because "the network is reliable".** An overloaded or frozen node looks just like a cut cable.
+    - **Fencing over the cluster's own link.** The device is then unreachable exactly when you need it.
+    - **Overlooking the storage.** In this course, node4 serves all shared disks, and is a single point of failure.
+summary:
+  ko: |
+    - 응답 없는 노드가 죽었는지 연결만 끊겼는지 클러스터는 알 수 없습니다.
+    - 스플릿 브레인은 서비스를 이중으로 실행해 데이터를 망가뜨릴 수 있습니다.
+    - 쿼럼은 계속 동작할 파티션을 고르고, 펜싱은 나머지가 멈추었음을 보장합니다.
+  en: |
+    - A silent node may be dead or only unreachable. The cluster can't tell which.
+    - Split brain runs a service twice, and can destroy data.
+    - Quorum chooses the partition that continues. Fencing makes sure that the other has stopped.
 explainers:
   - id: split-brain
     title: {ko: 스플릿 브레인, en: Split brain}
     after: pair
     story:
-      ko: 노드는 둘이고 web은 node1에 있습니다. kill-node1은 node1을, kill-node2는 node2를 끄는 장치입니다. 둘 사이의 선이 끊깁니다.
-      en: Two nodes, web on node1. The device kill-node1 switches node1 off, kill-node2 node2. The line between the nodes
-        breaks.
-    knob: {ko: 미리 입력하는 명령, en: Typed beforehand}
+      ko: 2노드 클러스터의 node1에서 web이 실행 중입니다. kill-node1은 node1을, kill-node2는 node2를 펜싱하는 장치입니다. 두 노드 사이의 링크가 끊깁니다.
+      en: web runs on node1 of a two-node cluster. The device kill-node1 fences node1, and kill-node2 fences node2. The link between the nodes fails.
+    knob: {ko: 미리 실행하는 명령, en: Command run beforehand}
     prepare: |
       node1# {{knob}}
     play: |
@@ -34,15 +98,36 @@ explainers:
       - value: pcs property set stonith-enabled=false
         gives: node1 node2
         because:
-          ko: 서로 상대가 죽었다고 믿습니다. 파일 시스템이었다면 지금 망가지고 있습니다.
-          en: Each believes the other dead. Were web a file system, it would be torn apart now.
+          ko: 펜싱이 없으면 두 노드가 서로 상대가 죽었다고 가정합니다. 스플릿 브레인이며, 공유 파일 시스템이었다면 손상되었을 것입니다.
+          en: "Without fencing, each node assumes that the other is dead. This is split brain: a shared file system would now be corrupted."
       - value: pcs stonith update kill-node1 pcmk_delay_base=10s
         gives: node1
         because:
-          ko: 둘 다 상대를 끄려 하지만 node1을 끄는 장치가 기다리므로 node1이 이깁니다.
-          en: Both try to switch the other off, but the device aimed at node1 waits, so node1 wins.
+          ko: 두 노드가 서로를 펜싱하려 합니다. node1을 끄는 장치가 10초를 기다리므로 node1이 살아남습니다.
+          en: Each node tries to fence the other. The device that targets node1 waits ten seconds, so node1 survives.
       - value: pcs stonith update kill-node2 pcmk_delay_base=10s
         gives: node2
         because:
-          ko: 지연은 그 장치의 표적을 보호합니다. node2가 살아남아 web을 넘겨받습니다.
-          en: A delay protects the device's target. node2 survives and takes web over.
+          ko: 지연은 그 장치의 대상 노드를 보호합니다. node2가 살아남아 web을 넘겨받습니다.
+          en: A delay protects the device's target. node2 survives and takes over web.
+questions:
+  - id: spof-twice
+    prepare: |
+      node1# pcs property set stonith-enabled=false
+      split# node1
+      wait# 20
+    show: node1-2# pcs status | grep -E 'Online|OFFLINE|web'
+    ask:
+      ko: 앞의 세 줄은 node1, 뒤의 세 줄은 node2의 출력입니다. 어떤 상황입니까?
+      en: The first three lines are from node1, and the last three from node2. What is going on?
+    choices:
+      - ko: web이 두 노드에서 모두 실행 중인 스플릿 브레인입니다.
+        en: "Split brain: web is running on both nodes."
+      - ko: node1에서 node2로 정상적으로 페일오버했습니다.
+        en: A normal failover from node1 to node2.
+      - ko: 두 노드가 모두 펜싱되었습니다.
+        en: Both nodes have been fenced.
+    evidence:
+      at: web.*Started node2
+      ko: 두 노드가 서로를 오프라인으로 보고 각자 web을 실행합니다. 한쪽 출력만 보면 정상적인 페일오버처럼 보입니다.
+      en: Each node reports the other as offline and runs web itself. Seen alone, each output looks like a healthy failover.

@@ -1,59 +1,125 @@
 after: iscsi-client
 text:
-  - ko: 공유 디스크가 생겼으니 방화벽을 확인하고 네 노드로 클러스터를 다시 만듭니다.
-    en: Now that there are shared disks, check the firewall and build the cluster again, with four nodes.
+  - ko: |
+      죽는 노드는 작별 인사를 하지 않습니다. 장애의 유일한 징후는 너무 오래 응답이 없다는 것이므로 얼마를 기다릴지 정해 두어야 합니다. 너무 짧으면 잠깐 느려진 정상 노드가 펜싱되고, 너무 길면 페일오버가 매번 늦어집니다.
+
+      ### 토큰
+
+      Corosync는 토큰이라는 작은 메시지를 고리 모양으로 노드에서 노드로 돌립니다. 토큰이 계속 돌아오는 동안은 모든 노드가 살아 있는 것입니다. 이 고리에 있는 노드의 목록을 **멤버십**(membership), 각 노드를 멤버라고 하며 쿼럼은 멤버십으로 계산합니다.
+
+      **토큰 타임아웃**(token timeout) 안에 토큰을 받지 못한 노드는 누가 남아 있는지 묻습니다. 그로부터 consensus 타임아웃이 지나도록 답하지 않은 노드는 새 멤버십에서 빠집니다. Pacemaker는 그제야 장애를 알게 됩니다.
+    en: |
+      A crashed node sends no goodbye. The only sign of its failure is that it stays silent for too long, so someone must decide how long is too long. If the limit is short, a brief hiccup gets a healthy node fenced. If it is long, every failover is slow.
+
+      ### The token
+
+      Corosync passes a small message, the token, from node to node in a ring. As long as the token keeps coming around, every node is alive. The list of nodes in the ring is the **membership**, and those nodes are its members. Quorum is calculated from it.
+
+      If a node doesn't receive the token within the **token timeout**, it asks who is still there. Nodes that haven't answered after a second period, the consensus timeout, are left out of the new membership. Only then does Pacemaker learn of the failure.
+  - diagram:
+      ko: 3노드에 기본 설정이면 노드 장애를 감지하는 데 약 8초가 걸립니다.
+      en: With three nodes and the default settings, detecting a failed node takes about eight seconds.
+    rows:
+      - - {id: a, text: {ko: 노드 장애, en: A node fails}, tone: bad}
+      - - {id: b, text: {ko: 토큰 유실로 판정, en: The token is declared lost}, tone: warn}
+      - - {id: c, text: {ko: "새 멤버십 구성\nPacemaker가 복구 시작", en: "New membership\nPacemaker starts recovery"}, tone: good}
+    links:
+      - {from: a, to: b, text: {ko: "token: 3.65초", en: "token: 3.65 s"}}
+      - {from: b, to: c, text: {ko: "consensus: 4.38초", en: "consensus: 4.38 s"}}
+  - ko: |
+      토큰 타임아웃의 기본값은 3000ms이고 세 번째 노드부터 한 대에 650ms씩 더해집니다. consensus 타임아웃은 그 값의 1.2배입니다.
+
+      ### 실제 적용된 값 확인
+
+      4노드 클러스터를 구성합니다. Corosync의 전송 계층인 knet은 모든 노드를 암호화된 UDP로 서로 연결하므로 방화벽부터 확인합니다.
+    en: |
+      The default token timeout is 3000 ms, plus 650 ms for each node beyond the second. The consensus timeout is 1.2 times the result.
+
+      ### See the values in use
+
+      Build a four-node cluster. Corosync's transport, knet, connects every node to every other with encrypted UDP, so check the firewall first.
   - type: |
       node1-4# firewall-cmd --permanent --query-service=high-availability
       node4# pcs host auth -u hacluster -p centos node{1..4}.example.com
       node4# pcs cluster setup ha_cluster_lab node{1..4}.example.com --enable --start --wait
-  - ko: Corosync는 암호화한 유니캐스트(knet)로 노드 사이에 **토큰**을 돌립니다. `token` 시간 동안 토큰이 오지 않으면 누가 남았는지 묻고, `consensus` 시간(토큰의 1.2배)까지 답이
-      없는 노드를 빼고 새 멤버십을 만듭니다. 셋째 노드부터는 한 대마다 토큰 시간이 650 ms 늘어납니다.
-    en: Corosync passes a **token** from node to node, by encrypted unicast (knet). When it stays away for the time `token`,
-      the nodes ask who is left; whoever hasn't answered after `consensus` (1.2 times as long) is left out of the new
-      membership. From the third node on, each adds 650 ms to the token's time.
+  - show: node4# corosync-cfgtool -s
+    notes:
+      - at: LINK ID
+        ko: 링크, 즉 네트워크가 하나입니다. 운영 환경에서는 스위치 하나 때문에 클러스터가 나뉘지 않도록 두 번째 링크를 두는 경우가 많습니다.
+        en: One link, that is, one network. Production clusters often add a second, so that one switch can't split them.
+      - at: connected
+        ko: 이 노드와는 통신이 됩니다. 노드가 합류하지 않으면 여기부터 확인합니다.
+        en: This peer is reachable. Look here first when a node doesn't join.
+  - show: node4# corosync-cmapctl | grep -E 'runtime.config.totem.(token|consensus) '
+    notes:
+      - at: consensus
+        ko: 4300ms의 1.2배입니다.
+        en: 1.2 × 4300 ms.
+      - at: totem.token
+        ko: 4노드이므로 3000 + 2 × 650ms입니다.
+        en: 3000 + 2 × 650 ms, for four nodes.
+  - ko: |
+      가상 머신은 라이브 마이그레이션이나 스냅샷 중에 몇 초씩 멈출 수 있어 타임아웃을 늘려야 하는 경우가 많습니다. 다음 명령은 모든 노드의 corosync.conf를 고치고 실행 중에 바로 적용합니다.
+    en: |
+      Virtual machines can pause for seconds during a live migration or a snapshot, and often need a longer timeout. This command changes corosync.conf on all nodes and applies it while they run.
   - type: |
-      node4# corosync-cfgtool -s
-      node4# corosync-cmapctl | grep -E 'totem.(token|consensus) |members'
+      node4# pcs cluster config update totem token=5000
+mistakes:
+  ko: |
+    - **페일오버를 빠르게 하려고 타임아웃을 줄입니다.** 몇 초를 얻는 대신 노드가 바쁠 때마다 펜싱될 위험을 안게 됩니다.
+    - **한 노드에서만 corosync.conf를 고칩니다.** 이 파일은 모든 노드에서 같아야 하므로 pcs로 배포하십시오.
+  en: |
+    - **Lowering the timeout for a faster failover.** You gain a few seconds, and risk fencing a node whenever it is busy.
+    - **Editing corosync.conf on one node.** The file must be identical everywhere. Let pcs distribute it.
+summary:
+  ko: |
+    - Corosync는 토큰이 오지 않는 것으로 노드 장애를 감지합니다.
+    - 감지에는 토큰 타임아웃과 consensus 타임아웃을 합한 시간이 걸립니다.
+    - 그보다 오래 멈춘 노드는 죽은 것으로 취급됩니다.
+  en: |
+    - Corosync detects a failed node when the token stops arriving.
+    - Detection takes the token timeout plus the consensus timeout.
+    - A node that pauses for longer than that is treated as dead.
 explainers:
   - id: token
-    title: {ko: 토큰과 합의, en: Token and consensus}
+    title: {ko: 토큰과 consensus 타임아웃, en: Token and consensus timeouts}
     after: trio
     story:
-      ko: 세 노드 중 하나가 소리 없이 꺼집니다.
-      en: One of three nodes goes dark without a word.
-    knob: {ko: 토큰 시간(ms), en: Token timeout in ms}
+      ko: 세 노드 중 하나의 전원이 나갑니다.
+      en: One of three nodes loses power.
+    knob: {ko: 토큰 타임아웃(ms), en: Token timeout in milliseconds}
     prepare: |
       node1# pcs cluster config update totem token={{knob}}
     play: |
       host# virsh destroy node2
       wait# 30
     question:
-      ko: 몇 초 뒤에 새 멤버십이 생깁니까?
-      en: After how many seconds is there a new membership?
+      ko: 새 멤버십이 구성되기까지 몇 초가 걸립니까?
+      en: How many seconds pass until a new membership forms?
     gauge: {kind: seconds, event: membership.formed}
     settings:
       - value: "3000"
         gives: "8"
         because:
-          ko: 기본값입니다. 토큰 3.65초에 합의 4.38초를 더한 만큼 걸립니다.
-          en: "The default: 3.65 s for the token, and 4.38 s for consensus."
+          ko: 기본값입니다. 토큰에 3.65초, consensus에 4.38초가 걸립니다.
+          en: "This is the default: 3.65 s for the token and 4.38 s for consensus."
       - value: "1000"
         gives: "3.6"
         because:
-          ko: 1.65초와 1.98초입니다. 빠르지만 잠깐 멈칫한 노드도 죽은 것으로 봅니다.
-          en: 1.65 s and 1.98 s. Quick, but a node that only stumbles is taken for dead.
+          ko: 1.65초와 1.98초를 더한 값입니다. 빠르지만 노드가 잠깐만 멈춰도 펜싱됩니다.
+          en: 1.65 s plus 1.98 s. That is fast, but a short pause is enough to get a node fenced.
       - value: "10000"
         gives: "23.4"
         because:
-          ko: 10.65초의 2.2배입니다. 그동안 복구는 시작되지 않습니다.
-          en: 2.2 times 10.65 s, and no recovery begins meanwhile.
+          ko: 10.65초와 12.78초를 더한 값입니다. 그 전에는 복구가 시작되지 않습니다.
+          en: 10.65 s plus 12.78 s. Recovery can't begin any earlier.
   - id: pause
-    title: {ko: 잠깐 멈춘 노드, en: A node that stumbles}
+    title: {ko: 잠시 멈춘 노드, en: A node that pauses}
     after: trio
     story:
-      ko: 바쁜 호스트가 node2를 잠시 세웁니다. 토큰 시간은 기본값입니다.
-      en: A busy host holds node2 still for a while. The token's time is the default.
-    knob: {ko: 멈춰 있는 시간(초), en: Seconds of standstill}
+      ko: 과부하에 걸린 하이퍼바이저가 node2를 잠시 멈춥니다. 토큰 타임아웃은 기본값입니다.
+      en: An overloaded hypervisor pauses node2. The token timeout has its default value.
+    knob: {ko: 멈추는 시간(초), en: Length of the pause in seconds}
     play: |
       host# virsh suspend node2; sleep {{knob}}; virsh resume node2
       wait# 20
@@ -65,15 +131,29 @@ explainers:
       - value: "1"
         gives: ""
         because:
-          ko: 토큰이 조금 늦었을 뿐입니다.
-          en: The token was only a little late.
+          ko: 토큰이 늦었지만 타임아웃 안에 도착했습니다.
+          en: The token was late, but arrived within the timeout.
       - value: "20"
         gives: node2
         because:
-          ko: 밖에서는 멈춘 노드와 죽은 노드를 구별할 수 없습니다.
-          en: From outside, a node that stands still looks just like a dead one.
+          ko: 다른 노드가 보기에 멈춘 노드는 죽은 노드와 똑같습니다.
+          en: To the other nodes, a paused node looks exactly like a dead one.
       - value: "3"
         gives: ""
         because:
-          ko: 토큰과 합의 시간이 지나기 전에 돌아왔습니다.
-          en: It is back before token and consensus have run out.
+          ko: 타임아웃이 끝나기 전에 node2가 재개되어 멤버로 남습니다.
+          en: node2 resumes before the timeouts expire, and stays a member.
+questions:
+  - id: token-raise
+    after: trio
+    task:
+      ko: 노드가 잠깐 멈출 때마다 펜싱됩니다. 클러스터의 토큰 타임아웃을 10초로 설정하십시오.
+      en: Nodes are being fenced during short pauses. Set the cluster's token timeout to 10 seconds.
+    machine: node1
+    solution: pcs cluster config update totem token=10000
+    wrong: pcs property set token=10000
+    check: |
+      node2# grep -E 'token: 10000$' /etc/corosync/corosync.conf
+    because:
+      ko: 토큰 타임아웃은 밀리초 단위의 Corosync 설정입니다. pcs가 모든 노드의 corosync.conf를 갱신했습니다.
+      en: The token timeout is a Corosync setting, in milliseconds. pcs updated corosync.conf on every node.

@@ -25,8 +25,6 @@ export interface ExplainerRequest {
   readonly knob: string;
 }
 
-export type ExplainerResponse = { readonly film: ExplainerFrames } | { readonly error: string };
-
 /**
  * A state without a history entry gets a frame only if it lasts this long. This skips the daemons' bursts of messages.
  */
@@ -55,11 +53,3 @@ export async function explainerFrames({ explainer, knob }: ExplainerRequest): Pr
   return { frames, reading };
 }
 
-/** Runs the requested explainer and replies on the message's port. */
-export async function serveExplainer({ data, ports: [port] }: MessageEvent<ExplainerRequest>): Promise<void> {
-  const answer: ExplainerResponse = await explainerFrames(data).then(
-    (film) => ({ film }),
-    (error: Error) => ({ error: error.message }),
-  );
-  port?.postMessage(answer);
-}

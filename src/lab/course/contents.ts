@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import source from '../../../content/course/contents.yaml?raw';
-import { type Chapter, chapterSchema, contentsSchema, type Entry } from './schema';
+import { contentsSchema, type Entry } from './schema';
 
 const contents = contentsSchema.parse(parse(source));
 
@@ -16,11 +16,8 @@ export const SLIDE_PARTS: typeof PARTS = contents.slideParts.map(({ title, chapt
   chapters: chapters.flatMap((id) => ENTRIES.filter((entry) => entry.id === id)),
 }));
 
-const files = import.meta.glob<string>('../../../content/course/chapters/*.yaml', { query: '?raw', import: 'default' });
+export const ORDERS = ['learning', 'slides'] as const;
+export const partsOf = (order: (typeof ORDERS)[number]) => (order === 'slides' ? SLIDE_PARTS : PARTS);
 
-/** Each chapter is a separate chunk, loaded on demand. */
-export async function loadChapter(id: string): Promise<Chapter> {
-  const load = files[`../../../content/course/chapters/${id}.yaml`];
-  if (!load) throw new Error(`the course has no chapter "${id}"`);
-  return chapterSchema.parse(parse(await load()));
-}
+/** The ids of all of a chapter's questions. Each explainer is also asked as a question. */
+export const questionsOf = ({ explainers, questions }: Entry) => [...explainers, ...questions];

@@ -34,3 +34,5 @@ export async function mustPerform(simulation: Simulation, steps: readonly Step[]
     if (failed) throw new Error(`${JSON.stringify(step)}: status ${failed.status}: ${failed.stderr || failed.stdout}`);
   }
 }
+
+export const outputOf = ({ stdout, stderr }: CommandResult) => (stdout + stderr).replace(/^\n+|\s+$/g, '');

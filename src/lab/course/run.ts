@@ -4,7 +4,7 @@ import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import { worldFacts } from '../facts/world-facts';
 import { startWorld } from '../worlds/worlds';
-import { mustPerform, perform } from './perform';
+import { mustPerform, outputOf, perform } from './perform';
 import type { Explainer, Gauge } from './schema';
 import { type Step, stepsOf } from './steps';
 
@@ -42,8 +42,6 @@ export async function runExplainer({ after, prepare, play, gauge }: Explainer, k
   }
   return { moments, reading: readGauge(gauge, start, simulation.world, last) };
 }
-
-const outputOf = ({ stdout, stderr }: CommandResult) => (stdout + stderr).trim();
 
 /** The history entries added between two worlds. */
 export function entriesBetween(before: World, after: World): HistoryEntry[] {

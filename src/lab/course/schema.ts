@@ -48,11 +48,87 @@ const explainer = z.strictObject({
   settings: z.array(setting).check(z.minLength(3)),
 });
 
+/** Text in a diagram: one string if it is the same in both languages. The first line of a box is its title. */
+const label = z.union([z.string(), translated]);
+
+const box = z.strictObject({
+  id: z.string(),
+  text: label,
+  tone: z.optional(z.enum(['good', 'bad', 'warn', 'accent', 'idle'])),
+});
+
+const link = z.strictObject({
+  from: z.string(),
+  to: z.string(),
+  style: z._default(z.enum(['arrow', 'both', 'line', 'cut']), 'arrow'),
+  text: z.optional(label),
+});
+
+const diagram = z.strictObject({
+  /** The caption. */
+  diagram: translated,
+  /** `null` leaves a place empty. */
+  rows: z.array(z.array(z.nullable(box))),
+  links: z._default(z.array(link), []),
+});
+
+/** A note on the first line of an output that matches the regular expression `at`. */
+const note = z.extend(translated, { at: z.string() });
+
+const block = z.union([
+  translated,
+  diagram,
+  /** Commands for the reader to type. */
+  z.strictObject({ type: z.string() }),
+  /** One command, with its recorded output. */
+  z.strictObject({ show: z.string(), notes: z.array(note).check(z.minLength(1)) }),
+  /** A side note on where the chapter differs from the lecture slides. */
+  z.strictObject({ slides: translated }),
+]);
+
+const situation = {
+  id: z.string(),
+  /** The start world, if it isn't the chapter's. */
+  after: z.optional(z.string()),
+  prepare: z._default(z.string(), ''),
+};
+
+const commandQuestion = z.strictObject({
+  ...situation,
+  task: translated,
+  machine: z.string(),
+  /** A script whose commands all succeed only after a correct answer. */
+  check: z.string(),
+  solution: z.string(),
+  /** For tests: a plausible answer that must be rejected. */
+  wrong: z.string(),
+  because: translated,
+});
+
+const diagnosis = z.strictObject({
+  ...situation,
+  /** The command whose recorded output is shown. */
+  show: z.string(),
+  ask: translated,
+  /** The first is correct. */
+  choices: z.array(translated).check(z.minLength(3)),
+  evidence: note,
+});
+
 export const chapterSchema = z.strictObject({
   /** The chapter's commands assume the world `after-NAME`. */
   after: z.string(),
-  text: z.array(z.union([translated, z.strictObject({ type: z.string() })])),
+  text: z.array(block),
+  mistakes: translated,
+  summary: translated,
   explainers: z._default(z.array(explainer), []),
+  questions: z._default(z.array(z.union([commandQuestion, diagnosis])), []),
+});
+
+/** What the simulator printed for a chapter's `show` blocks, in order, and for its diagnoses, by id. */
+export const outputsSchema = z.strictObject({
+  text: z.array(z.string()),
+  questions: z.record(z.string(), z.string()),
 });
 
 const entry = z.strictObject({
@@ -67,6 +143,7 @@ const entry = z.strictObject({
   /** The slide chapters whose commands this chapter covers. */
   slides: names,
   explainers: names,
+  questions: names,
   labs: names,
 });
 
@@ -94,3 +171,11 @@ export type Explainer = z.infer<typeof explainer>;
 export type Chapter = z.infer<typeof chapterSchema>;
 export type Entry = z.infer<typeof entry>;
 export type Term = z.infer<typeof termSchema>;
+export type Label = z.infer<typeof label>;
+export type Diagram = z.infer<typeof diagram>;
+export type Note = z.infer<typeof note>;
+export type Block = z.infer<typeof block>;
+export type CommandQuestion = z.infer<typeof commandQuestion>;
+export type Diagnosis = z.infer<typeof diagnosis>;
+export type Outputs = z.infer<typeof outputsSchema>;
+export type Question = CommandQuestion | Diagnosis;

@@ -1,45 +1,42 @@
 import { Actions } from 'flexlayout-react';
-import { useState } from 'react';
-import { ENTRIES } from '../../../lab/course/contents';
+import { partsOf, questionsOf } from '../../../lab/course/contents';
 import type { Entry } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
-import Markdown from '../../shared/markdown/Markdown';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useDock } from '../dock/presets';
-import { Commands } from './Commands';
+import { ChapterText } from './ChapterText';
 import { ExplainerCard } from './ExplainerCard';
 import { courseMessages } from './messages';
+import { useProgress } from './progress';
 import { QuestionCard } from './QuestionCard';
 import { goTo, useChapter } from './route';
 
 export function ChapterPage({ entry }: { entry: Entry }) {
   const t = useMessages(courseMessages);
   const translate = useTranslate();
-  const { after, text, explainers } = useChapter(entry);
-  const index = ENTRIES.indexOf(entry);
-  const [previous, next] = [ENTRIES[index - 1], ENTRIES[index + 1]];
-  const firstCommands = text.find((block) => 'type' in block);
+  const { explainers } = useChapter(entry).chapter;
+  const entries = partsOf(useProgress(({ order }) => order)).flatMap(({ chapters }) => chapters);
+  const index = entries.indexOf(entry);
+  const [previous, next] = [entries[index - 1], entries[index + 1]];
   return (
     <>
-      {text.map((block) =>
-        'type' in block ? (
-          <div key={block.type}>
-            {block === firstCommands && <SetupButton after={after} />}
-            <Commands script={block.type} />
-          </div>
-        ) : (
-          <Markdown key={block.en} text={translate(block)} />
-        ),
+      <p className="course-note">
+        {t.minutes(entry.minutes)} · {t.difficulty[entry.difficulty]}
+      </p>
+      <ChapterText entry={entry} />
+      {explainers.length > 0 && (
+        <>
+          <h3>{t.explainer}</h3>
+          <p className="course-note">{t.apart}</p>
+        </>
       )}
-      <h3>{t.explainer}</h3>
-      <p className="course-note">{t.apart}</p>
       {explainers.map((explainer) => (
         <ExplainerCard key={explainer.id} explainer={explainer} />
       ))}
       <h3>{t.questions}</h3>
-      {explainers.map((explainer) => (
-        <QuestionCard key={explainer.id} explainer={explainer} />
+      {questionsOf(entry).map((id) => (
+        <QuestionCard key={id} entry={entry} id={id} />
       ))}
       {entry.labs.length > 0 && <h3>{t.labs}</h3>}
       {entry.labs.map((id) => (
@@ -54,28 +51,6 @@ export function ChapterPage({ entry }: { entry: Entry }) {
         </button>
       </nav>
     </>
-  );
-}
-
-function SetupButton({ after }: { after: string }) {
-  const t = useMessages(courseMessages);
-  // Chapters share start worlds, so a matching world name doesn't prove that another chapter hasn't modified it.
-  const [requested, setRequested] = useState(false);
-  const preparing = useSession((session) => session.preparing);
-  const isLoaded = useSession(({ view }) => view.world === `after-${after}`);
-  const prepare = () => {
-    setRequested(true);
-    if (!preparing) act.openChapter(after);
-  };
-  return (
-    <div className="course-machines">
-      <button type="button" className="button" aria-disabled={preparing} onClick={prepare}>
-        {t.machines}
-      </button>
-      <output className="course-note">
-        {preparing ? t.preparing : requested && isLoaded ? t.prepared : t.machinesNote}
-      </output>
-    </div>
   );
 }
 

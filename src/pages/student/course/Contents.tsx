@@ -1,8 +1,8 @@
-import { ENTRIES, PARTS } from '../../../lab/course/contents';
+import { ENTRIES, ORDERS, partsOf } from '../../../lab/course/contents';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { courseMessages } from './messages';
-import { useProgress } from './progress';
+import { recordOrder, useProgress } from './progress';
 import { goTo } from './route';
 import { completion } from './statistics';
 
@@ -13,7 +13,9 @@ export function Contents() {
   const marks = useSession((session) => session.view.marks);
   const whole = completion(ENTRIES, progress, marks);
   const last = ENTRIES.find(({ id }) => id === progress.chapter);
-  const next = last ?? ENTRIES[0];
+  const parts = partsOf(progress.order);
+  const entries = parts.flatMap(({ chapters }) => chapters);
+  const next = last ?? entries[0];
   return (
     <>
       <label className="course-note">
@@ -25,7 +27,21 @@ export function Contents() {
           {last ? t.resume : t.begin}: {translate(next.title)}
         </button>
       )}
-      {PARTS.map(({ title, chapters }) => (
+      <fieldset className="course-order">
+        <legend>{t.order}</legend>
+        {ORDERS.map((order) => (
+          <label key={order}>
+            <input
+              type="radio"
+              name="course-order"
+              checked={order === progress.order}
+              onChange={() => recordOrder(order)}
+            />
+            {t.orders[order]}
+          </label>
+        ))}
+      </fieldset>
+      {parts.map(({ title, chapters }) => (
         <section key={title.en}>
           <h3>{translate(title)}</h3>
           {chapters.map((entry) => {
@@ -39,11 +55,12 @@ export function Contents() {
                 onClick={() => goTo(entry)}
               >
                 <span>
-                  {ENTRIES.indexOf(entry) + 1}. {translate(entry.title)}
+                  {entries.indexOf(entry) + 1}. {translate(entry.title)}
                 </span>
                 <small className={done === of ? 'is-good' : 'course-note'}>
                   {done === of && '✓ '}
                   {done}/{of}
+                  <span className="course-note"> · {t.minutes(entry.minutes)}</span>
                 </small>
               </button>
             );

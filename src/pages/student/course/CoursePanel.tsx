@@ -3,6 +3,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { ChapterPage } from './ChapterPage';
 import { Contents } from './Contents';
+import { Glossary } from './Glossary';
 import { courseMessages } from './messages';
 import { useProgress } from './progress';
 import { Review } from './Review';
@@ -11,6 +12,7 @@ import { Strengths } from './Strengths';
 import { cancelScenarios } from './scenario-worker';
 import { reviewQueue } from './statistics';
 import './course.css';
+import './chapter-text.css';
 
 /** How often to re-render, since questions can become due while the panel is open. */
 const REFRESH_INTERVAL_MS = 60_000;
@@ -30,7 +32,10 @@ export default function CoursePanel() {
     };
   }, []);
   // Navigation removes the focused button, so move focus to the new heading.
-  useEffect(() => useRoute.subscribe(() => requestAnimationFrame(() => heading.current?.focus())), []);
+  useEffect(
+    () => useRoute.subscribe(() => requestAnimationFrame(() => heading.current?.focus({ preventScroll: true }))),
+    [],
+  );
   const due = reviewQueue(progress).filter((card) => card.due <= Date.now()).length;
   const isChapter = typeof route === 'object';
   return (
@@ -60,6 +65,7 @@ export default function CoursePanel() {
             {route === 'contents' && <Contents />}
             {route === 'review' && <Review />}
             {route === 'strengths' && <Strengths />}
+            {route === 'glossary' && <Glossary />}
           </Suspense>
         </PanelBoundary>
       </div>

@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import type { Explainer } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
+import { InlineCode } from './InlineCode';
 import { courseMessages } from './messages';
 import { recordMark, useProgress } from './progress';
 import { Trial } from './Trial';
@@ -17,7 +18,9 @@ export function ExplainerCard({ explainer }: { explainer: Explainer }) {
   return (
     <section className="course-card" data-explainer={id}>
       <h4>{translate(title)}</h4>
-      <p>{translate(story)}</p>
+      <p>
+        <InlineCode text={translate(story)} />
+      </p>
       <fieldset className="course-knob">
         <legend>{translate(knob)}</legend>
         {(wasAsked ? settings : settings.slice(0, -1)).map((each) => (

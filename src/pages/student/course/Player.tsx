@@ -11,33 +11,17 @@ import { PlayerTopology, reducedMotion } from './PlayerTopology';
 const FRAME_MS = { min: 400, max: 1300 };
 
 /** Plays a recorded scenario in the topology, with a log of the events so far. */
-export function Player({
-  recording,
-  fromEnd,
-  onEnd,
-}: {
-  recording: ExplainerFrames;
-  fromEnd: boolean;
-  onEnd: () => void;
-}) {
+export function Player({ recording, onEnd }: { recording: ExplainerFrames; onEnd: () => void }) {
   const t = useMessages(courseMessages);
   const frames = useMemo(() => keyFrames(recording), [recording]);
   const last = frames.length - 1;
-  const [index, setIndex] = useState(fromEnd || reducedMotion.matches ? last : 0);
+  const [index, setIndex] = useState(reducedMotion.matches ? last : 0);
   const [isPaused, setPaused] = useState(false);
-  const box = useRef<HTMLDivElement>(null);
   const log = useRef<HTMLOListElement>(null);
   const frame = frames[index] as Frame;
   const next = frames[index + 1];
   const isPlaying = next !== undefined && !isPaused;
   const ended = useEffectEvent(onEnd);
-
-  // The Run button has just been removed, so take focus, unless the user has moved on to a terminal.
-  useEffect(() => {
-    if (document.activeElement !== document.body && !document.activeElement?.matches('fieldset:disabled *')) return;
-    box.current?.querySelector('button')?.focus({ preventScroll: true });
-    box.current?.scrollIntoView({ block: 'nearest' });
-  }, []);
 
   useEffect(() => {
     log.current?.scrollTo(0, log.current.scrollHeight);
@@ -54,10 +38,10 @@ export function Player({
   };
   const time = t.seconds(secondsOf(frame));
   return (
-    <div className="course-player" ref={box}>
+    <div className="course-player">
       <PlayerTopology view={frame.view} />
       <div className="course-controls">
-        <button type="button" className="quiet-button" onClick={() => seek(next ? index : 0, isPlaying)}>
+        <button type="button" className="quiet-button" data-autofocus onClick={() => seek(next ? index : 0, isPlaying)}>
           {isPlaying ? t.pause : t.play}
         </button>
         <input

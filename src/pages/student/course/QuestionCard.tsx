@@ -1,49 +1,16 @@
-import { useRef, useState } from 'react';
-import type { Explainer } from '../../../lab/course/schema';
-import { useMessages, useTranslate } from '../../messages';
-import { variantOf } from './cards';
-import { courseMessages } from './messages';
-import { recordAnswer, useProgress } from './progress';
-import { Trial } from './Trial';
-import { whenText } from './when-text';
+import type { Entry } from '../../../lab/course/schema';
+import { CommandCard } from './CommandCard';
+import { DiagnosisCard } from './DiagnosisCard';
+import { PredictionCard } from './PredictionCard';
+import { useChapter } from './route';
 
-/** Presents an explainer as a question: the setting is fixed, and the student predicts the result. */
-export function QuestionCard({ explainer }: { explainer: Explainer }) {
-  const t = useMessages(courseMessages);
-  const translate = useTranslate();
-  const { id, story, knob, settings } = explainer;
-  const card = useProgress(({ cards }) => cards[id]);
-  const [turn, setTurn] = useState(card?.turn ?? 0);
-  const [isAnswered, setAnswered] = useState(false);
-  const given = useRef<HTMLParagraphElement>(null);
-  const setting = variantOf(settings, turn);
-  const another = () => {
-    setTurn(turn + 1);
-    setAnswered(false);
-    given.current?.focus();
-  };
-  return (
-    <section className="course-card" data-question={id}>
-      <p>{translate(story)}</p>
-      <p ref={given} tabIndex={-1} className="course-given">
-        {translate(knob)}: <code>{setting.value || t.nothing}</code>
-      </p>
-      <Trial
-        key={turn}
-        explainer={explainer}
-        setting={setting}
-        isQuestion
-        onEnd={(right) => {
-          recordAnswer(id, turn, right === true);
-          setAnswered(true);
-        }}
-      />
-      {card && card.due > Date.now() && <p className="course-note">{t.comesAgain(whenText(card.due))}</p>}
-      {isAnswered && (
-        <button type="button" className="button" onClick={another}>
-          {t.another}
-        </button>
-      )}
-    </section>
-  );
+/** A chapter's question of any kind. Each explainer is also a question, under its own id. */
+export function QuestionCard({ entry, id }: { entry: Entry; id: string }) {
+  const { chapter, outputs } = useChapter(entry);
+  const explainer = chapter.explainers.find((each) => each.id === id);
+  const question = chapter.questions.find((each) => each.id === id);
+  if (explainer) return <PredictionCard explainer={explainer} />;
+  if (!question) return null;
+  if ('task' in question) return <CommandCard question={question} after={chapter.after} />;
+  return <DiagnosisCard question={question} output={outputs.questions[id] ?? ''} />;
 }

@@ -3,7 +3,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { courseMessages } from './messages';
 import { useProgress } from './progress';
 import { QuestionCard } from './QuestionCard';
-import { goTo, useChapter } from './route';
+import { goTo } from './route';
 import { reviewQueue } from './statistics';
 import { whenText } from './when-text';
 
@@ -36,13 +36,12 @@ export function Review() {
 
 function DueQuestion({ entry, id }: Due) {
   const translate = useTranslate();
-  const explainer = useChapter(entry).explainers.find((each) => each.id === id);
   return (
     <>
       <button type="button" className="quiet-button" onClick={() => goTo(entry)}>
         {translate(entry.title)}
       </button>
-      {explainer && <QuestionCard explainer={explainer} />}
+      <QuestionCard entry={entry} id={id} />
     </>
   );
 }

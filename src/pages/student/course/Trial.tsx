@@ -4,18 +4,21 @@ import { isCorrectAnswer } from '../../../lab/course/answers';
 import type { Explainer, Setting } from '../../../lab/course/schema';
 import { stepsOf } from '../../../lab/course/steps';
 import { useMessages, useTranslate } from '../../messages';
+import { Dialog } from '../../shared/ui/Dialog';
 import { AnswerField, readingText } from './AnswerField';
+import { InlineCode } from './InlineCode';
 import { stepText } from './key-frames';
 import { courseMessages } from './messages';
 import { Player } from './Player';
-import { cancelScenarios, runScenario } from './scenario-worker';
+import { RunButton } from './RunButton';
+import { runScenario } from './scenario-worker';
 
 const YEAR_SECONDS = 365 * 86_400;
 
 interface Props {
   readonly explainer: Explainer;
   readonly setting: Setting;
-  /** A question requires an answer and is graded immediately. Otherwise the result appears when playback ends. */
+  /** A question requires an answer and is graded immediately. Otherwise the result appears when playback ends or is closed. */
   readonly isQuestion?: boolean;
   /** Called once, when the result is shown. `right` is null if no answer was given. */
   readonly onEnd: (right: boolean | null, result: string) => void;
@@ -30,15 +33,24 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
   const [recording, setRecording] = useState<ExplainerFrames | null>(null);
   const [failure, setFailure] = useState<string | null>(null);
   const [verdict, setVerdict] = useState<{ right: boolean | null; reading: string } | null>(null);
+  const [isWatching, setWatching] = useState(false);
   const { gauge, prepare, play, question } = explainer;
 
   const run = (event: SyntheticEvent) => {
     event.preventDefault();
     if (isRunning) return;
+    if (recording) return setWatching(true);
     setRunning(true);
     setFailure(null);
     runScenario({ explainer, knob: setting.value })
-      .then(setRecording, (error: Error) => setFailure(error.message))
+      .then(
+        (recorded) => {
+          setRecording(recorded);
+          if (recorded && isQuestion) end(recorded);
+          else setWatching(recorded !== null);
+        },
+        (error: Error) => setFailure(error.message),
+      )
       .finally(() => setRunning(false));
   };
   const end = ({ reading }: ExplainerFrames) => {
@@ -47,6 +59,8 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
     setVerdict({ right, reading });
     onEnd(right, readingText(gauge, reading, t));
   };
+
+  const result = <output>{verdict && <Verdict {...verdict} explainer={explainer} setting={setting} />}</output>;
 
   return (
     <>
@@ -62,26 +76,31 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
           </legend>
           <AnswerField explainer={explainer} answer={answer} onChange={setAnswer} />
         </fieldset>
-        {!recording && (
-          <div className="course-controls">
-            <button type="submit" className="button primary" disabled={isQuestion && answer === null}>
-              {isRunning ? t.running : isQuestion ? t.check : t.run}
-            </button>
-            {isRunning && (
-              <button type="button" className="quiet-button" onClick={cancelScenarios}>
-                <span className="spinner" /> {t.cancel}
-              </button>
-            )}
-          </div>
-        )}
+        <RunButton
+          label={recording ? t.watch : isQuestion ? t.check : t.run}
+          disabled={isQuestion && answer === null}
+          isRunning={isRunning}
+          failure={failure}
+        />
       </form>
-      {failure !== null && (
-        <p role="alert" className="is-bad">
-          {t.failed} <code>{failure}</code>
-        </p>
+      {/* A modal dialog covers the student's own topology, whose machines have the same names. */}
+      {recording && isWatching && (
+        <Dialog
+          className="course-replay"
+          title={translate(explainer.title)}
+          close={() => {
+            end(recording);
+            setWatching(false);
+          }}
+        >
+          <p className="course-note">
+            {translate(explainer.knob)}: <code>{setting.value || t.nothing}</code> · {t.separate}
+          </p>
+          <Player recording={recording} onEnd={() => end(recording)} />
+          {result}
+        </Dialog>
       )}
-      {recording && <Player recording={recording} fromEnd={isQuestion} onEnd={() => end(recording)} />}
-      <output>{verdict && <Verdict {...verdict} explainer={explainer} setting={setting} />}</output>
+      {!isWatching && result}
     </>
   );
 }
@@ -102,7 +121,9 @@ function Verdict(props: Pick<Props, 'explainer' | 'setting'> & { right: boolean 
         {right !== null && (right ? t.right : t.wrong)} {t.result} {readingText(gauge, reading, t)}
         {times && ` (${t.yearly(times, (100 - (100 * times * Number(reading)) / YEAR_SECONDS).toFixed(4))})`}
       </strong>
-      {translate(setting.because)}
+      <span>
+        <InlineCode text={translate(setting.because)} />
+      </span>
     </span>
   );
 }

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { isCorrectAnswer } from '../../../lab/course/answers';
+import { ENTRIES } from '../../../lab/course/contents';
 import { scheduleCard, variantOf } from './cards';
 import { parseProgress } from './progress';
-import { reviewQueue, strengthsOf } from './statistics';
+import { completion, reviewQueue, strengthsOf } from './statistics';
 
 const DAY = 86_400_000;
 const known = scheduleCard(undefined, 0, true, 0);
@@ -28,6 +29,15 @@ test('invalid stored entries are dropped, and removed questions are not queued',
   for (const text of ['{', '7', '[]', '{"cards":3}']) expect(parseProgress(text)).toEqual(parseProgress(null));
   const progress = parseProgress(JSON.stringify({ cards: { votes: known, token: { due: 'x' }, gone: known } }));
   expect(reviewQueue(progress).map(({ id }) => id)).toEqual(['votes']);
+});
+
+test('a chapter that was completed before it had more questions stays completed, also once saved again', () => {
+  const quorum = ENTRIES.filter(({ id }) => id === 'quorum');
+  const released = parseProgress(JSON.stringify({ chapter: 'quorum', cards: { votes: known }, marks: {} }));
+  expect(completion(quorum, released, {})).toEqual({ done: 1, of: 1 });
+  expect(completion(quorum, parseProgress(JSON.stringify(released)), {})).toEqual({ done: 1, of: 1 });
+  const begunNow = parseProgress(JSON.stringify({ ...parseProgress(null), cards: { votes: known } }));
+  expect(completion(quorum, begunNow, {})).toEqual({ done: 1, of: 2 });
 });
 
 test('strengths include fault predictions and list the chapters whose last answer was wrong', () => {

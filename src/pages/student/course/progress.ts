@@ -1,31 +1,40 @@
 import * as z from 'zod/mini';
 import { create } from 'zustand';
+import { ORDERS } from '../../../lab/course/contents';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { cardSchema, scheduleCard } from './cards';
 
 const KEY = 'quorate.course';
-/** Only this many recent answers per explainer count towards strengths. */
+/** Only this many recent answers per question count towards strengths. */
 const MARKS_MAX = 4;
 
-/** A record keyed by explainer id. An invalid entry is dropped without losing the others. */
-const byExplainer = <T extends z.ZodMiniType>(entry: T) =>
+/** A record keyed by question id. An invalid entry is dropped without losing the others. */
+const byQuestion = <T extends z.ZodMiniType>(entry: T) =>
   z.catch(z.record(z.string(), z.catch(z.optional(entry), undefined)), {});
 
 const schema = z.object({
   /** The chapter that was open last. */
   chapter: z.catch(z.nullable(z.string()), null),
-  cards: byExplainer(cardSchema),
+  cards: byQuestion(cardSchema),
   /** Whether the most recent predictions and answers were correct. */
-  marks: byExplainer(z.array(z.boolean())),
+  marks: byQuestion(z.array(z.boolean())),
+  order: z.catch(z.enum(ORDERS), 'learning'),
+  /**
+   * The explainers that had been passed when they were the only questions, before release 0.4.0. A chapter that was
+   * completed with them stays completed.
+   */
+  passedEarlier: z.catch(z.optional(z.array(z.string())), undefined),
 });
 
 export type Progress = z.infer<typeof schema>;
 
-const NONE: Progress = { chapter: null, cards: {}, marks: {} };
+const NONE: Progress = { chapter: null, cards: {}, marks: {}, order: 'learning', passedEarlier: [] };
 
 export function parseProgress(text: string | null): Progress {
   try {
-    return schema.safeParse(JSON.parse(text ?? 'null')).data ?? NONE;
+    const progress = schema.safeParse(JSON.parse(text ?? 'null')).data ?? NONE;
+    const passed = Object.keys(progress.cards).filter((id) => progress.cards[id]?.passed);
+    return { ...progress, passedEarlier: progress.passedEarlier ?? passed };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     return NONE;
@@ -41,13 +50,14 @@ export const useProgress = create<Progress & { isSaved: boolean }>()(() => ({ ..
 globalThis.addEventListener?.('storage', ({ key }) => key === KEY && useProgress.setState(stored()));
 
 function save(change: Partial<Progress>): void {
-  const { chapter, cards, marks } = { ...useProgress.getState(), ...change };
-  const text = JSON.stringify({ chapter, cards, marks });
+  const { isSaved: _, ...progress } = { ...useProgress.getState(), ...change };
+  const text = JSON.stringify(progress);
   browserStorage.write(KEY, text);
   useProgress.setState({ ...change, isSaved: browserStorage.read(KEY) === text });
 }
 
 export const recordChapter = (chapter: string) => save({ chapter });
+export const recordOrder = (order: Progress['order']) => save({ order });
 export const clearProgress = () => save(NONE);
 
 export function recordMark(id: string, right: boolean): void {

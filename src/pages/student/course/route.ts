@@ -1,15 +1,16 @@
 import { use } from 'react';
 import { create } from 'zustand';
-import { ENTRIES, loadChapter } from '../../../lab/course/contents';
-import type { Chapter, Entry } from '../../../lab/course/schema';
+import { loadChapter, loadOutputs } from '../../../lab/course/chapters';
+import { ENTRIES } from '../../../lab/course/contents';
+import type { Chapter, Entry, Outputs } from '../../../lab/course/schema';
 import { recordChapter } from './progress';
 
-export const PAGES = ['contents', 'review', 'strengths'] as const;
+export const PAGES = ['contents', 'review', 'strengths', 'glossary'] as const;
 
 type Route = Entry | (typeof PAGES)[number];
 
-/** The page or chapter that the course panel shows. */
-export const useRoute = create<{ route: Route }>()(() => ({ route: 'contents' }));
+/** The page or chapter that the course panel shows. `term` is the glossary entry that a link asked for. */
+export const useRoute = create<{ route: Route; term?: string }>()(() => ({ route: 'contents' }));
 
 let lastScroll: { route: Route; top: number } | null = null;
 
@@ -22,27 +23,40 @@ export function restoreScroll(page: HTMLDivElement): () => void {
   };
 }
 
-export function goTo(route: Route): void {
-  if (typeof route === 'object') recordChapter(route.id);
-  // If the URL points into the course, update it; otherwise a reload would return to the old page.
-  if (/^#course(=[^&]*)?$/.test(location.hash))
-    history.replaceState(null, '', typeof route === 'object' ? `#course=${route.id}` : '#course');
-  useRoute.setState({ route });
+function hashOf(route: Route, term: string | undefined): string {
+  if (typeof route === 'object') return `#course=${route.id}`;
+  if (route !== 'glossary') return '#course';
+  return term ? `#course=glossary/${term}` : '#course=glossary';
 }
 
-/** Opens the chapter named in the URL, as in `#course=quorum`. */
+export function goTo(route: Route, term?: string): void {
+  if (typeof route === 'object') recordChapter(route.id);
+  // If the URL points into the course, update it; otherwise a reload would return to the old page.
+  if (/^#course(=[^&]*)?$/.test(location.hash)) history.replaceState(null, '', hashOf(route, term));
+  useRoute.setState({ route, term });
+}
+
+/** Opens the page named in the URL, as in `#course=quorum` or `#course=glossary/split-brain`. */
 function routeFromUrl(): void {
-  const wanted = new URLSearchParams(location.hash.slice(1)).get('course');
-  if (wanted) goTo(ENTRIES.find(({ id }) => id === wanted) ?? 'contents');
+  const [wanted, term] = new URLSearchParams(location.hash.slice(1)).get('course')?.split('/') ?? [];
+  if (wanted === 'glossary') goTo(wanted, term);
+  else if (wanted) goTo(ENTRIES.find(({ id }) => id === wanted) ?? 'contents');
 }
 routeFromUrl();
 window.addEventListener('hashchange', routeFromUrl);
 
-const chapters = new Map<string, Promise<Chapter>>();
+interface LoadedChapter {
+  readonly chapter: Chapter;
+  readonly outputs: Outputs;
+}
+
+const chapters = new Map<string, Promise<LoadedChapter>>();
 
 /** Suspends until the chapter has loaded. */
-export function useChapter({ id }: Entry): Chapter {
-  const chapter = chapters.get(id) ?? loadChapter(id);
-  chapters.set(id, chapter);
-  return use(chapter);
+export function useChapter({ id }: Entry): LoadedChapter {
+  const loaded =
+    chapters.get(id) ??
+    Promise.all([loadChapter(id), loadOutputs(id)]).then(([chapter, outputs]) => ({ chapter, outputs }));
+  chapters.set(id, loaded);
+  return use(loaded);
 }

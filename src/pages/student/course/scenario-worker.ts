@@ -1,12 +1,14 @@
-import type { ExplainerFrames, ExplainerRequest, ExplainerResponse } from '../../../engine/labs/explainer-frames';
+import type { AttemptRequest, ScenarioResponse } from '../../../engine/labs/course-scenarios';
+import type { ExplainerFrames, ExplainerRequest } from '../../../engine/labs/explainer-frames';
+import type { Attempt } from '../../../lab/course/command-question';
 import type { RetryingWorker } from '../../shared/downloads/retrying-worker';
 import { startWorker } from '../../shared/state/worker';
 
 /** Scenarios run in a second worker, so they cannot affect the student's world or block the terminals. */
 let worker: RetryingWorker | null = null;
-const pending = new Set<(answer: ExplainerResponse | null) => void>();
+const pending = new Set<(answer: ScenarioResponse | null) => void>();
 
-function stopWorker(answer: ExplainerResponse | null): void {
+function stopWorker(answer: ScenarioResponse | null): void {
   worker?.terminate();
   worker = null;
   for (const settle of pending) settle(answer);
@@ -15,23 +17,25 @@ function stopWorker(answer: ExplainerResponse | null): void {
 /** Cancels all running scenarios and frees their worlds. */
 export const cancelScenarios = () => stopWorker(null);
 
-/** Runs a scenario and resolves to its recording, or to null if it was cancelled. */
-export function runScenario(order: ExplainerRequest): Promise<ExplainerFrames | null> {
+export const runScenario = (request: ExplainerRequest) => ask<ExplainerFrames>(request);
+export const runAttempt = (request: AttemptRequest) => ask<Attempt>(request);
+
+/** Resolves to the worker's result, or to null if it was cancelled. */
+function ask<Result>(request: ExplainerRequest | AttemptRequest): Promise<Result | null> {
   return new Promise((resolve, reject) => {
     const { port1, port2 } = new MessageChannel();
-    const settle = (answer: ExplainerResponse | null) => {
+    const settle = (answer: ScenarioResponse | null) => {
       pending.delete(settle);
       port1.close();
       if (answer && 'error' in answer) reject(new Error(answer.error));
-      else resolve(answer?.film ?? null);
+      else resolve(answer && (answer.result as Result));
     };
     pending.add(settle);
-    port1.onmessage = ({ data }: MessageEvent<ExplainerResponse>) =>
-      'error' in data ? stopWorker(data) : settle(data);
+    port1.onmessage = ({ data }: MessageEvent<ScenarioResponse>) => ('error' in data ? stopWorker(data) : settle(data));
     if (!worker) {
       worker = startWorker('films');
       worker.onCrash((error) => stopWorker({ error }));
     }
-    worker.postMessage(order, [port2]);
+    worker.postMessage(request, [port2]);
   });
 }

@@ -1,14 +1,21 @@
 import type { Marks } from '../../../engine/persistence/marks';
-import { ENTRIES, TOPICS } from '../../../lab/course/contents';
+import { ENTRIES, questionsOf, TOPICS } from '../../../lab/course/contents';
 import type { Entry } from '../../../lab/course/schema';
 import type { Question } from '../../shared/state/predictions';
 import type { Progress } from './progress';
 
+/** Questions that were added after a student had answered all of a chapter's questions count only once passed. */
+function countedQuestions(entry: Entry, { cards, passedEarlier }: Progress): string[] {
+  const { explainers } = entry;
+  const wasAnswered = explainers.length > 0 && explainers.every((id) => passedEarlier?.includes(id));
+  return questionsOf(entry).filter((id) => !wasAnswered || cards[id]?.passed);
+}
+
 /** Counts the questions answered correctly and the labs finished. */
-export function completion(entries: readonly Entry[], { cards }: Progress, marks: Marks): { done: number; of: number } {
-  const tasks = entries.flatMap(({ explainers, labs }) => [
-    ...explainers.map((id) => cards[id]?.passed),
-    ...labs.map((id) => marks[id]?.done),
+export function completion(entries: readonly Entry[], progress: Progress, marks: Marks): { done: number; of: number } {
+  const tasks = entries.flatMap((entry) => [
+    ...countedQuestions(entry, progress).map((id) => progress.cards[id]?.passed),
+    ...entry.labs.map((id) => marks[id]?.done),
   ]);
   return { done: tasks.filter(Boolean).length, of: tasks.length };
 }
@@ -16,7 +23,7 @@ export function completion(entries: readonly Entry[], { cards }: Progress, marks
 /** The questions scheduled for review, earliest first. */
 export function reviewQueue({ cards }: Progress): { entry: Entry; id: string; due: number }[] {
   return ENTRIES.flatMap((entry) =>
-    entry.explainers.flatMap((id) => (cards[id] ? { entry, id, due: cards[id].due } : [])),
+    questionsOf(entry).flatMap((id) => (cards[id] ? { entry, id, due: cards[id].due } : [])),
   ).sort((a, b) => a.due - b.due);
 }
 
@@ -41,7 +48,7 @@ export function strengthsOf({ marks }: Progress, predictions: readonly Partial<R
     const entries = ENTRIES.filter((entry) => entry.topic === topic);
     const question = PREDICTION_BY_TOPIC[topic];
     const answers = [
-      ...entries.flatMap(({ explainers }) => explainers.flatMap((id) => marks[id] ?? [])),
+      ...entries.flatMap(questionsOf).flatMap((id) => marks[id] ?? []),
       ...(question ? predictions.slice(-RECENT_PREDICTIONS).flatMap((each) => each[question] ?? []) : []),
     ];
     const right = answers.filter(Boolean).length;
@@ -52,7 +59,7 @@ export function strengthsOf({ marks }: Progress, predictions: readonly Partial<R
       of: answers.length,
       level: levelOf(right, answers.length),
       labs: entries.flatMap(({ labs }) => labs),
-      missed: entries.filter(({ explainers }) => explainers.some((id) => marks[id]?.at(-1) === false)),
+      missed: entries.filter((entry) => questionsOf(entry).some((id) => marks[id]?.at(-1) === false)),
     };
   });
 }

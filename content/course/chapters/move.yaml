@@ -1,0 +1,127 @@
+after: web
+text:
+  - ko: |
+      페일오버를 시험할 때처럼 서비스를 직접 옮겨야 할 때가 있습니다. 반대로 노드를 고친 지 한참 지났는데도 리소스가 돌아오지 않을 때도 있습니다. 어느 경우든 Pacemaker에는 "저기로 가라"는 명령이 없다는 점을 기억해야 합니다. Pacemaker는 점수를 다시 계산할 뿐이고, 이 장의 명령은 모두 점수를 바꾸는 방식으로 동작합니다.
+
+      ### 이동: move
+
+      `pcs resource move`는 임시 위치 제약 조건을 추가하고, 리소스가 옮겨 가면 그 조건을 다시 지웁니다. 그 뒤에 리소스를 새 노드에 붙잡아 두는 것은 스티키니스뿐입니다. 지금은 web이 node1을 50점 더 선호하므로 pcs 0.11이 이동을 거부합니다.
+    en: |
+      Sometimes you need to move a service yourself, for example to test a failover. At other times a resource refuses to return to a node long after you have repaired it. In both cases, remember that Pacemaker has no "go there" instruction. It only ever recalculates scores, so every command in this chapter works by changing them.
+
+      ### Move
+
+      `pcs resource move` adds a temporary location constraint, waits for the resource to move, and removes the constraint again. Only stickiness keeps the resource on its new node. Here web prefers node1 by 50 points, so pcs 0.11 refuses.
+  - show: node1# pcs resource move web node2
+    notes:
+      - at: Unable to ensure
+        ko: 옮겨도 곧바로 되돌아가기 때문입니다. 스티키니스를 먼저 높입니다.
+        en: web would move straight back. Raise its stickiness first.
+  - type: |
+      node1# pcs resource meta web resource-stickiness=200
+      node1# pcs resource move web node2
+  - ko: |
+      ### 금지와 해제: ban, clear
+
+      `pcs resource ban`은 `-INFINITY` 제약 조건으로 리소스가 특정 노드에서 실행되지 못하게 합니다. 이 조건은 `pcs resource clear`를 실행할 때까지 남습니다. `pcs resource move-with-constraint`도 pcs 0.11 이전의 `move`처럼 제약 조건을 남깁니다.
+    en: |
+      ### Ban and clear
+
+      `pcs resource ban` keeps a resource off a node, with a `-INFINITY` constraint that stays until you run `pcs resource clear`. `pcs resource move-with-constraint` leaves a constraint behind too, as `move` did before pcs 0.11.
+  - type: |
+      node1# pcs resource ban web node2 --wait
+  - show: "node1# pcs constraint location config --full | sed -n '/Resource: web/,$p'"
+    notes:
+      - at: cli-ban
+        ko: "`cli-`로 시작하는 id는 ban이나 move가 만든 것입니다. 다른 노드가 모두 죽어도 web은 node2에서 실행되지 않습니다."
+        en: Ids that start with `cli-` come from ban or move. web won't run on node2, even if no other node is left.
+  - type: |
+      node1# pcs resource clear web
+  - ko: |
+      ### 실패 횟수와 정리: cleanup
+
+      Pacemaker는 리소스마다 노드별 **실패 횟수**(fail count)를 기록합니다. 이 값이 `migration-threshold`에 이르면 리소스는 그 노드에서 실행될 수 없습니다. 시작에 실패하면 곧바로 `INFINITY`가 됩니다. `failure-timeout`을 설정하지 않았다면 원인을 고쳐도 횟수는 줄지 않습니다.
+    en: |
+      ### Fail counts and cleanup
+
+      Pacemaker keeps a **fail count** for each resource on each node. When it reaches `migration-threshold`, the resource is banned from that node. A failed start sets the count to `INFINITY` at once. The count doesn't go down when you fix the cause, unless you have set a `failure-timeout`.
+  - diagram:
+      ko: 리소스를 노드에서 밀어내는 원인은 두 가지이고 푸는 명령도 각각 다릅니다.
+      en: Two different things can keep a resource off a node, and each has its own remedy.
+    rows:
+      - - {id: a, text: {ko: "관리자가 금지\n제약 조건", en: "You banned it\na constraint"}, tone: warn}
+        - {id: b, text: {ko: "그 노드에서 실패\n실패 횟수", en: "It failed there\na fail count"}, tone: bad}
+      - - {id: c, text: pcs resource clear, tone: good}
+        - {id: d, text: pcs resource cleanup, tone: good}
+    links:
+      - {from: a, to: c}
+      - {from: b, to: d}
+  - type: |
+      node1# pcs resource meta web migration-threshold=1
+      node1# pcs resource debug-stop web; sleep 15
+  - show: node1# pcs resource status; pcs resource failcount show web
+    notes:
+      - at: Started
+        ko: 한 번의 실패로 한도에 이르러 web이 node1을 떠났습니다.
+        en: One failure reached the threshold, so web has left node1.
+      - at: "node1: 1"
+        ko: 이 기록이 남아 있는 동안 web은 node1로 페일오버할 수 없습니다.
+        en: While this count remains, web can't fail over to node1.
+  - ko: |
+      원인을 먼저 고친 다음 `cleanup`을 실행합니다. 실패 횟수와 실패 기록이 지워지고 클러스터가 리소스의 상태를 다시 확인합니다. `pcs resource refresh`는 실패하지 않은 리소스까지 다시 확인합니다.
+    en: |
+      Fix the cause first, then run `cleanup`. It erases the fail counts and failed actions, and makes the cluster check the resource again. `pcs resource refresh` rechecks resources even if they haven't failed.
+  - type: |
+      node1# pcs resource cleanup web
+mistakes:
+  ko: |
+    - **ban을 걸어 놓고 잊습니다.** 몇 달 뒤 페일오버할 때 갈 노드가 없습니다. 수동 작업 뒤에는 `pcs constraint`를 확인하십시오.
+    - **`clear`와 `cleanup`을 혼동합니다.** 앞의 것은 제약 조건을, 뒤의 것은 실패 기록을 지웁니다.
+    - **오류를 읽기 전에 cleanup합니다.** 메시지만 잃고 리소스는 다시 실패합니다.
+  en: |
+    - **Forgetting a ban.** Months later, a failover finds no permitted node. Check `pcs constraint` after manual work.
+    - **Confusing `clear` with `cleanup`.** One removes constraints, and the other removes failures.
+    - **Cleaning up before reading the error.** You lose the message, and the resource fails again.
+summary:
+  ko: |
+    - `move`는 제약 조건을 남기지 않고 스티키니스에 의존합니다.
+    - `ban`은 `clear`할 때까지 유지됩니다.
+    - 실패 기록은 `cleanup`할 때까지 배치에 영향을 줍니다.
+  en: |
+    - `move` leaves no constraint, and relies on stickiness.
+    - `ban` lasts until `clear`.
+    - Failures count against a node until `cleanup`.
+questions:
+  - id: move-cleanup
+    prepare: |
+      node1# pcs resource meta web migration-threshold=1; pcs resource debug-stop web
+      wait# 15
+    task:
+      ko: web이 node1에서 실패해 `migration-threshold`에 이르렀고 node2로 옮겨 갔습니다. 원인은 해결했습니다. web이 다시 node1에서 실행되게 하십시오.
+      en: web failed on node1, reached its `migration-threshold` and moved to node2. The cause is fixed. Let web run on node1 again.
+    machine: node1
+    solution: pcs resource cleanup web
+    wrong: pcs resource clear web
+    check: |
+      node1# pcs resource status | grep 'web.*Started node1' && ! pcs resource failcount show web | grep node1:
+    because:
+      ko: 실패 횟수가 지워지자 node1의 점수가 다시 가장 높아져 web이 페일백했습니다.
+      en: With the fail count gone, node1 has the highest score again, and web fails back.
+  - id: move-forgotten
+    prepare: |
+      node1# pcs resource ban web node2; pcs resource ban web node3; pcs node standby node1 --wait
+    show: "node1# pcs resource status; pcs constraint location config --full | sed -n '/Resource: web/,$p'"
+    ask:
+      ko: node1을 스탠바이로 바꾸었습니다. node2와 node3이 온라인인데도 web이 정지했습니다. 어느 명령을 실행해야 그중 한 곳에서 시작됩니까?
+      en: You put node1 in standby. node2 and node3 are online, but web has stopped. Which command starts it on one of them?
+    choices:
+      - ko: "`pcs resource clear web`"
+        en: "`pcs resource clear web`"
+      - ko: "`pcs resource cleanup web`"
+        en: "`pcs resource cleanup web`"
+      - ko: "`pcs resource enable web`"
+        en: "`pcs resource enable web`"
+    evidence:
+      at: cli-ban
+      ko: 예전에 걸어 둔 ban이 남은 두 노드를 모두 막고 있습니다. `clear`로 제거합니다.
+      en: Old bans exclude both remaining nodes. `clear` removes them.

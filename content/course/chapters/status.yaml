@@ -1,0 +1,159 @@
+after: web
+text:
+  - ko: |
+      클러스터에 로그인했을 때, 그리고 무언가를 바꾼 뒤에 가장 먼저 실행할 명령이 `pcs status`입니다. 출력이 길지만 구성은 항상 같습니다. 위쪽 항목의 문제가 아래쪽 문제의 원인인 경우가 많으므로 위에서 아래로 읽습니다.
+    en: |
+      `pcs status` is the first command to run whenever you log in to a cluster, and again after every change. Its output is long, but it always has the same sections. Read them from top to bottom, because a problem in one section usually explains the problems below it.
+  - diagram:
+      ko: 이 순서대로 네 가지를 확인합니다.
+      en: Four questions to ask, in this order.
+    rows:
+      - - {id: a, text: {ko: "1. Cluster Summary\n리소스를 실행할 수 있는 상태인가?", en: "1. Cluster Summary\nMay this cluster run resources?"}, tone: accent}
+      - - {id: b, text: {ko: "2. Node List\n모든 노드가 온라인인가?", en: "2. Node List\nAre all nodes online?"}, tone: accent}
+      - - {id: c, text: {ko: "3. Full List of Resources\n모두 시작되었는가? 어디에서?", en: "3. Full List of Resources\nIs everything started, and where?"}, tone: accent}
+      - - {id: d, text: {ko: "4. Failed Resource Actions\n실패한 작업이 있는가?", en: "4. Failed Resource Actions\nHas anything failed?"}, tone: accent}
+  - ko: |
+      ### 정상인 클러스터
+
+      뒤에서 따로 다룰 용어 두 개가 먼저 나옵니다. **쿼럼**(quorum)은 과반수의 노드가 서로 통신하고 있다는 뜻이며, 쿼럼이 없으면 클러스터는 아무것도 실행하지 않습니다. **펜싱**(fencing)은 리소스를 다른 곳에서 안전하게 시작하려고 응답 없는 노드를 강제로 끄는 것입니다.
+    en: |
+      ### A healthy cluster
+
+      Two terms appear here that have chapters of their own. **Quorum** means that a majority of the nodes can reach each other; without it, the cluster runs nothing. **Fencing** means forcibly turning off a node that has stopped answering, so that its resources can safely start elsewhere.
+  - show: node1# pcs status
+    notes:
+      - at: Current DC
+        ko: DC는 지금 클러스터를 지휘하는 노드이며 어느 노드든 맡을 수 있습니다. `partition with quorum`인지 확인합니다.
+        en: The DC is the node that currently coordinates the cluster. Any node can have this role. Look for `partition with quorum`.
+      - at: Last change
+        ko: 설정이 마지막으로 바뀐 시각과 노드입니다.
+        en: When the configuration last changed, and on which node.
+      - at: Online
+        ko: 세 노드 모두 리소스를 실행할 수 있습니다.
+        en: All three nodes can run resources.
+      - at: kvm
+        ko: 클러스터가 노드를 끌 때 쓰는 펜스 장치입니다.
+        en: A fence device, which the cluster uses to turn nodes off.
+      - at: web
+        ko: 리소스의 이름, 괄호 안의 종류, 상태, 실행 중인 노드입니다.
+        en: The resource's name, its type in parentheses, its state and its node.
+      - at: "corosync:"
+        ko: 이 노드만의 정보입니다. 지금은 실행 중(`active`)이지만 부팅할 때 자동으로 시작하지는 않습니다(`disabled`).
+        en: "On this node only: running now (`active`), but not started at boot (`disabled`)."
+  - ko: |
+      ### 자주 보는 상태
+
+      | 노드 상태 | 의미 |
+      |---|---|
+      | `Online` | 리소스를 실행할 수 있습니다. |
+      | `standby` | 관리자가 리소스를 비워 두었습니다. |
+      | `OFFLINE` | 클러스터에 없고, 실행 중인 리소스도 없음이 확인되었습니다. |
+      | `UNCLEAN` | 갑자기 사라졌고 아직 펜싱되지 않았습니다. |
+
+      가장 급한 상태는 **UNCLEAN**입니다. 그 노드에서 리소스가 계속 실행 중인지 알 수 없으므로 클러스터는 다른 노드에서도 시작하지 않습니다. 정상이라면 몇 초 안에 끝나는 상태입니다.
+
+      | 리소스 상태 | 의미 |
+      |---|---|
+      | `Started` | 표시된 노드에서 실행 중입니다. |
+      | `Stopped` | 실행할 수 있는 노드가 없습니다. |
+      | `Stopped (disabled)` | 관리자가 꺼 두었습니다. |
+      | `FAILED` | 실패했고 아직 복구되지 않았습니다. |
+      | `(unmanaged)` | 클러스터가 시작하거나 정지하지 않습니다. |
+
+      ### 장애가 난 뒤
+
+      `debug-stop`은 클러스터에 알리지 않고 리소스를 정지하므로 프로세스가 죽은 상황을 흉내 낼 수 있습니다. 다음 모니터 작업이 감지할 때까지 기다립니다.
+    en: |
+      ### The states that you will see
+
+      | Node state | Meaning |
+      |---|---|
+      | `Online` | It can run resources. |
+      | `standby` | An administrator has moved its resources away. |
+      | `OFFLINE` | It isn't in the cluster, and is known to run nothing. |
+      | `UNCLEAN` | It vanished and hasn't been fenced yet. |
+
+      **UNCLEAN** is the urgent one. The cluster doesn't know whether that node still runs its resources, so it won't start them anywhere else. The state should last only a few seconds.
+
+      | Resource state | Meaning |
+      |---|---|
+      | `Started` | It is running on the node shown. |
+      | `Stopped` | It can't or may not run anywhere. |
+      | `Stopped (disabled)` | An administrator turned it off. |
+      | `FAILED` | It failed and hasn't been recovered. |
+      | `(unmanaged)` | The cluster won't start or stop it. |
+
+      ### After a failure
+
+      `debug-stop` stops a resource without telling the cluster, which imitates a crash. Wait for the next monitor operation to notice.
+  - type: |
+      node1# pcs resource debug-stop web; sleep 15
+  - show: node1# pcs status | grep -E 'web|Failed'
+    notes:
+      - at: Started
+        ko: web은 이미 재시작되었습니다.
+        en: web has already been restarted.
+      - at: not running
+        ko: 어떤 작업이 어느 노드에서 어떤 결과로 언제 실패했는지 보여 줍니다. 이 기록은 `pcs resource cleanup`을 실행할 때까지 남습니다.
+        en: Which operation failed, on which node, with what result and when. This record stays until you run `pcs resource cleanup`.
+  - ko: |
+      더 자세히 보려면 `--full`을 붙이고, 한 부분만 보려면 `pcs status nodes`나 `pcs status resources`를 씁니다. `crm_mon`은 같은 내용을 Ctrl+C를 누를 때까지 실시간으로 갱신해 보여 줍니다.
+    en: |
+      For more detail, add `--full`. For one section, use `pcs status nodes` or `pcs status resources`. `crm_mon` shows the same information and keeps it up to date until you press Ctrl+C.
+mistakes:
+  ko: |
+    - **실패 기록을 현재의 장애로 오해합니다.** 그것은 이력입니다. 현재 상태는 리소스 목록에 있습니다.
+    - **네트워크 장애 중에 한 노드의 출력만 믿습니다.** 고립된 노드는 다른 노드가 사라졌다고 보고합니다. 쿼럼 표시를 확인하고 다른 노드에서도 조회하십시오.
+    - **`Started`이면 접속도 된다고 생각합니다.** 방화벽이 클라이언트를 막고 있을 수 있으므로 밖에서도 접속해 보아야 합니다.
+  en: |
+    - **Taking a failed action for a current outage.** It is history. The resource list shows the present state.
+    - **Trusting one node's view during a network problem.** An isolated node reports the others as lost. Check the quorum line, and ask a second node.
+    - **Assuming that `Started` means reachable.** A firewall can still block clients. Test the service from outside too.
+summary:
+  ko: |
+    - 쿼럼, 노드, 리소스, 실패 기록의 순서로 읽습니다.
+    - `OFFLINE`은 확인된 상태이고, `UNCLEAN`은 확인되지 않아 복구를 막는 상태입니다.
+    - 실패 기록은 복구가 끝난 뒤에도 남습니다.
+  en: |
+    - Read from the top: quorum, nodes, resources, failed actions.
+    - `OFFLINE` is a known state. `UNCLEAN` is unknown and blocks recovery.
+    - Failed actions remain after the cluster has recovered.
+questions:
+  - id: status-disabled
+    prepare: |
+      node1# pcs resource disable web --wait; pcs node standby node2 --wait
+    show: node1# pcs status | sed -n '/Node List/,/web/p'
+    ask:
+      ko: web이 실행되지 않는 이유는 무엇입니까?
+      en: Why isn't web running?
+    choices:
+      - ko: 관리자가 리소스를 꺼 두었습니다.
+        en: An administrator turned it off.
+      - ko: node2가 스탠바이 상태입니다.
+        en: node2 is in standby.
+      - ko: 모든 노드에서 시작에 실패했습니다.
+        en: It failed to start on every node.
+    evidence:
+      at: web
+      ko: "`(disabled)`는 누군가 `pcs resource disable`을 실행했다는 뜻입니다. 온라인인 노드가 두 대 있으므로 실행할 곳은 있습니다."
+      en: "`(disabled)` means that someone ran `pcs resource disable`. Two nodes are online and could run web."
+  - id: status-unclean
+    prepare: |
+      node1# pcs stonith update kvm password=wrong
+      host# virsh destroy node1
+      wait# 15
+    show: node2# pcs status | sed -n '/Current DC/p; /Node List/,/web/p'
+    ask:
+      ko: node1의 전원이 나갔습니다. web이 페일오버하지 않은 이유는 무엇입니까?
+      en: node1 lost power. Why hasn't web failed over?
+    choices:
+      - ko: node1이 펜싱되지 않아 web이 그곳에서 실행 중일 수도 있기 때문입니다.
+        en: node1 hasn't been fenced, so web might still be running there.
+      - ko: 남은 노드에 쿼럼이 없기 때문입니다.
+        en: The remaining nodes have no quorum.
+      - ko: web이 node1에서 정상적으로 서비스하고 있기 때문입니다.
+        en: web is still serving clients on node1.
+    evidence:
+      at: "node1: UNCLEAN"
+      ko: 쿼럼은 있지만 node1이 `UNCLEAN`입니다. 펜싱이 성공해야 복구가 시작됩니다.
+      en: The cluster has quorum, but node1 is `UNCLEAN`. Recovery waits until fencing succeeds.

@@ -1,0 +1,7 @@
+# Recorded from the simulator; see docs/course.md.
+text:
+  - |-
+    pcmk__primitive_assign: web allocation score on node1: 101
+    pcmk__primitive_assign: web allocation score on node2: 50
+    pcmk__primitive_assign: web allocation score on node3: 0
+questions: {}

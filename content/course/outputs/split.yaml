@@ -1,0 +1,16 @@
+# Recorded from the simulator; see docs/course.md.
+text:
+  - |-
+    Expected votes:   4
+    Highest expected: 4
+    Total votes:      4
+    Quorum:           3
+    Flags:            Quorate WaitForAll LastManStanding AutoTieBreaker
+questions:
+  split-running: |-
+    Checking corosync is not running on nodes...
+    Error: node1: corosync is running
+    Error: node2: corosync is running
+    Error: node3: corosync is running
+    Error: node4: corosync is running
+    Error: Errors have occurred, therefore pcs is unable to continue

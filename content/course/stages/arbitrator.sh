@@ -1,0 +1,2 @@
+# Four prepared nodes and an arbitrator, without a cluster.
+# world: sites

@@ -1,0 +1,80 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { annotate } from './annotations';
+import { loadChapter, loadOutputs } from './chapters';
+import { ENTRIES, questionsOf, SLIDE_PARTS, TOPICS } from './contents';
+import { layoutDiagram, textWidth } from './diagram-layout';
+import { GLOSSARY } from './glossary';
+import type { Note } from './schema';
+import { termLinker } from './term-links';
+
+const LANGUAGES = ['ko', 'en'] as const;
+const chapters = await Promise.all(
+  ENTRIES.map(async (entry) => ({ entry, ...(await loadChapter(entry.id)), outputs: await loadOutputs(entry.id) })),
+);
+const idsOf = (items: readonly { id: string }[]) => items.map(({ id }) => id);
+
+test('both orders name every chapter once', () => {
+  const files = readdirSync('content/course/chapters').map((file) => file.replace('.yaml', ''));
+  expect(idsOf(ENTRIES).sort()).toEqual(files.sort());
+  expect(idsOf(SLIDE_PARTS.flatMap(({ chapters }) => chapters)).sort()).toEqual(files);
+});
+
+test('the contents name every question once, the 15 exercises, and the 48 chapters of the slides', () => {
+  const questions = ENTRIES.flatMap(questionsOf);
+  expect(new Set(questions).size).toBe(questions.length);
+  expect(new Set(ENTRIES.map(({ topic }) => topic))).toEqual(new Set(Object.keys(TOPICS)));
+  const exercises = ENTRIES.flatMap(({ labs }) => labs).flatMap(
+    (id) => readFileSync(`labs/${id}/lab.yaml`, 'utf8').match(/^exercise: ex\d+/m) ?? [],
+  );
+  expect(new Set(exercises).size).toBe(15);
+  expect(new Set(ENTRIES.flatMap(({ slides }) => slides)).size).toBe(48);
+});
+
+test('a term is linked once, outside code and headings, and the longer of two names wins', () => {
+  const link = termLinker('en');
+  expect(link('### Quorum\n`quorum` no-quorum-policy: Quorum devices restore quorum.')).toBe(
+    '### Quorum\n`quorum` no-quorum-policy: [Quorum devices](#course=glossary/quorum-device) restore [quorum](#course=glossary/quorum).',
+  );
+  expect(link('quorum again')).toBe('quorum again');
+  expect(termLinker('ko')('언펜싱과 펜싱은')).toBe(
+    '[언펜싱](#course=glossary/unfencing)과 [펜싱](#course=glossary/fencing)은',
+  );
+});
+
+test('every term occurs in the chapter that is said to teach it', () => {
+  const missing = GLOSSARY.flatMap(({ name, chapter }) => {
+    const prose = chapters.find(({ entry }) => entry.id === chapter)?.text.filter((block) => 'en' in block) ?? [];
+    return LANGUAGES.filter(
+      (language) => !prose.some((block) => block[language].toLowerCase().includes(name[language].toLowerCase())),
+    ).map((language) => `${chapter}: ${name[language]}`);
+  });
+  expect(missing).toEqual([]);
+});
+
+describe.each(chapters)('$entry.id', ({ entry, text, explainers, questions, outputs }) => {
+  test('the contents list its explainers and questions', () => {
+    expect(idsOf(explainers)).toEqual(entry.explainers);
+    expect(idsOf(questions)).toEqual(entry.questions);
+    expect(questions).not.toEqual([]);
+  });
+
+  test('every note finds a line of its own in the recorded output', () => {
+    const expectPlaced = (output = '', notes: readonly Note[]) =>
+      expect(annotate(output, notes).flatMap(({ note }) => note?.at ?? [])).toEqual(notes.map(({ at }) => at));
+    const shown = text.filter((block) => 'show' in block);
+    expect(shown).not.toEqual([]);
+    for (const [at, { notes }] of shown.entries()) expectPlaced(outputs.text[at], notes);
+    for (const { id, evidence } of questions.filter((each) => 'show' in each))
+      expectPlaced(outputs.questions[id], [evidence]);
+  });
+
+  test('the text of its diagrams fits their boxes', () => {
+    const diagrams = text.filter((block) => 'diagram' in block);
+    expect(diagrams).not.toEqual([]);
+    const boxes = diagrams.flatMap((diagram) =>
+      LANGUAGES.flatMap((language) => layoutDiagram(diagram, language).boxes),
+    );
+    expect(boxes.flatMap(({ lines, width }) => lines.filter((line) => textWidth(line.text) > width - 4))).toEqual([]);
+  });
+});

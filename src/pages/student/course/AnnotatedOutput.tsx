@@ -1,0 +1,26 @@
+import { annotate } from '../../../lab/course/annotations';
+import type { Note } from '../../../lab/course/schema';
+import { useMessages, useTranslate } from '../../messages';
+import { InlineCode } from './InlineCode';
+import { courseMessages } from './messages';
+
+/** A command's output. Each note stands directly below its line, so that a narrow panel needs no scrolling back. */
+export function AnnotatedOutput({ output, notes = [] }: { output: string; notes?: readonly Note[] }) {
+  const t = useMessages(courseMessages);
+  const translate = useTranslate();
+  return (
+    <figure className="course-output" aria-label={t.output}>
+      {annotate(output, notes).map(({ text, note }, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: lines have no identity but their position
+        <div key={at} className={note && 'is-noted'}>
+          <samp lang="en">{text || ' '}</samp>
+          {note && (
+            <p>
+              <InlineCode text={translate(note)} />
+            </p>
+          )}
+        </div>
+      ))}
+    </figure>
+  );
+}

@@ -1,0 +1,90 @@
+import { type MouseEvent, useMemo, useState } from 'react';
+import { GLOSSARY } from '../../../lab/course/glossary';
+import type { Block, Chapter, Entry, Term } from '../../../lab/course/schema';
+import { termLinker } from '../../../lab/course/term-links';
+import { useMessages, useTranslate } from '../../messages';
+import Markdown from '../../shared/markdown/Markdown';
+import { useSettings } from '../../shared/state/settings';
+import { Dialog } from '../../shared/ui/Dialog';
+import { AnnotatedOutput } from './AnnotatedOutput';
+import { Commands } from './Commands';
+import { DiagramFigure } from './DiagramFigure';
+import { Definition } from './Glossary';
+import { courseMessages } from './messages';
+import { useChapter } from './route';
+import { SetupButton } from './SetupButton';
+
+/** The part of a chapter that is read: prose, diagrams, commands with their output, common mistakes and the summary. */
+export function ChapterText({ entry }: { entry: Entry }) {
+  const t = useMessages(courseMessages);
+  const translate = useTranslate();
+  const language = useSettings((settings) => settings.language);
+  const { chapter, outputs } = useChapter(entry);
+  const { after, text, mistakes, summary } = chapter;
+  const prose = useMemo(() => linkedProse(chapter, language), [chapter, language]);
+  const [term, setTerm] = useState<Term>();
+  const firstCommands = text.find((block) => 'type' in block || 'show' in block);
+  const shown: readonly Block[] = text.filter((block) => 'show' in block);
+
+  /** Shows a definition in place, so that readers don't lose their position. */
+  const showDefinition = (event: MouseEvent) => {
+    const link = event.target instanceof Element ? event.target.closest('a') : null;
+    const clicked = GLOSSARY.find(({ id }) => link?.getAttribute('href') === `#course=glossary/${id}`);
+    if (!clicked) return;
+    event.preventDefault();
+    setTerm(clicked);
+  };
+
+  const contentOf = (block: Block) => {
+    if ('type' in block) return <Commands script={block.type} />;
+    if ('diagram' in block) return <DiagramFigure diagram={block} />;
+    if ('show' in block) {
+      return (
+        <>
+          <Commands script={block.show} />
+          <AnnotatedOutput output={outputs.text[shown.indexOf(block)] ?? ''} notes={block.notes} />
+        </>
+      );
+    }
+    if ('slides' in block) {
+      return (
+        <details className="course-aside">
+          <summary>{t.slidesNote}</summary>
+          <Markdown text={translate(block.slides)} />
+        </details>
+      );
+    }
+    return <Markdown text={prose.get(block) ?? ''} />;
+  };
+
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents lint/a11y/noStaticElementInteractions: links make a click of Enter
+    <div className="course-text" onClick={showDefinition}>
+      {text.map((block, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a chapter's blocks never change
+        <div key={at}>
+          {block === firstCommands && <SetupButton after={after} />}
+          {contentOf(block)}
+        </div>
+      ))}
+      <h3>{t.mistakes}</h3>
+      <Markdown text={prose.get(mistakes) ?? ''} />
+      <div className="course-summary">
+        <h3>{t.summary}</h3>
+        <Markdown text={prose.get(summary) ?? ''} />
+      </div>
+      {term && (
+        <Dialog className="course-definition" title={translate(term.name)} close={() => setTerm(undefined)}>
+          <Definition term={term} current={entry} />
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+/** The Markdown of each prose block, with links to the glossary. */
+function linkedProse({ text, mistakes, summary }: Chapter, language: 'ko' | 'en'): Map<Block, string> {
+  const link = termLinker(language);
+  const blocks = [...text.filter((block) => 'en' in block), mistakes, summary];
+  return new Map(blocks.map((block) => [block, link(block[language])]));
+}

@@ -1,0 +1,80 @@
+import { type SyntheticEvent, useState } from 'react';
+import type { Attempt } from '../../../lab/course/command-question';
+import type { CommandQuestion } from '../../../lab/course/schema';
+import { useMessages, useTranslate } from '../../messages';
+import { AnnotatedOutput } from './AnnotatedOutput';
+import { InlineCode } from './InlineCode';
+import { courseMessages } from './messages';
+import { NextReview } from './NextReview';
+import { recordAnswer } from './progress';
+import { RunButton } from './RunButton';
+import { runAttempt } from './scenario-worker';
+
+/** A question that asks for a command. Every attempt runs on fresh machines of its own. */
+export function CommandCard({ question, after }: { question: CommandQuestion; after: string }) {
+  const t = useMessages(courseMessages);
+  const translate = useTranslate();
+  const { id, task, machine, solution, because } = question;
+  const [command, setCommand] = useState('');
+  const [isRunning, setRunning] = useState(false);
+  const [failure, setFailure] = useState<string | null>(null);
+  const [result, setResult] = useState<Attempt | null>(null);
+  const [hasMissed, setMissed] = useState(false);
+
+  const judge = (attempt: Attempt | null) => {
+    setResult(attempt);
+    if (!attempt) return;
+    // Reading the tool's errors takes several attempts, which count as one wrong answer.
+    if (attempt.isCorrect || !hasMissed) recordAnswer(id, 0, attempt.isCorrect);
+    if (!attempt.isCorrect) setMissed(true);
+  };
+  const run = (event: SyntheticEvent) => {
+    event.preventDefault();
+    if (isRunning) return;
+    setRunning(true);
+    setFailure(null);
+    setResult(null);
+    runAttempt({ question, after, command })
+      .then(judge, (error: Error) => setFailure(error.message))
+      .finally(() => setRunning(false));
+  };
+
+  return (
+    <section className="course-card" data-command-question={id}>
+      <p>
+        <InlineCode text={translate(task)} />
+      </p>
+      <form onSubmit={run}>
+        <label className="course-prompt">
+          <code>{machine}#</code>
+          <input
+            className="course-input"
+            aria-label={t.commandOn(machine)}
+            autoCapitalize="off"
+            autoComplete="off"
+            spellCheck={false}
+            maxLength={1000}
+            onChange={({ target }) => setCommand(target.value.trim())}
+          />
+        </label>
+        <RunButton label={t.check} disabled={command === ''} isRunning={isRunning} failure={failure} />
+      </form>
+      {result?.output && <AnnotatedOutput output={result.output} />}
+      <output>
+        {result && (
+          <span className="course-verdict" data-right={result.isCorrect}>
+            <strong>{result.isCorrect ? t.right : t.wrong}</strong>
+            <span>{result.isCorrect ? <InlineCode text={translate(because)} /> : t.noEffect}</span>
+          </span>
+        )}
+      </output>
+      {(hasMissed || result) && (
+        <details>
+          <summary>{t.solution}</summary>
+          <pre>{solution}</pre>
+        </details>
+      )}
+      <NextReview id={id} />
+    </section>
+  );
+}

@@ -1,0 +1,63 @@
+import { useState } from 'react';
+import { ENTRIES } from '../../../lab/course/contents';
+import { GLOSSARY } from '../../../lab/course/glossary';
+import type { Entry, Term } from '../../../lab/course/schema';
+import { useMessages, useTranslate } from '../../messages';
+import { useSettings } from '../../shared/state/settings';
+import { courseMessages } from './messages';
+import { goTo, useRoute } from './route';
+
+const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'center' });
+
+/** All terms in alphabetical order. The filter matches names in both languages. */
+export function Glossary() {
+  const t = useMessages(courseMessages);
+  const language = useSettings((settings) => settings.language);
+  const wanted = useRoute(({ term }) => term);
+  const [filter, setFilter] = useState('');
+  const matches = ({ name, also, avoid }: Term) =>
+    [name.en, name.ko, ...also, ...avoid].some((each) => each.toLowerCase().includes(filter.trim().toLowerCase()));
+  const terms = GLOSSARY.filter(matches).sort((a, b) => a.name[language].localeCompare(b.name[language], language));
+  return (
+    <>
+      <input
+        type="search"
+        className="course-input"
+        aria-label={t.findTerm}
+        placeholder={t.findTerm}
+        onChange={({ target }) => setFilter(target.value)}
+      />
+      {terms.length === 0 && <p className="empty">{t.noTerms}</p>}
+      <dl className="course-glossary">
+        {terms.map((term) => (
+          <div key={term.id} aria-current={term.id === wanted} ref={term.id === wanted ? reveal : undefined}>
+            <dt>{term.name[language]}</dt>
+            <dd>
+              <Definition term={term} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}
+
+/** A term's definition and a link to the chapter that teaches it, unless that is the `current` one. */
+export function Definition({ term: { name, definition, chapter }, current }: { term: Term; current?: Entry }) {
+  const t = useMessages(courseMessages);
+  const translate = useTranslate();
+  const entry = ENTRIES.find(({ id }) => id === chapter);
+  return (
+    <>
+      <p>
+        {translate(name) !== name.en && <span lang="en">({name.en}) </span>}
+        {translate(definition)}
+      </p>
+      {entry && entry !== current && (
+        <button type="button" className="quiet-button" onClick={() => goTo(entry)}>
+          {t.taughtIn(translate(entry.title))}
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,28 @@
+import { useState } from 'react';
+import { useMessages } from '../../messages';
+import { act } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
+import { courseMessages } from './messages';
+
+/** Replaces the student's machines with those that a chapter's commands expect. */
+export function SetupButton({ after }: { after: string }) {
+  const t = useMessages(courseMessages);
+  // Chapters share start worlds, so a matching world name doesn't prove that another chapter hasn't modified it.
+  const [requested, setRequested] = useState(false);
+  const preparing = useSession((session) => session.preparing);
+  const isLoaded = useSession(({ view }) => view.world === `after-${after}`);
+  const prepare = () => {
+    setRequested(true);
+    if (!preparing) act.openChapter(after);
+  };
+  return (
+    <div className="course-machines">
+      <button type="button" className="button" aria-disabled={preparing} onClick={prepare}>
+        {t.machines}
+      </button>
+      <output className="course-note">
+        {preparing ? t.preparing : requested && isLoaded ? t.prepared : t.machinesNote}
+      </output>
+    </div>
+  );
+}
