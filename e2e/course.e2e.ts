@@ -31,21 +31,25 @@ test('a chapter in Korean: the explainer by keyboard beside an untouched world, 
   await expect(explainer.getByRole('radio')).toHaveCount(2);
   await explainer.getByRole('radio').first().focus();
   for (const key of ['ArrowDown', 'Tab', 'Tab', 'Tab', 'Space', 'Enter']) await page.keyboard.press(key);
-  await expect(button(explainer, '멈춤')).toBeFocused(BUILD_TIMEOUT);
-  await expect(explainer.getByRole('status')).toContainText('맞았습니다. 결과: node2', BUILD_TIMEOUT);
-  await expect(explainer.getByRole('list')).toContainText('node2: web 시작');
-  const chip = explainer.locator('.chip', { hasText: 'web' });
+  const replay = explainer.getByRole('dialog');
+  await expect(button(replay, '일시 정지')).toBeFocused(BUILD_TIMEOUT);
+  await expect(replay.getByRole('status')).toContainText('정답입니다. 결과: node2', BUILD_TIMEOUT);
+  await expect(replay.getByRole('list', { name: '이벤트' })).toContainText(/node2: .*web/);
+  const chip = replay.locator('.chip', { hasText: 'web' });
   await expect(chip).toHaveAttribute('aria-label', /node2/);
-  await explainer.getByRole('slider').press('Home');
+  await replay.getByRole('slider').press('Home');
   await expect(chip).toHaveAttribute('aria-label', /node1/);
   await expectAccessible(page);
+  await page.keyboard.press('Escape');
+  await expect(button(explainer, '실행 과정 보기')).toBeFocused();
+  await expect(explainer.getByRole('status')).toContainText('정답입니다. 결과: node2');
   await student.focusTerminal('node1');
   expect(await student.type('pcs status', 'node1')).toContain('command not found');
 
   await button(course, '이 장에 맞게 머신 준비').click();
   await expect(course).toContainText('머신을 준비했습니다', BUILD_TIMEOUT);
   await course.locator('.command button').first().click();
-  await expect.poll(() => student.screen('node2')).toMatch(/# pcs status$/);
+  await expect.poll(() => student.screen('node2')).toMatch(/# pcs resource status$/);
   await page.keyboard.press('Enter');
   await expect.poll(() => student.screen('node2')).toMatch(/web.*\s*Started\s+node1/);
 });
@@ -55,10 +59,10 @@ test('a missed question is kept, comes again later, and shows among the strength
   const question = course.locator('[data-question]');
   await new Student(page).open('en', { address: './#course=first-cluster', theme: 'dark' });
   await expect(button(question, 'Check')).toBeDisabled();
-  await answer(question, 'No node', 'Check', 'Not so. Result: node2 node3');
+  await answer(question, 'No node', 'Check', 'Incorrect. Result: node2 node3');
   await expectAccessible(page);
   await button(course, 'Review').click();
-  await expect(course).toContainText('The next question comes in 10 minutes');
+  await expect(course).toContainText('The next question is due in 10 minutes');
   await button(course, 'Strengths').click();
   await expect(course.locator('[data-topic="quorum"]')).toContainText(/0 of 1 right.*Setting up a cluster/);
   await expectAccessible(page);
@@ -67,12 +71,12 @@ test('a missed question is kept, comes again later, and shows among the strength
   await page.reload();
   await button(course, 'Review (1)').click();
   await question.getByLabel('node3').check();
-  await answer(question, 'node2', 'Check', 'Right.');
+  await answer(question, 'node2', 'Check', 'Correct.');
   await button(course, 'Next question').click();
-  await expect(course).toContainText('The next question comes in 1 day');
+  await expect(course).toContainText('The next question is due in 1 day');
   await button(course, 'Contents').click();
   await expectAccessible(page);
-  await button(course, /Setting up a cluster 1\/3/).click();
+  await button(course, /Setting up a cluster 1\/4/).click();
   await course.locator('[data-lab="first-cluster"]').click();
   await expect(page.locator('.lab-title')).toBeVisible();
   await expect(page.locator('.lab-title')).toContainText(/first cluster/i);
@@ -94,5 +98,40 @@ test('where nothing can be stored the course says so, and counts for as long as 
   await question.getByRole('button').click();
   await expect(question.locator('[data-right="true"]')).toBeVisible(BUILD_TIMEOUT);
   await course.locator('.course-pages button').first().click();
-  await expect(course.getByText('✓ 1/1')).toHaveCount(1);
+  await expect(course.getByRole('button', { name: /1\/2/ })).toHaveCount(1);
+});
+
+test('a typed command is judged by its effect, a diagnosis by real output, and terms lead to the glossary', async ({
+  page,
+}) => {
+  const course = page.locator('.course');
+  await new Student(page).open('en', { address: './#course=move' });
+  const command = course.locator('[data-command-question]');
+  const input = command.getByRole('textbox');
+  await input.fill('pcs resource cleanup wbe');
+  await input.press('Enter');
+  await expect(command.getByRole('status')).toContainText('Incorrect.', BUILD_TIMEOUT);
+  await expect(command.getByRole('figure')).toContainText('wbe');
+  await input.fill('crm_resource --cleanup');
+  await input.press('Enter');
+  await expect(command.getByRole('status')).toContainText('Correct.', BUILD_TIMEOUT);
+
+  const diagnosis = course.locator('[data-diagnosis]');
+  await answer(diagnosis, 'pcs resource cleanup web', 'Check', 'Incorrect.');
+  await expect(diagnosis.locator('.is-noted')).toContainText(/cli-ban-web-on-node2.*Old bans/);
+  await answer(diagnosis, 'pcs resource clear web', 'Check', 'Correct.');
+  await expectAccessible(page);
+
+  await course.getByRole('link', { name: 'stickiness' }).click();
+  await button(course.getByRole('dialog'), 'Chapter: Scores and stickiness').click();
+  await expect(course.getByRole('heading', { level: 2 })).toHaveText('Scores and stickiness');
+  await button(course, 'Contents').click();
+  await course.getByLabel('Lecture slides').check();
+  await expect(course.locator('.course-row').nth(1)).toContainText('DRBD');
+  await expect(button(course, /Move, ban and cleanup ✓ 2\/2/)).toBeVisible();
+  await page.goto('./#course=glossary/split-brain');
+  await expect(course.locator('dl [aria-current="true"]')).toBeInViewport();
+  await course.getByRole('searchbox').fill('정족수');
+  await expect(course.getByRole('term')).toHaveText(['quorum']);
+  await expectAccessible(page);
 });

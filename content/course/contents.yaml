@@ -272,6 +272,13 @@ parts:
         explainers: [stale]
         questions: [iscsi-client-refused]
         labs: [iscsi]
+      - id: multipath
+        title: {ko: 멀티패스, en: Multipath}
+        topic: storage
+        minutes: 10
+        difficulty: intermediate
+        keywords: [mpathconf, multipathd, WWID, alias, portal, 다중 경로, 별칭]
+        questions: [multipath-twice]
       - id: fencing
         title: {ko: "스토리지 펜싱: fence_scsi", en: Storage fencing with fence_scsi}
         topic: fencing
@@ -412,6 +419,7 @@ parts:
         difficulty: advanced
         keywords: [checklist, failover test, exam, crm_verify, 점검표, 모의시험]
         questions: [checklist-hidden]
+        labs: [mock-exam]
 # The same chapters in the order of the lecture slides.
 slideParts:
   - title: {ko: 고가용성이란, en: What high availability is}
@@ -419,7 +427,7 @@ slideParts:
   - title: {ko: 실습 환경 만들기, en: Building the lab}
     chapters: [ipmi, hypervisor, snapshot, net, hosts-ssh]
   - title: {ko: 첫 클러스터, en: The first cluster}
-    chapters: [first-cluster, nodes, iscsi-server, iscsi-client, token, fencing, gui]
+    chapters: [first-cluster, nodes, iscsi-server, iscsi-client, multipath, token, fencing, gui]
   - title: {ko: 클러스터 다루기, en: Working with the cluster}
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}

@@ -43,7 +43,14 @@ function taughtBy({ text }: Chapter): string[] {
   return text.flatMap((block) => {
     if ('type' in block) return commandsIn(block.type);
     if ('show' in block) return commandsIn(block.show);
-    return 'en' in block ? commandsIn(block.en.match(/`[^`]+`/g)?.join('\n').replaceAll('`', '') ?? '') : [];
+    return 'en' in block
+      ? commandsIn(
+          block.en
+            .match(/`[^`]+`/g)
+            ?.join('\n')
+            .replaceAll('`', '') ?? '',
+        )
+      : [];
   });
 }
 

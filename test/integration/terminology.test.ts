@@ -1,17 +1,27 @@
-import { globSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { parseSync, Visitor } from 'vite';
 import { expect, test } from 'vitest';
 import { GLOSSARY } from '../../src/lab/course/glossary';
 
 const HANGUL = /[가-힣]/;
 
-/** Released lab revisions are frozen and are not among these. */
+const filesBelow = (folder: string) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`);
+
+/** Released lab revisions are frozen, recorded output is the tools' own, and the glossary lists the variants. */
 const DOCUMENTS = [
-  'labs/*/{*.md,lab.yaml}',
-  'content/{drills,templates}/**/*.{md,yaml}',
-  'content/course/{contents.yaml,chapters/*.yaml}',
-  '{index.html,studio.html,README.ko.md}',
+  ...['labs', 'content/drills', 'content/templates', 'content/course/chapters']
+    .flatMap(filesBelow)
+    .filter((path) => /\.(md|yaml)$/.test(path)),
+  'content/course/contents.yaml',
+  'index.html',
+  'studio.html',
+  'README.ko.md',
 ];
+
+const SOURCES = ['src/cli', 'src/engine', 'src/faults', 'src/lab', 'src/pages']
+  .flatMap(filesBelow)
+  .filter((path) => /(?<!\.test)\.tsx?$/.test(path));
 
 /** The strings of a source file, without its comments and identifiers. */
 function stringsOf(path: string, source: string): string {
@@ -28,10 +38,8 @@ const read = (path: string) => ({ path, text: readFileSync(path, 'utf8') });
 
 /** User text is bilingual, so a source file has some if it contains Korean or is the English half of a catalogue. */
 const texts = [
-  ...globSync(DOCUMENTS).map(read),
-  ...globSync('src/{cli,engine,faults,lab,pages}/**/*.{ts,tsx}')
-    .filter((path) => !path.includes('.test.'))
-    .map(read)
+  ...DOCUMENTS.map(read),
+  ...SOURCES.map(read)
     .filter(({ path, text }) => HANGUL.test(text) || path.endsWith('en.ts'))
     .map(({ path, text }) => ({ path, text: stringsOf(path, text) })),
 ];
@@ -69,7 +77,9 @@ test('no text uses a variant that the glossary avoids', () => {
 });
 
 test('no text leaves the choice of a particle to the reader', () => {
-  expect(occurrences(/이\(가\)|가\(이\)|[을를]\([을를]\)|[은는]\([은는]\)|[와과]\([와과]\)|\((으|이)\)[로라나며]/g)).toEqual([]);
+  expect(
+    occurrences(/이\(가\)|가\(이\)|[을를]\([을를]\)|[은는]\([은는]\)|[와과]\([와과]\)|\((으|이)\)[로라나며]/g),
+  ).toEqual([]);
 });
 
 test('the particle after a glossary term agrees with its last syllable', () => {

@@ -64,11 +64,11 @@ text:
   - ko: |
       ### 두 노드가 마운트해 버렸다면
 
-      시스템 ID는 실수를 막아 줄 뿐이고, 에이전트는 다른 노드가 아직 쓰고 있는 볼륨 그룹도 가져올 수 있습니다. 이를 안전하게 만드는 것은 펜싱뿐입니다. 스플릿 브레인을 겪은 XFS는 마운트되지 않을 수 있습니다. 모든 노드에서 `umount`로 마운트를 해제하고 한 노드에서 그 장치에 `xfs_repair`를 실행합니다. 로그까지 손상되었다면 `xfs_repair -L`로 로그를 버려야 하며 최근 변경도 함께 잃습니다. 이름을 잃은 파일은 `lost+found`에 모입니다. 펜싱을 먼저 설정한 다음 `pcs resource cleanup`으로 서비스를 다시 시작하십시오.
+      시스템 ID는 실수를 막아 줄 뿐이고, 에이전트는 다른 노드가 아직 쓰고 있는 볼륨 그룹도 가져올 수 있습니다. 이를 안전하게 만드는 것은 펜싱뿐입니다. 스플릿 브레인을 겪은 XFS는 마운트되지 않을 수 있습니다. 모든 노드에서 `umount`로 마운트를 해제하고 한 노드에서 그 장치에 `xfs_repair`를 실행합니다. 로그까지 손상되었다면 `xfs_repair -L`로 로그를 버려야 하며 최근 변경도 함께 잃습니다. 이름을 잃은 파일은 `lost+found`에 모이므로 한 노드에서 `mount`해 이름을 되돌린 뒤 다시 마운트를 해제합니다. 펜싱을 먼저 설정한 다음 `pcs resource cleanup`으로 서비스를 다시 시작하십시오.
     en: |
       ### If two nodes have mounted it
 
-      A system ID guards against mistakes, but the agent can take a group from a node that is still using it. Only fencing makes that safe. After a split brain, XFS may refuse to mount. Unmount it everywhere with `umount`, and run `xfs_repair` on the device from one node. If the log is damaged too, `xfs_repair -L` discards it, along with the latest changes. Files that have lost their names end up in `lost+found`. Configure fencing before you restart the service with `pcs resource cleanup`.
+      A system ID guards against mistakes, but the agent can take a group from a node that is still using it. Only fencing makes that safe. After a split brain, XFS may refuse to mount. Unmount it everywhere with `umount`, and run `xfs_repair` on the device from one node. If the log is damaged too, `xfs_repair -L` discards it, along with the latest changes. Files that have lost their names end up in `lost+found`: `mount` the device on one node to rename them, and unmount it again. Configure fencing before you restart the service with `pcs resource cleanup`.
   - slides:
       ko: "`vgcreate --shared`와 lvmlockd는 여러 노드가 동시에 쓰는 볼륨을 위한 다른 방식입니다. 시스템 ID와 섞어 쓰지 마십시오."
       en: "`vgcreate --shared` with lvmlockd is a different method, for volumes that several nodes use at once. Don't combine it with system IDs."

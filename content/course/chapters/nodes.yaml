@@ -92,7 +92,7 @@ explainers:
       host# virsh destroy node3
       wait# 15
     question:
-      ko: 마지막에 정족수를 가진 노드는 어느 것입니까?
+      ko: 마지막에 쿼럼이 있는 노드는 어느 것입니까?
       en: Which nodes have quorum at the end?
     gauge: {kind: quorate, nodes: 4}
     settings:

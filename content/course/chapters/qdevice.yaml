@@ -44,8 +44,8 @@ text:
         ko: 여전히 3표이지만 이제 노드 두 대와 장치로 채울 수 있습니다.
         en: Still three, but two nodes and the device now reach it.
       - at: node1
-        ko: "`A`는 장치가 살아 있다는 뜻이고 `V`는 이 노드에 표를 주고 있다는 뜻입니다."
-        en: "`A` means that the device is alive, and `V` that it is voting for this node."
+        ko: "`A`는 이 노드의 qdevice 데몬이 살아 있다는 뜻이고 `V`는 장치의 표를 받고 있다는 뜻입니다. 받지 못하면 `NV`가 됩니다."
+        en: "`A` means that this node's qdevice daemon is alive, and `V` that the device is voting for it. `NV` would mean no vote."
   - ko: |
       `ffsplit`(fifty-fifty split) 알고리즘의 표는 한 표입니다. 양쪽 모두 장치와 통신할 수 있으면 노드 ID가 가장 낮은 노드가 있는 쪽이 받습니다. `lms`(last man standing)는 노드 수보다 하나 적은 표를 가지므로 노드가 한 대만 남아도 장치와 통신이 되는 한 계속 동작합니다.
 
@@ -85,7 +85,7 @@ explainers:
       host# for n in {{knob}}; do virsh destroy $n; done
       wait# 45
     question:
-      ko: 마지막에 정족수를 가진 노드는 어느 것입니까?
+      ko: 마지막에 쿼럼이 있는 노드는 어느 것입니까?
       en: Which nodes have quorum at the end?
     gauge: {kind: quorate, nodes: 4}
     settings:

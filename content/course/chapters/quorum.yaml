@@ -118,7 +118,7 @@ explainers:
       split# {{knob}}
       wait# 15
     question:
-      ko: 마지막에 정족수를 가진 노드는 어느 것입니까?
+      ko: 마지막에 쿼럼이 있는 노드는 어느 것입니까?
       en: Which nodes have quorum at the end?
     gauge: {kind: quorate, nodes: 4}
     settings:

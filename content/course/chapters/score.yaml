@@ -5,7 +5,7 @@ text:
 
       ### 배치는 덧셈입니다
 
-      스케줄러는 리소스마다 모든 노드의 **점수**(score)를 계산합니다. 위치 제약 조건과 코로케이션으로 묶인 리소스의 영향을 모두 더해 합계가 가장 높은 노드를 고릅니다. 합계가 0이어도 실행할 수 있고 음수이면 후보에서 빠집니다. 동점이면 리소스가 적은 노드를 고릅니다.
+      스케줄러는 리소스마다 모든 노드의 **점수**(score)를 계산합니다. 위치 제약 조건과 코로케이션으로 묶인 리소스의 영향을 모두 더해 합계가 가장 높은 노드를 고릅니다. 합계가 0이어도 실행할 수 있고 음수이면 후보에서 빠집니다. 동점이면 실행 중인 리소스는 그대로 두고 새 리소스는 리소스가 적은 노드에 배치합니다.
 
       `INFINITY`는 내부적으로 1,000,000이며 계산 규칙이 따로 있습니다.
 
@@ -18,7 +18,7 @@ text:
 
       ### Placement is addition
 
-      For each resource, the scheduler calculates a **score** on every node. It adds up the location constraints and the influence of colocated resources, and chooses the node with the highest total. A total of zero is acceptable. A negative total rules the node out. On a tie, it prefers the node with fewer resources.
+      For each resource, the scheduler calculates a **score** on every node. It adds up the location constraints and the influence of colocated resources, and chooses the node with the highest total. A total of zero is acceptable. A negative total rules the node out. On a tie, a running resource stays where it is, and a new one goes to the node with fewer resources.
 
       `INFINITY` is stored as 1,000,000, and has its own rules:
 

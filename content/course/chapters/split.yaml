@@ -45,7 +45,7 @@ text:
 
       ### 옵션 변경
 
-      이 옵션들은 corosync.conf에 있으며 pcs는 클러스터 전체가 정지해 있을 때만 바꿔 줍니다. 서비스 중단을 계획해야 합니다.
+      이 옵션들은 corosync.conf에 있으며 pcs는 클러스터 전체가 정지해 있을 때만 바꿔 줍니다. 서비스 중단을 계획해야 합니다. 새 클러스터라면 `pcs cluster setup`의 `quorum` 뒤에 적으면 됩니다.
     en: |
       ### wait_for_all
 
@@ -53,7 +53,7 @@ text:
 
       ### Change the options
 
-      These options are in corosync.conf, and pcs changes them only while the whole cluster is stopped. Plan for an outage.
+      These options are in corosync.conf, and pcs changes them only while the whole cluster is stopped. Plan for an outage. For a new cluster, add them to `pcs cluster setup` after the word `quorum`.
   - type: |
       node1# pcs cluster stop --all
       node1# pcs quorum update auto_tie_breaker=1 last_man_standing=1 wait_for_all=1
@@ -100,7 +100,7 @@ explainers:
       split# node2 node3
       wait# 30
     question:
-      ko: 마지막에 정족수를 가진 노드는 어느 것입니까?
+      ko: 마지막에 쿼럼이 있는 노드는 어느 것입니까?
       en: Which nodes have quorum at the end?
     gauge: {kind: quorate, nodes: 4}
     settings:
@@ -134,7 +134,7 @@ explainers:
       host# virsh destroy node4; sleep {{knob}}; virsh destroy node3
       wait# 30
     question:
-      ko: 마지막에 정족수를 가진 노드는 어느 것입니까?
+      ko: 마지막에 쿼럼이 있는 노드는 어느 것입니까?
       en: Which nodes have quorum at the end?
     gauge: {kind: quorate, nodes: 4}
     settings:

@@ -52,4 +52,3 @@ export async function explainerFrames({ explainer, knob }: ExplainerRequest): Pr
   }
   return { frames, reading };
 }
-

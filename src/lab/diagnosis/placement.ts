@@ -131,7 +131,7 @@ function nodeCause(
   if (obstacle === 'maintenance')
     return cause(
       'unmanaged',
-      `${name} 노드가 유지 보수 모드입니다.`,
+      `${name} 노드가 유지보수 모드입니다.`,
       `${name} is in maintenance mode.`,
       'pcs status nodes',
       `pcs node unmaintenance ${node}`,

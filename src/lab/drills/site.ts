@@ -51,7 +51,7 @@ export function siteOf(seed: number, base: Base): Site {
   const prefix = `10.${between('subnet', 10, 99)}`;
   const [heartbeat, front, san1, san2] = [1, 2, 3, 4].map((third) => `${prefix}.${third * 10}`);
   const first = between('first address', 1, 8) * 10;
-  const address = `${front}.${between('virtual address', 150, 249)}`;
+  const address = `${front}.${between('virtual IP', 150, 249)}`;
   const [vg, lv] = [`vg_${id}`, pick('volume', ['data', 'files', 'records', 'content'])];
   const directory = base.protocol === 'nfs' ? `/srv/${id}` : '/var/www/html';
   const started = FIRST_DAY + between('day', 0, 180) * 86_400 + between('minute', 0, 1439) * 60;

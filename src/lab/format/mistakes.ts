@@ -122,7 +122,7 @@ export const FILES = {
   remotePicture: (address: string) =>
     say(
       [`네트워크의 그림은 표시하지 않습니다: ${address}`, '그림을 실습 폴더에 넣고 그 경로를 씁니다.'],
-      [`pictures from the network aren't shown: ${address}`, "put the picture into the lab's folder and give its path"],
+      [`images from the network aren't shown: ${address}`, "put the image into the lab's folder and give its path"],
     ),
   notText: (name: string) =>
     say(

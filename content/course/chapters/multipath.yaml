@@ -1,0 +1,108 @@
+after: portals
+text:
+  - ko: |
+      스토리지로 가는 연결이 하나뿐이면 케이블, 스위치, 네트워크 인터페이스 중 하나만 고장 나도 노드가 데이터에 접근하지 못합니다. Corosync는 다른 네트워크를 쓰므로 노드는 클러스터에 남아 있는데 서비스만 멈춥니다. 해결책은 같은 디스크로 가는 독립된 경로를 하나 더 두는 것입니다.
+
+      ### 경로는 둘, 디스크는 하나
+
+      iSCSI 타깃은 포털이라고 부르는 여러 주소에서 접속을 받을 수 있습니다. 포털 두 곳으로 로그인한 노드에는 LUN 하나가 서로 다른 장치 이름으로 두 번 보입니다. **멀티패스**(multipath)는 디스크가 보고하는 식별자인 WWID로 중복을 알아내 `/dev/mapper`의 장치 하나로 묶습니다. 한 경로가 끊기면 다른 경로로 I/O를 보내므로 클러스터는 아무것도 알아차리지 못합니다.
+    en: |
+      With one connection to the storage, a single cable, switch or network interface can cut a node off from its data. The node stays in the cluster, because Corosync uses another network, but its services hang. The remedy is a second, independent path to the same disks.
+
+      ### Two paths, one disk
+
+      An iSCSI target can listen on several addresses, called portals. A node that logs in through two of them sees every LUN twice, under different device names. **Multipath** recognizes the duplicates by their WWID, the identifier that each disk reports, and combines them into one device in `/dev/mapper`. When a path fails, it sends the I/O over the other, and the cluster notices nothing.
+  - diagram:
+      ko: sdb와 sdc는 같은 LUN으로 가는 두 경로입니다. 묶인 장치만 사용해야 합니다.
+      en: sdb and sdc are two paths to the same LUN. Use only the combined device.
+    rows:
+      - - {id: m, text: /dev/mapper/data, tone: good}
+      - - {id: a, text: {ko: "sdb\n첫 번째 네트워크", en: "sdb\nfirst network"}}
+        - {id: b, text: {ko: "sdc\n두 번째 네트워크", en: "sdc\nsecond network"}}
+      - - {id: l, text: {ko: 타깃의 LUN 하나, en: One LUN on the target}, tone: accent}
+    links:
+      - {from: m, to: a}
+      - {from: m, to: b}
+      - {from: a, to: l}
+      - {from: b, to: l}
+  - ko: |
+      ### 구성
+
+      여기서는 node4가 LUN 하나를 포털 두 곳으로 제공합니다. 어느 쪽으로 검색해도 두 포털이 모두 나오며 `--login`은 찾은 곳에 모두 로그인합니다. 이 작업은 모든 노드에서 해야 합니다.
+    en: |
+      ### Set it up
+
+      Here node4 offers one LUN through two portals. Discovery through either returns both, and `--login` logs in to everything that it finds. Do all of this on every node.
+  - type: |
+      node1# dnf -y install iscsi-initiator-utils device-mapper-multipath; echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi
+      node1# iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login
+  - show: node1# for d in sdb sdc; do /usr/lib/udev/scsi_id -g -u /dev/$d; done
+    notes:
+      - at: ^3
+        ko: 두 장치가 같은 WWID를 보고하므로 같은 디스크입니다.
+        en: Both devices report this WWID, so they are the same disk.
+  - ko: |
+      `mpathconf --enable`은 `/etc/multipath.conf`를 만듭니다. 기본 설정에서는 노드마다 발견한 순서대로 mpatha, mpathb 같은 이름을 붙이므로 노드에 따라 이름이 다를 수 있습니다. 그러므로 디스크마다 별칭을 정하고 모든 노드에서 같은 파일을 씁니다.
+    en: |
+      `mpathconf --enable` creates `/etc/multipath.conf`. By default, each node names its devices mpatha, mpathb and so on, in the order in which it finds them, so the names can differ between nodes. Give each disk an alias instead, and use the same file on all nodes.
+  - type: |
+      node1# mpathconf --enable
+      node1# cat >> /etc/multipath.conf <<END
+      multipaths {
+        multipath {
+          wwid $(/usr/lib/udev/scsi_id -g -u /dev/sdb)
+          alias data
+        }
+      }
+      END
+      node1# systemctl enable --now multipathd; sleep 3
+  - show: node1# multipath -ll
+    notes:
+      - at: ^data
+        ko: 별칭과 WWID입니다. 볼륨 그룹은 `/dev/mapper/data`에 만듭니다.
+        en: The alias and the WWID. Create volume groups on `/dev/mapper/data`.
+      - at: status=active
+        ko: 지금 I/O가 지나가는 경로입니다.
+        en: This path carries the I/O now.
+      - at: sdc
+        ko: 두 번째 경로가 대기 중입니다. 끊긴 경로는 `failed faulty`로 표시됩니다.
+        en: The second path is ready. A broken path reads `failed faulty`.
+  - ko: |
+      나중에 파일을 고치면 `systemctl reload multipathd`를 실행합니다. 멀티패스는 클러스터 리소스가 아니라 각 노드의 서비스입니다.
+    en: |
+      After a later change to the file, run `systemctl reload multipathd`. Multipath is a service of each node, not a cluster resource.
+mistakes:
+  ko: |
+    - **`/dev/sdb`를 직접 씁니다.** 동작은 하지만 이중화되지 않습니다.
+    - **두 경로를 같은 스위치에 연결합니다.** 그 스위치는 여전히 단일 장애점입니다.
+    - **경로를 감시하지 않습니다.** 경로 하나가 끊겨도 서비스는 멀쩡하므로 나머지마저 끊길 때까지 방치됩니다.
+  en: |
+    - **Using `/dev/sdb` directly.** It works, but without any redundancy.
+    - **Running both paths through one switch.** That switch is still a single point of failure.
+    - **Not monitoring the paths.** A failed path causes no outage, so it stays broken until the second one fails.
+summary:
+  ko: |
+    - 멀티패스는 한 디스크로 가는 여러 경로를 묶어 경로 장애를 감춥니다.
+    - WWID마다 별칭을 주면 모든 노드에서 같은 이름을 쓸 수 있습니다.
+  en: |
+    - Multipath combines several paths to one disk, and hides the failure of a path.
+    - An alias for each WWID gives the disk the same name on every node.
+questions:
+  - id: multipath-twice
+    prepare: |
+      node1# dnf -y install iscsi-initiator-utils; echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi; iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login
+    show: node1# lsblk -d -o NAME,SIZE,WWN /dev/sdb /dev/sdc
+    ask:
+      ko: sdb와 sdc는 무엇입니까?
+      en: What are sdb and sdc?
+    choices:
+      - ko: 같은 디스크로 가는 두 경로
+        en: Two paths to the same disk.
+      - ko: 서로 미러링하는 디스크 두 개
+        en: Two disks that mirror each other.
+      - ko: 크기가 같은 별개의 디스크 두 개
+        en: Two independent disks of the same size.
+    evidence:
+      at: ^sdc
+      ko: WWN이 같습니다. sdc에 쓰면 sdb도 바뀝니다.
+      en: The WWN is the same. Writing to sdc changes sdb.

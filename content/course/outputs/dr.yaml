@@ -1,0 +1,11 @@
+# Recorded from the simulator; see docs/course.md.
+text:
+  - |-
+    Local site:
+      Role: Primary
+    Remote site:
+      Role: Recovery
+      Nodes:
+        node3.example.com
+        node4.example.com
+questions: {}

@@ -1,0 +1,9 @@
+# Recorded from the simulator; see docs/course.md.
+text:
+  - |2-
+     Name       State    Autostart   Persistent
+    ---------------------------------------------
+     default    active   yes         yes
+     internal   active   yes         yes
+     storage    active   yes         yes
+questions: {}

@@ -1,0 +1,10 @@
+# Recorded from the simulator; see docs/course.md.
+text:
+  - |-
+    +-------------+---------+---------+------+
+    | Domain name | Status  | Address | Port |
+    +-------------+---------+---------+------+
+    | node2       | running | ::      | 7755 |
+    +-------------+---------+---------+------+
+    Chassis Power is on
+questions: {}

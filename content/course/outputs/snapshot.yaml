@@ -1,0 +1,7 @@
+# Recorded from the simulator; see docs/course.md.
+text:
+  - |2-
+     Name              Creation Time               State
+    --------------------------------------------------------
+     node1-pcs-setup   2023-05-08 00:02:01 +0000   running
+questions: {}
