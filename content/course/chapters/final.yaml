@@ -68,9 +68,9 @@ text:
         ko: 웹 서버는 마지막에 시작하고 가장 먼저 정지합니다.
         en: The web server starts last and stops first.
   - ko: |
-      **브라우저** 패널에서 `http://192.168.90.250/wp-admin/`에 admin 계정과 암호 centos로 로그인해 글을 하나 올립니다. 그런 다음 액티브 노드의 전원을 끊고 글이 남아 있는지 확인합니다.
+      **열기 → 브라우저** 메뉴에서 `http://192.168.90.250/wp-admin/`에 admin 계정과 암호 centos로 로그인해 글을 하나 올립니다. 그런 다음 액티브 노드의 전원을 끊고 글이 남아 있는지 확인합니다.
     en: |
-      In the **Browser** panel, log in at `http://192.168.90.250/wp-admin/` as admin with the password centos, and publish a post. Then cut the power of the active node, and check that the post is still there.
+      Choose **Open → Browser**, log in at `http://192.168.90.250/wp-admin/` as admin with the password centos, and publish a post. Then cut the power of the active node, and check that the post is still there.
   - type: |
       host# virsh destroy node1
       node2# sleep 45; pcs resource status; curl -fsS http://192.168.90.250/ | grep -o '<title>[^<]*'

@@ -7,7 +7,7 @@ text:
 
       클러스터의 설정은 두 곳에 나뉘어 있으므로 무엇이 어디에 있는지 알아 두면 좋습니다. corosync.conf에는 노드가 통신하고 투표하는 방법이, CIB에는 Pacemaker가 할 일이 들어 있습니다.
     en: |
-      Some decisions concern the whole cluster: whether fencing is required, for example, or what a partition does when it loses quorum. These settings are called **cluster properties**. They are stored in the CIB, so a change takes effect on all nodes at once, without a restart.
+      Some decisions concern the whole cluster: whether fencing is required, for example, or what a partition does when it loses quorum. Such a setting is a **cluster property**. Properties are stored in the CIB, so a change takes effect on all nodes at once, without a restart.
 
       ### Where settings live
 
