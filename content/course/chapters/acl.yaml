@@ -61,6 +61,18 @@ text:
         ko: Pacemaker가 직접 거부한 것이므로 다른 도구로도 우회할 수 없습니다.
         en: Pacemaker itself refused the change, so no other tool can get around it.
   - ko: |
+      ### 권한이 적용되는 방식
+
+      권한은 지정한 요소와 그 안의 모든 것에 적용되며, 더 구체적인 권한이 있으면 그쪽이 우선합니다. 어떤 권한에도 해당하지 않는 부분은 거부됩니다. 그래서 운영자 역할은 보통 도구가 동작하는 데 필요한 `read xpath /cib`에서 시작해 몇몇 리소스에 대한 `write`를 더합니다.
+
+      권한이 실제로 뜻하는 바도 생각해야 합니다. 리소스 정의를 고칠 수 있는 사람은 에이전트가 root 권한으로 무엇을 실행할지 정할 수 있습니다. CIB 전체를 읽을 수 있으면 따로 `deny`하지 않는 한 펜스 장치의 암호도 볼 수 있습니다.
+    en: |
+      ### How permissions combine
+
+      A permission applies to the selected element and everything inside it, unless a more specific one says otherwise. Anything that no permission covers is denied. A typical operator role therefore starts with `read xpath /cib`, which the tools need in order to work at all, and adds `write` for a few resources.
+
+      Think about what a permission implies. Whoever may write a resource's definition decides what its agent runs as root. Reading the whole CIB includes the passwords of fence devices, unless you add a `deny` for them.
+  - ko: |
       역할에 권한을 더할 때는 `pcs acl permission add`를 씁니다. 리소스 하나만 맡기려면 `write id web`처럼 적습니다. ACL은 CIB만 보호합니다. 클러스터 정지처럼 pcsd를 거치는 작업에는 pcsd의 자체 권한 설정이 적용됩니다.
     en: |
       `pcs acl permission add` extends a role, for example with `write id web` for a single resource. ACLs protect only the CIB. Actions that go through pcsd, such as stopping the cluster, are governed by pcsd's own permissions.

@@ -61,6 +61,18 @@ text:
       ### Send mail
 
       For mail, install `alert_smtp.sh.sample` from the same directory, and give a mail address such as `root@localhost` as the recipient. That agent hands its message to `sendmail`, so every node also needs a running mail server, such as postfix. The package s-nail provides the `mail` command for reading the result.
+  - ko: |
+      ### 알림이 오지 않을 때
+
+      알림 에이전트가 실패해도 리소스에는 영향이 없으므로 클러스터는 이를 장애로 취급하지 않습니다. 먼저 `pcs alert config`로 경로와 수신자를 확인합니다. 그런 다음 이벤트가 일어난 노드에서 스크립트가 있는지, 실행 권한이 있는지, hacluster 권한으로 대상에 쓸 수 있는지 확인합니다. 에이전트의 오류는 그 노드의 Pacemaker 로그에 남습니다.
+
+      페일오버 한 번에도 노드 유실, 펜싱, 리소스별 시작 등 여러 이벤트가 생깁니다. 메시지는 한 통이 아니라 여러 통이 한꺼번에 옵니다.
+    en: |
+      ### If nothing arrives
+
+      A failing alert agent never affects the resources, so the cluster doesn't treat it as a failure. Check `pcs alert config` for the path and the recipient. Then, on the node where the event happened, check that the script exists, is executable, and can write to its destination as hacluster. Errors from the agent appear in that node's Pacemaker log.
+
+      One failover produces several events: a lost node, a fencing action, and a start for each resource. Expect a burst of messages rather than one.
   - slides:
       ko: 알림은 주기적으로 확인하는 방식이 아닙니다. 슬라이드의 30초는 에이전트 호출 한 번의 타임아웃입니다.
       en: Alerts aren't polled. The 30 seconds in the slides are the timeout for one call of the agent.

@@ -74,6 +74,14 @@ text:
       이런 그룹이 둘이면 같은 80 포트와 같은 디렉터리를 쓰므로 한 노드에 함께 둘 수 없습니다. 점수가 `-INFINITY`인 코로케이션으로 떼어 놓습니다.
     en: |
       Two such groups can't share a node, because both would use port 80 and the same directory. Keep them apart with a colocation score of `-INFINITY`.
+  - ko: |
+      ### 사이트가 응답하지 않을 때
+
+      클러스터에서 바깥쪽으로 범위를 넓혀 갑니다. website가 정지해 있으면 실패 기록을 읽습니다. 상태 페이지를 가져오지 못하거나 설정에 문법 오류가 있는 경우가 대부분이며, 문법 오류는 `apachectl configtest`로 찾습니다. 시작되어 있다면 액티브 노드에서 `curl http://127.0.0.1/`을 실행합니다. 기본 테스트 페이지나 "Forbidden"이 나오면 페이지가 마운트된 볼륨에 없거나 읽을 권한이 없는 것입니다. 노드 안에서는 되는데 밖에서 안 되면 가상 IP에 ping을 보내 봅니다. 그것도 응답한다면 남은 원인은 방화벽입니다.
+    en: |
+      ### When the site doesn't answer
+
+      Work outward from the cluster. If website is stopped, read the failed action. A status page that can't be fetched and a syntax error in the configuration are the usual causes; `apachectl configtest` finds the latter. If it is started, run `curl http://127.0.0.1/` on the active node. A default test page or "Forbidden" means that your pages aren't on the mounted volume, or aren't readable. If the page works locally but not from outside, ping the virtual IP. When that answers too, only the firewall is left.
 mistakes:
   ko: |
     - **systemd에서 httpd를 자동 시작으로 설정합니다.** 패시브 노드에서도 부팅할 때 클러스터와 무관하게 시작됩니다.

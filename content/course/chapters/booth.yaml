@@ -72,6 +72,10 @@ text:
       - at: app
         ko: 티켓이 부여되어 클러스터가 app을 시작했습니다. 사이트 B에서는 정지해 있습니다.
         en: With the ticket granted, the cluster starts app. At site B it stays stopped.
+  - ko: |
+      서비스를 계획적으로 옮기려면 `pcs booth ticket revoke`로 티켓을 회수하고, 서비스가 정지한 뒤 다른 사이트에서 티켓을 부여합니다. 정지에 시간이 오래 걸린다면 만료 뒤의 추가 대기 시간인 `acquire-after`를 티켓에 설정해 두 사이트가 겹치지 않게 합니다.
+    en: |
+      To move the service on purpose, run `pcs booth ticket revoke`, wait until it has stopped, and grant the ticket at the other site. If stopping can take long, set the ticket's `acquire-after`, an extra wait after expiry, so that the sites never overlap.
 mistakes:
   ko: |
     - **중재자를 한쪽 사이트에 둡니다.** 그 사이트가 두 표를 갖게 되어 그곳을 잃으면 전체가 멈춥니다.

@@ -66,6 +66,14 @@ text:
       node1# ip link set eth1 down
       node2# sleep 30; pcs stonith history; pcs resource status
   - ko: |
+      네트워크 시험에서는 토큰 타임아웃, 다수 쪽의 node1 펜싱, node2에서의 web 시작이 이 순서로 일어나야 합니다. 펜싱 이력 없이 web이 시작되었다면 펜싱이 꺼져 있는 것이고, web이 아예 시작되지 않는다면 펜싱이 실패하고 있는 것입니다.
+
+      마지막 시험에서는 모든 노드를 재부팅하고 아무것도 건드리지 않습니다. 주소, 방화벽 규칙, 스토리지 세션, 클러스터가 모두 저절로 돌아와야 합니다. 런타임에만 적용한 설정은 이 시험에서 모두 드러납니다.
+    en: |
+      For the network test, expect this sequence: the token times out, the majority fences node1, and only then does web start on node2. If web starts without a fencing event in the history, fencing is off. If it doesn't start at all, fencing is failing.
+
+      For the last test, reboot all nodes and touch nothing. The addresses, the firewall rules, the storage sessions and the cluster must come back by themselves. This test finds every setting that you made only at runtime.
+  - ko: |
       정상 종료로는 가혹한 시험을 대신할 수 없습니다. 정상 종료하는 노드는 리소스를 넘겨주고 떠나 펜싱되지 않으므로 펜싱은 시험되지 않습니다.
 
       시험이 끝날 때마다 노드를 복귀시키고 실패 기록을 정리한 뒤 `pcs status`가 정상인지 확인하고 다음으로 넘어갑니다. 큰 변경이 있을 때마다 시험을 반복합니다.

@@ -56,13 +56,25 @@ text:
         en: Of the two nodes that fit, node2 has the higher score.
   - ko: |
       자리가 있는 노드가 없으면 리소스는 아무 실패 기록 없이 정지한 채로 남습니다. 중요한 리소스에는 `priority`를 높게 주어 먼저 배치되게 합니다.
+    en: |
+      If no node has room, the resource stays stopped, without any failure being reported. Give important resources a higher `priority`, so that they are placed first.
+  - ko: |
+      ### 평상시가 아니라 페일오버를 기준으로 계획하기
 
+      CPU가 8개씩인 노드 세 대에서 CPU 6개가 필요한 데이터베이스 세 개를 실행한다고 합시다. 노드마다 하나씩 들어가므로 문제가 없어 보입니다. 그러나 노드 하나가 죽으면 나머지에는 CPU가 2개씩만 남아 있어 그 데이터베이스가 갈 곳이 없습니다. 용량의 75%만 쓰는데도 장애를 전혀 견디지 못하는 것입니다.
+
+      설계를 검토할 때는 가장 큰 노드를 뺀 상태에서 모든 리소스를 다시 배치해 봅니다. 그룹은 나눌 수 없으므로 통째로 들어가야 합니다. 다 들어가지 않는다면 어느 서비스를 포기할지 `priority`로 정해 둡니다.
+    en: |
+      ### Plan for the failover, not for the normal day
+
+      Suppose that three nodes have eight CPUs each, and run three databases that need six each. Everything fits, one database per node. But when a node fails, the others have only two CPUs left, and its database has nowhere to go. The cluster is 75% full and tolerates no failure at all.
+
+      To check a design, remove the largest node on paper and place everything again. A group must fit as a whole, because its members can't be separated. If not everything fits, decide with `priority` which service may stay down.
+  - ko: |
       ### 클러스터 살펴보기
 
       `pcs cluster status`는 노드와 pcsd의 상태를 요약하고, `pcs cluster config`는 Corosync 설정을 보여 줍니다. 둘 다 어느 노드에서나 실행할 수 있습니다.
     en: |
-      If no node has room, the resource stays stopped, without any failure being reported. Give important resources a higher `priority`, so that they are placed first.
-
       ### Review the cluster
 
       `pcs cluster status` gives a short summary of the nodes and their pcsd, and `pcs cluster config` shows the Corosync settings. Both work on any node.

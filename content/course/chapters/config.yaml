@@ -55,6 +55,18 @@ text:
   - type: |
       node1# pcs cluster cib-push plan.xml --config
   - ko: |
+      `--config`는 설정만 반영하고 클러스터의 현재 상태는 건드리지 않습니다. 작업하는 동안 다른 사람도 클러스터를 바꿀 수 있다면, 저장한 파일의 원본 사본을 남겨 두었다가 `diff-against=사본`으로 반영합니다. 그러면 내가 바꾼 부분만 적용됩니다.
+
+      ### 어느 사본을 쓸까
+
+      방금 한 실수라면 `pcs config checkpoint diff`로 최근 체크포인트를 비교해 마지막 정상 버전을 복원합니다. 계획된 변경에는 파일을 씁니다. 노드를 모두 잃었다면 다시 설치한 뒤 백업을 복원합니다. 어느 경우든 복원도 설정 변경이므로 클러스터는 그 내용에 맞추어 즉시 리소스를 시작하고 정지하고 옮깁니다.
+    en: |
+      `--config` pushes only the configuration, and leaves the cluster's current status alone. If others may change the cluster while you work, keep an untouched copy of the saved file and push with `diff-against=COPY` instead. Only your own changes are applied then.
+
+      ### Which copy should you use?
+
+      For a mistake that you made a minute ago, compare the last checkpoints with `pcs config checkpoint diff`, and restore the last good one. For a planned change, use a file. After losing all nodes, reinstall them and restore a backup. In every case, restoring is a configuration change like any other: the cluster immediately starts, stops and moves resources to match it.
+  - ko: |
       ### 전체 백업
 
       `pcs config backup`은 corosync.conf와 비밀 키까지 담은 압축 파일을 만듭니다. 클러스터 밖의 안전한 곳에 보관하십시오. 복원은 클러스터를 정지한 상태에서만 할 수 있습니다.

@@ -75,6 +75,14 @@ text:
       Delete a constraint by its id. When you add a resource that will need constraints, create it with `--disabled`, add them, and then enable it. Otherwise it may briefly start in the wrong place.
   - type: |
       node1# pcs constraint delete location-vip-node2-500
+  - ko: |
+      ### 그룹과 제약 조건 중 무엇을 쓸까
+
+      대부분의 서비스처럼 리소스가 한 노드에서 일렬로 이어진다면 그룹을 씁니다. 읽기 쉽고 절반만 설정되는 일도 없습니다. 모양이 다를 때는 제약 조건을 따로 겁니다. 파일 시스템은 공유하되 서로의 장애에는 영향받지 않아야 하는 두 서비스, 클론에 대한 의존, 서로 다른 노드에 있는 리소스 사이의 순서가 그런 예입니다.
+    en: |
+      ### Group or constraints?
+
+      Use a group when resources form one chain on one node, as most services do. It is easier to read, and can't be half configured. Use separate constraints when the shape is different: two services that share one file system but not each other's fate, a dependency on a clone, or an order between resources on different nodes.
 mistakes:
   ko: |
     - **코로케이션 없이 순서만 겁니다.** 순서대로 시작하기는 하지만 서로 다른 노드에서 시작합니다.

@@ -56,6 +56,10 @@ text:
       node1# pcs resource create pg pgsql pgdata=/srv/pgsql --group shop --wait
       node1# pcs resource create app systemd:tomcat clone --wait
   - ko: |
+      `systemd:` 리소스는 서버가 쿼리에 응답하지 않아도 유닛만 활성 상태이면 정상으로 봅니다. OCF 에이전트인 mysql과 pgsql은 모니터 작업에서 시험 쿼리를 실행할 수 있어 더 많은 장애를 감지합니다. 어느 쪽을 쓰든 페일오버하면 진행 중인 트랜잭션은 롤백되고 연결은 모두 끊기므로 애플리케이션이 다시 접속해 재시도해야 합니다.
+    en: |
+      A `systemd:` resource is healthy as long as its unit is active, even if the server no longer answers queries. The OCF agents mysql and pgsql can run a test query as part of their monitor operation, so they detect more. Whichever you use, a failover rolls back open transactions and closes all connections. Applications must reconnect and retry.
+  - ko: |
       끝으로 데이터가 서비스를 따라가는지 확인합니다.
     en: |
       Finally, prove that the data follows the service.

@@ -61,6 +61,10 @@ text:
       node1# umount /mnt; drbdadm secondary r0
       node2# drbdadm primary r0; mount /dev/drbd0 /mnt; cat /mnt/note
   - ko: |
+      상대와 연결이 끊긴 동안 Primary는 계속 동작하면서 바뀐 블록을 기억해 두었다가 다시 연결되면 그 블록만 복사합니다. 이 재동기화가 끝날 때까지 상대의 디스크는 `Inconsistent` 상태이며 쓸 수 있는 사본은 하나뿐입니다.
+    en: |
+      While the peer is unreachable, the Primary keeps working and remembers which blocks have changed. After they reconnect, only those blocks are copied. Until that resynchronization finishes, the peer's disk is `Inconsistent`, and you have only one usable copy.
+  - ko: |
       ### Pacemaker와 함께 쓰기
 
       Pacemaker는 바로 이 절차를 자동화합니다. `ocf:linbit:drbd` 에이전트를 승격 가능 클론으로 실행하면 Promoted가 곧 Primary입니다. Filesystem 리소스는 승격된 인스턴스와 코로케이션으로 묶고 승격 다음에 시작하도록 순서를 겁니다.

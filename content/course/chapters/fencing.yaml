@@ -64,6 +64,18 @@ text:
   - type: |
       host# virsh reset node2
       node4# sleep 60; pcs status; sg_persist -n -k /dev/sdb
+  - ko: |
+      ### 스토리지 펜싱과 전원 펜싱 중 무엇을 쓸까
+
+      스토리지 펜싱은 지정한 디스크만 보호합니다. 펜싱된 노드도 네트워크에서는 계속 응답할 수 있으므로 공유하는 상태가 그 디스크뿐인 서비스에 알맞습니다. 스토리지가 영구 예약을 지원해야 한다는 조건도 있습니다. 대신 별도의 하드웨어나 암호가 필요 없고, 노드의 전원이 완전히 나가 BMC까지 꺼진 경우에도 동작합니다.
+
+      전원 펜싱은 노드가 하던 일을 모두 멈추고, 재부팅으로 문제가 해결되는 경우도 많습니다. 고를 수 있다면 전원 펜싱을 권합니다.
+    en: |
+      ### Storage fencing or power fencing?
+
+      Storage fencing protects only the listed disks. A fenced node can still answer on the network, so it suits services whose only shared state is on those disks. It also requires storage that supports persistent reservations. In return, it needs no extra hardware or passwords, and it works even when a node has lost all power, which would take its BMC down too.
+
+      Power fencing stops everything that the node does, and the reboot often repairs it. Prefer it when you have the choice.
 mistakes:
   ko: |
     - **`provides=unfencing`을 빠뜨립니다.** 리소스가 시작되기 전에 키가 등록되도록 명시하십시오.

@@ -68,6 +68,10 @@ text:
         ko: 웹 서버는 마지막에 시작하고 가장 먼저 정지합니다.
         en: The web server starts last and stops first.
   - ko: |
+      증상을 보면 대개 어느 층의 문제인지 알 수 있습니다. 접속 자체가 안 되면 가상 IP, Apache, 방화벽을 봅니다. 페이지 대신 PHP 소스나 503 오류가 나오면 그 노드에 PHP가 없거나 php-fpm이 실행 중이 아닙니다. "Error establishing a database connection"은 MariaDB나 `wp-config.php`의 값이 문제입니다. 페일오버 뒤에 설치 화면이 다시 나오면 데이터베이스가 공유 볼륨에 있지 않았던 것입니다.
+    en: |
+      The symptom usually points to the layer. No connection at all means the virtual IP, Apache or the firewall. PHP source code or a 503 error in place of a page means that PHP is missing or php-fpm isn't running on this node. "Error establishing a database connection" means MariaDB or the values in `wp-config.php`. The installation page after a failover means that the database wasn't on the shared volume.
+  - ko: |
       **열기 → 브라우저** 메뉴에서 `http://192.168.90.250/wp-admin/`에 admin 계정과 암호 centos로 로그인해 글을 하나 올립니다. 그런 다음 액티브 노드의 전원을 끊고 글이 남아 있는지 확인합니다.
     en: |
       Choose **Open → Browser**, log in at `http://192.168.90.250/wp-admin/` as admin with the password centos, and publish a post. Then cut the power of the active node, and check that the post is still there.

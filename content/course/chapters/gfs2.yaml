@@ -71,6 +71,18 @@ text:
       - at: ^members
         ko: 이 파일 시스템을 마운트한 노드의 ID입니다.
         en: The IDs of the nodes that have mounted it.
+  - ko: |
+      ### 노드에 장애가 나면
+
+      멤버십이 바뀌는 즉시 남은 노드는 잠금 발급을 멈춥니다. 장애 노드가 펜싱되면 남은 노드 중 하나가 그 노드의 저널을 재생해 끝나지 않은 변경을 마무리하거나 버립니다. 그런 다음 잠금이 풀리고 작업이 이어집니다. 애플리케이션은 잠시 멈추지만 옮겨야 할 리소스는 없습니다.
+
+      GFS2가 지켜 주는 것은 파일 시스템의 일관성이지 파일 내용의 일관성이 아닙니다. 여러 노드의 프로그램이 같은 파일에 쓴다면 여전히 파일 잠금으로 조율해야 합니다. 일반적인 데이터베이스를 한 데이터 디렉터리에서 두 개 실행할 수는 없습니다.
+    en: |
+      ### What happens when a node fails
+
+      The surviving nodes stop granting locks as soon as the membership changes. Once the failed node has been fenced, one of them replays its journal, which completes or discards its unfinished changes. Then its locks are released and work continues. Applications see a pause, but no resource has to move.
+
+      GFS2 keeps the file system consistent, but not the contents of your files. Programs on different nodes that write to the same file must still coordinate through file locks. An ordinary database can't be run twice on one data directory.
   - slides:
       ko: GFS2는 다른 파일 시스템 위에 얹는 계층이 아니라 독립된 파일 시스템입니다.
       en: GFS2 is a file system in its own right, not a layer on top of another one.

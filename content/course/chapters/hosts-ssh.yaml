@@ -37,6 +37,10 @@ text:
       - {from: a, to: b, text: TCP 2224}
       - {from: c, to: d, style: both, text: UDP 5405}
   - ko: |
+      어느 포트가 닫혔는지에 따라 문제가 드러나는 단계가 다릅니다. TCP 2224가 닫혀 있으면 첫 명령인 `pcs host auth`부터 분명한 오류를 냅니다. UDP 포트만 닫혀 있으면 구성은 성공하지만 각 노드가 자기만 보고 나머지를 모두 오프라인으로 표시합니다.
+    en: |
+      A closed port shows up at a different step depending on which one it is. If TCP 2224 is closed, the very first command, `pcs host auth`, fails with a clear error. If only the UDP ports are closed, the setup succeeds, but each node then sees itself alone and reports all the others as offline.
+  - ko: |
       패키지는 기본적으로 꺼져 있는 highavailability 저장소에 있습니다. `systemctl enable --now`는 서비스를 지금 시작하고 부팅할 때도 시작되게 합니다.
     en: |
       The packages are in the highavailability repository, which is disabled by default. `systemctl enable --now` starts a service and also makes it start at boot.

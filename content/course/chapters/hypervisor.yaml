@@ -45,6 +45,10 @@ text:
         ko: 지금 실행 중이고, 호스트와 함께 시작되며, 정의가 저장되어 있습니다. 세 열을 모두 확인합니다.
         en: Running now, started with the host, and saved. All three columns matter.
   - ko: |
+      네트워크는 각각 호스트 안의 가상 스위치이고, XML에 적은 192.168.90.1 같은 주소는 호스트 자신의 주소가 됩니다. 그래서 호스트에서 가상 IP에 접속해 볼 수 있습니다. 네트워크를 나누어 두면 통신을 종류별로 끊어 볼 수 있고, 클러스터 네트워크가 끊긴 동안에도 default 네트워크를 통한 펜싱은 계속 동작합니다.
+    en: |
+      Each network is a virtual switch on the host, and the host itself gets the address in the XML, such as 192.168.90.1. That is why you can test a virtual IP from the host. Separate networks let you break one kind of traffic at a time, and keep fencing over the default network working while the cluster's own network is cut.
+  - ko: |
       ### 가상 머신
 
       `virt-builder`는 운영체제가 설치되고 root 암호가 설정된 디스크 이미지를 만듭니다. `virt-install --import`는 그 이미지로 머신을 정의하고 부팅합니다. `-w`마다 네트워크 인터페이스가 하나씩 추가되며 첫 번째가 eth0, 두 번째가 eth1이 됩니다.

@@ -29,6 +29,10 @@ text:
         ko: 장치 이름은 인식된 순서로 정해져 노드마다 다를 수 있습니다. WWN은 어디서나 같은 디스크를 가리키며 `/dev/disk/by-id`에 링크가 있습니다.
         en: Letters are assigned in order of detection, and may differ between nodes. The WWN identifies the disk everywhere, and is linked under `/dev/disk/by-id`.
   - ko: |
+      어느 단계에서 실패했는지를 보면 원인을 좁힐 수 있습니다. 검색이 실패하면 주소, 타깃의 방화벽, 타깃의 실행 여부 같은 네트워크 쪽 문제입니다. 검색은 되는데 로그인이 실패하면 타깃이 이니시에이터의 이름이나 암호를 거부한 것입니다. 로그인은 되는데 디스크가 나타나지 않으면 그 이니시에이터에 연결된 LUN이 없는 것입니다.
+    en: |
+      If a step fails, its position tells you where to look. A failed discovery is a network problem: the address, the target's firewall, or a target that isn't running. A failed login after a successful discovery means that the target refused the initiator's name or password. A successful login without new disks means that no LUN is mapped to that initiator.
+  - ko: |
       ### 디스크는 하나, 커널은 여럿
 
       각 노드는 공유 디스크를 자기만의 디스크로 여기고 읽은 내용을 캐시합니다. 다른 노드가 디스크를 바꾸어도 알려 주는 장치는 없습니다.

@@ -63,6 +63,14 @@ text:
         ko: 포털입니다. 타깃이 모든 주소에서 접속을 받습니다.
         en: "The portal: the target listens on all addresses."
   - ko: |
+      위 명령의 경로는 `targetcli ls`가 보여 주는 트리를 그대로 따릅니다. `tpg1`은 타깃과 함께 만들어지는 타깃 포털 그룹으로, LUN과 ACL, 접속을 받을 주소가 그 아래에 있습니다. `targetcli`를 인자 없이 실행하면 `cd`와 `ls`로 트리를 둘러볼 수 있습니다.
+
+      fileio 백스토어는 일반 파일이어서 연습에 편리합니다. 운영 환경에서는 `backstores/block`으로 논리 볼륨이나 디스크 전체를 내보냅니다. 어느 쪽이든 이니시에이터가 사용하는 동안 스토리지 서버에서 그 백스토어를 마운트하면 안 됩니다.
+    en: |
+      The paths in these commands follow the tree that `targetcli ls` prints. `tpg1` is the target portal group, which is created with the target and holds its LUNs, ACLs and listening addresses. Run `targetcli` without arguments to explore the tree interactively with `cd` and `ls`.
+
+      A fileio backstore is an ordinary file, which is convenient for practice. In production you would export a logical volume or a whole disk, with `backstores/block`. Either way, never mount the backstore on the storage server while initiators are using it.
+  - ko: |
       ACL은 이니시에이터가 내세우는 이름만 확인합니다. 암호까지 요구하려면 CHAP을 씁니다. ACL에서 `set auth userid=… password=…`를, tpg1에서 `set attribute authentication=1`을 실행하고, 이니시에이터의 `/etc/iscsi/iscsid.conf`에도 같은 값을 적습니다.
     en: |
       An ACL checks only the name that an initiator claims. To require a password, use CHAP: run `set auth userid=… password=…` on the ACL and `set attribute authentication=1` on tpg1, and put the same values in the initiator's `/etc/iscsi/iscsid.conf`.

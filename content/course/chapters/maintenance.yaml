@@ -80,6 +80,10 @@ text:
       Before you end maintenance mode, put each service back the way the cluster left it: running, and on the same node.
   - type: |
       node1# pcs property unset maintenance-mode
+  - ko: |
+      유지보수 모드가 끝나면 모니터 작업이 재개됩니다. 정지한 채로 둔 서비스는 실패로 기록되고 재시작됩니다. 서비스를 다른 노드에서 시작했다면 먼저 `pcs resource refresh`를 실행해, 클러스터가 그 위치를 파악하고 하나를 더 시작하지 않게 해야 합니다.
+    en: |
+      When maintenance mode ends, the monitor operations resume. A service that you left stopped is then recorded as failed, and restarted. If you started one on a different node, run `pcs resource refresh` first, so that the cluster finds it there and doesn't start a second copy.
 mistakes:
   ko: |
     - **유지보수 모드를 켜 둔 채 잊습니다.** 서비스는 돌아가므로 장애가 복구되지 않을 때까지 아무도 모릅니다.

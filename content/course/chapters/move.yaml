@@ -73,6 +73,18 @@ text:
       Fix the cause first, then run `cleanup`. It erases the fail counts and failed actions, and makes the cluster check the resource again. `pcs resource refresh` rechecks resources even if they haven't failed.
   - type: |
       node1# pcs resource cleanup web
+  - ko: |
+      ### 상황별로 쓸 명령
+
+      페일오버를 시험하거나 서비스 하나의 위치를 바꿀 때는 `move`를 씁니다. 원인을 조사하는 동안 서비스를 특정 노드에서 빼 두려면 `ban`을 씁니다. 노드를 통째로 비우려면 다음 장에서 다룰 스탠바이를, 제자리에서 재시작하려면 `pcs resource restart`를 씁니다.
+
+      이동은 한 노드에서 정지한 뒤 다른 노드에서 시작하는 것이므로 어느 명령을 쓰든 서비스가 잠시 끊깁니다. 그룹의 리소스 하나를 옮기거나 금지하면 그룹 전체와, 코로케이션으로 묶인 리소스까지 영향을 받습니다.
+    en: |
+      ### Which command do you need?
+
+      To test a failover or to rebalance one service, use `move`. To keep one service off a node while you investigate, use `ban`. To take everything off a node, use standby, which the next chapter covers. To restart a service in place, use `pcs resource restart`.
+
+      All of these interrupt the service, because moving means stopping on one node and then starting on another. Moving or banning one member of a group affects the whole group, and any resources that are colocated with it.
 mistakes:
   ko: |
     - **ban을 걸어 놓고 잊습니다.** 몇 달 뒤 페일오버할 때 갈 노드가 없습니다. 수동 작업 뒤에는 `pcs constraint`를 확인하십시오.

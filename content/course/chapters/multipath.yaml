@@ -71,6 +71,14 @@ text:
       나중에 파일을 고치면 `systemctl reload multipathd`를 실행합니다. 멀티패스는 클러스터 리소스가 아니라 각 노드의 서비스입니다.
     en: |
       After a later change to the file, run `systemctl reload multipathd`. Multipath is a service of each node, not a cluster resource.
+  - ko: |
+      ### 모든 경로가 끊기면
+
+      경로 전환에는 몇 초가 걸리고 그동안 I/O는 대기하므로 리소스의 타임아웃은 그보다 길어야 합니다. 남은 경로가 없을 때의 동작은 `no_path_retry` 설정이 정합니다. `fail`은 곧바로 오류를 돌려주고 `queue`는 무한정 기다립니다. 클러스터에서 무한정 기다리는 것은 대개 좋지 않습니다. 파일 시스템을 검사할 수도 마운트를 해제할 수도 없어 정지 작업이 타임아웃되고 노드가 펜싱됩니다.
+    en: |
+      ### When every path fails
+
+      Switching paths takes a few seconds, during which I/O waits. Resource timeouts must be longer than that. If no path is left, the setting `no_path_retry` decides what happens: `fail` returns errors at once, and `queue` waits indefinitely. In a cluster, indefinite waiting is usually wrong. The file system can then be neither checked nor unmounted, so the stop times out and the node is fenced.
 mistakes:
   ko: |
     - **`/dev/sdb`를 직접 씁니다.** 동작은 하지만 이중화되지 않습니다.

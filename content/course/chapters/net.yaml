@@ -58,6 +58,10 @@ text:
         ko: 다른 노드가 접속할 고정 주소입니다.
         en: The static address that the other nodes will use.
   - ko: |
+      Corosync는 모든 노드 사이의 연결을 쓰므로 각 노드에서 다른 모든 노드로 시험해 봅니다. ping이 실패하면 `nmcli con show`로 eth1에 프로필이 활성화되어 있는지, `ip address`로 주소와 프리픽스 길이가 의도한 대로인지 확인합니다.
+    en: |
+      Test the result from each node to every other, because Corosync needs all of these connections. If a ping fails, `nmcli con show` tells you whether the profile is active on eth1, and `ip address` whether the address and its prefix length are what you intended.
+  - ko: |
       ### 시간 동기화
 
       페일오버를 분석하려면 여러 노드의 로그를 초 단위로 맞추어 보아야 하는데, 시계가 서로 다르면 불가능합니다. 인증서와 시간 조건이 있는 규칙도 시계에 의존합니다. CentOS에서는 chrony가 시간을 맞춥니다. 인터넷이 없는 망에서는 `/etc/chrony.conf`에 내부 시간 서버를 지정합니다.

@@ -29,6 +29,14 @@ text:
       - {from: d, to: e}
       - {from: e, to: f}
   - ko: |
+      파일 핸들은 클라이언트가 서버의 파일을 가리킬 때 쓰는 식별값입니다. 기본적으로 디스크의 식별 정보로 만들어지는데 이 정보는 노드에 따라 다르게 보일 수 있습니다. `fsid`를 고정하면 이 의존성이 없어지므로 내보내기마다 고유한 번호를 주고 바꾸지 않아야 합니다.
+
+      클라이언트는 서버가 응답할 때까지 재시도하는 기본 마운트 옵션 `hard`를 써야 합니다. `soft`를 쓰면 페일오버가 클라이언트의 타임아웃보다 길어질 때 애플리케이션이 I/O 오류를 받아 데이터를 잃을 수 있습니다.
+    en: |
+      A file handle is the token by which a client refers to a file on the server. By default it is derived from the disk's identity, which may look different on another node. A fixed `fsid` removes that dependency, so every export needs its own number, and must keep it.
+
+      Clients should use the default `hard` mount option, which retries until the server answers. With `soft`, an application gets an I/O error if the failover takes longer than the client's timeout, and may lose data.
+  - ko: |
       ### 구성
 
       모든 노드를 준비하고, 공유 볼륨과 그 안에 내보낼 디렉터리를 만듭니다.

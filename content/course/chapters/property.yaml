@@ -65,6 +65,14 @@ text:
         ko: 설정한 속성만 나옵니다. `stonith-enabled`가 없으므로 기본값이 적용 중입니다. 모두 보려면 `--all`을 붙입니다.
         en: Only properties that have been set are listed. `stonith-enabled` is absent, so it has its default. `--all` lists everything.
   - ko: |
+      뜻밖의 동작을 설명해 주는 속성도 몇 가지 있습니다. 시작에 한 번만 실패해도 노드가 제외되는 것은 `start-failure-is-fatal`(기본값 `true`) 때문입니다. `stonith-action`(기본값 `reboot`)을 `off`로 바꾸면 펜싱된 노드가 조사가 끝날 때까지 꺼져 있습니다. `symmetric-cluster`(기본값 `true`)는 모든 리소스가 모든 노드에서 실행될 수 있게 하며, `false`이면 제약 조건으로 명시한 노드에서만 실행됩니다.
+
+      다른 사람이 운영하던 클러스터를 넘겨받으면 속성부터 읽어 보십시오. 자동으로 생기는 줄 외에는 모두 누군가 내린 결정이거나 되돌리지 않은 흔적입니다.
+    en: |
+      A few more properties explain behavior that surprises people. `start-failure-is-fatal` (default `true`) is why a single failed start excludes a node. `stonith-action` (default `reboot`) can be set to `off`, to keep a fenced node down until someone has examined it. `symmetric-cluster` (default `true`) lets every resource run on every node; if it is `false`, a resource runs only where a constraint explicitly allows it.
+
+      When you take over a cluster from someone else, read its properties first. Every line beyond the automatic ones is a decision that someone made, or forgot to undo.
+  - ko: |
       `unset`은 속성을 기본값으로 되돌립니다. 노드 하나에 대한 설정은 노드 속성이라고 합니다. 랙 번호 같은 속성을 직접 정의해 배치 규칙에 쓸 수도 있습니다.
     en: |
       `unset` returns a property to its default. A setting for a single node is a node attribute. You can define your own, such as a rack number, and use them in placement rules.

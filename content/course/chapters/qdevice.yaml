@@ -57,6 +57,14 @@ text:
   - type: |
       node1# pcs quorum device status
       qdevice# pcs qdevice status net --full
+  - ko: |
+      ### 장치에 장애가 나면
+
+      노드만으로 과반수가 되는 동안에는 장치를 잃어도 아무것도 멈추지 않습니다. `ffsplit`이라면 장치가 없던 때와 똑같이 동작할 뿐입니다. 그래서 장애를 놓치기 쉬우므로 따로 감시해야 합니다. 모든 노드가 온라인인데 `Total votes`가 `Expected votes`보다 적으면 장치의 표가 빠진 것입니다.
+    en: |
+      ### If the device fails
+
+      Losing the device stops nothing as long as the nodes have a majority by themselves. With `ffsplit`, the cluster just behaves as it did without one. That makes the failure easy to overlook, so monitor it: `Total votes` is then lower than `Expected votes`, although all nodes are online.
 mistakes:
   ko: |
     - **장치를 노드 절반과 같은 곳에 둡니다.** 그 전산실에 장애가 나면 나머지 절반은 5표 중 2표뿐입니다. 제3의 장소에 두십시오.

@@ -42,15 +42,19 @@ text:
       ### wait_for_all
 
       시작하는 클러스터는 모든 노드가 한 번 다 모인 뒤에야 쿼럼을 얻습니다. 고립된 채 부팅한 노드들이 또 하나의 클러스터를 만드는 것을 막아 주므로 기대 표 수가 줄어들 수 있는 구성에서 중요합니다. 대신 전체를 껐다가 켤 때 노드 하나만 고장 나도 클러스터가 시작되지 않습니다.
-
-      ### 옵션 변경
-
-      이 옵션들은 corosync.conf에 있으며 pcs는 클러스터 전체가 정지해 있을 때만 바꿔 줍니다. 서비스 중단을 계획해야 합니다. 새 클러스터라면 `pcs cluster setup`의 `quorum` 뒤에 적으면 됩니다.
     en: |
       ### wait_for_all
 
       A cluster that is starting gets quorum only after all nodes have been seen together once. This keeps nodes that boot in isolation from forming a second cluster, which matters once the expected votes can shrink. The cost is that after a full shutdown, one broken node keeps the cluster from starting.
+  - ko: |
+      이 옵션들은 펜싱과도 관련이 있습니다. 쿼럼이 있는 파티션만 펜싱할 수 있으므로, 누가 계속 동작하는지뿐 아니라 누가 꺼지는지도 이 옵션이 결정합니다. 2노드 클러스터에 `auto_tie_breaker`를 켜면 node1이 죽었을 때 node2는 서비스를 넘겨받지 못합니다.
+    en: |
+      These options interact with fencing in one important way: only a quorate partition may fence. So they decide not just who keeps running, but also who gets turned off. With `auto_tie_breaker` in a two-node cluster, node2 can never take over from a failed node1.
+  - ko: |
+      ### 옵션 변경
 
+      이 옵션들은 corosync.conf에 있으며 pcs는 클러스터 전체가 정지해 있을 때만 바꿔 줍니다. 서비스 중단을 계획해야 합니다. 새 클러스터라면 `pcs cluster setup`의 `quorum` 뒤에 적으면 됩니다.
+    en: |
       ### Change the options
 
       These options are in corosync.conf, and pcs changes them only while the whole cluster is stopped. Plan for an outage. For a new cluster, add them to `pcs cluster setup` after the word `quorum`.

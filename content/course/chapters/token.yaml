@@ -64,6 +64,14 @@ text:
       Virtual machines can pause for seconds during a live migration or a snapshot, and often need a longer timeout. This command changes corosync.conf on all nodes and applies it while they run.
   - type: |
       node4# pcs cluster config update totem token=5000
+  - ko: |
+      ### 타임아웃이 너무 짧다는 신호
+
+      Corosync는 포기하기 전에 경고를 남깁니다. 타임아웃의 4분의 3이 지나면 "Token has not been received in … ms"가 기록됩니다. 장애가 없는데도 이 줄이 자주 보인다면 정상 노드가 펜싱되기 직전인 것입니다. 하이퍼바이저의 과부하나 네트워크 혼잡 같은 원인을 찾고, 해결될 때까지 타임아웃을 늘리십시오. "A processor failed, forming new configuration"은 타임아웃이 실제로 만료되었다는 뜻입니다.
+    en: |
+      ### Recognize a timeout that is too short
+
+      Corosync warns before it gives up. "Token has not been received in … ms" is logged when three quarters of the timeout have passed. If you see that line regularly while no node has failed, the cluster is close to fencing a healthy node. Look for the cause, such as an overloaded hypervisor or a congested network, and raise the timeout until it is fixed. "A processor failed, forming new configuration" means that the timeout has actually expired.
 mistakes:
   ko: |
     - **페일오버를 빠르게 하려고 타임아웃을 줄입니다.** 몇 초를 얻는 대신 노드가 바쁠 때마다 펜싱될 위험을 안게 됩니다.
