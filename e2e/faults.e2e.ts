@@ -23,7 +23,7 @@ const clickLine = (page: Page, name: string) => button(page, name).locator('.lin
 
 /** Counts the overlapping pairs among cards, vote labels, link handles, plugs and tags. */
 function overlaps(page: Page): Promise<number> {
-  return page.locator('.card, .hull-votes, .plug, .link-handle, .tag').evaluateAll((parts) => {
+  return page.locator('.card, .hull-votes, .plug, .link-handle, .rail-tag').evaluateAll((parts) => {
     const boxes = parts.map((part) => part.getBoundingClientRect());
     const meet = (a: DOMRect, b: DOMRect) =>
       a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;

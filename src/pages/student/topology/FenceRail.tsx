@@ -28,10 +28,10 @@ export function FenceRail({ row }: { row: Row }) {
       {({ machine, site }, at) => {
         const fencing = fencingOf(view, site);
         if (fencing === null) return null;
-        if (fencing === 'off') return <span className="tag is-absent">{t.off}</span>;
+        if (fencing === 'off') return <span className="rail-tag is-absent">{t.off}</span>;
         const shot = shots.find(({ to }) => to === at);
         if (!shot && shots.some(({ from }) => from === at))
-          return <span className="tag is-origin">{machine.name}</span>;
+          return <span className="rail-tag is-origin">{machine.name}</span>;
         // The arrow only passes this node.
         if (!machine.fence && lines.some(({ from, to }) => from < at && at < to)) return null;
         const paths = fencing[machine.name] ?? [];
@@ -40,7 +40,7 @@ export function FenceRail({ row }: { row: Row }) {
         return (
           <span
             className={classes(
-              'tag',
+              'rail-tag',
               paths.length === 0 ? 'is-missing' : !isCertain && 'is-absent',
               machine.fence && 'is-bad',
               shot && arrowFrom(shot.from, at),

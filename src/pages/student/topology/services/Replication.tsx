@@ -37,12 +37,12 @@ export default function Replication({ row }: { row: Row }) {
       <Rail key={volume} row={row} className={`is-drbd tone-${tone}`} caption={caption} lines={lines}>
         {({ machine: { name } }, at) => {
           const copy = copyOn(name);
-          if (!copy) return hosts.includes(at) && <span className="tag is-absent">{t.drbd.down}</span>;
+          if (!copy) return hosts.includes(at) && <span className="rail-tag is-absent">{t.drbd.down}</span>;
           const receives = source !== null && copy.peers.includes(source) && columnOf(source) >= 0;
           return (
             <span
               className={classes(
-                'tag replica',
+                'rail-tag replica',
                 `is-${copy.role.toLowerCase()}`,
                 receives && arrowFrom(columnOf(source), at),
               )}

@@ -40,7 +40,7 @@ export default function Servers({
             <Rail row={row}>
               {({ machine: { qdevice } }) =>
                 qdevice && (
-                  <span className={`tag ${VOTE[qdevice.state][0]}`} title={qdevice.algorithm}>
+                  <span className={`rail-tag ${VOTE[qdevice.state][0]}`} title={qdevice.algorithm}>
                     <Glyph name={VOTE[qdevice.state][1]} />
                     <span>{t.qdevice[qdevice.state]}</span>
                   </span>
@@ -54,7 +54,7 @@ export default function Servers({
                 const isUp = server.leases && ['up', 'poor'].includes(linkBetween(view, machine, server).state);
                 return (
                   machine.leases && (
-                    <span className={isUp ? 'tag' : 'tag is-bad'}>
+                    <span className={isUp ? 'rail-tag' : 'rail-tag is-bad'}>
                       <Glyph name={isUp ? 'link' : 'cross'} />
                       <span>{t.booth}</span>
                     </span>
