@@ -8,6 +8,7 @@ function concealMachine({ fence, ...machine }: MachineView, cables: boolean, rea
   return {
     ...machine,
     ...(cables && { nics: machine.nics.map((nic) => ({ ...nic, plugged: true })) }),
+    ...(reasons && machine.roles && { serving: machine.roles }),
     ...(fence && { fence: reasons ? ({ ...withoutResource, reason: null } as typeof fence) : fence }),
   };
 }
@@ -25,7 +26,7 @@ export function concealed(world: World, view: PublicView): PublicView {
     ),
     ...(network && { faults: [], blocks: [] }),
     ...(faults && { repairs: [] }),
-    ...(causes && { sites: view.sites.map((site) => ({ ...site, fencing: null })) }),
+    ...(causes && { clients: [], sites: view.sites.map((site) => ({ ...site, fencing: null })) }),
     ...(isLocked(world, 'why') && { hold: null }),
   };
 }

@@ -47,22 +47,18 @@ export function describePlacement(explanation: ResourceExplanation, t: WhyMessag
   const clause = isRecovering ? null : reasonClause(explanation, outcome.why, t);
   const where = locationText(explanation, t);
   const more = otherExclusions(explanation, outcome.why, t);
-  const sentence = [
-    failureSentence(explanation, t),
-    clause === null ? t.plain(where) : t.because(where, clause),
-    ...upheavals(outcome, t),
-    more,
-  ]
+  // Nothing happens to the resource before its nodes are fenced, so that comes first.
+  const fenced = outcome.fencings.map(({ by, node, resource }) => t.fenced[by](shortNode(node), resource ?? ''));
+  const placement = clause === null ? t.plain(where) : t.because(where, clause);
+  const sentence = [failureSentence(explanation, t), ...fenced, placement, restartSentence(outcome, t), more]
     .filter(Boolean)
     .join(' ');
   return { sentence, remedy: remedyOf(explanation, outcome.why, t) };
 }
 
-/** Explains a restart, and the fencing of the resource's nodes. */
-function upheavals({ restart, fencings }: Outcome, t: WhyMessages): string[] {
-  const fenced = fencings.map(({ by, node, resource }) => t.fenced[by](shortNode(node), resource ?? ''));
-  if (!restart) return fenced;
-  return [...fenced, restart.by === 'definition' ? t.redefined : t.restartsAfter(restart.other, restart.task)];
+function restartSentence({ restart }: Outcome, t: WhyMessages): string {
+  if (!restart) return '';
+  return restart.by === 'definition' ? t.redefined : t.restartsAfter(restart.other, restart.task);
 }
 
 /** For a resource that is failed or down after a failure: what its agent said. That is what the reader must fix. */

@@ -18,7 +18,7 @@ import { timelineMessages } from './messages';
 import { PHASES_HEIGHT, Phases } from './Phases';
 import { pendingSeek, seekTo } from './seek';
 
-const LANE_HEIGHT = { min: 24, max: 72 } as const;
+const LANE_HEIGHT = { min: 23, max: 72 } as const;
 const AXIS_HEIGHT = 17;
 const HEADING_HEIGHT = 18;
 const LABEL_WIDTH_MAX = 120;
@@ -47,7 +47,9 @@ export function Lanes({ branches, range, incident, room, setRange, selected, sel
   const language = useSettings((settings) => settings.language);
   const machines = useSession((session) => session.view.machines);
   const past = useSession((session) => session.view.past);
-  const { epoch, now } = useSession((session) => session.view.clock);
+  const epoch = useSession((session) => session.view.clock.epoch);
+  // Rounded, so that the lanes aren't drawn again on every tick of the clock.
+  const now = useSession((session) => Math.ceil(session.view.clock.now / 250) * 250);
   const [box, { width }] = useSize<HTMLDivElement>();
   const { history, start } = branches.present;
   const guests = useMemo(() => machinesInUse(machines, history, start), [machines, history, start]);

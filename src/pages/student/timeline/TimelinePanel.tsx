@@ -11,7 +11,7 @@ import { useSize } from '../../shared/ui/use-size';
 import { type Range, zoomRange } from './axis';
 import { Causes } from './Causes';
 import { entryText, toneOf } from './entry-text';
-import { incidentsOf, rangeOf } from './incident';
+import { incidentsOf, isSuperseded, rangeOf } from './incident';
 import { Lanes } from './Lanes';
 import { timelineMessages } from './messages';
 import { seekTo } from './seek';
@@ -43,8 +43,11 @@ export function TimelinePanel() {
   /** The user's choice of range, null for all. It holds until the next incident begins. */
   const [chosen, choose] = useState<{ range: Range | null; during: number | undefined } | null>(null);
   const latest = incidents.at(-1);
-  const isFollowing = chosen === null || chosen.during !== latest?.from;
-  const range = isFollowing ? (latest ? rangeOf(latest) : null) : chosen.range;
+  const usual = useMemo(
+    () => (latest && present && !isSuperseded(latest, present.history) ? rangeOf(latest) : null),
+    [latest, present],
+  );
+  const range = chosen !== null && chosen.during === latest?.from ? chosen.range : usual;
   const setRange = (next: Range | null) => choose({ range: next, during: latest?.from });
   const incident = range ? incidents.findLast(({ from, to }) => from < range.to && to > range.from) : undefined;
   const [selected, setSelected] = useState<Selected | null>(null);
@@ -83,9 +86,9 @@ export function TimelinePanel() {
               <button
                 type="button"
                 className="bar-button"
-                onClick={() => (isFollowing ? setRange(null) : choose(null))}
+                onClick={() => (range ? setRange(null) : usual ? choose(null) : setRange(rangeOf(latest)))}
               >
-                {isFollowing ? t.showAll : t.showIncident}
+                {range ? t.showAll : t.showIncident}
               </button>
             )}
             <button

@@ -56,6 +56,8 @@ function variantOf({ kind, facts }: HistoryEntry): unknown {
       if (facts.downMs !== undefined) return 'flap';
       if (facts.lossPercent !== undefined) return 'loss';
       return facts.verdict === 'delay' && 'delay';
+    case 'membership.formed':
+      return `${facts.left ?? ''}` !== '' && 'left';
     case 'fault.turned':
       return facts.cut === true && 'cut';
     case 'link.up':

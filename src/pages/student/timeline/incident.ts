@@ -39,6 +39,19 @@ const baseName = (resource: unknown) => String(resource).replace(/:\d+$/, '');
 const isSymptom = (entry: HistoryEntry) =>
   isFencing(entry) || /^(token\.lost|resource\.failed|ticket\.expired)$/.test(entry.kind);
 
+/** For each configuration change that a typed command made, when that command was typed. Agents change it too. */
+function typedChanges(history: readonly HistoryEntry[]): Map<HistoryEntry, Millis> {
+  const typedAt = new Map<number | null, Millis>();
+  const changes = new Map<HistoryEntry, Millis>();
+  for (const entry of history) {
+    const time = entry.kind === 'command.typed' ? entry.time : typedAt.get(entry.cause);
+    if (time === undefined) continue;
+    typedAt.set(entry.id, time);
+    if (entry.kind === 'pacemaker.configured') changes.set(entry, time);
+  }
+  return changes;
+}
+
 /** Follows one incident through the history, from its first symptom on. */
 class IncidentBuilder {
   readonly fault: HistoryEntry | null;
@@ -72,6 +85,10 @@ class IncidentBuilder {
     this.add(symptom);
   }
 
+  get isWaiting(): boolean {
+    return this.#awaited !== null;
+  }
+
   get #end(): Millis {
     return this.#phases.at(-1)?.to ?? this.from;
   }
@@ -91,11 +108,10 @@ class IncidentBuilder {
     if (this.#awaited !== null) return entry.time - this.#active <= DETECTION_MS;
     // What follows a node's return is a failback.
     if (entry.kind === 'membership.formed' && !hasLeft(entry) && `${entry.facts.members}`.includes(',')) return false;
-    if (entry.kind === 'pacemaker.configured' && /pcs|crm_resource|cibadmin/.test(`${entry.facts.client}`))
-      return false;
     // In a fence race the winner's power may be cut too, a moment after its own fencing has succeeded.
     const idle = entry.time - this.#active;
-    if (isFault(entry) && idle > SAME_MOMENT_MS) return false;
+    const isFailedStop = entry.kind === 'resource.failed' && entry.facts.operation === 'stop';
+    if ((isFault(entry) || isFailedStop) && idle > SAME_MOMENT_MS) return false;
     return idle <= (this.#planned.size > 0 && !isSymptom(entry) ? DETECTION_MS : FOLLOWS_MS);
   }
 
@@ -138,11 +154,14 @@ class IncidentBuilder {
 export function incidentsOf(history: readonly HistoryEntry[], end: Millis): Incident[] {
   const incidents: Incident[] = [];
   const members = new Set<string | null>();
+  const changes = typedChanges(history);
   let faults: HistoryEntry[] = [];
   let current: IncidentBuilder | null = null;
   for (const entry of history) {
     if (entry.kind === 'membership.formed') members.add(entry.machine);
-    if (current?.accepts(entry)) {
+    // What follows the administrator's next change is no recovery, unless the cluster is still waiting for something.
+    const isIntervention: boolean = current?.isWaiting === false && (changes.get(entry) ?? 0) > current.from;
+    if (current?.accepts(entry) && !isIntervention) {
       current.add(entry);
       continue;
     }
@@ -159,6 +178,10 @@ export function incidentsOf(history: readonly HistoryEntry[], end: Millis): Inci
   else if (fault && end - fault.time <= FOLLOWS_MS) incidents.push({ fault, from: fault.time, to: end, phases: [] });
   return incidents;
 }
+
+/** Whether the administrator has changed the configuration since, and so has moved on to something else. */
+export const isSuperseded = ({ to }: Incident, history: readonly HistoryEntry[]): boolean =>
+  [...typedChanges(history).values()].some((time) => time > to);
 
 const SPAN_MIN = 4_000;
 

@@ -24,10 +24,12 @@ interface CardRowProps {
 export function CardRow({ row, room, hasTitles, drawn }: CardRowProps) {
   const { view } = useDrawing();
   const links = linksIn(view, row);
-  const withoutLinkTo = ({ name }: MachineView) =>
-    drawn.filter(
-      (other) => !links.some(({ from, to }) => [from, to].includes(name) && [from, to].includes(other.name)),
-    );
+  // Neither an arc nor the outlines of two partitions tell whether the machine can reach these.
+  const withoutLinkTo = ({ name, site, cluster }: MachineView) =>
+    drawn.filter((other) => {
+      const isApart = site !== undefined && site === other.site && !cluster?.members.includes(other.name);
+      return !isApart && !links.some(({ from, to }) => [from, to].includes(name) && [from, to].includes(other.name));
+    });
   return (
     <>
       <div className={classes('card-row', row.sites.some(({ site }) => site !== '') && 'has-cluster')}>

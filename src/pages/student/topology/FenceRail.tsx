@@ -10,12 +10,12 @@ export const fencingOf = (view: PublicView, site: string) =>
   view.sites.find((each) => each.site === site)?.fencing ?? null;
 
 /** Below each node, the devices that can fence it. An arrow leads from a node to the one that it has fenced. */
-export function FenceRail({ row }: { row: Row }) {
+export function FenceRail({ row, isLast }: { row: Row; isLast: boolean }) {
   const t = useMessages(topologyMessages).fence;
   const { view } = useDrawing();
   const settings = row.sites.map(({ site }) => fencingOf(view, site)).filter((each) => each !== null);
   if (settings.length === 0) return null;
-  if (settings.every((each) => each === 'off')) return <p className="rail-caption is-alone">{t.disabled}</p>;
+  if (settings.every((each) => each === 'off')) return isLast && <p className="rail-caption is-alone">{t.disabled}</p>;
   const shots = row.columns.flatMap(({ machine: { fence } }, to) => {
     const from = row.columns.findIndex(({ machine }) => machine.name === fence?.by);
     return from < 0 || from === to ? [] : [{ from, to }];

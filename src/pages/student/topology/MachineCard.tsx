@@ -15,6 +15,7 @@ import { ResourceChip } from './ResourceChip';
 const NAMES_MAX = 3;
 /** From this column width on, the address fits beside the state. */
 const WIDE = 180;
+const FENCE_NOTE_HEIGHT = 62;
 
 /** The machine's own address on a network other than the management one, if it has such a network. */
 function addressOf({ nics }: MachineView): string {
@@ -44,7 +45,11 @@ export function MachineCard({ column, room, cutOff }: CardProps) {
   const { machine, remote, partition, site } = column;
   const { name, cluster, fence } = machine;
   const state = stateOf(column);
-  const { chips, hidden } = chipsOn(view, name, { column: width, room, selected: selectedResource });
+  const { chips, hidden } = chipsOn(view, name, {
+    column: width,
+    room: room - (fence ? FENCE_NOTE_HEIGHT : 0),
+    selected: selectedResource,
+  });
   const departed = Object.values(view.resources).filter(({ movedFrom }) => movedFrom === name);
   const stateText = state === 'running' && site !== '' ? t.picture.offline : core.state[state];
   const isDc = cluster !== null && cluster.dc === cluster.nodeName;

@@ -9,6 +9,7 @@ import { ResourceMark } from './ResourceMark';
 
 /** The most marks that a collapsed group shows for its members. */
 const MARKS_MAX = 6;
+const WRAP_FROM = 10;
 
 /** A resource on a card or in the tray. A group holds the chips of its members. */
 export function ResourceChip({ chip, isMember = false }: { chip: Chip; isMember?: boolean }) {
@@ -17,7 +18,7 @@ export function ResourceChip({ chip, isMember = false }: { chip: Chip; isMember?
   const { resource, state, machine, managed, members, isCollapsed } = chip;
   const { id, address, lacksTicket } = resource;
   const isTwice = machine !== null && isActiveTwice(view, resource);
-  const isPlain = state === 'started' || state === 'stopped' || (state === 'unpromoted' && machine === null);
+  const isPlain = state === 'started' || state === 'stopped' || (state === 'lost' && isMember);
   const note = [
     !isPlain && t.state[state],
     isTwice && !isMember && t.twice,
@@ -49,7 +50,8 @@ export function ResourceChip({ chip, isMember = false }: { chip: Chip; isMember?
       >
         <span className="chip-name">
           {resource.isFenceDevice && state === 'started' ? <Glyph name="bolt" /> : <ResourceMark state={state} />}
-          <span>{chip.label}</span>
+          {/* Zero-width spaces let a long name wrap at its separators. */}
+          <span>{chip.label.length > WRAP_FROM ? chip.label.replace(/[._]/g, '$&\u200b') : chip.label}</span>
         </span>
         {isCollapsed && (
           <span className="chip-marks">

@@ -54,12 +54,15 @@ function fixedHeight(view: PublicView, { rows, servers, unused }: Arrangement, h
   const perRow = rows.map(({ columns, sites }) => {
     const links = 12 * Math.min(3, Math.max(...sites.map(({ from, to }) => to - from))) + 11;
     const fencing = sites.some(({ site }) => fencingOf(view, site) !== null) ? 38 : 0;
-    const shared = (hasDrbd(view) ? 52 : 0) + Math.min(4, view.disks.length) * 22 + servers.length * 22;
-    return 76 + (hasTitles ? 24 : 0) + (columns.length > 1 ? links : 0) + fencing + shared;
+    const shared =
+      (hasDrbd(view) ? 52 : 0) +
+      Math.min(4, view.disks.length) * 22 +
+      servers.filter(({ roles }) => !roles?.includes('target')).length * 22;
+    return 72 + (hasTitles ? 24 : 0) + (columns.length > 1 ? links : 0) + fencing + shared;
   });
   const clients = shownClients(view.clients).length;
   const footer = servers.length * 30 + (unused.length > 0 ? 28 : 0) + (hasTitles ? 30 : 0);
-  return perRow.reduce((sum, each) => sum + each, clients * 42 + (clients > 0 ? 12 : 0) + footer);
+  return perRow.reduce((sum, each) => sum + each, clients * 39 + (clients > 0 ? 12 : 0) + footer);
 }
 
 /** Draws a cluster from a view. It needs no engine: `sceneViewOf` makes a view of any world. */
@@ -104,7 +107,7 @@ export function Topology(props: TopologyProps) {
                 <div className="drawing-row" key={row.columns[0]?.machine.name}>
                   <CardRow row={row} room={room} hasTitles={hasTitles} drawn={drawn} />
                   <Suspense>{hasDrbd(view) && <Replication row={row} />}</Suspense>
-                  <FenceRail row={row} />
+                  <FenceRail row={row} isLast={row === rows.at(-1)} />
                   {hasNetworks && <NetworkRails row={row} />}
                   <Suspense>
                     {(servers.length > 0 || view.disks.length > 0) && (

@@ -1,5 +1,4 @@
 import type { IdleState, PlaceState, PublicView, ResourceView } from '../../../engine/views/view';
-import { NARROW } from './drawing';
 
 export type ChipState = PlaceState | IdleState;
 
@@ -19,7 +18,7 @@ export interface Chip {
 }
 
 /** Heights in CSS px, as resources.css has them. They only decide what is collapsed, so they needn't be exact. */
-const HEIGHT = { chip: 24, line: 13, group: 3 } as const;
+const HEIGHT = { chip: 23, line: 13, group: 2 } as const;
 /** What a column's width loses to margins, borders and the state mark. */
 const INSET = 42;
 
@@ -34,7 +33,9 @@ export function textWidth(text: string, size = 11.5): number {
 /** On a card the cluster is evident, and in a group so is a prefix that the member shares with it. */
 function labelOf({ id, parent }: ResourceView, column: number): string {
   const name = id.replace(/@.*/, '');
-  if (parent === null || textWidth(name) <= column - INSET) return name;
+  if (textWidth(name) <= column - INSET) return name;
+  // pcs names booth's group booth-booth-group.
+  if (parent === null) return name.replace(/^booth-.+-group$/, 'booth…');
   const prefix = [...name.matchAll(/[-_]/g)].findLast(({ index }) => parent.startsWith(name.slice(0, index + 1)));
   return prefix ? `…${name.slice(prefix.index + 1)}` : name;
 }
@@ -60,9 +61,7 @@ function heightOf({ label, resource, members, isCollapsed }: Chip, column: numbe
   const room = column - INSET;
   const hasAddressLine =
     !resource.isFenceDevice && resource.address !== null && textWidth(label) + 5.3 * resource.address.length + 6 > room;
-  const own =
-    HEIGHT.chip +
-    HEIGHT.line * (Number(textWidth(label) > room) + Number(hasAddressLine) + Number(isCollapsed && column < NARROW));
+  const own = HEIGHT.chip + HEIGHT.line * (Number(textWidth(label) > room) + Number(hasAddressLine));
   if (members.length === 0 || isCollapsed) return own;
   return own + HEIGHT.group + totalHeight(members, column - 6);
 }

@@ -46,8 +46,12 @@ export function headlineOf(view: PublicView, { headline: t, resource: counts }: 
   );
   if (broken) return { tone: 'bad', title: t.failed(broken.id), detail: count };
 
-  const online = nodes.filter(({ cluster, state }) => cluster?.quorate && state !== 'joining').length;
-  const summary = [t.online(online, nodes.length), count].filter(Boolean).join(' · ');
+  const remotes = view.sites.flatMap((site) => site.remotes);
+  const all = nodes.length + remotes.length;
+  const online =
+    nodes.filter(({ cluster, state }) => cluster?.quorate && state !== 'joining').length +
+    remotes.filter(({ state }) => state !== 'offline' && state !== 'unclean').length;
+  const summary = [t.online(online, all), count].filter(Boolean).join(' · ');
   const moved = resources.find(({ movedFrom }) => movedFrom);
   const fenced = machines.find(({ fence }) => fence);
   const story = [
@@ -56,7 +60,15 @@ export function headlineOf(view: PublicView, { headline: t, resource: counts }: 
     !fenced && !moved && partitionCount(partitions) > 0 && t.partitioned,
   ].filter(Boolean);
   if (story.length > 0) return { tone: 'warn', title: story.join(' · '), detail: summary };
-  const isWell = online === nodes.length && running === total && failed === 0;
+  const isWell = online === all && running === total && failed === 0;
+  const unanswered = view.clients.find(({ servedBy }) => servedBy === null);
+  const stale = machines.flatMap(({ drbd = [] }) => drbd).find(({ peers, sync }) => sync || peers.length === 0);
+  // What the cluster's own status doesn't show.
+  const flaw =
+    (unanswered && t.unanswered(unanswered.address)) ??
+    (stale && t.notInSync(stale.name)) ??
+    (machines.some(({ qdevice }) => qdevice?.state === 'disconnected') ? t.noQdevice : undefined);
+  if (isWell && flaw) return { tone: 'warn', title: flaw, detail: summary };
   const [holder] = view.sites.flatMap(({ site, tickets }) =>
     tickets.flatMap(({ name, isGranted }) => (isGranted ? t.holder(siteName(site), name) : [])),
   );

@@ -11,7 +11,8 @@ export function useScrollToSelection(
   useEffect(() => {
     const element = box.current;
     const selected = selection === null || height === 0 ? null : element?.querySelector('.is-selected');
-    if (!element || !selected) return;
+    // The tray is always in sight.
+    if (!element || !selected || selected.closest('.tray')) return;
     const { top, bottom } = element.getBoundingClientRect();
     const head = (selected.firstElementChild ?? selected).getBoundingClientRect();
     if (head.bottom + 4 * GAP <= bottom) return;

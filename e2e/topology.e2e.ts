@@ -1,0 +1,61 @@
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test } from '@playwright/test';
+import { Student } from './student';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+test('in a failover the machines stay, the resource slides, and the fencing and its phases are told', async ({
+  page,
+}) => {
+  const student = new Student(page);
+  await student.open('en', { address: '/#cluster=trio' });
+  const web = page.locator('.chip[data-resource=web]');
+  await expect(web).toHaveAttribute('data-machine', 'node1');
+  await expect(page.locator('.client')).toContainText('node1 answers');
+  const corners = () =>
+    page
+      .locator('.card')
+      .evaluateAll((cards) =>
+        cards.map((card) => [
+          card.getAttribute('data-machine'),
+          card.getBoundingClientRect().x,
+          card.getBoundingClientRect().y,
+        ]),
+      );
+  const before = await corners();
+  await page.evaluate(() => {
+    const { animate } = Element.prototype;
+    Element.prototype.animate = function (this: Element, ...parameters) {
+      document.body.dataset.slid = `${document.body.dataset.slid ?? ''} ${this.getAttribute('data-slide')}`;
+      return animate.apply(this, parameters);
+    };
+  });
+
+  for (const peer of ['node2', 'node3'])
+    await page.getByRole('button', { name: `Cut the link node1 – ${peer}` }).press('Enter');
+  await student.focusTerminal('node2');
+  await student.type('sleep 40', 'node2');
+  await expect(web).toHaveAttribute('data-machine', /node[23]/);
+  expect(await corners()).toEqual(before);
+  await expect(page.locator('body')).toHaveAttribute('data-slid', /\bweb\b/);
+  await expect(page.locator('.client')).toContainText(/last outage: [\d.]+ m?s/);
+  await expect(page.locator('.card[data-machine=node1]')).toContainText(/Fenced by node[23] It stopped responding/);
+  await expect(page.locator('.phases li')).toContainText([
+    'fault',
+    'token timeout',
+    'new membership',
+    'fencing',
+    'recovery',
+  ]);
+  await student.focusTerminal('node1');
+  await expect(page.locator('.terminal-panel[data-machine=node1]')).toContainText('Fenced by');
+
+  await page.getByRole('button', { name: 'Faults', exact: true }).click();
+  for (const legend of await page.getByRole('button', { name: 'Legend' }).all()) await legend.click();
+  await expect(page.locator('.legend, .timeline-legend, .fault-active')).toHaveCount(3);
+  const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`)).toEqual([]);
+
+  await page.locator('.picture-switch').click();
+  await expect(page.locator('.machine-list')).toContainText(/last outage.*failed over from node1.*Fenced by/s);
+});

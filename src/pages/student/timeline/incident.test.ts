@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import type { HistoryEntry } from '../../../world/history';
+import { type Incident, incidentsOf, isSuperseded } from './incident';
+import { placeMarks } from './marks';
+
+type Row = readonly [seconds: number, kind: string, facts?: HistoryEntry['facts'], cause?: number];
+
+const historyOf = (...rows: Row[]): HistoryEntry[] =>
+  rows.map(([seconds, kind, facts = {}, cause = null], id) => ({
+    id,
+    time: seconds * 1000,
+    kind,
+    machine: 'n1',
+    facts,
+    cause,
+  }));
+
+const FAILOVER: Row[] = [
+  [0, 'membership.formed', { members: [1, 2], left: [] }],
+  [103, 'token.lost', { token: 3000 }],
+  [107, 'membership.formed', { members: [1], left: [2] }],
+  [108, 'pacemaker.transition', { changes: ['Start db n1'] }],
+  [198, 'resource.started', { resource: 'db' }],
+];
+
+test('without a visible fault an incident begins one token timeout before the loss, and a slow start belongs to it', () => {
+  expect(incidentsOf(historyOf(...FAILOVER), 300_000)).toEqual([
+    {
+      fault: null,
+      from: 100_000,
+      to: 198_000,
+      phases: [
+        { name: 'token', from: 100_000, to: 103_000 },
+        { name: 'membership', from: 103_000, to: 107_000 },
+        { name: 'recovery', from: 107_000, to: 198_000 },
+      ],
+    },
+  ]);
+});
+
+test('a resource that the administrator moves afterwards is no part of the incident, and supersedes it', () => {
+  const history = historyOf(
+    ...FAILOVER,
+    [200, 'command.typed'],
+    [201, 'pacemaker.configured', {}, 5],
+    [201, 'pacemaker.transition', { changes: ['Move db n1 -> n3'] }],
+    [203, 'resource.started', { resource: 'db' }],
+  );
+  const incident = incidentsOf(history, 300_000)[0] as Incident;
+  expect(incident.to).toBe(198_000);
+  expect([isSuperseded(incident, history.slice(0, 6)), isSuperseded(incident, history)]).toEqual([false, true]);
+});
+
+test('marks at the same time are spread out, and the more important one gets the room for its word', () => {
+  const marks = [
+    { type: 'members', x: 100, width: 60 },
+    { type: 'fence', x: 100, width: 60 },
+  ] as const;
+  expect(placeMarks(marks, 2, 0, 300).map(({ row, side }) => [row, side])).toEqual([
+    [0, 'right'],
+    [1, 'right'],
+  ]);
+  const [first, second] = placeMarks(marks, 1, 90, 300);
+  expect([first?.side, second?.side]).toEqual([null, 'right']);
+  expect(second?.x).toBeGreaterThan(108);
+});
