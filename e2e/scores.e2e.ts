@@ -20,7 +20,7 @@ test('a lab that begins with a running cluster: scores are set, both resources m
 
   await test.step('what the exam does can be watched in the picture, and does nothing to the cluster', async () => {
     const standby = page
-      .locator('.picture-panel svg')
+      .locator('.picture-panel .drawing')
       .getByText(/standby/i)
       .first();
     await page.getByRole('button', { name: 'Replay in the topology' }).first().click();

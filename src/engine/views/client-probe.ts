@@ -6,6 +6,7 @@ import { COROSYNC_CONF } from '../../corosync/config';
 import { defaultPort, isSocketOf } from '../../lab/stress/listeners';
 import { exists } from '../../machine/files';
 import { connect, holdersOf, ping } from '../../network/reach';
+import { routeTo } from '../../network/routes';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -72,12 +73,12 @@ function portOf(world: World, client: string, holders: readonly Machine[], targe
   return open ?? known ?? candidates[0] ?? (target.ownsServers ? usual : null);
 }
 
-/** A machine outside every cluster that has a route to the address. The hypervisor comes first, as it rarely fails. */
+/** A machine outside every cluster that is on the address's network. The hypervisor comes first, as it rarely fails. */
 function clientFor(world: World, address: string): string | undefined {
   return Object.values(world.machines)
     .filter(({ pacemaker, corosync, power }) => !pacemaker && !corosync && power === 'running')
     .sort((a, b) => Number(b.kind === 'hypervisor') - Number(a.kind === 'hypervisor'))
-    .find(({ name }) => ping(world, name, address).kind !== 'network-unreachable')?.name;
+    .find((machine) => routeTo(world, machine, address)?.gateway === null)?.name;
 }
 
 function probe(world: World, target: Target, before?: Probe): Probe[] {
