@@ -1,6 +1,6 @@
 # Access control lists: an account that can read the whole cluster and change nothing.
 id: acl
-format: 2
+format: 3
 exercise: ex05
 title:
   ko: 'ACL: 읽기 전용 사용자'

@@ -1,6 +1,6 @@
 # The cluster reports its events to root by email.
 id: alert-smtp
-format: 2
+format: 3
 exercise: ex06
 title:
   ko: 이메일 알림

@@ -1,6 +1,6 @@
 # Nodes fail one after another, and the last one still runs the service.
 id: last-man
-format: 2
+format: 3
 exercise: quorum4
 title:
   ko: 마지막 노드까지

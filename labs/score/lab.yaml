@@ -1,6 +1,6 @@
 # Scores decide where two colocated resources run when their preferences disagree.
 id: score
-format: 2
+format: 3
 exercise: ex08
 title:
   ko: INFINITY와 점수

@@ -1,6 +1,6 @@
 # Without a fence device, an isolated node has to reset itself.
 id: self-fencing
-format: 2
+format: 3
 exercise: quorum6
 title:
   ko: 워치독을 이용한 자체 펜싱
@@ -129,6 +129,9 @@ exam:
     title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
     weight: 1
     expect: [{fenceable: all, text: {ko: 모든 노드가 스스로 리셋됩니다., en: Every node resets itself.}}]
+
+# pcs itself refuses a unit in this property.
+exempt: [stonith-watchdog-timeout=10s]
 
 symptoms:
   - {at: start, machine: node1, run: pcs stonith sbd status, shows: 'node1.example.com: YES \|  NO \|  NO'}

@@ -1,6 +1,6 @@
 # Two nodes can't tell a dead peer from a broken link. A quorum device decides for them.
 id: third-vote
-format: 2
+format: 3
 exercise: quorum2
 title:
   ko: 세 번째 표

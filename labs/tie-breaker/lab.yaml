@@ -1,6 +1,6 @@
 # An even split leaves neither side with a majority, unless one node breaks the tie.
 id: tie-breaker
-format: 2
+format: 3
 exercise: quorum3
 title:
   ko: 타이브레이커

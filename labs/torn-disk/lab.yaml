@@ -1,6 +1,6 @@
 # Repairing the damage of a split brain, and adding the fencing that would have prevented it.
 id: torn-disk
-format: 2
+format: 3
 exercise: san2
 title:
   ko: 찢어진 디스크
@@ -81,9 +81,15 @@ hints:
       en: xfs_repair keeps a file that has lost its name in lost+found, under its inode number.
     command: {machine: $node, type: mv /mnt/lost+found/131 /mnt/1002.txt; umount /mnt}
   - goal: found
+    each: *nodes
+    when: file('$node', '/srv/orders/1001.txt') != ''
+    nudge: {ko: $node의 /srv/orders에서 주문 1002가 든 파일을 찾습니다., en: Search /srv/orders on $node for the file with order 1002.}
+    diagnosis: {ko: 파일이 1002.txt가 아닌 이름으로 저장되어 있습니다., en: The file has a name other than 1002.txt.}
+    command: {machine: $node, type: "mv $(grep -rl 'order 1002' /srv/orders) /srv/orders/1002.txt"}
+  - goal: found
     nudge: *inode
     diagnosis: *lost-found
-    command: {machine: node1, type: 'mount /dev/sdb /mnt && mv /mnt/lost+found/131 /mnt/1002.txt; umount /mnt'}
+    command: {machine: node1, type: "mount /dev/sdb /mnt && mv $(grep -rl 'order 1002' /mnt) /mnt/1002.txt; umount /mnt"}
   - goal: fencing
     when: "!resources('stonith').exists(d, d.id == 'kill-node1' || d.parameters.exists(name, d.parameters[name].contains('node1')))"
     nudge: &devices {ko: pcs stonith config를 확인합니다., en: Check pcs stonith config.}
