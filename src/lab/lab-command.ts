@@ -46,7 +46,7 @@ const messages = {
   unknownLab: { ko: 'lab: 그런 실습이 없습니다: ', en: 'lab: there is no such lab: ' },
   unknownGoal: { ko: 'lab: 그런 목표가 없습니다: ', en: 'lab: there is no such goal: ' },
   noHint: { ko: '지금은 이 목표에 힌트가 필요하지 않습니다.\n', en: 'This goal needs no hint now.\n' },
-  noHintAvailable: { ko: '드릴 수 있는 힌트가 없습니다.\n', en: 'There is no hint to be had.\n' },
+  noHintAvailable: { ko: '사용할 수 있는 힌트가 없습니다.\n', en: 'No hint is available.\n' },
   noQuestion: { ko: 'lab: 그런 질문이 없습니다: ', en: 'lab: there is no such question: ' },
   answered: {
     ko: 'lab: 이미 정답을 맞힌 질문입니다.\n',
@@ -83,7 +83,7 @@ const messages = {
     en: 'The exam must be passed too; run it in the lab panel. Its points',
   },
   score: { ko: '점수', en: 'Score' },
-  allMet: { ko: '모든 목표가 이루어졌습니다.\n', en: 'Every goal is met.\n' },
+  allMet: { ko: '모든 목표를 달성했습니다.\n', en: 'Every goal is met.\n' },
 } as const;
 
 const verdictLabels = {

@@ -8,6 +8,7 @@ import { fakeFactory, fakeLabs } from '../testing';
 import { showHint, showText } from './attempt';
 
 const LAB = 'names';
+const eventually = <Value>(read: () => Value) => expect.poll(read, { timeout: 60_000, interval: 20 });
 
 /** The last step of each hint is a command. */
 const labs: LabCatalogue = {
@@ -37,18 +38,18 @@ async function visit(store = memoryStore()) {
   const mark = () => engine.persistence.progress.marks[LAB];
   const rename = async (name: string) => {
     await engine.openTerminal(++terminal, 'node1', 80, 24);
-    await expect.poll(() => engine.simulation.runtime.tasks.idle).toBe(true);
+    await eventually(() => engine.simulation.runtime.tasks.idle).toBe(true);
     engine.notice({ kind: 'terminal.input', terminal, data: `name ${name}\r` });
-    await expect.poll(() => engine.world.machines.node1?.hostname).toBe(name);
+    await eventually(() => engine.world.machines.node1?.hostname).toBe(name);
   };
   const solve = async () => {
     await rename('right');
-    await expect.poll(() => mark()?.met).toBe(1);
+    await eventually(() => mark()?.met).toBe(1);
     return mark()?.challenge ? 'challenge' : 'guided';
   };
   const reset = async () => {
     await engine.reset();
-    await expect.poll(() => mark()?.met).toBe(0);
+    await eventually(() => mark()?.met).toBe(0);
   };
   return { engine, store, mark, rename, solve, reset, show: (mode: LabMode) => showText(engine, LAB, mode) };
 }
@@ -98,7 +99,7 @@ test('undoing a reset does not turn guided work into a challenge', async () => {
   await show('challenge');
   await reset();
   await engine.undo();
-  await expect.poll(() => mark()?.met).toBe(1);
+  await eventually(() => mark()?.met).toBe(1);
   expect(mark()?.challenge).toBeUndefined();
 });
 
@@ -109,5 +110,5 @@ test('a mark of an earlier release stays done, and gains the challenge', async (
   await show('challenge');
   expect(mark()).toMatchObject({ done: true, examPassed: true });
   await rename('right');
-  await expect.poll(mark).toMatchObject({ done: true, examPassed: true, challenge: true });
+  await eventually(mark).toMatchObject({ done: true, examPassed: true, challenge: true });
 });

@@ -1,6 +1,7 @@
 import { studentSeed } from '../../lab/format/variables';
 import type { Engine } from '../engine';
 import { slotOf } from '../persistence/lab-progress';
+import { beginAttempt } from './attempt';
 
 /**
  * Gives the open lab to the learner that a link or an LMS names. Another learner's work is put aside with its undo steps, and
@@ -29,6 +30,7 @@ export async function changeLearner(engine: Engine, name: string, previous?: str
   });
   await engine.openLab(lab);
   persistence.progress.clearMark(lab);
+  if (start) beginAttempt(engine);
   await engine.save();
   return true;
 }

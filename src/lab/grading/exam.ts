@@ -136,8 +136,8 @@ function outcome(
     return {
       verdict: 'failed',
       detail: {
-        ko: `${seconds(brokenAfter)}초 뒤에 깨졌습니다: ${trial.always.text.ko}`,
-        en: `Broken after ${seconds(brokenAfter)} s: ${trial.always.text.en}`,
+        ko: `${seconds(brokenAfter)}초 뒤에 다음 조건이 깨졌습니다: ${trial.always.text.ko}`,
+        en: `After ${seconds(brokenAfter)} s, this was no longer true: ${trial.always.text.en}`,
       },
     };
   }
@@ -148,8 +148,8 @@ function outcome(
     return {
       verdict: 'failed',
       detail: {
-        ko: `${missing.within}초가 지난 때에 이루어져 있지 않았습니다: ${missing.text.ko}${seen ? ` ${seen.ko}` : ''}`,
-        en: `Not so after ${missing.within} s: ${missing.text.en}${seen ? ` ${seen.en}` : ''}`,
+        ko: `${missing.within}초가 지나도 다음 조건을 충족하지 못했습니다: ${missing.text.ko}${seen ? ` ${seen.ko}` : ''}`,
+        en: `After ${missing.within} s, this was not true: ${missing.text.en}${seen ? ` ${seen.en}` : ''}`,
       },
     };
   }

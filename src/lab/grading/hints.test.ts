@@ -79,7 +79,7 @@ test('the exam begins when every required goal is met', async () => {
 test('an expectation must still hold at its deadline', async () => {
   const [late, healed] = lab.exam;
   const world = await after('printf a > /a');
-  expect(late && (await runTrial(late, world)).detail.en).toBe('Not so after 10 s: a');
+  expect(late && (await runTrial(late, world)).detail.en).toBe('After 10 s, this was not true: a');
   expect(healed && (await runTrial(healed, world)).detail.en).toMatch(/^a \([67]\.\d s\)$/);
 });
 

@@ -43,12 +43,21 @@ node1# touch /root/once
 node1# rm /root/once && echo 42 > /root/answer
 `;
 
-async function proof(changed: Record<string, string> = {}): Promise<Proof> {
+async function proof(changed: Record<string, string> = {}, only?: Demand[]): Promise<Proof> {
   const lab = readLab('tiny', { 'lab.yaml': yaml, 'ko.md': '가', 'en.md': 'a', 'solution.sh': solution, ...changed });
-  return prove(lab, { find: async () => lab });
+  return prove(lab, { find: async () => lab, only });
 }
 
 const failures = (found: Proof) => found.findings.filter((finding) => !finding.holds).map((finding) => finding.demand);
+
+it('a solution whose command hangs is a warning, and from format 4 on a failure', async () => {
+  const script = `${solution}node1# tail -f /etc/hosts\n`;
+  const proveAs = (format: number) =>
+    proof({ 'lab.yaml': yaml.replace('format: 2', `format: ${format}`), 'solution.sh': script }, ['solution']);
+  const hang = { demand: 'every command of solution.sh ends', problems: [{ file: 'solution.sh', line: 4 }] };
+  expect((await proveAs(3)).warnings).toMatchObject([hang]);
+  expect((await proveAs(4)).findings.filter(({ kind, holds }) => kind === 'solution' && !holds)).toMatchObject([hang]);
+});
 
 describe('a demand that came with format 2', () => {
   const hint = `[{goal: name, nudge: ${text}, diagnosis: ${text}, command: {machine: node1, type: 'true'}}]`;

@@ -1,0 +1,21 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { readTranscript } from './transcript';
+
+const root = mkdtempSync(join(tmpdir(), 'quorate-transcript-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+function machinesIn(transcript: string): string[] {
+  writeFileSync(join(root, 'transcript'), transcript);
+  return readTranscript(join(root, 'transcript')).flatMap((entry) => (entry.kind === 'step' ? entry.node : []));
+}
+
+test('a range of machines in a prompt stands for each of them', () => {
+  expect(machinesIn('node1-3# hostname\nhost# true\n')).toEqual(['node1', 'node2', 'node3', 'host']);
+});
+
+test('a machine that the transcript creates may have a name like a range', () => {
+  expect(machinesIn('host# virt-clone -o node1 --name=web1-2\nweb1-2# hostname\n')).toEqual(['host', 'web1-2']);
+});
