@@ -24,7 +24,7 @@ test('files leave and enter a terminal, and the simulator’s report opens as an
   await expect(page.locator('.card[data-state="member"]')).toHaveCount(2);
   await student.focusTerminal('node1');
   await student.type(
-    "ssh-keygen -qN '' -f .ssh/id_rsa; cp .ssh/{id_rsa.pub,authorized_keys}; echo StrictHostKeyChecking no >.ssh/config",
+    "mkdir -m 700 .ssh; ssh-keygen -qN '' -f .ssh/id_rsa; cp .ssh/{id_rsa.pub,authorized_keys}; echo StrictHostKeyChecking no >.ssh/config",
     'node1',
   );
   await student.type(
@@ -69,9 +69,19 @@ test('files leave and enter a terminal, and the simulator’s report opens as an
   await page.keyboard.press('Escape');
   await expect(page.locator('.incident-summary')).toContainText('node2 was fenced');
 
-  await page.goto('./');
+  await page.reload();
+  await page.getByRole('button', { name: 'Workspace' }).click();
   await student.focusTerminal('node1');
   expect(await student.type('cat /tmp/input.bz2; echo', 'node1')).toContain('other');
+
+  const [backup] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download a backup' }).click(),
+  ]);
+  await backup.saveAs(info.outputPath(backup.suggestedFilename()));
+  await student.type('rm /tmp/input.bz2', 'node1');
+  await drop(page, info.outputPath(backup.suggestedFilename()), TOP_BAR);
+  await expect(page.getByRole('button', { name: 'Undo', exact: true })).toHaveAttribute('title', /import/i);
 });
 
 test('a real report tells why node2 was fenced, in Korean', async ({ page }) => {

@@ -194,6 +194,14 @@ describe('a node that loses its power', () => {
     expect(noticesOf(...rest)).toContain('inputs-missing');
   });
 
+  test('leads the summary, although a whole log tells of an earlier fencing', async () => {
+    const earlier =
+      'May  1 09:00:00 node1 pacemaker-controld[1]:  notice: Peer node3 was terminated (off) by node1 on behalf of stonith_admin.1@node1: OK';
+    const files = [await report(), given('messages', earlier)];
+    expect(sentencesOf(...files)).toMatch(/^node3 was fenced/);
+    expect(headlineOf(...files)).toBe(headlineOf(await report()));
+  });
+
   test('is told from the inputs of a newer Pacemaker, whose node states are times', async () => {
     const newer = unpacked(await report()).map((file) =>
       edited(file, (text) =>
@@ -259,9 +267,9 @@ describe('single inputs', () => {
     expect(before && after && sentencesOf(before, after)).toContain('Changed a password from **** to ****.');
   });
 
-  test('a CIB without status fences nobody, and reads the same from Windows', () => {
+  test('a CIB without status fences nobody, and is read from a Windows copy of a terminal', () => {
     const text = formatXml(testCib({ resources: dummy('a') })).replace(/<status>.*<\/status>/s, '<status/>');
-    const utf16 = Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
+    const utf16 = Buffer.from(`\ufeff# pcs cluster cib\r\n${text.replaceAll('\n', '\r\n')}# `, 'utf16le');
     const { steps, notices } = storyOf(given('cib.xml', utf16));
     expect(steps).toMatchObject([{ fencing: [], decisions: [{ verb: 'Start', to: 'node1' }] }]);
     expect(notices[0]?.kind).toBe('no-status');

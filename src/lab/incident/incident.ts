@@ -16,7 +16,7 @@ import { schedule } from './schedule';
 import { Secrets } from './secrets';
 import { type Step, stepOf } from './step';
 import { withLoggedEvents } from './story/from-logs';
-import { gravityOf } from './story/headline';
+import { gravityOf, type Span } from './story/headline';
 import { inBoth } from './story/messages';
 import { Narrator } from './story/narrator';
 import { sentenceOf } from './story/sentences';
@@ -50,6 +50,7 @@ export interface Incident {
 export type Phase = 'unpacking' | 'logs' | 'scheduling';
 
 const SKIPPED_MAX = 5;
+const SPAN_MARGIN_MS = 3_600_000;
 
 /** Throws IncidentError. */
 export function openIncident(
@@ -146,10 +147,17 @@ export function openIncident(
     nodes: last.cluster.nodes.map(({ name }) => name),
     zone,
     notices: [...notices, ...merged.notices, ...errors.slice(0, SKIPPED_MAX).map(skipped)],
-    summary: summaryOf(events, idle),
+    summary: summaryOf(events, idle, spanOf(steps)),
     events,
     steps,
     logNodes,
   };
   return { story, log, secrets, resultAt: (step) => (inputs[step] ? schedule(inputs[step], secrets).result : null) };
+}
+
+/** A saved CIB says nothing of the time in question. */
+function spanOf(steps: readonly Step[]): Span {
+  const first = steps.find(({ isSnapshot }) => !isSnapshot);
+  if (!first) return { from: 0, to: Number.POSITIVE_INFINITY };
+  return { from: first.time - SPAN_MARGIN_MS, to: (steps.at(-1) ?? first).time + SPAN_MARGIN_MS };
 }

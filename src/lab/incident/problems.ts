@@ -94,8 +94,8 @@ const NOTICES = {
     ko: `${file} 파일에는 실행 시각이 없어서, 파일에 기록된 마지막 시각을 기준으로 스케줄러를 실행했습니다.`,
   }),
   'no-logs': () => ({
-    en: 'There are no logs. What happened after a decision is inferred from the inputs that follow it.',
-    ko: '로그가 없습니다. 결정 뒤에 일어난 일은 다음 입력에서 추정했습니다.',
+    en: 'There are no logs. What happened after a decision is inferred from the inputs that follow it. Open a report, or pacemaker.log together with the inputs, to see more.',
+    ko: '로그가 없습니다. 결정 뒤에 일어난 일은 다음 입력에서 추정했습니다. 보고서를 열거나 입력과 함께 pacemaker.log를 열면 더 많이 알 수 있습니다.',
   }),
   'logs-missing': (nodes: string) => ({
     en: `There are no logs of ${nodes}.`,

@@ -112,13 +112,16 @@ function readColumn(bits: Bits): Uint8Array {
   return corrupt();
 }
 
-/** The places of a column, sorted by their bytes; those of one byte keep their order. */
+/** The places of a column, sorted by their bytes; those of one byte keep their order. Each is followed by its 8 bits. */
 function sortedPlaces(column: Uint8Array): Int32Array {
   const starts = new Int32Array(257);
   for (let place = 0; place < column.length; place++) (starts[(column[place] as number) + 1] as number)++;
   for (let byte = 1; byte < starts.length; byte++) starts[byte] = at(starts, byte) + at(starts, byte - 1);
   const sorted = new Int32Array(column.length);
-  for (let place = 0; place < column.length; place++) sorted[(starts[column[place] as number] as number)++] = place;
+  for (let place = 0; place < column.length; place++) {
+    const byte = column[place] as number;
+    sorted[(starts[byte] as number)++] = (place << 8) | byte;
+  }
   return sorted;
 }
 
@@ -128,8 +131,9 @@ function readBlock(bits: Bits): Uint8Array {
   const next = sortedPlaces(column);
   const bytes = new Bytes();
   for (let left = column.length, run = 0, last = -1; left > 0; left--) {
-    place = next[place] ?? corrupt();
-    const byte = column[place] as number;
+    const entry = next[place] ?? corrupt();
+    const byte = entry & 255;
+    place = entry >>> 8;
     if (run === 4) {
       bytes.add(last, byte);
       run = 0;

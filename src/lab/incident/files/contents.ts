@@ -17,6 +17,7 @@ export interface Contents {
   readonly errors: IncidentError[];
 }
 
+const CIB_START = /(?<=^[ \t]*|>)<cib[\s>]/m;
 const HEAD_BYTES = 8192;
 /** A report's digests of its logs, and what macOS adds to archives. */
 const REDUNDANT = /^(events\.txt|analysis\.txt|\._.*)$/;
@@ -27,15 +28,21 @@ export function contentsOf(files: readonly GivenFile[]): Contents {
     if (file.isFromArchive && REDUNDANT.test(baseName(file.path))) continue;
     // Without its zeros and its mark, the beginning of UTF-16 reads as ASCII.
     const head = new TextDecoder().decode(bytes.subarray(0, HEAD_BYTES)).replace(/[\0\ufffd]/g, '');
-    if (/^\s*</.test(head) && /<cib[\s>]/.test(head)) {
-      if (bytes.length > CIB_BYTES_MAX) contents.errors.push(new IncidentError('cib-too-large', file.path));
-      else contents.cibs.push({ ...file, text: textIn(bytes).trim() });
-    } else if (head.split(/[\r\n]+/, 20).some((line) => readStamp(line)))
-      contents.logs.push({ ...file, text: textIn(bytes) });
+    if (head.split(/[\r\n]+/, 20).some((line) => readStamp(line))) contents.logs.push({ ...file, text: textIn(bytes) });
+    else if (CIB_START.test(head) && bytes.length > CIB_BYTES_MAX)
+      contents.errors.push(new IncidentError('cib-too-large', file.path));
+    else if (CIB_START.test(head)) contents.cibs.push({ ...file, text: cibIn(textIn(bytes)) });
     else if (/^pe-(input|warn|error)-\d+/.test(baseName(file.path)))
       contents.errors.push(new IncidentError('damaged', file.path));
   }
   return contents;
+}
+
+/** Leaves out what surrounds the element, such as the prompts of a copied terminal. Its lines keep their numbers. */
+function cibIn(text: string): string {
+  const start = Math.max(0, text.search(CIB_START));
+  const end = text.lastIndexOf('</cib>');
+  return text.slice(0, start).replace(/[^\n]/g, '') + text.slice(start, end < 0 ? undefined : end + '</cib>'.length);
 }
 
 /** A log may hold any bytes, such as the half-written line of a node that lost its power. */

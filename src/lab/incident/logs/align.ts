@@ -32,6 +32,11 @@ function vote({ lines }: Log, timesOf: (line: LogLine) => readonly number[]): nu
   return commonest(zones);
 }
 
+function ownTimeOf({ text }: LogLine): number[] {
+  const own = OWN_TIME.exec(text);
+  return own ? [Number(own[1] ?? own[2]) * 1000] : [];
+}
+
 function shift(log: Log, zone: number | null): void {
   if (zone === null) return;
   log.zone = zone;
@@ -42,15 +47,13 @@ function shift(log: Log, zone: number | null): void {
 export function alignLogs(logs: readonly Log[], inputs: readonly Input[]): number | null {
   const open = () => logs.filter(({ zone }) => zone === null);
   const executed = groupBy(inputs, ({ path }) => inputName(path));
-  for (const log of open()) {
-    const zone = vote(log, ({ text }) => {
-      const saved = SAVED_INPUT.exec(text)?.[1];
-      if (saved) return (executed.get(inputName(saved)) ?? []).map(({ time }) => time);
-      const own = OWN_TIME.exec(text);
-      return own ? [Number(own[1] ?? own[2]) * 1000] : [];
-    });
-    shift(log, zone);
-  }
+  const executionOf = ({ text }: LogLine) => {
+    const saved = SAVED_INPUT.exec(text)?.[1];
+    return saved ? (executed.get(inputName(saved)) ?? []).map(({ time }) => time) : [];
+  };
+  for (const log of open()) shift(log, vote(log, executionOf));
+  // Only a last resort, as a node that joins logs old times again.
+  if (open().length === logs.length) for (const log of logs) shift(log, vote(log, ownTimeOf));
   const aligned = logs.filter(({ zone }) => zone !== null);
   const shared = new Map<string, number[]>();
   for (const { lines } of aligned) {

@@ -1,5 +1,6 @@
 /** Chooses the few events that a story leads with. */
 
+import { INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { shortNode } from '../../why/sentence';
 import { groupBy } from '../group';
 import type { StoryEvent } from './events';
@@ -8,6 +9,12 @@ import { isAttempted } from './fencing';
 const HEADLINES = 3;
 /** From this gravity on, an event is a passing consequence, and leads only where nothing else does. */
 const MINOR = 4;
+
+/** The time that the reader is asking about. A whole log may reach far beyond the inputs that were chosen with it. */
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
 
 /** Lower is graver; null for what is no trouble. */
 export function gravityOf(event: StoryEvent): number | null {
@@ -21,6 +28,8 @@ export function gravityOf(event: StoryEvent): number | null {
     case 'node':
       return event.change === 'lost' ? 2 : null;
     case 'resource':
+      // A failed start or stop sets the count to INFINITY, which adds nothing to that failure.
+      if ((event.threshold ?? 0) >= INFINITY) return MINOR;
       return { 'multiple-active': 1, threshold: 3, idle: 4, cleared: null, disabled: null }[event.change];
     case 'action':
       return event.isBlocked ? 5 : null;
@@ -56,7 +65,7 @@ function subjectOf(event: StoryEvent): string {
 }
 
 /** The troubles, the gravest first. */
-function troublesOf<Event extends StoryEvent>(events: readonly Event[]): { event: Event; rank: number }[] {
+function troublesOf<Event extends StoryEvent>(events: readonly Event[], span: Span): { event: Event; rank: number }[] {
   const fencing = events.filter(({ kind }) => kind === 'fencing');
   // A cluster that is starting has no quorum yet, and that is not what the reader came for.
   const firstDeparture = events.find((event) => event.kind === 'node' && event.change !== 'joined')?.time;
@@ -65,7 +74,8 @@ function troublesOf<Event extends StoryEvent>(events: readonly Event[]): { event
     .flatMap((event) => {
       const gravity = gravityOf(event);
       if (gravity === null || fencing.some((each) => isCoveredBy(each, event))) return [];
-      return { event, rank: isStartUp(event) ? MINOR : gravity };
+      const isOutside = event.time < span.from || event.time > span.to;
+      return { event, rank: (isStartUp(event) ? MINOR : gravity) + (isOutside ? 2 * MINOR : 0) };
     })
     .sort((a, b) => a.rank - b.rank);
   return [...groupBy(ranked, ({ event }) => subjectOf(event)).values()].flatMap(([first]) => first ?? []);
@@ -83,8 +93,9 @@ function answers(action: StoryEvent & { step: number }, trouble: StoryEvent & { 
 /** `leading` are in the order of `events`, followed by the recovery. `gravest` is null if nothing went wrong. */
 export function headlineOf<Event extends StoryEvent & { step: number }>(
   events: readonly Event[],
+  span: Span,
 ): { leading: Event[]; gravest: Event | null } {
-  const troubles = troublesOf(events);
+  const troubles = troublesOf(events, span);
   const gravest = troubles[0]?.event ?? null;
   const chosen = troubles.filter(({ event, rank }) => event === gravest || rank < MINOR).slice(0, HEADLINES);
   const leading = events.filter((each) => chosen.some(({ event }) => event === each));

@@ -3,7 +3,7 @@
 import type { Translated } from '../../format/schema';
 import { groupBy } from '../group';
 import type { StoryEvent } from './events';
-import { headlineOf } from './headline';
+import { headlineOf, type Span } from './headline';
 import { inBoth, storyMessages } from './messages';
 
 export type Topic = keyof typeof storyMessages.en.topic;
@@ -49,8 +49,8 @@ function linesOf(events: readonly ToldEvent[]): SummaryLine[] {
 }
 
 /** `idle` are the sentences about the resources that don't run at the end. */
-export function summaryOf(events: readonly ToldEvent[], idle: readonly Translated[]): Summary {
-  const { leading, gravest } = headlineOf(events);
+export function summaryOf(events: readonly ToldEvent[], idle: readonly Translated[], span: Span): Summary {
+  const { leading, gravest } = headlineOf(events, span);
   const calm = gravest ? [] : [inBoth((language) => storyMessages[language].calm)];
   const sentences = [...calm, ...leading.map(({ text }) => text), ...idle.slice(0, 1)];
   const headline = [...new Map(sentences.map((text) => [text.en, text])).values()];

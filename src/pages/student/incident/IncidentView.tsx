@@ -56,7 +56,7 @@ export function IncidentView({ story, name }: { story: Story; name: string }) {
       <div className="incident-panels">
         <StoryPanel story={story} />
         <StepPanel story={story} />
-        <LogPanel story={story} />
+        {story.logNodes.length > 0 && <LogPanel story={story} />}
       </div>
     </div>
   );

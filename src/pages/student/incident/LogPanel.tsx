@@ -39,15 +39,6 @@ export function LogPanel({ story }: { story: Story }) {
       {label}
     </button>
   );
-  if (logNodes.length === 0)
-    return (
-      <section className="incident-panel incident-logs" aria-label={t.logs}>
-        <div className="incident-bar">
-          <h2>{t.logs}</h2>
-        </div>
-        <p className="incident-empty">{t.noLogs}</p>
-      </section>
-    );
   const { lines = [], start = 0, total = 0 } = found ?? {};
   return (
     <section className="incident-panel incident-logs" aria-label={t.logs}>

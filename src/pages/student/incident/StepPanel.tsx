@@ -59,18 +59,32 @@ export function StepPanel({ story: { steps, zone } }: { story: Story }) {
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       <section className="incident-scroll incident-decisions" tabIndex={0} aria-label={t.decisions}>
-        {resource === null ? step && <Decisions step={step} /> : <Why step={at} resource={resource} />}
+        {resource === null ? (
+          step && <Decisions step={step} resources={Object.keys(view?.resources ?? {})} />
+        ) : (
+          <Why step={at} resource={resource} />
+        )}
       </section>
     </section>
   );
 }
 
-function Decisions({ step: { fencing, decisions, transition, isSnapshot } }: { step: Step }) {
+function Decisions({ step, resources }: { step: Step; resources: readonly string[] }) {
+  const { fencing, decisions, transition, isSnapshot } = step;
   const t = useMessages(incidentMessages);
   const translate = useTranslate();
   return (
     <>
-      <h2>{isSnapshot ? t.wouldDo : t.decisions}</h2>
+      <div className="incident-why-head">
+        <h2>{isSnapshot ? t.wouldDo : t.decisions}</h2>
+        {/* A large cluster's topology has no room for every resource. */}
+        <select aria-label={t.explain} value="" onChange={({ target }) => explain(target.value)}>
+          <option value="">{t.explain}</option>
+          {resources.map((id) => (
+            <option key={id}>{id}</option>
+          ))}
+        </select>
+      </div>
       {fencing.length + decisions.length === 0 && <p>{t.noDecisions}</p>}
       <ul>
         {fencing.map(({ node, text }) => (
