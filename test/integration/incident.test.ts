@@ -92,7 +92,7 @@ describe('the story', () => {
     [
       'a start that fails everywhere',
       ['pcs resource create addr IPaddr2 ip=10.99.0.1', 20],
-      /^The start of addr failed on node\d \(error: \[findif\] failed\).*addr isn't running because it has failed too often/s,
+      /^The start of addr failed on node\d \(error: \[findif\] failed\).*\naddr is not running because/s,
     ],
     [
       'standby, a ban and fencing by hand',
@@ -110,7 +110,7 @@ describe('the story', () => {
       'a DC that changes',
       ['pcs cluster stop node3', 10, 'pcs cluster start --wait node3', 10, 'pcs cluster stop node2', 10],
       /^These files show no failure/,
-      /node3 began to leave.*became the DC.*app moved from node2 to node3 because node2 is leaving/s,
+      /node3 began to leave.*became the DC.*app moved from node2 to node3 because node2 is shutting down/s,
     ],
     [
       'a lost remote node',
@@ -252,6 +252,21 @@ describe('single inputs', () => {
     };
     const { steps } = storyOf(input(1_800_000_000, cluster), input(1_710_000_000, cluster));
     expect(steps.map(({ decisions }) => decisions.map(({ verb }) => verb))).toEqual([[], ['Stop']]);
+  });
+
+  test('a node that returns as the DC goes on with the story of the others', () => {
+    const standby = { node3: { standby: 'on' } };
+    const down = { node1: 'in_ccm="false" crmd="offline" join="down" expected="down"' };
+    const ledByNode2 = edited(input(2, { states: down, attributes: standby }), (text) =>
+      text.replace('dc-uuid="1"', 'dc-uuid="2"'),
+    );
+    expect(sentencesOf(input(1, {}), ledByNode2, input(3, { attributes: standby })).split('\n')).toEqual([
+      'node1 left the cluster.',
+      'node3 was put into standby.',
+      'node2 became the DC.',
+      'node1 joined the cluster.',
+      'node1 became the DC.',
+    ]);
   });
 
   test('a changed password shows as a change, without its values', () => {

@@ -30,7 +30,10 @@ export function conditionsOf(result: SchedulerResult): Map<string, ResourceEvent
     const explanation = explainResult(result, resource.id);
     if (!explanation) continue;
     const { is } = explanation.outcome.why;
-    const why = inBoth((language) => describePlacement(explanation, whyMessages[language]).sentence);
+    // Failures are events of their own.
+    const why = inBoth(
+      (language) => describePlacement({ ...explanation, failures: [] }, whyMessages[language]).sentence,
+    );
     add(is, resource.id, is === 'disabled' ? 'disabled' : 'idle', { why });
   }
   return conditions;

@@ -217,7 +217,7 @@ const ko: typeof en = {
   abandoned: '이 작업은 완료되지 않았습니다.',
   reason: {
     failed: (operation) => `${operation} 작업이 실패했기 때문입니다`,
-    cannotStay: (exclusion) => `원래 노드에 머물 수 없기 때문입니다(${exclusion.replace(/\(\w+\)/, '')})`,
+    cannotStay: (exclusion) => `원래 노드에 머물 수 없기 때문입니다(${exclusion})`,
     fenced: (name) => `${name} 노드가 펜싱 대상이 되었기 때문입니다`,
     multipleActive: '여러 노드에서 동시에 실행 중이었기 때문입니다',
     dependsOn: (other) => `${other} 리소스에 의존하기 때문입니다`,

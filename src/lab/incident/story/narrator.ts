@@ -41,7 +41,7 @@ export class Narrator {
 
   add(step: number, input: Input, result: SchedulerResult, decisions: readonly Decision[]): void {
     const { cluster } = result;
-    const before = this.#lastSeen.get(cluster.dc?.name ?? '') ?? this.#latest;
+    const before = this.#predecessorOf(cluster);
     const tell = (events: Iterable<StoryEvent>) => {
       for (const event of events) if (!this.events.has(event)) this.events.set(event, step);
     };
@@ -77,6 +77,13 @@ export class Narrator {
   finish(): ResourceEvent[] {
     this.#actions.finish();
     return [...(this.#latest?.conditions.values() ?? [])].filter(({ change }) => change === 'idle');
+  }
+
+  /** A node that comes back and is elected at once takes over the quorate partition's history, not its own old one. */
+  #predecessorOf(cluster: Cluster): State | undefined {
+    const latest = this.#latest?.membership;
+    const continuesLatest = latest?.isQuorate && cluster.node(latest.dc ?? '')?.online;
+    return (continuesLatest ? undefined : this.#lastSeen.get(cluster.dc?.name ?? '')) ?? this.#latest;
   }
 
   #remember(state: State): void {
