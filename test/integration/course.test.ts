@@ -85,3 +85,23 @@ describe.each(chapters)('$entry.id', { timeout: 240_000 }, ({ entry, after, text
     expect(onKnob.some((reading) => !isCorrectAnswer(gauge, first, reading))).toBe(true);
   });
 });
+
+test.each([
+  ['crm_resource --cleanup', true, ''],
+  ['pcs resource refresh web', true, ''],
+  ['pcs resource cleanp web', false, 'Usage: pcs resource'],
+  ['psc status', false, 'command not found'],
+  ["echo 'unclosed", false, 'unexpected EOF'],
+  ['ping node2', false, '64 bytes'],
+  ['poweroff', false, ''],
+])(
+  'the answer "%s" is judged by its effect, and its output is kept',
+  { timeout: 240_000 },
+  async (command, isCorrect, output) => {
+    const { after, questions } = await loadChapter('move');
+    const [question] = questions.filter((each) => 'task' in each);
+    if (!question) throw new Error('the chapter has no command question');
+    const result = await attempt(await prepareQuestion(question, after), question, command);
+    expect(result).toEqual({ isCorrect, output: expect.stringContaining(output) });
+  },
+);

@@ -109,8 +109,8 @@ questions:
       node1# pcs resource meta web migration-threshold=1; pcs resource debug-stop web
       wait# 15
     task:
-      ko: web이 node1에서 실패해 `migration-threshold`에 이르렀고 node2로 옮겨 갔습니다. 원인은 해결했습니다. web이 다시 node1에서 실행되게 하십시오.
-      en: web failed on node1, reached its `migration-threshold` and moved to node2. The cause is fixed. Let web run on node1 again.
+      ko: web이 node1에서 실패해 `migration-threshold`에 이르렀고 node2로 옮겨 갔습니다. 원인은 해결했습니다. 실패 기록을 지워 web이 node1로 돌아오게 하십시오.
+      en: web failed on node1, reached its `migration-threshold` and moved to node2. The cause is fixed. Make the cluster forget the failure, so that web returns to node1.
     machine: node1
     solution: pcs resource cleanup web
     wrong: pcs resource clear web
