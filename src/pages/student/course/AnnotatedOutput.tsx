@@ -1,8 +1,12 @@
+import type { CSSProperties } from 'react';
 import { annotate } from '../../../lab/course/annotations';
 import type { Note } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from './InlineCode';
 import { courseMessages } from './messages';
+
+/** A wrapped line continues a little to the right of where it began. */
+const hangingIndent = (line: string) => ({ '--hang': `${Math.min(line.search(/\S|$/), 8) + 2}ch` }) as CSSProperties;
 
 /** A command's output. Each note stands directly below its line, so that a narrow panel needs no scrolling back. */
 export function AnnotatedOutput({ output, notes = [] }: { output: string; notes?: readonly Note[] }) {
@@ -13,7 +17,9 @@ export function AnnotatedOutput({ output, notes = [] }: { output: string; notes?
       {annotate(output, notes).map(({ text, note }, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: lines have no identity but their position
         <div key={at} className={note && 'is-noted'}>
-          <samp lang="en">{text || ' '}</samp>
+          <samp lang="en" style={hangingIndent(text)}>
+            {text || ' '}
+          </samp>
           {note && (
             <p>
               <InlineCode text={translate(note)} />
