@@ -114,8 +114,8 @@ questions:
     choices:
       - ko: 누군가 알아차릴 때까지 멈춘 채로 있습니다.
         en: "Nothing: it stays down until someone notices."
-      - ko: node1에서 재시작됩니다.
-        en: It is restarted on node1.
+      - ko: 다음 모니터 작업이 감지해 node1에서 재시작합니다.
+        en: The next monitor operation notices, and restarts it on node1.
       - ko: node2로 페일오버합니다.
         en: It fails over to node2.
     evidence:

@@ -142,8 +142,8 @@ questions:
     choices:
       - ko: web에 필요한 용량을 가진 노드가 하나도 없습니다.
         en: No single node has the capacity that web needs.
-      - ko: 노드의 CPU가 다른 작업으로 바쁩니다.
-        en: The nodes' CPUs are busy with other work.
+      - ko: 세 노드 모두 측정된 CPU 부하가 web을 실행하기에는 너무 높습니다.
+        en: The measured CPU load on all three nodes is too high for web.
       - ko: balanced 전략은 클론에만 쓸 수 있습니다.
         en: The balanced strategy works only with clones.
     evidence:

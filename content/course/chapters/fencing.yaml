@@ -171,8 +171,8 @@ questions:
     choices:
       - ko: 펜싱되어 키가 삭제되었습니다.
         en: It has been fenced, and its key was removed.
-      - ko: iSCSI 세션이 끊겼습니다.
-        en: It has lost its iSCSI session.
+      - ko: 스토리지 서버와의 iSCSI 세션이 끊겼습니다.
+        en: It has lost its iSCSI session with the storage server.
       - ko: 디스크가 가득 찼습니다.
         en: The disk is full.
     evidence:

@@ -46,13 +46,13 @@ text:
 
       "Unable to communicate"나 "Unable to connect" 오류는 Corosync가 아니라 항상 pcsd의 문제입니다. 오류에 나온 노드에서 세 가지를 차례로 확인합니다. `systemctl status pcsd`가 실행 중으로 나오는지, 방화벽이 2224 포트를 허용하는지, 노드 이름이 올바른 주소로 해석되는지입니다.
 
-      "Unable to authenticate"는 다릅니다. pcsd가 응답은 했지만 저장된 토큰을 받아들이지 않은 것으로, 노드를 다시 설치했을 때 흔히 생깁니다. 그 노드에 대해 `pcs host auth`를 다시 실행하십시오. 토큰은 `/var/lib/pcsd/known-hosts`에, pcsd의 로그는 `/var/log/pcsd/pcsd.log`에 있습니다.
+      "Unable to authenticate"는 다릅니다. pcsd가 응답은 했지만 저장된 토큰을 받아들이지 않은 것으로, 노드를 다시 설치했을 때 흔히 생깁니다. 그 노드에 대해 `pcs host auth`를 다시 실행하십시오. 토큰은 `/var/lib/pcsd/known-hosts`에 저장됩니다.
     en: |
       ### When pcs can't reach a node
 
       The error "Unable to communicate" or "Unable to connect" always concerns pcsd, never Corosync. Check three things on the node that it names, in this order: that `systemctl status pcsd` shows it running, that the firewall allows port 2224, and that its name resolves to the right address.
 
-      "Unable to authenticate" is different. pcsd answered, but didn't accept the stored token, for example because the node was reinstalled. Run `pcs host auth` for that node again. Tokens are kept in `/var/lib/pcsd/known-hosts`, and pcsd writes its own log to `/var/log/pcsd/pcsd.log`.
+      "Unable to authenticate" is different. pcsd answered, but didn't accept the stored token, for example because the node was reinstalled. Run `pcs host auth` for that node again. Tokens are kept in `/var/lib/pcsd/known-hosts`.
   - ko: |
       ### 웹 UI 사용
 

@@ -136,8 +136,8 @@ questions:
     choices:
       - ko: pcsd가 실행 중이고 2224 포트가 열려 있는지
         en: Whether pcsd is running and port 2224 is open.
-      - ko: hacluster의 암호가 맞는지
-        en: Whether hacluster has the right password.
+      - ko: hacluster 계정의 암호가 맞게 설정되어 있는지
+        en: Whether the account hacluster has the right password.
       - ko: eth1에 주소가 있는지
         en: Whether eth1 has an address.
     evidence:

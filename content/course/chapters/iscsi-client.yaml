@@ -121,8 +121,8 @@ questions:
     choices:
       - ko: node1의 이니시에이터 이름이 타깃의 ACL에 없습니다.
         en: node1's initiator name isn't in the target's ACLs.
-      - ko: 타깃의 방화벽이 3260 포트를 막고 있습니다.
-        en: The target's firewall blocks port 3260.
+      - ko: 스토리지 서버의 방화벽이 TCP 3260 포트를 막고 있습니다.
+        en: The firewall on the storage server blocks TCP port 3260.
       - ko: 다른 노드가 이미 디스크를 쓰고 있습니다.
         en: Another node is already using the disks.
     evidence:

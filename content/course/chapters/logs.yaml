@@ -124,8 +124,8 @@ questions:
     choices:
       - ko: web이 죽어서 클러스터가 같은 노드에서 재시작했습니다.
         en: web died, and the cluster restarted it on the same node.
-      - ko: 관리자가 pcs로 web을 재시작했습니다.
-        en: An administrator restarted web with pcs.
+      - ko: 관리자가 `pcs resource restart`로 node1의 web을 재시작했습니다.
+        en: An administrator restarted web on node1 with `pcs resource restart`.
       - ko: node1이 펜싱되어 web이 페일오버했습니다.
         en: node1 was fenced, and web failed over.
     evidence:

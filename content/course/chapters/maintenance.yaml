@@ -51,7 +51,7 @@ text:
       | 노드 하나 | `pcs node maintenance node1` |
       | 클러스터 전체 | `pcs property set maintenance-mode=true` |
 
-      `pcs resource unmanage`도 비슷하지만 `--monitor`를 붙이지 않으면 모니터 작업은 계속됩니다. 되돌릴 때는 `pcs resource manage`를 씁니다.
+      `pcs resource unmanage`도 비슷하지만 `--monitor`를 붙이지 않으면 모니터 작업은 계속됩니다. 되돌릴 때는 `pcs resource manage`에 같은 옵션을 붙입니다.
     en: |
       ### Maintenance mode: hands off
 
@@ -63,7 +63,7 @@ text:
       | One node | `pcs node maintenance node1` |
       | Whole cluster | `pcs property set maintenance-mode=true` |
 
-      `pcs resource unmanage` is similar, but leaves the monitor running unless you add `--monitor`. `pcs resource manage` reverses it.
+      `pcs resource unmanage` is similar, but leaves the monitor running unless you add `--monitor`. `pcs resource manage`, with the same option, reverses it.
   - type: |
       node1# pcs property set maintenance-mode=true
   - show: node1# pcs status | grep -E 'DISABLED|attempt|web'

@@ -126,8 +126,8 @@ questions:
     choices:
       - ko: 장치가 투표하지 않고 있어 2:2로 나뉘면 클러스터가 멈춥니다.
         en: The device isn't voting, so a 2:2 split would stop the cluster.
-      - ko: 네 노드 중 한 대가 다운되었습니다.
-        en: One of the four nodes is down.
+      - ko: 네 노드 중 한 대가 다운되어 장치가 그 표를 대신하고 있습니다.
+        en: One of the four nodes is down, and the device is making up for its vote.
       - ko: 클러스터가 쿼럼을 잃었습니다.
         en: The cluster has lost quorum.
     evidence:

@@ -123,8 +123,8 @@ questions:
     choices:
       - ko: web이 두 노드에서 모두 실행 중인 스플릿 브레인입니다.
         en: "Split brain: web is running on both nodes."
-      - ko: node1에서 node2로 정상적으로 페일오버했습니다.
-        en: A normal failover from node1 to node2.
+      - ko: web이 node1에서 node2로 옮겨 간 정상적인 페일오버입니다.
+        en: "A normal failover: web has moved from node1 to node2."
       - ko: 두 노드가 모두 펜싱되었습니다.
         en: Both nodes have been fenced.
     evidence:

@@ -149,8 +149,8 @@ questions:
     choices:
       - ko: node1이 펜싱되지 않아 web이 그곳에서 실행 중일 수도 있기 때문입니다.
         en: node1 hasn't been fenced, so web might still be running there.
-      - ko: 남은 노드에 쿼럼이 없기 때문입니다.
-        en: The remaining nodes have no quorum.
+      - ko: 남은 두 노드에 쿼럼이 없어 리소스를 시작할 수 없기 때문입니다.
+        en: The two remaining nodes have no quorum, so they may not start resources.
       - ko: web이 node1에서 정상적으로 서비스하고 있기 때문입니다.
         en: web is still serving clients on node1.
     evidence:
