@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { LabSummary } from '../../../engine/ports';
-import { ENTRIES, PARTS } from '../../../lab/course/contents';
+import { ENTRIES, partsOf } from '../../../lab/course/contents';
 import type { Entry } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
@@ -13,7 +13,7 @@ import './catalogue.css';
 const FILTERS = ['all', 'chapters', 'labs'] as const;
 type Filter = (typeof FILTERS)[number];
 
-/** Every chapter and lab in the learning order, with the user's progress. */
+/** Every chapter and lab with the user's progress, in the order that was chosen in the course's contents. */
 export default function CataloguePage() {
   const t = useMessages(catalogueMessages);
   const translate = useTranslate();
@@ -34,7 +34,9 @@ export default function CataloguePage() {
 
   const whole = completion(ENTRIES, progress, marks);
   const last = ENTRIES.find(({ id }) => id === progress.chapter);
-  const next = last ?? ENTRIES[0];
+  const parts = partsOf(progress.order);
+  const ordered = parts.flatMap(({ chapters }) => chapters);
+  const next = last ?? ordered[0];
   return (
     <div className="site-content catalogue">
       <h1>{t.title}</h1>
@@ -60,20 +62,24 @@ export default function CataloguePage() {
           ))}
         </fieldset>
       </div>
-      {PARTS.filter(({ chapters }) => filter !== 'labs' || labsOf(chapters).length > 0).map(({ title, chapters }) => (
-        <section key={title.en} className="catalogue-part">
-          <header>
-            <h2>{translate(title)}</h2>
-            <p>{t.duration(minutesOf(chapters))}</p>
-          </header>
-          <ul>
-            {chapters.flatMap((entry) => [
-              filter !== 'labs' && <ChapterRow key={`chapter ${entry.id}`} entry={entry} />,
-              ...labRows(labsOf([entry])),
-            ])}
-          </ul>
-        </section>
-      ))}
+      {parts
+        .filter(({ chapters }) => filter !== 'labs' || labsOf(chapters).length > 0)
+        .map(({ title, chapters }) => (
+          <section key={title.en} className="catalogue-part">
+            <header>
+              <h2>{translate(title)}</h2>
+              <p>{t.duration(minutesOf(chapters))}</p>
+            </header>
+            <ul>
+              {chapters.flatMap((entry) => [
+                filter !== 'labs' && (
+                  <ChapterRow key={`chapter ${entry.id}`} entry={entry} number={ordered.indexOf(entry) + 1} />
+                ),
+                ...labRows(labsOf([entry])),
+              ])}
+            </ul>
+          </section>
+        ))}
       {labRows(others).length > 0 && (
         <section className="catalogue-part">
           <header>

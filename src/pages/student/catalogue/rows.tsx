@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Mark } from '../../../engine/persistence/marks';
 import type { LabSummary } from '../../../engine/ports';
-import { ENTRIES } from '../../../lab/course/contents';
 import type { Entry } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { useProgress } from '../course/progress';
@@ -50,7 +49,7 @@ function Row({ kind, id, label, title, minutes, difficulty, status, isDone }: Ro
   );
 }
 
-export function ChapterRow({ entry }: { entry: Entry }) {
+export function ChapterRow({ entry, number }: { entry: Entry; number: number }) {
   const t = useMessages(catalogueMessages);
   const translate = useTranslate();
   // Its labs have rows of their own, so only its questions count here.
@@ -59,7 +58,7 @@ export function ChapterRow({ entry }: { entry: Entry }) {
     <Row
       kind="chapter"
       id={entry.id}
-      label={ENTRIES.indexOf(entry) + 1}
+      label={number}
       title={translate(entry.title)}
       minutes={entry.minutes}
       difficulty={entry.difficulty}
