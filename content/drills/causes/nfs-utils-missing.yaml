@@ -12,7 +12,7 @@ latent: true
 incident:
   symptom: down
   bases: [nfs]
-  needs: [stop, storage]
+  needs: [stop, storage, fencing, quorum, boot]
   do: b# pcs node standby {{a}}
   undo: b# pcs node unstandby {{a}}
   clues:
