@@ -13,7 +13,7 @@ breaks: [boot]
 change: b# pcs resource meta {{server}} multiple-active=block
 incident:
   symptom: degraded
-  needs: [quorum, stop, fencing]
+  needs: [quorum, stop, fencing, takeover]
   do: b# pcs cluster stop --force; systemctl enable --now httpd; pcs cluster start
   log: active on 2 nodes
 clues:
