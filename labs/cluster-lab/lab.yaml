@@ -1,6 +1,6 @@
 # The first exercise of the course: three of four fresh machines become a cluster.
 id: cluster-lab
-format: 2
+format: 3
 exercise: ex01
 title:
   ko: 클러스터 만들기
@@ -241,6 +241,14 @@ hints:
     diagnosis: {ko: standby 상태인 노드는 리소스를 실행하지 않습니다., en: A node in standby runs no resources.}
     command: {machine: node1, type: pcs node unstandby --all}
   - goal: online
+    each: *nodes
+    when: >-
+      !machines.$node.cluster.running && file('$node', '/etc/corosync/corosync.conf').matches(r'ring0_addr: *\d')
+      && !machines.$node.addresses.eth1.exists(address, file('$node', '/etc/corosync/corosync.conf').contains(address))
+    nudge: {ko: $node의 eth1 주소를 corosync.conf의 ring0_addr와 비교합니다., en: Compare the address of eth1 on $node with ring0_addr in corosync.conf.}
+    diagnosis: {ko: corosync.conf에 $node의 eth1 주소가 없습니다. 클러스터를 삭제하고 다시 만듭니다., en: 'corosync.conf does not have the address of eth1 on $node. Destroy the cluster, then create it again.'}
+    command: *destroy
+  - goal: online
     when: machines.node1.cluster.configured && ['node1', 'node2', 'node3'].exists(n, !machines[n].units.pacemaker.active)
     nudge: *status
     diagnosis: {ko: 클러스터는 구성되었지만 시작되지 않은 노드가 있습니다., en: The cluster is configured but not started on every node.}
@@ -306,3 +314,6 @@ exam:
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'pcs: command not found'}
   - {at: end, machine: node1, run: pcs cluster status, shows: 'partition with quorum'}
+
+# Installing firewalld enables it already.
+exempt: [systemctl start firewalld]

@@ -102,6 +102,7 @@ hints:
     when: >-
       !cib('node1', "//clone//primitive[@type='controld']") && !cib('node1', "//group/*[@type='controld']/following-sibling::*[@type='lvmlockd']")
       || cib('node1', "//group/*[@type='lvmlockd']/following-sibling::*[@type='controld']")
+      || cib('node1', "//primitive[@type='lvmlockd'][not(ancestor::clone)]") && cib('node1', "//clone//primitive[@type='controld']")
     nudge: *status
     diagnosis: {ko: 한 그룹에서 DLM이 lvmlockd보다 먼저 시작해야 합니다., en: 'The DLM must start before lvmlockd, in one group.'}
     command: {machine: node1, type: 'pcs resource group add gfs2_locking resource(controld); pcs resource group add gfs2_locking resource(heartbeat:lvmlockd) --after resource(controld)'}

@@ -1,6 +1,6 @@
 # One volume group on a shared disk, owned by one node at a time.
 id: lvm
-format: 2
+format: 3
 exercise: ex10
 title:
   ko: 클러스터의 LVM2

@@ -1,6 +1,6 @@
 # The second exercise: node4 joins, and node3 leaves and rejoins.
 id: node-add-remove
-format: 2
+format: 3
 exercise: ex02
 title:
   ko: 노드 추가와 제거
@@ -206,3 +206,6 @@ exam:
 symptoms:
   - {at: start, machine: node4, run: pcs cluster status, shows: 'pcs: command not found'}
   - {at: end, machine: node4, run: pcs cluster status, shows: 'node4\.example\.com'}
+
+# Installing firewalld enables it already.
+exempt: [systemctl start firewalld]
