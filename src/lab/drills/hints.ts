@@ -92,8 +92,8 @@ function leftovers({ nodes }: Site, { storage }: Base): Omit<Hint, 'goal'>[] {
     {
       nudge: status('{{b}}'),
       diagnosis: {
-        ko: '원래의 원인은 해결된 것으로 보입니다. 클러스터가 복구를 마칠 때까지 기다립니다.',
-        en: 'The original cause seems to be fixed. The cluster may need time to recover.',
+        ko: '원래의 설정 오류는 더 이상 보이지 않습니다. 클러스터가 복구를 마칠 때까지 기다립니다. 그래도 낫지 않으면 직접 바꾼 내용을 점검하거나 실행 취소합니다.',
+        en: "The original mistake is gone, and the cluster may need time to recover. If it doesn't, check your own changes or undo them.",
       },
       command: { machine: '{{client}}', type: 'sleep 150' },
     },
