@@ -5,7 +5,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { readLabFiles } from '../../src/cli/labs';
 import { main } from '../../src/cli/main';
 import { readAnswerKey } from '../../src/lab/drills/answer-key';
-import { labOfStudent } from '../../src/lab/drills/lab-files';
+import { labOfStudent } from '../../src/lab/drills/student-lab';
 import { problemsOf } from '../../src/lab/format/read-lab';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-drill-'));

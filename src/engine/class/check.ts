@@ -1,5 +1,6 @@
 import { RELEASE } from '../../kernel/release';
-import { labOfStudent, SET_FILE } from '../../lab/drills/lab-files';
+import { SET_FILE } from '../../lab/drills/lab-files';
+import { labOfStudent } from '../../lab/drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';

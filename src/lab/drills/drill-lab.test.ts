@@ -9,9 +9,9 @@ import { BASE_IDS } from './bases';
 import { formsOf } from './choose';
 import { isAcute, symptomOf } from './drill';
 import { drillLab } from './drill-lab';
-import { labOfStudent } from './lab-files';
 import { builtInCauses } from './library';
 import { labOfCode } from './link';
+import { labOfStudent } from './student-lab';
 
 const drills = builtInCauses().flatMap((cause) => formsOf(cause, 1));
 const labs = new Map(drills.map((drill) => [drill, drillLab(drill, 'drill')]));
