@@ -46,11 +46,15 @@ function addSettings(plan: Plan, action: Action, resource: Resource, attributes:
   const operation = cluster.operation(resource, task, intervalMs, node);
   if (resource.kind === 'primitive') {
     // A name that begins with a digit cannot be that of an XML attribute.
-    for (const [name, value] of cluster.parameters(resource, node)) if (!/^\d/.test(name)) attributes[name] = value;
+    cluster.parameters(resource, node).forEach((value, name) => {
+      if (!/^\d/.test(name)) attributes[name] = value;
+    });
     if (resource.remoteNode && attributes.addr === ADDRESS_OF_HOST) addAddress(plan, resource, attributes);
   }
-  for (const [name, value] of operation.parameters) attributes[name] = value;
-  for (const [name, value] of operation.meta) attributes[metaName(name)] = value;
+  if (operation.parameters.size > 0) Object.assign(attributes, Object.fromEntries(operation.parameters));
+  operation.meta.forEach((value, name) => {
+    attributes[metaName(name)] = value;
+  });
   addCloneSettings(resource, attributes);
   if (resource.kind !== 'primitive') return;
   const guest = resource.meta.get('remote-node');

@@ -39,21 +39,27 @@ export function transitionOf(plan: Plan): Transition {
 
   const entries = new Array<GraphAction | undefined>(plan.actions.length + 1);
   for (const action of listed) entries[action.id] = graphAction(plan, action);
+  // By id: the last action that has taken it as an input, since several orderings may say the same.
+  const awaitedBy = new Array<Action | undefined>(entries.length);
   const synapses = listed.map((action, id): Synapse => {
-    const awaited = new Set<Action>();
-    for (const ordering of action.inputs)
-      if (entries[ordering.first.id] || stalls(ordering)) awaited.add(ordering.first);
-    const inputs = [...awaited].map((each) => entries[each.id] ?? graphAction(plan, each)).sort((a, b) => a.id - b.id);
+    const inputs: GraphAction[] = [];
+    for (const ordering of action.inputs) {
+      const { first } = ordering;
+      if (awaitedBy[first.id] === action || !(entries[first.id] || stalls(ordering))) continue;
+      awaitedBy[first.id] = action;
+      inputs.push(entries[first.id] ?? graphAction(plan, first));
+    }
+    if (inputs.length > 1) inputs.sort((a, b) => a.id - b.id);
     return { id, priority: priorityOf(action), actions: [entries[action.id] as GraphAction], inputs };
   });
   return { attributes: graphAttributes(plan), synapses };
 }
 
 /** Whether an action that is not in the graph is waited for all the same. */
-function stalls({ first, next, implies }: Ordering): boolean {
-  if (!first.required.holds || implies.length === 0) return false;
-  // The end of a phase, or a threshold, does without the members that are blocked.
-  return !implies.includes('closes') && !(first.blocked.holds && next.task === 'running');
+function stalls({ first, implies }: Ordering): boolean {
+  if (!first.required.holds) return false;
+  // One that is merely left out holds up all that follows. A phase, or a threshold, does without those that are blocked.
+  return !first.blocked.holds || implies.some((each) => each !== 'opens' && each !== 'closes');
 }
 
 function partsInOrder(resource: Resource): readonly Resource[] {
@@ -130,5 +136,11 @@ function downedBy(plan: Plan, { operation, task, resource, meta }: Action, node:
     return [node.id, ...guests];
   }
   if (task !== 'stop' || resource?.kind !== 'primitive' || !resource.remoteNode) return null;
-  return plan.migrations.has(resource) ? null : [resource.remoteNode.id];
+  // A connection that is active twice and changes its first node passes for one that migrates.
+  const { activeOn, failed } = resource.status;
+  const target = plan.target(resource).node;
+  const isHandedOver =
+    resource.allowMigrate && !failed && activeOn.length > 1 && target !== null && target !== activeOn[0];
+  const goesOn = plan.migrations.has(resource) || isHandedOver;
+  return goesOn ? null : [resource.remoteNode.id];
 }

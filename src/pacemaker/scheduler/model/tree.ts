@@ -7,7 +7,9 @@ export function primitivesOf(resource: Resource): readonly Primitive[] {
   if (resource.kind === 'primitive') return [resource];
   if (resource.kind === 'group') return resource.children;
   const primitives: Primitive[] = [];
-  for (const child of resource.children) primitives.push(...primitivesOf(child));
+  for (const child of resource.children)
+    if (child.kind === 'primitive') primitives.push(child);
+    else primitives.push(...primitivesOf(child));
   return primitives;
 }
 

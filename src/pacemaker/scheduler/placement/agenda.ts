@@ -15,6 +15,8 @@ const STEPS: { [Kind in Resource['kind']]: readonly Step<Extract<Resource, { kin
   bundle: BUNDLE_STEPS,
 };
 
+const NONE: readonly Resource[] = [];
+
 /** Gives a resource its turn, unless it has had it or is having it. */
 export function giveTurn(board: Board, resource: Resource): void {
   // A part has its turn within that of the whole.
@@ -23,7 +25,7 @@ export function giveTurn(board: Board, resource: Resource): void {
   if (board.waiting.has(resource) || (board.isSettled(resource) && resource.kind !== 'bundle')) return;
   board.waiting.add(resource);
   for (const step of STEPS[resource.kind] as readonly Step<Resource>[])
-    for (const prerequisite of step(board, resource) ?? []) giveTurn(board, prerequisite);
+    for (const prerequisite of step(board, resource) ?? NONE) giveTurn(board, prerequisite);
   board.waiting.delete(resource);
   if (resource.kind !== 'primitive') board.finished.add(resource);
 }

@@ -25,6 +25,8 @@ export class Board {
   readonly waiting = new Set<Resource>();
   /** Clones, groups and bundles whose turn is over. */
   readonly finished = new Set<Resource>();
+  /** By the index of the resource, before anything is placed. */
+  readonly startingSheets: readonly ScoreSheet[];
   readonly #sheets: ScoreSheet[];
   readonly #assignments = new Map<Primitive, Assignment>();
   readonly #tenants: Primitive[][];
@@ -32,7 +34,8 @@ export class Board {
 
   constructor(readonly cluster: Cluster) {
     this.links = new Links(cluster);
-    this.#sheets = startingScores(cluster);
+    this.startingSheets = startingScores(cluster);
+    this.#sheets = [...this.startingSheets];
     this.#tenants = cluster.nodes.map(() => []);
     this.#free = cluster.nodes.map((node) => new Map(node.capacity));
   }

@@ -76,6 +76,7 @@ export function fitToCapacity(board: Board, primitive: Primitive): Node | null {
   if (allFit || open.length === 0) return null;
   const compare = byFreeCapacity(board);
   return inHashOrder(sheet.candidates)
+    .reverse()
     .filter((node) => open.includes(node))
     .reduce((roomiest, node) => (compare(node, roomiest) < 0 ? node : roomiest));
 }

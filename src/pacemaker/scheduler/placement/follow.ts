@@ -45,7 +45,9 @@ export function pullsOf(board: Board, link: Link, dependent: Resource, primary =
       const instances = (primary.kind === 'clone' && board.rankings.get(primary)) || instancesOf(primary);
       if (!isMandatory) return onParts(instances);
       const hosts = instances.filter((instance) => !isBlocked(instance) && hasRole(board, primary, instance, link));
-      return [{ kind: 'among', nodes: hosts.flatMap((instance) => board.nodeOf(instance) ?? []) }];
+      return [
+        { kind: 'among', nodes: hosts.map((instance) => board.nodeOf(instance)).filter((node) => node !== null) },
+      ];
     }
   }
 }

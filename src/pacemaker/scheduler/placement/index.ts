@@ -14,10 +14,12 @@ export function place(cluster: Cluster): Placement {
   return {
     order,
     of: (primitive) => board.assignment(primitive) ?? NOWHERE,
+    hadTurn: (primitive) => board.isSettled(primitive),
     nodesOf: (resource) => board.nodesOf(resource),
     placedOn: (node) => [...board.tenants(node)].reverse(),
     scoreOn: (resource, node) => board.sheet(resource).on(node),
     candidates: (resource) => board.sheet(resource).candidates,
+    firstCandidates: ({ index }) => board.startingSheets[index]?.candidates ?? [],
     ranking: (resource) => rankNodes(board, board.sheet(resource), null),
     isOnline: (node) => board.isOnline(node),
     isLeaving: (node) => board.isLeaving(node),

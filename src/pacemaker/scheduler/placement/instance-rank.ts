@@ -8,7 +8,7 @@ import type { Link } from './links';
 import { byCriteria, type Comparison, compareText, higher, remembered } from './ranking';
 import { ScoreSheet } from './score-sheet';
 import { source } from './terms';
-import { hasInfluence, wishOf, withWishes } from './wishes';
+import { hasInfluence, type Wish, wishOf, withWishes } from './wishes';
 
 const hasFailed = (instance: Resource): boolean => primitivesOf(instance).some(({ status }) => status.failed);
 
@@ -16,17 +16,17 @@ const hasFailed = (instance: Resource): boolean => primitivesOf(instance).some((
 function comfort(board: Board, instance: Resource, home: Node): number {
   const clone = instance.parent as Resource;
   const { primaries, dependents } = board.links;
-  const isGone = instance.kind === 'primitive' && (!board.isOnline(home) || home.shuttingDown);
+  const isGone = !board.isOnline(home) || (home.shuttingDown && !home.connection);
   const standing = isGone ? -INFINITY : home.score;
   if (primaries.of(clone).length + dependents.of(clone).length === 0) return standing;
   const here = ScoreSheet.blank(board.cluster.nodes).admit(source('node'), (node) =>
     node === home ? standing : undefined,
   );
+  const above: Wish[] = [];
+  const below: Wish[] = [];
   const heard = (partner: Resource, link: Link) => wishOf(board, partner, link, 'dependents', new Set());
-  const above = primaries.of(clone).flatMap((link) => heard(link.primary, link));
-  const below = dependents
-    .of(clone)
-    .flatMap((link) => (hasInfluence(link, instance) ? heard(link.dependent, link) : []));
+  for (const link of primaries.of(clone)) above.push(...heard(link.primary, link));
+  for (const link of dependents.of(clone)) if (hasInfluence(link, instance)) below.push(...heard(link.dependent, link));
   const sheet = withWishes(board, here, above, { drops: 'onward' });
   return withWishes(board, sheet, below, { drops: 'none', keepsNodes: true }).scoreOn(home);
 }

@@ -74,7 +74,7 @@ class Side {
 
   /** Of two links with the same partner, the later one is heard first. */
   add(resource: Resource, link: Link): void {
-    const links = [...this.of(resource)];
+    const links = this.of(resource).slice();
     const at = links.findIndex((each) => byWeight(this.partner(link), this.partner(each)) <= 0);
     links.splice(at < 0 ? links.length : at, 0, link);
     this.#links.set(resource, links);

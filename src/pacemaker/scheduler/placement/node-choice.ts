@@ -3,9 +3,9 @@
 import type { Node, Primitive } from '../model/resource';
 import { INFINITY } from '../model/score';
 import { homeOf } from '../model/tree';
-import { hashOrder } from '../values/hash-order';
+import { hashOrder, NODE_HASH } from '../values/hash-order';
 import type { Board } from './board';
-import { byCriteria, type Comparison, compareText, higher, ranked } from './ranking';
+import { type Comparison, compareText, ranked } from './ranking';
 import type { ScoreSheet } from './score-sheet';
 
 /** The node that leads in more kinds of capacity comes first. */
@@ -22,22 +22,18 @@ export function byFreeCapacity(board: Board): Comparison<Node> {
 /** Where the criteria leave the choice open, it depends on the order in which the real tool's hash table lists the nodes. */
 export function inHashOrder(nodes: readonly Node[]): Node[] {
   const byId = new Map(nodes.map((node) => [node.id, node]));
-  return hashOrder([...byId.keys()]).flatMap((id) => byId.get(id) ?? []);
+  return hashOrder([...byId.keys()], NODE_HASH).flatMap((id) => byId.get(id) ?? []);
 }
 
 function byPreference(board: Board, sheet: ScoreSheet, current: Node | null): Comparison<Node> {
-  const score = higher((node: Node) => (board.isUsable(node) ? sheet.scoreOn(node) : -INFINITY));
-  const name = (a: Node, b: Node) => compareText(a.name, b.name);
-  const load = higher((node: Node) => -board.tenants(node).length);
-  const stay = higher((node: Node) => node === current);
-  switch (board.cluster.options.placementStrategy) {
-    case 'minimal':
-      return byCriteria(score, name);
-    case 'balanced':
-      return byCriteria(score, byFreeCapacity(board), load, stay, name);
-    default:
-      return byCriteria(score, load, stay, name);
-  }
+  const strategy = board.cluster.options.placementStrategy;
+  const score = (node: Node) => (board.isUsable(node) ? sheet.scoreOn(node) : -INFINITY);
+  const capacity = strategy === 'balanced' ? byFreeCapacity(board) : null;
+  const spreading = (a: Node, b: Node) =>
+    capacity?.(a, b) ||
+    board.tenants(a).length - board.tenants(b).length ||
+    Number(b === current) - Number(a === current);
+  return (a, b) => score(b) - score(a) || (strategy === 'minimal' ? 0 : spreading(a, b)) || compareText(a.name, b.name);
 }
 
 /** The candidates, best first. */
@@ -47,7 +43,10 @@ export const rankNodes = (board: Board, sheet: ScoreSheet, current: Node | null)
 /** `favourite` is taken if no node scores higher. */
 export function chooseNode(board: Board, primitive: Primitive, favourite: Node | null): Node | null {
   const sheet = board.sheet(primitive);
-  const current = homeOf(primitive);
+  const { requires, status } = primitive;
+  // What waits for fencing is still on the lost node.
+  const waits = (requires === 'fencing' || requires === 'unfencing') && !status.partialMigration;
+  const current = waits ? (status.activeOn[0] ?? null) : homeOf(primitive);
   const compare = byPreference(board, sheet, current);
   const candidates = sheet.candidates;
   if (candidates.length === 0) return null;

@@ -13,6 +13,8 @@ export interface Assignment {
 /** The outcome of placement. Orderings play no part in it: a resource with a node may still be unable to start. */
 export interface Placement {
   of(primitive: Primitive): Assignment;
+  /** False for an instance that was left over once `clone-max` others had a node. */
+  hadTurn(primitive: Primitive): boolean;
   /** The nodes that a resource and all its parts are placed on. */
   nodesOf(resource: Resource): readonly Node[];
   /** The primitives placed on a node, the last placed first. */
@@ -23,6 +25,8 @@ export interface Placement {
   scoreOn(resource: Resource, node: Node): number | undefined;
   /** The nodes that have a score for a resource, banned ones included, by name. */
   candidates(resource: Resource): readonly Node[];
+  /** Those that it had before any resource was placed. */
+  firstCandidates(resource: Resource): readonly Node[];
   /** The same, best first. */
   ranking(resource: Resource): readonly Node[];
   /** Whether a node is to be up: a remote or guest node is once its connection is placed, a cluster node if it is online. */

@@ -29,7 +29,8 @@ export function ranked<T>(items: readonly T[], compare: Comparison<T>): T[] {
   const half = items.length >> 1;
   const left = ranked(items.slice(0, half), compare);
   const right = ranked(items.slice(half), compare);
-  let [l, r] = [0, 0];
+  let l = 0;
+  let r = 0;
   return items.map(() => {
     const fromLeft = r === right.length || (l < left.length && compare(left[l] as T, right[r] as T) <= 0);
     return (fromLeft ? left[l++] : right[r++]) as T;

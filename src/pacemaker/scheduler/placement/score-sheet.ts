@@ -72,22 +72,25 @@ export class ScoreSheet {
     for (let entry = this.entry; entry; entry = entry.before.entry) {
       const { source, amounts, replaces } = entry;
       const value = amounts[node.index];
-      if (value !== undefined && (value !== 0 || replaces)) terms.push({ ...source, value, replaces });
+      if (value !== undefined && (value !== 0 || replaces))
+        terms.push({ kind: source.kind, from: source.from, other: source.other, value, replaces });
     }
     return { node, value: this.scoreOn(node), terms: terms.reverse() };
   }
 
   private enter(source: Source, amountOn: Amounts, mode: 'add' | 'admit' | 'set'): ScoreSheet {
     let scores: (number | undefined)[] | undefined;
-    const amounts = this.nodes.map((node) => {
+    let amounts: (number | undefined)[] | undefined;
+    for (const node of this.nodes) {
       const score = this.scores[node.index];
       const amount = score === undefined && mode !== 'admit' ? undefined : amountOn(node, score ?? 0);
-      if (amount === undefined) return undefined;
-      scores ??= [...this.scores];
+      if (amount === undefined) continue;
+      scores ??= this.scores.slice();
+      amounts ??= this.scores.slice().fill(undefined);
       scores[node.index] = mode === 'set' ? amount : addScores(score ?? 0, amount);
-      return amount;
-    });
-    if (!scores) return this;
+      amounts[node.index] = amount;
+    }
+    if (!scores || !amounts) return this;
     return new ScoreSheet(this.nodes, scores, { before: this, source, amounts, replaces: mode === 'set' });
   }
 }

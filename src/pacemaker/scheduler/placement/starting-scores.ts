@@ -15,8 +15,11 @@ type Change = (sheet: ScoreSheet) => ScoreSheet;
 /** A rule names the resources that it concerns, and what it does to their sheets. */
 type Rule = (cluster: Cluster, enter: (resource: Resource, change: Change) => void) => void;
 
-export const withParts = (resource: Resource): Resource[] =>
-  resource.kind === 'primitive' ? [resource] : ([resource] as Resource[]).concat(...resource.children.map(withParts));
+export function withParts(resource: Resource): Resource[] {
+  const all = [resource];
+  for (const child of resource.children) all.push(...withParts(child));
+  return all;
+}
 
 export const isBundleNode = (node: Node): boolean => node.connection?.top.kind === 'bundle';
 const isRemote = (node: Node): boolean => node.connection !== null;
@@ -50,7 +53,10 @@ const candidates: Rule = (cluster, enter) => {
     ScoreSheet.blank(cluster.nodes).admit(source('node'), (node) => (closed.has(node) ? undefined : node.score));
   const listsBundleNodes = cluster.nodes.some((node) => isBundleNode(node) && !closed.has(node));
   let open = openSheet();
-  for (const resource of inOrderOfDefinition(cluster)) {
+  // Only bundles make the order matter.
+  for (const resource of cluster.resources.some(({ kind }) => kind === 'bundle')
+    ? inOrderOfDefinition(cluster)
+    : cluster.all) {
     const node = resource.kind === 'primitive' ? resource.remoteNode : null;
     if (node && isBundleNode(node)) {
       closed.add(node);
@@ -152,13 +158,17 @@ function heldOn({ unmanaged, status }: Primitive): readonly Node[] {
 }
 
 /** The parts of a resource that a location score reaches, and whether they get it or only become candidates. */
-function reach(resource: Resource, counts = true): [Resource, boolean][] {
-  const parts =
-    resource.kind === 'bundle'
-      ? resource.replicas.flatMap(({ container, ip }) => [container, ip ?? []].flat())
-      : resource.children;
-  const onlyFirst = resource.kind === 'group';
-  return [[resource, counts], ...parts.flatMap((part, at) => reach(part, counts && (at === 0 || !onlyFirst)))];
+function reach(resource: Resource, counts = true, reached: [Resource, boolean][] = []): [Resource, boolean][] {
+  reached.push([resource, counts]);
+  if (resource.kind === 'bundle')
+    for (const { container, ip } of resource.replicas) {
+      reach(container, counts, reached);
+      if (ip) reach(ip, counts, reached);
+    }
+  else
+    for (const part of resource.children)
+      reach(part, counts && (resource.kind !== 'group' || part === resource.children[0]), reached);
+  return reached;
 }
 
 function prefer(resource: Resource, why: Source, scores: ReadonlyMap<Node, number>, enter: Parameters<Rule>[1]): void {

@@ -46,9 +46,9 @@ export function wishOf(
   if (path.has(partner)) return [];
   const weight = (sign * link.score) / INFINITY;
   path.add(partner);
-  const onward = voicesOf(partner, direction).flatMap((voice) =>
-    wishesAround(board, voice, direction, path, Math.sign(weight)),
-  );
+  const onward: Wish[] = [];
+  for (const voice of voicesOf(partner, direction))
+    onward.push(...wishesAround(board, voice, direction, path, Math.sign(weight)));
   path.delete(partner);
   return [{ of: (partner.kind === 'group' && partner.children[0]) || partner, weight, link, onward }];
 }
@@ -68,10 +68,11 @@ export function wishesAround(
   path = new Set<Resource>(),
   sign = 1,
 ): Wish[] {
-  return board.links[direction].of(resource).flatMap((link) => {
-    if (direction === 'primaries') return wishOf(board, link.primary, link, direction, path, sign);
-    return hasInfluence(link) ? wishOf(board, link.dependent, link, direction, path, sign) : [];
-  });
+  const wishes: Wish[] = [];
+  for (const link of board.links[direction].of(resource))
+    if (direction === 'primaries') wishes.push(...wishOf(board, link.primary, link, direction, path, sign));
+    else if (hasInfluence(link)) wishes.push(...wishOf(board, link.dependent, link, direction, path, sign));
+  return wishes;
 }
 
 /** Rounds halves away from zero. What would round to nothing counts as one point, with the sign of the weight. */
@@ -111,6 +112,7 @@ export function withWishes(
   wishes: readonly Wish[],
   { drops, keepsNodes }: Regard,
 ): ScoreSheet {
+  if (wishes.length === 0) return start;
   const grant = (before: ScoreSheet, wish: Wish, mayDrop: boolean, isSpared: Amounts): ScoreSheet => {
     const wanted = bestNearby(board, wish);
     const own = before.add(wishSource(wish), (node, score) => {

@@ -12,8 +12,8 @@ const ownerOf = ({ resource }: Action): Owner => resource?.top ?? null;
 /** The actions of resources for which something is required or blocked, and of all that are tied to those. */
 export function concernedActions({ actions, cluster }: Draft): Action[] {
   const concerned = new Set<Owner>([null]);
-  const ties = new Map<Owner, Set<Owner>>();
-  const tie = (from: Owner, to: Owner) => ties.set(from, (ties.get(from) ?? new Set<Owner>()).add(to));
+  const ties = new Map<Owner, Owner[]>();
+  const tie = (from: Owner, to: Owner) => ties.get(from)?.push(to) ?? ties.set(from, [to]);
   for (const action of actions) {
     const owner = ownerOf(action);
     if (action.blocked.holds || (action.required.holds && action.task !== 'probe')) concerned.add(owner);

@@ -48,7 +48,8 @@ export function orderConstraints(draft: Draft): Threshold[] {
     seen.size < seen.add(`${first.resource.id} ${first.task} ${next.resource.id} ${next.task}`).size;
   for (const ordering of draft.cluster.constraints.orderings) {
     const options = { source: ordering.source };
-    const milestone = draft.find(null, thresholdName(ordering) ?? '');
+    const name = thresholdName(ordering);
+    const milestone = name && draft.find(null, name);
     const isPair = ordering.form === 'pair';
     const implies = implicationsOf(ordering);
     if (!milestone) {

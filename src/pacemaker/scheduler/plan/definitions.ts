@@ -20,9 +20,8 @@ export function addDefinitionChanges(draft: Draft): void {
   for (const node of draft.cluster.nodes)
     if (node.maintenance || (node.online && !node.unclean && !node.standby && !node.shuttingDown)) {
       // Most histories only say that a resource is not there.
-      const active = new Set(node.active);
       for (const history of node.histories)
-        if (history.agentChanged || history.resource.orphan || active.has(history.resource))
+        if (history.agentChanged || history.resource.orphan || history.resource.status.activeOn.includes(node))
           for (const resource of subjectsOf(draft, history)) review(draft, resource, history);
     }
 }

@@ -13,7 +13,7 @@ type Departure = Action & { readonly node: Node };
 
 export function addDepartures(draft: Draft): Departure[] {
   const { nodes } = draft.cluster;
-  const departures = nodes.flatMap((node) => departureOf(draft, node) ?? []) as Departure[];
+  const departures = nodes.map((node) => departureOf(draft, node)).filter((each) => each !== null) as Departure[];
   // Remote nodes learn of maintenance mode only from the controller.
   if (nodes.some((node) => node.connection && node.maintenance !== node.toldMaintenance))
     draft.event(null, 'maintenance_nodes', null, true).required.assert({ kind: 'routine' });
@@ -26,7 +26,9 @@ function departureOf(draft: Draft, node: Node): Action | null {
   const machine = node.connection?.container;
   if (machine) {
     if (!node.needsReset || !isFenceable()) return null;
-    return stonith(draft, node, draft.target(machine).node ? 'reboot' : 'off', { kind: 'guest-unclean' });
+    return stonith(draft, node, draft.target(machine).node && !machine.blocked ? 'reboot' : 'off', {
+      kind: 'guest-unclean',
+    });
   }
   if (draft.unclean.has(node)) return isFenceable() ? fencingOf(draft, node) : null;
   if (node.kind !== 'cluster' || !node.online || !node.shuttingDown) return null;

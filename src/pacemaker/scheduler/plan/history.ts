@@ -39,7 +39,7 @@ export function addHistoryActions(draft: Draft): void {
 /** Cluster nodes come first, since the others are known only through their connections. */
 function inStatusOrder({ cluster }: Draft): Node[] {
   const states = cluster.cib.children.find((each) => each.name === 'status')?.children ?? [];
-  const nodes = new Set(states.flatMap((state) => cluster.node(state.attributes.uname ?? '') ?? []));
+  const nodes = states.map((state) => cluster.node(state.attributes.uname ?? '')).filter((node) => node !== undefined);
   return [...new Set([...nodes, ...cluster.nodes])].sort((a, b) => Number(!!a.connection) - Number(!!b.connection));
 }
 

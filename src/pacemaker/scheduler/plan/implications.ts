@@ -4,6 +4,7 @@ import type { Node } from '../model/resource';
 import { Role } from '../model/role';
 import { INFINITY } from '../model/score';
 import { currentRole, primitivesOf } from '../model/tree';
+import { withParts } from '../placement/starting-scores';
 import type { Action, Cause, Implication, Ordering } from './action';
 import { concernedActions } from './concerned';
 import type { Threshold } from './constraints';
@@ -83,17 +84,15 @@ const MEANINGS: Readonly<Record<Implication, Meaning>> = {
   },
   insists: () => [],
   opens: (link, draft) =>
-    // An instance that is required only for being blocked is no work to announce.
-    withMembers(draft, link.next).flatMap(([each, exempt]) =>
-      each.pseudo && !each.required.holds
-        ? []
-        : {
-            when: [each.required],
-            unless: exempt,
-            conclude: link.first.shown,
-            cause: because('required', link.next, link),
-          },
-    ),
+    withMembers(draft, link.next)
+      // An instance that is required only for being blocked is no work to announce.
+      .filter(({ action }) => !action.pseudo || action.required.holds)
+      .map(({ action, exempt }) => ({
+        when: [action.required],
+        unless: exempt,
+        conclude: link.first.shown,
+        cause: because('required', link.next, link),
+      })),
   closes: (link) => [
     {
       when: [link.firstRequired],
@@ -146,7 +145,7 @@ function isRepetition(ordering: Ordering): boolean {
   const { first, next, implies, source } = ordering;
   return (
     source !== null &&
-    next.inputs.find((each) => each.first === first && `${each.implies}` === `${implies}`) !== ordering
+    next.inputs.find((each) => each.first === first && each.implies.join() === implies.join()) !== ordering
   );
 }
 
@@ -157,14 +156,18 @@ function viewpoint(draft: Draft, { resource, task, node }: Action): Node | null 
   return nodes.length === 1 ? (nodes[0] as Node) : null;
 }
 
+interface Reached extends Pick<Link, 'exempt'> {
+  readonly action: Action;
+}
+
 /** An action, and if it begins a phase of a collective resource, the actions of the members in that phase. */
-function withMembers(draft: Draft, action: Action, exempt?: Fact<Cause>): [Action, Fact<Cause> | undefined][] {
+function withMembers(draft: Draft, action: Action, exempt?: Fact<Cause>, all: Reached[] = []): Reached[] {
   const { resource, task } = action;
-  if (!resource || resource.kind === 'primitive' || !isPhase(task)) return [[action, exempt]];
-  const all: ReturnType<typeof withMembers> = [[action, exempt]];
+  all.push({ action, exempt });
+  if (!resource || resource.kind === 'primitive' || !isPhase(task)) return all;
   for (const part of partsIn(resource, 'start')) {
     const member = draft.find(part, task);
-    if (member) all.push(...withMembers(draft, member, isReplicated(resource) ? member.blocked : exempt));
+    if (member) withMembers(draft, member, isReplicated(resource) ? member.blocked : exempt, all);
   }
   return all;
 }
@@ -175,17 +178,17 @@ function colocationRules(draft: Draft): Rule<Cause>[] {
     ({ source, score, primary, dependent, primaryRole, dependentRole }) => {
       if (score < INFINITY || outermost(primary) !== primary) return [];
       const task = primaryRole === Role.Promoted ? 'promote' : 'start';
-      const parts = primary.kind === 'primitive' ? [primary] : partsIn(primary, 'start');
-      const firsts = parts.flatMap((part) => draft.find(part, task) ?? []);
+      const parts = isReplicated(primary) ? partsIn(primary, 'start') : [primary];
+      const firsts = parts.map((part) => draft.find(part, task)).filter((each) => each !== undefined);
       const other = firsts.at(-1);
-      if (!other || firsts.length < parts.length) return [];
+      if (!other || firsts.length < parts.length || primitivesOf(primary).some(({ blocked }) => blocked)) return [];
       const when = firsts.map((each) => each.blocked);
       const cause = { kind: 'colocation', other, source } as const;
-      const within = (resource: typeof dependent): Action[] => [
-        ...draft.all(resource, dependentRole === Role.Promoted ? 'promote' : 'start'),
-        ...resource.children.flatMap(within),
-      ];
-      return within(dependent).map(({ blocked }) => ({ when, conclude: blocked, cause }));
+      const ownTask = dependentRole === Role.Promoted ? 'promote' : 'start';
+      const rules: Rule<Cause>[] = [];
+      for (const part of withParts(dependent))
+        for (const { blocked } of draft.all(part, ownTask)) rules.push({ when, conclude: blocked, cause });
+      return rules;
     },
   );
 }
@@ -196,7 +199,8 @@ function colocationRules(draft: Draft): Rule<Cause>[] {
  */
 function rulesOf(draft: Draft, appearances: Appearances, action: Action) {
   const own: Rule<Cause>[] = [];
-  const handedOn: (readonly [Action, Rule<Cause>[]])[] = [];
+  let reached: Reached[] | undefined;
+  const handedOn: { readonly member: Action; readonly rules: Rule<Cause>[] }[] = [];
   for (const ordering of action.inputs.toReversed()) {
     const { first, implies, source } = ordering;
     if (implies.length === 0 || isInterleaved(ordering)) continue;
@@ -204,12 +208,12 @@ function rulesOf(draft: Draft, appearances: Appearances, action: Action) {
     const isNeedSeen = implies.includes('triggers') || implies.includes('closes');
     const firstRequired = isNeedSeen ? appearances.need(first, viewpoint(draft, action)) : first.required;
     const firstBlocked = appearances.obstacle(first);
-    const reached = withMembers(draft, action);
+    reached ??= withMembers(draft, action);
     for (const implication of implies)
-      for (const [next, exempt] of INHERITED.has(implication) ? reached : reached.slice(0, 1)) {
+      for (const { action: next, exempt } of INHERITED.has(implication) ? reached : reached.slice(0, 1)) {
         const rules = MEANINGS[implication]({ first, next, source, firstRequired, firstBlocked, exempt }, draft);
         if (next === action) own.push(...rules);
-        else handedOn.push([next, rules]);
+        else handedOn.push({ member: next, rules });
       }
   }
   return { own, handedOn };
@@ -236,7 +240,7 @@ export function drawConclusions(draft: Draft, thresholds: readonly Threshold[]):
   for (const { own, handedOn } of compiled.values())
     solver.addBatch([
       own,
-      ...handedOn.map(([member, rules]) => asMember(member, rules, compiled.get(member)?.own ?? [])),
+      ...handedOn.map(({ member, rules }) => asMember(member, rules, compiled.get(member)?.own ?? [])),
     ]);
   solver.addBatch([migrationRules(draft)]);
   solver.solve();
@@ -250,5 +254,7 @@ function asMember(member: Action, handed: readonly Rule<Cause>[], own: readonly 
     ({ conclude, cause }) =>
       conclude === handed[0]?.conclude && 'other' in cause && cause.other.resource?.top !== member.resource?.top,
   );
-  return [...closer, ...handed].map((rule) => ({ ...rule, resume: own }));
+  return closer
+    .concat(handed)
+    .map(({ when, unless, conclude, cause }) => ({ when, unless, conclude, cause, resume: own }));
 }

@@ -1,7 +1,7 @@
 /** The third stage: the actions that lead from the cluster's state to its placement. See docs/scheduler-actions.md. */
 
 import type { Cluster } from '../model/cluster';
-import type { Node, Resource } from '../model/resource';
+import type { Node, Primitive, Resource } from '../model/resource';
 import { primitivesOf } from '../model/tree';
 import type { Placement } from '../placement/placement';
 import { hashOrder } from '../values/hash-order';
@@ -30,10 +30,13 @@ export type Plan = Pick<
   'cluster' | 'placement' | 'resources' | 'actions' | 'actionsOf' | 'all' | 'find' | 'target' | 'migrations' | 'unclean'
 >;
 
+const OWN_ORDERINGS = [orderUnfencing, orderLoad, orderCleanUps, orderProbesBeforeStart, orderMonitors];
+
 /** `isDaemon`: the running scheduler takes nodes in the order of a hash table, where the tools sort them. */
 export function plan(cluster: Cluster, placement: Placement, { isDaemon = false } = {}): Plan {
   const draft = new Draft(cluster, placement, isDaemon ? byHash : (nodes) => nodes);
-  const primitives = cluster.resources.flatMap(primitivesOf);
+  const primitives: Primitive[] = [];
+  for (const resource of cluster.resources) primitives.push(...primitivesOf(resource));
 
   // The order of these steps gives the actions their numbers.
   addHistoryActions(draft);
@@ -51,15 +54,13 @@ export function plan(cluster: Cluster, placement: Placement, { isDaemon = false 
 
   const thresholds = orderConstraints(draft);
   for (const resource of cluster.resources) orderStructure(draft, resource);
-  for (const resource of primitives)
-    for (const order of [orderUnfencing, orderLoad, orderCleanUps, orderProbesBeforeStart, orderMonitors])
-      order(draft, resource);
+  for (const resource of primitives) for (const order of OWN_ORDERINGS) order(draft, resource);
   for (const [first, next] of probeSubstitutes) draft.order(first, next);
   orderRemoteActions(draft);
   orderDepartures(draft, departures);
   orderMigrations(draft);
+  deriveProbeOrderings(draft, probeSubstitutes);
   interleave(draft);
-  deriveProbeOrderings(draft);
 
   drawConclusions(draft, thresholds);
   dropNeedlessReloads(draft);

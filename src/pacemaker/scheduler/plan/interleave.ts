@@ -17,9 +17,9 @@ export function isInterleaved({ first, next }: Pick<Ordering, 'first' | 'next'>)
 }
 
 export function interleave(draft: Draft): void {
-  const orderings = draft.actions
-    .filter((action) => isReplicated(action.resource))
-    .flatMap((action) => action.inputs.filter((each) => isInterleaved(each) && !each.sameNode));
+  const orderings: Ordering[] = [];
+  for (const { resource, inputs } of draft.actions)
+    if (isReplicated(resource)) orderings.push(...inputs.filter((each) => isInterleaved(each) && !each.sameNode));
   const binding = orderings.filter(
     (each) => !isDownward(each) && (each.implies.includes('gates') || each.implies.includes('triggers')),
   );

@@ -68,8 +68,9 @@ export class Appearances {
       milestone.required,
       MEMBERS,
     );
-    // The notifications before a phase of cloned groups go out even if the phase is blocked.
-    if (milestone.task.includes('pre_notify') && members[0]?.resource?.kind === 'group') return;
+    // A phase of cloned groups is announced, and their start begins, even if no instance can go through with it.
+    const isEarly = milestone.task === 'start' || milestone.task.includes('pre_notify');
+    if (isEarly && members[0]?.resource?.kind === 'group') return;
     if (milestone.resource?.kind !== 'group')
       solver.addTally([this.obstacle(milestone)], 1, milestone.blocked, MEMBERS);
     else if (phaseOf(milestone.task) !== milestone.task)
@@ -90,9 +91,9 @@ export class Appearances {
     if (!fact) {
       fact = new Fact();
       byNode.set(from, fact);
-      const members = (this.#membersOf(action, from ?? undefined) ?? []).flatMap(
-        (member) => (from && this.#membersOf(member, from)) || member,
-      );
+      const members: Action[] = [];
+      for (const member of this.#membersOf(action, from ?? undefined) ?? [])
+        members.push(...((from && this.#membersOf(member, from)) || [member]));
       this.solver.addTally(
         members.map((each) => each.required),
         1,
@@ -126,9 +127,12 @@ export class Appearances {
     if (!phase) return null;
     const { draft } = this;
     const ofGroups = task.endsWith(END[phase]) ? END[phase] : phase;
-    return partsIn(resource, phase)
-      .map((part) => (part.kind === 'primitive' ? draft.find(part, phase, node) : draft.find(part, ofGroups)))
-      .filter((action) => action !== undefined);
+    const members: Action[] = [];
+    for (const part of partsIn(resource, phase)) {
+      const action = part.kind === 'primitive' ? draft.find(part, phase, node) : draft.find(part, ofGroups);
+      if (action) members.push(action);
+    }
+    return members;
   }
 }
 

@@ -16,9 +16,9 @@ const suits = (op: ConfiguredOperation, role: Role): boolean =>
   op.role === Role.Unknown ? role !== Role.Promoted : op.role === role;
 
 export function addMonitors(draft: Draft, resource: Primitive): void {
-  if (resource.maintenance || resource.blocked) return;
+  if (resource.maintenance || resource.blocked || resource.operations.length === 0) return;
   const target = draft.target(resource);
-  for (const [op, node] of possibleMonitors(draft, resource)) {
+  for (const { op, node } of possibleMonitors(draft, resource)) {
     const role = node === target.node ? target.role : Role.Stopped;
     const running = draft.find(resource, op.task, node, op.intervalMs);
     if (suits(op, role)) {
@@ -37,7 +37,7 @@ export function addMonitors(draft: Draft, resource: Primitive): void {
 }
 
 /** Each usable `op` with each node on which it may be wanted, in the order in which they are numbered. */
-function possibleMonitors(draft: Draft, resource: Primitive): (readonly [ConfiguredOperation, Node])[] {
+function possibleMonitors(draft: Draft, resource: Primitive): { op: ConfiguredOperation; node: Node }[] {
   const { operations, unique } = resource;
   const { node } = draft.target(resource);
   const usable = operations.filter(
@@ -46,10 +46,9 @@ function possibleMonitors(draft: Draft, resource: Primitive): (readonly [Configu
   const whereActive = node && !node.maintenance ? usable.filter((op) => op.role !== Role.Stopped) : [];
   // An agent cannot tell one anonymous instance from another, so it cannot report one of them as stopped.
   const whereStopped = unique ? usable.filter((op) => op.role === Role.Stopped) : [];
-  return [
-    ...whereActive.map((op) => [op, node as Node] as const),
-    ...whereStopped.flatMap((op) => draft.cluster.nodes.map((each) => [op, each] as const)),
-  ];
+  const possible = whereActive.map((op) => ({ op, node: node as Node }));
+  for (const op of whereStopped) for (const each of draft.cluster.nodes) possible.push({ op, node: each });
+  return possible;
 }
 
 /** Not cancelled, only left out: one whose definition has changed, or whose instance restarts to be promoted. */
@@ -67,23 +66,30 @@ export function cancel(monitor: Action, callId?: number): void {
 }
 
 /** A task of the same resource, on the monitor's node or on any, and what the ordering after it implies. */
-type Prerequisite = readonly [task: string, where: 'there' | 'anywhere', ...Implication[]];
+type Prerequisite = {
+  readonly task: string;
+  readonly where: 'there' | 'anywhere';
+  readonly implies: readonly Implication[];
+};
+
+const after = (task: string, where: Prerequisite['where'], ...implies: Implication[]): Prerequisite => ({
+  task,
+  where,
+  implies,
+});
 
 const WHILE_ACTIVE: readonly Prerequisite[] = [
-  ['start', 'there', 'triggers', 'gates'],
-  ['reload-agent', 'anywhere', 'triggers', 'gates'],
+  after('start', 'there', 'triggers', 'gates'),
+  after('reload-agent', 'anywhere', 'triggers', 'gates'),
 ];
 
 /** What a monitor waits for, by the role that it is to find. */
 const PREREQUISITES: Readonly<Record<Role, readonly Prerequisite[]>> = {
   [Role.Unknown]: [],
-  [Role.Stopped]: [
-    ['probe', 'there', 'gates'],
-    ['stop', 'there', 'triggers', 'gates'],
-  ],
-  [Role.Started]: [...WHILE_ACTIVE, ['demote', 'anywhere', 'gates']],
-  [Role.Unpromoted]: [...WHILE_ACTIVE, ['demote', 'anywhere', 'gates']],
-  [Role.Promoted]: [...WHILE_ACTIVE, ['promote', 'anywhere', 'gates']],
+  [Role.Stopped]: [after('probe', 'there', 'gates'), after('stop', 'there', 'triggers', 'gates')],
+  [Role.Started]: [...WHILE_ACTIVE, after('demote', 'anywhere', 'gates')],
+  [Role.Unpromoted]: [...WHILE_ACTIVE, after('demote', 'anywhere', 'gates')],
+  [Role.Promoted]: [...WHILE_ACTIVE, after('promote', 'anywhere', 'gates')],
 };
 
 /** The operation that ends a role without a stop. A monitor that is still running would take it for a failure. */
@@ -95,7 +101,7 @@ export function orderMonitors(draft: Draft, resource: Primitive): void {
     if (action.intervalMs === 0) continue;
     if (isCancellation(action)) orderCancellation(draft, resource, action);
     else if (action.meta === EXPECT_STOPPED) awaitPrerequisites(draft, resource, action, Role.Stopped);
-    else if (!target.node) action.blocked.assert({ kind: 'not-planned' });
+    else if (!target.node && draft.placement.hadTurn(resource)) action.blocked.assert({ kind: 'not-planned' });
     // A start doesn't renew a monitor that is no longer configured.
     else if (action.node === target.node && resource.operations.some((op) => isSame(op, action)))
       awaitPrerequisites(draft, resource, action, target.role);
@@ -103,7 +109,7 @@ export function orderMonitors(draft: Draft, resource: Primitive): void {
 }
 
 function awaitPrerequisites(draft: Draft, resource: Primitive, monitor: Action, role: Role): void {
-  for (const [task, where, ...implies] of PREREQUISITES[role])
+  for (const { task, where, implies } of PREREQUISITES[role])
     for (const first of draft.all(resource, task)) {
       if (!first.node || (where === 'there' && first.node !== monitor.node)) continue;
       // The monitors of an unmanaged resource wait for nothing, but are blocked with what they would have waited for.

@@ -1,6 +1,6 @@
 /** The `CRM_meta_notify_…` variables: what the instances of a clone are, and what is about to happen to them. */
 
-import type { Clone, Node, Primitive } from '../model/resource';
+import type { Clone, Node, Primitive, Status } from '../model/resource';
 import { Role } from '../model/role';
 import { homeOf, primitivesOf } from '../model/tree';
 import type { Draft } from './draft';
@@ -17,6 +17,17 @@ const BY_ROLE: Readonly<Record<string, (role: Role) => boolean>> = {
   slave: (role) => role === Role.Unpromoted,
 };
 
+/** In a group, a failed start or stop of one member leaves the others that were only started out of the unpromoted ones. */
+function announcedRole({ status, parent }: Primitive): Role {
+  const hasStumbled = ({ histories }: Status) => histories.some(({ failure }) => failure?.entry.intervalMs === 0);
+  const isPassedOver =
+    status.role === Role.Unpromoted &&
+    parent?.kind === 'group' &&
+    !hasStumbled(status) &&
+    parent.children.some((member) => hasStumbled(member.status));
+  return isPassedOver ? Role.Started : status.role;
+}
+
 /** An empty list is one space. */
 const list = (words: readonly string[]): string => words.join(' ') || ' ';
 
@@ -25,26 +36,29 @@ export function notificationVariables(draft: Draft, clone: Clone): Record<string
   const variables: Record<string, string> = {};
   const put = (name: string, entries: readonly Entry[]) => {
     variables[`notify_${name}_resource`] = list(entries.map(([instance]) => instance.id));
-    if (name !== 'inactive') variables[`notify_${name}_uname`] = list(entries.flatMap(([, node]) => node?.name ?? []));
+    if (name !== 'inactive')
+      variables[`notify_${name}_uname`] = list(
+        entries.map(([, node]) => node?.name).filter((each) => each !== undefined),
+      );
   };
   for (const [name, fits] of Object.entries(BY_ROLE))
     put(
       name,
-      instances.filter((each) => fits(each.status.role)).map((each) => [each, homeOf(each)]),
+      instances.filter((each) => fits(announcedRole(each))).map((each) => [each, homeOf(each)]),
     );
-  for (const phase of Object.keys(END))
-    put(
-      phase,
-      instances.flatMap((instance): Entry[] => {
-        const action = draft
-          .all(instance, phase)
-          .find(
-            ({ required, blocked, node }) =>
-              node && required.holds && (!blocked.holds || (phase === 'stop' && node.unclean)),
-          );
-        return action ? [[instance, action.node]] : [];
-      }),
-    );
+  for (const phase of Object.keys(END)) {
+    const entries: Entry[] = [];
+    for (const instance of instances) {
+      const action = draft
+        .all(instance, phase)
+        .find(
+          ({ required, blocked, node }) =>
+            node && required.holds && (!blocked.holds || (phase === 'stop' && draft.unclean.has(node))),
+        );
+      if (action) entries.push([instance, action.node]);
+    }
+    put(phase, entries);
+  }
   const { nodes } = draft.cluster;
   const exclusive = draft.cluster.constraints.locations.filter(
     (each) => each.resource === clone && each.discovery === 'exclusive',

@@ -16,10 +16,14 @@ export const END: Readonly<Record<Phase, string>> = {
 export const isPhase = (task: string): task is Phase => Object.hasOwn(END, task);
 
 /** The four milestones of a phase's notifications, in their order. */
-export function notificationTasks(phase: Phase): readonly [string, string, string, string] {
-  const end = END[phase];
-  return [`pre_notify_${phase}`, `confirmed-pre_notify_${phase}`, `post_notify_${end}`, `confirmed-post_notify_${end}`];
-}
+export const notificationTasks = (phase: Phase): readonly [string, string, string, string] => NOTIFICATION_TASKS[phase];
+
+const NOTIFICATION_TASKS = Object.fromEntries(
+  Object.entries(END).map(([phase, end]) => [
+    phase,
+    [`pre_notify_${phase}`, `confirmed-pre_notify_${phase}`, `post_notify_${end}`, `confirmed-post_notify_${end}`],
+  ]),
+) as Record<Phase, [string, string, string, string]>;
 
 const PHASE_OF = new Map(
   (Object.keys(END) as Phase[]).flatMap((phase) =>

@@ -1,9 +1,9 @@
 /** What waits for probes: whatever would be wrong to do if a probe were to find its resource active. */
 
 import type { Collective, Primitive, Resource } from '../model/resource';
-import { cloneOf, primitivesOf } from '../model/tree';
+import { cloneOf } from '../model/tree';
 import type { Action, Implication, Ordering } from './action';
-import type { Declaration, Draft } from './draft';
+import type { Declaration, Draft, End } from './draft';
 import { partsIn } from './milestones';
 import { lastMilestone, type Phase } from './phases';
 
@@ -27,22 +27,25 @@ export function orderProbesBeforeStart(draft: Draft, resource: Primitive): void 
 }
 
 /** The other orderings have to be complete: most of these are derived from them. */
-export function deriveProbeOrderings(draft: Draft): void {
+export function deriveProbeOrderings(draft: Draft, substitutes: readonly (readonly [End, End])[]): void {
   const probed = draft.cluster.all.filter((each) => draft.all(each, 'probe').some(isOnANode)) as Primitive[];
   if (probed.length === 0) return;
   const afterStops = groupBy(draft.declarations, ({ first }) => (first.task === 'stop' ? first.resource : null));
+  const standingIn = groupBy(substitutes, ([first]) => (first.task === 'probe' ? first.resource : null));
   const triggering: Ordering[] = [];
   for (const { inputs } of draft.actions)
     for (const ordering of inputs) if (ordering.implies.includes('triggers')) triggering.push(ordering);
   const triggers = groupBy(triggering, ({ first }) => first);
-  const triggeredBy = (action: Action) => triggers.get(action)?.map(({ next }) => next) ?? [];
+  const triggeredBy = (action: Action) => triggers.get(action) ?? [];
 
   for (const resource of probed) {
+    const onGuest = (standingIn.get(resource) ?? []).flatMap(([, start]) => draft.resolve(start));
+    const starts = [...startsOf(draft, resource), ...onGuest];
     const waiting: Waiting[] = [
       [draft.all(resource, 'reload-agent'), 'all'],
       [rivalStarts(draft, resource), 'own node'],
       ...(afterStops.get(resource) ?? []).map((each) => waitingForStop(draft, resource, each)),
-      [restartsAfter(draft, resource, triggeredBy), 'all'],
+      [restartsAfter(draft, resource, starts, triggeredBy), 'all'],
     ];
     const probes = draft.all(resource, 'probe');
     for (const [actions, scope] of waiting)
@@ -90,13 +93,14 @@ const UNDO: Readonly<Record<string, string>> = { start: 'stop', promote: 'demote
 function restartsAfter(
   draft: Draft,
   resource: Primitive,
-  triggeredBy: (action: Action) => readonly Action[],
+  starts: readonly Action[],
+  triggeredBy: (action: Action) => readonly Ordering[],
 ): Action[] {
   const isPeer = (other: Resource) => other === resource || (!!cloneOf(resource) && other.parent === resource.parent);
   const restarts: Action[] = [];
-  const reached = new Set(startsOf(draft, resource));
+  const reached = new Set(starts);
   for (const action of reached) {
-    for (const next of triggeredBy(action)) reached.add(next);
+    for (const { next } of triggeredBy(action)) reached.add(next);
     const { resource: owner, task } = action;
     const undo = UNDO[task];
     if (!owner || !undo || isPeer(owner)) continue;
@@ -116,6 +120,11 @@ const follows = ({ inputs }: Action, earlier: Action): boolean => inputs.some(({
 /** Of an interleaved clone, only the instance that is placed with the probed resource is concerned. */
 function isWithinReach(draft: Draft, whole: Collective, part: Resource, probed: Primitive): boolean {
   if (whole.kind !== 'clone' || !whole.interleave) return true;
-  const { node } = draft.target(probed);
-  return node !== null && primitivesOf(part).some((each) => draft.target(each).node === node);
+  const { placement } = draft;
+  const { node } = placement.of(probed);
+  for (const place of node ? [node] : placement.ranking(probed)) {
+    const partner = whole.children.find((instance) => placement.nodesOf(instance).includes(place));
+    if (partner) return partner === part;
+  }
+  return false;
 }

@@ -55,16 +55,21 @@ function visit(draft: Draft, resource: Resource, node: Node, consider: (resource
       for (const part of [ip, connection?.remoteNode === node ? instance : null, container, connection])
         if (part) consider(part);
   } else if (resource.kind === 'clone' && !resource.unique) {
+    // Most clones are known on most nodes.
+    if (isKnownOn(resource, node)) return;
     const instance = representative(draft, resource, node);
     if (instance) visit(draft, instance, node, consider);
   } else for (const child of resource.children) visit(draft, child, node, consider);
 }
 
+const isKnownOn = ({ children }: Clone, node: Node): boolean =>
+  children.some((each) => each.kind === 'primitive' && each.status.knownOn.has(node));
+
 /** One probe answers for all instances of an anonymous clone. */
 function representative(draft: Draft, { children }: Clone, node: Node): Resource | undefined {
   const isOnlyOn = (instance: Resource): boolean => {
-    const nodes = new Set(primitivesOf(instance).flatMap((part) => draft.target(part).node ?? []));
-    return nodes.size === 1 && nodes.has(node);
+    const nodes = primitivesOf(instance).map((part) => draft.target(part).node);
+    return nodes.includes(node) && nodes.every((each) => each === node || each === null);
   };
   return (
     children.find((each) => activeNodes(each).includes(node)) ?? children.find((each) => isOnlyOn(each)) ?? children[0]

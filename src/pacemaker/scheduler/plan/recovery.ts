@@ -21,8 +21,9 @@ export function orderRecovery(draft: Draft, fencing: Action, node: Node): void {
   for (const action of draft.actions.filter(({ task }) => task !== 'probe')) {
     const { resource, task } = action;
     if (resource?.kind !== 'primitive') continue;
-    if (action.node === node && (task === 'stop' || task === 'demote'))
-      leaveToFencing(draft, resource, action, fencing);
+    // A guest that is still up carries out its demotions itself.
+    const isLeftToFencing = task === 'stop' || (task === 'demote' && !(node.kind === 'guest' && node.online));
+    if (action.node === node && isLeftToFencing) leaveToFencing(draft, resource, action, fencing);
     const implies = HELD_UP[resource.requires][task];
     if (implies && (requiresFencing(resource) || mayBeHiddenOn(draft, resource, node)))
       draft.link(fencing, action, implies);
@@ -40,12 +41,13 @@ function mayBeHiddenOn(draft: Draft, resource: Primitive, node: Node): boolean {
 /** A stop or demotion on the fenced node runs no agent, and only marks that the fencing has done its work. */
 function leaveToFencing(draft: Draft, resource: Primitive, action: Action, fencing: Action): void {
   action.pseudo = true;
-  if (!resource.unmanaged || resource.blocked) action.blocked.cause = null;
+  if (resource.unmanaged && !resource.blocked) return;
+  action.blocked.cause = null;
   const isStop = action.task === 'stop';
   if (requiresFencing(resource) || action.node?.kind === 'guest') {
-    if (cloneOf(resource)?.parent?.kind !== 'bundle') draft.link(fencing, action);
+    if (cloneOf(resource)?.parent?.kind !== 'bundle') draft.link(fencing, action, ['insists']);
     const whole = isStop && draft.find(outermost(resource), 'stop');
-    if (whole) draft.link(fencing, whole);
+    if (whole) draft.link(fencing, whole, ['insists']);
   }
   if (isStop && resource.notify) notifyOfFencing(draft, resource, fencing);
 }

@@ -36,11 +36,13 @@ export function addRoleChanges(draft: Draft, resource: Primitive): void {
   }
   if (status.startPending && node) draft.operation(resource, 'start', node, null).shown.assert({ kind: 'pending' });
 
-  // On a node in maintenance a failure still calls for a start, though only the milestones around it are carried out.
-  if (resource.unmanaged === 'node-maintenance' && status.failed && node)
-    draft.operation(resource, 'start', node, null).required.assert({ kind: 'failure' });
-
   const restart = causeOfRestart(draft, resource, node);
+  // In maintenance a restart still calls for a start, though only the milestones around it are carried out.
+  if (restart && node && (resource.unmanaged === 'node-maintenance' || resource.unmanaged === 'maintenance-mode')) {
+    const start = draft.operation(resource, 'start', node, null);
+    if (!start.blocked.holds) start.required.assert(restart);
+  }
+
   const held = ASCENT[status.role];
   const wanted = ASCENT[role];
   for (const task of held.toReversed()) {
@@ -57,8 +59,9 @@ export function addRoleChanges(draft: Draft, resource: Primitive): void {
   if (node && !(resource.blocked && held.length > 0))
     for (const task of wanted) {
       const again = task === 'promote' && status.failed ? ({ kind: 'failure' } as const) : null;
-      // What was promoted and is to be unpromoted has no start unless it has to stop.
-      ascend(draft, resource, task, node, held.includes(task) ? (restart ?? again) : PLACEMENT, restart);
+      // What was promoted and is to be unpromoted starts only as a consequence of its stop.
+      const renewal = held.length > wanted.length ? null : (restart ?? again);
+      ascend(draft, resource, task, node, held.includes(task) ? renewal : PLACEMENT, restart);
     }
 }
 

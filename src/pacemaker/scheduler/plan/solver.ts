@@ -38,6 +38,8 @@ interface Tally<Cause> {
   readonly cause: Cause;
 }
 
+const holds = (fact: Fact<unknown>): boolean => fact.holds;
+
 export class Solver<Cause> {
   readonly #batches: (readonly RuleSet<Cause>[])[] = [];
   /** Rule sets to look at again: a stack of those that come at once, and a queue of those that wait for the batch's end. */
@@ -83,7 +85,7 @@ export class Solver<Cause> {
   #follow(first: RuleSet<Cause>): void {
     for (let set: RuleSet<Cause> | undefined = first; set; set = this.#urgent.pop())
       for (const { when, unless, conclude, cause, resume } of set) {
-        if (conclude.holds || unless?.holds || !when.every((fact) => fact.holds)) continue;
+        if (conclude.holds || unless?.holds || !when.every(holds)) continue;
         this.#conclude(conclude, cause, resume !== undefined);
         if (resume) this.#urgent.push(resume);
       }

@@ -59,16 +59,19 @@ const NOTIFICATIONS: readonly Row[] = [
 
 const BEGINNING_AND_END: readonly Row[] = [
   ['start', 'before', 'running', 'gates'],
-  ['stop', 'before', 'stopped', 'gates'],
+  ['stop', 'before', 'stopped', 'insists'],
 ];
 
 const hasPromotion = (resource: Group | Clone | Bundle): boolean => phasesOf(resource).length > 2;
 
 const PRIMITIVE: readonly Rule<Primitive>[] = [
   {
+    pairs: only(({ unmanaged, blocked }) => !unmanaged || blocked, itself),
+    rows: [['stop', 'before', 'start', 'triggers', 'restarts']],
+  },
+  {
     pairs: itself,
     rows: [
-      ['stop', 'before', 'start', 'triggers', 'restarts'],
       ['demote', 'before', 'stop', 'demands'],
       ['start', 'before', 'promote', 'gates'],
     ],
@@ -127,7 +130,15 @@ const instances = (task?: Phase) =>
   );
 
 const CLONE: readonly Rule<Clone>[] = [
-  { pairs: itself, rows: [...BEGINNING_AND_END, ...chain('demote', 'demoted'), ...PHASES_IN_TURN] },
+  {
+    pairs: itself,
+    rows: [
+      ...BEGINNING_AND_END,
+      ...chain('demote', 'demoted'),
+      ...PHASES_IN_TURN,
+      ['running', 'before', 'promote', 'gates'],
+    ],
+  },
   { pairs: withParts, rows: ACTIVITY },
   { pairs: only(hasPromotion, withParts), rows: PROMOTION },
   {
@@ -171,13 +182,16 @@ const RULES = { primitive: PRIMITIVE, group: GROUP, clone: CLONE, bundle: BUNDLE
 export function orderStructure(draft: Draft, resource: Resource): void {
   for (const part of resource.children) orderStructure(draft, part);
   for (const { pairs, rows } of RULES[resource.kind] as readonly Rule<Resource>[])
-    for (const [own, other] of pairs(resource, draft))
-      if (own && other) for (const row of rows) apply(draft, own, other, row);
+    for (const pair of pairs(resource, draft))
+      if (pair[0] && pair[1]) for (const row of rows) apply(draft, pair[0], pair[1], row);
 }
 
-function apply(draft: Draft, own: Resource, other: Resource, [ownTask, side, otherTask, ...implies]: Row): void {
+function apply(draft: Draft, own: Resource, other: Resource, row: Row): void {
   // A resource doesn't wait for a task of its own that it doesn't have.
-  if (own === other && draft.all(own, ownTask).length === 0) return;
-  if (side === 'before') draft.order(step(own, ownTask), step(other, otherTask), implies);
-  else draft.order(step(other, otherTask), step(own, ownTask), implies);
+  if (own === other && draft.all(own, row[0]).length === 0) return;
+  const ownStep = step(own, row[0]);
+  const otherStep = step(other, row[2]);
+  const implies = row.slice(3) as Implication[];
+  if (row[1] === 'before') draft.order(ownStep, otherStep, implies);
+  else draft.order(otherStep, ownStep, implies);
 }

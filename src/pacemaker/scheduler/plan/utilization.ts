@@ -11,7 +11,7 @@ const counts = ({ cluster }: Draft, resource: Primitive): boolean =>
 
 export function addLoadMilestones(draft: Draft, resource: Primitive): void {
   if (!counts(draft, resource)) return;
-  for (const node of [...resource.status.activeOn, ...draft.inTurn(draft.placement.candidates(resource))])
+  for (const node of [...resource.status.activeOn, ...draft.inTurn(draft.placement.firstCandidates(resource))])
     draft.event(null, nameOf(node), node, true).required.assert({ kind: 'routine' });
 }
 

@@ -21,6 +21,7 @@ export class Reader {
   recheckAt: number | null = null;
   #byId: Map<string, Element> | null = null;
   readonly #sections = new Map<string, Element | undefined>();
+  readonly #defaults = new Map<string, ReadonlyMap<string, string>>();
   readonly #told = new Set<string>();
 
   constructor(
@@ -47,15 +48,25 @@ export class Reader {
   }
 
   /** What an `id-ref` stands for; any other element stands for itself. */
-  resolve(element: Element): Element {
+  readonly resolve = (element: Element): Element => {
     const reference = element.attributes['id-ref'];
     if (reference === undefined) return element;
     this.#byId ??= indexById(descendant(this.cib, 'configuration'), new Map());
     return this.#byId.get(`${element.name} ${reference}`) ?? element;
-  }
+  };
 
   ruleContext(facts: Partial<RuleContext> = {}): RuleContext {
-    return { now: this.now, onChange: this.changesAt, resolve: (rule) => this.resolve(rule), ...facts };
+    return { now: this.now, onChange: this.changesAt, resolve: this.resolve, ...facts };
+  }
+
+  /** The meta attributes of a section of defaults. Without rules they are the same for all, and are read once. */
+  defaults(name: 'rsc_defaults' | 'op_defaults', facts: Partial<RuleContext>): ReadonlyMap<string, string> {
+    const known = this.#defaults.get(name);
+    if (known) return known;
+    const section = this.section(name);
+    const values = this.values(section, 'meta_attributes', facts);
+    if (!section?.children.some((set) => childNamed(this.resolve(set), 'rule'))) this.#defaults.set(name, values);
+    return values;
   }
 
   /**
@@ -69,7 +80,7 @@ export class Reader {
     preferred?: string,
   ): ReadonlyMap<string, string> {
     if (!parent || !childNamed(parent, kind)) return NO_VALUES;
-    const sets = childrenNamed(parent, kind).map((set) => this.resolve(set));
+    const sets = childrenNamed(parent, kind).map(this.resolve);
     const rank = ({ attributes }: Element): number =>
       preferred !== undefined && attributes.id === preferred ? Number.MAX_SAFE_INTEGER : parseScore(attributes.score);
     const values = new Map<string, string>();
@@ -98,13 +109,21 @@ function indexById(element: Element | undefined, index: Map<string, Element>): M
   return index;
 }
 
-/** Several layers of values as one; the first layer to name an option wins. */
-export function layered(...layers: Iterable<readonly [string, string]>[]): Map<string, string> {
+/** An element's attributes, and layers of values below them, as one; the first to name an option wins. */
+export function layered(
+  attributes: Element['attributes'],
+  ...layers: ReadonlyMap<string, string>[]
+): Map<string, string> {
   const values = new Map<string, string>();
-  for (const layer of layers) for (const [name, value] of layer) if (!values.has(name)) values.set(name, value);
+  for (const name in attributes) values.set(name, attributes[name] as string);
+  const add = (value: string, name: string) => values.has(name) || values.set(name, value);
+  for (const layer of layers) layer.forEach(add);
   return values;
 }
 
-export function amounts(values: ReadonlyMap<string, string>): Map<string, number> {
+const NO_AMOUNTS: ReadonlyMap<string, number> = new Map();
+
+export function amounts(values: ReadonlyMap<string, string>): ReadonlyMap<string, number> {
+  if (values.size === 0) return NO_AMOUNTS;
   return new Map([...values].map(([name, value]) => [name, Number.parseInt(value, 10) || 0]));
 }

@@ -9,21 +9,29 @@ const LEAST_SHIFT = 3;
 
 type Places = (string | undefined)[];
 
-function hash(key: string): number {
-  let value = 5381;
-  for (const byte of new TextEncoder().encode(key)) value = (Math.imul(value, 33) + ((byte << 24) >> 24)) >>> 0;
-  return value;
-}
+type Hash = (key: string) => number;
+
+const encoder = new TextEncoder();
+
+const polynomial =
+  (seed: number, factor: number): Hash =>
+  (key) =>
+    encoder.encode(key).reduce((value, byte) => (Math.imul(value, factor) + ((byte << 24) >> 24)) >>> 0, seed);
+
+const TEXT_HASH = polynomial(5381, 33);
+
+/** The one that fits the choices of `crm_simulate` among nodes that nothing else tells apart. */
+export const NODE_HASH = polynomial(0, 31);
 
 /** The first place for a key that isn't taken. */
-function placeOf(key: string, size: number, isTaken: (place: number) => boolean): number {
-  let place = (Math.imul(hash(key), 11) >>> 0) % (PRIMES[Math.log2(size) - LEAST_SHIFT] ?? 1);
+function placeOf(hash: number, size: number, isTaken: (place: number) => boolean): number {
+  let place = (Math.imul(hash, 11) >>> 0) % (PRIMES[Math.log2(size) - LEAST_SHIFT] ?? 1);
   for (let step = 1; isTaken(place); step++) place = (place + step) & (size - 1);
   return place;
 }
 
 /** The table grows where it lies: a key that comes to a place not yet cleared sends the one there on its way. */
-function grow(places: Places, size: number): void {
+function grow(places: Places, size: number, hash: Hash): void {
   const settled = new Set<number>();
   const before = places.length;
   places.length = size;
@@ -32,7 +40,7 @@ function grow(places: Places, size: number): void {
     let moving = places[from];
     places[from] = undefined;
     while (moving !== undefined) {
-      const place = placeOf(moving, size, (at) => settled.has(at));
+      const place = placeOf(hash(moving), size, (at) => settled.has(at));
       settled.add(place);
       [places[place], moving] = [moving, places[place]];
     }
@@ -40,13 +48,13 @@ function grow(places: Places, size: number): void {
 }
 
 /** Keys in the order of the table's values when they were put in one after the other. */
-export function hashOrder(keys: readonly string[]): string[] {
+export function hashOrder(keys: readonly string[], hash = TEXT_HASH): string[] {
   const places: Places = new Array<string | undefined>(2 ** LEAST_SHIFT);
   keys.forEach((key, index) => {
-    places[placeOf(key, places.length, (at) => places[at] !== undefined)] = key;
+    places[placeOf(hash(key), places.length, (at) => places[at] !== undefined)] = key;
     const count = index + 1;
     if (places.length > count + Math.floor(count / 16)) return;
-    grow(places, 2 ** Math.max(LEAST_SHIFT, Math.floor(Math.log2(Math.floor(count * 1.333))) + 1));
+    grow(places, 2 ** Math.max(LEAST_SHIFT, Math.floor(Math.log2(Math.floor(count * 1.333))) + 1), hash);
   });
   return places.filter((key) => key !== undefined).reverse();
 }

@@ -1,20 +1,14 @@
 import { DateError, intervalSeconds, parseDuration } from '../../duration';
 
 /** What follows a number: only the beginning of a unit counts, so that `20 seconds` and `5minutes` are understood. */
-const UNITS: readonly (readonly [unit: RegExp, ms: number])[] = [
-  [/^ms/i, 1],
-  [/^us/i, 0.001],
-  [/^s/i, 1000],
-  [/^m/i, 60_000],
-  [/^h/i, 3_600_000],
-  [/^([\r\n]|$)/, 1000],
-];
+const TIME = /^\s*(\d+)[\d.]*\s*(?:(ms|us|s|m|h)|$)/i;
+
+const UNITS: Readonly<Record<string, number>> = { ms: 1, us: 0.001, s: 1000, m: 60_000, h: 3_600_000 };
 
 /** Reads a time such as `20`, `20s`, `5min`, `1h`: milliseconds, or null where it isn't one. */
 export function parseMilliseconds(text: string | undefined): number | null {
-  const [, number = '', rest = ''] = /^\s*(\d+)[\d.]*\s*(.*)/s.exec(text ?? '') ?? [];
-  const scale = UNITS.find(([unit]) => unit.test(rest))?.[1];
-  return number === '' || scale === undefined ? null : Math.floor(Number(number) * scale);
+  const match = text === undefined ? null : TIME.exec(text);
+  return match && Math.floor(Number(match[1]) * (UNITS[match[2]?.toLowerCase() ?? 's'] as number));
 }
 
 /** The longest interval that there is. */

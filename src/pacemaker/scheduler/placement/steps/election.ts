@@ -4,7 +4,8 @@ import type { Clone, Node, Resource } from '../../model/resource';
 import { Role } from '../../model/role';
 import { INFINITY } from '../../model/score';
 import { currentRole, primitivesOf } from '../../model/tree';
-import type { Board } from '../board';
+import { type Board, NOWHERE } from '../board';
+import { isAboutRoleOfClone, pullsOf } from '../follow';
 import { byClaim } from '../instance-rank';
 import { byCriteria, higher, ranked, remembered } from '../ranking';
 import type { ScoreSheet } from '../score-sheet';
@@ -58,7 +59,9 @@ function mayBePromoted(
 ): boolean {
   const { hasQuorum, options } = board.cluster;
   if (!node) return false;
-  const leftAlone = primitivesOf(instance).filter((each) => board.isLeftAlone(each));
+  const leftAlone = primitivesOf(instance).filter(
+    (each) => board.isLeftAlone(each) && (each === instance || each.unmanaged !== 'node-maintenance'),
+  );
   if (leftAlone.length > 0) return leftAlone.some(({ status }) => status.role === Role.Promoted);
   if (currentRole(instance) !== Role.Promoted && !hasQuorum && options.noQuorumPolicy === 'freeze') return false;
   const machine = node.connection?.container;
@@ -84,8 +87,27 @@ function rankForPromotion(board: Board, clone: Clone): [Resource, Score][] {
   return ranked(instances, byMerit).map((instance) => [instance, scoreOf(instance)]);
 }
 
+/** An interleaved instance whose promoted role has no partner on its node loses that node altogether. */
+function dropPartnerless(board: Board, clone: Clone): void {
+  for (const instance of clone.children) {
+    const isAlone = board.links.primaries
+      .of(instance)
+      .some(
+        (link) =>
+          link.dependentRole === Role.Promoted &&
+          !isAboutRoleOfClone(link) &&
+          pullsOf(board, link, instance).some(({ kind }) => kind === 'impossible'),
+      );
+    for (const member of isAlone ? primitivesOf(instance) : []) {
+      board.revoke(member, board.sheet(member));
+      board.assign(member, NOWHERE);
+    }
+  }
+}
+
 export function electPromoted(board: Board, clone: Clone): void {
   if (!clone.promotable) return;
+  dropPartnerless(board, clone);
   const ranking = rankForPromotion(board, clone);
   board.rankings.set(
     clone,

@@ -21,7 +21,13 @@ interface Candidate {
 
 type Contribution = (board: Board, candidate: Candidate) => ScoreTerm[];
 
-const term = (why: Source, value: number, replaces = false): ScoreTerm => ({ ...why, value, replaces });
+const term = (why: Source, value: number, replaces = false): ScoreTerm => ({
+  kind: why.kind,
+  from: why.from,
+  other: why.other,
+  value,
+  replaces,
+});
 
 /** Whether nothing but monitors has run since a successful start. */
 function isFreshlyStarted({ status }: Primitive): boolean {
@@ -51,13 +57,14 @@ const fromAgent: Contribution = (board, { instance, node }) => [
 ];
 
 const fromLocations: Contribution = ({ cluster }, { clone, instance, node }) =>
-  cluster.constraints.locations.flatMap(({ resource, role, scores, source: id }) => {
-    const score =
-      role === Role.Promoted &&
-      (resource === instance || resource === clone || resource === clone.top) &&
-      scores.get(node);
-    return score ? [term(source('location', id), score)] : [];
-  });
+  cluster.constraints.locations
+    .filter(
+      ({ resource, role, scores }) =>
+        role === Role.Promoted &&
+        (resource === instance || resource === clone || resource === clone.top) &&
+        scores.get(node),
+    )
+    .map(({ scores, source: id }) => term(source('location', id), scores.get(node) ?? 0));
 
 function colocationTerms(board: Board, link: Link, { instance, node }: Candidate): ScoreTerm[] {
   const why = linkSource(link);
@@ -88,5 +95,7 @@ const CONTRIBUTIONS = [fromAgent, fromLocations, fromColocations];
 
 export function fitnessTerms(board: Board, candidate: Candidate): ScoreTerm[] {
   const settled = verdict(board, candidate);
-  return settled ? [settled] : CONTRIBUTIONS.flatMap((contribution) => contribution(board, candidate));
+  return settled
+    ? [settled]
+    : ([] as ScoreTerm[]).concat(...CONTRIBUTIONS.map((contribution) => contribution(board, candidate)));
 }

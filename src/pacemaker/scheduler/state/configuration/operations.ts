@@ -27,26 +27,22 @@ const ON_FAIL: Readonly<Record<string, OnFail>> = {
 
 /** The `op` that an action goes by. An enabled one is preferred; both halves of a migration also go by `migrate`. */
 function configuredFor(resource: Resource, task: string, intervalMs: number): ConfiguredOperation | null {
-  if (resource.kind !== 'primitive') return null;
-  const named = (name: string) => resource.operations.filter((op) => op.task === name && op.intervalMs === intervalMs);
-  const matches = task.startsWith('migrate_') ? [...named(task), ...named('migrate')] : named(task);
+  if (resource.kind !== 'primitive' || resource.operations.length === 0) return null;
+  const matches = resource.operations.filter((op) => op.task === task && op.intervalMs === intervalMs);
+  if (task.startsWith('migrate_'))
+    matches.push(...resource.operations.filter((op) => op.task === 'migrate' && op.intervalMs === intervalMs));
   return matches.find((op) => op.enabled) ?? matches[0] ?? null;
 }
 
 const monitorsOf = (resource: Primitive): ConfiguredOperation[] =>
   resource.operations.filter(({ task, intervalMs, enabled }) => task === 'monitor' && intervalMs > 0 && enabled);
 
-function hasRules(resource: Resource | null): boolean {
-  if (!resource) return false;
-  const guarded = resource.xml.children.some(
-    ({ name, attributes, children }) =>
-      name === 'instance_attributes' && (attributes['id-ref'] || children.some((child) => child.name === 'rule')),
-  );
-  return guarded || hasRules(resource.parent);
-}
+const isGuarded = ({ name, attributes, children }: Resource['xml']): boolean =>
+  name === 'instance_attributes' && (!!attributes['id-ref'] || children.some((child) => child.name === 'rule'));
 
 export class Definitions {
   readonly #parameters = new Map<Resource['xml'], Map<Node | null, ReadonlyMap<string, string>>>();
+  readonly #withRules = new Map<Resource['xml'], boolean>();
   readonly #operations = new Map<Resource['xml'], Map<string, Operation>>();
 
   constructor(
@@ -57,14 +53,24 @@ export class Definitions {
   parameters(resource: Resource, on: Node | null): ReadonlyMap<string, string> {
     const { top } = resource;
     const address = top.kind === 'bundle' && top.replicas.find(({ instance }) => instance === resource)?.address;
-    const configured = this.#configuredParameters(resource, hasRules(resource) ? on : null);
-    return address ? layered(configured, [['pcmk_external_ip', address]]) : configured;
+    const configured = this.#configuredParameters(resource, on && this.#hasRules(resource) ? on : null);
+    return address ? layered({}, configured, new Map([['pcmk_external_ip', address]])) : configured;
+  }
+
+  #hasRules({ xml, parent }: Resource): boolean {
+    let hasRules = this.#withRules.get(xml);
+    if (hasRules === undefined) {
+      hasRules = xml.children.some(isGuarded) || (parent !== null && this.#hasRules(parent));
+      this.#withRules.set(xml, hasRules);
+    }
+    return hasRules;
   }
 
   #configuredParameters(resource: Resource, node: Node | null): ReadonlyMap<string, string> {
     return remembered(this.#parameters, resource.xml, node, () => {
       const own = this.reader.values(resource.xml, 'instance_attributes', { attributes: node?.attributes });
-      return resource.parent ? layered(own, this.parameters(resource.parent, node)) : own;
+      const inherited = resource.parent ? this.parameters(resource.parent, node) : NO_VALUES;
+      return inherited.size > 0 ? layered({}, own, inherited) : own;
     });
   }
 
@@ -73,13 +79,14 @@ export class Definitions {
     // Only a fence device's timeout and an operation's own parameters can depend on the node.
     const node =
       configured?.xml.children.length || (resource.kind === 'primitive' && resource.isFenceDevice) ? on : null;
-    return remembered(this.#operations, resource.xml, `${task} ${intervalMs} ${node?.name}`, () => {
+    const key = intervalMs === 0 && !node ? task : `${task} ${intervalMs} ${node?.name}`;
+    return remembered(this.#operations, resource.xml, key, () => {
       const meta = this.#meta(resource, configured, task, intervalMs);
       const timeoutMs =
         parseMilliseconds(this.#specialTimeout(resource, configured, task, intervalMs, node) ?? meta.get('timeout')) ??
         DEFAULT_TIMEOUT_MS;
       meta.set('timeout', String(timeoutMs));
-      const parameters = this.reader.values(configured?.xml, 'instance_attributes', { attributes: node?.attributes });
+      const parameters = this.ownParameters(resource, task, intervalMs, node);
       const onFail =
         resource.kind === 'primitive' ? this.#onFail(resource, configured, task, intervalMs, meta) : 'restart';
       // The graph shows what a demotion inherits from the promoted role's monitor only if that is `block`.
@@ -88,25 +95,32 @@ export class Definitions {
     });
   }
 
+  /** An operation's own instance attributes, without the work of reading its other settings. */
+  ownParameters(resource: Resource, task: string, intervalMs: number, node: Node | null): ReadonlyMap<string, string> {
+    const op = configuredFor(resource, task, intervalMs);
+    if (!op?.xml.children.length) return NO_VALUES;
+    return this.reader.values(op.xml, 'instance_attributes', { attributes: node?.attributes });
+  }
+
   #meta(resource: Resource, op: ConfiguredOperation | null, task: string, intervalMs: number): Map<string, string> {
     const { reader } = this;
     const facts = {
       operation: { name: task, intervalMs },
-      ...(resource.kind === 'primitive' && { resource: resource.agent }),
+      resource: resource.kind === 'primitive' ? resource.agent : undefined,
     };
     const meta = layered(
-      op ? Object.entries(op.xml.attributes) : NO_VALUES,
+      op?.xml.attributes ?? {},
       reader.values(op?.xml, 'meta_attributes', facts),
-      reader.values(reader.section('op_defaults'), 'meta_attributes', facts),
+      reader.defaults('op_defaults', facts),
     );
     meta.delete('id');
     if (intervalMs > 0) meta.set('interval', String(intervalMs));
     else meta.delete('interval');
 
-    const origin = parseIso8601(meta.get('interval-origin'));
     const period = Math.floor(intervalMs / 1000);
+    const origin = period > 0 && meta.has('interval-origin') ? parseIso8601(meta.get('interval-origin')) : null;
     if (meta.has('start-delay')) meta.set('start-delay', String(parseMilliseconds(meta.get('start-delay')) ?? 0));
-    else if (origin !== null && period > 0) {
+    else if (origin !== null) {
       const wait = (((origin - reader.now) % period) + period) % period;
       meta.set('start-delay', String(wait * 1000));
     }
@@ -162,8 +176,15 @@ export class Definitions {
 }
 
 function remembered<A, B, V>(store: Map<A, Map<B, V>>, a: A, b: B, compute: () => V): V {
-  const inner = store.get(a) ?? new Map<B, V>();
-  const value = inner.get(b) ?? compute();
-  store.set(a, inner.set(b, value));
+  let inner = store.get(a);
+  if (!inner) {
+    inner = new Map();
+    store.set(a, inner);
+  }
+  let value = inner.get(b);
+  if (value === undefined) {
+    value = compute();
+    inner.set(b, value);
+  }
   return value;
 }

@@ -54,7 +54,6 @@ export function resourceOptions(meta: Meta, surroundings: Surroundings) {
     unique: !surroundings.cloned || isTrue(meta.get('globally-unique')),
     unmanaged,
     maintenance: unmanaged !== null && unmanaged !== 'is-managed',
-    blocked: false,
     targetRole: target === Role.Stopped || (target === Role.Unpromoted && surroundings.promotable) ? target : null,
     priority: score('priority', 0),
     stickiness: score('resource-stickiness', 0),

@@ -6,7 +6,7 @@ import type { Bundle, Clone, Collective, Group, Primitive, Resource, Status } fr
 import { parseRole, Role } from '../../model/role';
 import { cloneOf } from '../../model/tree';
 import { isTrue, parseBoolean, parseInterval } from '../../values/interval';
-import { amounts, childrenNamed, type Draft, layered, type Reader } from '../reader';
+import { amounts, childrenNamed, type Draft, layered, NO_VALUES, type Reader } from '../reader';
 import { defineBundle } from './bundle';
 import { cloneOptions, isConnectionAgent, resourceOptions } from './resource-options';
 import { withTemplate } from './templates';
@@ -41,9 +41,9 @@ export const agentOf = ({ attributes }: Element): Agent => ({
 });
 
 function mentionsUnfencing(element: Element | undefined): boolean {
-  const { name, value } = element?.attributes ?? {};
-  if (value === 'unfencing' && (name === 'provides' || name === 'requires')) return true;
-  return element?.children.some(mentionsUnfencing) ?? false;
+  if (element?.name !== 'nvpair') return element?.children.some(mentionsUnfencing) ?? false;
+  const { name, value } = element.attributes;
+  return value === 'unfencing' && (name === 'provides' || name === 'requires');
 }
 
 /** Where in the tree a resource is made. */
@@ -120,12 +120,12 @@ export class ResourceTree {
     if (template) this.templateUsers.get(template.attributes.id ?? '')?.add(written.attributes.id ?? '');
     const xml = template ? withTemplate(written, template) : written;
     const agent = xml.name === 'primitive' ? agentOf(xml) : null;
-    const facts = agent ? { resource: agent } : {};
+    const facts = { resource: agent ?? undefined };
     const meta = layered(
-      Object.entries(xml.attributes),
+      xml.attributes,
       reader.values(xml, 'meta_attributes', facts),
-      parent?.meta ?? NONE,
-      reader.values(reader.section('rsc_defaults'), 'meta_attributes', facts),
+      parent?.meta ?? NO_VALUES,
+      reader.defaults('rsc_defaults', facts),
     );
     const clone = parent && cloneOf(parent);
     const isClone = xml.name === 'clone' || xml.name === 'master';
@@ -174,6 +174,8 @@ export class ResourceTree {
     const definition = this.#definitions.get(written) ?? this.define(written, parent);
     if (instance !== null) this.#definitions.set(written, definition);
     const baseId = written.attributes.id ?? '';
+    const { common } = definition;
+    // Spelled out: objects that are made by spreading differ in their layout, which slows down every stage.
     const resource = {
       index: this.all.length,
       id: instance === null ? baseId : `${baseId}:${instance}`,
@@ -186,14 +188,26 @@ export class ResourceTree {
       instance,
       orphan,
       utilization: definition.utilization,
-      ...definition.common,
-      ...(instance &&
-        this.#staysUnique(definition.xml, parent) && {
-          meta: new Map(definition.common.meta).set('globally-unique', 'true'),
-        }),
-      ...specific(definition),
+      meta:
+        instance && this.#staysUnique(definition.xml, parent)
+          ? new Map(common.meta).set('globally-unique', 'true')
+          : common.meta,
+      unique: common.unique,
+      unmanaged: common.unmanaged,
+      maintenance: common.maintenance,
+      blocked: false,
+      targetRole: common.targetRole,
+      priority: common.priority,
+      stickiness: common.stickiness,
+      critical: common.critical,
+      notify: common.notify,
+      requires: common.requires,
+      multipleActive: common.multipleActive,
+      migrationThreshold: common.migrationThreshold,
+      failureTimeout: common.failureTimeout,
     } as unknown as T;
-    if (!parent) Object.assign(resource, { top: resource });
+    if (!parent) (resource as Draft<Resource>).top = resource;
+    Object.assign(resource, specific(definition));
     this.all.push(resource);
     if (!this.byId.has(resource.id)) this.byId.set(resource.id, resource);
     const namesakes = this.byBaseId.get(baseId);

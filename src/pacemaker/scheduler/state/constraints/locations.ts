@@ -62,14 +62,16 @@ function ruleScores(
   const { score, 'score-attribute': attribute = '' } = rule.attributes;
   const scores = new Map<Node, number>();
   for (const node of nodes) {
-    const { attributes } = node;
-    const facts = {
-      attributes,
+    const context = {
+      now: reader.now,
+      onChange: reader.changesAt,
+      resolve: reader.resolve,
+      attributes: node.attributes,
       meta: resource.meta,
       parameters: definitions.parameters(resource, node),
       matches: matches ?? [],
     };
-    if (!ruleHolds(rule, reader.ruleContext(facts))) continue;
+    if (!ruleHolds(rule, context)) continue;
     const host =
       resource.meta.get('container-attribute-target') === 'host'
         ? node.connection?.container?.status.activeOn[0]
@@ -94,17 +96,15 @@ export function readLocation(
   const discovery = asked === 'never' || asked === 'exclusive' ? asked : 'always';
   const rules = childrenNamed(xml, 'rule').map((rule) => configuration.reader.resolve(rule));
   const node = configuration.nodes.named(name);
-  return subjectsOf(configuration, references, xml).flatMap((subject): Location[] => {
-    const common = { source, resource: subject.resource, discovery } as const;
-    if (node && score !== undefined) {
-      const scores = new Map([[node, parseScore(score, configuration.options.healthScores)]]);
-      return [{ ...common, rule: null, role: restriction(subject.role), scores }];
-    }
-    return rules.map((rule) => ({
-      ...common,
-      rule: rule.attributes.id ?? null,
-      role: restriction(rule.attributes.role),
-      scores: ruleScores(configuration, nodes, rule, subject),
-    }));
-  });
+  const locations: Location[] = [];
+  for (const subject of subjectsOf(configuration, references, xml)) {
+    const add = (rule: string | null, role: string | undefined, scores: Location['scores']) =>
+      locations.push({ source, resource: subject.resource, discovery, rule, role: restriction(role), scores });
+    if (node && score !== undefined)
+      add(null, subject.role, new Map<Node, number>().set(node, parseScore(score, configuration.options.healthScores)));
+    else
+      for (const rule of rules)
+        add(rule.attributes.id ?? null, rule.attributes.role, ruleScores(configuration, nodes, rule, subject));
+  }
+  return locations;
 }

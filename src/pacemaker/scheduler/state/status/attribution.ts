@@ -16,7 +16,9 @@ const placeOf = (instance: Primitive | Group): Node | undefined =>
 /** The instances of an anonymous clone are interchangeable, so they are handed out as histories turn up. */
 function instanceFor({ configuration: { tree, nodes } }: Ledger, clone: Clone, baseId: string, node: Node) {
   const memberOf = (instance: Resource | null | undefined) =>
-    instance ? primitivesOf(instance).find((member) => member.baseId === baseId) : undefined;
+    instance?.kind === 'primitive'
+      ? instance
+      : (instance as Group | null)?.children.find((member) => member.baseId === baseId);
   const present = clone.children.filter((instance) => placeOf(instance) === node);
   const lacksMember = (instance: Resource) => !memberOf(instance)?.status.activeOn.includes(node);
   const isFree = (instance: Primitive | Group) =>
@@ -33,7 +35,8 @@ function instanceFor({ configuration: { tree, nodes } }: Ledger, clone: Clone, b
 function configuredFor(ledger: Ledger, id: string, node: Node): Resource | undefined {
   const { tree } = ledger.configuration;
   const named = tree.byId.get(id);
-  const namesake = named ?? tree.byBaseId.get(id.replace(/:\d+$/, ''))?.[0];
+  if (named?.unique) return named;
+  const namesake = named ?? (tree.byBaseId.get(id) ?? tree.byBaseId.get(id.replace(/:\d+$/, '')))?.[0];
   if (namesake?.kind !== 'primitive') return named;
   const clone = cloneOf(namesake);
   if (!clone || clone.unique) return named;

@@ -6,8 +6,6 @@ import type { Node, Primitive } from '../../model/resource';
 import { ADDRESS_OF_HOST } from '../configuration/bundle';
 import type { Definitions } from '../configuration/operations';
 
-type Parameters = Iterable<readonly [name: string, value: string]>;
-
 const TIMEOUT = 'CRM_meta_timeout';
 
 /** The same few sets of parameters come up on every node and in every transition. */
@@ -15,11 +13,14 @@ const known = new Map<string, string>();
 const MOST_KNOWN = 4096;
 
 /** The MD5 of a `parameters` element that has them as attributes, sorted by name. */
-export function parameterDigest(parameters: Parameters): string {
-  const sorted = [...parameters].sort(([a], [b]) => (a < b ? -1 : 1));
-  const key = sorted.map(([name, value]) => `${name}\0${value}`).join('\0');
+export function parameterDigest(parameters: ReadonlyMap<string, string>): string {
+  let key = '';
+  parameters.forEach((value, name) => {
+    key += `${name}\0${value}\0`;
+  });
   let digest = known.get(key);
   if (digest === undefined) {
+    const sorted = [...parameters].sort(([a], [b]) => (a < b ? -1 : 1));
     digest = diskDigest({ name: 'parameters', attributes: Object.fromEntries(sorted), children: [] });
     if (known.size >= MOST_KNOWN) known.clear();
     known.set(key, digest);
@@ -41,13 +42,16 @@ export function digestParameters(
   intervalMs: number,
   node: Node,
 ): Map<string, string> {
-  const operation = definitions.operation(resource, task, intervalMs, node);
-  const parameters = new Map(definitions.parameters(resource, node));
-  for (const [name, value] of operation.parameters) parameters.set(name, value);
-  for (const name of parameters.keys()) if (/^CRM_meta_|^pcmk_external_ip$/.test(name)) parameters.delete(name);
+  const parameters = new Map<string, string>();
+  const add = (value: string, name: string) => {
+    if (name !== 'pcmk_external_ip' && !name.startsWith('CRM_meta_')) parameters.set(name, value);
+  };
+  definitions.parameters(resource, node).forEach(add);
+  definitions.ownParameters(resource, task, intervalMs, node).forEach(add);
   const host = resource.container?.status.activeOn[0];
   if (host && parameters.get('addr') === ADDRESS_OF_HOST) parameters.set('addr', host.name);
-  if (intervalMs > 0) parameters.set(TIMEOUT, String(operation.timeoutMs));
+  if (intervalMs > 0)
+    parameters.set(TIMEOUT, String(definitions.operation(resource, task, intervalMs, node).timeoutMs));
   return parameters;
 }
 
@@ -66,7 +70,7 @@ export function definitionChange(
   if (recorded['op-digest'] === parameterDigest(parameters)) return 'none';
 
   const matches = (digest: string, counts: (name: string) => boolean) =>
-    recorded[digest] === parameterDigest([...parameters].filter(([name]) => counts(name)));
+    recorded[digest] === parameterDigest(new Map([...parameters].filter(([name]) => counts(name))));
   const secrets = namesIn(recorded['op-secure-params']);
   const isPublic = (name: string) =>
     name !== TIMEOUT && !secrets.includes(name) && !(resource.isFenceDevice && isFenceParameter(name));

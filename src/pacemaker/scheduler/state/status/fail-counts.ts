@@ -21,8 +21,9 @@ const sum = (a: Tally, b: Tally): Tally => ({
 function talliesOf({ attributes }: Node): Map<string, Tally> {
   const tallies = new Map<string, Tally>();
   for (const [name, value] of attributes) {
-    const [, kind, numbered, bare] = ATTRIBUTE.exec(name) ?? [];
-    if (!numbered || !bare) continue;
+    const match = ATTRIBUTE.exec(name);
+    if (!match) continue;
+    const [, kind, numbered = '', bare = ''] = match;
     const share =
       kind === 'fail-count'
         ? { recorded: parseScore(value), lastFailure: 0 }

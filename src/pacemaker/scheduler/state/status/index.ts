@@ -21,10 +21,11 @@ export function readStatusSection(ledger: Ledger): void {
 
   /** Reads the states of those nodes, and gives their number. An orphaned connection may add a node on the way. */
   function read(isDue: (node: NodeDraft) => boolean): number {
-    const due = [...unread].flatMap((state) => {
+    const due: { node: NodeDraft; state: Element }[] = [];
+    for (const state of unread) {
       const node = nodes.of(state);
-      return node && isDue(node) ? { node, state } : [];
-    });
+      if (node && isDue(node)) due.push({ node, state });
+    }
     for (const { node, state } of due) {
       unread.delete(state);
       (isRemote(node) ? observeRemoteNode : observeClusterNode)(ledger, node, state);

@@ -124,7 +124,8 @@ export class Ledger {
     const machine = node.connection?.container;
     if (machine) return machine.status.activeOn.every((host) => host.online || this.canFence(host));
     const { stonithEnabled, noQuorumPolicy } = this.configuration.options;
-    const isInPartition = node.online || node.connection?.status.activeOn.some((host) => host.online) === true;
+    const isInPartition =
+      node.online || (node.unclean !== null && node.connection?.status.activeOn.some((host) => host.online) === true);
     return stonithEnabled && this.hasFenceDevice && (this.hasQuorum || noQuorumPolicy === 'ignore' || isInPartition);
   }
 }

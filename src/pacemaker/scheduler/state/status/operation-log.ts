@@ -2,10 +2,10 @@
 
 import type { Element } from '../../../../world/xml';
 import { Execution, Exit, type HistoryEntry } from '../../model/history';
-import { childrenNamed } from '../reader';
 
 function integer(text: string | undefined): number | null {
-  const value = Number.parseInt(text ?? '', 10);
+  if (text === undefined) return null;
+  const value = Number.parseInt(text, 10);
   return Number.isNaN(value) ? null : value;
 }
 
@@ -45,15 +45,26 @@ function isOfLaterTransition(entry: HistoryEntry, other: HistoryEntry): boolean 
   return own.controller === theirs.controller && theirs.transition >= 0 && own.transition > theirs.transition;
 }
 
+const isEarlier = (a: HistoryEntry, b: HistoryEntry): boolean =>
+  a.callId === b.callId ? !!a.changedAt && !!b.changedAt && a.changedAt < b.changedAt : a.callId < b.callId;
+
 /** Oldest first. A pending operation has no call id yet, and goes before the first entry of a later transition. */
 export function readEntries(recorded: Element): HistoryEntry[] {
-  // Of two entries that nothing tells apart, the one written first has the last word.
-  const all = childrenNamed(recorded, 'lrm_rsc_op').map(readEntry).reverse();
-  if (all.length < 2) return all;
-  const log = all
-    .filter(({ callId }) => callId >= 0)
-    .sort((a, b) => a.callId - b.callId || (a.changedAt && b.changedAt ? a.changedAt - b.changedAt : 0));
-  for (const pending of all.filter(({ callId }) => callId < 0)) {
+  const log: HistoryEntry[] = [];
+  const unfinished: HistoryEntry[] = [];
+  for (const xml of recorded.children) {
+    if (xml.name !== 'lrm_rsc_op') continue;
+    const entry = readEntry(xml);
+    if (entry.callId < 0) unfinished.unshift(entry);
+    else {
+      // Of two entries that nothing tells apart, the one written first has the last word.
+      let place = log.length;
+      for (; place > 0 && !isEarlier(log[place - 1] as HistoryEntry, entry); place--)
+        log[place] = log[place - 1] as HistoryEntry;
+      log[place] = entry;
+    }
+  }
+  for (const pending of unfinished) {
     const place = log.findIndex((entry) => isOfLaterTransition(entry, pending));
     log.splice(place < 0 ? log.length : place, 0, pending);
   }
@@ -67,7 +78,9 @@ const findsActive = ({ task, exit }: HistoryEntry): boolean =>
   task === 'monitor' && (exit === Exit.Success || exit === Exit.Promoted);
 
 /** What belongs to the resource's present run. Where no start is recorded, another sign of life stands in for it. */
-export function sinceStart(log: readonly HistoryEntry[]): HistoryEntry[] {
+export function sinceStart(log: readonly HistoryEntry[]): readonly HistoryEntry[] {
+  // Most histories are one probe.
+  if (log.length === 1 && isProbe(log[0] as HistoryEntry)) return log;
   const lastStop = log.findLastIndex(isStop);
   const lastStart = log.findLastIndex(isStart);
   if (lastStart >= 0) return lastStart > lastStop ? log.slice(lastStart) : [];

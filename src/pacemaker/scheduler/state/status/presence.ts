@@ -85,8 +85,11 @@ export function observeClusterNode(ledger: Ledger, node: NodeDraft, state: Eleme
   node.expectedUp = signs.expected;
   if (node.kind === 'ping') return;
 
-  const fits = (row: Partial<Signs>) => (Object.keys(row) as (keyof Signs)[]).every((key) => row[key] === signs[key]);
-  const presence = (options.stonithEnabled ? WITH_FENCING : WITHOUT_FENCING).find(([row]) => fits(row))?.[1];
+  const fits = (row: Partial<Signs>) => {
+    for (const sign in row) if (row[sign as keyof Signs] !== signs[sign as keyof Signs]) return false;
+    return true;
+  };
+  const presence = (options.stonithEnabled ? WITH_FENCING : WITHOUT_FENCING).find((row) => fits(row[0]))?.[1];
   if (!presence || presence === 'offline') return;
   node.online = presence === 'online' || (options.stonithEnabled && signs.member === true);
   if (presence === 'joining') Object.assign(node, { pending: true, standby: 'pending' });

@@ -27,10 +27,12 @@ function notePending(ledger: Ledger, { resource, node }: History, entry: History
   if (entry.callId < 0 && !isProbe(entry) && entry.task !== 'notify') status.pending ??= { node, entry };
 }
 
+const NONE: readonly HistoryEntry[] = [];
+
 const isRecurring = ({ intervalMs }: HistoryEntry): boolean => intervalMs > 0;
 
-function runningMonitors({ node, sinceStart }: History, verdicts: readonly Verdict[]): HistoryEntry[] {
-  if (!node.online || !sinceStart.some(isRecurring)) return [];
+function runningMonitors({ node, sinceStart }: History, verdicts: readonly Verdict[]): readonly HistoryEntry[] {
+  if (!node.online || !sinceStart.some(isRecurring)) return NONE;
   const hasExpired = (monitor: HistoryEntry) =>
     verdicts.some(
       ({ outcome, entry }) =>
@@ -82,7 +84,7 @@ export function replay(ledger: Ledger, xml: Element, node: Node, timelineOf: (id
     agentChanged: hasOtherAgent(resource, xml),
     entries,
     sinceStart: sinceStart(entries),
-    monitors: [],
+    monitors: NONE,
     role: Role.Unknown,
     failure: null,
     unavailable: null,

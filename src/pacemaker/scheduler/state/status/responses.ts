@@ -8,7 +8,11 @@ import type { Ledger } from './ledger';
 const MEASURES = {
   demote: (ledger, { resource, node, entry }) => ledger.demand('demote', resource, node, 'failure', entry),
   distrust: (ledger, { resource }) => ledger.breakDown(resource),
-  stop: (ledger, { resource, node, entry }) => ledger.demand('stop', resource, node, 'failure', entry),
+  stop(ledger, { resource, node, entry }) {
+    ledger.demand('stop', resource, node, 'failure', entry);
+    if (node.kind === 'remote' && !node.online && !resource.unmanaged)
+      ledger.fence(node, { kind: 'actions-unrunnable' });
+  },
   'stop-container'(ledger, { resource: { container, remoteNode }, node, entry }) {
     if (!container) return;
     if (remoteNode && !container.unmanaged) ledger.breakDown(container);
