@@ -111,9 +111,14 @@ test('the workspace has room on a laptop and on a phone, in either language', as
   const command = page.locator('.command pre').first();
   expect(await command.evaluate((pre) => pre.scrollWidth - pre.clientWidth)).toBe(0);
 
+  // The terminal leaves the page here, and comes back half as high.
+  await student.type('seq 1001 1025', 'node1');
+  await page.getByRole('link', { name: 'Practice' }).click();
+  await expect(page.locator('.site-card').first()).toBeVisible();
   await find('쿼럼', /^Quorum Chapter/);
   const course = page.locator('section.course');
   await expect.poll(async () => (await course.boundingBox())?.width).toBeGreaterThan(560);
+  await expect(page.locator('[data-machine="node1"] .xterm-rows')).toContainText('1025');
   expect(await columns()).toBeGreaterThanOrEqual(80);
   await find('timeline', /^Timeline Layout/);
   await expect(course).toBeVisible();

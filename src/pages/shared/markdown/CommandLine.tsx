@@ -4,6 +4,11 @@ import { act } from '../state/actions';
 import { copyText } from '../terminals/clipboard';
 import { CopyIcon, TypeIcon } from '../ui/icons';
 
+/** Keeps each word whole where it fits. A browser would also break after a hyphen, and split `--start` in two. */
+const wordsOf = (line: string) =>
+  // biome-ignore lint/suspicious/noArrayIndexKey: words may repeat, and never move
+  line.split(/(\S*-\S*)/).map((part, index) => (index % 2 === 1 ? <span key={index}>{part}</span> : part));
+
 /** A command in lab text, with buttons to copy it or to type it into its machine's terminal without running it. */
 export function CommandLine({ machine, text }: { machine: string; text: string }) {
   const t = useMessages();
@@ -35,7 +40,7 @@ export function CommandLine({ machine, text }: { machine: string; text: string }
           {text.split(/^/m).map((line, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: lines may repeat, and never move
             <span key={index} className="command-line">
-              {line}
+              {wordsOf(line)}
             </span>
           ))}
         </code>

@@ -50,6 +50,7 @@ export class MachineTerminal {
   /** Text to type once the prompt appears. */
   #pendingText: string | null = null;
   #visible = false;
+  #isRendered = true;
   #webgl: { dispose(): void } | null = null;
   #serializer: SerializeAddon | null = null;
   /** Whether the screen from the previous visit has been restored. */
@@ -121,6 +122,7 @@ export class MachineTerminal {
       this.xterm.textarea?.setAttribute('aria-label', getMessages().terminal.title(this.#machine));
       this.#opened = true;
       installCursorBlink(this.element);
+      this.#fitWhenRendered();
     }
     // Moving the node loses focus, so restore it.
     if (focused || this.#focusWanted) this.focus();
@@ -146,8 +148,16 @@ export class MachineTerminal {
     }
   }
 
+  /** Off screen, xterm suspends its renderer, and a resize before it has resumed leaves the prompt scrolled out of sight. */
+  #fitWhenRendered(): void {
+    new IntersectionObserver((entries) => {
+      this.#isRendered = entries.at(-1)?.isIntersecting ?? true;
+      this.fit();
+    }).observe(this.element);
+  }
+
   fit(): void {
-    if (!this.#opened || this.element.clientWidth < 40 || this.element.clientHeight < 20) return;
+    if (!this.#opened || !this.#isRendered || this.element.clientWidth < 40 || this.element.clientHeight < 20) return;
     this.#fit.fit();
   }
 
