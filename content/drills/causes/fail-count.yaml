@@ -16,7 +16,7 @@ change: |
   wait# 40
 incident:
   symptom: down
-  needs: [stop, takeover]
+  needs: [stop, takeover, fencing, quorum]
   do: b# pkill -9 httpd
   log: Setting fail-count|migration threshold
 clues:

@@ -11,7 +11,7 @@ explanation:
 breaks: [storage]
 incident:
   symptom: down
-  needs: [quorum, boot]
+  needs: [quorum, boot, takeover]
   do: |
     store# targetcli iscsi/{{iqn}}:{{store}}/tpg1 disable; targetcli saveconfig
     fault# {kind: power, machine: "{{a}}", action: reset}

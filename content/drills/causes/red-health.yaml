@@ -13,7 +13,7 @@ explanation:
 change: a# pcs property set node-health-strategy=migrate-on-red
 incident:
   symptom: down
-  needs: [stop]
+  needs: [stop, quorum]
   do: nodes# attrd_updater -n '#health-disk' -U red
   log: "Setting #health|Actions: Stop"
 clues:

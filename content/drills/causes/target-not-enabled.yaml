@@ -12,7 +12,7 @@ change: store# systemctl disable target
 latent: true
 incident:
   symptom: down
-  needs: [quorum, boot]
+  needs: [quorum, boot, takeover]
   do: |
     fault# {kind: power, machine: "{{store}}", action: reset}
     fault# {kind: power, machine: "{{a}}", action: reset}

@@ -21,7 +21,9 @@ incident:
 clues:
   - look: b# pcs status
     shows: Couldn't mount
-  - look: b# gfs2_edit -p jindex {{device}} | grep -c journal
+  - look: >-
+      b# for node in {{nodes}}; do sshpass -p centos ssh -o StrictHostKeyChecking=no $node gfs2_edit -p jindex {{device}}
+      2>/dev/null && break; done | grep -c journal
     shows: ^2$
 cure:
   - while: cib('{{b}}', "//nvpair[@name='fail-count-{{fs}}#start_0']")

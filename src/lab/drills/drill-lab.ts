@@ -22,6 +22,7 @@ const SCRIPTS = import.meta.glob<string>('../../../content/drills/bases/*.sh', {
 /** The incident begins this far into the ticket's minute, and the student arrives this long after its last step. */
 const INTO_MINUTE_S = 2;
 const ARRIVAL_S = 240;
+const SETTLE_S = 45;
 
 /** The files of a drill's lab. `id` is the name of its folder. */
 export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
@@ -71,9 +72,12 @@ function historyOf(drill: Drill, site: Site): ActionFile[] {
   // By the clock, because how long the commands take depends on the world's seed.
   const until = (time: number) => actionsOf(`host# sleep $((${time} - $(date +%s)))`, site);
   const incident = incidentOf(drill);
+  const [lead, ...companions] = drill.causes;
   return [
     ...until(site.changedAt),
-    ...drill.causes.toReversed().flatMap(({ change = '' }) => actionsOf(change, site)),
+    // Each change finds the cluster at rest, also after one that has restarted it.
+    ...companions.toReversed().flatMap(({ change = '' }) => [...actionsOf(change, site), { wait: SETTLE_S }]),
+    ...actionsOf(lead.change ?? '', site),
     ...until(site.incidentAt + INTO_MINUTE_S),
     ...(incident ? [...actionsOf(incident.do, site), { wait: ARRIVAL_S }] : []),
   ];

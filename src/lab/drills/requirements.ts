@@ -149,8 +149,9 @@ export function examOf(base: Base, site: Site): TrialFile[] {
     },
     {
       id: 'freeze',
-      title: { ko: '서비스를 실행하는 노드가 멈춥니다.', en: 'The node with the service hangs.' },
-      do: [{ fault: { kind: 'power', machine: HOLDER, action: 'freeze' } }],
+      title: { ko: '노드 하나가 멈춥니다.', en: 'A node hangs.' },
+      // Of three nodes the home node hangs, or moving the service away would hide that the others depend on it.
+      do: [{ fault: { kind: 'power', machine: base.nodes === 2 ? HOLDER : '{{a}}', action: 'freeze' } }],
       expect: [serves(150), { within: 150, text: ALL_ONLINE, holds: allOnline(site) }],
     },
     {
