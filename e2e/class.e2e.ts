@@ -36,7 +36,7 @@ test('results are played again by the class page, which tells the good from the 
   await page.locator('.exam .button').first().click();
   await expect(page.locator('.exam-passed').first()).toBeVisible();
   const { file, code } = await handIn(page, '학생 가');
-  await expect(page.locator('.hand-in')).toContainText('Every required goal is met. The run replays.');
+  await expect(page.locator('.hand-in')).toContainText('Every required goal is met. The replay was verified.');
   expect(code.length).toBeLessThan(4096);
   await expectAccessible(page);
 
