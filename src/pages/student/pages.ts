@@ -1,26 +1,18 @@
-import { type ComponentType, lazy } from 'react';
 import { create } from 'zustand';
 import type { Translated } from '../../engine/ports';
 
 /** A page that replaces the workspace while the URL fragment names it, as in `#practice`. */
 interface Page {
   readonly title: Translated;
-  readonly Content: ComponentType;
 }
 
 export const PAGES = {
-  home: { title: { ko: '홈', en: 'Home' }, Content: lazy(() => import('./home/HomePage')) },
-  catalogue: { title: { ko: '과정', en: 'Course' }, Content: lazy(() => import('./catalogue/CataloguePage')) },
-  incident: {
-    title: { ko: '내 장애 열기', en: 'Open your own incident' },
-    Content: lazy(() => import('./incident/IncidentPage')),
-  },
-  instructors: {
-    title: { ko: '강사용', en: 'For instructors' },
-    Content: lazy(() => import('./site/InstructorsPage')),
-  },
-  drill: { title: { ko: '문제 해결', en: 'Troubleshoot' }, Content: lazy(() => import('./drills/DrillPage')) },
-  practice: { title: { ko: '연습', en: 'Practice' }, Content: lazy(() => import('./practice/PracticePage')) },
+  home: { title: { ko: '홈', en: 'Home' } },
+  catalogue: { title: { ko: '과정', en: 'Course' } },
+  incident: { title: { ko: '내 장애 열기', en: 'Open your own incident' } },
+  instructors: { title: { ko: '강사용', en: 'For instructors' } },
+  drill: { title: { ko: '문제 해결', en: 'Troubleshoot' } },
+  practice: { title: { ko: '연습', en: 'Practice' } },
 } as const satisfies Record<string, Page>;
 
 export type PageName = keyof typeof PAGES;

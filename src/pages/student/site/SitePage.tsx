@@ -1,12 +1,13 @@
 import { Suspense, useEffect, useRef } from 'react';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
-import { PAGES, type PageName } from '../pages';
+import type { PageName } from '../pages';
+import { CONTENTS } from './contents';
 import { SiteHeader } from './SiteHeader';
 import './site.css';
 
 /** The frame of every page outside the workspace. */
 export default function SitePage({ page, openPalette }: { page: PageName; openPalette: () => void }) {
-  const { Content } = PAGES[page];
+  const Content = CONTENTS[page];
   const main = useRef<HTMLElement>(null);
   // The link that led here is gone, so keyboard focus would otherwise be lost.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each new page

@@ -1,0 +1,11 @@
+import { type ComponentType, lazy } from 'react';
+import type { PageName } from '../pages';
+
+export const CONTENTS: Readonly<Record<PageName, ComponentType>> = {
+  home: lazy(() => import('../home/HomePage')),
+  catalogue: lazy(() => import('../catalogue/CataloguePage')),
+  incident: lazy(() => import('../incident/IncidentPage')),
+  instructors: lazy(() => import('./InstructorsPage')),
+  drill: lazy(() => import('../drills/DrillPage')),
+  practice: lazy(() => import('../practice/PracticePage')),
+};
