@@ -72,6 +72,8 @@ parts = {
 faces = [face("Quorate Sans", "400 700", *save(sans(codes), name)) for name, codes in parts.items()]
 (STYLES / "interface-font.generated.css").write_text(HEADER + "".join(faces))
 
-mono = save(cut(FONTS / "mono-hangul-regular.woff2", common), "mono-hangul-common")
-faces = [face("Quorate Mono", 400, *mono), face("Quorate Mono", 400, "mono-hangul-regular", rare)]
+# A family of its own with one weight, so that browsers embolden it instead of downloading a bold face.
+parts = {"mono-hangul-common": common, "mono-hangul-rare": rare}
+source = FONTS / "mono-hangul-regular.woff2"
+faces = [face("Quorate Mono Hangul", 400, *save(cut(source, codes), name)) for name, codes in parts.items()]
 (STYLES / "terminal-hangul.generated.css").write_text(HEADER + "".join(faces))

@@ -26,4 +26,5 @@ export const TERMINAL_THEME: ITheme = {
   brightWhite: '#ffffff',
 };
 
-export const TERMINAL_FONT = '"Quorate Mono", "D2Coding", "Noto Sans Mono CJK KR", "Noto Sans Mono", monospace';
+export const TERMINAL_FONT =
+  '"Quorate Mono", "Quorate Mono Hangul", "D2Coding", "Noto Sans Mono CJK KR", "Noto Sans Mono", monospace';

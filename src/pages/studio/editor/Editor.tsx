@@ -11,7 +11,7 @@ const OPTIONS: editor.IStandaloneEditorConstructionOptions = {
   model: null,
   automaticLayout: true,
   fixedOverflowWidgets: true,
-  fontFamily: '"Quorate Mono", monospace',
+  fontFamily: '"Quorate Mono", "Quorate Mono Hangul", monospace',
   minimap: { enabled: false },
   lineNumbersMinChars: 3,
   scrollBeyondLastLine: false,
