@@ -34,10 +34,12 @@ export function Finish({ lab }: { lab: LabView }) {
     switchMode(lab, 'challenge');
     act.reset();
   };
+  // A drill's goals can be met before any repair.
+  const pending = goals.some(({ latent }) => latent) ? t.examDecides : t.examRequired;
   const completed = !lab.hasChallenge ? t.complete : t.completedIn[isChallenge ? 'challenge' : 'guided'];
   return (
     <div className="finish" role="status">
-      <p>{!isComplete ? t.examRequired : isExamOpen ? t.examOffered : completed}</p>
+      <p>{!isComplete ? pending : isExamOpen ? t.examOffered : completed}</p>
       {isExamOpen && (
         <button type="button" className="button primary" disabled={isExamRunning} onClick={act.exam}>
           {isExamRunning ? t.examBusy : t.startExam}
