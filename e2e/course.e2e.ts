@@ -33,7 +33,7 @@ test('a chapter in Korean: the explainer by keyboard beside an untouched world, 
   for (const key of ['ArrowDown', 'Tab', 'Tab', 'Tab', 'Space', 'Enter']) await page.keyboard.press(key);
   const replay = explainer.getByRole('dialog');
   await expect(button(replay, '일시 정지')).toBeFocused(BUILD_TIMEOUT);
-  await expect(replay.getByRole('status')).toContainText('정답입니다. 결과: node2', BUILD_TIMEOUT);
+  await expect(replay.locator('output')).toContainText('정답입니다. 결과: node2', BUILD_TIMEOUT);
   await expect(replay.getByRole('list', { name: '이벤트' })).toContainText(/node2: .*web/);
   const chip = replay.locator('.chip', { hasText: 'web' });
   await expect(chip).toHaveAttribute('aria-label', /node2/);

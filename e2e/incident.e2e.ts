@@ -79,6 +79,7 @@ test('files leave and enter a terminal, and the simulator’s report opens as an
     page.getByRole('button', { name: 'Download a backup' }).click(),
   ]);
   await backup.saveAs(info.outputPath(backup.suggestedFilename()));
+  await student.focusTerminal('node1');
   await student.type('rm /tmp/input.bz2', 'node1');
   await drop(page, info.outputPath(backup.suggestedFilename()), TOP_BAR);
   await expect(page.getByRole('button', { name: 'Undo', exact: true })).toHaveAttribute('title', /import/i);

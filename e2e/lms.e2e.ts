@@ -99,21 +99,21 @@ test('a SCORM 1.2 package from the class page reports to scorm-again, and goes o
 
   const core = { student_id: 's1', student_name: '학생 가', credit: 'credit' };
   let frame = await launchScorm(page, { core });
-  await expectReported(frame, 'has 0 %');
+  await expectReported(frame, 'LMS: 0%');
   await type(frame, 'touch one');
-  await expectReported(frame, 'has 50 %');
+  await expectReported(frame, 'LMS: 50%');
   const half = await finishScorm(page);
   expect(half.core).toMatchObject({ lesson_status: 'incomplete', exit: 'suspend', score: { raw: '50' } });
 
   // Another student at the same computer must not get that work.
   frame = await launchScorm(page, { core: { ...core, student_id: 's2' } });
-  await expectReported(frame, 'has 0 %');
+  await expectReported(frame, 'LMS: 0%');
 
   const elsewhere = await (await browser.newContext()).newPage();
   frame = await launchScorm(elsewhere, half);
-  await expectReported(frame, 'has 50 %');
+  await expectReported(frame, 'LMS: 50%');
   await type(frame, 'touch two');
-  await expectReported(frame, 'has 100 %');
+  await expectReported(frame, 'LMS: 100%');
   const whole = await finishScorm(elsewhere);
   expect(whole.core).toMatchObject({ lesson_status: 'passed', score: { raw: '100' } });
   await elsewhere.close();
@@ -136,7 +136,7 @@ test('a cmi5 package from the command line keeps the rules for assignable units'
   expect(await queryManifest(page, 'cmi5.xml', 'au > title > [lang="ko-KR"]')).toEqual(['파일 <one> & "two"']);
 
   await page.goto(lms.launch());
-  await expectReported(page, 'has 0 %');
+  await expectReported(page, 'LMS: 0%');
   expect((await new AxeBuilder({ page }).include('.lms > header').analyze()).violations).toEqual([]);
   lms.isDown = true;
   await type(page, 'touch one two');
@@ -148,7 +148,7 @@ test('a cmi5 package from the command line keeps the rules for assignable units'
 
   // No statement is repeated, and navigating away also terminates the session.
   await page.goto(lms.launch());
-  await expectReported(page, 'has 100 %');
+  await expectReported(page, 'LMS: 100%');
   await page.goto(`${lms.address}/course.html`);
   await expect.poll(verbs).toBe('initialized completed passed terminated initialized terminated');
   const before = lms.statements.length;
@@ -171,9 +171,9 @@ test('a cmi5 lab handed in below the mastery score has failed, and passes in a l
   await lms.listen();
   for (const [done, { id }] of goals.entries()) {
     await page.goto(lms.launch());
-    await expectReported(page, `has ${50 * done} %`);
+    await expectReported(page, `LMS: ${50 * done}%`);
     await type(page, `touch ${id}`);
-    await expectReported(page, `has ${50 * (done + 1)} %`);
+    await expectReported(page, `LMS: ${50 * (done + 1)}%`);
     await leave(page);
     await page.waitForURL(/course\.html/);
   }

@@ -28,7 +28,7 @@ test('the stress test fills its matrix, names a cause, replays a cell and can be
   await page.getByRole('button', { name: 'Back to my cluster' }).click();
   await expect(picture).not.toContainText(/Split brain|Data at risk/);
 
-  await panel.getByRole('checkbox', { name: 'Pairs of faults too' }).check();
+  await panel.getByRole('checkbox', { name: 'Include pairs of faults' }).check();
   await run.click();
   await panel.getByRole('button', { name: 'Cancel' }).click();
   await expect(panel).toHaveAttribute('data-phase', 'cancelled');

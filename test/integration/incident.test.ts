@@ -285,7 +285,8 @@ describe('single inputs', () => {
   test('a CIB without status fences nobody, and is read from a Windows copy of a terminal', () => {
     const text = formatXml(testCib({ resources: dummy('a') })).replace(/<status>.*<\/status>/s, '<status/>');
     const utf16 = Buffer.from(`\ufeff# pcs cluster cib\r\n${text.replaceAll('\n', '\r\n')}# `, 'utf16le');
-    const { steps, notices } = storyOf(given('cib.xml', utf16));
+    const { steps, notices, summary } = storyOf(given('cib.xml', utf16));
+    expect(summary.headline[0]?.en).toMatch(/^Without a status/);
     expect(steps).toMatchObject([{ fencing: [], decisions: [{ verb: 'Start', to: 'node1' }] }]);
     expect(notices[0]?.kind).toBe('no-status');
   });

@@ -147,7 +147,12 @@ export function openIncident(
     nodes: last.cluster.nodes.map(({ name }) => name),
     zone,
     notices: [...notices, ...merged.notices, ...errors.slice(0, SKIPPED_MAX).map(skipped)],
-    summary: summaryOf(events, idle, spanOf(steps)),
+    summary: summaryOf(
+      events,
+      idle,
+      spanOf(steps),
+      inputs.some(({ hasStatus }) => hasStatus),
+    ),
     events,
     steps,
     logNodes,

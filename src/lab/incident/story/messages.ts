@@ -122,6 +122,7 @@ const en = {
   removed: (setting: string) => `Removed ${setting}.`,
   changed: (setting: string, before: string, after: string) => `Changed ${setting} from ${before} to ${after}.`,
   moreChanges: (count: number) => `And ${count} more.`,
+  unknown: 'Without a status, these files cannot show whether anything failed.',
   calm: 'These files show no failure, fencing or loss of quorum.',
   topic: {
     fencing: 'Fencing',
@@ -234,6 +235,7 @@ const ko: typeof en = {
   removed: (setting) => `${setting} 항목을 삭제했습니다.`,
   changed: (setting, before, after) => `${setting} 값을 바꿨습니다(${before} → ${after}).`,
   moreChanges: (count) => `그 밖에 ${count}건이 더 있습니다.`,
+  unknown: '상태 정보가 없어서 실패가 있었는지 알 수 없습니다.',
   calm: '이 파일에는 실패, 펜싱, 쿼럼 상실이 없습니다.',
   topic: {
     fencing: '펜싱',

@@ -48,7 +48,8 @@ const inOneLine = (root: Element): string =>
 function describeOwner(owner: Element): string {
   const { class: standard, provider, type, value, path } = owner.attributes;
   const parts = owner.children.filter(({ name }) => OWNERS.includes(name)).map(({ attributes }) => attributes.id);
-  return words([standard, provider, type].filter(Boolean).join(':') || (value ?? path ?? owner.name), ...parts);
+  const kind = [standard, provider, type].filter(Boolean).join(':') || (value ?? path ?? owner.name);
+  return parts.length > 0 ? `${kind} [${parts.join(', ')}]` : kind;
 }
 
 export function settingsOf(cib: Element, secrets: Secrets): Settings {

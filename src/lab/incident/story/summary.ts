@@ -49,9 +49,14 @@ function linesOf(events: readonly ToldEvent[]): SummaryLine[] {
 }
 
 /** `idle` are the sentences about the resources that don't run at the end. */
-export function summaryOf(events: readonly ToldEvent[], idle: readonly Translated[], span: Span): Summary {
+export function summaryOf(
+  events: readonly ToldEvent[],
+  idle: readonly Translated[],
+  span: Span,
+  hasStatus: boolean,
+): Summary {
   const { leading, gravest } = headlineOf(events, span);
-  const calm = gravest ? [] : [inBoth((language) => storyMessages[language].calm)];
+  const calm = gravest ? [] : [inBoth((language) => storyMessages[language][hasStatus ? 'calm' : 'unknown'])];
   const sentences = [...calm, ...leading.map(({ text }) => text), ...idle.slice(0, 1)];
   const headline = [...new Map(sentences.map((text) => [text.en, text])).values()];
   const centre = gravest?.time ?? events.at(-1)?.time ?? 0;

@@ -7,6 +7,7 @@ import { runProgram } from '../../../shell/command';
 import { ProcessTable } from '../../../shell/table';
 import { offerPackages } from '../../families';
 import { programs } from './programs';
+import { systemctl } from './systemctl';
 
 await offerPackages();
 
@@ -26,8 +27,6 @@ function lab(units: Record<string, string> = {}, debian = false) {
     reloadDaemon(world, 'node1');
   });
   const table = new ProcessTable(new Runtime(kernel), programs);
-  const systemctl = programs.systemctl;
-  if (typeof systemctl !== 'function') throw new Error('no systemctl');
   return async (...args: string[]) => {
     const { stdout, stderr, status } = await runProgram(table, systemctl, ['systemctl', ...args], { machine: 'node1' });
     return { stdout, stderr, status };
