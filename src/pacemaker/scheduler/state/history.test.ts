@@ -225,3 +225,10 @@ describe('whose history it is', () => {
     expect(shown(read({ ...lost, options: FENCING }))).toEqual(['Started node1 (UNCLEAN)']);
   });
 });
+
+it('takes a cancelled start for no failure, as crm_simulate does', () => {
+  const cancelled = history('monitor=0 start=7').replace('rc-code="7" op-status="0"', 'rc-code="7" op-status="1"');
+  const cluster = read({ history: { node1: cancelled } });
+  expect(bansOf(cluster)).toEqual([]);
+  expect(demandsOf(cluster)).toEqual([]);
+});

@@ -6,7 +6,7 @@ import { Role } from '../../model/role';
 export interface Event {
   readonly entry: HistoryEntry;
   /** `unavailable`: a probe has found that the resource cannot run here. `expired`: a failure that is too old to count. */
-  readonly outcome: 'pending' | 'success' | 'failure' | 'unavailable' | 'expired';
+  readonly outcome: 'pending' | 'success' | 'failure' | 'unavailable' | 'expired' | 'cancelled';
   /** The role that the exit status names. It goes before the table. */
   readonly reported: Role | null;
   /** `ignore` unless there is something to respond to. */
@@ -57,7 +57,7 @@ const OTHER: Row = { success: active, failure: active };
 
 export function advance({ role, open }: LocalState, event: Event): LocalState {
   const { entry, outcome, reported } = event;
-  if (outcome === 'expired' || entry.task === 'notify') return { role, open };
+  if (outcome === 'expired' || outcome === 'cancelled' || entry.task === 'notify') return { role, open };
   const row = TABLE[entry.task] ?? OTHER;
   const cell = reported ?? row[outcome] ?? role;
   const next = typeof cell === 'function' ? cell(role, event) : cell;

@@ -31,6 +31,7 @@ const FAILED_ANYWHERE = result('failure', { rulesOut: 'cluster' });
 /** Where the agent has given no answer, its exit status means nothing. */
 const UNANSWERED: Readonly<Record<number, Result>> = {
   [Execution.Pending]: PENDING,
+  [Execution.Cancelled]: result('cancelled'),
   [Execution.HardError]: FAILED_HERE,
   [Execution.FatalError]: FAILED_ANYWHERE,
   [Execution.NotInstalled]: FAILED_HERE,
