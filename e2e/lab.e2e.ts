@@ -46,7 +46,7 @@ for (const language of ['ko', 'en'] as const) {
 test('a command typed for me arrives in a terminal that has yet to be opened', async ({ page }) => {
   const student = new Student(page);
   await student.open('en');
-  await page.getByTitle("Type it into node2's terminal").first().click();
+  await page.getByTitle('Types the command on node2.').first().click();
   await expect.poll(() => student.screen('node2')).toMatch(/# nmcli con add [\s\S]*nmcli con up eth1$/);
 });
 

@@ -130,7 +130,7 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
   const link = await instructor.link({ withSolutions: true });
   const [zip] = await Promise.all([page.waitForEvent('download'), instructor.saveAs('Zip file')]);
   await instructor.button('New or open').click();
-  await expect(instructor.button(/^New lab from/)).toHaveCount(2);
+  await expect(instructor.button(/^A new lab \d/)).toHaveCount(2);
   await instructor.importZip(Buffer.from('no zip'));
   await expect(page.locator('.notice')).toContainText('lab.zip');
   expect.soft(await accessibilityProblems(page)).toEqual([]);

@@ -7,6 +7,7 @@ import { EXTRAS } from './extras';
 import { NarrowTerminals } from './NarrowTerminals';
 import { useRequestedPanel } from './presets';
 import { type SideKind, SidePanel } from './SidePanel';
+import '../../shared/ui/small-tabs.css';
 import './narrow.css';
 
 const FIXED = ['lab', 'terminal', 'picture', 'timeline'];
