@@ -80,9 +80,11 @@ test('files leave and enter a terminal, and the simulator’s report opens as an
   ]);
   await backup.saveAs(info.outputPath(backup.suggestedFilename()));
   await student.focusTerminal('node1');
-  await student.type('rm /tmp/input.bz2', 'node1');
+  await student.type('rm -f /tmp/input.bz2', 'node1');
   await drop(page, info.outputPath(backup.suggestedFilename()), TOP_BAR);
-  await expect(page.getByRole('button', { name: 'Undo', exact: true })).toHaveAttribute('title', /import/i);
+  await expect.poll(() => student.screen('node1')).toContain('restored');
+  await student.focusTerminal('node1');
+  expect(await student.type('cat /tmp/input.bz2; echo', 'node1')).toContain('other');
 });
 
 test('a real report tells why node2 was fenced, in Korean', async ({ page }) => {

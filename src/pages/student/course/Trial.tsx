@@ -39,6 +39,8 @@ export function Trial({ explainer, setting, isQuestion = false, onEnd }: Props) 
   const run = (event: SyntheticEvent) => {
     event.preventDefault();
     if (isRunning) return;
+    // Enter may have been pressed in a field that is about to be disabled.
+    event.currentTarget.querySelector<HTMLElement>('[type=submit]')?.focus();
     if (recording) return setWatching(true);
     setRunning(true);
     setFailure(null);
