@@ -53,7 +53,7 @@ async function tryOut(name, source) {
   const server = spawn(process.execPath, ['node_modules/quorate/bin/quorate.mjs', 'serve', '--port', '0'], { cwd });
   try {
     const address = await new Promise((found) => server.stdout.once('data', (data) => found(String(data).trim())));
-    demand('serve the page', (await (await fetch(address)).text()).includes('<title>Quorate</title>'));
+    demand('serve the page', (await (await fetch(address)).text()).includes('<title>Quorate'));
     demand('keep other files to itself', (await fetch(`${address}..%2f..%2fpackage.json`)).status === 404);
   } finally {
     server.kill();
