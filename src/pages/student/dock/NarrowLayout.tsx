@@ -29,7 +29,8 @@ export function NarrowLayout() {
     onShowTerminal(() => show('terminal'));
     onShowTopology(() => show('picture'));
     return useSession.subscribe(({ view }, before) => {
-      if (view.lab && view.lab.id !== before.view.lab?.id && before.actions > 0) show('lab');
+      // The first lab may arrive after the user has chosen another panel.
+      if (view.lab && before.view.lab && view.lab.id !== before.view.lab.id) show('lab');
     });
   }, [show]);
 
