@@ -6,7 +6,7 @@ title:
 explanation:
   ko: 파일 시스템을 다시 만들고 백업을 복원할 때 저널을 두 개만 만들었습니다. 마운트하는 노드마다 저널이 하나씩 필요하므로 세 번째 노드는 마운트하지 못합니다.
   en: >-
-    The file system was made anew, with only two journals, and restored from a backup. Each node that mounts it needs a journal,
+    The file system was re-created with only two journals, and restored from a backup. Each node that mounts it needs a journal,
     so the third node can't.
 breaks: [storage]
 incident:
