@@ -100,6 +100,7 @@
   releases:
     - 0.3.0
     - 0.4.0
+    - 0.5.0
   lab:
     id: alert-smtp
     format: 2

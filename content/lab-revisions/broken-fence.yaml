@@ -213,6 +213,7 @@
 - revision: fc528220948af915
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: broken-fence
     format: 3

@@ -384,6 +384,7 @@
 - revision: 3f7f349f3f1f79ac
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: building
     format: 2

@@ -473,6 +473,7 @@
 - revision: 6637e83d6920710c
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: cluster-lab
     format: 2

@@ -78,6 +78,7 @@
   releases:
     - 0.3.0
     - 0.4.0
+    - 0.5.0
   lab:
     id: dr
     format: 2

@@ -313,6 +313,7 @@
 - revision: d6fa4998ea0fdd2c
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: gfs2
     format: 2

@@ -222,6 +222,7 @@
 - revision: 647deb2eebacad8c
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: last-man
     format: 2

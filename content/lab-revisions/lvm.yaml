@@ -319,6 +319,7 @@
 - revision: 08279f53c6cb1fc0
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: lvm
     format: 2

@@ -2,6 +2,7 @@
 - revision: f16f2739b437d583
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: mock-exam
     format: 4

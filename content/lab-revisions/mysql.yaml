@@ -371,6 +371,7 @@
 - revision: bd9f69f3a620f982
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: mysql
     format: 2

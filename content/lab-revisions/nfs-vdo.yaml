@@ -375,6 +375,7 @@
 - revision: c8f9e98697bc4224
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: nfs-vdo
     format: 2

@@ -292,6 +292,7 @@
 - revision: 55f7a95416ff11c2
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: node-add-remove
     format: 2

@@ -243,6 +243,7 @@
 - revision: 4f4a3ae7b125fd50
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: self-fencing
     format: 2

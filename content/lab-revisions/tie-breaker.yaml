@@ -209,6 +209,7 @@
 - revision: f425877256f7f44f
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: tie-breaker
     format: 2

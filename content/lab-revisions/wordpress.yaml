@@ -705,6 +705,7 @@
 - revision: 5d3d207693163159
   releases:
     - 0.4.0
+    - 0.5.0
   lab:
     id: wordpress
     format: 2
