@@ -15,10 +15,12 @@ import type {
   VariablesFile,
 } from './schema';
 import type { ScriptStep } from './script';
+import type { StressKind } from './stress-kinds';
 import type { Values } from './variables';
 
 /** A check of what the cluster does. Exactly one field is set. */
-export type Behaviour = Omit<BehaviourFile, 'servedAt'> & {
+export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives'> & {
+  readonly survives?: readonly StressKind[];
   readonly servedAt?: BehaviourFile['servedAt'] & { readonly pattern: Pattern | null };
 };
 

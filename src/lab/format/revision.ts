@@ -1,6 +1,7 @@
 import { type LabFiles, labPrint } from './files';
 import { Source } from './reading/source';
 import type { LabFile } from './schema';
+import { allStressKinds } from './stress-kinds';
 
 /**
  * A revision of a lab is its start, goals and exam. Prose, hints and solutions are no part of it, so an author can edit them
@@ -49,7 +50,7 @@ export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
 
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
-  // The formats differ only in what the prover demands.
+  // Formats differ in what the prover demands, which decides no grade, and in what `survives: all` means.
   const { title, machines, format, topics, goals, exam, passMark, gradeAfterRestart, ...start } = lab;
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {
@@ -58,15 +59,20 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
       'before.sh': script?.join('\n') ?? '',
       'start:': canonical(start),
     },
-    grading: withoutProse({ goals, exam: exam ?? [], passMark, gradeAfterRestart }),
+    grading: essenceOf({ goals, exam: exam ?? [], passMark, gradeAfterRestart }, format),
   };
 }
 
-function withoutProse(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutProse);
+/** Drops the prose, and spells out `survives: all` from format 5 on, where its meaning changed. */
+function essenceOf(value: unknown, format = 1): unknown {
+  if (Array.isArray(value)) return value.map((entry) => essenceOf(entry, format));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).flatMap(([key, inner]) => (PROSE.includes(key) ? [] : [[key, withoutProse(inner)]])),
+    Object.entries(value).flatMap(([key, inner]) => {
+      if (PROSE.includes(key)) return [];
+      const isAllKinds = key === 'survives' && inner === 'all' && format >= 5;
+      return [[key, isAllKinds ? allStressKinds(format) : essenceOf(inner, format)]];
+    }),
   );
 }
 

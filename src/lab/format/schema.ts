@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
 import { LOCKS } from '../locks';
 import { LIMITS } from './limits';
+import { STRESS_KINDS } from './stress-kinds';
 
 /** The schema of `lab.yaml`. Editors and error messages take each field's description from here. */
 
@@ -139,24 +140,7 @@ const behaviour = z.strictObject({
     '그룹이나 순서 제약 조건에 따라 각 리소스가 다음 리소스보다 먼저 시작합니다.',
   ),
   survives: optional(
-    z.union([
-      z.literal('all'),
-      list(
-        z.enum([
-          'power-off',
-          'freeze',
-          'isolate',
-          'split',
-          'kill',
-          'move',
-          'storage-path',
-          'storage-server',
-          'quorum-device',
-          'cold-restart',
-        ]),
-        1,
-      ),
-    ]),
+    z.union([z.literal('all'), list(z.enum(STRESS_KINDS), 1)]),
     'The stress test has no finding for these kinds of faults, or for all. It is slow, so it belongs in the exam.',
     '지정한 종류의 장애(또는 all)에서 스트레스 테스트가 문제를 찾지 못합니다. 오래 걸리므로 시험에 씁니다.',
   ),
@@ -474,7 +458,7 @@ const topology = z.strictObject({
 });
 
 /** The newest lab format. Raise it when the prover gets a new demand or a field changes its meaning. */
-export const LAB_FORMAT = 4;
+export const LAB_FORMAT = 5;
 
 export const labSchema = z.strictObject({
   id: field(

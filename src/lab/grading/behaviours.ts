@@ -11,6 +11,7 @@ import { findResources } from '../facts/primitives';
 import { selectedResources } from '../facts/selected-resources';
 import type { Behaviour } from '../format/model';
 import type { Translated } from '../format/schema';
+import type { FaultKind } from '../stress/scenarios';
 import { withMachines } from './machine-references';
 
 /** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
@@ -160,7 +161,7 @@ function ordered(selectors: Of<'startsBefore'>, world: World): Failure | null {
 async function survives(kinds: Of<'survives'>, world: World): Promise<Failure | null> {
   if (clustersOf(world).length === 0) return NO_CLUSTER;
   const { stressTest } = await import('../stress/stress-test');
-  for await (const { title, findings } of stressTest(world, kinds === 'all' ? {} : { kinds })) {
+  for await (const { title, findings } of stressTest(world, { kinds: kinds as FaultKind[] })) {
     const [first] = findings;
     if (first) return failure(`${title.ko}: ${first.text.ko}`, `${title.en}: ${first.text.en}`);
   }

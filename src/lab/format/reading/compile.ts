@@ -5,6 +5,7 @@ import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
 import { type Mistake, MistakeError, type Problem } from '../problem';
 import { BEHAVIOURS, type CheckFile, type GoalFile, type LabFile, type TrialFile } from '../schema';
+import { allStressKinds } from '../stress-kinds';
 import { repeated } from './repeat';
 import type { Path, Source } from './source';
 
@@ -13,6 +14,7 @@ const OBSERVATIONS = ['holds', 'probe', ...BEHAVIOURS] as const;
 /** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
   readonly #expressions: Lab['expressions'][number][] = [];
+  #format: number | undefined;
 
   constructor(
     readonly source: Source,
@@ -20,6 +22,7 @@ export class Compiler {
   ) {}
 
   compile(file: LabFile): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'exam' | 'symptoms' | 'expressions'> {
+    this.#format = file.format;
     const ids = file.goals.map(({ id }) => id);
     const topics = file.topics?.map(({ id }) => id) ?? [];
     for (const [at, id] of topics.entries())
@@ -119,7 +122,8 @@ export class Compiler {
           ? this.#optional(holds, [...path, 'holds'])
           : this.#predicate(answer, [...path, 'answer'], (formula) => answerPredicate(goal, formula)),
       probe: probe ? { ...probe, pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']) } : null,
-      behaviour: served ?? (name ? { [name]: check[name] } : null),
+      behaviour:
+        served ?? (name ? { [name]: check.survives === 'all' ? allStressKinds(this.#format) : check[name] } : null),
       otherwise,
     };
   }
