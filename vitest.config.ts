@@ -1,12 +1,15 @@
 import { defineConfig } from 'vitest/config';
 import { labs } from './tools/build/labs.ts';
 import { startWorlds } from './tools/build/worlds.ts';
+import { worldCache } from './tools/world-cache/plugin.mjs';
 
 /** Tests that watch code being loaded or add to the simulator's registries need a process of their own. */
 const ISOLATED = '**/*.isolated.test.ts';
+/** What they build is not what the sources alone would build. */
+const isolated = { isolate: true, env: { QUORATE_WORLD_CACHE: 'off' } };
 
 export default defineConfig({
-  plugins: [labs(), startWorlds()],
+  plugins: [labs(), startWorlds(), worldCache()],
   test: {
     // Only there to end a test that hangs: speed is measured by `npm run bench`.
     testTimeout: 180_000,
@@ -23,8 +26,8 @@ export default defineConfig({
         extends: true,
         test: { name: 'integration', include: ['{test,tools/build}/**/*.test.ts'], exclude: [ISOLATED] },
       },
-      { extends: true, test: { name: 'unit-isolated', include: [`src/${ISOLATED}`], isolate: true } },
-      { extends: true, test: { name: 'integration-isolated', include: [`test/${ISOLATED}`], isolate: true } },
+      { extends: true, test: { name: 'unit-isolated', include: [`src/${ISOLATED}`], ...isolated } },
+      { extends: true, test: { name: 'integration-isolated', include: [`test/${ISOLATED}`], ...isolated } },
     ],
   },
 });

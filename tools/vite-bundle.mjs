@@ -3,6 +3,7 @@ import { symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
+import { worldCache } from './world-cache/plugin.mjs';
 
 const [file = '', folder = ''] = process.argv.slice(2);
 const root = resolve(import.meta.dirname, '..');
@@ -22,7 +23,7 @@ await build({
   configFile: false,
   logLevel: 'warn',
   publicDir: false,
-  plugins: [ownAddresses],
+  plugins: [ownAddresses, worldCache()],
   build: {
     ssr: resolve(root, file),
     outDir: folder,

@@ -30,7 +30,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
   --world NAME   begins in this world, such as ready or after-nfs (default bare)
   --seed N       seed of the random generator, a whole number
   --pairs        also tries pairs of faults
-  --jobs N       runs so many scenarios at once (default: one a core, at most 4)
+  --jobs N       runs so many scenarios at once (default: one a core, at most 16)
   --language ko  prints in Korean
   --json         prints a JSON line for each scenario`,
     run: async (args) => (await import('./stress')).stressCommand(args),

@@ -134,6 +134,8 @@ export async function benchCommand(args: readonly string[]): Promise<number> {
   const unknown = positionals.find((name) => !Object.hasOwn(benches, name));
   if (unknown !== undefined)
     throw new CliError(`there is no bench "${unknown}"; there are: ${Object.keys(benches).join(', ')}`);
+  // Users have no cache of start worlds, so no figure may profit from a checkout's. Threads inherit this.
+  process.env.QUORATE_WORLD_CACHE = 'off';
   let good = true;
   for (const name of positionals.length > 0 ? positionals : Object.keys(benches)) {
     for (const figure of await (benches[name] as Bench)(values.data)) {

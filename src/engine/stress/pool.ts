@@ -13,8 +13,8 @@ export type StressAnswer =
 
 export type StressWorker = (request: StressRequest) => Promise<StressAnswer>;
 
-/** Each worker holds a whole simulator in memory. */
-export const WORKERS_MAX = 4;
+/** Each worker holds and compiles a whole simulator. More would have too few scenarios each to make up for that. */
+export const WORKERS_MAX = 16;
 
 export interface StressListener {
   planned(scenarios: readonly Scenario[]): void;

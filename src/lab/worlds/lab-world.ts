@@ -14,6 +14,7 @@ import type { Lab, Script } from '../format/model';
 import { LabError, MistakeError, placed } from '../format/problem';
 import { machinesOf, performAction } from '../grading/actions';
 import { firstOutputLine, Sandbox } from '../grading/sandbox';
+import { storedWorld } from './store';
 import { allWorldNames, startWorld, UnknownWorldError } from './worlds';
 
 const SETTLE_MS = 60_000;
@@ -45,7 +46,7 @@ export async function labWorld(
   const base = await placed(source.place([after === null ? 'world' : 'after']), () =>
     after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
-  const prepared = await applySetup(lab, base, observer);
+  const prepared = await preparedWorld(lab, base, observer);
   const progress = {
     id: lab.id,
     reached: {},
@@ -89,9 +90,13 @@ async function solvedWorld(id: string, seed: number, find: FindLab, dependents: 
   try {
     const lab = (await find(id)).variant(seed);
     if (lab.isStudentEdition) throw new MistakeError(FIELDS.studentEdition());
-    const sandbox = new Sandbox(await labWorld(lab, seed, find, [...dependents, id]));
-    await runScript(sandbox, lab.solutions[0] as Script);
-    return sandbox.world;
+    const start = await labWorld(lab, seed, find, [...dependents, id]);
+    const solution = lab.solutions[0] as Script;
+    return await storedWorld({ builder: 'lab-world', inputs: { start, solution } }, async () => {
+      const sandbox = new Sandbox(start);
+      await runScript(sandbox, solution);
+      return sandbox.world;
+    });
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     throw new LabError(
@@ -100,12 +105,19 @@ async function solvedWorld(id: string, seed: number, find: FindLab, dependents: 
   }
 }
 
+async function preparedWorld(lab: Lab, base: World, observer: SetupObserver): Promise<World> {
+  const { handouts, before, faults } = lab;
+  if (handouts.length === 0 && !before && faults.length === 0) return base;
+  const build = () => applySetup(lab, base, observer);
+  if (observer.onMoment || observer.onProgress) return build();
+  return storedWorld({ builder: 'lab-world', inputs: { base, handouts, before, faults } }, build);
+}
+
 async function applySetup(
   { handouts, before, faults, source }: Lab,
   base: World,
   { onMoment, onProgress }: SetupObserver,
 ): Promise<World> {
-  if (handouts.length === 0 && !before && faults.length === 0) return base;
   const sandbox = new Sandbox(base);
   if (onMoment) sandbox.runtime.onLeave = onMoment;
   for (const [at, handout] of handouts.entries())

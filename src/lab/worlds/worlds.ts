@@ -21,6 +21,7 @@ import {
   VIRTUALIZATION,
   withLabCommand,
 } from './course-machines';
+import { storedWorld } from './store';
 
 const networks = {
   default: defaultNetwork(),
@@ -162,7 +163,7 @@ export async function startWorld(name: string, seed: number): Promise<World> {
   if (!world) {
     if (!builder)
       throw new UnknownWorldError(`no start world "${name}"; there are: ${(await allWorldNames()).join(', ')}`);
-    world = offerPackages().then(builder).then(withFewInputs);
+    world = storedWorld({ builder: 'worlds', inputs: name }, () => offerPackages().then(builder).then(withFewInputs));
     cache.set(name, world);
   }
   return { ...(await world), random: seedRandom(seed) };
