@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { labs } from './tools/build/labs.ts';
+import { moduleCache } from './tools/build/module-cache.ts';
 import { startWorlds } from './tools/build/worlds.ts';
 import { worldCache } from './tools/world-cache/plugin.mjs';
 
@@ -9,7 +10,7 @@ const ISOLATED = '**/*.isolated.test.ts';
 const isolated = { isolate: true, env: { QUORATE_WORLD_CACHE: 'off' } };
 
 export default defineConfig({
-  plugins: [labs(), startWorlds(), worldCache()],
+  plugins: [labs(), startWorlds(), worldCache(), moduleCache()],
   test: {
     // Only there to end a test that hangs: speed is measured by `npm run bench`.
     testTimeout: 180_000,
