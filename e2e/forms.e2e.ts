@@ -20,7 +20,7 @@ test('the page in one file runs without a server', async ({ page }) => {
   const sql = "dnf install -y mariadb-server >/dev/null; systemctl start mariadb; mysql -e 'SELECT 6 * 7 AS n'";
   expect(await student.type(sql, 'node1')).toContain('| 42 |');
   await expect(page.locator('[data-goal]').first()).toBeVisible();
-  expect(await student.licenses()).toMatch(/^@xterm\/xterm \d.*^mutative \d/ms);
+  expect(await student.licenses()).toMatch(/^@xterm\/xterm \d.*^unbash \d/ms);
 });
 
 test('a phone has the keys that its keyboard lacks, and everything within its width', async ({ browser, baseURL }) => {

@@ -48,7 +48,7 @@ async function tryOut(name, source) {
   demand('prove a lab', quorate('lab', 'check', 'tie-breaker').includes('tie-breaker: proved'));
   for (const part of ['dist', 'dist-command']) {
     const notices = readFileSync(join(cwd, 'node_modules/quorate', part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
-    demand(`carry the license notices of ${part}`, /^mutative \d/m.test(notices));
+    demand(`carry the license notices of ${part}`, /^unbash \d/m.test(notices));
   }
   const server = spawn(process.execPath, ['node_modules/quorate/bin/quorate.mjs', 'serve', '--port', '0'], { cwd });
   try {

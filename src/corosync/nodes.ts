@@ -1,5 +1,4 @@
-import { isDraft, original } from 'mutative';
-import { peek, plain } from '../kernel/plain';
+import { original, peek, plain } from '../kernel/plain';
 import type { CorosyncNode, CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -59,7 +58,7 @@ export const clusterDaemons = (world: World, { corosync }: Daemon): Daemon[] =>
  * membership messages don't change power and links.
  */
 export function daemonsBefore(world: World): Daemon[] {
-  return ordered(Object.values((isDraft(world) ? (original(world) as World) : world).machines));
+  return ordered(Object.values(original(world).machines));
 }
 
 function ordered(machines: Pick<Machine, 'name' | 'power' | 'corosync'>[]): Daemon[] {

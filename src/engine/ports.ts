@@ -1,4 +1,4 @@
-import type { Patches } from 'mutative';
+import type { Patches } from '../kernel/patches';
 import type { Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';

@@ -1,8 +1,7 @@
-import { isDraft, original } from 'mutative';
 import type { PendingEvent } from '../world/event';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
-import { withoutDrafts } from './plain';
+import { assignPlain, fieldsOf, withoutDrafts } from './plain';
 
 /**
  * Payload types of all events, by event type. Each layer adds its own by declaration merging:
@@ -28,28 +27,25 @@ export interface ScheduleOptions {
  * events.
  */
 export function pendingEvents(world: World): readonly PendingEvent[] {
-  const { queue } = world;
-  return isDraft(queue) ? (original(queue) as readonly PendingEvent[]) : queue;
+  return fieldsOf(world).queue;
 }
 
-/** Queues that a running transaction has copied and may therefore mutate. */
-const own = new WeakSet<readonly PendingEvent[]>();
+/** The queue that the running transaction has copied and may therefore mutate. */
+let own: PendingEvent[] | null = null;
 
 /** The transaction's mutable copy of the queue. */
 function ownQueue(world: World): PendingEvent[] {
   const present = pendingEvents(world);
-  if (own.has(present)) return present as PendingEvent[];
-  // `slice` takes ten times as long for a frozen array.
-  const copy = [...present];
-  own.add(copy);
-  world.queue = copy;
-  return copy;
+  if (present !== own) {
+    own = present.slice();
+    assignPlain(world, 'queue', own);
+  }
+  return own as PendingEvent[];
 }
 
-/** Freezes the queue at the end of a transaction, so that `mutative` doesn't search it for drafts. */
-export function closeQueue(world: World): void {
-  const present = pendingEvents(world);
-  if (own.delete(present)) Object.freeze(present);
+/** Called before and after a transaction: a queue that is part of a world must be copied before it is changed. */
+export function closeQueue(): void {
+  own = null;
 }
 
 /** Takes the next event off the queue. */

@@ -1,4 +1,3 @@
-import { apply } from 'mutative';
 import { describe, expect, it } from 'vitest';
 import type { World } from '../world/world';
 import { cancelEvent, cancelMachineEvents, type EventHandlers, isPending, schedule } from './events';
@@ -122,16 +121,16 @@ describe('kernel', () => {
     expect(causesOf(kernel.world, last?.id ?? -1).map((entry) => entry.facts.left)).toEqual([0, 1, 2, 3]);
   });
 
-  it('tells listeners patches that make the new world of the old one', () => {
+  it('tells listeners of every new world', () => {
     const kernel = new Kernel(emptyWorld(), handlers);
     let mirror = kernel.world;
-    kernel.subscribe((_, patches) => {
-      mirror = apply(mirror, patches);
+    kernel.subscribe((world) => {
+      mirror = world;
     });
     kernel.transact((world) => schedule(world, 0, 'test.chain', { left: 5 }));
     while (kernel.step());
     kernel.advance(1000);
-    expect(mirror).toEqual(kernel.world);
+    expect(mirror).toBe(kernel.world);
   });
 
   it('survives JSON: a saved world has the same future', () => {

@@ -1,11 +1,11 @@
-import { create, type Patches } from 'mutative';
 import type { PendingEvent } from '../world/event';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
+import { produce } from './draft';
 import { closeQueue, type EventHandlers, takeEvent } from './events';
 
-/** Called after every change of the world. `patches` are JSON patches from the previous world to this one. */
-export type WorldListener = (world: World, patches: Patches) => void;
+/** Called after every change of the world. */
+export type WorldListener = (world: World) => void;
 
 /** An exception in an event handler. Always an internal error, never a simulated tool's. */
 export class HandlerError extends Error {
@@ -95,13 +95,12 @@ export class Kernel {
     if (time < this.#world.now || (next !== undefined && next < time)) {
       throw new RangeError(`can't move time from ${this.#world.now} to ${time}: next event is at ${next}`);
     }
-    if (time > this.#world.now)
-      this.#replace({ ...this.#world, now: time }, [{ op: 'replace', path: ['now'], value: time }]);
+    if (time > this.#world.now) this.#replace({ ...this.#world, now: time });
   }
 
   /** Replaces the world, for undo, revert or load. */
   restore(world: World): void {
-    this.#replace(world, [{ op: 'replace', path: [], value: world }]);
+    this.#replace(world);
   }
 
   /** An independent kernel with the same rules. Cheap, because worlds are immutable. */
@@ -125,20 +124,14 @@ export class Kernel {
   }
 
   #change(change: (draft: World) => void): void {
-    const recipe = (draft: World) => {
-      change(draft);
-      closeQueue(draft);
-    };
-    if (this.#listeners.size === 0) {
-      this.#world = create(this.#world, recipe);
-      return;
-    }
-    const [world, patches] = create(this.#world, recipe, { enablePatches: true });
-    this.#replace(world, patches);
+    closeQueue();
+    const world = produce(this.#world, change);
+    closeQueue();
+    this.#replace(world);
   }
 
-  #replace(world: World, patches: Patches): void {
+  #replace(world: World): void {
     this.#world = world;
-    for (const listener of this.#listeners) listener(world, patches);
+    if (this.#listeners.size > 0) for (const listener of this.#listeners) listener(world);
   }
 }

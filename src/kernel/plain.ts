@@ -1,28 +1,36 @@
-import { current, isDraft } from 'mutative';
+/** Ways to use a draft without the cost of drafting what is in it. They all accept plain values too. */
+import { define, type Fields, isObject, stateOf, undrafted } from './draft';
+
+export const isDraft = (value: unknown): boolean => stateOf(value) !== undefined;
+
+/** What a possible draft was when its transaction began. */
+export const original = <T>(value: T): T => (stateOf(value)?.base as T | undefined) ?? value;
 
 /**
  * A read-only snapshot of a possible draft. Reading a draft creates a draft of everything read, whereas this copies
  * only what the transaction has changed.
  */
-export function plain<T>(value: T): T {
-  return isDraft(value) ? (current(value as object) as T) : value;
-}
+export const plain = <T>(value: T): T => (stateOf(value)?.value(null) as T | undefined) ?? value;
 
 /** Replaces any drafts nested in a small, newly built value with their current contents. */
-export function withoutDrafts<T>(value: T): T {
-  if (typeof value !== 'object' || value === null) return value;
-  if (isDraft(value)) return current(value as object) as T;
-  const entries = Object.entries(value);
-  const copies = entries.map(([, own]) => withoutDrafts(own));
-  if (copies.every((copy, index) => copy === entries[index]?.[1])) return value;
-  if (Array.isArray(value)) return copies as T;
-  return Object.fromEntries(entries.map(([name], index) => [name, copies[index]])) as T;
+export const withoutDrafts = <T>(value: T): T => (isObject(value) ? (undrafted(value, undefined, null) as T) : value);
+
+/** Reads one property of a possible draft, read-only, without making a draft of it. */
+export function peek<T extends object, K extends keyof T>(value: T, key: K): T[K] {
+  const state = stateOf(value);
+  return state ? (state.peek(key) as T[K]) : value[key];
 }
 
 /**
- * Reads one property of a possible draft, read-only. An ordinary read copies the object and drafts the property, which
- * is slow for large directories.
+ * The fields of a possible draft, read-only and without any copying. Its primitive values and its keys are up to date;
+ * the objects in it may lack the transaction's changes, so read those with `peek`.
  */
-export function peek<T extends object, K extends keyof T>(value: T, key: K): T[K] {
-  return isDraft(value) ? (Object.getOwnPropertyDescriptor(value, key)?.value as T[K]) : value[key];
+export const fieldsOf = <T>(value: T): T => (stateOf(value)?.fields as T | undefined) ?? value;
+
+/** Assigns an object that contains no drafts and never will, so that it isn't searched for them. */
+export function assignPlain<T extends object, K extends keyof T>(target: T, key: K, value: T[K]): void {
+  const state = stateOf(target);
+  const child = state?.child(key);
+  if (child) state?.detach(child);
+  define(state ? state.writable() : (target as Fields), key, value);
 }

@@ -1,5 +1,5 @@
-import { create } from 'mutative';
 import { describe, expect, it } from 'vitest';
+import { produce } from '../kernel/draft';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { addFault, cutBetween, removeFault } from './faults';
@@ -160,7 +160,7 @@ describe('connect', () => {
     for (let round = 0; round < rounds; round++) {
       if (connect(world, 'node1', '192.168.90.120', 5405, 'udp').kind === 'connected') hits++;
     }
-    create(world, (draft: World) => {
+    produce(world, (draft: World) => {
       for (let round = 0; round < rounds; round++) {
         if (connect(draft, 'node1', '192.168.90.120', 5405, 'udp').kind === 'connected') hits++;
       }

@@ -1,5 +1,5 @@
-import { current } from 'mutative';
 import { schedule } from '../kernel/events';
+import { plain } from '../kernel/plain';
 import type { World } from '../world/world';
 
 declare module '../kernel/events' {
@@ -22,5 +22,5 @@ export function approachDeadline(world: World): void {
 
 /** Stores a draft world as the one to grade. Later work changes no grade. */
 export function finishWork(world: World): void {
-  if (world.lab) world.lab.handedIn ??= { ...current(world), cause: null };
+  if (world.lab) world.lab.handedIn ??= { ...plain(world), cause: null };
 }

@@ -1,5 +1,5 @@
-import type { Patches } from 'mutative';
 import { Kernel } from '../kernel/kernel';
+import { type Patches, patchesBetween } from '../kernel/patches';
 import { Runtime } from '../kernel/runtime';
 import { UnitRunner } from '../programs/system/systemd/runner';
 import { type CommandResult, runCommand } from '../shell/command';
@@ -54,7 +54,7 @@ export class Simulation {
 
   /** The world as it would be if every terminal were closed now. */
   closed(): World {
-    return this.#hangUp(this.world, false).world;
+    return this.#hangUp(withoutSessions(this.world), false);
   }
 
   /**
@@ -62,24 +62,19 @@ export class Simulation {
    * describe the result relative to that world without its terminals.
    */
   rewindTo(moment: World): { world: World; patches: Patches } {
-    return this.#hangUp(moment, true);
+    const closed = withoutSessions(moment);
+    const world = this.#hangUp(closed, true);
+    return { world, patches: patchesBetween(closed, world) };
   }
 
-  #hangUp(moment: World, isRewind: boolean): { world: World; patches: Patches } {
-    const kernel = new Kernel(withoutSessions(moment), {});
+  #hangUp(world: World, isRewind: boolean): World {
     const hooks = [...this.processes.processes].flatMap(({ onHangUp }) => onHangUp ?? []);
-    let patches: Patches = [];
-    if (hooks.length > 0) {
-      if (isRewind) {
-        kernel.subscribe((_, changes) => {
-          patches = changes;
-        });
-      }
+    const kernel = new Kernel(world, {});
+    if (hooks.length > 0)
       kernel.transact((draft) => {
         for (const hook of hooks) hook(draft, isRewind);
       });
-    }
-    return { world: kernel.world, patches };
+    return kernel.world;
   }
 
   /** The world as text. */

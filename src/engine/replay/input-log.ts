@@ -1,4 +1,4 @@
-import type { Patches } from 'mutative';
+import type { Patches } from '../../kernel/patches';
 import { RELEASE, UNVERSIONED_RELEASE } from '../../kernel/release';
 import type { Runtime } from '../../kernel/runtime';
 import type { Visit } from '../../programs/network/browser/page';

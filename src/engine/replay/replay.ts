@@ -1,4 +1,4 @@
-import { apply, type Patches } from 'mutative';
+import { applyPatches, type Patches } from '../../kernel/patches';
 import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
 import { type Branch, type Moment, type Origin, releaseOf, type Start } from './input-log';
@@ -32,7 +32,7 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
       if (!origin.patches) return [simulation.closed(), { from: log.moment }];
       const world = stage.factory.without(simulation.runtime.world);
       const patches = applicable(origin.patches, world);
-      return [apply(world, patches) as World, { from: log.moment, patches }];
+      return [applyPatches(world, patches), { from: log.moment, patches }];
     }
     const world = 'start' in origin ? await startWorld(stage, origin.start, releaseOf(branch)) : origin.world;
     lab = await stage.lab(world);
@@ -65,7 +65,7 @@ function applicable(patches: Patches, world: World): Patches {
       ? (parent as Record<string, unknown>)[key]
       : undefined;
   return patches.filter(({ path }) => {
-    const parent = (path as (string | number)[]).slice(0, -1).reduce(child, world);
+    const parent = path.slice(0, -1).reduce(child, world);
     return typeof parent === 'object' && parent !== null;
   });
 }

@@ -1,12 +1,12 @@
-import { isDraft, original } from 'mutative';
+import { original, peek } from '../../kernel/plain';
 import { findGroup } from '../../machine/accounts';
 import type { Machine } from '../../world/machine';
 import type { Element } from '../../world/xml';
 
 /** A machine's copy of the CIB as a plain value; null while its CIB manager doesn't answer. */
 export function liveCib(machine: Machine): Element | null {
-  const cib = machine.pacemaker?.cib ?? null;
-  return cib !== null && isDraft(cib) ? (original(cib) as Element) : cib;
+  const state = peek(machine, 'pacemaker');
+  return original((state && peek(state, 'cib')) ?? null);
 }
 
 /** Root, hacluster and the group haclient may talk to the daemons. */

@@ -1,5 +1,5 @@
 /** Finding one's way in a transition's graph, which may have thousands of actions. */
-import { isDraft, original } from 'mutative';
+import { original } from '../../kernel/plain';
 import type { ActiveAction, ActiveSynapse, ActiveTransition } from '../../world/pacemaker';
 
 /** Where each action stands, as places in the list of synapses and in the synapse; and which synapses wait for it. */
@@ -13,7 +13,7 @@ const indexes = new WeakMap<readonly number[], GraphIndex>();
 
 /** The synapses as the present event found them. Their actions and inputs never change, their states do. */
 export function synapsesBefore({ synapses }: ActiveTransition): readonly ActiveSynapse[] {
-  return isDraft(synapses) ? (original(synapses) as readonly ActiveSynapse[]) : synapses;
+  return original(synapses);
 }
 
 function indexOf(transition: ActiveTransition): GraphIndex {

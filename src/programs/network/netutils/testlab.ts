@@ -1,4 +1,3 @@
-import { create } from 'mutative';
 import type { EventHandlers } from '../../../kernel/events';
 import { Kernel } from '../../../kernel/kernel';
 import { seedRandom } from '../../../kernel/random';
@@ -76,15 +75,7 @@ export function labWorld(options: LabOptions = {}): World {
 /** A world with programs and daemons that a test starts itself, without systemd. */
 export function startLab(world: World, programs: ProgramTable, handlers: EventHandlers): ProcessTable {
   const quiet: EventHandlers = { ...handlers, 'connectivity.changed': () => undefined };
-  return new ProcessTable(
-    new Runtime(
-      new Kernel(
-        create(world, () => undefined),
-        quiet,
-      ),
-    ),
-    programs,
-  );
+  return new ProcessTable(new Runtime(new Kernel(world, quiet)), programs);
 }
 
 /** Starts a daemon's behaviour on a machine, as systemd would, and lets it become ready. */
