@@ -8,6 +8,8 @@ import { worldCache } from './tools/world-cache/plugin.mjs';
 const ISOLATED = '**/*.isolated.test.ts';
 /** What they build is not what the sources alone would build. */
 const isolated = { isolate: true, env: { QUORATE_WORLD_CACHE: 'off' } };
+/** Slow tests, which `npm run test:release` runs and `npm test` leaves out. */
+const RELEASE = '**/*.release.test.ts';
 
 export default defineConfig({
   plugins: [labs(), startWorlds(), worldCache(), moduleCache()],
@@ -21,12 +23,13 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'unit', include: ['{src,tools}/**/*.test.ts'], exclude: [ISOLATED, 'tools/build/**'] },
+        test: { name: 'unit', include: ['{src,tools}/**/*.test.ts'], exclude: [ISOLATED, RELEASE, 'tools/build/**'] },
       },
       {
         extends: true,
-        test: { name: 'integration', include: ['{test,tools/build}/**/*.test.ts'], exclude: [ISOLATED] },
+        test: { name: 'integration', include: ['{test,tools/build}/**/*.test.ts'], exclude: [ISOLATED, RELEASE] },
       },
+      { extends: true, test: { name: 'release', include: [`{src,test,tools}/${RELEASE}`] } },
       { extends: true, test: { name: 'unit-isolated', include: [`src/${ISOLATED}`], ...isolated } },
       { extends: true, test: { name: 'integration-isolated', include: [`test/${ISOLATED}`], ...isolated } },
     ],

@@ -18,9 +18,9 @@ async function answer(question: Locator, choice: string, check: string, verdict:
   await expect(question.getByRole('status')).toContainText(verdict, BUILD_TIMEOUT);
 }
 
-test('a chapter in Korean: the explainer by keyboard beside an untouched world, then its commands', async ({
-  page,
-}) => {
+test('a chapter in Korean: the explainer by keyboard beside an untouched world, then its commands', {
+  tag: '@everyday',
+}, async ({ page }) => {
   const student = new Student(page);
   const course = page.locator('.course');
   await student.open('ko', { address: './#course' });

@@ -59,7 +59,7 @@ test.describe('without the offline copy', () => {
   test.use({ serviceWorkers: 'block' });
 
   // In Korean, whose fonts make it the larger download.
-  test('the first lab and its exam stay within their download limit', async ({ page, serve }) => {
+  test('the first lab and its exam stay within their download limit', { tag: '@everyday' }, async ({ page, serve }) => {
     const server = await serve(gzipOnly());
     const student = new Student(page);
     await student.open('ko', { address: `${server.url}#lab=first-cluster` });

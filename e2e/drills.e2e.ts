@@ -51,7 +51,7 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
   await expect(rowOf(page, 'tampered.json')).toHaveAttribute('data-standing', 'refused');
 });
 
-test('Practice leads to a ticket, and giving up to the debrief', async ({ page }) => {
+test('Practice leads to a ticket, and giving up to the debrief', { tag: '@everyday' }, async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { lab: 'first-cluster' });
   await page.goto('./#practice');

@@ -97,7 +97,7 @@ test('a prediction is asked for, held against what happened, and kept', async ({
   await expect(page.locator('.prediction')).toContainText('quorum 1/2 · fencing 2/2 · placement 1/2');
 });
 
-test('a node that can’t be fenced is unclean until somebody confirms it', async ({ page }) => {
+test('a node that can’t be fenced is unclean until somebody confirms it', { tag: '@everyday' }, async ({ page }) => {
   const student = await openLab(page, 'broken-fence');
   const card = page.locator('.card[data-machine=node3]');
   await expect(card).toHaveAttribute('data-state', 'unclean');

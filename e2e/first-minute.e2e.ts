@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { Student } from './student';
 
-test('a newcomer gets a prompt, types, errs, and interrupts', async ({ page }) => {
+test('a newcomer gets a prompt, types, errs, and interrupts', { tag: '@everyday' }, async ({ page }) => {
   const student = new Student(page);
   await student.open('ko');
   await student.focusTerminal('node1');

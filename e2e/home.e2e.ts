@@ -66,7 +66,9 @@ for (const { by, locale, colorScheme, splitBrain, use } of VISITS) {
   });
 }
 
-test('the demo leaves saved work alone, and a visit continues where the last one ended', async ({ page }) => {
+test('the demo leaves saved work alone, and a visit continues where the last one ended', { tag: '@everyday' }, async ({
+  page,
+}) => {
   const student = new Student(page);
   const visitAgain = async () => {
     await expect(page.locator('.status-line', { hasText: 'Saving' })).toHaveCount(0);

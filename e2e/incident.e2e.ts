@@ -18,74 +18,80 @@ async function dropOnTerminal(page: Page, path: string): Promise<void> {
   await drop(page, path, { x: (box?.x ?? 0) + 100, y: (box?.y ?? 0) + 100 });
 }
 
-test('files leave and enter a terminal, and the simulator’s report opens as an incident', async ({ page }, info) => {
-  const student = new Student(page);
-  await student.open('en', { address: './#cluster=pair' });
-  await expect(page.locator('.card[data-state="member"]')).toHaveCount(2);
-  await student.focusTerminal('node1');
-  await student.type(
-    "mkdir -m 700 .ssh; ssh-keygen -qN '' -f .ssh/id_rsa; cp .ssh/{id_rsa.pub,authorized_keys}; echo StrictHostKeyChecking no >.ssh/config",
-    'node1',
-  );
-  await student.type(
-    `from=$(date '+%F %T'); sleep 15; logger '<img src=x onerror=alert(1)> password=hunter22'; pcs stonith fence node2 --off; sleep 30; pcs cluster report --from "$from" r; mv r.tar.* report.tar; cp "$(ls -t /var/lib/pacemaker/pengine/*.bz2 | head -1)" input.bz2`,
-    'node1',
-  );
-  const save = async (name: string) => {
+test(
+  'files leave and enter a terminal, and the simulator’s report opens as an incident',
+  { tag: '@everyday' },
+  async ({ page }, info) => {
+    const student = new Student(page);
+    await student.open('en', { address: './#cluster=pair' });
+    await expect(page.locator('.card[data-state="member"]')).toHaveCount(2);
+    await student.focusTerminal('node1');
+    await student.type(
+      "mkdir -m 700 .ssh; ssh-keygen -qN '' -f .ssh/id_rsa; cp .ssh/{id_rsa.pub,authorized_keys}; echo StrictHostKeyChecking no >.ssh/config",
+      'node1',
+    );
+    await student.type(
+      `from=$(date '+%F %T'); sleep 15; logger '<img src=x onerror=alert(1)> password=hunter22'; pcs stonith fence node2 --off; sleep 30; pcs cluster report --from "$from" r; mv r.tar.* report.tar; cp "$(ls -t /var/lib/pacemaker/pengine/*.bz2 | head -1)" input.bz2`,
+      'node1',
+    );
+    const save = async (name: string) => {
+      await page.keyboard.press('Shift+F10');
+      await page.getByRole('menuitem', { name: 'Download a file…' }).click();
+      const file = page.getByRole('dialog').getByRole('button', { name });
+      await file.waitFor();
+      await expectAccessible(page, 'dialog');
+      const [download] = await Promise.all([page.waitForEvent('download'), file.click()]);
+      await download.saveAs(info.outputPath(name));
+      return info.outputPath(name);
+    };
+    const [report, input] = [await save('report.tar'), await save('input.bz2')];
+
+    await student.type('cd /tmp', 'node1');
+    await dropOnTerminal(page, input);
+    await expect(page.locator('.transfer-notice')).toContainText('Uploaded node1:/tmp/input.bz2');
+    expect(await student.type('cmp input.bz2 ~/input.bz2 && crm_simulate -x input.bz2', 'node1')).toContain(
+      'Node List',
+    );
+    writeFileSync(input, 'other');
     await page.keyboard.press('Shift+F10');
-    await page.getByRole('menuitem', { name: 'Download a file…' }).click();
-    const file = page.getByRole('dialog').getByRole('button', { name });
-    await file.waitFor();
-    await expectAccessible(page, 'dialog');
-    const [download] = await Promise.all([page.waitForEvent('download'), file.click()]);
-    await download.saveAs(info.outputPath(name));
-    return info.outputPath(name);
-  };
-  const [report, input] = [await save('report.tar'), await save('input.bz2')];
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByRole('menuitem', { name: 'Upload a file…' }).click(),
+    ]);
+    await chooser.setFiles(input);
+    await page.getByRole('button', { name: 'Replace', exact: true }).click();
+    await expect(page.locator('.transfer-notice')).toBeVisible();
 
-  await student.type('cd /tmp', 'node1');
-  await dropOnTerminal(page, input);
-  await expect(page.locator('.transfer-notice')).toContainText('Uploaded node1:/tmp/input.bz2');
-  expect(await student.type('cmp input.bz2 ~/input.bz2 && crm_simulate -x input.bz2', 'node1')).toContain('Node List');
-  writeFileSync(input, 'other');
-  await page.keyboard.press('Shift+F10');
-  const [chooser] = await Promise.all([
-    page.waitForEvent('filechooser'),
-    page.getByRole('menuitem', { name: 'Upload a file…' }).click(),
-  ]);
-  await chooser.setFiles(input);
-  await page.getByRole('button', { name: 'Replace', exact: true }).click();
-  await expect(page.locator('.transfer-notice')).toBeVisible();
+    await drop(page, report, TOP_BAR);
+    await expect(page.locator('.incident-summary')).toContainText('node2 was fenced because that was requested');
+    await page.getByRole('searchbox').fill('onerror');
+    await expect(page.locator('.incident-lines li')).toHaveText([/<img src=x onerror=alert\(1\)> password=\*{4}$/]);
+    await expectAccessible(page, '.incident');
 
-  await drop(page, report, TOP_BAR);
-  await expect(page.locator('.incident-summary')).toContainText('node2 was fenced because that was requested');
-  await page.getByRole('searchbox').fill('onerror');
-  await expect(page.locator('.incident-lines li')).toHaveText([/<img src=x onerror=alert\(1\)> password=\*{4}$/]);
-  await expectAccessible(page, '.incident');
+    writeFileSync(report, readFileSync(report).subarray(0, 2000));
+    await drop(page, report);
+    await expect(page.getByRole('alert')).toContainText('report.tar is damaged');
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.incident-summary')).toContainText('node2 was fenced');
 
-  writeFileSync(report, readFileSync(report).subarray(0, 2000));
-  await drop(page, report);
-  await expect(page.getByRole('alert')).toContainText('report.tar is damaged');
-  await page.keyboard.press('Escape');
-  await expect(page.locator('.incident-summary')).toContainText('node2 was fenced');
+    await page.reload();
+    await page.getByRole('button', { name: 'Workspace' }).click();
+    await student.focusTerminal('node1');
+    expect(await student.type('cat /tmp/input.bz2; echo', 'node1')).toContain('other');
 
-  await page.reload();
-  await page.getByRole('button', { name: 'Workspace' }).click();
-  await student.focusTerminal('node1');
-  expect(await student.type('cat /tmp/input.bz2; echo', 'node1')).toContain('other');
-
-  const [backup] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: 'Download a backup' }).click(),
-  ]);
-  await backup.saveAs(info.outputPath(backup.suggestedFilename()));
-  await student.focusTerminal('node1');
-  await student.type('rm -f /tmp/input.bz2', 'node1');
-  await drop(page, info.outputPath(backup.suggestedFilename()), TOP_BAR);
-  await expect.poll(() => student.screen('node1')).toContain('restored');
-  await student.focusTerminal('node1');
-  expect(await student.type('cat /tmp/input.bz2; echo', 'node1')).toContain('other');
-});
+    const [backup] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Download a backup' }).click(),
+    ]);
+    await backup.saveAs(info.outputPath(backup.suggestedFilename()));
+    await student.focusTerminal('node1');
+    await student.type('rm -f /tmp/input.bz2', 'node1');
+    await drop(page, info.outputPath(backup.suggestedFilename()), TOP_BAR);
+    await expect.poll(() => student.screen('node1')).toContain('restored');
+    await student.focusTerminal('node1');
+    expect(await student.type('cat /tmp/input.bz2; echo', 'node1')).toContain('other');
+  },
+);
 
 test('a real report tells why node2 was fenced, in Korean', async ({ page }) => {
   test.skip(!existsSync(REAL_REPORT), 'the recordings are not in ../shared');

@@ -86,10 +86,9 @@ async function finishScorm(page: Page) {
   return JSON.parse(await page.evaluate(() => window.API.renderCMIToJSONString())).cmi;
 }
 
-test('a SCORM 1.2 package from the class page reports to scorm-again, and goes on at another computer', async ({
-  page,
-  browser,
-}) => {
+test('a SCORM 1.2 package from the class page reports to scorm-again, and goes on at another computer', {
+  tag: '@everyday',
+}, async ({ page, browser }) => {
   await page.goto(`./class.html${LINK}`);
   lms = new TestLms(await downloaded(page.getByRole('button', { name: 'SCORM 1.2 package' })));
   await lms.listen();

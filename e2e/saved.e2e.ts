@@ -23,7 +23,7 @@ function savedWorld(page: Page, text?: string): Promise<string | null> {
   );
 }
 
-test('a reload goes on where it was', async ({ page }) => {
+test('a reload goes on where it was', { tag: '@everyday' }, async ({ page }) => {
   const student = new Student(page);
   await student.open('en');
   await student.focusTerminal('node2');

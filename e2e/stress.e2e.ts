@@ -2,7 +2,9 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { Student } from './student';
 
-test('the stress test fills its matrix, names a cause, replays a cell and can be cancelled', async ({ page }) => {
+test('the stress test fills its matrix, names a cause, replays a cell and can be cancelled', {
+  tag: '@everyday',
+}, async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { lab: 'fence-race' });
   await page.getByRole('button', { name: 'Open', exact: true }).click();

@@ -11,7 +11,11 @@ async function accessibilityProblems(page: Page) {
 
 test.use({ locale: 'en-US', viewport: { width: 1366, height: 768 }, actionTimeout: 30_000 });
 
-test('a lab is written from nothing, proved, handed out, solved and checked', async ({ page, browser, baseURL }) => {
+test('a lab is written from nothing, proved, handed out, solved and checked', { tag: '@everyday' }, async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   const solution = ['hostnamectl set-hostname web1', 'echo welcome > /etc/motd'];
   const instructor = new Instructor(page);
   await instructor.startDraft();

@@ -4,7 +4,9 @@ import { Student } from './student';
 
 test.use({ actionTimeout: 15_000 });
 
-test('the reference opens from the palette and is searched, and a stored setting raises a notice', async ({ page }) => {
+test('the reference opens from the palette and is searched, and a stored setting raises a notice', {
+  tag: '@everyday',
+}, async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { lab: 'wordpress' });
   await student.focusTerminal('node1');

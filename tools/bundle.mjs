@@ -21,6 +21,8 @@ import { pathToFileURL } from 'node:url';
 const ROOT = resolve(import.meta.dirname, '..');
 /** What a bundle can be made of. */
 const SOURCES = ['src', 'content', 'test', 'bench', 'tools', 'package-lock.json'];
+/** No bundle has them, and a test run may rewrite them while other checks use a bundle. */
+const BASELINES = join(ROOT, 'test/conformance/baseline');
 /** A bundle is one file, read when its process starts: one that nobody started for so long is in nobody's way. */
 const UNUSED_MS = 600_000;
 
@@ -94,7 +96,7 @@ function fingerprint() {
     if (!statSync(path).isDirectory()) add(path);
     else
       for (const entry of readdirSync(path, { recursive: true, withFileTypes: true }))
-        if (entry.isFile()) add(join(entry.parentPath, entry.name));
+        if (entry.isFile() && !entry.parentPath.startsWith(BASELINES)) add(join(entry.parentPath, entry.name));
   }
   return hash.digest('hex').slice(0, 16);
 }

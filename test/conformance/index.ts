@@ -40,7 +40,7 @@ export async function conformanceCommand(args: readonly string[]): Promise<numbe
     data: { type: 'string' },
     json: { type: 'boolean', default: false },
     failures: { type: 'string', default: '0' },
-    filter: { type: 'string' },
+    filter: { type: 'string', multiple: true },
     'no-aids': { type: 'boolean', default: false },
   });
   const [name] = positionals;
@@ -50,14 +50,17 @@ export async function conformanceCommand(args: readonly string[]): Promise<numbe
   if (values.data === undefined) throw new CliError('conformance needs --data DIR');
   if (!existsSync(values.data)) throw new CliError(`there is no folder ${values.data}`);
   const run = await load();
-  const result = await run(values.data, { filter: values.filter, aids: !values['no-aids'] });
-  const shown = result.failures.slice(0, Number(values.failures));
+  const results: ConformanceResult[] = [];
+  for (const filter of values.filter ?? [undefined])
+    results.push(await run(values.data, { filter, aids: !values['no-aids'] }));
+  const shown = results.flatMap(({ failures }) => failures).slice(0, Number(values.failures));
   for (const failure of shown) {
     process.stdout.write(
       values.json ? `${JSON.stringify(failure)}\n` : `FAIL ${failure.id}\n${indent(failure.detail)}\n`,
     );
   }
-  process.stdout.write(`${JSON.stringify({ area: result.area, passed: result.passed, total: result.total })}\n`);
+  const sum = (key: 'passed' | 'total') => results.reduce((count, result) => count + result[key], 0);
+  process.stdout.write(`${JSON.stringify({ area: results[0]?.area, passed: sum('passed'), total: sum('total') })}\n`);
   return 0;
 }
 

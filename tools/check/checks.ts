@@ -1,77 +1,107 @@
 import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { DEMANDS, type Demand } from '../../src/lab/prover/demands';
 import { ensureChromium, ensureHeadlessShell } from '../browsers.mjs';
-import { playwrightCounts, vitestCounts } from './reports';
-import type { Check } from './runner';
+import type { Check } from './check';
+import { byPlaywrightReport, byVitestReport } from './reports';
 
-const SHARED = fileURLToPath(new URL('../../../shared', import.meta.url));
-const RECORDINGS = join(SHARED, 'oracle', 'cluster');
+interface Setting {
+  /** The folder of recordings and cases that are kept outside the repository. It may be missing. */
+  readonly shared: string;
+  /** An empty folder that lasts for this run. */
+  readonly scratch: string;
+  readonly cores: number;
+}
 
-const LAB_CHECK = ['node', 'bin/quorate.mjs', 'lab', 'check'] as const;
+const EVERYDAY_DEMANDS: readonly Demand[] = ['solution', 'exam'];
 const MUTANT_DEMANDS: readonly Demand[] = ['spelling', 'harm', 'typo'];
-const PLAIN_DEMANDS = DEMANDS.filter((demand) => !MUTANT_DEMANDS.includes(demand));
+const OTHER_DEMANDS = DEMANDS.filter((demand) => ![...EVERYDAY_DEMANDS, ...MUTANT_DEMANDS].includes(demand));
 
 /** Mutants of every lab would take many minutes, so they are left to `quorate lab check`. These labs are quick. */
 const LABS_WITH_MUTANTS = ['fence-race', 'broken-fence', 'tie-breaker'];
 
-/** Every check, in the order in which each queue runs them. Test runners write their reports into the given folder. */
-export function allChecks(reports: string): Check[] {
-  const vitest = (kind: string): Check => {
-    const report = join(reports, `${kind}.json`);
-    return {
-      name: `${kind} tests`,
-      command: [
-        'npx',
-        'vitest',
-        'run',
-        `--project=${kind}*`,
-        '--reporter=default',
-        '--reporter=json',
-        `--outputFile.json=${report}`,
-      ],
-      setUp: async (): Promise<Record<string, string>> =>
-        existsSync(RECORDINGS) ? { QUORATE_RECORDINGS: RECORDINGS } : {},
-      count: () => vitestCounts(report),
-    };
-  };
-  const browserReport = join(reports, 'browser.json');
+const releaseOnly = true;
+
+/**
+ * Every check, in the order in which they start. Long checks that use one core come first, and those that spread over all cores last,
+ * so that no core is idle at the end.
+ */
+export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] {
+  const { cores } = setting;
   return [
+    // Bundles the command once, instead of in each check that finds no bundle.
+    { name: 'command', command: ['node', 'bin/quorate.mjs', '--version'] },
+    { name: 'build', command: ['npx', 'vite', 'build', '--logLevel', 'warn'] },
+    vitest('unit tests', 'unit*', Math.ceil(cores / 2), setting),
+    labs('lab solutions', EVERYDAY_DEMANDS),
+    { ...labs('lab proofs', OTHER_DEMANDS), releaseOnly },
+    { ...labs('lab mutants', MUTANT_DEMANDS, LABS_WITH_MUTANTS), releaseOnly },
+    { ...quorate('drills', 'drill', 'check', '--count', '10'), releaseOnly },
+    {
+      name: 'installation',
+      command: ['node', 'tools/installation.mjs', '--reuse-build'],
+      needs: ['build'],
+      releaseOnly,
+    },
+    {
+      name: 'page in one file',
+      command: ['npm', 'run', '-s', 'build:file', '--', '--logLevel', 'error'],
+      // For the start worlds that it has made.
+      needs: ['build'],
+      releaseOnly,
+    },
     { name: 'types', command: ['npx', 'tsc', '--noEmit'] },
     { name: 'lint', command: ['npm', 'run', '-s', 'lint'] },
     { name: 'unused code', command: ['npx', 'knip'] },
-    vitest('unit'),
-    { name: 'build', command: ['npx', 'vite', 'build', '--logLevel', 'warn'] },
-    { name: 'page in one file', command: ['npm', 'run', '-s', 'build:file', '--', '--logLevel', 'error'] },
-    { name: 'installation', command: ['node', 'tools/installation.mjs', '--reuse-build'] },
-    vitest('integration'),
-    {
-      name: 'browser tests',
-      command: ['npx', 'playwright', 'test'],
-      setUp: async () => {
-        ensureChromium();
-        ensureHeadlessShell();
-        return { PORT: await freePort(), PLAYWRIGHT_JSON_OUTPUT_NAME: browserReport };
-      },
-      count: () => playwrightCounts(browserReport),
-    },
-    { name: 'labs', command: [...LAB_CHECK, '--strict', '--only', PLAIN_DEMANDS.join()], background: true },
-    {
-      name: 'mutants of labs',
-      command: [...LAB_CHECK, '--strict', '--only', MUTANT_DEMANDS.join(), ...LABS_WITH_MUTANTS],
-      background: true,
-    },
-    // A sample: the drills of ten seeds take about a minute.
-    { name: 'drills', command: ['node', 'bin/quorate.mjs', 'drill', 'check', '--count', '10'], background: true },
-    {
-      name: 'conformance',
-      command: ['node', 'tools/run.mjs', 'tools/conformance.ts', SHARED],
-      background: true,
-      unavailable: existsSync(SHARED) ? undefined : 'the recordings of ../shared are not here',
-    },
+    ...ratchet,
+    vitest('integration tests', 'integration*', cores, setting),
+    { ...vitest('slow tests', 'release', cores, setting), releaseOnly },
+    { ...playwright('browser tests', '--grep', setting), needs: ['build'] },
+    { ...playwright('more browser tests', '--grep-invert', setting), needs: ['page in one file'], releaseOnly },
   ];
+}
+
+const quorate = (name: string, ...args: string[]): Check => ({
+  name,
+  command: ['node', 'bin/quorate.mjs', ...args],
+  needs: ['command'],
+});
+
+const labs = (name: string, demands: readonly Demand[], ids: readonly string[] = []) =>
+  quorate(name, 'lab', 'check', '--strict', '--only', demands.join(), ...ids);
+
+function vitest(name: string, projects: string, cores: number, { shared, scratch }: Setting): Check {
+  const report = join(scratch, `${name}.json`);
+  const recordings = join(shared, 'oracle', 'cluster');
+  const reporters = ['--reporter=default', '--reporter=./tools/check/vitest-reporter.ts'];
+  return {
+    name,
+    command: ['npx', 'vitest', 'run', `--project=${projects}`, ...reporters],
+    cores,
+    setUp: async () => ({
+      VITEST_MAX_WORKERS: String(cores),
+      QUORATE_REPORT: report,
+      ...(existsSync(recordings) && { QUORATE_RECORDINGS: recordings }),
+    }),
+    judge: byVitestReport(report),
+  };
+}
+
+function playwright(name: string, filter: '--grep' | '--grep-invert', { scratch, cores }: Setting): Check {
+  const report = join(scratch, `${name}.json`);
+  return {
+    name,
+    command: ['npx', 'playwright', 'test', filter, '@everyday', `--workers=${Math.min(cores, 2)}`],
+    // Two runs at once would share Playwright's output folder.
+    cores,
+    setUp: async () => {
+      ensureChromium();
+      ensureHeadlessShell();
+      return { PORT: await freePort(), PLAYWRIGHT_JSON_OUTPUT_NAME: report };
+    },
+    judge: byPlaywrightReport(report),
+  };
 }
 
 /** A port that nobody listens on, so that no other build is tested by mistake. */

@@ -1,33 +1,36 @@
 import { existsSync, readFileSync } from 'node:fs';
-import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
-import type { JsonTestResults } from 'vitest/node';
-import type { Counts } from './runner';
+import type { JSONReport, JSONReportSpec, JSONReportSuite } from '@playwright/test/reporter';
+import type { Execution, Tally } from './check';
+import { byExitStatus } from './runner';
 
-function read<Report>(file: string): Report | undefined {
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Report) : undefined;
-}
-
-export function vitestCounts(file: string): Counts | undefined {
-  const report = read<JsonTestResults>(file);
-  if (!report) return undefined;
-  const skipped = report.testResults
-    .flatMap(({ assertionResults }) => assertionResults)
-    .filter(({ status }) => status !== 'passed' && status !== 'failed')
-    .map(({ fullName }) => fullName);
-  return { passed: report.numPassedTests, failed: report.numFailedTests, flaky: [], skipped };
-}
-
-export function playwrightCounts(file: string): Counts | undefined {
-  const report = read<JSONReport>(file);
-  if (!report) return undefined;
-  const titles = ({ specs, suites = [] }: JSONReportSuite, wanted: string): string[] => [
-    ...specs.filter(({ tests }) => tests.some(({ status }) => status === wanted)).map(({ title }) => title),
-    ...suites.flatMap((suite) => titles(suite, wanted)),
-  ];
-  return {
-    passed: report.stats.expected,
-    failed: report.stats.unexpected,
-    flaky: report.suites.flatMap((suite) => titles(suite, 'flaky')),
-    skipped: report.suites.flatMap((suite) => titles(suite, 'skipped')),
+/** Judges a test runner by the report that it has written to a file. */
+function byReport<Report>(file: string, tallyOf: (report: Report) => Tally) {
+  return (execution: Execution): Tally => {
+    if (!existsSync(file)) return byExitStatus(execution);
+    const tally = tallyOf(JSON.parse(readFileSync(file, 'utf8')));
+    // A test runner can fail without a failed test, for example on an unhandled rejection.
+    return { ...tally, failed: Math.max(tally.failed, execution.succeeded ? 0 : 1) };
   };
 }
+
+/** For the file that vitest-reporter.ts writes. */
+export const byVitestReport = (file: string) => byReport<Tally>(file, (tally) => tally);
+
+export const byPlaywrightReport = (file: string) =>
+  byReport<JSONReport>(file, ({ stats, suites }) => {
+    const specs = suites.flatMap(specsOf);
+    const titles = (wanted: string) =>
+      specs.filter(({ tests }) => tests.some(({ status }) => status === wanted)).map(({ title }) => title);
+    return {
+      passed: stats.expected,
+      failed: stats.unexpected,
+      flaky: titles('flaky'),
+      skipped: titles('skipped'),
+      parts: specs.map(({ file, line, tests }) => ({
+        name: `e2e/${file}:${line}`,
+        seconds: tests.flatMap(({ results }) => results).reduce((total, { duration }) => total + duration / 1000, 0),
+      })),
+    };
+  });
+
+const specsOf = ({ specs, suites = [] }: JSONReportSuite): JSONReportSpec[] => [...specs, ...suites.flatMap(specsOf)];

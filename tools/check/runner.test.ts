@@ -1,35 +1,85 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { playwrightCounts } from './reports';
-import { type Check, runChecks } from './runner';
+import { afterAll, expect, test } from 'vitest';
+import type { Check } from './check';
+import { chooseChecks } from './choose';
+import { byPlaywrightReport, byVitestReport } from './reports';
+import { runChecks } from './runner';
 import { summary } from './summary';
 
-const exiting = (status: number): Check['command'] => [process.execPath, '-e', `process.exit(${status})`];
+const folder = mkdtempSync(join(tmpdir(), 'quorate-report-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function report(name: string, content: unknown): string {
+  writeFileSync(join(folder, name), JSON.stringify(content));
+  return join(folder, name);
+}
+
+const passing = (name: string, more: Partial<Check> = {}): Check => ({ name, command: ['true'], ...more });
+const summaryOf = async (...checks: Check[]) => summary(await runChecks(checks, 2, () => {}), 1);
 
 test('a failed command counts as a failure, whatever its report says', async () => {
-  const count = () => ({ passed: 5, failed: 0, flaky: [], skipped: [] });
-  const outcomes = await runChecks([
-    { name: 'good', command: exiting(0), background: true },
-    { name: 'crashed', command: exiting(1), count },
+  const text = await summaryOf(
+    passing('good'),
+    { name: 'crashed', command: ['false'], judge: byVitestReport(report('unit', { passed: 5, failed: 0 })) },
     { name: 'missing', command: ['./no-such-program'] },
-    { name: 'absent', command: exiting(1), unavailable: 'no data' },
-  ]);
-  const text = summary(outcomes, 1);
+    { name: 'absent', command: ['false'], unavailable: 'no data' },
+    passing('dependent', { needs: ['missing'] }),
+  );
   expect(text).toContain('skipped (absent): no data');
-  expect(text.split('\n').at(-1)).toBe('6 passed, 2 failed');
+  expect(text).toContain('skipped (dependent): it needs "missing", which did not pass');
+  expect(text.split('\n').slice(-3)).toEqual(['FAILED: crashed', 'FAILED: missing', '6 passed, 2 failed']);
 });
 
-test('a browser test that passes on its retry is named as flaky and not counted as passed', ({ onTestFinished }) => {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-report-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const spec = (title: string, status: string) => ({ title, tests: [{ status }] });
-  const suites = [{ specs: [spec('steady', 'expected')], suites: [{ specs: [spec('racy', 'flaky')] }] }];
-  const file = join(folder, 'report.json');
-  writeFileSync(file, JSON.stringify({ stats: { expected: 1, unexpected: 0, flaky: 1 }, suites }));
-  const counts = playwrightCounts(file);
-  const text = summary(counts ? [{ name: 'browser', seconds: 1, ...counts }] : [], 1);
+test('a browser test that passes on its retry is named as flaky and not counted as passed', async () => {
+  const spec = (title: string, line: number, status: string, ...durations: number[]) => ({
+    title,
+    file: 'a.e2e.ts',
+    line,
+    tests: [{ status, results: durations.map((duration) => ({ duration })) }],
+  });
+  const suites = [
+    { specs: [spec('steady', 1, 'expected', 2500)], suites: [{ specs: [spec('racy', 9, 'flaky', 2000, 1000)] }] },
+  ];
+  const file = report('browser', { stats: { expected: 1, unexpected: 0, flaky: 1 }, suites });
+  const text = await summaryOf(passing('browser', { judge: byPlaywrightReport(file) }));
   expect(text).toContain('FLAKY (browser): racy');
+  expect(text).toMatch(/3\.0 s {2}e2e\/a.e2e.ts:9\n +2\.5 s {2}e2e\/a.e2e.ts:1/);
   expect(text.split('\n').at(-1)).toBe('1 passed, 0 failed');
+});
+
+test('a check starts only when a core is free and what it needs has ended', async () => {
+  const events: string[] = [];
+  const checks = [passing('needy', { needs: ['wide'] }), passing('wide', { cores: 2 }), passing('last')];
+  await runChecks(checks, 2, (text) => events.push(...(/started: \w+|== \w+/.exec(text) ?? [])));
+  expect(events.slice(0, 4)).toEqual(['started: wide', '== wide', 'started: needy', 'started: last']);
+});
+
+test('processor time includes that of a child, and not the time that it sleeps', async () => {
+  const busy = 'while (process.cpuUsage().user < 2e5);';
+  const checks = [
+    passing('busy', { command: [process.execPath, '-e', busy] }),
+    passing('idle', { command: ['sleep', '0.3'] }),
+  ];
+  const [first, second] = await runChecks(checks, 2, () => {});
+  expect(first?.processorSeconds).toBeGreaterThan(0.15);
+  expect(second?.processorSeconds).toBeLessThan(0.15);
+});
+
+test('checks are chosen by run and by name, with those that they need', () => {
+  const checks = [
+    passing('build'),
+    passing('tests'),
+    passing('file', { needs: ['build'], releaseOnly: true }),
+    passing('more tests', { needs: ['file'], releaseOnly: true }),
+  ];
+  const names = (...choice: [Parameters<typeof chooseChecks>[1], string[]]) =>
+    chooseChecks(checks, ...choice).map(({ name }) => name);
+  expect(names('everyday', [])).toEqual(['build', 'tests']);
+  expect(names('release', [])).toEqual(['build', 'tests', 'file', 'more tests']);
+  expect(names('rest', [])).toEqual(['build', 'file', 'more tests']);
+  expect(names('everyday', ['test'])).toEqual(['tests']);
+  expect(names('release', ['tests'])).toEqual(['tests']);
+  expect(() => names('everyday', ['build', 'more'])).toThrow('"more"');
 });

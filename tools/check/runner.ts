@@ -1,74 +1,49 @@
-import { spawn } from 'node:child_process';
-import { constants, setPriority } from 'node:os';
+import type { Check, Execution, Outcome, Tally } from './check';
+import { execute } from './execute';
 
-export interface Counts {
-  readonly passed: number;
-  readonly failed: number;
-  /** Titles of tests that passed only on a retry. They count as neither passed nor failed. */
-  readonly flaky: readonly string[];
-  /** Titles of tests that could not run here. */
-  readonly skipped: readonly string[];
-}
-
-export interface Check {
-  readonly name: string;
-  readonly command: readonly [program: string, ...args: string[]];
-  /** Runs at low priority beside the other checks, on the processor time that they leave. */
-  readonly background?: boolean;
-  /** Why the check cannot run here, if it cannot. */
-  readonly unavailable?: string;
-  /** Prepares the run and returns further environment variables for it. */
-  readonly setUp?: () => Promise<Record<string, string>>;
-  /** Reads the command's own report. Without it, or if there is no report, the check counts as one test. */
-  readonly count?: () => Counts | undefined;
-}
-
-export interface Outcome extends Counts {
-  readonly name: string;
-  readonly seconds: number;
-}
-
-/** Runs the checks in two queues, foreground and background, and returns their outcomes in the given order. */
-export async function runChecks(checks: readonly Check[]): Promise<Outcome[]> {
-  const outcomes: Outcome[] = [];
-  let backgroundOutput = '';
-  const queue = async (background: boolean, write: (text: string) => void) => {
-    for (const [index, check] of checks.entries())
-      if (Boolean(check.background) === background) outcomes[index] = await runCheck(check, write);
+/**
+ * Runs the checks side by side: whenever a core is free, the first check that waits for no other starts. Each one's output is written
+ * when it ends. Returns the outcomes in the given order.
+ */
+export async function runChecks(
+  checks: readonly Check[],
+  cores: number,
+  write: (text: string) => void,
+): Promise<Outcome[]> {
+  const outcomes = new Map<string, Outcome>();
+  const running = new Map<Check, Promise<void>>();
+  const isReady = (check: Check) =>
+    !running.has(check) && !outcomes.has(check.name) && (check.needs ?? []).every((name) => outcomes.has(name));
+  const busy = () => [...running.keys()].reduce((total, check) => total + (check.cores ?? 1), 0);
+  const start = async (check: Check) => {
+    const failed = check.needs?.find((name) => outcomes.get(name)?.passed === 0);
+    const unavailable = check.unavailable ?? (failed && `it needs "${failed}", which did not pass`);
+    outcomes.set(check.name, await runCheck({ ...check, unavailable }, write));
+    running.delete(check);
   };
-  await Promise.all([
-    queue(false, (text) => process.stdout.write(text)),
-    queue(true, (text) => {
-      backgroundOutput += text;
-    }),
-  ]);
-  process.stdout.write(backgroundOutput);
-  return outcomes;
+  while (outcomes.size < checks.length) {
+    const next = busy() < cores ? checks.find(isReady) : undefined;
+    if (next) running.set(next, start(next));
+    else if (running.size > 0) await Promise.race(running.values());
+    else throw new Error('a check needs one that does not run');
+  }
+  return checks.flatMap(({ name }) => outcomes.get(name) ?? []);
 }
 
 async function runCheck(check: Check, write: (text: string) => void): Promise<Outcome> {
-  const { name, unavailable } = check;
-  const none = { passed: 0, failed: 0, flaky: [], skipped: [] };
-  write(`\n== ${name}\n`);
-  if (unavailable) return { name, seconds: 0, ...none, skipped: [unavailable] };
+  const { name, unavailable, judge = byExitStatus } = check;
+  if (unavailable) return { name, seconds: 0, processorSeconds: 0, passed: 0, failed: 0, skipped: [unavailable] };
+  write(`-- started: ${name}\n`);
   const start = performance.now();
-  const succeeded = await execute(check, (await check.setUp?.()) ?? {}, write);
-  const counts = check.count?.() ?? { ...none, passed: succeeded ? 1 : 0 };
-  // A test runner can fail without a failed test, for example on an unhandled rejection.
-  const failed = Math.max(counts.failed, succeeded ? 0 : 1);
-  return { name, seconds: (performance.now() - start) / 1000, ...counts, failed };
+  const execution = await execute(check.command, (await check.setUp?.()) ?? {});
+  const tally = judge(execution);
+  const seconds = (performance.now() - start) / 1000;
+  write(`\n== ${name} (${Math.round(seconds)} s${tally.failed > 0 ? ', FAILED' : ''})\n`);
+  write(tally.text ?? execution.output);
+  return { name, seconds, processorSeconds: execution.processorSeconds, ...tally };
 }
 
-function execute(check: Check, env: Record<string, string>, write: (text: string) => void): Promise<boolean> {
-  const [program, ...args] = check.command;
-  return new Promise((resolve) => {
-    const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } });
-    if (check.background && child.pid) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
-    for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', write);
-    child.on('error', (error) => {
-      write(`${error.message}\n`);
-      resolve(false);
-    });
-    child.on('close', (status) => resolve(status === 0));
-  });
-}
+export const byExitStatus = ({ succeeded }: Execution): Tally => ({
+  passed: succeeded ? 1 : 0,
+  failed: succeeded ? 0 : 1,
+});

@@ -1,21 +1,39 @@
-import type { Outcome } from './runner';
+import type { Outcome } from './check';
 
-/** The end of a run: flaky and skipped tests by name, a table of durations, and `N passed, N failed` as the last line. */
-export function summary(outcomes: readonly Outcome[], seconds: number): string {
+const SLOWEST_MAX = 20;
+
+/** The end of a run: the slowest tests, a table of durations, what needs attention, and `N passed, N failed` as the last line. */
+export function summary(outcomes: readonly Outcome[], seconds: number, notes: readonly string[] = []): string {
   const sum = (count: (outcome: Outcome) => number) => outcomes.reduce((total, each) => total + count(each), 0);
   const width = Math.max(...outcomes.map(({ name }) => name.length), 'whole run'.length);
   const row = (name: string, ...cells: (string | number)[]) =>
-    name.padEnd(width) + cells.map((cell) => String(cell).padStart(9)).join('');
+    name.padEnd(width) +
+    cells.map((cell) => String(typeof cell === 'number' ? Math.round(cell) : cell).padStart(9)).join('');
+  const labelled = (label: string, lines: (outcome: Outcome) => readonly string[] | undefined) =>
+    outcomes.flatMap((outcome) => (lines(outcome) ?? []).map((line) => `${label} (${outcome.name}): ${line}`));
   return [
-    ...outcomes.flatMap(({ name, skipped }) => skipped.map((title) => `skipped (${name}): ${title}`)),
-    ...outcomes.flatMap(({ name, flaky }) => flaky.map((title) => `FLAKY (${name}): ${title}`)),
-    '',
-    row('check', 'seconds', 'passed', 'failed', 'flaky', 'skipped'),
-    ...outcomes.map((each) =>
-      row(each.name, Math.round(each.seconds), each.passed, each.failed, each.flaky.length, each.skipped.length),
+    ...outcomes.flatMap(slowest),
+    row('check', 'wall s', 'cpu s', 'passed', 'failed', 'flaky', 'skipped'),
+    ...outcomes.map(({ name, seconds, processorSeconds, passed, failed, flaky = [], skipped = [] }) =>
+      row(name, seconds, processorSeconds, passed, failed, flaky.length, skipped.length),
     ),
-    row('whole run', Math.round(seconds)),
+    row(
+      'whole run',
+      seconds,
+      sum(({ processorSeconds }) => processorSeconds),
+    ),
     '',
+    ...notes,
+    ...labelled('skipped', ({ skipped }) => skipped),
+    ...labelled('note', ({ notes }) => notes),
+    ...labelled('FLAKY', ({ flaky }) => flaky),
+    ...outcomes.flatMap(({ name, failed }) => (failed > 0 ? `FAILED: ${name}` : [])),
     `${sum(({ passed }) => passed)} passed, ${sum(({ failed }) => failed)} failed`,
   ].join('\n');
+}
+
+function slowest({ name, parts = [] }: Outcome): string[] {
+  if (parts.length === 0) return [];
+  const shown = parts.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_MAX);
+  return [`slowest of ${name}`, ...shown.map((part) => `${part.seconds.toFixed(1).padStart(7)} s  ${part.name}`), ''];
 }

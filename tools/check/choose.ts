@@ -1,0 +1,22 @@
+import type { Check } from './check';
+
+/** `everyday` is `npm test`; `rest` is what only `release` adds to it. */
+export type Run = 'everyday' | 'release' | 'rest';
+
+/** The checks of a run whose names contain one of the words, with those that they need. A whole name picks that check alone. */
+export function chooseChecks(checks: readonly Check[], run: Run, words: readonly string[]): Check[] {
+  const offered = checks.filter(({ releaseOnly = false }) => run === 'release' || releaseOnly === (run === 'rest'));
+  const named = (word: string) => {
+    const exact = checks.filter(({ name }) => name === word);
+    const found = exact.length > 0 ? exact : offered.filter(({ name }) => name.includes(word));
+    if (found.length === 0)
+      throw new Error(
+        `No check of this run is called "${word}". There are: ${offered.map(({ name }) => name).join(', ')}`,
+      );
+    return found;
+  };
+  const chosen = new Set(words.length > 0 ? words.flatMap(named) : offered);
+  // The loop also visits what it adds.
+  for (const { needs = [] } of chosen) for (const needed of needs.flatMap(named)) chosen.add(needed);
+  return checks.filter((check) => chosen.has(check));
+}
